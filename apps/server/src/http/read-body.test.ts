@@ -12,12 +12,16 @@ const nested = (levels: number): string => '['.repeat(levels) + ']'.repeat(level
 const put = ({ app }: TestApp, payload: string | Buffer, type = 'application/json') =>
   app.inject({ method: 'PUT', url: '/api/v1/keys/k', headers: { 'content-type': type }, payload });
 
+/** By hand: a packer recurses, and may exhaust the stack of the test. 0x91 opens an array of one item. */
+const packedNested = (levels: number) =>
+  Buffer.concat([pack({ value: null }).subarray(0, -1), Buffer.alloc(levels - 1, 0x91), pack([])]);
+
 test('a value may be nested 500 levels deep at every door, and no deeper', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
   const doors = [
     (value: string) => put(server, `{"value":${value}}`),
-    (value: string) => put(server, pack({ value: JSON.parse(value) }), MSGPACK),
+    (value: string) => put(server, packedNested(value.lastIndexOf('[') + 1), MSGPACK),
     ...['functions/increment/invocations', 'dags/composition/invocations'].map(
       (path) => (value: string) =>
         server.app.inject({
