@@ -10,7 +10,7 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { drive, type Request, type Run } from './closed-loop.ts';
-import { cpuNs, descendantsOf } from './cpu-time.ts';
+import { cpuNs, descendantsOf } from './process-usage.ts';
 import { fillStormglass, requests } from './library.ts';
 import {
   contestants,

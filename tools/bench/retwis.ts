@@ -10,7 +10,7 @@
  */
 import { parseArgs } from 'node:util';
 import { Client } from 'undici';
-import { cpuNs, descendantsOf } from './cpu-time.ts';
+import { cpuNs, descendantsOf } from './process-usage.ts';
 import { startStormglass, type ServerProcess } from './server-process.ts';
 
 const SKEW = 1.5;

@@ -4,7 +4,9 @@
  * `npm run bench -- help` lists them.
  */
 import { compareCompositions } from './composition.ts';
+import { measureGrowth } from './growth.ts';
 import { fillStormglass, requests } from './library.ts';
+import { measureNeighbours } from './neighbours.ts';
 import { reportWaiting, waitAlone } from './one-client.ts';
 import { measureRatios } from './ratios.ts';
 import { measureRetwis } from './retwis.ts';
@@ -48,6 +50,8 @@ const benches: ReadonlyMap<string, Bench> = new Map([
     { does: 'f(g(x)) on other platforms; draws the chart', run: compareCompositions },
   ],
   ['retwis', { does: 'a small social network, causal beside lww', run: measureRetwis }],
+  ['neighbours', { does: 'small requests beside large and long calls', run: measureNeighbours }],
+  ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
   [
     'all',
     {

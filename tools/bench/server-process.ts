@@ -7,15 +7,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { V8_FLAGS } from '../launch/v8-flags.mjs';
 
 const projectRoot = join(import.meta.dirname, '../..');
-
-/** As `npm start` has them. */
-const V8_FLAGS = [
-  '--invocation-count-for-maglev=50',
-  '--invocation-count-for-turbofan=500',
-  '--minimum-invocations-after-ic-update=50',
-];
 
 export interface ServerProcess {
   readonly child: ChildProcess;

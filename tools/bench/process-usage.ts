@@ -1,5 +1,6 @@
 /**
- * CPU time of processes, from Linux's `/proc`. Unlike elapsed time it hardly depends on what else runs.
+ * CPU time and memory of processes, from Linux's `/proc`. Unlike elapsed time, CPU time hardly
+ * depends on what else runs.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 
@@ -14,6 +15,16 @@ export function cpuNs(pid: number): number {
     }
   }
   return sum;
+}
+
+/** 0 where the system does not tell, or the process has ended. */
+export function residentMb(pid: number): number {
+  try {
+    const status = readFileSync(`/proc/${pid}/status`, 'latin1');
+    return Number(/VmRSS:\s*(?<kb>\d+)/u.exec(status)?.groups?.['kb'] ?? 0) / 1_024;
+  } catch {
+    return 0;
+  }
 }
 
 /** Children of a process, and theirs. */

@@ -1,0 +1,183 @@
+/**
+ * `npm run bench -- neighbours [words]`: how long small requests wait while somebody else computes, loops
+ * or touches very much. Each load has a fresh server. The neighbour makes three kinds of requests: one that
+ * the server answers alone, a call of a small function, and a call that gets and puts a key.
+ *
+ *     npm run bench -- neighbours 10,000 keys     only the loads whose name has these words
+ *     npm run bench -- neighbours --level lww     the level of the load; default causal
+ */
+import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { ApiClient, Refused, type Invoked } from './api-client.ts';
+import type { NeighbourTimes } from './neighbour-main.ts';
+import { startStormglass } from './server-process.ts';
+
+const MB = 1_000_000;
+const LIMITS = { timeoutMs: 120_000, memoryMb: 512 };
+
+const functions = {
+  square: '(x) => x * x',
+  replace: 'async (key, cloud) => { await cloud.put(key, ((await cloud.get(key)) ?? 0) + 1) }',
+  compute: '(ms) => { for (const end = Date.now() + ms; Date.now() < end; ); }',
+  echo: '(value) => value',
+  putMany: `async (from, count, length, cloud) => {
+    for (let n = from; n < from + count; n += 1) await cloud.put('key-' + n, 'v'.repeat(length));
+  }`,
+  getMany: `async (count, together, cloud) => {
+    for (let from = 0; from < count; from += together) {
+      await cloud.get(Array.from({ length: together }, (_, n) => 'key-' + (from + n)));
+    }
+  }`,
+};
+
+interface Caller {
+  readonly api: ApiClient;
+  /** At the level of the load, with time enough. */
+  readonly invoke: (name: string, args: object, session?: string) => Promise<Invoked>;
+}
+
+interface Load {
+  readonly name: string;
+  /** Before the neighbour begins. */
+  readonly prepare?: (caller: Caller) => Promise<unknown>;
+  readonly run: (caller: Caller) => Promise<unknown>;
+}
+
+async function repeat(times: number, step: (index: number) => Promise<unknown>): Promise<void> {
+  for (let index = 0; index < times; index += 1) await step(index);
+}
+
+const atOnce = (callers: number, call: () => Promise<unknown>): Promise<unknown> =>
+  Promise.all(Array.from({ length: callers }, call));
+
+function expectTimeout(error: unknown): void {
+  if (!(error instanceof Refused && error.status === 504)) throw error;
+}
+
+const putKeys = ({ invoke }: Caller, batch: number, session?: string): Promise<Invoked> =>
+  invoke('putMany', { from: batch * 10_000, count: 10_000, length: 10 }, session);
+
+const loads: readonly Load[] = [
+  { name: 'nobody else', run: () => sleep(3_000) },
+  {
+    name: 'six functions compute for 3 s',
+    run: ({ invoke }) => atOnce(6, () => repeat(2, () => invoke('compute', { ms: 3_000 }))),
+  },
+  {
+    name: 'four endless loops',
+    run: ({ api }) =>
+      atOnce(4, () =>
+        api.invoke('compute', { ms: 1e9 }, { timeoutMs: 6_000 }).catch(expectTimeout),
+      ),
+  },
+  { name: 'a call puts 10,000 keys', run: (caller) => repeat(3, () => putKeys(caller, 0)) },
+  {
+    name: 'a call gets 10,000 keys',
+    prepare: (caller) => putKeys(caller, 0),
+    run: ({ invoke }) => repeat(3, () => invoke('getMany', { count: 10_000, together: 10_000 })),
+  },
+  {
+    name: 'a call puts 60 MB',
+    run: ({ invoke }) => repeat(2, () => invoke('putMany', { from: 0, count: 60, length: MB })),
+  },
+  {
+    name: 'a call gets 100 MB',
+    prepare: ({ api }) =>
+      repeat(100, (n) => api.send('PUT', `keys/key-${n}`, { value: 'v'.repeat(MB) })),
+    run: ({ invoke }) => repeat(2, () => invoke('getMany', { count: 100, together: 100 })),
+  },
+  {
+    name: 'a value of 16 MB, by functions',
+    run: ({ invoke }) =>
+      repeat(3, async () => {
+        await invoke('putMany', { from: 0, count: 1, length: 16 * MB });
+        await invoke('getMany', { count: 1, together: 1 });
+      }),
+  },
+  {
+    name: 'a value of 16 MB, over HTTP',
+    run: ({ api, invoke }) =>
+      repeat(3, async () => {
+        const value = 'v'.repeat(16 * MB);
+        await api.send('PUT', 'keys/large', { value });
+        await api.send('GET', 'keys/large');
+        await invoke('echo', { value });
+      }),
+  },
+  {
+    name: 'a session puts 250,000 keys',
+    run: async (caller) => {
+      let session: string | undefined;
+      await repeat(25, async (batch) => ({ session } = await putKeys(caller, batch, session)));
+    },
+  },
+  {
+    name: 'a session gets 250,000 keys',
+    prepare: (caller) => repeat(25, (batch) => putKeys(caller, batch)),
+    run: async ({ invoke }) => {
+      const { session } = await invoke('getMany', { count: 250_000, together: 10_000 });
+      await invoke('replace', { key: 'key-0' }, session);
+    },
+  },
+];
+
+function row(name: string, ...cells: readonly string[]): void {
+  console.log(name.padEnd(34) + cells.map((cell) => cell.padStart(18)).join(''));
+}
+
+function summary(timesMs: readonly number[]): string {
+  const sorted = timesMs.toSorted((a, b) => a - b);
+  return [0.95, 0.99, 1]
+    .map((share) => sorted[Math.ceil(sorted.length * share) - 1]?.toFixed(0))
+    .join(' / ');
+}
+
+async function measureLoad({ name, prepare, run }: Load, consistency: string): Promise<void> {
+  const server = await startStormglass();
+  const api = new ApiClient(server.url);
+  const { timeoutMs } = LIMITS;
+  const caller: Caller = {
+    api,
+    invoke: (called, args, session) =>
+      api.invoke(called, args, { consistency, session, timeoutMs }),
+  };
+  let neighbour: Worker | undefined;
+  try {
+    await api.register(functions, LIMITS);
+    await prepare?.(caller);
+    neighbour = new Worker(new URL('neighbour-main.ts', import.meta.url), {
+      workerData: server.url,
+    });
+    await once(neighbour, 'message');
+    const startMs = performance.now();
+    await run(caller);
+    const seconds = (performance.now() - startMs) / 1_000;
+    // Pushes to other caches and events follow the answer.
+    await sleep(500);
+    neighbour.postMessage('stop');
+    const times: NeighbourTimes = (await once(neighbour, 'message'))[0];
+    row(name, `${seconds.toFixed(1)} s`, ...[times.server, times.call, times.write].map(summary));
+  } catch (error) {
+    if (!(error instanceof Refused)) throw error;
+    console.log(`${name}: ${error.message}`);
+    process.exitCode = 1;
+  } finally {
+    await neighbour?.terminate();
+    await api.close();
+    await server.end();
+  }
+}
+
+export async function measureNeighbours(args: readonly string[]): Promise<void> {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: { level: { type: 'string', default: 'causal' } },
+  });
+  const words = positionals.join(' ').toLowerCase();
+  row('p95 / p99 / longest, in ms', 'the load took', 'server alone', 'small call', 'get and put');
+  for (const load of loads.filter(({ name }) => name.toLowerCase().includes(words)))
+    await measureLoad(load, values.level);
+}
