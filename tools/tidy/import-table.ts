@@ -61,6 +61,7 @@ const checkerZone: Zone = {
 const roles = ['storage', 'cache', 'executor', 'scheduler', 'monitor', 'client'] as const;
 const ports = /^packages\/runtime\/src\/ports\//u;
 const limits = /^packages\/runtime\/src\/limits\.ts$/u;
+const turns = /^packages\/runtime\/src\/turns\//u;
 const anyRole = new RegExp(`^packages/runtime/src/(?:${roles.join('|')})/`, 'u');
 const cluster = /^packages\/runtime\/src\/cluster\//u;
 const memory = /^packages\/runtime\/src\/adapters\/memory\//u;
@@ -70,13 +71,14 @@ const purePackages = ['acorn', 'murmurhash'];
 const roleZones: readonly Zone[] = roles.map((role) => ({
   name: `runtime ${role}`,
   pattern: new RegExp(`^packages/runtime/src/${role}/`, 'u'),
-  own: [ports, limits],
+  own: [ports, limits, turns],
   outside: ['@stormglass/core', ...purePackages],
 }));
 
 const runtimeZones: readonly Zone[] = [
   { name: 'runtime ports', pattern: ports, own: [], outside: ['@stormglass/core'] },
   { name: 'runtime limits', pattern: limits, own: [], outside: ['@stormglass/core'] },
+  { name: 'runtime turns', pattern: turns, own: [ports, limits], outside: ['@stormglass/core'] },
   ...roleZones,
   {
     name: 'runtime cluster',
@@ -94,7 +96,7 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime node',
     pattern: /^packages\/runtime\/src\/adapters\/node\//u,
-    own: [ports, limits],
+    own: [ports, limits, turns],
     outside: ['@stormglass/core', ...purePackages, 'node:', 'isolated-vm', 'lmdb', 'msgpackr'],
   },
   {

@@ -4,6 +4,7 @@
  */
 import type { Failure, Problem, Result } from '@stormglass/core';
 import { Readable } from 'node:stream';
+import { setTimeout as laterTurn } from 'node:timers/promises';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { BodyCodec } from './body-codec.ts';
 import { mapInSlices } from './map-in-slices.ts';
@@ -57,7 +58,9 @@ const SLICE_LENGTH = 256 * 1024;
 const isHighSurrogate = (code: number): boolean => code >= 0xd800 && code < 0xdc00;
 
 /** UTF-8 of a long text, made in several turns. */
-function encodeInSlices(text: string): Promise<readonly Buffer[]> {
+async function encodeInSlices(text: string): Promise<readonly Buffer[]> {
+  // This turn has received the text, and the first look at it copies all of it.
+  await laterTurn();
   const starts: number[] = [];
   for (let start = 0; start < text.length; start += SLICE_LENGTH) {
     // A character of two units stays in one piece.

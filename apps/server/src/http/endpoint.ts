@@ -2,7 +2,7 @@
  * One operation of the API: what it takes and answers as schemas, and what it does. The same
  * schemas check requests and become the OpenAPI document, so the two cannot drift.
  */
-import type { ProblemType } from '@stormglass/core';
+import { compiledOnUse, type ProblemType } from '@stormglass/core';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
 import { refuse, sendAnswer, type Answer } from './answer.ts';
@@ -124,11 +124,12 @@ export function bodyEndpoint<Body>(
   },
 ): Endpoint {
   const { handle, ...description } = definition;
+  const bodySchema = compiledOnUse(description.body);
   return {
     ...description,
     run: (request) => {
       const raw: unknown = request.body;
-      const body = description.body.safeParse(raw === undefined ? {} : raw);
+      const body = bodySchema().safeParse(raw === undefined ? {} : raw);
       return body.success
         ? handle(inputOf(request), body.data)
         : refuse(schemaProblem(body.error, raw, 'body'));

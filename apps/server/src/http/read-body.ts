@@ -6,7 +6,7 @@
  * nobody has to walk through them again.
  */
 import { isUtf8 } from 'node:buffer';
-import type { ProblemType } from '@stormglass/core';
+import { setOwn, type ProblemType } from '@stormglass/core';
 import { digestOf } from '../invocations/request-digests.ts';
 import { unpackToJsonForm } from './msgpack.ts';
 
@@ -186,16 +186,16 @@ function encodeValue(value: unknown): string | undefined {
 }
 
 /** The body with the values at the path written as JSON. */
-function encodeValues(part: unknown, [name, ...rest]: ValuePath): unknown {
+function encodeValues(part: unknown, path: ValuePath, depth = 0): unknown {
+  const name = path[depth];
   if (name === undefined) return isReference(part) ? part : encodeValue(part);
   if (!isRecord(part)) return part;
-  // `fromEntries` makes own properties, whatever their names.
-  return Object.fromEntries(
-    Object.entries(part).map(([key, member]) => [
-      key,
-      name === '*' || name === key ? encodeValues(member, rest) : member,
-    ]),
-  );
+  const encoded: Record<string, unknown> = {};
+  for (const key of Object.keys(part)) {
+    const isOnPath = name === '*' || name === key;
+    setOwn(encoded, key, isOnPath ? encodeValues(part[key], path, depth + 1) : part[key]);
+  }
+  return encoded;
 }
 
 function digestsOf(body: unknown): ReadonlyMap<string, string> {

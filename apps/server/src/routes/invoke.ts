@@ -140,7 +140,8 @@ function run(
     return runLater(context, request, claimed ?? { id, identity: acceptedIdentity(id) });
   }
   const { target, arguments: args } = request.bound.value;
-  const { record, settled } = book.start(target, args, { ...optionsOf(request), claimed });
+  const options = optionsOf(request);
+  const { record, settled } = book.start(target, args, claimed ? { ...options, claimed } : options);
   return settled.then(({ outcome }) =>
     outcome.ok
       ? jsonText(200, resultText(record, outcome))

@@ -145,6 +145,13 @@ export class GrownMap<K, V> extends Map<K, V> {
   /** Those set last, in that order: `count` of them, or fewer where too few were set in this store. */
   lastSet(count: number): Map<K, V> {
     const { changes, cells } = this.#store;
+    // Mostly the last changes are of as many keys.
+    const changed = new Map<K, V>();
+    for (const key of changes.slice(Math.max(0, this.#end - count), this.#end)) {
+      const cell = this.#seen(cells.get(key));
+      if (cell !== undefined) changed.set(key, cell.value);
+    }
+    if (changed.size === count) return changed;
     const last: [K, V][] = [];
     const found = new Set<K>();
     for (let index = this.#end - 1; index >= 0 && last.length < count; index -= 1) {

@@ -17,28 +17,41 @@ export const toBase64Url = (text: string): string => textOfBytes(utf8Of(text));
 /** The same for a text that comes in parts, none of which ends within a character. */
 export class Base64UrlWriter {
   #text = '';
+  /** Short parts are encoded together: each encoding has a fixed cost. */
+  #pending = '';
   /** Fewer than make a group. */
-  #left = new Uint8Array();
+  #left: readonly number[] = [];
 
   add(part: string): void {
-    const added = utf8Of(part);
-    const bytes = new Uint8Array(this.#left.length + added.length);
-    bytes.set(this.#left);
-    bytes.set(added, this.#left.length);
+    this.#pending += part;
+    if (this.#pending.length < CODES_AT_ONCE) return;
+    const bytes = utf8Of(this.#pending, this.#left);
     const end = bytes.length - (bytes.length % 3);
+    this.#left = [...bytes.subarray(end)];
     this.#text += textOfBytes(bytes.subarray(0, end));
-    this.#left = bytes.slice(end);
+    this.#pending = '';
   }
 
   end(): string {
-    return this.#text + textOfBytes(this.#left);
+    return this.#text + textOfBytes(utf8Of(this.#pending, this.#left));
   }
 }
+
+/**
+ * To allocate a typed array takes longer than to encode a short token, so one is used again. What it holds
+ * is valid until the next call.
+ */
+function scratchBytes(): (length: number) => Uint8Array {
+  const kept = new Uint8Array(32 * 1024);
+  return (length) => (length <= kept.length ? kept.subarray(0, length) : new Uint8Array(length));
+}
+const bytesOfLength = scratchBytes();
+const codesOfLength = scratchBytes();
 
 function textOfBytes(bytes: Uint8Array): string {
   const { length } = bytes;
   // Typed arrays and one step a group: tokens of large sessions have hundreds of thousands of bytes.
-  const codes = new Uint8Array(Math.ceil((length * 4) / 3));
+  const codes = codesOfLength(Math.ceil((length * 4) / 3));
   let to = 0;
   for (let at = 0; at < length; at += 3) {
     const group = ((bytes[at] ?? 0) << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
@@ -66,7 +79,7 @@ function textOfCodes(codes: Uint8Array): string {
 
 /** `undefined` when the text is not what {@link toBase64Url} writes. */
 export function fromBase64Url(encoded: string): string | undefined {
-  const bytes = new Uint8Array(Math.floor((encoded.length * 3) / 4));
+  const bytes = bytesOfLength(Math.floor((encoded.length * 3) / 4));
   let length = 0;
   let bits = 0;
   let bitCount = 0;
@@ -93,9 +106,10 @@ export function fromBase64Url(encoded: string): string | undefined {
 /** No code unit takes more than three bytes. */
 const BYTES_PER_UNIT_MAX = 3;
 
-function utf8Of(text: string): Uint8Array {
-  const bytes = new Uint8Array(text.length * BYTES_PER_UNIT_MAX);
-  let length = 0;
+function utf8Of(text: string, before: readonly number[] = []): Uint8Array {
+  const bytes = bytesOfLength(before.length + text.length * BYTES_PER_UNIT_MAX);
+  bytes.set(before);
+  let { length } = before;
   const add = (byte: number): void => {
     bytes[length] = byte;
     length += 1;

@@ -17,33 +17,31 @@ type Held = Capsule | 'absent' | undefined;
 export function decideCausal(question: ReadQuestion): ReadDecision {
   const need = needOf(question.session, question.key);
   const required = need.size === 0 ? {} : { required: need };
-  return {
-    ...(fromLocal(question, need) ?? fromPin(question, need) ?? fromElsewhere(question, need)),
-    ...required,
-    ...foundIn(question.local),
-  };
+  const decision =
+    fromLocal(question, need) ?? fromPin(question, need) ?? fromElsewhere(question, need);
+  // The decision is new, and a copy of it would take longer than deciding did.
+  return Object.assign(decision, required, foundIn(question.local));
 }
 
 /** The live copy. Absent counts only when storage said so, and then only against an empty need. */
 function fromLocal(question: ReadQuestion, need: VectorClock): ReadDecision | undefined {
   const { key, self, local, storeAsked } = question;
   if (!isEnough(local, need)) return undefined;
-  const served = { act: 'serve', capsule: local } as const;
   if (storeAsked) {
     const version = `${key} ${versionText(local)}`;
     const because =
       need.size === 0
         ? `${self} got ${version} from storage, and nothing that this session has seen asks for more.`
         : `${self} got ${version} from storage, which covers ${formatClock(need)} that this session needs.`;
-    return { ...served, source: 'store', rule: 'causal/admit', because };
+    return { act: 'serve', capsule: local, source: 'store', rule: 'causal/admit', because };
   }
   if (need.size === 0) {
     const because = `${holdsText(self, key, local)}, and nothing that this session has seen asks for more.`;
-    return { ...served, source: 'local', rule: 'causal/first-local', because };
+    return { act: 'serve', capsule: local, source: 'local', rule: 'causal/first-local', because };
   }
   const needed = `${formatClock(need)} that this session needs`;
   const because = `${holdsText(self, key, local)}, which covers ${needed}.`;
-  return { ...served, source: 'local', rule: 'causal/local-covers', because };
+  return { act: 'serve', capsule: local, source: 'local', rule: 'causal/local-covers', because };
 }
 
 function fromPin(question: ReadQuestion, need: VectorClock): ReadDecision | undefined {

@@ -34,6 +34,8 @@ export interface Request {
   /** It is a copy that grows with each read until it is answered. */
   hasOwnSession: boolean;
   waitingFor: number;
+  /** Of the values that storage has sent for it so far. */
+  fetchedBytes: number;
   isAnswered: boolean;
 }
 

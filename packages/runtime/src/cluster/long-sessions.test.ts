@@ -12,7 +12,7 @@ import {
 import { expect, test } from 'vitest';
 import { memoryStore } from '../adapters/memory/memory-store.ts';
 import { plainDataCodec } from '../adapters/sim/plain-data-codec.ts';
-import { KEYS_PER_TURN_MAX } from '../limits.ts';
+import { BULK_AFTERMATH_MS, KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Role } from '../ports/transport.ts';
 import { StorageNode } from '../storage/storage-node.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
@@ -114,5 +114,47 @@ test('[SCHED9] to begin and to end what continues a very long session are turns 
   }
   for (let turns = 0; turns < 10; turns += 1) stage.advance(0);
   expect(ended()).toEqual([['long', undefined]]);
+  scheduler.close();
+});
+
+test('[POOL8] small calls keep away from the worker of a bulk call until a while after it', async () => {
+  const { stage, scheduler } = await started();
+  scheduler.receive({
+    type: 'scheduler.worker',
+    worker: 'w2',
+    executors: ['w2/e1'],
+    status: 'joined',
+    isExtra: false,
+  });
+  const begin = (invocation: string, keys = 1) => {
+    invoke(scheduler, invocation, keys);
+    stage.advance(0);
+    return stage.take('executor.start')[0]?.schedule.get('f')?.worker;
+  };
+  const end = (invocation: string) =>
+    scheduler.receive({
+      type: 'scheduler.sink',
+      invocation,
+      attempt: 1,
+      node: 'f',
+      session: sessionOf(invocation, 1),
+    });
+  // By load alone the second small one would go to w1.
+  expect([begin('bulk', KEYS_PER_TURN_MAX), begin('a'), begin('b')]).toEqual(['w1', 'w2', 'w2']);
+  scheduler.receive({
+    type: 'scheduler.bulk',
+    invocation: 'bulk',
+    attempt: 1,
+    node: 'f',
+    worker: 'w1',
+  });
+  for (const invocation of ['bulk', 'a', 'b']) end(invocation);
+  // The next call of the function is expected to be like it, and turns out small.
+  expect(begin('c')).toBe('w1');
+  end('c');
+  expect(begin('d')).toBe('w2');
+  end('d');
+  stage.advance(BULK_AFTERMATH_MS);
+  expect(begin('e')).toBe('w1');
   scheduler.close();
 });

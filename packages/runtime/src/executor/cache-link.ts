@@ -76,6 +76,10 @@ export class CacheLink {
     });
   }
 
+  prefetch(key: Key): void {
+    this.#transport.send(this.#cache, { type: 'cache.prefetch', key });
+  }
+
   /** The only call of an invocation has returned: others may build on what it has written. */
   returned(node: string, session: Session): void {
     this.#transport.send(this.#cache, { type: 'cache.returned', node, session });

@@ -10,6 +10,7 @@ import {
   PREVIEW_LENGTH_MAX,
   reasonOf,
   SCHEDULER,
+  setOwn,
   type EncodedValue,
   type ExecutorId,
   type Failure,
@@ -173,6 +174,9 @@ export class Caller {
       session,
       told: run.trace ? new ToldAccesses(ports.events, place) : undefined,
       writesWaiting: 0,
+      waitedPuts: 0,
+      pipeline: undefined,
+      bulkShare: 0,
       onWritten: undefined,
     };
     run.starting.delete(node);
@@ -303,15 +307,16 @@ export class Caller {
 
   #tellStarted(call: Call, values: readonly (EncodedValue | undefined)[]): void {
     if (!this.#options.ports.events.isListening('function.started')) return;
-    const previews = call.definition.parameters.flatMap(({ name }, index) => {
+    const previews: Record<string, string> = {};
+    call.definition.parameters.forEach(({ name }, index) => {
       const value = values[index];
-      return value === undefined ? [] : [[name, preview(value)] as const];
+      if (value !== undefined) setOwn(previews, name, preview(value));
     });
     this.#options.ports.events.emit({
       kind: 'function.started',
       ...placeOf(call),
       function: call.definition.name,
-      arguments: Object.fromEntries(previews),
+      arguments: previews,
     });
   }
 

@@ -13,6 +13,7 @@ import {
   type Session,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';
+import { BULK_KEYS_MIN, FETCHES_AT_ONCE_MAX, WAITED_PUTS_MAX } from '../limits.ts';
 import type { CallListener, FunctionHost, LibraryReply } from '../ports/function-host.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Executor } from './executor.ts';
@@ -239,4 +240,70 @@ test('[EXEC7] at single-key-causal the cache says what of them matters', () => {
   const rest = { type: 'cache.wrote', request: asked!.request, session: stage.session } as const;
   stage.executor.receive(rest);
   expect(stage.take('scheduler.sink')).toMatchObject([{ value: '1', session: stage.session }]);
+});
+
+/** A call whose puts have waited for storage often enough to be pipelined. */
+function pipelinedCall() {
+  const stage = new ExecutorStage('w1', 'causal');
+  stage.start();
+  const call = stage.calls[0]!;
+  const replies: LibraryReply[] = [];
+  const put = (key: string) =>
+    call.request({ operation: 'put', key, value: '1' }, (reply) => replies.push(reply));
+  /** Answers what the cache has been asked to write, and returns the keys. */
+  const write = (failure?: MessageOf<'cache.wrote'>['failure']) =>
+    stage.take('cache.write').map(({ request, session, key }) => {
+      stage.executor.receive({ type: 'cache.wrote', request, session, failure });
+      return key;
+    });
+  for (let n = 0; n < WAITED_PUTS_MAX; n += 1) {
+    put(`k${n}`);
+    expect(replies).toHaveLength(n);
+    write();
+  }
+  replies.length = 0;
+  return { stage, call, replies, put, write };
+}
+
+test('[EXEC8] pipelined puts are answered at once, and take effect before the read that follows', () => {
+  const { stage, call, replies, put, write } = pipelinedCall();
+  put('a');
+  put('b');
+  call.request({ operation: 'get', keys: ['b'] }, () => undefined);
+  expect(replies).toEqual([{ status: 'done' }, { status: 'done' }]);
+  expect(stage.take('cache.prefetch').map(({ key }) => key)).toEqual(['a', 'b']);
+  expect(write()).toEqual(['a']);
+  expect(stage.take('cache.get')).toEqual([]);
+  expect(write()).toEqual(['b']);
+  expect(stage.take('cache.get')).toHaveLength(1);
+});
+
+test('[EXEC8] a function waits when its pipeline is full', () => {
+  const { replies, put, write } = pipelinedCall();
+  const count = FETCHES_AT_ONCE_MAX + 2;
+  for (let n = 0; n < count; n += 1) put(`p${n}`);
+  expect(replies).toHaveLength(count - 1);
+  for (let n = 0; n < count; n += 1) write();
+  expect(replies).toHaveLength(count);
+});
+
+test('[EXEC8] a pipelined put that is refused is not flushed over, and fails a call that has returned', () => {
+  const { stage, call, put, write } = pipelinedCall();
+  put('a');
+  call.request({ operation: 'flush' }, () => undefined);
+  call.finished({ status: 'returned', value: '1' });
+  write({ type: 'lattice-mismatch', detail: 'a holds a counter.' });
+  expect([...stage.take('scheduler.flush'), ...stage.take('executor.trigger')]).toEqual([]);
+  expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'lattice-mismatch' } }]);
+});
+
+test('[POOL8] the scheduler hears once of a call that touches very many keys', () => {
+  const stage = new ExecutorStage('w1');
+  stage.start();
+  const keys = Array.from({ length: BULK_KEYS_MIN / 2 }, (_, n) => `k${n}`);
+  const reports = [1, 2, 3].map(() => {
+    stage.calls[0]?.request({ operation: 'get', keys }, () => undefined);
+    return stage.take('scheduler.bulk').length;
+  });
+  expect(reports).toEqual([0, 1, 0]);
 });

@@ -18,17 +18,22 @@ import {
   type WriteOperation,
 } from '@stormglass/core';
 import type { LibraryReply, LibraryRequest } from '../ports/function-host.ts';
-import { REQUEST_RETRY_MS } from '../limits.ts';
+import { BULK_BYTES_MIN, BULK_KEYS_MIN, REQUEST_RETRY_MS, WAITED_PUTS_MAX } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import type { CacheLink } from './cache-link.ts';
 import type { Messenger } from './messenger.ts';
+import { PutPipeline } from './put-pipeline.ts';
 import type { Call } from './run.ts';
 
 /** No function may take as long; a timer cannot wait for much longer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
 
+/** A function waits for the put of a longer value, so that a pipeline holds little memory. */
+const PIPELINED_LENGTH_MAX = 64 * 1024;
+
+type Put = Extract<LibraryRequest, { operation: 'put' }>;
 type Reply = (reply: LibraryReply) => void;
 
 interface Flush {
@@ -58,6 +63,61 @@ export class Library {
   }
 
   onRequest(call: Call, request: LibraryRequest, reply: Reply): void {
+    const { pipeline } = call;
+    if (pipeline === undefined) this.#serve(call, request, reply);
+    else if (request.operation === 'put') this.#enqueuePut(call, pipeline, request, reply);
+    else {
+      pipeline.afterPuts(() => {
+        // A flush must not commit half of what the function believes it has written.
+        if (pipeline.failure === undefined) this.#serve(call, request, reply);
+        else reply(doneOr(pipeline.failure));
+      });
+    }
+  }
+
+  #enqueuePut(call: Call, pipeline: PutPipeline, put: Put, reply: Reply): void {
+    const { key, value } = put;
+    const mustWait = pipeline.isFull || value.length > PIPELINED_LENGTH_MAX;
+    this.#options.cache.prefetch(key);
+    pipeline.add((next) =>
+      this.#write(call, key, { operation: 'put', value }, (answer) =>
+        next(answer.status === 'refused' ? answer.failure : undefined),
+      ),
+    );
+    const answer = (): void => reply(doneOr(pipeline.failure));
+    if (mustWait) pipeline.afterPuts(answer);
+    else answer();
+  }
+
+  #put(call: Call, { key, value }: Put, reply: Reply): void {
+    const isAlone = call.writesWaiting === 0;
+    this.#write(call, key, { operation: 'put', value }, reply);
+    // Puts that the function does not await one by one overlap anyway.
+    if (!isAlone || call.writesWaiting === 0) return;
+    call.waitedPuts += 1;
+    if (call.waitedPuts === WAITED_PUTS_MAX) call.pipeline = new PutPipeline();
+  }
+
+  /** Tells the scheduler once, when the call turns out to be a bulk call. */
+  #weigh(call: Call, keys: number, bytes: number): void {
+    if (call.bulkShare >= 1) return;
+    call.bulkShare += keys / BULK_KEYS_MIN + bytes / BULK_BYTES_MIN;
+    if (call.bulkShare < 1) return;
+    const {
+      run: { invocation, attempt },
+      node,
+      worker,
+    } = call;
+    this.#options.ports.transport.send(SCHEDULER, {
+      type: 'scheduler.bulk',
+      invocation,
+      attempt,
+      node,
+      worker,
+    });
+  }
+
+  #serve(call: Call, request: LibraryRequest, reply: Reply): void {
     switch (request.operation) {
       case 'get':
         this.#read(call, request.keys, reply, (found) =>
@@ -68,7 +128,7 @@ export class Library {
         this.#read(call, [request.key], reply, ([found]) => siblingValues(found));
         break;
       case 'put':
-        this.#write(call, request.key, { operation: 'put', value: request.value }, reply);
+        this.#put(call, request, reply);
         break;
       case 'delete':
         this.#write(call, request.key, { operation: 'delete' }, reply);
@@ -119,6 +179,7 @@ export class Library {
   }
 
   forget(call: Call): void {
+    call.pipeline?.clear();
     for (const cancel of this.#sleeps.get(call) ?? []) cancel();
     this.#sleeps.delete(call);
     for (const [number, flush] of this.#flushes) {
@@ -143,13 +204,22 @@ export class Library {
     const trace = call.told?.take('cache.read', keys.length) ?? false;
     const { node, run } = call;
     const asker = { node, session: base, trace, isOnlyCall: run.isOneCall };
+    this.#weigh(call, keys.length, 0);
     this.#options.cache.get(asker, keys, (got) => {
       // Nobody waits for it, and what it adds goes nowhere.
       if (call.run.calls.get(call.node) !== call) return;
       if (!this.#absorb(call, base, got.session)) return;
       if (got.restart !== undefined) this.#options.restart(call, got.restart);
       else if (got.failure !== undefined) reply({ status: 'refused', failure: got.failure });
-      else reply({ status: 'values', values: valuesOf(got.found) });
+      else {
+        const values = valuesOf(got.found);
+        this.#weigh(
+          call,
+          0,
+          values.reduce((bytes, value) => bytes + (value?.length ?? 0), 0),
+        );
+        reply({ status: 'values', values });
+      }
     });
   }
 
@@ -158,11 +228,13 @@ export class Library {
     const trace = call.told?.take('cache.write') ?? false;
     const { node, run } = call;
     const asker = { node, session: base, trace, isOnlyCall: run.isOneCall };
+    this.#weigh(call, 1, write.operation === 'put' ? write.value.length : 0);
     call.writesWaiting += 1;
     this.#options.cache.write(asker, { key, write }, (session, failure) => {
       call.writesWaiting -= 1;
       if (!this.#absorb(call, base, session)) return;
-      const { onWritten } = call;
+      const { onWritten, pipeline } = call;
+      if (pipeline?.hasReturned === true) pipeline.failure ??= failure;
       if (onWritten === undefined) reply(doneOr(failure));
       else if (call.writesWaiting === 0 || failure !== undefined) {
         call.onWritten = undefined;
@@ -173,8 +245,16 @@ export class Library {
 
   /** A function may return before what it has written is answered: that counts all the same. */
   whenWritten(call: Call, then: (failure: Failure | undefined) => void): void {
-    if (call.writesWaiting === 0) then(undefined);
-    else call.onWritten = then;
+    const { pipeline } = call;
+    const afterOthers = (): void => {
+      if (call.writesWaiting === 0 || pipeline?.failure !== undefined) then(pipeline?.failure);
+      else call.onWritten = then;
+    };
+    if (pipeline === undefined) afterOthers();
+    else {
+      pipeline.hasReturned = true;
+      pipeline.afterPuts(afterOthers);
+    }
   }
 
   /**

@@ -156,12 +156,15 @@ export class Commits {
     // Others may have read it, or may read it still.
     const id = isCausal(session.level) && writes.size === 1 ? attemptIdOf(session) : undefined;
     const sent: Sent = {
-      ...{ invocation, commit: commitIdOf(commit), key, follows },
+      invocation,
+      commit: commitIdOf(commit),
+      key,
+      follows,
       giveUp: () => undefined,
     };
     if (id !== undefined) this.#sent.set(id, sent);
     const giveUp = this.#options.storage.commit(
-      { ...commit, follows: follows.length === 0 ? undefined : () => this.#unanswered(follows) },
+      follows.length === 0 ? commit : { ...commit, follows: () => this.#unanswered(follows) },
       ({ failure, earlier }) => {
         if (id !== undefined) this.#sent.delete(id);
         if (earlier !== undefined) this.#options.onEarlier(invocation, session, earlier);

@@ -90,7 +90,11 @@ export const openInvocation = (
   terms: Terms,
   startedUs: number,
 ): Invocation => ({
-  ...terms,
+  // Not spread: V8 would copy the small object and then grow it field by field.
+  plan: terms.plan,
+  level: terms.level,
+  token: terms.token,
+  timeoutMs: terms.timeoutMs,
   id: request.invocation,
   request,
   startedUs,
@@ -156,13 +160,19 @@ export const nodesAwaited = ({
 export const isUnderWay = ({ state }: Invocation): boolean =>
   state === 'running' || state === 'pinning';
 
-export const executorsOf = (schedule: Schedule): readonly ExecutorId[] => [
-  ...new Set([...schedule.values()].map(({ executor }) => executor)),
-];
+/** Each once, in their order. There are few, so a list is quicker than a Set. */
+function placesOf(schedule: Schedule, kind: 'executor' | 'worker'): readonly string[] {
+  const places: string[] = [];
+  for (const placement of schedule.values()) {
+    if (!places.includes(placement[kind])) places.push(placement[kind]);
+  }
+  return places;
+}
 
-export const workersOf = (schedule: Schedule): readonly WorkerId[] => [
-  ...new Set([...schedule.values()].map(({ worker }) => worker)),
-];
+export const executorsOf = (schedule: Schedule): readonly ExecutorId[] =>
+  placesOf(schedule, 'executor');
+
+export const workersOf = (schedule: Schedule): readonly WorkerId[] => placesOf(schedule, 'worker');
 
 /** Every cache that may hold something for the running attempt, when it ends without telling which. */
 export const cachesOf = (schedule: Schedule, touched: readonly CacheId[]): readonly CacheId[] => [

@@ -33,7 +33,7 @@ function stageOfTwo() {
   const placer = new Placer(fleet, clock, 10);
   const plan = planOfSlow();
   const workerFor = (isLong: boolean): string | undefined =>
-    placer.place(plan, NOTHING, isLong)?.schedule.get('slow')?.worker;
+    placer.place(plan, NOTHING, { isLong, isBulk: false })?.schedule.get('slow')?.worker;
   return { fleet, workerFor };
 }
 

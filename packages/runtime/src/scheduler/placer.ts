@@ -8,7 +8,8 @@
 import type { Key, NodeId, Schedule, WorkerId } from '@stormglass/core';
 import { SLICE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
-import type { Fleet, WorkerBelief } from './fleet.ts';
+import { hasBulkWork, type Fleet, type WorkerBelief } from './fleet.ts';
+import { workersOf } from './invocation.ts';
 import type { Plan } from './plan.ts';
 import { placeByLocality } from './policy/locality.ts';
 
@@ -46,15 +47,17 @@ export class Placer {
   place(
     plan: Plan,
     refs: ReadonlyMap<NodeId, readonly Key[]>,
-    isLong: boolean,
+    { isLong, isBulk }: { readonly isLong: boolean; readonly isBulk: boolean },
   ): Placed | undefined {
     const fleet = this.#fleet;
-    const isIdle = fleet.load === 0 && refs.size === 0 && !isLong;
+    const free = fleet.freeWorkers();
+    const nowUs = this.#clock.nowUs();
+    const preferred = preferredOf(free, isBulk, nowUs);
+    const isIdle = fleet.load === 0 && refs.size === 0 && !isLong && preferred === undefined;
     const known = isIdle ? this.#idle.get(plan) : undefined;
     if (known?.revision === fleet.revision) {
       return { schedule: known.schedule, sliceMs: this.#sliceFor(plan, known.schedule) };
     }
-    const free = fleet.freeWorkers();
     const needsAnother = isLong || !this.#isSliceable(plan);
     if (needsAnother && fleet.untaken === 1 && this.#isShared) return undefined;
     const { nodes, edges } = plan.dag;
@@ -64,8 +67,9 @@ export class Placer {
         edges,
         order: plan.order,
         keysOf: (node) => refs.get(node) ?? [],
-        nowUs: this.#clock.nowUs(),
-        spared: isLong && free.length > 1 ? sparedOf(free, fleet) : undefined,
+        nowUs,
+        preferred,
+        spared: isLong && free.length > 1 ? sparedOf(free, fleet, nowUs) : undefined,
       },
       fleet,
     );
@@ -82,10 +86,9 @@ export class Placer {
   #sliceFor(plan: Plan, schedule: Schedule): number | undefined {
     // While nothing else runs nobody waits, and for whoever comes a spare stands by.
     if (!this.#isShared || this.#fleet.load === 0) return undefined;
-    const used = new Set([...schedule.values()].map(({ worker }) => worker));
     const isOtherSure = this.#fleet
       .freeWorkers()
-      .some(({ id, holders }) => holders === 0 && !used.has(id));
+      .some(({ id, holders }) => holders === 0 && !workersOf(schedule).includes(id));
     return isOtherSure || !this.#isSliceable(plan) ? undefined : SLICE_MS;
   }
 
@@ -101,13 +104,33 @@ export class Placer {
 }
 
 /**
+ * Small calls avoid workers with bulk work. A bulk call follows the last one, whose keys are cached there,
+ * but does not queue behind one that still runs. `undefined` where no worker has bulk work.
+ */
+function preferredOf(
+  free: readonly WorkerBelief[],
+  isBulk: boolean,
+  nowUs: number,
+): ReadonlySet<WorkerId> | undefined {
+  if (!free.some((worker) => hasBulkWork(worker, nowUs))) return undefined;
+  const fitting = free.filter(
+    (worker) => worker.bulkAttempts === 0 && hasBulkWork(worker, nowUs) === isBulk,
+  );
+  return new Set(fitting.map(({ id }) => id));
+}
+
+/**
  * One that is sure to stay free, and has most to do already: the others are for calls that compute. Of
  * equals one that was there before the pool grew, the last of them, as the first is where a DAG lands on a
  * quiet cluster, and has its keys; else the one where most functions are warm, so that short calls do not
  * have to begin anew with every worker that joins.
  */
-const sparedOf = (free: readonly WorkerBelief[], fleet: Fleet): WorkerId | undefined => {
-  const sure = free.filter(({ holders }) => holders === 0);
+const sparedOf = (
+  free: readonly WorkerBelief[],
+  fleet: Fleet,
+  nowUs: number,
+): WorkerId | undefined => {
+  const sure = free.filter((worker) => worker.holders === 0 && !hasBulkWork(worker, nowUs));
   const all = sure.length > 0 ? sure : free;
   return all
     .toReversed()

@@ -3,17 +3,16 @@
  */
 import { encodeSessionToken, sessionTokenSteps, type Session } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';
-import { Pieces } from '../ports/pieces.ts';
-import type { Timers } from '../ports/timers.ts';
+import type { Pieces } from '../turns/pieces.ts';
 
 export class Tokens {
   readonly #start: number | undefined;
   readonly #pieces: Pieces;
 
   /** @param start of the cluster */
-  constructor(timers: Timers, start: number | undefined) {
+  constructor(pieces: Pieces, start: number | undefined) {
     this.#start = start;
-    this.#pieces = new Pieces(timers);
+    this.#pieces = pieces;
   }
 
   /** At once, however long it takes. */
@@ -40,9 +39,5 @@ export class Tokens {
       () => undefined,
       () => then(token),
     );
-  }
-
-  close(): void {
-    this.#pieces.close();
   }
 }

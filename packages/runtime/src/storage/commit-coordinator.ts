@@ -4,8 +4,11 @@
  * the answer. After a crash the record is read again and the merges are repeated; they are joins of
  * the same dots, so repeating them changes nothing. When one node owns every key, its atomic batch
  * is the record. The answer that is kept for a request becomes durable in the same batch.
+ *
+ * A large commit takes each of these steps part by part, so that other commits pass in between.
  */
 import {
+  commitIdOf,
   RecentIds,
   type CommitRecord,
   type Failure,
@@ -14,17 +17,15 @@ import {
   type MessageOf,
   type StorageId,
 } from '@stormglass/core';
-import type { Codec } from '../ports/codec.ts';
+import type { Pieces } from '../turns/pieces.ts';
 import type { Ports } from '../ports/ports.ts';
-import type { StoreEntry } from '../ports/store.ts';
 import type { Address } from '../ports/transport.ts';
 import type { AnswerBook } from './answer-book.ts';
-import { Commit } from './commit.ts';
-import { WRITES_PER_TURN_MAX } from '../limits.ts';
+import { Commit, kindRequestOf, type CommitPart } from './commit.ts';
+import type { CommitRecords } from './commit-records.ts';
 import { OwnerLink } from './owner-link.ts';
 import { RequestTurns } from './request-turns.ts';
-import { RECORD_PREFIX } from './store-key.ts';
-import type { KindRequest, Merge, MergeRequest } from './storage-requests.ts';
+import type { KindRequest, Merge } from './storage-requests.ts';
 
 export interface CommitCoordinatorOptions {
   readonly address: Address;
@@ -32,11 +33,10 @@ export interface CommitCoordinatorOptions {
   readonly incarnation: number;
   readonly ownerOf: (key: Key) => StorageId;
   readonly ports: Ports;
-  readonly codec: Codec<CommitRecord>;
+  readonly pieces: Pieces;
+  readonly records: CommitRecords;
   readonly answers: AnswerBook;
-  /** Saves all of it in one atomic batch. */
-  readonly saveRecords: (entries: readonly StoreEntry[], durable: () => void) => void;
-  readonly removeRecord: (storeKey: string) => void;
+  readonly writesPerPartMax: number | undefined;
   readonly mergeHere: Merge;
   readonly promiseHere: (
     request: KindRequest,
@@ -44,6 +44,8 @@ export interface CommitCoordinatorOptions {
   ) => void;
   readonly releaseHere: (commit: string) => void;
 }
+
+type Answered = (failure: Failure | undefined) => void;
 
 /** More than are refused while a message that was sent twice is on its way. */
 const REFUSALS_MAX = 1_000;
@@ -58,10 +60,7 @@ export class CommitCoordinator {
   /** The last ones; what follows one that is not among them is asked for again without it. */
   readonly #made = new RecentIds(MADE_MAX);
   readonly #turns = new RequestTurns();
-  /** Parts of large commits that wait for their turn. */
-  readonly #waiting: (() => void)[] = [];
   #whenIdle: (() => void)[] = [];
-  #isClosed = false;
 
   constructor(options: CommitCoordinatorOptions) {
     this.#options = options;
@@ -70,18 +69,12 @@ export class CommitCoordinator {
   }
 
   commit(message: MessageOf<'storage.commit'>): void {
-    if (message.writes.length <= WRITES_PER_TURN_MAX) this.#commit(message);
-    else this.#later(() => this.#commit(message));
-  }
-
-  #commit(message: MessageOf<'storage.commit'>): void {
     const { invocation, attempt, ordinal, writes, trace, kept, follows } = message;
     if (follows?.every((id) => this.#underWay.has(id) || this.#made.has(id)) === false) return;
     const record = { invocation, attempt, ordinal, writes, identityKey: kept?.identity.key };
-    const { ownerOf } = this.#options;
-    const fresh = new Commit({ record, trace, kept, ownerOf });
-    const known = this.#underWay.get(fresh.id);
-    const commit = known ?? fresh;
+    const { ownerOf, writesPerPartMax } = this.#options;
+    const known = this.#underWay.get(commitIdOf(record));
+    const commit = known ?? new Commit({ record, trace, kept, ownerOf, writesPerPartMax });
     commit.askers.set(message.from, message.request);
     if (known !== undefined) return;
     const refused = this.#refused.get(commit.id);
@@ -95,14 +88,15 @@ export class CommitCoordinator {
   }
 
   /** Goes on with a record found after a restart. Nobody waits for the answer any more. */
-  resume(entry: StoreEntry): void {
-    const record = this.#options.codec.decode(entry.bytes);
-    const { id, ownerOf, promiseHere } = this.#options;
-    const commit = new Commit({ record, trace: false, ownerOf });
+  resume(record: CommitRecord): void {
+    const { id, ownerOf, promiseHere, writesPerPartMax } = this.#options;
+    const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax });
     this.#underWay.set(commit.id, commit);
     const goOn = (): void => {
       // What was promised before the crash holds: nobody has been served since.
-      promiseHere({ commit: commit.id, offers: commit.offersTo(id) }, () => undefined);
+      for (const part of commit.parts) {
+        if (part.owner === id) promiseHere(kindRequestOf(part), () => undefined);
+      }
       this.#mergeAll(commit);
     };
     if (record.identityKey === undefined) goOn();
@@ -132,7 +126,6 @@ export class CommitCoordinator {
   }
 
   close(): void {
-    this.#isClosed = true;
     this.#owners.close();
   }
 
@@ -151,96 +144,82 @@ export class CommitCoordinator {
   #decide(commit: Commit, follows?: readonly string[]): void {
     const { id, mergeHere } = this.#options;
     const kept = commit.kept === undefined ? undefined : this.#options.answers.entryOf(commit.kept);
-    const isAllHere = commit.owners.every((owner) => owner === id);
+    const isAllHere = !commit.isLarge && commit.parts.every(({ owner }) => owner === id);
     if (isAllHere) {
       const records = kept === undefined ? [] : [kept.entry];
       const isVoid = follows && (() => follows.some((one) => this.#refused.has(one)));
-      mergeHere({ ...commit.mergeAt(id), records, isVoid }, (_, failure) => {
+      mergeHere({ records, isVoid, ...commit.mergeOf() }, (_, failure) => {
         if (isVoid?.() === true) commit.askers.clear();
         if (failure === undefined && kept !== undefined) this.#options.answers.kept(kept);
         this.#settle(commit, failure);
       });
       return;
     }
-    this.#promiseAll(commit, () => {
-      const bytes = this.#options.codec.encode(commit.record);
-      const record = { key: `${RECORD_PREFIX}${commit.id}`, bytes };
-      this.#options.saveRecords(kept === undefined ? [record] : [record, kept.entry], () => {
+    this.#promiseAll(commit, () =>
+      this.#options.records.save(commit, kept === undefined ? [] : [kept.entry], () => {
         if (kept !== undefined) this.#options.answers.kept(kept);
         this.#mergeAll(commit);
-      });
-    });
+      }),
+    );
   }
 
   #promiseAll(commit: Commit, then: () => void): void {
-    let waitingFor = commit.owners.length;
-    let refused: Failure | undefined;
-    const one = (failure: Failure | undefined): void => {
-      refused ??= failure;
-      waitingFor -= 1;
-      if (waitingFor > 0) return;
-      if (refused === undefined) this.#inTurn(commit, then);
-      else {
-        this.#release(commit);
-        this.#settle(commit, refused);
-      }
+    const { id, promiseHere, releaseHere } = this.#options;
+    const promise = (part: CommitPart, answered: Answered): void => {
+      if (part.owner === id) promiseHere(kindRequestOf(part), answered);
+      else this.#owners.prepare(part.owner, kindRequestOf(part), answered);
     };
-    for (const owner of commit.owners) {
-      this.#inTurn(commit, () => {
-        const request = { commit: commit.id, offers: commit.offersTo(owner) };
-        if (owner === this.#options.id) this.#options.promiseHere(request, one);
-        else this.#owners.prepare(owner, request, one);
-      });
-    }
-  }
-
-  #release(commit: Commit): void {
-    for (const owner of commit.owners) {
-      if (owner === this.#options.id) this.#options.releaseHere(commit.id);
-      else this.#owners.release(owner, commit.id);
-    }
+    this.#askOwners(commit, promise, (refused) => {
+      if (refused === undefined) {
+        then();
+        return;
+      }
+      for (const part of commit.parts) {
+        if (part.owner === id) releaseHere(part.id);
+        else this.#owners.release(part.owner, part.id);
+      }
+      this.#settle(commit, refused);
+    });
   }
 
   #mergeAll(commit: Commit): void {
-    let waitingFor = commit.owners.length;
-    const one = (failure: Failure | undefined): void => {
-      commit.failure ??= failure;
-      waitingFor -= 1;
-      if (waitingFor > 0) return;
-      this.#options.removeRecord(`${RECORD_PREFIX}${commit.id}`);
-      this.#inTurn(commit, () => this.#settle(commit, commit.failure));
+    const { id, mergeHere, records } = this.#options;
+    const merge = (part: CommitPart, answered: Answered): void => {
+      if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => answered(failure));
+      else this.#owners.merge(part.owner, commit.mergeOf(part), answered);
     };
-    for (const owner of commit.owners) {
-      this.#inTurn(commit, () => {
-        const request: MergeRequest = commit.mergeAt(owner);
-        if (owner === this.#options.id) {
-          this.#options.mergeHere(request, (_, failure) => one(failure));
-        } else this.#owners.merge(owner, request, one);
-      });
-    }
-    if (commit.owners.length === 0) this.#settle(commit);
-  }
-
-  /** At once, unless the commit is so large that others should have a turn first. */
-  #inTurn(commit: Commit, action: () => void): void {
-    if (commit.isLarge) this.#later(action);
-    else action();
-  }
-
-  /** Each in a turn of its own. */
-  #later(action: () => void): void {
-    this.#waiting.push(action);
-    if (this.#waiting.length === 1) this.#nextTurn();
-  }
-
-  #nextTurn(): void {
-    this.#options.ports.timers.after(0, () => {
-      if (this.#isClosed) return;
-      const [action] = this.#waiting;
-      action?.();
-      this.#waiting.shift();
-      if (this.#waiting.length > 0) this.#nextTurn();
+    this.#askOwners(commit, merge, (failure) => {
+      records.remove(commit.id);
+      this.#settle(commit, failure);
     });
+  }
+
+  /**
+   * Asks about every part: all at once, or for a large commit each in a later turn than the answer to the
+   * one before. `done` gets the first failure when all have answered.
+   */
+  #askOwners(
+    { parts, isLarge }: Commit,
+    ask: (part: CommitPart, answered: Answered) => void,
+    done: Answered,
+  ): void {
+    let answers = 0;
+    let firstFailure: Failure | undefined;
+    const askNextLater = (): void => {
+      this.#options.pieces.later(() => {
+        const next = parts[answers];
+        if (next === undefined) done(firstFailure);
+        else ask(next, answered);
+      });
+    };
+    const answered: Answered = (failure) => {
+      firstFailure ??= failure;
+      answers += 1;
+      if (isLarge) askNextLater();
+      else if (answers === parts.length) done(firstFailure);
+    };
+    if (isLarge || parts.length === 0) askNextLater();
+    else for (const part of parts) ask(part, answered);
   }
 
   #noteRefusal(id: string, failure: Failure): void {

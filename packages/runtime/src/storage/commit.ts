@@ -6,71 +6,79 @@ import {
   versionOf,
   wholeOf,
   type CommitRecord,
-  type Failure,
   type KeptAnswer,
   type Key,
-  type KindOffer,
   type StorageId,
 } from '@stormglass/core';
-import { WRITES_PER_TURN_MAX } from '../limits.ts';
 import type { Address } from '../ports/transport.ts';
-import type { MergeRequest } from './storage-requests.ts';
+import { partsOfWrites, type Writes } from '../turns/write-parts.ts';
+import type { KindRequest, MergeRequest } from './storage-requests.ts';
 
 export interface CommitOptions {
   readonly record: CommitRecord;
   readonly trace: boolean;
   readonly kept?: KeptAnswer | undefined;
   readonly ownerOf: (key: Key) => StorageId;
+  readonly writesPerPartMax: number | undefined;
+}
+
+/** Writes that one owner promises to take, and later merges, in one step. */
+export interface CommitPart {
+  /** Names the promise at its owner. */
+  readonly id: string;
+  readonly owner: StorageId;
+  readonly writes: Writes;
 }
 
 export class Commit {
   readonly record: CommitRecord;
   readonly id: string;
   readonly kept: KeptAnswer | undefined;
-  /** Of the keys, each once. */
-  readonly owners: readonly StorageId[];
+  /** One for each owner of a key, and more where that would be too much for a turn. */
+  readonly parts: readonly CommitPart[];
+  /** Too much for one turn: its parts are taken one after the other. */
+  readonly isLarge: boolean;
   /** Who waits for the answer, and the number of the last request. */
   readonly askers = new Map<Address, number>();
-  failure: Failure | undefined;
-  readonly #writes = new Map<StorageId, CommitRecord['writes']>();
   readonly #trace: boolean;
 
-  constructor({ record, trace, kept, ownerOf }: CommitOptions) {
+  constructor({ record, trace, kept, ownerOf, writesPerPartMax }: CommitOptions) {
     this.record = record;
     this.id = commitIdOf(record);
     this.kept = kept;
-    for (const write of record.writes) {
-      const owner = ownerOf(write[0]);
-      const others = this.#writes.get(owner);
-      if (others === undefined) this.#writes.set(owner, [write]);
-      else others.push(write);
+    this.isLarge =
+      record.writes.length > 1 && partsOfWrites(record.writes, writesPerPartMax).length > 1;
+    const parts: CommitPart[] = [];
+    for (const [owner, owned] of Map.groupBy(record.writes, ([key]) => ownerOf(key))) {
+      if (!this.isLarge) parts.push({ id: this.id, owner, writes: owned });
+      else {
+        for (const writes of partsOfWrites(owned, writesPerPartMax)) {
+          parts.push({ id: `${this.id}/${parts.length}`, owner, writes });
+        }
+      }
     }
-    this.owners = [...this.#writes.keys()];
+    this.parts = parts;
     this.#trace = trace;
   }
 
-  /** Its parts take so long that others get a turn in between. */
-  get isLarge(): boolean {
-    return this.record.writes.length > WRITES_PER_TURN_MAX;
-  }
-
-  /** What its owner has to promise. */
-  offersTo(owner: StorageId): readonly KindOffer[] {
-    const mine = this.#writes.get(owner) ?? [];
-    return mine.map(([key, capsule]) => {
-      const { kind, tombstones } = capsule;
-      const deleted = tombstones && wholeOf(tombstones);
-      return { key, kind, version: versionOf(capsule), deleted };
-    });
-  }
-
-  mergeAt(owner: StorageId): MergeRequest {
+  /** @param part `undefined` for all writes at once, without a promise before */
+  mergeOf(part?: CommitPart): MergeRequest {
     return {
       space: 'user',
-      writes: this.#writes.get(owner) ?? [],
+      writes: (part ?? this.record).writes,
       invocation: this.record.invocation,
-      commit: this.owners.length > 1 ? this.id : undefined,
+      commit: part?.id,
       trace: this.#trace,
     };
   }
 }
+
+/** What the owner of a part has to promise. */
+export const kindRequestOf = ({ id, writes }: CommitPart): KindRequest => ({
+  commit: id,
+  offers: writes.map(([key, capsule]) => {
+    const { kind, tombstones } = capsule;
+    const deleted = tombstones && wholeOf(tombstones);
+    return { key, kind, version: versionOf(capsule), deleted };
+  }),
+});

@@ -17,6 +17,20 @@ interface Point {
   readonly node: StorageId;
 }
 
+const ASCII_MAX = 0x7f;
+const asciiBytes = new Uint8Array(256);
+
+/** The library allocates the UTF-8 of a text, which takes longer than the hash. Most keys need none. */
+function positionOf(text: string): number {
+  if (text.length > asciiBytes.length) return murmurhash.v3(text);
+  for (let at = 0; at < text.length; at += 1) {
+    const code = text.charCodeAt(at);
+    if (code > ASCII_MAX) return murmurhash.v3(text);
+    asciiBytes[at] = code;
+  }
+  return murmurhash.v3(asciiBytes.subarray(0, text.length));
+}
+
 export class HashRing implements Ownership {
   readonly nodes: readonly StorageId[];
   readonly #points: readonly Point[];
@@ -47,7 +61,7 @@ export class HashRing implements Ownership {
   }
 
   #computeOwner(space: Space, key: Key): StorageId {
-    const position = murmurhash.v3(`${space}:${key}`);
+    const position = positionOf(`${space}:${key}`);
     let low = 0;
     let high = this.#points.length;
     while (low < high) {

@@ -7,6 +7,9 @@ import { assert, must, spaces, type Key, type Space } from '@stormglass/core';
 /** Starts every commit record; no space begins with it. */
 export const RECORD_PREFIX = '!commit/';
 
+/** Starts every part of the record of a large commit. */
+export const RECORD_PART_PREFIX = '!commit-part/';
+
 /** Starts every kept answer; no space begins with it. */
 export const ANSWER_PREFIX = '!answer/';
 

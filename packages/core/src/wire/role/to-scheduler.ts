@@ -30,6 +30,13 @@ export const schedulerSession = z.object({
   session,
 });
 
+/** A call has touched so many keys or bytes that small calls are better placed elsewhere. A hint. */
+const schedulerBulk = z.object({
+  type: z.literal('scheduler.bulk'),
+  ...ofAttempt,
+  worker: z.string(),
+});
+
 /** A function failed: the invocation fails. `touched` are the caches that hold pins for the attempt. */
 export const schedulerFailed = z.object({
   type: z.literal('scheduler.failed'),
@@ -163,6 +170,7 @@ export const toScheduler = [
   schedulerAttempts,
   schedulerSink,
   schedulerSession,
+  schedulerBulk,
   schedulerFailed,
   schedulerRestart,
   schedulerFlush,

@@ -5,6 +5,7 @@ import * as z from 'zod';
 import type { Dependencies } from '../../causality/dependencies.ts';
 import type { VectorClock } from '../../clock/vector-clock.ts';
 import type { Capsule, RegisterWrite } from '../../lattice/capsule.ts';
+import { nested } from './compiled-schema.ts';
 
 export function isVectorClock(value: unknown): value is VectorClock {
   if (!(value instanceof Map)) return false;
@@ -72,7 +73,7 @@ function isPlainRegister(value: unknown): value is Capsule {
 }
 
 const metadata = { epoch: z.number(), clock: vectorClock, dependencies };
-const afterDelete = { tombstones: z.lazy(() => z.array(capsule)).optional() };
+const afterDelete = { tombstones: z.array(nested((): z.ZodType<Capsule> => capsule)).optional() };
 
 const anyCapsule: z.ZodType<Capsule> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('register'), writes: z.array(registerWrite), ...afterDelete }),

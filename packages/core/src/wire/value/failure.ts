@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import type { Failure, ThrownError } from '../../failure.ts';
 import { problemTypes, type ProblemType } from '../http/problem.ts';
+import { nested } from './compiled-schema.ts';
 
 const isProblemType = (text: unknown): text is ProblemType =>
   typeof text === 'string' && Object.hasOwn(problemTypes, text);
@@ -15,12 +16,8 @@ const thrownError: z.ZodType<ThrownError> = z.object({
   line: z.number().optional(),
   column: z.number().optional(),
   code: z.string().optional(),
-  get cause() {
-    return thrownError.optional();
-  },
-  get errors() {
-    return z.array(thrownError).optional();
-  },
+  cause: nested(() => thrownError).optional(),
+  errors: z.array(nested(() => thrownError)).optional(),
 });
 
 export const failure: z.ZodType<Failure> = z.object({

@@ -4,12 +4,13 @@
 import * as z from 'zod';
 import { countOf, type VectorClock } from '../../clock/vector-clock.ts';
 import type { WriterId } from '../../ids.ts';
+import { setOwn } from '../../set-own.ts';
 
 export const versionVector = z.record(z.string(), z.number());
 export type VersionVector = Readonly<Record<string, number>>;
 
 export function toVersionVector(clock: VectorClock): VersionVector {
-  if (clock.size < 2) return vectorOf(clock, [...clock.keys()]);
+  if (clock.size < 2) return vectorOf(clock, clock.keys());
   const known = vectors.get(clock);
   if (known !== undefined) return known;
   const vector = vectorOf(clock, [...clock.keys()].toSorted());
@@ -21,22 +22,21 @@ export function toVersionVector(clock: VectorClock): VersionVector {
 const vectors = new WeakMap<VectorClock, VersionVector>();
 
 /** @param writers of the clock, sorted */
-function vectorOf(clock: VectorClock, writers: readonly WriterId[]): VersionVector {
+function vectorOf(clock: VectorClock, writers: Iterable<WriterId>): VersionVector {
   const vector: Record<string, number> = {};
-  for (const writer of writers) {
-    // Assigning this one would set the prototype.
-    if (writer === '__proto__') return fromSorted(writers, clock);
-    vector[writer] = countOf(clock, writer);
-  }
+  for (const writer of writers) setOwn(vector, writer, countOf(clock, writer));
   return vector;
 }
-
-const fromSorted = (writers: readonly WriterId[], clock: VectorClock): VersionVector =>
-  Object.fromEntries(writers.map((writer) => [writer, countOf(clock, writer)]));
 
 export const versionVectors = z.record(z.string(), versionVector);
 /** Key → version vector, as dependencies appear in public. */
 export type VersionVectors = Readonly<Record<string, VersionVector>>;
 
-export const toVersionVectors = (clocks: ReadonlyMap<string, VectorClock>): VersionVectors =>
-  Object.fromEntries([...clocks].map(([key, clock]) => [key, toVersionVector(clock)]));
+export function toVersionVectors(clocks: ReadonlyMap<string, VectorClock>): VersionVectors {
+  if (clocks.size === 0) return {};
+  // Without a prototype V8 starts it as a dictionary, and makes no hidden class for each key.
+  const byKey: Record<string, VersionVector> = Object.create(null);
+  for (const [key, clock] of clocks) byKey[key] = toVersionVector(clock);
+  Object.setPrototypeOf(byKey, Object.prototype);
+  return byKey;
+}

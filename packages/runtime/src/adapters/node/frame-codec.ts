@@ -61,10 +61,23 @@ export class FrameEncoder {
       return bytes;
     } catch (cause) {
       // The structures of this frame are noted here, but the other end will never hear of them.
-      this.#packr = new Packr(codecOptions());
-      this.#isNewDictionary = true;
+      this.#startAnew();
       throw cause;
     }
+  }
+
+  /** Frames that are sent all or not at all, and share the limit of one. Throws as {@link encode} does. */
+  encodeTogether(frames: readonly unknown[]): readonly Buffer[] {
+    const encoded = frames.map((frame) => this.encode(frame));
+    const bytes = encoded.reduce((sum, { length }) => sum + length, 0);
+    if (bytes <= this.#bytesMax) return encoded;
+    this.#startAnew();
+    throw new FrameTooLarge(bytes, this.#bytesMax);
+  }
+
+  #startAnew(): void {
+    this.#packr = new Packr(codecOptions());
+    this.#isNewDictionary = true;
   }
 }
 
@@ -72,10 +85,9 @@ export class FrameEncoder {
 export class FrameDecoder {
   readonly #bytesMax: number;
   #unpackr = new Unpackr(codecOptions());
-  #chunks: Buffer[] = [];
-  #length = 0;
-  /** Bytes that have to be here before there is anything to do. */
-  #needed = HEADER_BYTES;
+  /** Room for the frame, or the header, that has come in part. Each chunk is copied as it comes. */
+  #partial: Buffer | undefined;
+  #partialLength = 0;
 
   constructor(bytesMax = FRAME_BYTES_MAX) {
     this.#bytesMax = bytesMax;
@@ -87,13 +99,23 @@ export class FrameDecoder {
    * to the chunk.
    */
   decode(chunk: Buffer): unknown[] {
-    this.#chunks.push(chunk);
-    this.#length += chunk.length;
     const frames: unknown[] = [];
-    if (this.#length < this.#needed) return frames;
-    const bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks, this.#length);
+    let rest = chunk;
+    while (this.#partial !== undefined) {
+      const copied = rest.copy(this.#partial, this.#partialLength);
+      this.#partialLength += copied;
+      if (this.#partialLength < this.#partial.length) return frames;
+      rest = rest.subarray(copied);
+      this.#decodeInto(frames, this.#partial);
+    }
+    this.#decodeInto(frames, rest);
+    return frames;
+  }
+
+  /** @param bytes begin with a header; what follows the last whole frame is kept */
+  #decodeInto(frames: unknown[], bytes: Buffer): void {
     let position = 0;
-    this.#needed = HEADER_BYTES;
+    let needed = HEADER_BYTES;
     while (bytes.length - position >= HEADER_BYTES) {
       const header = bytes.readUInt32BE(position);
       const isNewDictionary = header >= NEW_DICTIONARY;
@@ -101,16 +123,14 @@ export class FrameDecoder {
       if (length > this.#bytesMax) throw new FrameTooLarge(length, this.#bytesMax);
       const end = position + HEADER_BYTES + length;
       if (end > bytes.length) {
-        this.#needed = HEADER_BYTES + length;
+        needed += length;
         break;
       }
       if (isNewDictionary) this.#unpackr = new Unpackr(codecOptions());
       frames.push(this.#unpackr.unpack(bytes.subarray(position + HEADER_BYTES, end)));
       position = end;
     }
-    // A copy, so that a few bytes do not keep a large chunk alive.
-    this.#chunks = position === bytes.length ? [] : [Buffer.from(bytes.subarray(position))];
-    this.#length = bytes.length - position;
-    return frames;
+    this.#partial = position === bytes.length ? undefined : Buffer.allocUnsafe(needed);
+    this.#partialLength = this.#partial === undefined ? 0 : bytes.copy(this.#partial, 0, position);
   }
 }

@@ -25,9 +25,8 @@ export function failureOfRefused(frame: LinkFrame, cause: unknown): RoleMessage 
       type: 'value-too-large',
       node,
       detail:
-        `What ${node} hands on, with all that the invocation has written and not flushed, is ` +
-        `${megabytes} MB; it may be ${FRAME_BYTES_MAX / MEGABYTE} MB. Flush in between, or write in ` +
-        'several invocations.',
+        `What ${node} hands on, with all that the invocation has written, is ` +
+        `${megabytes} MB; it may be ${FRAME_BYTES_MAX / MEGABYTE} MB. Write in several invocations.`,
     },
   };
 }

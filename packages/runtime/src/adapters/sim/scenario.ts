@@ -93,6 +93,11 @@ export interface Scenario {
   readonly attemptLeaseMs?: number | undefined;
   /** How often caches register; as in production where it is left out. */
   readonly pace?: RegistrationPace | undefined;
+  /**
+   * How many keys are handled in one turn; as in production where it is left out. With 1, small programs
+   * take the paths of calls that touch thousands of keys.
+   */
+  readonly writesPerPartMax?: number | undefined;
 }
 
 /** One process for each of these besides the workers and the storage nodes. */

@@ -53,6 +53,7 @@ export class SimStorage {
       answerCodec: world.codecs.answer,
       ring,
       strategies: planted?.strategies,
+      writesPerPartMax: scenario.writesPerPartMax,
       pace: world.scenario.pace,
       onStoreFailure: (cause) => {
         throw cause;

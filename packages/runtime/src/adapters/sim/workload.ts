@@ -79,6 +79,7 @@ export function drawScenario(
     crashDetectionUs: { min: 100, max: 10_000 },
     faults,
     ...drawOne(random.fork('pace'), paces),
+    ...drawOne(random.fork('parts'), partSizes),
     attemptLeaseMs: ATTEMPT_LEASE_MS,
   };
 }
@@ -212,3 +213,5 @@ const additionsOf = (step: InvokeStep): number =>
     const plan = given.get('plan');
     return sum + (plan !== undefined && 'value' in plan ? additionsIn(plan.value) : 0);
   }, 0);
+
+const partSizes: readonly Pick<Scenario, 'writesPerPartMax'>[] = [{}, {}, { writesPerPartMax: 1 }];

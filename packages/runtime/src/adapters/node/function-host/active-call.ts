@@ -19,7 +19,7 @@ const LOG_LINES_MAX = 1_000;
  * A function whose requests are all answered at once never leaves its isolate. After so long, and so
  * many, an answer waits for the next turn, so that messages, events and other calls have theirs.
  */
-const ENTRY_MS_MAX = 50;
+const ENTRY_MS_MAX = 10;
 const ENTRY_REQUESTS_MIN = 100;
 
 const levels = ['debug', 'info', 'warn', 'error'] as const;

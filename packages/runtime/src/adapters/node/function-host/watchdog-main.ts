@@ -18,6 +18,8 @@ const COMPUTING_MS = 20;
 const BUSY_REPORT_MS = 250;
 /** otherwise a sign of life is enough. */
 const IDLE_REPORT_MS = 1_000;
+/** A call that leaves its isolate between polls gives others turns; it is reported after this long. */
+const COMPUTING_IN_TURNS_MS = 2_000;
 const PARENT_POLL_MS = 250;
 /**
  * An open entry computes; a thread that sleeps this long inside one is where V8 parks it after a
@@ -62,7 +64,10 @@ function tell(fd: number, thread: ThreadReport): void {
 class ThreadTeller {
   readonly #memory: SharedArrayBuffer;
   readonly #fd: number;
-  #open = { callId: '', functionName: '', sinceMs: 0, sinceCpuMs: 0 };
+  #open = { callId: '', functionName: '', sinceMs: 0 };
+  #entry = { number: 0, sinceMs: 0, sinceCpuMs: 0 };
+  /** The open call has kept the thread in one entry. */
+  #hasKeptThread = false;
   #lastNumber: number;
   #isComputing = false;
   #toldAtMs = -Infinity;
@@ -76,13 +81,13 @@ class ThreadTeller {
   look(entry: WatchedEntry | undefined, nowMs: number): void {
     if (entry === undefined || entry.callId !== this.#open.callId) {
       const { callId, functionName } = entry ?? { callId: '', functionName: '' };
-      this.#open = { callId, functionName, sinceMs: nowMs, sinceCpuMs: mainThreadCpuMs() };
+      this.#open = { callId, functionName, sinceMs: nowMs };
+      this.#hasKeptThread = false;
     }
-    const { callId, functionName, sinceMs, sinceCpuMs } = this.#open;
+    const { callId, functionName, sinceMs } = this.#open;
     const forMs = nowMs - sinceMs;
-    // A short call waits for the CPU on a crowded machine; more workers would make that longer.
-    const isComputing =
-      callId !== '' && forMs >= COMPUTING_MS && mainThreadCpuMs() - sinceCpuMs >= COMPUTING_MS;
+    this.#hasKeptThread ||= entry !== undefined && this.#keepsThread(entry, nowMs);
+    const isComputing = this.#hasKeptThread || forMs >= COMPUTING_IN_TURNS_MS;
     const number = entryNumber(this.#memory);
     const hasEntered = number !== this.#lastNumber || entry !== undefined;
     const isDue = nowMs - this.#toldAtMs >= BUSY_REPORT_MS;
@@ -95,6 +100,15 @@ class ThreadTeller {
     this.#lastNumber = number;
     const computing = isComputing ? { call: callId, function: functionName, forMs } : undefined;
     tell(this.#fd, { type: 'thread', isBusy, computing });
+  }
+
+  #keepsThread({ number }: WatchedEntry, nowMs: number): boolean {
+    if (number !== this.#entry.number) {
+      this.#entry = { number, sinceMs: nowMs, sinceCpuMs: mainThreadCpuMs() };
+    }
+    const { sinceMs, sinceCpuMs } = this.#entry;
+    // A short call waits for the CPU on a crowded machine; more workers would make that longer.
+    return nowMs - sinceMs >= COMPUTING_MS && mainThreadCpuMs() - sinceCpuMs >= COMPUTING_MS;
   }
 }
 

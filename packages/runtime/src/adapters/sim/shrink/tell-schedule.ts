@@ -102,7 +102,14 @@ const tellAction = (action: unknown): string =>
 function tellWorld(scenario: Scenario): readonly string[] {
   const { network, diskUs, functionStartUs, crashDetectionUs, pace, workers } = scenario;
   const calm = CALM_SCENARIO;
-  const given = { ...network, diskUs, functionStartUs, crashDetectionUs, pace };
+  const given = {
+    ...network,
+    diskUs,
+    functionStartUs,
+    crashDetectionUs,
+    pace,
+    writesPerPartMax: scenario.writesPerPartMax,
+  };
   const usual = new Map<string, unknown>(
     Object.entries({
       ...calm.network,

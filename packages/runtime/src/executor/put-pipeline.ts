@@ -1,0 +1,66 @@
+/**
+ * Pipelines the puts of a call that writes very many keys. At the causal levels the first put of a key that
+ * the cache does not hold waits for storage; ten thousand such round trips in a row take seconds. So the
+ * function goes on at once, the key is prefetched, and the put waits in a queue. Everything else that the
+ * call asks waits behind it, so requests still take effect in their order.
+ */
+import type { Failure } from '@stormglass/core';
+import { FETCHES_AT_ONCE_MAX } from '../limits.ts';
+
+/** Calls `next` when the following step may begin, with the failure of a put that was refused. */
+type Step = (next: (failure?: Failure) => void) => void;
+
+export class PutPipeline {
+  /** Of the first put that was refused after its function had gone on. */
+  failure: Failure | undefined;
+  /** The function has returned: it cannot hear of any refused write any more. */
+  hasReturned = false;
+  readonly #steps: Step[] = [];
+  #isStepOpen = false;
+  #isRunning = false;
+
+  /** The function has to wait for its next put, or the queue would grow without a bound. */
+  get isFull(): boolean {
+    return this.#steps.length >= FETCHES_AT_ONCE_MAX;
+  }
+
+  get isEmpty(): boolean {
+    return !this.#isStepOpen && this.#steps.length === 0;
+  }
+
+  add(step: Step): void {
+    this.#steps.push(step);
+    this.#run();
+  }
+
+  /** Runs `action` when all puts before it are written; what follows does not wait for it. */
+  afterPuts(action: () => void): void {
+    if (this.isEmpty) action();
+    else {
+      this.add((next) => {
+        action();
+        next();
+      });
+    }
+  }
+
+  /** The call is over. */
+  clear(): void {
+    this.#steps.length = 0;
+  }
+
+  /** A loop, because most steps end at once and recursion would exhaust the stack. */
+  #run(): void {
+    if (this.#isRunning) return;
+    this.#isRunning = true;
+    while (!this.#isStepOpen && this.#steps.length > 0) {
+      this.#isStepOpen = true;
+      this.#steps.shift()?.((failure) => {
+        this.failure ??= failure;
+        this.#isStepOpen = false;
+        this.#run();
+      });
+    }
+    this.#isRunning = false;
+  }
+}

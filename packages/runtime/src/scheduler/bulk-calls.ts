@@ -1,0 +1,77 @@
+/**
+ * Tracks the workers that run bulk calls: calls that touch very many keys or bytes. Some of their steps
+ * cannot be cut short (copying a value into an isolate, admitting a commit to the causal cut), so placement
+ * keeps small calls away from these workers, and sends the next bulk call there.
+ */
+import type { WorkerId } from '@stormglass/core';
+import { BULK_AFTERMATH_MS, BULK_BYTES_MIN, BULK_KEYS_MIN } from '../limits.ts';
+import type { Clock } from '../ports/clock.ts';
+import type { Fleet, WorkerBelief } from './fleet.ts';
+import { workersOf, type Invocation } from './invocation.ts';
+import type { Plan } from './plan.ts';
+
+interface BulkAttempt {
+  readonly workers: Set<WorkerBelief>;
+  /** False while only an earlier invocation of its plan suggests it. */
+  isConfirmed: boolean;
+}
+
+export class BulkCalls {
+  readonly #fleet: Fleet;
+  readonly #clock: Clock;
+  readonly #attempts = new Map<Invocation, BulkAttempt>();
+  /** Plans whose last attempt made a bulk call. */
+  readonly #plans = new WeakSet<Plan>();
+
+  constructor(fleet: Fleet, clock: Clock) {
+    this.#fleet = fleet;
+    this.#clock = clock;
+  }
+
+  isExpected(invocation: Invocation): boolean {
+    return this.#plans.has(invocation.plan) || hasLargeInput(invocation);
+  }
+
+  /** For an attempt that is expected to make a bulk call. */
+  onPlaced(invocation: Invocation): void {
+    this.#mark(invocation, workersOf(invocation.schedule));
+  }
+
+  onReported(invocation: Invocation, worker: WorkerId): void {
+    this.#mark(invocation, [worker]).isConfirmed = true;
+    this.#plans.add(invocation.plan);
+  }
+
+  onEnded(invocation: Invocation): void {
+    const attempt = this.#attempts.get(invocation);
+    if (attempt === undefined) return;
+    this.#attempts.delete(invocation);
+    if (!attempt.isConfirmed) this.#plans.delete(invocation.plan);
+    for (const worker of attempt.workers) {
+      worker.bulkAttempts -= 1;
+      if (attempt.isConfirmed) worker.bulkUntilUs = this.#clock.nowUs() + BULK_AFTERMATH_MS * 1_000;
+    }
+  }
+
+  #mark(invocation: Invocation, workers: readonly WorkerId[]): BulkAttempt {
+    const attempt = this.#attempts.get(invocation) ?? { workers: new Set(), isConfirmed: false };
+    this.#attempts.set(invocation, attempt);
+    for (const id of workers) {
+      const worker = this.#fleet.worker(id);
+      if (worker === undefined || attempt.workers.has(worker)) continue;
+      attempt.workers.add(worker);
+      worker.bulkAttempts += 1;
+    }
+    return attempt;
+  }
+}
+
+function hasLargeInput({ request, token }: Invocation): boolean {
+  let bytes = 0;
+  for (const parameters of request.arguments.values()) {
+    for (const argument of parameters.values()) {
+      if (!('ref' in argument)) bytes += argument.value.length;
+    }
+  }
+  return bytes >= BULK_BYTES_MIN || (token?.past.size ?? 0) >= BULK_KEYS_MIN;
+}

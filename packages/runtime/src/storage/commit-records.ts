@@ -1,0 +1,117 @@
+/**
+ * The record of a commit on the disk. A large one is saved in parts, with the saves of other commits in
+ * between, and then a head that counts the parts. The head decides: parts without one are dropped.
+ */
+import {
+  commitIdOf,
+  dependencyPlacesOf,
+  must,
+  NO_DEPENDENCIES,
+  withDependencies,
+  type CommitRecord,
+  type Dependencies,
+} from '@stormglass/core';
+import type { Codec } from '../ports/codec.ts';
+import type { Store, StoreEntry } from '../ports/store.ts';
+import type { Writes } from '../turns/write-parts.ts';
+import type { Commit } from './commit.ts';
+import { RECORD_PART_PREFIX, RECORD_PREFIX } from './store-key.ts';
+
+export interface CommitRecordsOptions {
+  readonly store: Store;
+  readonly codec: Codec<CommitRecord>;
+  /** Saves all entries in one atomic batch. */
+  readonly save: (entries: readonly StoreEntry[], durable: () => void) => void;
+  readonly failed: (cause: unknown) => void;
+}
+
+export class CommitRecords {
+  readonly #options: CommitRecordsOptions;
+  /** Commit → how many parts of it are on the disk. */
+  readonly #partCounts = new Map<string, number>();
+  #lastRemoval: Promise<void> = Promise.resolve();
+
+  constructor(options: CommitRecordsOptions) {
+    this.#options = options;
+  }
+
+  /** @param beside entries that become durable at the same moment as the commit */
+  save(commit: Commit, beside: readonly StoreEntry[], durable: () => void): void {
+    const { codec, save } = this.#options;
+    const { id, record, parts } = commit;
+    const saveHead = (head: CommitRecord): void =>
+      save([{ key: `${RECORD_PREFIX}${id}`, bytes: codec.encode(head) }, ...beside], durable);
+    if (!commit.isLarge) {
+      saveHead(record);
+      return;
+    }
+    this.#partCounts.set(id, parts.length);
+    const dependencies = sharedDependencies(record.writes);
+    const saveFrom = (index: number): void => {
+      const part = parts[index];
+      if (part === undefined) {
+        saveHead({ ...record, writes: [], parts: parts.length, dependencies });
+        return;
+      }
+      const writes = dependencies ? dependingOn(part.writes, NO_DEPENDENCIES) : part.writes;
+      const bytes = codec.encode({ ...record, writes });
+      save([{ key: partKeyOf(id, index), bytes }], () => saveFrom(index + 1));
+    };
+    saveFrom(0);
+  }
+
+  remove(id: string): void {
+    const { store, failed } = this.#options;
+    const partKeys = partKeysOf(id, this.#partCounts.get(id) ?? 0);
+    this.#lastRemoval = store.remove([`${RECORD_PREFIX}${id}`, ...partKeys]).catch(failed);
+    this.#partCounts.delete(id);
+  }
+
+  /** Resolves when what was removed so far has left the disk; the store removes in order. */
+  whenRemoved(): Promise<void> {
+    return this.#lastRemoval;
+  }
+
+  /** The commits that an earlier incarnation had decided and not finished, each with all its writes. */
+  async recover(): Promise<readonly CommitRecord[]> {
+    const { store, codec } = this.#options;
+    const limit = Number.MAX_SAFE_INTEGER;
+    const heads = await store.scan({ prefix: RECORD_PREFIX, limit });
+    const partEntries = await store.scan({ prefix: RECORD_PART_PREFIX, limit });
+    const unclaimed = new Map(partEntries.map(({ key, bytes }) => [key, bytes]));
+    const records = heads.map((head) => {
+      const { parts, dependencies, ...record } = codec.decode(head.bytes);
+      if (parts === undefined) return record;
+      const id = commitIdOf(record);
+      this.#partCounts.set(id, parts);
+      const writes = partKeysOf(id, parts).flatMap((key) => {
+        const bytes = must(unclaimed.get(key), `${key} was saved before its head`);
+        unclaimed.delete(key);
+        return codec.decode(bytes).writes;
+      });
+      return { ...record, writes: dependencies ? dependingOn(writes, dependencies) : writes };
+    });
+    if (unclaimed.size > 0) await store.remove([...unclaimed.keys()]);
+    return records;
+  }
+}
+
+const partKeyOf = (id: string, index: number): string => `${RECORD_PART_PREFIX}${id}/${index}`;
+
+const partKeysOf = (id: string, count: number): readonly string[] =>
+  Array.from({ length: count }, (_, index) => partKeyOf(id, index));
+
+/** The one set that all writes depend on, as they do at the levels that order across keys. */
+function sharedDependencies(writes: Writes): Dependencies | undefined {
+  let shared: Dependencies | undefined;
+  for (const [, capsule] of writes) {
+    for (const dependencies of dependencyPlacesOf(capsule)) {
+      shared ??= dependencies;
+      if (dependencies !== shared) return undefined;
+    }
+  }
+  return shared;
+}
+
+const dependingOn = (writes: Writes, dependencies: Dependencies): Writes =>
+  writes.map(([key, capsule]) => [key, withDependencies(capsule, () => dependencies)]);

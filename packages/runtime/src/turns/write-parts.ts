@@ -1,0 +1,28 @@
+/**
+ * Cuts the writes of a large commit into parts, each of which a role or a link handles in one turn.
+ */
+import { encodedBytes, type Capsule, type Key } from '@stormglass/core';
+import { BYTES_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
+
+export type Writes = [Key, Capsule][];
+
+/** In their order. A value is never cut, so a part with one write may be larger than the limit. */
+export function partsOfWrites(
+  writes: Iterable<[Key, Capsule]>,
+  writesPerPartMax = WRITES_PER_TURN_MAX,
+): readonly Writes[] {
+  const parts: Writes[] = [];
+  let partBytes = 0;
+  for (const write of writes) {
+    const bytes = encodedBytes(write[1]);
+    const part = parts.at(-1);
+    partBytes += bytes;
+    if (part !== undefined && part.length < writesPerPartMax && partBytes <= BYTES_PER_TURN_MAX) {
+      part.push(write);
+    } else {
+      parts.push([write]);
+      partBytes = bytes;
+    }
+  }
+  return parts;
+}
