@@ -21,6 +21,7 @@ const functions = {
   square: '(x) => x * x',
   replace: 'async (key, cloud) => { await cloud.put(key, ((await cloud.get(key)) ?? 0) + 1) }',
   compute: '(ms) => { for (const end = Date.now() + ms; Date.now() < end; ); }',
+  poll: 'async (cloud) => { for (;;) await cloud.get("absent") }',
   echo: '(value) => value',
   putMany: `async (from, count, length, cloud) => {
     for (let n = from; n < from + count; n += 1) await cloud.put('key-' + n, 'v'.repeat(length));
@@ -71,6 +72,11 @@ const loads: readonly Load[] = [
       atOnce(4, () =>
         api.invoke('compute', { ms: 1e9 }, { timeoutMs: 6_000 }).catch(expectTimeout),
       ),
+  },
+  {
+    name: 'four endless loops that read',
+    run: ({ api }) =>
+      atOnce(4, () => api.invoke('poll', {}, { timeoutMs: 6_000 }).catch(expectTimeout)),
   },
   { name: 'a call puts 10,000 keys', run: (caller) => repeat(3, () => putKeys(caller, 0)) },
   {

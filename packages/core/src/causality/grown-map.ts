@@ -145,7 +145,7 @@ export class GrownMap<K, V> extends Map<K, V> {
   /** Those set last, in that order: `count` of them, or fewer where too few were set in this store. */
   lastSet(count: number): Map<K, V> {
     const { changes, cells } = this.#store;
-    // Mostly the last changes are of as many keys.
+    // The usual case: no key was set twice among the last `count` changes.
     const changed = new Map<K, V>();
     for (const key of changes.slice(Math.max(0, this.#end - count), this.#end)) {
       const cell = this.#seen(cells.get(key));

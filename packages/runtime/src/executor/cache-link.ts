@@ -31,6 +31,7 @@ export class CacheLink {
   readonly #gets = new Map<number, (got: Got) => void>();
   readonly #writes = new Map<number, (wrote: Wrote) => void>();
   #lastRequest = 0;
+  #lastOfOtherKind: Key | undefined;
 
   constructor(options: {
     readonly transport: Transport;
@@ -76,8 +77,14 @@ export class CacheLink {
     });
   }
 
-  prefetch(key: Key): void {
-    this.#transport.send(this.#cache, { type: 'cache.prefetch', key });
+  /** `isOtherKind`: the cache has said at once that the key holds something that a put cannot replace. */
+  prefetch(key: Key): { readonly isOtherKind: boolean } {
+    this.#transport.send(this.#cache, { type: 'cache.prefetch', from: this.#from, key });
+    return { isOtherKind: this.#lastOfOtherKind === key };
+  }
+
+  onOtherKind({ key }: MessageOf<'cache.other-kind'>): void {
+    this.#lastOfOtherKind = key;
   }
 
   /** The only call of an invocation has returned: others may build on what it has written. */

@@ -22,6 +22,7 @@ import { BULK_BYTES_MIN, BULK_KEYS_MIN, REQUEST_RETRY_MS, WAITED_PUTS_MAX } from
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
+import { Pieces } from '../turns/pieces.ts';
 import type { CacheLink } from './cache-link.ts';
 import type { Messenger } from './messenger.ts';
 import { PutPipeline } from './put-pipeline.ts';
@@ -56,10 +57,12 @@ export class Library {
   readonly #options: LibraryOptions;
   readonly #flushes = new Map<number, Flush>();
   readonly #sleeps = new Map<Call, Set<Cancel>>();
+  readonly #pieces: Pieces;
   #lastFlush = 0;
 
   constructor(options: LibraryOptions) {
     this.#options = options;
+    this.#pieces = new Pieces(options.ports.timers);
   }
 
   onRequest(call: Call, request: LibraryRequest, reply: Reply): void {
@@ -69,7 +72,8 @@ export class Library {
     else {
       pipeline.afterPuts(() => {
         // A flush must not commit half of what the function believes it has written.
-        if (pipeline.failure === undefined) this.#serve(call, request, reply);
+        if (pipeline.failure === undefined || request.operation !== 'flush')
+          this.#serve(call, request, reply);
         else reply(doneOr(pipeline.failure));
       });
     }
@@ -77,16 +81,17 @@ export class Library {
 
   #enqueuePut(call: Call, pipeline: PutPipeline, put: Put, reply: Reply): void {
     const { key, value } = put;
-    const mustWait = pipeline.isFull || value.length > PIPELINED_LENGTH_MAX;
-    this.#options.cache.prefetch(key);
+    const { isOtherKind } = this.#options.cache.prefetch(key);
+    // A refusal that can be foreseen goes to the put itself, where the function can catch it.
+    const mayBeRefused = isOtherKind || call.session.writes.has(key);
+    const mustWait = mayBeRefused || pipeline.isFull || value.length > PIPELINED_LENGTH_MAX;
     pipeline.add((next) =>
-      this.#write(call, key, { operation: 'put', value }, (answer) =>
-        next(answer.status === 'refused' ? answer.failure : undefined),
-      ),
+      this.#write(call, key, { operation: 'put', value }, (answer) => {
+        if (mustWait) reply(answer);
+        next(!mustWait && answer.status === 'refused' ? answer.failure : undefined);
+      }),
     );
-    const answer = (): void => reply(doneOr(pipeline.failure));
-    if (mustWait) pipeline.afterPuts(answer);
-    else answer();
+    if (!mustWait) reply({ status: 'done' });
   }
 
   #put(call: Call, { key, value }: Put, reply: Reply): void {
@@ -95,11 +100,11 @@ export class Library {
     // Puts that the function does not await one by one overlap anyway.
     if (!isAlone || call.writesWaiting === 0) return;
     call.waitedPuts += 1;
-    if (call.waitedPuts === WAITED_PUTS_MAX) call.pipeline = new PutPipeline();
+    if (call.waitedPuts === WAITED_PUTS_MAX) call.pipeline = new PutPipeline(this.#pieces);
   }
 
   /** Tells the scheduler once, when the call turns out to be a bulk call. */
-  #weigh(call: Call, keys: number, bytes: number): void {
+  #reportIfBulk(call: Call, keys: number, bytes: number): void {
     if (call.bulkShare >= 1) return;
     call.bulkShare += keys / BULK_KEYS_MIN + bytes / BULK_BYTES_MIN;
     if (call.bulkShare < 1) return;
@@ -190,6 +195,7 @@ export class Library {
   }
 
   close(): void {
+    this.#pieces.close();
     for (const { cancelRetry } of this.#flushes.values()) cancelRetry();
     for (const sleeps of this.#sleeps.values()) for (const cancel of sleeps) cancel();
   }
@@ -204,7 +210,7 @@ export class Library {
     const trace = call.told?.take('cache.read', keys.length) ?? false;
     const { node, run } = call;
     const asker = { node, session: base, trace, isOnlyCall: run.isOneCall };
-    this.#weigh(call, keys.length, 0);
+    this.#reportIfBulk(call, keys.length, 0);
     this.#options.cache.get(asker, keys, (got) => {
       // Nobody waits for it, and what it adds goes nowhere.
       if (call.run.calls.get(call.node) !== call) return;
@@ -213,7 +219,7 @@ export class Library {
       else if (got.failure !== undefined) reply({ status: 'refused', failure: got.failure });
       else {
         const values = valuesOf(got.found);
-        this.#weigh(
+        this.#reportIfBulk(
           call,
           0,
           values.reduce((bytes, value) => bytes + (value?.length ?? 0), 0),
@@ -228,7 +234,7 @@ export class Library {
     const trace = call.told?.take('cache.write') ?? false;
     const { node, run } = call;
     const asker = { node, session: base, trace, isOnlyCall: run.isOneCall };
-    this.#weigh(call, 1, write.operation === 'put' ? write.value.length : 0);
+    this.#reportIfBulk(call, 1, write.operation === 'put' ? write.value.length : 0);
     call.writesWaiting += 1;
     this.#options.cache.write(asker, { key, write }, (session, failure) => {
       call.writesWaiting -= 1;

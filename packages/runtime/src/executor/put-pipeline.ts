@@ -6,6 +6,9 @@
  */
 import type { Failure } from '@stormglass/core';
 import { FETCHES_AT_ONCE_MAX } from '../limits.ts';
+import type { Pieces } from '../turns/pieces.ts';
+
+const STEPS_PER_TURN_MAX = 100;
 
 /** Calls `next` when the following step may begin, with the failure of a put that was refused. */
 type Step = (next: (failure?: Failure) => void) => void;
@@ -15,21 +18,32 @@ export class PutPipeline {
   failure: Failure | undefined;
   /** The function has returned: it cannot hear of any refused write any more. */
   hasReturned = false;
-  readonly #steps: Step[] = [];
+  readonly #pieces: Pieces;
+  /** A queue of two stacks: `shift` takes linear time on a long array. */
+  #added: Step[] = [];
+  #reversed: Step[] = [];
   #isStepOpen = false;
   #isRunning = false;
 
-  /** The function has to wait for its next put, or the queue would grow without a bound. */
+  constructor(pieces: Pieces) {
+    this.#pieces = pieces;
+  }
+
+  get #length(): number {
+    return this.#added.length + this.#reversed.length;
+  }
+
+  /** The next put is answered only when it is written, which holds back a function that awaits it. */
   get isFull(): boolean {
-    return this.#steps.length >= FETCHES_AT_ONCE_MAX;
+    return this.#length >= FETCHES_AT_ONCE_MAX;
   }
 
   get isEmpty(): boolean {
-    return !this.#isStepOpen && this.#steps.length === 0;
+    return !this.#isStepOpen && this.#length === 0;
   }
 
   add(step: Step): void {
-    this.#steps.push(step);
+    this.#added.push(step);
     this.#run();
   }
 
@@ -46,16 +60,25 @@ export class PutPipeline {
 
   /** The call is over. */
   clear(): void {
-    this.#steps.length = 0;
+    this.#added = [];
+    this.#reversed = [];
   }
 
   /** A loop, because most steps end at once and recursion would exhaust the stack. */
   #run(): void {
     if (this.#isRunning) return;
     this.#isRunning = true;
-    while (!this.#isStepOpen && this.#steps.length > 0) {
+    for (let steps = 0; !this.#isStepOpen && this.#length > 0; steps += 1) {
+      if (steps === STEPS_PER_TURN_MAX) {
+        this.#pieces.later(() => {
+          this.#isRunning = false;
+          this.#run();
+        });
+        return;
+      }
+      if (this.#reversed.length === 0) this.#reversed = this.#added.splice(0).toReversed();
       this.#isStepOpen = true;
-      this.#steps.shift()?.((failure) => {
+      this.#reversed.pop()?.((failure) => {
         this.failure ??= failure;
         this.#isStepOpen = false;
         this.#run();

@@ -5,7 +5,7 @@
  * the same dots, so repeating them changes nothing. When one node owns every key, its atomic batch
  * is the record. The answer that is kept for a request becomes durable in the same batch.
  *
- * A large commit takes each of these steps part by part, so that other commits pass in between.
+ * A large commit always has a record, and takes each step part by part, so that others pass in between.
  */
 import {
   commitIdOf,

@@ -2,18 +2,9 @@
  * The record of a commit on the disk. A large one is saved in parts, with the saves of other commits in
  * between, and then a head that counts the parts. The head decides: parts without one are dropped.
  */
-import {
-  commitIdOf,
-  dependencyPlacesOf,
-  must,
-  NO_DEPENDENCIES,
-  withDependencies,
-  type CommitRecord,
-  type Dependencies,
-} from '@stormglass/core';
+import { commitIdOf, must, partPacker, partUnpacker, type CommitRecord } from '@stormglass/core';
 import type { Codec } from '../ports/codec.ts';
 import type { Store, StoreEntry } from '../ports/store.ts';
-import type { Writes } from '../turns/write-parts.ts';
 import type { Commit } from './commit.ts';
 import { RECORD_PART_PREFIX, RECORD_PREFIX } from './store-key.ts';
 
@@ -46,15 +37,14 @@ export class CommitRecords {
       return;
     }
     this.#partCounts.set(id, parts.length);
-    const dependencies = sharedDependencies(record.writes);
+    const pack = partPacker();
     const saveFrom = (index: number): void => {
       const part = parts[index];
       if (part === undefined) {
-        saveHead({ ...record, writes: [], parts: parts.length, dependencies });
+        saveHead({ ...record, writes: [], parts: parts.length });
         return;
       }
-      const writes = dependencies ? dependingOn(part.writes, NO_DEPENDENCIES) : part.writes;
-      const bytes = codec.encode({ ...record, writes });
+      const bytes = codec.encode({ ...record, ...pack(part.writes) });
       save([{ key: partKeyOf(id, index), bytes }], () => saveFrom(index + 1));
     };
     saveFrom(0);
@@ -80,16 +70,18 @@ export class CommitRecords {
     const partEntries = await store.scan({ prefix: RECORD_PART_PREFIX, limit });
     const unclaimed = new Map(partEntries.map(({ key, bytes }) => [key, bytes]));
     const records = heads.map((head) => {
-      const { parts, dependencies, ...record } = codec.decode(head.bytes);
+      const { parts, ...record } = codec.decode(head.bytes);
       if (parts === undefined) return record;
       const id = commitIdOf(record);
       this.#partCounts.set(id, parts);
+      const unpack = partUnpacker();
       const writes = partKeysOf(id, parts).flatMap((key) => {
         const bytes = must(unclaimed.get(key), `${key} was saved before its head`);
         unclaimed.delete(key);
-        return codec.decode(bytes).writes;
+        const part = codec.decode(bytes);
+        return unpack({ writes: part.writes, growths: must(part.growths, `${key} is a part`) });
       });
-      return { ...record, writes: dependencies ? dependingOn(writes, dependencies) : writes };
+      return { ...record, writes };
     });
     if (unclaimed.size > 0) await store.remove([...unclaimed.keys()]);
     return records;
@@ -100,18 +92,3 @@ const partKeyOf = (id: string, index: number): string => `${RECORD_PART_PREFIX}$
 
 const partKeysOf = (id: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => partKeyOf(id, index));
-
-/** The one set that all writes depend on, as they do at the levels that order across keys. */
-function sharedDependencies(writes: Writes): Dependencies | undefined {
-  let shared: Dependencies | undefined;
-  for (const [, capsule] of writes) {
-    for (const dependencies of dependencyPlacesOf(capsule)) {
-      shared ??= dependencies;
-      if (dependencies !== shared) return undefined;
-    }
-  }
-  return shared;
-}
-
-const dependingOn = (writes: Writes, dependencies: Dependencies): Writes =>
-  writes.map(([key, capsule]) => [key, withDependencies(capsule, () => dependencies)]);

@@ -148,7 +148,11 @@ export const executorProbe = z.object({
   attempt: z.number(),
 });
 
+/** The key of a `cache.prefetch` is held here, and is no register. */
+const cacheOtherKind = z.object({ type: z.literal('cache.other-kind'), key: z.string() });
+
 export const toExecutor = [
+  cacheOtherKind,
   executorStart,
   executorTrigger,
   executorCancel,

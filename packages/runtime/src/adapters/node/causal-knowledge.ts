@@ -81,7 +81,7 @@ export class ToldCauses {
    * What it was not told yet; the caller tells it with the next frame. `undefined` when there is
    * nothing.
    */
-  next(): Causes | undefined {
+  next(): Map<Source, number> | undefined {
     if (this.#revision === this.#knowledge.revision) return undefined;
     this.#revision = this.#knowledge.revision;
     const untold = new Map<Source, number>();

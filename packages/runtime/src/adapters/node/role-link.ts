@@ -21,16 +21,15 @@ export class RoleLink {
     this.socket.send(
       causes === undefined
         ? { type: 'message', to, message }
-        : { type: 'message', to, message, causes: new Map(causes) },
+        : { type: 'message', to, message, causes },
     );
   }
 
   /** @returns how many characters they take */
   sendEvents(first: number, events: readonly TimedEvent[]): number {
     const lines = writeEventLines(events);
-    const frame = { type: 'events' as const, first, count: events.length, lines };
     const causes = this.#told.next();
-    this.socket.send(causes === undefined ? frame : { ...frame, causes: new Map(causes) });
+    this.socket.send({ type: 'events', first, count: events.length, lines, causes });
     return lines.length;
   }
 

@@ -2,7 +2,14 @@
  * A large session crosses a link in parts, ahead of its message, so that the receiver decodes and checks it
  * over many turns instead of one.
  */
-import { encodedBytes, freshSession, packWrites, type Session } from '@stormglass/core';
+import {
+  encodedBytes,
+  freshSession,
+  partPacker,
+  partUnpacker,
+  type LinkFrameOf,
+  type Session,
+} from '@stormglass/core';
 import { BYTES_PER_TURN_MAX, KEYS_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../../limits.ts';
 import { chunksOf } from '../../turns/pieces.ts';
 import { partsOfWrites } from '../../turns/write-parts.ts';
@@ -35,18 +42,22 @@ export function splitSession(session: Session): {
   const bytes = writtenBytes(session);
   if (bytes > FRAME_BYTES_MAX) throw new FrameTooLarge(bytes, FRAME_BYTES_MAX);
   const empty = freshSession(session.invocation, session.attempt, session.level);
-  const parts = [
-    ...partsOfWrites(session.writes).map((writes) => ({
-      writes: packWrites(writes) ?? new Map(writes),
-    })),
-    ...METADATA_FIELDS.flatMap((field) =>
-      chunksOf<[string, unknown]>(session[field], KEYS_PER_TURN_MAX).map((entries) => ({
-        [field]: new Map(entries),
-      })),
-    ),
-  ];
+  const pack = partPacker();
+  const type = 'session-part';
   return {
-    frames: parts.map((part) => ({ type: 'session-part', session: { ...empty, ...part } })),
+    frames: [
+      ...partsOfWrites(session.writes).map((writes) => ({
+        type,
+        session: empty,
+        writes: pack(writes),
+      })),
+      ...METADATA_FIELDS.flatMap((field) =>
+        chunksOf<[string, unknown]>(session[field], KEYS_PER_TURN_MAX).map((entries) => ({
+          type,
+          session: { ...empty, [field]: new Map(entries) },
+        })),
+      ),
+    ],
     rest: { ...session, ...empty, touched: session.touched },
   };
 }
@@ -58,6 +69,7 @@ type SessionMaps = {
 
 /** Collects the parts of one session at the receiver. */
 export class SessionAssembly {
+  readonly #unpack = partUnpacker();
   readonly #maps: SessionMaps = {
     reads: new Map(),
     bounds: new Map(),
@@ -66,7 +78,9 @@ export class SessionAssembly {
     writes: new Map(),
   };
 
-  add({ reads, bounds, past, carried, writes }: Session): void {
+  add(part: LinkFrameOf<'session-part'>): void {
+    const { reads, bounds, past, carried } = part.session;
+    const writes = part.writes === undefined ? [] : this.#unpack(part.writes);
     for (const [key, read] of reads) this.#maps.reads.set(key, read);
     for (const [key, bound] of bounds) this.#maps.bounds.set(key, bound);
     for (const [key, clock] of past) this.#maps.past.set(key, clock);

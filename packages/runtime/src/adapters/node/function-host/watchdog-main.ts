@@ -20,6 +20,8 @@ const BUSY_REPORT_MS = 250;
 const IDLE_REPORT_MS = 1_000;
 /** A call that leaves its isolate between polls gives others turns; it is reported after this long. */
 const COMPUTING_IN_TURNS_MS = 2_000;
+/** Such a call has stopped computing when no poll has found it for this long. */
+const UNSEEN_MS_MAX = 150;
 const PARENT_POLL_MS = 250;
 /**
  * An open entry computes; a thread that sleeps this long inside one is where V8 parks it after a
@@ -56,6 +58,13 @@ function tell(fd: number, thread: ThreadReport): void {
   }
 }
 
+interface Sighting {
+  readonly callId: string;
+  readonly functionName: string;
+  readonly sinceMs: number;
+  readonly lastMs: number;
+}
+
 /**
  * Tells the server what the thread does. One call that is found open at every poll computes; many
  * short ones, one after the other, do not. A thread that answers thousands of requests of a function is
@@ -68,6 +77,8 @@ class ThreadTeller {
   #entry = { number: 0, sinceMs: 0, sinceCpuMs: 0 };
   /** The open call has kept the thread in one entry. */
   #hasKeptThread = false;
+  /** Calls that polls have found lately, by id, oldest first. */
+  readonly #sightings = new Map<string, Sighting>();
   #lastNumber: number;
   #isComputing = false;
   #toldAtMs = -Infinity;
@@ -84,10 +95,10 @@ class ThreadTeller {
       this.#open = { callId, functionName, sinceMs: nowMs };
       this.#hasKeptThread = false;
     }
-    const { callId, functionName, sinceMs } = this.#open;
-    const forMs = nowMs - sinceMs;
     this.#hasKeptThread ||= entry !== undefined && this.#keepsThread(entry, nowMs);
-    const isComputing = this.#hasKeptThread || forMs >= COMPUTING_IN_TURNS_MS;
+    const inTurns = this.#computingInTurns(entry, nowMs);
+    const call = this.#hasKeptThread ? this.#open : inTurns;
+    const isComputing = call !== undefined;
     const number = entryNumber(this.#memory);
     const hasEntered = number !== this.#lastNumber || entry !== undefined;
     const isDue = nowMs - this.#toldAtMs >= BUSY_REPORT_MS;
@@ -98,8 +109,25 @@ class ThreadTeller {
     this.#isComputing = isComputing;
     this.#toldAtMs = nowMs;
     this.#lastNumber = number;
-    const computing = isComputing ? { call: callId, function: functionName, forMs } : undefined;
+    const computing = call && {
+      call: call.callId,
+      function: call.functionName,
+      forMs: nowMs - call.sinceMs,
+    };
     tell(this.#fd, { type: 'thread', isBusy, computing });
+  }
+
+  #computingInTurns(entry: WatchedEntry | undefined, nowMs: number): Sighting | undefined {
+    for (const { callId, lastMs } of this.#sightings.values()) {
+      if (nowMs - lastMs > UNSEEN_MS_MAX) this.#sightings.delete(callId);
+    }
+    if (entry !== undefined) {
+      const { callId, functionName } = entry;
+      const sinceMs = this.#sightings.get(callId)?.sinceMs ?? nowMs;
+      this.#sightings.set(callId, { callId, functionName, sinceMs, lastMs: nowMs });
+    }
+    const [oldest] = this.#sightings.values();
+    return oldest && oldest.lastMs - oldest.sinceMs >= COMPUTING_IN_TURNS_MS ? oldest : undefined;
   }
 
   #keepsThread({ number }: WatchedEntry, nowMs: number): boolean {

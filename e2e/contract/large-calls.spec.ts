@@ -1,0 +1,52 @@
+/**
+ * Calls that touch thousands of keys: their puts are pipelined, and their commits are made in parts.
+ */
+import { expect, test } from '../contract-fixture.ts';
+
+const LIMITS = { timeoutMs: 60_000 };
+
+for (const consistency of ['lww', 'single-key-causal', 'causal'] as const) {
+  test(`at ${consistency} a call puts thousands of keys, and reads its own writes`, async ({
+    api,
+    unique,
+  }) => {
+    const [name, prefix] = [unique('fill'), unique('many')];
+    await api.putFunction(
+      name,
+      `export default async (prefix, cloud) => {
+        const keys = Array.from({ length: 2500 }, (_, n) => prefix + '-' + n)
+        for (const [n, key] of keys.entries()) await cloud.put(key, n)
+        return (await cloud.get(keys)).filter((value, n) => value === n).length
+      }`,
+      LIMITS,
+    );
+    expect((await api.invokeFunction(name, { prefix }, { consistency })).body.result).toBe(2500);
+    for (let n = 99; n < 2500; n += 100) {
+      expect((await api.get(`/api/v1/keys/${prefix}-${n}`)).body).toMatchObject({ value: n });
+    }
+  });
+}
+
+test('among many puts, one on a counter that the cache holds can be caught', async ({
+  api,
+  unique,
+}) => {
+  const [count, fill, prefix] = [unique('count'), unique('fill'), unique('many')];
+  await api.putFunction(
+    count,
+    'export default (key, cloud) => cloud.merge(key, cloud.lattice.counter(1))',
+  );
+  await api.invokeFunction(count, { key: `${prefix}-100` });
+  await api.putFunction(
+    fill,
+    `export default async (prefix, cloud) => {
+      await cloud.get(prefix + '-100')
+      const refused = []
+      for (let n = 0; n < 400; n += 1) await cloud.put(prefix + '-' + n, n).catch(() => refused.push(n))
+      return refused
+    }`,
+    LIMITS,
+  );
+  const answer = await api.invokeFunction(fill, { prefix }, { consistency: 'causal' });
+  expect(answer.body.result).toEqual([100]);
+});
