@@ -3,7 +3,7 @@
  * data folder that outlives it. It can be stopped, killed, and started again on what it left
  * behind.
  */
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
@@ -101,6 +101,8 @@ interface ServerOptions {
   readonly env?: Readonly<Record<string, string>> | undefined;
   /** How many files and connections the server may have open; default what the system allows. */
   readonly openFilesMax?: number | undefined;
+  /** A `.tar.gz` of the data folder to start with; default an empty one. */
+  readonly dataArchive?: string | undefined;
 }
 
 export class ServerProcess {
@@ -121,6 +123,8 @@ export class ServerProcess {
 
   static async start(options: ServerOptions = {}): Promise<ServerProcess> {
     const dataDir = await mkdtemp(join(tmpdir(), 'stormglass-e2e-'));
+    if (options.dataArchive !== undefined)
+      execFileSync('tar', ['-xzf', options.dataArchive, '-C', dataDir]);
     const server = new ServerProcess(await freePort(), dataDir, options);
     await server.start();
     return server;
