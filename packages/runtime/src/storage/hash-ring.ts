@@ -2,7 +2,7 @@
  * The consistent-hash ring: which storage node owns a key (protocols.md 3.3). Every role computes
  * the same answer.
  */
-import { assert, must, type Key, type Space, type StorageId } from '@stormglass/core';
+import { assert, copyOfText, must, type Key, type Space, type StorageId } from '@stormglass/core';
 import murmurhash from 'murmurhash';
 import type { Ownership } from '../ports/ownership.ts';
 
@@ -56,7 +56,7 @@ export class HashRing implements Ownership {
     if (known !== undefined) return known;
     if (this.#owners.size >= REMEMBERED_KEYS_MAX) this.#owners.clear();
     const owner = this.#computeOwner(space, key);
-    this.#owners.set(key, owner);
+    this.#owners.set(copyOfText(key), owner);
     return owner;
   }
 

@@ -23,6 +23,10 @@ const ANEW = 'anew';
 const SET_SIZE_MIN = 16;
 /** Entries of all clocks in the sets that both ends remember; the oldest sets go first. */
 const ENTRIES_MAX = 100_000;
+/** A set with fewer entries is of an ordinary commit, and is not sent again once its pushes are through. */
+const LARGE_ENTRIES_MIN = 1_000;
+/** Such a set is forgotten when so many others have followed it. */
+const SMALL_SET_AGE_MAX = 64;
 
 function entriesOf(set: Dependencies): number {
   let entries = 0;
@@ -45,11 +49,17 @@ class KnownSets {
     this.#sets.set(number, { set, entries });
     this.#entries += entries;
     const dropped: Dependencies[] = [];
-    for (const [oldest, known] of this.#sets) {
-      if (this.#entries <= ENTRIES_MAX || oldest === number) break;
-      this.#sets.delete(oldest);
+    const drop = (former: number): void => {
+      const known = must(this.#sets.get(former), 'a known set is dropped');
+      this.#sets.delete(former);
       this.#entries -= known.entries;
       dropped.push(known.set);
+    };
+    const aged = number - SMALL_SET_AGE_MAX;
+    if ((this.#sets.get(aged)?.entries ?? Infinity) < LARGE_ENTRIES_MIN) drop(aged);
+    for (const oldest of this.#sets.keys()) {
+      if (this.#entries <= ENTRIES_MAX || oldest === number) break;
+      drop(oldest);
     }
     return dropped;
   }
