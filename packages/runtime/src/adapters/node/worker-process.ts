@@ -25,6 +25,8 @@ const LINE_LENGTH_MAX = 64 * 1024;
 const NODE_FLAGS = [
   '--no-node-snapshot',
   '--disable-warning=ExperimentalWarning',
+  // By default a heap grows to four times what lives in it: with a full cache, past the watchdog's limit.
+  '--heap-growing-percent=50',
   '--invocation-count-for-maglev=50',
   '--invocation-count-for-turbofan=500',
   '--minimum-invocations-after-ic-update=50',
