@@ -60,3 +60,14 @@ test('completion knows cloud', async ({ studio, unique }) => {
   expect(offered.join(' ')).toMatch(/put/u);
   expect(offered.join(' ')).toMatch(/siblings/u);
 });
+
+test('the completion of put shows its rule', async ({ page, studio, unique }) => {
+  await studio.open();
+  await studio.startEmpty();
+  await studio.newFunction(unique('stateful'));
+  await studio.typeSource('export default async (key, cloud) => {\n}\n');
+  await studio.completionsOf('cloud.put');
+  const explanation = page.locator('.cm-completionInfo');
+  await expect(explanation).toContainText('kept beside it');
+  await expect(explanation).toBeInViewport({ ratio: 0.99 });
+});

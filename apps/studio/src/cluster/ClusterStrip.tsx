@@ -13,6 +13,9 @@ import { WorkerCard } from './WorkerCard.tsx';
 import { workerRowsOf } from './worker-rows.ts';
 import styles from './ClusterStrip.module.css';
 
+/** More workers than this may not fit into one row. */
+const ROOMY_WORKERS_MAX = 3;
+
 export function ClusterStrip() {
   useEffect(() => watchCluster(), []);
   const status = useCluster((state) => state.status);
@@ -27,6 +30,7 @@ export function ClusterStrip() {
       aria-label="Cluster"
       className={styles['strip']}
       data-testid="cluster-strip"
+      data-crowded={workers.length > ROOMY_WORKERS_MAX || undefined}
       data-stale={!isLive || undefined}
     >
       <ul className={styles['group']} aria-label="Workers">

@@ -42,7 +42,10 @@ const frame = EditorView.theme({
     boxShadow: 'var(--shadow-overlay)',
     overflow: 'hidden',
   },
+  // The explanation of a completion is a child of the list, and stands beside it.
+  '.cm-tooltip.cm-tooltip-autocomplete': { overflow: 'visible' },
   '.cm-tooltip.cm-tooltip-autocomplete > ul': {
+    borderRadius: '5px',
     fontFamily: 'var(--font-mono)',
     fontSize: '12px',
     maxHeight: '240px',

@@ -6,6 +6,9 @@ const PAGE = 'This runs on a server, where there is no page. Return what the pag
 const STORAGE = 'Use cloud.put and cloud.get: what they keep lasts, too.';
 const MODULES = 'A function has no modules to load: put everything it needs into its own source.';
 const NETWORK = 'Functions cannot ask other servers yet.';
+const HTTP = 'A function takes its arguments and returns its result as plain values.';
+const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
+const CLOUD = 'cloud has get, siblings, put, merge, delete, flush, sleep, send, recv and log.';
 const LIMITS = 'It is switched off for functions, because it would reach past their limits.';
 const RUNTIME = 'This is neither Deno nor Bun. What they have as web standards is here.';
 
@@ -24,8 +27,12 @@ const insteadOf: ReadonlyMap<string, string> = new Map([
   ['exports', MODULES],
   ['fetch', NETWORK],
   ['XMLHttpRequest', NETWORK],
+  ...['Headers', 'Request', 'Response', 'FormData'].map((name) => [name, HTTP] as const),
+  ...['Blob', 'File', 'ReadableStream', 'WritableStream', 'TransformStream'].map(
+    (name) => [name, BYTES] as const,
+  ),
   ['WebSocket', 'A function answers and ends. To follow the cluster live, connect to the server.'],
-  ['Buffer', 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.'],
+  ['Buffer', BYTES],
   ['global', 'Use globalThis.'],
   ['WebAssembly', LIMITS],
   ['SharedArrayBuffer', LIMITS],
@@ -38,8 +45,10 @@ const insteadOf: ReadonlyMap<string, string> = new Map([
   ['cloud', 'Name it as a parameter of the function: (x, cloud) => …'],
 ]);
 
-/** The message of a ReferenceError, with the sentence where there is one. */
+/** The message of an error about a missing name, with the sentence where there is one. */
 export function explainMissing(name: string, message: string): string {
+  if (name === 'TypeError' && /^cloud\.\w+ is not a function$/u.test(message))
+    return `${message}. ${CLOUD}`;
   if (name !== 'ReferenceError') return message;
   const missing = /^([\w$]+) is not defined$/u.exec(message)?.[1] ?? '';
   const instead = insteadOf.get(missing);

@@ -156,6 +156,8 @@ test.each([
   ['process.env.X', 'process is not defined. There is no process here. Keep settings in a key'],
   ['fetch("http://x")', 'fetch is not defined. Functions cannot ask other servers yet'],
   ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],
+  ['new Blob([])', 'Blob is not defined. Use Uint8Array'],
+  ['((cloud) => cloud.set())({})', 'cloud.set is not a function. cloud has get, siblings, put'],
   ['nonsense', 'threw ReferenceError: nonsense is not defined.'],
 ])('[HOST7] %s says what to do instead', async (expression, words) => {
   const failure = await openStage().failure(defineFunction(`export default () => ${expression}`));
