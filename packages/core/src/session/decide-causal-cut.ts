@@ -35,7 +35,7 @@ export function decideCausalCut(question: ReadQuestion): ReadDecision {
   const read = question.session.reads.get(question.key);
   const decision =
     read === undefined ? decideFirst(question, need) : decideAgain(question, read, need);
-  return { ...decision, ...required, ...foundIn(question.local) };
+  return Object.assign(decision, required, foundIn(question.local));
 }
 
 /** What was read of a key stays: two versions of one key are no cut. */
@@ -92,8 +92,11 @@ function decideFirst(question: ReadQuestion, need: VectorClock): ReadDecision {
   return fromElsewhere(question, need, fits);
 }
 
-const conflictOf = ({ session, key }: ReadQuestion, held: Held): Dependencies =>
-  held === 'absent' ? new Map() : missingFromReads(session.reads, key, dependenciesOf(held));
+function conflictOf({ session, key, isRecorded }: ReadQuestion, held: Held): Dependencies {
+  // Earlier reads were held against a set when it was recorded, and later ones have been bound by it.
+  if (held === 'absent' || isRecorded?.(held) === true) return new Map();
+  return missingFromReads(session.reads, key, dependenciesOf(held));
+}
 
 function serveLocally(
   { key, self, storeAsked }: ReadQuestion,

@@ -72,6 +72,8 @@ export interface ReadQuestion {
   readonly older?: readonly (Capsule | 'absent')[] | undefined;
   /** Whether storage was asked in this read; its answer is then in `local`. */
   readonly storeAsked: boolean;
+  /** True where an earlier read has added all that this version depends on to the session. Saves time. */
+  readonly isRecorded?: ((capsule: Capsule) => boolean) | undefined;
 }
 
 interface Reasoned {

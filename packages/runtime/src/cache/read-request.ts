@@ -7,6 +7,7 @@ import {
   versionOf,
   type CacheId,
   type CapsuleOrAbsent,
+  type Dependencies,
   type Key,
   type MessageOf,
   type ReadDecision,
@@ -36,6 +37,8 @@ export interface Request {
   waitingFor: number;
   /** Of the values that storage has sent for it so far. */
   fetchedBytes: number;
+  /** Large sets of dependencies that its reads have added to its session. */
+  recordedSets: Set<Dependencies> | undefined;
   isAnswered: boolean;
 }
 

@@ -113,10 +113,9 @@ function preferredOf(
   nowUs: number,
 ): ReadonlySet<WorkerId> | undefined {
   if (!free.some((worker) => hasBulkWork(worker, nowUs))) return undefined;
-  const fitting = free.filter(
-    (worker) => worker.bulkAttempts === 0 && hasBulkWork(worker, nowUs) === isBulk,
-  );
-  return new Set(fitting.map(({ id }) => id));
+  const available = free.filter(({ bulkAttempts }) => bulkAttempts === 0);
+  const fitting = available.filter((worker) => hasBulkWork(worker, nowUs) === isBulk);
+  return new Set((fitting.length > 0 ? fitting : available).map(({ id }) => id));
 }
 
 /**

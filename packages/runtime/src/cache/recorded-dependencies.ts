@@ -1,0 +1,64 @@
+/**
+ * The n keys of a commit share one set of n dependencies. A call that reads them all adds that set to its
+ * session once, not n times.
+ */
+import {
+  dependencySetsOf,
+  joinDependencies,
+  NO_DEPENDENCIES,
+  type Capsule,
+  type Dependencies,
+  type NodeId,
+} from '@stormglass/core';
+import type { Attempt } from './attempts.ts';
+import type { CacheState } from './cache-state.ts';
+import type { Request } from './read-request.ts';
+
+export class RecordedDependencies {
+  readonly #state: CacheState;
+  readonly #sizeMin: number;
+  /** Sets that were in an answer to the call of a node, which joins all its answers into one session. */
+  readonly #answered = new WeakMap<Attempt, Map<NodeId, WeakSet<Dependencies>>>();
+
+  /** @param sizeMin smaller sets are recorded with every read */
+  constructor(state: CacheState, sizeMin: number) {
+    this.#state = state;
+    this.#sizeMin = sizeMin;
+  }
+
+  /** What the version depends on and the reader's session may lack. The caller records it. */
+  unrecordedOf(request: Request, capsule: Capsule): Dependencies {
+    let unrecorded = NO_DEPENDENCIES;
+    for (const set of dependencySetsOf(capsule)) {
+      if (this.#has(request, set)) continue;
+      if (set.size >= this.#sizeMin) (request.recordedSets ??= new Set()).add(set);
+      unrecorded = joinDependencies(unrecorded, set);
+    }
+    return unrecorded;
+  }
+
+  hasAll(request: Request, capsule: Capsule): boolean {
+    return dependencySetsOf(capsule).every((set) => this.#has(request, set));
+  }
+
+  #has(request: Request, set: Dependencies): boolean {
+    if (set.size < this.#sizeMin) return false;
+    if (request.recordedSets?.has(set) === true) return true;
+    // A request of several keys needs the set for its later reads, and may have begun without it.
+    if (request.reads.length > 1) return false;
+    const { message, session } = request;
+    const attempt = this.#state.attempts.find(session.invocation, session.attempt);
+    if (attempt === undefined || message.type === 'cache.pin') return false;
+    return this.#answered.get(attempt)?.get(message.node)?.has(set) === true;
+  }
+
+  onAnswered({ message, session, recordedSets }: Request): void {
+    if (recordedSets === undefined || message.type === 'cache.pin') return;
+    if (this.#state.attempts.hasEnded(session.invocation, session.attempt)) return;
+    const attempt = this.#state.openAttempt(session);
+    const byNode = this.#answered.get(attempt) ?? new Map<NodeId, WeakSet<Dependencies>>();
+    const sets = byNode.get(message.node) ?? new WeakSet();
+    for (const set of recordedSets) sets.add(set);
+    this.#answered.set(attempt, byNode.set(message.node, sets));
+  }
+}
