@@ -49,4 +49,7 @@ test('among many puts, one on a counter that the cache holds can be caught', asy
   );
   const answer = await api.invokeFunction(fill, { prefix }, { consistency: 'causal' });
   expect(answer.body.result).toEqual([100]);
+  // Its long token is kept apart from its record.
+  const { invocation, session } = answer.body;
+  expect((await api.get(`/api/v1/invocations/${invocation}`)).body).toMatchObject({ session });
 });

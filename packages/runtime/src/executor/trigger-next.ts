@@ -3,7 +3,9 @@
  * scheduler from a sink.
  */
 import {
+  encodeSessionToken,
   executorAddress,
+  freshSession,
   must,
   SCHEDULER,
   sessionAtEnd,
@@ -16,6 +18,7 @@ import {
   type ProtocolStrategies,
   type Session,
 } from '@stormglass/core';
+import { KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { CacheLink } from './cache-link.ts';
 import type { Call, Run } from './run.ts';
@@ -40,7 +43,12 @@ export const triggerNext = ({
   if (run.isSink(node)) {
     const isAlone = run.hasOneSink && whole.handedIn === undefined;
     const end = (session: Session): void =>
-      ports.transport.send(SCHEDULER, { type: 'scheduler.sink', ...ofNode, value, session });
+      ports.transport.send(SCHEDULER, {
+        type: 'scheduler.sink',
+        ...ofNode,
+        value,
+        ...(isAlone ? summaryOf(session, run) : { session }),
+      });
     if (isAlone && tellsAllReads(whole)) cache.end(whole, end);
     else end(isAlone ? sessionAtEnd(whole) : whole);
     return;
@@ -70,6 +78,22 @@ export const triggerNext = ({
     });
   }
 };
+
+/** Of a session that has only read the scheduler needs the token, which is far less to send than its maps. */
+function summaryOf(
+  session: Session,
+  { start: { clusterStart } }: Run,
+): { readonly session: Session; readonly sessionToken?: string } {
+  const { invocation, attempt, level, reads, writes, past, bounds, touched, commitsAfter } =
+    session;
+  const hasOnlyRead = writes.size === 0 && reads.size > 0 && commitsAfter === undefined;
+  const isShort = past.size + bounds.size <= KEYS_PER_TURN_MAX;
+  if (clusterStart === undefined || !hasOnlyRead || !isShort) return { session };
+  return {
+    session: { ...freshSession(invocation, attempt, level), touched },
+    sessionToken: encodeSessionToken(session, clusterStart),
+  };
+}
 
 const sessionFor = (
   run: Run,

@@ -22,6 +22,8 @@ export type ArgumentMap = z.infer<typeof argumentMap>;
  */
 export const executorStart = z.object({
   type: z.literal('executor.start'),
+  /** Goes into session tokens. Without it the scheduler makes all of them. */
+  clusterStart: z.number().optional(),
   dag: z.string(),
   nodes: z.array(dagNode),
   edges: z.array(dagEdge),

@@ -15,6 +15,8 @@ const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string(
 /** A sink finished. */
 export const schedulerSink = z.object({
   type: z.literal('scheduler.sink'),
+  /** Of an attempt that has only read. Then `session` is without the keys, which nothing else needs. */
+  sessionToken: z.string().optional(),
   ...ofAttempt,
   value: z.string().optional(),
   session,
