@@ -24,7 +24,7 @@ export const countOf = (clock: VectorClock, writer: WriterId): number => clock.g
 
 /** Whether `clock` has seen everything in `required`: required ≤ clock. */
 export function covers(clock: VectorClock, required: VectorClock): boolean {
-  if (clock === required) return true;
+  if (clock === required || required.size === 0) return true;
   for (const [writer, count] of required) {
     if (countOf(clock, writer) < count) return false;
   }

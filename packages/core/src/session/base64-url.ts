@@ -48,7 +48,12 @@ function scratchBytes(): (length: number) => Uint8Array {
 const bytesOfLength = scratchBytes();
 const codesOfLength = scratchBytes();
 
-function textOfBytes(bytes: Uint8Array): string {
+/** Engines that have `toBase64` take a tenth of the time. */
+type Bytes = Uint8Array & { readonly toBase64?: (options: typeof URL_SAFE) => string };
+const URL_SAFE = { alphabet: 'base64url', omitPadding: true } as const;
+
+function textOfBytes(bytes: Bytes): string {
+  if (bytes.toBase64 !== undefined) return bytes.toBase64(URL_SAFE);
   const { length } = bytes;
   // Typed arrays and one step a group: tokens of large sessions have hundreds of thousands of bytes.
   const codes = codesOfLength(Math.ceil((length * 4) / 3));

@@ -11,13 +11,12 @@ import type { CacheId } from '../ids.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 import { dependenciesOf } from '../lattice/capsule-view.ts';
 import { missingFromReads } from './cut-of-reads.ts';
-import { isEnough, joinHeld } from './decide-causal.ts';
+import { isEnough, joinHeld, withClocks } from './decide-causal.ts';
 import { mayBeBehind } from './decide-repeatable-read.ts';
 import type { ReadDecision, ReadQuestion } from './read-decision.ts';
 import {
   clockText,
   dependenciesText,
-  foundIn,
   heldText,
   holdsText,
   listText,
@@ -31,11 +30,10 @@ type Held = Capsule | 'absent';
 
 export function decideCausalCut(question: ReadQuestion): ReadDecision {
   const need = needOf(question.session, question.key);
-  const required = need.size === 0 ? {} : { required: need };
   const read = question.session.reads.get(question.key);
   const decision =
     read === undefined ? decideFirst(question, need) : decideAgain(question, read, need);
-  return Object.assign(decision, required, foundIn(question.local));
+  return withClocks(decision, question, need);
 }
 
 /** What was read of a key stays: two versions of one key are no cut. */

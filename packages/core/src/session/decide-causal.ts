@@ -9,18 +9,28 @@ import type { CacheId } from '../ids.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
 import type { ReadDecision, ReadQuestion } from './read-decision.ts';
-import { foundIn, holdsText, listText, versionHeld, versionText } from './read-words.ts';
+import { holdsText, listText, versionHeld, versionText } from './read-words.ts';
 import { needOf } from './session-steps.ts';
 
 type Held = Capsule | 'absent' | undefined;
 
 export function decideCausal(question: ReadQuestion): ReadDecision {
   const need = needOf(question.session, question.key);
-  const required = need.size === 0 ? {} : { required: need };
   const decision =
     fromLocal(question, need) ?? fromPin(question, need) ?? fromElsewhere(question, need);
-  // The decision is new, and a copy of it would take longer than deciding did.
-  return Object.assign(decision, required, foundIn(question.local));
+  return withClocks(decision, question, need);
+}
+
+/** Completes a decision that was just made, in place: a copy would take longer than deciding did. */
+export function withClocks(
+  decision: ReadDecision,
+  { local }: ReadQuestion,
+  need: VectorClock,
+): ReadDecision {
+  const clocks: { required?: VectorClock | undefined; found?: VectorClock | undefined } = decision;
+  if (need.size > 0) clocks.required = need;
+  if (local !== undefined) clocks.found = versionHeld(local);
+  return decision;
 }
 
 /** The live copy. Absent counts only when storage said so, and then only against an empty need. */

@@ -20,5 +20,6 @@ export const readsCut = (level: ConsistencyLevel): boolean =>
 export const isHere = (state: CacheState, key: Key, session: Session): boolean => {
   const local = state.localOf(key, state.versions.peek(key), session.level);
   if (local === undefined) return false;
-  return covers(local === 'absent' ? EMPTY_CLOCK : versionOf(local), needOf(session, key));
+  const need = needOf(session, key);
+  return need.size === 0 || covers(local === 'absent' ? EMPTY_CLOCK : versionOf(local), need);
 };

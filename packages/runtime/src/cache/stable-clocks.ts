@@ -3,6 +3,7 @@
  * then (protocols.md 2.8). It only grows: what was stable once is stable for good.
  */
 import {
+  clocksEqual,
   EMPTY_CLOCK,
   joinClocks,
   withoutStable,
@@ -33,13 +34,19 @@ export class StableClocks {
   }
 
   /** @param isNeeded whether the key is held, or something that is held depends on it */
-  learn(clocks: ReadonlyMap<Key, VectorClock>, isNeeded: (key: Key) => boolean): void {
+  learn(
+    clocks: ReadonlyMap<Key, VectorClock>,
+    isNeeded: (key: Key) => boolean,
+    heldVersionOf: (key: Key) => VectorClock | undefined,
+  ): void {
     if (clocks.size === 0) return;
     this.#revision += 1;
     for (const [key, clock] of clocks) {
-      if (isNeeded(key)) {
-        this.#clocks.set(key, joinClocks(this.#clocks.get(key) ?? EMPTY_CLOCK, clock));
-      }
+      if (!isNeeded(key)) continue;
+      const stable = joinClocks(this.#clocks.get(key) ?? EMPTY_CLOCK, clock);
+      const held = heldVersionOf(key);
+      // Mostly they are equal; as one object, every read compares them by identity.
+      this.#clocks.set(key, held !== undefined && clocksEqual(held, stable) ? held : stable);
     }
     if (this.#clocks.size <= this.#keptMax) return;
     for (const key of [...this.#clocks.keys()]) if (!isNeeded(key)) this.#clocks.delete(key);

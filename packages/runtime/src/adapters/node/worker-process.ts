@@ -27,6 +27,8 @@ const NODE_FLAGS = [
   '--disable-warning=ExperimentalWarning',
   // By default a heap grows to four times what lives in it: with a full cache, past the watchdog's limit.
   '--heap-growing-percent=50',
+  // `Uint8Array.toBase64`, for session tokens.
+  '--js-base-64',
   '--invocation-count-for-maglev=50',
   '--invocation-count-for-turbofan=500',
   '--minimum-invocations-after-ic-update=50',
