@@ -48,7 +48,7 @@ function scratchBytes(): (length: number) => Uint8Array {
 const bytesOfLength = scratchBytes();
 const codesOfLength = scratchBytes();
 
-/** Engines that have `toBase64` take a tenth of the time. */
+/** Newer engines encode natively, with `toBase64`. */
 type Bytes = Uint8Array & { readonly toBase64?: (options: typeof URL_SAFE) => string };
 const URL_SAFE = { alphabet: 'base64url', omitPadding: true } as const;
 

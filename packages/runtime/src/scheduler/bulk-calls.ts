@@ -12,7 +12,7 @@ import type { Plan } from './plan.ts';
 
 interface BulkAttempt {
   readonly workers: Set<WorkerBelief>;
-  /** False while only an earlier invocation of its plan suggests it. */
+  /** A worker has reported the bulk call; until then it is only expected. */
   isConfirmed: boolean;
 }
 
