@@ -1,6 +1,7 @@
 /**
  * `cloud.delete`: a tombstone write on a register, a new epoch on everything else.
  */
+import { joinDependencies } from '../causality/dependencies.ts';
 import { clockOf, joinClocks } from '../clock/vector-clock.ts';
 import type { Key } from '../ids.ts';
 import type { ConsistencyLevel } from '../session/consistency-level.ts';
@@ -35,7 +36,8 @@ function deletionOf(held: Capsule | undefined, by: DeletionStamp): Capsule {
   const metadata: MergedMetadata = {
     epoch: Math.max(newestTimestamp(held) + 1, by.timestamp),
     clock: joinClocks(held.clock, clockOf([[by.writer, by.counter]])),
-    dependencies: by.dependencies,
+    // Its clock covers what it removes, so it has to depend on all that this did (invariant I).
+    dependencies: joinDependencies(held.dependencies, by.dependencies),
   };
   switch (held.kind) {
     case 'counter':

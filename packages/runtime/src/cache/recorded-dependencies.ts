@@ -4,8 +4,7 @@
  */
 import {
   dependencySetsOf,
-  joinDependencies,
-  NO_DEPENDENCIES,
+  joinAllDependencies,
   type Capsule,
   type Dependencies,
   type NodeId,
@@ -28,13 +27,13 @@ export class RecordedDependencies {
 
   /** What the version depends on and the reader's session may lack. The caller records it. */
   unrecordedOf(request: Request, capsule: Capsule): Dependencies {
-    let unrecorded = NO_DEPENDENCIES;
+    const unrecorded: Dependencies[] = [];
     for (const set of dependencySetsOf(capsule)) {
       if (this.#has(request, set)) continue;
       if (set.size >= this.#sizeMin) (request.recordedSets ??= new Set()).add(set);
-      unrecorded = joinDependencies(unrecorded, set);
+      unrecorded.push(set);
     }
-    return unrecorded;
+    return joinAllDependencies(unrecorded);
   }
 
   hasAll(request: Request, capsule: Capsule): boolean {

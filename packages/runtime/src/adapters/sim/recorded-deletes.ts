@@ -70,8 +70,14 @@ export class RecordedDeletes {
   /**
    * The names of the writes that stand in a register: its values, and all deletes of the key that nobody
    * there has replaced, whatever they deleted.
+   * @param reader the attempt that reads, if one does
    */
-  standing(key: Key, capsule: RegisterCapsule, nameOf: (write: RegisterWrite) => string): string[] {
+  standing(
+    key: Key,
+    capsule: RegisterCapsule,
+    nameOf: (write: RegisterWrite) => string,
+    reader?: string,
+  ): string[] {
     const { tombstones, writes } = capsule;
     if (tombstones === undefined) return writes.map(nameOf);
     const names = new Set(writes.map(nameOf));
@@ -82,8 +88,9 @@ export class RecordedDeletes {
         names.has(one.write.value) ||
         (isMergedDelete(one) &&
           epochs.has(one.epoch ?? 0) &&
-          // What its attempt has put there afterwards became visible with it.
-          !all.some((other) => other.attempt === one.attempt && replaces(other, one))),
+          // Others see it together with what its attempt wrote afterwards; a branch of that attempt need not.
+          (one.attempt === reader ||
+            !all.some((other) => other.attempt === one.attempt && replaces(other, one)))),
     );
     const deletes = there.filter(
       (one) => one.write.effect.kind === 'delete' && !there.some((other) => replaces(other, one)),

@@ -86,14 +86,21 @@ function recordStart(
     key,
     found: capsule === 'absent' ? [] : writes.find(key, capsule),
   }));
-  const show = (key: Key, capsule: CapsuleOrAbsent): Shown =>
-    shown(capsule, (register) => deletes.standing(key, register, writes.nameOf));
+  const show = (key: Key, capsule: CapsuleOrAbsent, reader?: string): Shown =>
+    shown(capsule, (register) => deletes.standing(key, register, writes.nameOf, reader));
   for (const entry of entries) {
     switch (entry.kind) {
       case 'got': {
         const { id, operations } = sessionAt(sessions, entry);
         const { atUs, key, capsule, isTogether } = entry;
-        const read: OpenRead = { kind: 'read', atUs, key, isTogether, ...show(key, capsule) };
+        const reader = `${entry.invocation}.${entry.attempt}`;
+        const read: OpenRead = {
+          kind: 'read',
+          atUs,
+          key,
+          isTogether,
+          ...show(key, capsule, reader),
+        };
         operations.push(read);
         given.onAnswer(id, read);
         given.noteNames(capsule);
