@@ -12,7 +12,7 @@ import {
 import { expect, test } from 'vitest';
 import { memoryStore } from '../adapters/memory/memory-store.ts';
 import { plainDataCodec } from '../adapters/sim/plain-data-codec.ts';
-import { BULK_AFTERMATH_MS, KEYS_PER_TURN_MAX } from '../limits.ts';
+import { BULK_AFTERMATH_MS, BULK_NEIGHBOUR_MS, KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Role } from '../ports/transport.ts';
 import { StorageNode } from '../storage/storage-node.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
@@ -84,7 +84,7 @@ const invoke = (scheduler: Scheduler, invocation: string, keys: number): void =>
     trace: false,
   });
 
-test('[SCHED9] to begin and to end what continues a very long session are turns of their own', async () => {
+test('[SCHED9] a very long session begins at once, and ends in turns of its own', async () => {
   const { stage, scheduler } = await started();
   const begun = (): readonly string[] =>
     stage.take('executor.start').map(({ session }) => session.invocation);
@@ -92,10 +92,7 @@ test('[SCHED9] to begin and to end what continues a very long session are turns 
   invoke(scheduler, 'cancelled', KEYS_PER_TURN_MAX + 1);
   scheduler.receive({ type: 'scheduler.cancel', invocation: 'cancelled' });
   invoke(scheduler, 'short', 1);
-  expect(begun()).toEqual(['short']);
-  stage.advance(0);
-  expect(begun()).toEqual(['long', 'cancelled']);
-  stage.advance(0);
+  expect(begun()).toEqual(['long', 'cancelled', 'short']);
   const ended = (): readonly (readonly [string, string | undefined])[] =>
     stage.take('invoked').map(({ invocation, failure }) => [invocation, failure?.type]);
   expect(ended()).toEqual([['cancelled', 'cancelled']]);
@@ -140,7 +137,11 @@ test('[POOL8] small calls keep away from the worker of a bulk call until a while
       session: sessionOf(invocation, 1),
     });
   // By load alone the second small one would go to w1.
-  expect([begin('bulk', KEYS_PER_TURN_MAX), begin('a'), begin('b')]).toEqual(['w1', 'w2', 'w2']);
+  expect([begin('bulk', 2 * KEYS_PER_TURN_MAX), begin('a'), begin('b')]).toEqual([
+    'w1',
+    'w2',
+    'w2',
+  ]);
   scheduler.receive({
     type: 'scheduler.bulk',
     invocation: 'bulk',
@@ -156,5 +157,35 @@ test('[POOL8] small calls keep away from the worker of a bulk call until a while
   end('d');
   stage.advance(BULK_AFTERMATH_MS);
   expect(begin('e')).toBe('w1');
+  scheduler.close();
+});
+
+test('[POOL8] a small call that was just placed beside a bulk call begins again elsewhere', async () => {
+  const { stage, scheduler } = await started();
+  const call = { attempt: 1, node: 'f' };
+  invoke(scheduler, 'first', 1);
+  scheduler.receive({
+    type: 'scheduler.sink',
+    invocation: 'first',
+    ...call,
+    session: sessionOf('first', 1),
+  });
+  invoke(scheduler, 'old', 1);
+  stage.advance(BULK_NEIGHBOUR_MS);
+  invoke(scheduler, 'bulk', 1);
+  invoke(scheduler, 'young', 1);
+  scheduler.receive({
+    type: 'scheduler.worker',
+    worker: 'w2',
+    executors: ['w2/e1'],
+    status: 'joined',
+    isExtra: false,
+  });
+  stage.take('executor.start');
+  scheduler.receive({ type: 'scheduler.bulk', invocation: 'bulk', ...call, worker: 'w1' });
+  const moved = stage
+    .take('executor.start')
+    .map(({ session, schedule }) => [session.invocation, schedule.get('f')?.worker]);
+  expect(moved).toEqual([['young', 'w2']]);
   scheduler.close();
 });

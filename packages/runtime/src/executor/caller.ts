@@ -6,7 +6,6 @@ import {
   callAddress,
   isCausal,
   lostReason,
-  NO_DEPENDENCIES,
   PREVIEW_LENGTH_MAX,
   reasonOf,
   SCHEDULER,
@@ -78,12 +77,15 @@ export class Caller {
       this.#waiting.push(() => this.start(run, node, triggers));
       return;
     }
-    const merged =
-      triggers.size === 0
-        ? { session: run.start.session, conflicts: [], mismatches: [], floors: NO_DEPENDENCIES }
-        : this.#options.strategies.mergeSessions(
-            [...triggers.values()].map(({ session }) => session),
-          );
+    if (triggers.size === 0) {
+      const first = run.firstSession();
+      if (first.ok) this.#resolve(run, node, first.value, argumentSources(run, node, triggers));
+      else this.#fail(run, node, run.start.session, first.failure);
+      return;
+    }
+    const merged = this.#options.strategies.mergeSessions(
+      [...triggers.values()].map(({ session }) => session),
+    );
     const [conflict] = merged.conflicts;
     if (conflict !== undefined) {
       const cause = `Two branches that meet at ${node} read ${conflict} in versions that do not go together.`;

@@ -4,10 +4,10 @@
  * keeps small calls away from these workers, and sends the next bulk call there.
  */
 import type { WorkerId } from '@stormglass/core';
-import { BULK_AFTERMATH_MS, BULK_BYTES_MIN, BULK_KEYS_MIN } from '../limits.ts';
+import { BULK_AFTERMATH_MS, BULK_BYTES_MIN, BULK_KEYS_MIN, BULK_NEIGHBOUR_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
-import type { Fleet, WorkerBelief } from './fleet.ts';
-import { workersOf, type Invocation } from './invocation.ts';
+import { hasBulkWork, type Fleet, type WorkerBelief } from './fleet.ts';
+import { isUnderWay, workersOf, type Invocation } from './invocation.ts';
 import type { Plan } from './plan.ts';
 
 interface BulkAttempt {
@@ -42,6 +42,21 @@ export class BulkCalls {
     this.#plans.add(invocation.plan);
   }
 
+  /** Whether it is a small call that was placed on this worker just before its bulk call showed. */
+  isHeldUp(invocation: Invocation, worker: WorkerId): boolean {
+    const nowUs = this.#clock.nowUs();
+    return (
+      isUnderWay(invocation) &&
+      !this.#attempts.has(invocation) &&
+      !invocation.isUntried &&
+      !invocation.isLong &&
+      invocation.flushes === undefined &&
+      nowUs - invocation.placedUs < BULK_NEIGHBOUR_MS * 1_000 &&
+      workersOf(invocation.schedule).includes(worker) &&
+      this.#fleet.freeWorkers().some((other) => !hasBulkWork(other, nowUs))
+    );
+  }
+
   onEnded(invocation: Invocation): void {
     const attempt = this.#attempts.get(invocation);
     if (attempt === undefined) return;
@@ -66,12 +81,18 @@ export class BulkCalls {
   }
 }
 
-function hasLargeInput({ request, token }: Invocation): boolean {
+/** Characters, for a key with a short name and one writer. */
+const TOKEN_LENGTH_PER_KEY = 30;
+
+function hasLargeInput({ request }: Invocation): boolean {
   let bytes = 0;
   for (const parameters of request.arguments.values()) {
     for (const argument of parameters.values()) {
       if (!('ref' in argument)) bytes += argument.value.length;
     }
   }
-  return bytes >= BULK_BYTES_MIN || (token?.past.size ?? 0) >= BULK_KEYS_MIN;
+  return (
+    bytes >= BULK_BYTES_MIN ||
+    (request.sessionToken?.length ?? 0) >= BULK_KEYS_MIN * TOKEN_LENGTH_PER_KEY
+  );
 }

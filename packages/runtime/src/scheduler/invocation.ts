@@ -16,7 +16,6 @@ import {
   type NodeId,
   type Schedule,
   type Session,
-  type SessionToken,
   type WorkerId,
 } from '@stormglass/core';
 import type { Cancel } from '../ports/timers.ts';
@@ -29,7 +28,6 @@ export interface Invocation {
   readonly request: MessageOf<'scheduler.invoke'>;
   readonly plan: Plan;
   readonly level: ConsistencyLevel;
-  readonly token: SessionToken | undefined;
   readonly startedUs: number;
   readonly timeoutMs: number;
   readonly deadlineUs: number;
@@ -95,7 +93,6 @@ export const openInvocation = (
   // Not spread: V8 would copy the small object and then grow it field by field.
   plan: terms.plan,
   level: terms.level,
-  token: terms.token,
   timeoutMs: terms.timeoutMs,
   id: request.invocation,
   request,

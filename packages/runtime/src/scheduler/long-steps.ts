@@ -1,5 +1,5 @@
 /**
- * To begin or end an invocation whose session has met very many keys takes long. Each such step has a turn
+ * To end an invocation whose session has met very many keys takes long. Each such step has a turn
  * of its own, so that others have theirs in between; what else comes for the invocation waits behind it.
  */
 import type { InvocationId } from '@stormglass/core';

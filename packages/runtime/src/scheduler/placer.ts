@@ -58,7 +58,7 @@ export class Placer {
     if (known?.revision === fleet.revision) {
       return { schedule: known.schedule, sliceMs: this.#sliceFor(plan, known.schedule) };
     }
-    const needsAnother = isLong || !this.#isSliceable(plan);
+    const needsAnother = isLong || !this.isSliceable(plan);
     if (needsAnother && fleet.untaken === 1 && this.#isShared) return undefined;
     const { nodes, edges } = plan.dag;
     const schedule = placeByLocality(
@@ -89,10 +89,11 @@ export class Placer {
     const isOtherSure = this.#fleet
       .freeWorkers()
       .some(({ id, holders }) => holders === 0 && !workersOf(schedule).includes(id));
-    return isOtherSure || !this.#isSliceable(plan) ? undefined : SLICE_MS;
+    return isOtherSure || !this.isSliceable(plan) ? undefined : SLICE_MS;
   }
 
-  #isSliceable(plan: Plan): boolean {
+  /** Whether an attempt can be cut off without having had an effect. */
+  isSliceable(plan: Plan): boolean {
     const known = this.#sliceable.get(plan);
     if (known !== undefined) return known;
     const isSliceable = ![...plan.definitions.values()].some(({ source }) =>

@@ -36,6 +36,8 @@ export const executorStart = z.object({
   /** Function → version, for every node placed on the addressee. */
   versions: z.map(z.string(), z.number()),
   session,
+  /** Of the session that is continued; `session` is then a fresh one. */
+  sessionToken: z.string().optional(),
   /** Milliseconds that the attempt has left. */
   timeoutMs: z.number(),
   /**
