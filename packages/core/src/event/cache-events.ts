@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { readRules } from '../session/read-decision.ts';
 import { versionVector, versionVectors } from '../wire/value/version-vector.ts';
 import { ofNode } from './envelope.ts';
+import { siblingPreview } from './value-preview.ts';
 
 export const cacheRead = z.object({
   kind: z.literal('cache.read'),
@@ -19,6 +20,12 @@ export const cacheRead = z.object({
   /** The version returned; empty when the key is absent. */
   version: versionVector,
   siblings: z.number(),
+  /** Of the state returned; absent when the key is. */
+  etag: z.string().optional(),
+  /** The value's JSON text, cut at 200 characters; `PREVIEWS=off` leaves it out. */
+  preview: z.string().optional(),
+  /** Where there are several siblings, the first 16 of them. */
+  values: z.array(siblingPreview).optional(),
   rule: z.enum(readRules),
   because: z.string(),
   required: versionVector.optional(),
@@ -41,6 +48,7 @@ export const cacheWrite = z.object({
   dependencyCount: z.number().optional(),
   before: versionVector.optional(),
   operation: z.enum(['put', 'delete', 'merge']),
+  preview: z.string().optional(),
   bytes: z.number(),
 });
 

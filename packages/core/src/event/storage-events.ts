@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { versionVector } from '../wire/value/version-vector.ts';
+import { siblingPreview } from './value-preview.ts';
 
 export const storageMerged = z.object({
   kind: z.literal('storage.merged'),
@@ -13,6 +14,13 @@ export const storageMerged = z.object({
   after: versionVector,
   relation: z.enum(['new', 'dominates', 'dominated', 'equal', 'concurrent']),
   invocation: z.string().optional(),
+  /** The state after the merge, as in `cache.read`. */
+  etag: z.string().optional(),
+  siblings: z.number().optional(),
+  preview: z.string().optional(),
+  values: z.array(siblingPreview).optional(),
+  /** The tag of the state before. */
+  replaces: z.string().optional(),
 });
 
 export const storageGossip = z.object({

@@ -2,7 +2,11 @@
  * What a storage node tells of a merge.
  */
 import {
+  etagOf,
   relationOf,
+  siblingCountOf,
+  siblingPreviewsOf,
+  valuePreviewOf,
   toVersionVector,
   versionOf,
   type Capsule,
@@ -28,4 +32,9 @@ export const mergedEvent = (merge: {
   after: toVersionVector(versionOf(merge.after)),
   relation: relationOf(merge.before, merge.incoming),
   invocation: merge.by,
+  etag: etagOf(merge.after),
+  siblings: siblingCountOf(merge.after),
+  preview: valuePreviewOf(merge.after),
+  values: siblingPreviewsOf(merge.after),
+  replaces: merge.before && etagOf(merge.before),
 });

@@ -1,0 +1,69 @@
+/**
+ * The tag of a key's state. It is made of what is stored with the value and survives a restart, so not of
+ * the version vector, which gets shorter then.
+ */
+import type { Capsule, CounterCapsule } from './capsule.ts';
+
+/** Larger sets only grow, so their size tells their states at the owner apart. */
+const HASHED_ELEMENTS_MAX = 256;
+const HASHED_LENGTH_MAX = 256;
+const MODULUS = 2 ** 48;
+
+/** Two multiplicative hashes side by side, 48 bits together. */
+function hashOf(text: string): number {
+  let [high, low] = [0x81_1c_9d_c5, text.length];
+  for (let at = 0; at < text.length; at += 1) {
+    const unit = text.charCodeAt(at);
+    high = Math.imul(high ^ unit, 0x01_00_01_93);
+    low = Math.imul(low ^ (low >>> 15) ^ unit, 0x5b_d1_e9_95);
+  }
+  return (high >>> 16) * 2 ** 32 + (low >>> 0);
+}
+
+/** The same in whatever order the items come. */
+function sumOf<Item>(items: Iterable<Item>, textOf: (item: Item) => string): number {
+  let sum = 0;
+  for (const item of items) sum = (sum + hashOf(textOf(item))) % MODULUS;
+  return sum;
+}
+
+function totalsOf({ shares }: CounterCapsule): string {
+  let [up, down] = [0, 0];
+  for (const share of shares.values()) {
+    up += share.up;
+    down += share.down;
+  }
+  return shares.size === 0 ? '' : `${up} ${down}`;
+}
+
+function stateOf(capsule: Exclude<Capsule, { kind: 'register' }>): string | number | undefined {
+  switch (capsule.kind) {
+    case 'counter':
+      return totalsOf(capsule);
+    case 'set':
+      return capsule.elements.size > HASHED_ELEMENTS_MAX
+        ? capsule.elements.size
+        : sumOf(capsule.elements, (element) => element.slice(0, HASHED_LENGTH_MAX));
+    case 'map': {
+      // A field changes only with a later timestamp or another writer.
+      let sum = 0;
+      for (const { timestamp, writer } of capsule.fields.values()) {
+        sum = (sum + (timestamp % MODULUS) + hashOf(writer)) % MODULUS;
+      }
+      return sum;
+    }
+    case 'max':
+      return capsule.max;
+  }
+}
+
+const digitsOf = (bits: number): string => bits.toString(36).padStart(5, '0');
+
+/** Ten letters and digits. */
+export function etagOf(capsule: Capsule): string {
+  const hash =
+    capsule.kind === 'register'
+      ? sumOf(capsule.writes, ({ writer, timestamp }) => `${writer} ${timestamp}`)
+      : hashOf(`${capsule.kind} ${capsule.epoch} ${stateOf(capsule)}`);
+  return digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
+}
