@@ -1,11 +1,12 @@
 /**
  * `/api/v1/dags` (api.md, "DAGs").
  */
-import { dagDetail, dagList } from '@stormglass/core';
-import type { DagBody, DagDetail, DagName } from '@stormglass/core';
+import { dagDetail, dagList, versionList } from '@stormglass/core';
+import type { VersionList, DagBody, DagDetail, DagName } from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
+import { queryText } from './query.ts';
 
 const path = (name: DagName) => `/dags/${encodeURIComponent(name)}`;
 
@@ -29,3 +30,13 @@ export const putDag = (name: DagName, body: DagBody): Promise<Answer<DagDetail>>
 
 export const deleteDag = (name: DagName): Promise<Answer<undefined>> =>
   request('DELETE', path(name), { schema: nothing });
+
+/** Versions and runs go along. Problem `name-taken`. */
+export const renameDag = (name: DagName, to: DagName): Promise<Answer<DagDetail>> =>
+  request('PATCH', path(name), { schema: dagDetail, body: { name: to } });
+
+export const listDagVersions = (name: DagName, cursor?: string): Promise<Answer<VersionList>> =>
+  request('GET', `${path(name)}/versions${queryText({ cursor })}`, { schema: versionList });
+
+export const getDagVersion = (name: DagName, version: number): Promise<Answer<DagDetail>> =>
+  request('GET', `${path(name)}/versions/${version}`, { schema: dagDetail });

@@ -1,11 +1,18 @@
 /**
  * `/api/v1/functions` (api.md, "Functions").
  */
-import { functionDetail, functionList, functionSummary } from '@stormglass/core';
-import type { FunctionBody, FunctionDetail, FunctionName, FunctionSummary } from '@stormglass/core';
+import { functionDetail, functionList, functionSummary, versionList } from '@stormglass/core';
+import type {
+  VersionList,
+  FunctionBody,
+  FunctionDetail,
+  FunctionName,
+  FunctionSummary,
+} from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
+import { queryText } from './query.ts';
 
 const path = (name: FunctionName) => `/functions/${encodeURIComponent(name)}`;
 
@@ -27,3 +34,22 @@ export const putFunction = (
 /** Problem `function-in-use` while a DAG uses it. */
 export const deleteFunction = (name: FunctionName): Promise<Answer<undefined>> =>
   request('DELETE', path(name), { schema: nothing });
+
+/** Versions and runs go along. Problem `name-taken`. */
+export const renameFunction = (
+  name: FunctionName,
+  to: FunctionName,
+): Promise<Answer<FunctionSummary>> =>
+  request('PATCH', path(name), { schema: functionSummary, body: { name: to } });
+
+export const listFunctionVersions = (
+  name: FunctionName,
+  cursor?: string,
+): Promise<Answer<VersionList>> =>
+  request('GET', `${path(name)}/versions${queryText({ cursor })}`, { schema: versionList });
+
+export const getFunctionVersion = (
+  name: FunctionName,
+  version: number,
+): Promise<Answer<FunctionDetail>> =>
+  request('GET', `${path(name)}/versions/${version}`, { schema: functionDetail });

@@ -4,19 +4,23 @@
 import {
   invocationAccepted,
   invocationList,
+  invocationProgram,
   invocationStatus,
   invocationTrace,
 } from '@stormglass/core';
 import type {
   DagInvocationBody,
   DagName,
+  HistoryStatus,
   InvocationId,
+  InvocationProgram,
   InvocationStatus,
   InvocationTrace,
 } from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
+import { queryText, type Query } from './query.ts';
 
 const path = (id: InvocationId) => `/invocations/${encodeURIComponent(id)}`;
 
@@ -43,19 +47,13 @@ export const getInvocation = (
 export interface InvocationPage {
   readonly invocations: readonly InvocationStatus[];
   /** Hand it back for the next page. */
-  readonly cursor: string | undefined;
+  readonly cursor?: string | undefined;
+  readonly history?: HistoryStatus | undefined;
 }
 
-/** The runs of one DAG, newest first, one page. */
-export async function listInvocations(
-  dag: DagName,
-  cursor?: string,
-): Promise<Answer<InvocationPage>> {
-  const query = new URLSearchParams({ dag, ...(cursor === undefined ? {} : { cursor }) });
-  const answer = await request('GET', `/invocations?${query}`, { schema: invocationList });
-  if (!answer.ok) return answer;
-  return { ok: true, value: { ...answer.value, cursor: answer.value.cursor } };
-}
+/** The runs that pass the filters, newest first, one page. */
+export const listInvocations = (filters: Query): Promise<Answer<InvocationPage>> =>
+  request('GET', `/invocations${queryText(filters)}`, { schema: invocationList });
 
 /** Of all DAGs; as far back as the server remembers, `limit` at most. */
 export async function newestInvocations(
@@ -70,3 +68,14 @@ export const getTrace = (id: InvocationId): Promise<Answer<InvocationTrace>> =>
 
 export const cancelInvocation = (id: InvocationId): Promise<Answer<undefined>> =>
   request('DELETE', path(id), { schema: nothing });
+
+/** Also what others did with its keys, and what each place held before. */
+export const getTraceWithKeys = (id: InvocationId): Promise<Answer<InvocationTrace>> =>
+  request('GET', `${path(id)}/trace?with=keys`, { schema: invocationTrace });
+
+/** Graph, layout and code as they were when it ran. */
+export const getProgram = (id: InvocationId): Promise<Answer<InvocationProgram>> =>
+  request('GET', `${path(id)}/program`, { schema: invocationProgram });
+
+export const pinInvocation = (id: InvocationId, pinned: boolean): Promise<Answer<undefined>> =>
+  request('PATCH', path(id), { schema: nothing, body: { pinned } });

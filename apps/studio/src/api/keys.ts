@@ -1,11 +1,34 @@
 /**
  * `/api/v1/keys` (api.md, "Keys").
  */
-import { keyDetail } from '@stormglass/core';
-import type { Key, KeyDetail } from '@stormglass/core';
+import { keyDetail, keyHistory, keyList } from '@stormglass/core';
+import type { Key, KeyDetail, KeyHistory } from '@stormglass/core';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
+import { nothing } from './nothing.ts';
+import { queryText, type Query } from './query.ts';
+
+const HISTORY_PAGE_LENGTH = 50;
+
+const path = (key: Key) => `/keys/${encodeURIComponent(key)}`;
 
 /** Problem `key-not-found` when the key is absent. */
 export const getKey = (key: Key): Promise<Answer<KeyDetail>> =>
-  request('GET', `/keys/${encodeURIComponent(key)}`, { schema: keyDetail });
+  request('GET', path(key), { schema: keyDetail });
+
+export type KeyPage = ReturnType<typeof keyList.parse>;
+
+export const listKeys = (filters: Query): Promise<Answer<KeyPage>> =>
+  request('GET', `/keys${queryText(filters)}`, { schema: keyList });
+
+/** Always with a limit: without one the address may name a key that ends in `/history`. */
+export const getKeyHistory = (key: Key, cursor?: string): Promise<Answer<KeyHistory>> =>
+  request('GET', `${path(key)}/history${queryText({ limit: HISTORY_PAGE_LENGTH, cursor })}`, {
+    schema: keyHistory,
+  });
+
+export const putKey = (key: Key, value: unknown): Promise<Answer<undefined>> =>
+  request('PUT', path(key), { schema: nothing, body: { value } });
+
+export const deleteKey = (key: Key): Promise<Answer<undefined>> =>
+  request('DELETE', path(key), { schema: nothing });

@@ -45,7 +45,7 @@ async function readJson(response: Response): Promise<unknown> {
 
 /** `path` begins after `/api/v1`. Answers with the parsed body, or with the problem document. */
 export async function request<T>(
-  method: 'GET' | 'PUT' | 'POST' | 'DELETE',
+  method: 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE',
   path: string,
   options: RequestOptions<T>,
 ): Promise<Answer<T>> {

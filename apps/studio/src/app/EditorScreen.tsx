@@ -4,7 +4,7 @@
 // First, so that the studio's own styles win over it.
 import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
-import { Suspense, lazy, useEffect, useState } from 'react';
+import { lazy, useEffect } from 'react';
 import { Link } from 'wouter';
 import { Button } from '../design/primitives/Button.tsx';
 import { loadDialogWindow } from '../design/primitives/Dialog.tsx';
@@ -21,14 +21,14 @@ import { loadSelectionInspector } from './InspectorRegion.tsx';
 import { Region } from './Region.tsx';
 import { RunSection } from './RunSection.tsx';
 import { SaveNotices } from './SaveNotices.tsx';
-import { TopBar } from './TopBar.tsx';
+import { EditorBar } from './EditorBar.tsx';
+import { loadCommandPalette } from './Tools.tsx';
 import { Workspace } from './Workspace.tsx';
 import { useCommandKeys } from './commands.ts';
 import { saveEverything } from './save-everything.ts';
 import { redoShown, undoShown } from './shown-history.ts';
 import { useExampleArguments } from './use-example-arguments.ts';
 import { usePageTitle } from './use-page-title.ts';
-import { walkRegions } from './walk-regions.ts';
 import messageStyles from './Message.module.css';
 import styles from './EditorScreen.module.css';
 
@@ -48,18 +48,6 @@ const ClusterStrip = lazy(async () => {
   const { ClusterStrip: component } = await import('../cluster/ClusterStrip.tsx');
   return { default: component };
 });
-
-const KeysDialog = lazy(async () => {
-  const { KeysDialog: component } = await import('./KeysDialog.tsx');
-  return { default: component };
-});
-
-async function loadCommandPalette() {
-  const { CommandPalette: component } = await import('./palette/CommandPalette.tsx');
-  return { default: component };
-}
-
-const CommandPalette = lazy(loadCommandPalette);
 
 const IDLE_AFTER_MS = 1_000;
 const panelLoaders = [
@@ -128,8 +116,6 @@ function NotOpen({ name, phase }: NotOpenProps) {
 export function EditorScreen({ name }: { readonly name: string }) {
   const phase = useOpenDocument((open) => open.phase);
   const openName = useOpenDocument((open) => open.name);
-  const [isShowingKeys, setShowingKeys] = useState(false);
-  const [isFinding, setFinding] = useState(false);
   usePageTitle(name);
   useFreshFunctions();
   useRunFromAddress();
@@ -144,15 +130,11 @@ export function EditorScreen({ name }: { readonly name: string }) {
     save: () => void saveEverything(),
     undo: undoShown,
     redo: redoShown,
-    keys: () => setShowingKeys(true),
-    palette: () => setFinding(true),
-    'next-region': () => walkRegions(1),
-    'previous-region': () => walkRegions(-1),
   });
   return (
     <ReactFlowProvider>
       <div className={styles['screen']}>
-        <TopBar onShowKeys={() => setShowingKeys(true)} onFind={() => setFinding(true)} />
+        <EditorBar dag={name} />
         {phase.is === 'open' ? (
           <>
             <Region>
@@ -172,10 +154,6 @@ export function EditorScreen({ name }: { readonly name: string }) {
           </Region>
         </footer>
       </div>
-      <Suspense>
-        {isFinding ? <CommandPalette dag={name} onClose={() => setFinding(false)} /> : null}
-        {isShowingKeys ? <KeysDialog isOpen onClose={() => setShowingKeys(false)} /> : null}
-      </Suspense>
     </ReactFlowProvider>
   );
 }

@@ -75,7 +75,7 @@ export function InvocationsPanel({ dag }: InvocationsPanelProps) {
 interface Listed {
   readonly invocations: readonly InvocationStatus[];
   /** Where the next page begins, when there are older runs. */
-  readonly cursor: string | undefined;
+  readonly cursor?: string | undefined;
   readonly problem: ApiProblem | undefined;
 }
 
@@ -87,7 +87,7 @@ function useListed(dag: DagName) {
   useEffect(() => {
     let isMounted = true;
     const ask = async () => {
-      const answer = await listInvocations(dag);
+      const answer = await listInvocations({ dag });
       if (!isMounted) return;
       setListed((before) =>
         answer.ok
@@ -107,7 +107,7 @@ function useListed(dag: DagName) {
     };
   }, [dag]);
   const loadOlder = async () => {
-    const answer = await listInvocations(dag, listed.cursor);
+    const answer = await listInvocations({ dag, cursor: listed.cursor });
     setListed((before) =>
       answer.ok
         ? {

@@ -1,19 +1,18 @@
 /**
  * Everything by typing its name: commands, nodes, functions, DAGs, levels.
  */
-import type { DagName } from '@stormglass/core';
 import { Search } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { Dialog, Modal, ModalOverlay } from 'react-aria-components';
 import { Shortcut } from '../../design/primitives/Shortcut.tsx';
 import { matchEntries } from './palette-entries.ts';
-import type { PaletteEntry } from './palette-entries.ts';
+import type { PaletteEntry, ScreenEntries } from './palette-entries.ts';
 import { usePaletteEntries } from './use-palette-entries.ts';
 import styles from './CommandPalette.module.css';
 
 interface CommandPaletteProps {
-  readonly dag: DagName;
+  readonly entries: ScreenEntries | undefined;
   readonly onClose: () => void;
 }
 
@@ -65,10 +64,10 @@ function Options({
   );
 }
 
-function PaletteBody({ dag, onClose }: CommandPaletteProps) {
+function PaletteBody({ entries, onClose }: CommandPaletteProps) {
   const [text, setText] = useState('');
   const [active, setActive] = useState(0);
-  const options = matchEntries(usePaletteEntries(dag), text);
+  const options = matchEntries(usePaletteEntries(entries), text);
   const choose = (entry: PaletteEntry | undefined) => {
     if (entry === undefined) return;
     onClose();

@@ -12,6 +12,9 @@ export interface PaletteEntry {
   readonly run: () => void;
 }
 
+/** What only one screen has to find; called when the palette opens. */
+export type ScreenEntries = () => readonly PaletteEntry[];
+
 const kindOrder: readonly EntryKind[] = ['command', 'node', 'function', 'DAG', 'level', 'theme'];
 
 /** Lower is better; `undefined` where some word of the text is nowhere in the title or the kind. */

@@ -1,0 +1,56 @@
+/**
+ * What every screen has at the end of its bar, with the keys for it: find, the list of keys, the theme.
+ */
+import { Keyboard, Search } from 'lucide-react';
+import { Suspense, lazy, useState } from 'react';
+import { IconButton } from '../design/primitives/Button.tsx';
+import { ThemeSwitch } from './ThemeSwitch.tsx';
+import { commands, useCommandKeys } from './commands.ts';
+import type { ScreenEntries } from './palette/palette-entries.ts';
+import { walkRegions } from './walk-regions.ts';
+import styles from './TopBar.module.css';
+
+const KeysDialog = lazy(async () => {
+  const { KeysDialog: component } = await import('./KeysDialog.tsx');
+  return { default: component };
+});
+
+export async function loadCommandPalette() {
+  const { CommandPalette: component } = await import('./palette/CommandPalette.tsx');
+  return { default: component };
+}
+
+const CommandPalette = lazy(loadCommandPalette);
+
+export function Tools({ entries }: { readonly entries?: ScreenEntries | undefined }) {
+  const [isShowingKeys, setShowingKeys] = useState(false);
+  const [isFinding, setFinding] = useState(false);
+  const onFind = () => setFinding(true);
+  const onShowKeys = () => setShowingKeys(true);
+  useCommandKeys({
+    keys: onShowKeys,
+    palette: onFind,
+    'next-region': () => walkRegions(1),
+    'previous-region': () => walkRegions(-1),
+  });
+  return (
+    <span className={styles['tools']}>
+      <IconButton
+        label={commands.palette.title}
+        shortcut={commands.palette.keys[0]}
+        data-testid="open-palette"
+        onPress={onFind}
+      >
+        <Search size={16} aria-hidden />
+      </IconButton>
+      <IconButton label="Keys" shortcut="?" onPress={onShowKeys}>
+        <Keyboard size={16} aria-hidden />
+      </IconButton>
+      <ThemeSwitch />
+      <Suspense>
+        {isFinding ? <CommandPalette entries={entries} onClose={() => setFinding(false)} /> : null}
+        {isShowingKeys ? <KeysDialog isOpen onClose={() => setShowingKeys(false)} /> : null}
+      </Suspense>
+    </span>
+  );
+}
