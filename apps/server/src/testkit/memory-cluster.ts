@@ -364,6 +364,7 @@ export class MemoryCluster implements Cluster {
         siblings: 1,
         rule: isHit ? 'lww/local' : 'lww/store',
         because: isHit ? 'The cache has it.' : 'The cache has never seen it.',
+        held: [],
         bytes: 1,
         durationUs: 5,
       });

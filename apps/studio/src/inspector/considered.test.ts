@@ -17,6 +17,7 @@ const read: ReadRecord = {
   siblings: 1,
   rule: 'causal/fetch-upstream',
   because: 'b',
+  held: [],
   required: { o: 1 },
   found: { a: 2 },
   from: 'w2',

@@ -15,6 +15,7 @@ const read = (seq: number, key = `k${seq}`, version = { 'w1.1': seq }): ReadReco
   siblings: 1,
   rule: 'lww/local',
   because: '',
+  held: [],
   bytes: 1,
   durationUs: 1,
 });

@@ -22,6 +22,7 @@ test('a read says where it came from, a write how large it was', () => {
     siblings: 2,
     rule: 'causal/fetch-upstream',
     because: 'b',
+    held: [],
     from: 'w2',
     bytes: 10,
     durationUs: 2_140,

@@ -41,6 +41,7 @@ const read = (key: string, outcome: 'hit' | 'miss', attempt = 1): RuntimeEvent =
   siblings: 1,
   rule: outcome === 'hit' ? 'lww/local' : 'lww/store',
   because: 'the cache holds it',
+  held: [],
   bytes: 10,
   durationUs: 5,
 });

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { readRules } from '../session/read-decision.ts';
 import { versionVector, versionVectors } from '../wire/value/version-vector.ts';
 import { ofNode } from './envelope.ts';
+import { readCandidate } from './read-candidate.ts';
 import { siblingPreview } from './value-preview.ts';
 
 export const cacheRead = z.object({
@@ -30,6 +31,12 @@ export const cacheRead = z.object({
   because: z.string(),
   required: versionVector.optional(),
   found: versionVector.optional(),
+  /** What the cache considered, nearest first. */
+  held: z.array(readCandidate),
+  /** Shared by the reads of one call that were asked for together. Other calls reuse the numbers. */
+  together: z.number().optional(),
+  /** Where storage was asked: the request's `arrival` there, as in `storage.merged`. */
+  arrival: z.number().optional(),
   /** The cache or storage node that served it. */
   from: z.string().optional(),
   bytes: z.number(),
@@ -58,6 +65,8 @@ export const cacheUpdate = z.object({
   key: z.string(),
   version: versionVector,
   from: z.string(),
+  /** How the version came where storage did not push it: with the end of a commit, or in a fetch. */
+  via: z.enum(['commit', 'fetch']).optional(),
 });
 
 export const cacheEvicted = z.object({

@@ -44,6 +44,10 @@ export const functionTriggered = z.object({
   bytes: z.number(),
   readSet: z.record(z.string(), z.object({ version: versionVector, cache: z.string() })),
   dependencies: versionVectors,
+  /** The invocation's uncommitted writes that travel along; left out where there are none. */
+  writes: versionVectors.optional(),
+  /** How many there are, where `writes` has only the first of them. */
+  writeCount: z.number().optional(),
 });
 
 export const PREVIEW_LENGTH_MAX = 2_000;

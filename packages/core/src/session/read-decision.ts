@@ -44,7 +44,8 @@ export const readRules = [
 ] as const;
 export type ReadRule = (typeof readRules)[number];
 
-export type ReadSource = 'own-write' | 'pin' | 'local' | 'upstream' | 'store';
+export const readSources = ['own-write', 'pin', 'local', 'upstream', 'store'] as const;
+export type ReadSource = (typeof readSources)[number];
 
 /**
  * Everything the decision may look at. A cache asks again after each fetch, with what the fetch brought;

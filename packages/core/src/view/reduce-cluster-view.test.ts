@@ -81,6 +81,7 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     siblings: amount,
     rule: fc.constant('lww/local'),
     because: name,
+    held: fc.array(fc.constant({ source: 'local', verdict: 'served' } as const)),
     bytes: amount,
     durationUs: amount,
   }),
@@ -269,6 +270,7 @@ const read = (number: number, outcome: 'hit' | 'miss' | 'upstream'): EventRecord
     siblings: 0,
     rule: 'lww/local',
     because: '',
+    held: [],
     bytes: 0,
     durationUs: 1,
   });
