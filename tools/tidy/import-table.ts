@@ -29,6 +29,7 @@ const coreLayers: readonly { readonly name: string; readonly pattern: RegExp }[]
   { name: 'event', pattern: /^packages\/core\/src\/event\//u },
   { name: 'view', pattern: /^packages\/core\/src\/view\//u },
   { name: 'wire', pattern: /^packages\/core\/src\/wire\//u },
+  { name: 'step', pattern: /^packages\/core\/src\/step\//u },
   { name: 'index', pattern: /^packages\/core\/src\/index\.ts$/u },
 ];
 

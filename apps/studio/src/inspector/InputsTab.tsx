@@ -1,10 +1,9 @@
 /** What went into the node, where each argument came from, what came out, and who it was sent to. */
-import type { NodeId } from '@stormglass/core';
+import type { NodeId, LogRecord, NodeRun, TriggerRecord } from '@stormglass/core';
 import { Button } from '../design/primitives/Button.tsx';
 import { useDocument } from '../document/document-store.ts';
 import { selectNode } from '../document/selection-store.ts';
 import { bytesText, countText } from '../run/format-amount.ts';
-import type { LogRecord, NodeRun, TriggerRecord } from '../run/node-run.ts';
 import { useRun } from '../run/run-store.ts';
 import { prettyJson } from '../run/sink-results.ts';
 import { argumentRowsOf, type ArgumentRow } from './argument-source.ts';

@@ -1,5 +1,5 @@
 /** Every read and write of the node in order; choosing a read explains it. */
-import type { NodeId } from '@stormglass/core';
+import type { NodeId, NodeRun } from '@stormglass/core';
 import { useState } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
@@ -7,7 +7,6 @@ import { versionBefore, type Access } from '../run/access-chips.ts';
 import { omittedWords } from '../run/event-row.ts';
 import { bytesText, countText, durationText } from '../run/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
-import type { NodeRun } from '../run/node-run.ts';
 import {
   markOfRead,
   markOfWrite,

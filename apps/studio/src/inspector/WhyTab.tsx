@@ -2,7 +2,7 @@
  * Why a read returned the version that it did (studio.md 3.5): first a sentence, then the proof.
  * Everything comes from the recorded event; the page only compares the versions in it.
  */
-import type { NodeId } from '@stormglass/core';
+import type { NodeId, NodeRun, ReadRecord } from '@stormglass/core';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { IconButton } from '../design/primitives/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
@@ -10,7 +10,6 @@ import { sentenceWithTimes } from '../clock-glyph/clock-entries.ts';
 import { ClockTable } from '../clock-glyph/ClockTable.tsx';
 import { bytesText, countText, durationText } from '../run/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
-import type { NodeRun, ReadRecord } from '../run/node-run.ts';
 import { markOfRead, outcomeWord, sourceWords } from '../run/read-outcome.ts';
 import { runStore, useRun } from '../run/run-store.ts';
 import { consideredOf } from './considered.ts';

@@ -1,8 +1,7 @@
 /**
  * Where each argument of a node came from. Pure.
  */
-import type { DagEdge, NodeId } from '@stormglass/core';
-import type { NodeRun } from '../run/node-run.ts';
+import type { DagEdge, NodeId, NodeRun } from '@stormglass/core';
 import { prettyJson } from '../run/sink-results.ts';
 
 export interface ArgumentRow {

@@ -1,5 +1,5 @@
+import type { ReadRecord } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import type { ReadRecord } from '../run/node-run.ts';
 import { argumentRowsOf } from './argument-source.ts';
 import { consideredOf } from './considered.ts';
 

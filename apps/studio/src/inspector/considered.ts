@@ -1,9 +1,9 @@
 /**
  * Which sources a read could have been served from, as far as its event tells. Pure.
  */
+import type { ReadRecord } from '@stormglass/core';
 import { compareVersions, orderingWords } from '../clock-glyph/clock-entries.ts';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
-import type { ReadRecord } from '../run/node-run.ts';
 
 export interface Considered {
   readonly where: string;

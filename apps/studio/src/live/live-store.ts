@@ -5,7 +5,7 @@
  */
 import {
   emptyClusterView,
-  reduceClusterView,
+  foldClusterView,
   type ClusterView,
   type Down,
   type EventRecord,
@@ -126,11 +126,10 @@ function applyRecords(
   records: readonly EventRecord[],
   receivedAtUs: number,
 ): LiveState {
-  let { view, seq, clusterChanges, newestOf } = state;
+  let { seq, clusterChanges, newestOf } = state;
   let offsetUs = state.clockOffsetUs ?? Number.POSITIVE_INFINITY;
   const arrived = new Map<string, EventRecord[]>();
   for (const record of records) {
-    view = reduceClusterView(view, record);
     seq = record.seq;
     offsetUs = Math.min(offsetUs, receivedAtUs - record.at);
     if (record.kind === 'cluster.changed') clusterChanges += 1;
@@ -145,7 +144,7 @@ function applyRecords(
   }
   return {
     ...state,
-    view,
+    view: foldClusterView(state.view, records),
     seq,
     clusterChanges,
     newestOf,

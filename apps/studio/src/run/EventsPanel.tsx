@@ -3,7 +3,7 @@
  * drawn elsewhere. Only the rows in view are in the page; how many are hidden by a filter is always
  * said.
  */
-import type { EventRecord, NodeId } from '@stormglass/core';
+import type { EventRecord, NodeId, NodeRun } from '@stormglass/core';
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
 import { Select, type Choice } from '../design/primitives/Select.tsx';
@@ -17,7 +17,6 @@ import {
   type EventGroup,
 } from './event-row.ts';
 import { countText } from './format-amount.ts';
-import type { NodeRun } from './node-run.ts';
 import { runStore, shownStatus, useRun } from './run-store.ts';
 import { EVENT_ROW_HEIGHT, useRowWindow } from './use-row-window.ts';
 import styles from './EventsPanel.module.css';

@@ -2,7 +2,13 @@
  * What the shown invocation did at one node, inside its box on the canvas: state, executor, duration,
  * reads and writes, and on sinks the result. Draws nothing when no invocation is shown.
  */
-import type { NodeId } from '@stormglass/core';
+import {
+  type NodeId,
+  outcomeCountsOf,
+  outcomeKinds,
+  type NodeRun,
+  type NodeStatus,
+} from '@stormglass/core';
 import { selectNode, useSelectedNode } from '../document/selection-store.ts';
 import { explainAccess, openTab } from '../inspector/inspector-tab-store.ts';
 import { AccessChip } from './AccessChip.tsx';
@@ -10,8 +16,6 @@ import { accessStripOf, versionBefore } from './access-chips.ts';
 import { countText, durationText } from './format-amount.ts';
 import { Mark } from './marks/Mark.tsx';
 import { StateMark } from './marks/StateMark.tsx';
-import { outcomeCountsOf, outcomeKinds } from './node-run.ts';
-import type { NodeRun, NodeStatus } from './node-run.ts';
 import { useNodeRun } from './run-store.ts';
 import { failureWord, statusWords } from './status-words.ts';
 import { useRunningDuration } from './use-running-duration.ts';

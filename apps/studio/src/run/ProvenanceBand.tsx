@@ -2,6 +2,7 @@
  * What the picture is of, never hidden (studio.md 3.0): LIVE, RECORDED, LAST KNOWN STATE or EDITING,
  * with the run.
  */
+import { outcomeCountsOf, outcomeKinds } from '@stormglass/core';
 import { LocateFixed, X } from 'lucide-react';
 import { useMemo } from 'react';
 import { useLocation } from 'wouter';
@@ -16,7 +17,6 @@ import { countText, durationText } from './format-amount.ts';
 import { shortId } from './InvocationsPanel.tsx';
 import { levelWords } from './levels.ts';
 import { Mark } from './marks/Mark.tsx';
-import { outcomeCountsOf, outcomeKinds } from './node-run.ts';
 import { dagAddress } from './run-address.ts';
 import { runStore, shownStatus, useRun, type RunState } from './run-store.ts';
 import { statusWords } from './status-words.ts';

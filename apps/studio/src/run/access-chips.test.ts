@@ -1,6 +1,6 @@
+import type { ReadRecord, WriteRecord } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { accessStripOf, versionBefore, CHIPS_MAX } from './access-chips.ts';
-import type { ReadRecord, WriteRecord } from './node-run.ts';
 import { keyParts, markOfRead, outcomeWord, sourceWords } from './read-outcome.ts';
 
 const of = { invocation: 'i', attempt: 1, worker: 'w1', node: 'a' };

@@ -1,8 +1,7 @@
 /**
  * Which reads and writes of a node stand on its strip: at most four, the rest counted. Pure.
  */
-import type { VersionVector } from '@stormglass/core';
-import type { NodeRun, ReadRecord, WriteRecord } from './node-run.ts';
+import type { VersionVector, NodeRun, ReadRecord, WriteRecord } from '@stormglass/core';
 
 export const CHIPS_MAX = 4;
 

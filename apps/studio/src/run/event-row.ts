@@ -2,11 +2,10 @@
  * One event as a row of the events table: its shape, one sentence, and the key and version it is about.
  * Total over event kinds: a new kind does not compile until it can be told. Pure.
  */
-import type { EventKind, EventRecord, VersionVector } from '@stormglass/core';
+import type { EventKind, EventRecord, VersionVector, NodeStatus, RecordOf } from '@stormglass/core';
 import { bytesText, countText, durationText } from './format-amount.ts';
 import { levelWords } from './levels.ts';
 import type { MarkKind } from './marks/mark-shapes.ts';
-import type { NodeStatus, RecordOf } from './node-run.ts';
 import {
   markOfRead,
   markOfWrite,

@@ -2,9 +2,14 @@
  * The form before a run: which parameters have to be given, what the typed text means, and the body to
  * send. Pure.
  */
-import type { DagDetail, DagInvocationBody, FunctionSummary, NodeId } from '@stormglass/core';
+import type {
+  DagDetail,
+  DagInvocationBody,
+  FunctionSummary,
+  NodeId,
+  NodeRun,
+} from '@stormglass/core';
 import type { ApiProblem } from '../api/request.ts';
-import type { NodeRun } from './node-run.ts';
 
 export interface ArgumentField {
   readonly id: string;

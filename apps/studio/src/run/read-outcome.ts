@@ -1,8 +1,8 @@
 /**
  * Which mark and which words a read or a write gets. Pure.
  */
+import type { ReadRecord, WriteRecord } from '@stormglass/core';
 import type { MarkKind } from './marks/mark-shapes.ts';
-import type { ReadRecord, WriteRecord } from './node-run.ts';
 
 export function markOfRead(read: ReadRecord): MarkKind {
   if (read.outcome !== 'hit') return read.outcome;

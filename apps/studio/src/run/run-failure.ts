@@ -1,9 +1,13 @@
 /**
  * How a run failed: the problem, the node, and the place in the user's own source. Pure.
  */
-import type { InvocationStatus, NodeId } from '@stormglass/core';
-import type { InvocationSummary } from './invocation-summary.ts';
-import type { NodeError, NodeRun } from './node-run.ts';
+import type {
+  InvocationStatus,
+  NodeId,
+  InvocationSummary,
+  NodeError,
+  NodeRun,
+} from '@stormglass/core';
 
 export interface RunFailure {
   /** The slug of the problem. */

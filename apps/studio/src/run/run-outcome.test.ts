@@ -1,10 +1,14 @@
-import type { ClusterView, InvocationStatus, InvocationView } from '@stormglass/core';
+import {
+  type ClusterView,
+  type InvocationStatus,
+  type InvocationView,
+  type InvocationSummary,
+  RunCursor,
+} from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { earlierInvocationsOf } from './earlier-invocations.ts';
-import type { InvocationSummary } from './invocation-summary.ts';
 import { runFailureOf } from './run-failure.ts';
 import { sinkResultsOf } from './sink-results.ts';
-import { nodeRunsOf } from './node-run.ts';
 
 const listed = (invocation: string, minute: number, dag = 'd'): InvocationStatus => ({
   invocation,
@@ -62,7 +66,7 @@ test('an invocation in both is told once, with the newer state', () => {
   expect(entries[0]).toMatchObject({ status: 'failed', durationUs: 7, attempts: 2 });
 });
 
-const nodes = nodeRunsOf([
+const { nodes } = new RunCursor().seek([
   {
     seq: 1,
     at: 1,
@@ -103,7 +107,7 @@ const summary: InvocationSummary = {
 };
 
 test('a failure points into the source of the node that threw', () => {
-  const failed = nodeRunsOf([
+  const { nodes: failed } = new RunCursor().seek([
     {
       seq: 1,
       at: 1,

@@ -2,13 +2,17 @@
  * Which invocation the screen shows, and everything known of it: from the stream while the stream has
  * all of it, else from its trace. Views follow at most ten times a second.
  */
-import type {
-  DagName,
-  EventRecord,
-  InvocationId,
-  InvocationStatus,
-  InvocationTrace,
-  NodeId,
+import {
+  type DagName,
+  type EventRecord,
+  type InvocationId,
+  type InvocationStatus,
+  type InvocationTrace,
+  type NodeId,
+  type InvocationSummary,
+  nodesAfter,
+  RunCursor,
+  type NodeRun,
 } from '@stormglass/core';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -16,9 +20,7 @@ import { getInvocation, getTrace } from '../api/invocations.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';
 import type { LiveState } from '../live/live-store.ts';
 import { liveStore } from '../live/stream.ts';
-import { invocationSummaryOf, type InvocationSummary } from './invocation-summary.ts';
 import { mergeRecords } from './merge-records.ts';
-import { nodeRunsOf, nodesAfter, reuseUnchanged, type NodeRun } from './node-run.ts';
 import { paced, pagePace, type PaceSurroundings } from '../live/pace.ts';
 
 export interface RunState {
@@ -100,6 +102,7 @@ export class RunStore {
   readonly state: StoreApi<RunState> = createStore(() => INITIAL_RUN_STATE);
   readonly #live: StoreApi<LiveState>;
   readonly #world: RunSurroundings;
+  readonly #cursor = new RunCursor();
   #asked = NOTHING_ASKED;
   /** With which the nodes were drawn last. */
   #drawnStatus: RunStatus | undefined;
@@ -161,13 +164,11 @@ export class RunStore {
     const isAnew = known.length > 0 && this.#kept.length > 0;
     if (isAnew) this.#kept = [];
     const isNews = isAnew || records.length !== state.records.length;
-    const summary = isNews ? invocationSummaryOf(records) : state.summary;
+    const { summary, nodes } = this.#cursor.seek(records);
     const status = shownStatus({ ...state, summary });
     if (isNews || status !== this.#drawnStatus) {
       this.#drawnStatus = status;
-      const runs = nodesAfter(status, nodeRunsOf(records));
-      const nodes = isAnew ? runs : reuseUnchanged(state.nodes, runs);
-      this.state.setState({ records, summary, nodes });
+      this.state.setState({ records, summary, nodes: nodesAfter(status, nodes) });
     }
     this.#askFor(invocation, streamed?.isComplete === true);
   }

@@ -2,8 +2,7 @@
  * What the shown run answered, one entry per sink: whole values once they were fetched, before that
  * what the stream previewed. Pure.
  */
-import type { InvocationStatus, NodeId } from '@stormglass/core';
-import type { NodeRun } from './node-run.ts';
+import type { InvocationStatus, NodeId, NodeRun } from '@stormglass/core';
 
 export interface SinkResult {
   readonly node: NodeId | undefined;

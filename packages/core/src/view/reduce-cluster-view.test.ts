@@ -10,7 +10,7 @@ import {
   type RuntimeEvent,
 } from '../event/runtime-event.ts';
 import { type ClusterView, clusterView, INVOCATIONS_IN_VIEW_MAX } from './cluster-view.ts';
-import { emptyClusterView, reduceClusterView } from './reduce-cluster-view.ts';
+import { emptyClusterView, foldClusterView, reduceClusterView } from './reduce-cluster-view.ts';
 
 const invocation = fc.constantFrom('i1', 'i2', 'i3');
 const attempt = fc.integer({ min: 1, max: 2 });
@@ -183,7 +183,7 @@ test('[VW1] following from an image, however old, is following from the beginnin
       const at = records.length === 0 ? 0 : cut % records.length;
       const image = transported(follow(emptyClusterView, records.slice(0, at)));
       const whole = follow(emptyClusterView, records);
-      expect(follow(image, records.slice(at))).toEqual(whole);
+      expect(foldClusterView(image, records.slice(at))).toEqual(whole);
       expect(clusterView.safeParse(whole).success).toBe(true);
     }),
     { numRuns: 300 },

@@ -40,3 +40,13 @@ export function toVersionVectors(clocks: ReadonlyMap<string, VectorClock>): Vers
   Object.setPrototypeOf(byKey, Object.prototype);
   return byKey;
 }
+
+/** Whether `version` has every write that `required` has. */
+export const coversVersion = (version: VersionVector, required: VersionVector): boolean =>
+  Object.entries(required).every(([writer, count]) => (version[writer] ?? 0) >= count);
+
+export function joinVersions(a: VersionVector, b: VersionVector): VersionVector {
+  if (coversVersion(a, b)) return a;
+  const newer = Object.entries(b).filter(([writer, count]) => count > (a[writer] ?? 0));
+  return { ...a, ...Object.fromEntries(newer) };
+}

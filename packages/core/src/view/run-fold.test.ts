@@ -1,7 +1,11 @@
-import type { EventRecord, RuntimeEvent, VersionVector } from '@stormglass/core';
+import type { EventRecord, RuntimeEvent } from '../event/runtime-event.ts';
+import type { VersionVector } from '../wire/value/version-vector.ts';
 import { expect, test } from 'vitest';
-import { invocationSummaryOf } from './invocation-summary.ts';
-import { nodeRunsOf, outcomeCountsOf, reuseUnchanged } from './node-run.ts';
+import { RunCursor } from './run-fold.ts';
+import { outcomeCountsOf } from './run-view.ts';
+
+const nodeRunsOf = (records: EventRecord[]) => new RunCursor().seek(records).nodes;
+const invocationSummaryOf = (records: EventRecord[]) => new RunCursor().seek(records).summary;
 
 /** Numbers events as the log does. */
 const log = (...events: RuntimeEvent[]): EventRecord[] =>
@@ -174,15 +178,16 @@ test('what a run wrote that did not succeed is not committed, but for what it ha
 
 test('every prefix of the records gives a state, and unchanged nodes keep their object', () => {
   const records = log(started(), startA, read('k', 'hit'), endA, trigger, finished('succeeded'));
+  const cursor = new RunCursor();
   let before = nodeRunsOf([]);
   for (let length = 1; length <= records.length; length += 1) {
-    const after = reuseUnchanged(before, nodeRunsOf(records.slice(0, length)));
+    const after = cursor.seek(records.slice(0, length)).nodes;
     if (length === 3) expect(after.get('b')).toBe(before.get('b'));
     if (length === 3) expect(after.get('a')).not.toBe(before.get('a'));
     if (length === records.length) expect(after.get('a')).toBe(before.get('a'));
     before = after;
   }
-  expect(reuseUnchanged(before, nodeRunsOf(records))).toBe(before);
+  expect(cursor.seek(records).nodes).toBe(before);
   // Its own end was not told, and the run would not have succeeded without it.
   expect([...before.values()].map(({ status }) => status)).toEqual(['succeeded', 'succeeded']);
 });
@@ -231,4 +236,20 @@ test('outcomes are counted over all nodes, of the newest attempt', () => {
     upstream: 0,
     write: 0,
   });
+});
+
+test('a cursor goes back and forth, and what it has returned does not change', () => {
+  const records = log(started(), startA, read('k', 'miss'), write, started(2, 'crash'), endA);
+  const cursor = new RunCursor();
+  const counts = [2, 4, 3, 6, 0, 5];
+  expect(counts.map((count) => cursor.seek(records, count))).toEqual(
+    counts.map((count) => new RunCursor().seek(records.slice(0, count))),
+  );
+});
+
+test('a cursor takes in a record that was missing behind it', () => {
+  const records = log(started(), startA, read('k', 'miss'), endA);
+  const cursor = new RunCursor();
+  cursor.seek(records.toSpliced(2, 1));
+  expect(cursor.seek(records).nodes.get('a')?.reads).toHaveLength(1);
 });

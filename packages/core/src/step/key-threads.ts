@@ -1,0 +1,40 @@
+/**
+ * The life of one key: for every event, the latest accesses of the key that it could know.
+ */
+import type { Moment } from './steps.ts';
+import type { Timeline } from './timeline.ts';
+
+/** By `Moment.index`. */
+export type KeyThreads = readonly (readonly Moment[])[];
+
+/** Giving up leaves a thread that is true but redundant, and keeps a hot key linear. */
+const SEARCHED_MAX = 200;
+
+export function keyThreadsOf({ moments }: Timeline, key: string | undefined): KeyThreads {
+  const threads: (readonly Moment[])[] = [];
+  if (key === undefined) return threads;
+  const through = (cause: Moment) => (cause.key === key ? [cause] : (threads[cause.index] ?? []));
+  for (const { causes } of moments) {
+    const [first] = causes;
+    threads.push(
+      first !== undefined && causes.length === 1
+        ? through(first)
+        : latestOf(causes.flatMap(through), threads),
+    );
+  }
+  return threads;
+}
+
+function latestOf(accesses: readonly Moment[], threads: KeyThreads): readonly Moment[] {
+  const latest = new Set(accesses);
+  const searched = new Set(accesses);
+  for (const { index, causes } of searched) {
+    if (latest.size < 2 || searched.size > accesses.length + SEARCHED_MAX) break;
+    for (const cause of causes) latest.delete(cause);
+    for (const earlier of threads[index] ?? []) {
+      latest.delete(earlier);
+      searched.add(earlier);
+    }
+  }
+  return [...latest];
+}
