@@ -66,6 +66,9 @@ catalogs:
     acorn:
       specifier: 8.19.0
       version: 8.19.0
+    birpc:
+      specifier: ^4.2.0
+      version: 4.2.0
     bullmq:
       specifier: 6.7.12
       version: 6.7.12
@@ -87,6 +90,9 @@ catalogs:
     lmdb:
       specifier: 3.5.6
       version: 3.5.6
+    lru-cache:
+      specifier: ^11.6.6
+      version: 11.6.6
     lucide-react:
       specifier: 1.75.0
       version: 1.75.0
@@ -224,9 +230,15 @@ importers:
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../../packages/runtime
+      birpc:
+        specifier: 'catalog:'
+        version: 4.2.0
       fastify:
         specifier: 'catalog:'
         version: 5.12.8
+      lru-cache:
+        specifier: 'catalog:'
+        version: 11.6.6
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3
@@ -1416,6 +1428,9 @@ packages:
   bintrees@1.0.2:
     resolution: {integrity: sha512-VOMgTMwjAaUG580SXn3LacVgjurrbMme7ZZNYGSSV7mmtY6QQRh0Eg3pwIcntQ77DErK1L0NxkbetjcoXzVwKw==}
 
+  birpc@4.2.0:
+    resolution: {integrity: sha512-KxgKcZPfrtzJDDALHPguGpGJUrzdgpymyiQQgzFjWreHMOpWrnFNVREr5J48x2DBh8ZVioscrV1SBkDipGiX+Q==}
+
   brace-expansion@5.0.13:
     resolution: {integrity: sha512-Vh3dmFbc4wZeox7M9I/0L9GfFd83Su4+yCck/OF9Gi/P/dAHn0RT7X4K9R7gMNMhDck3DvhR6QXsnQdjjgwNvQ==}
     engines: {node: 20 || >=22}
@@ -1747,8 +1762,8 @@ packages:
     resolution: {integrity: sha512-j3uE8ReKNyUWDjhfEFSJqE/1DLtfTR5Z8yFzVHvBjAk37wNg7HdScjcv8ttPHRvrdgPQMPWxFFI0SsdBzI5lBw==}
     hasBin: true
 
-  lru-cache@11.5.3:
-    resolution: {integrity: sha512-U4N8FgzmWxc8k1VH8Kr6lQg18U7Fjvby6wXHVRX/ZZ7IwWbRMgrRbP0Wrb5q5NVinryp4SQampHKdvtecItxUg==}
+  lru-cache@11.6.6:
+    resolution: {integrity: sha512-Heyr7jU6mBSH7OHibrSrq9YqnGbWmIoYpJgGwhht+5bKBRHK1yPNf/OFk+1MnWTewID1IoALBqctcte5zvu/Kw==}
     engines: {node: 20 || >=22}
 
   lucide-react@1.75.0:
@@ -3042,6 +3057,8 @@ snapshots:
 
   bintrees@1.0.2: {}
 
+  birpc@4.2.0: {}
+
   brace-expansion@5.0.13:
     dependencies:
       balanced-match: 4.0.4
@@ -3355,7 +3372,7 @@ snapshots:
       '@lmdb/lmdb-win32-arm64': 3.5.6
       '@lmdb/lmdb-win32-x64': 3.5.6
 
-  lru-cache@11.5.3: {}
+  lru-cache@11.6.6: {}
 
   lucide-react@1.75.0(@types/react@19.3.0)(react@19.3.1):
     dependencies:
@@ -3516,7 +3533,7 @@ snapshots:
 
   path-scurry@3.0.0:
     dependencies:
-      lru-cache: 11.5.3
+      lru-cache: 11.6.6
       minipass: 7.1.3
 
   pathe@2.0.3: {}

@@ -57,6 +57,8 @@ catalog:
   ws: 8.23.0
   zod: 4.6.7
   zustand: 5.1.0
+  birpc: ^4.2.0
+  lru-cache: ^11.6.6
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

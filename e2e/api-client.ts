@@ -160,7 +160,7 @@ export interface InvokeOptions {
   readonly trace?: 'full' | 'off' | undefined;
 }
 
-type Method = 'GET' | 'PUT' | 'POST' | 'DELETE';
+type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 
 const ASYNC = { prefer: 'respond-async' } as const;
 

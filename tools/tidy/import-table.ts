@@ -108,7 +108,17 @@ const runtimeZones: readonly Zone[] = [
   },
 ];
 
-const serverPackages = ['fastify', '@fastify/', 'ws', 'zod', 'pino', 'prom-client', 'msgpackr'];
+const serverPackages = [
+  'fastify',
+  '@fastify/',
+  'ws',
+  'zod',
+  'pino',
+  'prom-client',
+  'msgpackr',
+  'birpc',
+  'lru-cache',
+];
 const studioPackages = [
   'react',
   'react/',

@@ -13,13 +13,17 @@ import fastify, {
   type FastifyInstance,
 } from 'fastify';
 import type { Logger } from 'pino';
+import { Catalog } from './catalog/catalog.ts';
 import type { Cluster } from './cluster-port.ts';
 import { makeExampleCatalog } from './examples/example-catalog.ts';
+import type { HistorySettings } from './history/history-service.ts';
+import { History } from './history/history.ts';
 import { BodyCodec } from './http/body-codec.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { AcceptedInvocations } from './invocations/accepted-invocations.ts';
 import { InvocationBook } from './invocations/invocation-book.ts';
 import { resumeAccepted } from './invocations/resume-accepted.ts';
+import { Runs } from './invocations/runs.ts';
 import { ClusterImage } from './live/cluster-image.ts';
 import { EventLog } from './live/event-log.ts';
 import { addLiveStream } from './live/socket.ts';
@@ -58,6 +62,8 @@ export interface AppDependencies {
    * requests on to `app.routing` once the app is ready, and closes it.
    */
   readonly server?: Server | undefined;
+  /** Without it no history is recorded. */
+  readonly history?: HistorySettings | undefined;
   /** Events that the log keeps; tests make it small. */
   readonly eventCapacity?: number | undefined;
 }
@@ -85,31 +91,49 @@ function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDep
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
-  const book = new InvocationBook({
+  const catalog = new Catalog(cluster, nowMs);
+  const { startedAtMs: epochMs, whenLogged } = cluster;
+  const history: History = new History({
+    epochMs,
+    onKept: (ids) => book.release(ids),
+    onFailure: (err) => logger.error({ err }, 'the history cannot be written'),
+  });
+  const book: InvocationBook = new InvocationBook({
     cluster: accepted,
+    catalog,
+    history,
     nowMs,
     random: () => Math.random(),
     onBug,
-    onSettled: metrics.countInvocation,
+    onSettled: (record) => {
+      metrics.countInvocation(record);
+      runs.onSettled(record, accepted.has(record.id));
+    },
     onForgotten: (id) => {
-      accepted.forget(id).catch(onBug);
+      if (accepted.has(id)) accepted.forget(id).catch(onBug);
     },
   });
   const image = new ClusterImage(setImmediate);
   const log = new EventLog(eventCapacity, image);
   image.follow(log);
+  const runs = new Runs({ book, history, log, epochMs, whenLogged, onBug });
   const stopListening = cluster.onEvent((told) => {
     metrics.countEvent(told);
     if (told.kind === 'cluster.changed') logClusterChange(logger, told.event());
     log.append(told);
+    history.addEvent(log.newest, told);
   });
-  const examples = makeExampleCatalog(cluster, analyzeFunction);
+  const { putDag, putFunction } = catalog;
+  const examples = makeExampleCatalog({ ...cluster, putDag, putFunction }, analyzeFunction);
   const context: ServerContext = {
     cluster,
     analyzeFunction,
     log,
     accepted,
     book,
+    catalog,
+    history,
+    runs,
     metrics,
     examples,
     nowMs,
@@ -138,10 +162,12 @@ function makeFastify({ logger, server }: AppDependencies): FastifyInstance {
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const app = makeFastify(dependencies);
   const { context, image, close } = makeContext(dependencies);
-  app.addHook('onClose', (_app, done) => {
+  app.addHook('onClose', async () => {
+    await context.cluster.whenLogged();
     close();
-    done();
+    await context.history.close();
   });
+  const opened = dependencies.history && context.history.open(dependencies.history);
   const methodsByPath = new Map<string, Set<string>>();
   app.addHook('onRoute', ({ url, method }) => {
     const methods = methodsByPath.get(url) ?? new Set();
@@ -175,7 +201,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   await addStudio(app, dependencies.studioFolder);
   refuseOtherMethods(app, apiPaths);
   // The processes of the workers have started meanwhile. Not a hook of Fastify: that has ten seconds.
-  await context.cluster.whenWhole();
+  await Promise.all([context.cluster.whenWhole(), context.catalog.load(), opened]);
   await resumeAccepted(context);
   return app;
 }

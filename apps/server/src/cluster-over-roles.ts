@@ -30,11 +30,10 @@ import type {
 import type { Supervisor } from '@stormglass/runtime/node';
 import type {
   Cluster,
-  DagDraft,
-  FunctionDraft,
   InvocationOutcome,
   InvokeRequest,
   KeyPage,
+  KeyPlaces,
   Registration,
 } from './cluster-port.ts';
 import { outcomeOfAnswer } from './invocations/outcome-of-answer.ts';
@@ -51,11 +50,9 @@ export interface ClusterOverRolesOptions {
   /** Whoever is in here is told every event. */
   readonly listeners: Set<EventListener>;
   readonly whenWhole: () => Promise<void>;
+  readonly whenLogged: () => Promise<void>;
   readonly closeStores: () => Promise<void>;
 }
-
-/** The scheduler counts the versions; a draft has none yet. */
-const UNCOUNTED = 0;
 
 export class ClusterOverRoles implements Cluster {
   readonly startedAtMs: number;
@@ -74,14 +71,16 @@ export class ClusterOverRoles implements Cluster {
 
   readonly whenWhole = (): Promise<void> => this.#options.whenWhole();
 
+  readonly whenLogged = (): Promise<void> => this.#options.whenLogged();
+
   readonly functions = (): readonly FunctionDefinition[] =>
     this.#roles.scheduler.registry.functions();
 
   readonly findFunction = (name: string): FunctionDefinition | undefined =>
     this.#roles.scheduler.registry.function(name);
 
-  readonly putFunction = (draft: FunctionDraft): Promise<Result<Registration>> =>
-    this.#register({ what: 'put-function', definition: { ...draft, version: UNCOUNTED } });
+  readonly putFunction = (definition: FunctionDefinition): Promise<Result<Registration>> =>
+    this.#register({ what: 'put-function', definition });
 
   readonly deleteFunction = (name: string): Promise<Result<undefined>> =>
     this.#delete({ what: 'delete-function', name });
@@ -90,8 +89,8 @@ export class ClusterOverRoles implements Cluster {
 
   readonly findDag = (name: string): Dag | undefined => this.#roles.scheduler.registry.dag(name);
 
-  readonly putDag = (draft: DagDraft): Promise<Result<Registration>> =>
-    this.#register({ what: 'put-dag', dag: { ...draft, version: UNCOUNTED } });
+  readonly putDag = (dag: Dag): Promise<Result<Registration>> =>
+    this.#register({ what: 'put-dag', dag });
 
   readonly deleteDag = (name: string): Promise<Result<undefined>> =>
     this.#delete({ what: 'delete-dag', name });
@@ -126,6 +125,22 @@ export class ClusterOverRoles implements Cluster {
 
   readonly getKey = async (key: Key): Promise<Result<Capsule | undefined>> =>
     succeed(await this.#roles.client.get(key));
+
+  readonly locateKey = async (key: Key): Promise<KeyPlaces> => {
+    const { client, ring } = this.#roles;
+    const answers = await Promise.all(
+      this.#supervisor
+        .workers()
+        .map(async ({ id }) => ({ id, answer: await client.peek(id, key) })),
+    );
+    return {
+      owner: ring.ownerOf('user', key),
+      caches: answers.flatMap(({ id, answer }) =>
+        answer?.held === undefined ? [] : [{ place: id, ...answer.held }],
+      ),
+      silent: answers.filter(({ answer }) => answer === undefined).map(({ id }) => id),
+    };
+  };
 
   readonly putKey = (key: Key, value: EncodedValue): Promise<Result<VectorClock>> =>
     this.#roles.client.put(key, value);

@@ -19,8 +19,10 @@ import type {
   NodeId,
   RequestIdentity,
   Result,
+  StorageId,
   ToldEvent,
   VectorClock,
+  VersionVector,
   WorkerId,
 } from '@stormglass/core';
 import type { Claim, KeyWrite, NamedWrite, Store } from '@stormglass/runtime';
@@ -64,13 +66,26 @@ export type InvocationOutcome =
       readonly attempts: number;
       readonly durationUs: number;
       readonly sessionToken: string;
+      readonly workers?: readonly WorkerId[] | undefined;
     }
   | {
       readonly ok: false;
       readonly failure: Failure;
       readonly attempts: number;
       readonly durationUs: number;
+      readonly workers?: readonly WorkerId[] | undefined;
     };
+
+export interface KeyPlaces {
+  readonly owner: StorageId;
+  readonly caches: readonly {
+    readonly place: WorkerId;
+    readonly etag: string;
+    readonly version: VersionVector;
+  }[];
+  /** Workers that did not answer in time. */
+  readonly silent: readonly WorkerId[];
+}
 
 export interface KeyPage {
   /** In key order, deleted keys left out. */
@@ -93,13 +108,14 @@ export interface Cluster {
 
   readonly functions: () => readonly FunctionDefinition[];
   readonly findFunction: (name: FunctionName) => FunctionDefinition | undefined;
-  readonly putFunction: (draft: FunctionDraft) => Promise<Result<Registration>>;
+  /** Here and in `putDag`, version 0 stands for the next one; a rename brings its own. */
+  readonly putFunction: (definition: FunctionDefinition) => Promise<Result<Registration>>;
   /** Fails with `function-not-found`, or with `function-in-use` while a DAG uses it. */
   readonly deleteFunction: (name: FunctionName) => Promise<Result<undefined>>;
 
   readonly dags: () => readonly Dag[];
   readonly findDag: (name: DagName) => Dag | undefined;
-  readonly putDag: (draft: DagDraft) => Promise<Result<Registration>>;
+  readonly putDag: (dag: Dag) => Promise<Result<Registration>>;
   /** Fails with `dag-not-found`. */
   readonly deleteDag: (name: DagName) => Promise<Result<undefined>>;
 
@@ -119,6 +135,8 @@ export interface Cluster {
 
   /** `undefined` when the key is absent or deleted. */
   readonly getKey: (key: Key) => Promise<Result<Capsule | undefined>>;
+  /** What its owner and each cache hold of the key now. */
+  readonly locateKey: (key: Key) => Promise<KeyPlaces>;
   /** Answers with the version after the write. */
   readonly putKey: (key: Key, value: EncodedValue) => Promise<Result<VectorClock>>;
   readonly deleteKey: (key: Key) => Promise<Result<VectorClock>>;
@@ -149,6 +167,11 @@ export interface Cluster {
    * whichever processes they happened in. Returns the way to stop listening.
    */
   readonly onEvent: (listener: (told: ToldEvent) => void) => () => void;
+  /**
+   * Answers overtake events. Resolves when listeners have the events of all that was answered so far, or
+   * after two seconds.
+   */
+  readonly whenLogged: () => Promise<void>;
   /** Resolves when every worker has joined that the settings ask for. */
   readonly whenWhole: () => Promise<void>;
   /** Ends every process of the cluster; what was acknowledged is durable. */

@@ -18,6 +18,7 @@ const WORKERS_LIMIT = 64;
 /** What calls that compute for long may take, beside the usual workers, unless somebody says otherwise. */
 const EXTRA_WORKERS = 8;
 const EXECUTORS_MAX = 64;
+const HISTORY_MB_MAX = 1024 * 1024;
 const STORAGE_NODES_MAX = 64;
 const STORAGE_MEMORY_MB_MIN = 16;
 const STORAGE_MEMORY_MB_MAX = 1024 * 1024;
@@ -45,6 +46,8 @@ const environment = z.object({
   WORKERS_MAX: z.coerce.number().int().min(1).max(WORKERS_LIMIT).optional(),
   /** Executors of each worker. Default 2. */
   EXECUTORS: z.coerce.number().int().min(1).max(EXECUTORS_MAX).default(2),
+  /** Megabytes of disk for past runs; the oldest are forgotten. 0 records none. Default 1,024. */
+  HISTORY_MB: z.coerce.number().int().min(0).max(HISTORY_MB_MAX).default(1_024),
   /** Storage nodes. Default 2. */
   STORAGE_NODES: z.coerce.number().int().min(1).max(STORAGE_NODES_MAX).default(2),
   /**
@@ -89,6 +92,7 @@ export interface Config {
   readonly workers: number;
   readonly workersMax: number;
   readonly executors: number;
+  readonly historyMb: number;
   readonly storageNodes: number;
   readonly storageMemoryMb: number;
   readonly attemptTimeoutMs: number;
@@ -147,6 +151,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     workers,
     workersMax,
     executors: values.EXECUTORS,
+    historyMb: values.HISTORY_MB,
     storageNodes: values.STORAGE_NODES,
     storageMemoryMb: values.STORAGE_MEMORY_MB,
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,

@@ -5,6 +5,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { isIPv6, type AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FunctionAnalyzer } from '@stormglass/runtime/node';
 import type { Logger } from 'pino';
@@ -143,6 +144,13 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
       cluster,
       analyzeFunction,
       security: config,
+      history:
+        config.historyMb === 0
+          ? undefined
+          : {
+              path: join(config.dataDir, 'history', 'history.sqlite'),
+              bytesMax: config.historyMb * 1024 * 1024,
+            },
       studioFolder: STUDIO_FOLDER,
       logger,
       server,

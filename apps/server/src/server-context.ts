@@ -3,10 +3,13 @@
  * may use.
  */
 import type { FunctionAnalyzer } from '@stormglass/runtime/node';
+import type { Catalog } from './catalog/catalog.ts';
 import type { Cluster } from './cluster-port.ts';
 import type { ExampleCatalog } from './examples/example-catalog.ts';
+import type { History } from './history/history.ts';
 import type { AcceptedInvocations } from './invocations/accepted-invocations.ts';
 import type { InvocationBook } from './invocations/invocation-book.ts';
+import type { Runs } from './invocations/runs.ts';
 import type { EventLog } from './live/event-log.ts';
 import type { Metrics } from './plugins/metrics.ts';
 
@@ -17,6 +20,9 @@ export interface ServerContext {
   readonly log: EventLog;
   readonly accepted: AcceptedInvocations;
   readonly book: InvocationBook;
+  readonly catalog: Catalog;
+  readonly history: History;
+  readonly runs: Runs;
   readonly metrics: Metrics;
   readonly examples: ExampleCatalog;
   /** Milliseconds since 1970. */

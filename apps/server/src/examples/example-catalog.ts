@@ -12,6 +12,7 @@ import {
   type Example,
   type Result,
 } from '@stormglass/core';
+import type { Catalog } from '../catalog/catalog.ts';
 import type { Cluster } from '../cluster-port.ts';
 import { draftOf } from '../routes/dag-body.ts';
 import type { FunctionAnalyzer } from '@stormglass/runtime/node';
@@ -27,6 +28,9 @@ export interface ExampleCatalog {
   readonly install: (id: string) => Promise<Result<{ readonly dag: string }> | undefined>;
 }
 
+type Destination = Pick<Cluster, 'findDag' | 'findFunction' | 'getKey' | 'putKey'> &
+  Pick<Catalog, 'putDag' | 'putFunction'>;
+
 const definitions: readonly ExampleDefinition[] = [composition, weather, timeline];
 
 /** `load-weather.js` → `loadWeather`. */
@@ -36,7 +40,7 @@ const functionName = (file: string): string =>
     .replaceAll(/-(?<letter>[a-z])/gu, (_, letter: string) => letter.toUpperCase());
 
 async function installFunction(
-  cluster: Cluster,
+  cluster: Destination,
   analyze: FunctionAnalyzer,
   folder: string,
   file: string,
@@ -51,7 +55,7 @@ async function installFunction(
 }
 
 async function installDag(
-  cluster: Cluster,
+  cluster: Destination,
   { dag, body }: ExampleDefinition,
 ): Promise<Result<unknown>> {
   if (cluster.findDag(dag) !== undefined) return succeed(undefined);
@@ -67,7 +71,7 @@ async function installDag(
 }
 
 async function installEntries(
-  cluster: Cluster,
+  cluster: Destination,
   definition: ExampleDefinition,
 ): Promise<Result<unknown>> {
   for (const [key, value] of await definition.entries()) {
@@ -81,7 +85,7 @@ async function installEntries(
 }
 
 async function install(
-  cluster: Cluster,
+  cluster: Destination,
   analyze: FunctionAnalyzer,
   definition: ExampleDefinition,
 ): Promise<Result<{ readonly dag: string }>> {
@@ -96,7 +100,10 @@ async function install(
   return succeed({ dag: definition.dag });
 }
 
-export function makeExampleCatalog(cluster: Cluster, analyze: FunctionAnalyzer): ExampleCatalog {
+export function makeExampleCatalog(
+  cluster: Destination,
+  analyze: FunctionAnalyzer,
+): ExampleCatalog {
   return {
     list: definitions.map(({ id, title, summary, dag, arguments: args, consistency }) => ({
       id,

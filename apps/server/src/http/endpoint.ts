@@ -10,7 +10,7 @@ import type { BodyCodec } from './body-codec.ts';
 import { schemaProblem } from './problem-document.ts';
 import type { ValuePath } from './read-body.ts';
 
-export type Method = 'GET' | 'PUT' | 'POST' | 'DELETE';
+export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 
 export interface EndpointInput {
   /**
@@ -31,6 +31,8 @@ export interface EndpointDescription {
   readonly method: Method;
   /** As OpenAPI writes it: `/api/v1/functions/{name}`. */
   readonly path: string;
+  /** False where another endpoint's route takes its requests and passes them on. */
+  readonly isRouted?: boolean | undefined;
   readonly tag: string;
   readonly summary: string;
   readonly description?: string | undefined;
@@ -147,9 +149,10 @@ const routerPath = (path: string): string =>
 /** Whatever goes wrong, also while the answer is written, concerns this request alone. */
 export function addEndpoint(
   app: FastifyInstance,
-  { method, path, valuePath, run }: Endpoint,
+  { method, path, valuePath, run, isRouted = true }: Endpoint,
   codec: BodyCodec,
 ): void {
+  if (!isRouted) return;
   app.route({
     method,
     url: routerPath(path),

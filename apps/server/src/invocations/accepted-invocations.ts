@@ -1,7 +1,7 @@
 /**
  * Invocations that were answered with 202 before they had ended. Each is durable before that answer,
  * and how it ended before anybody can ask: so it runs, takes effect once and can be asked for
- * although every process dies in between. It lies here until the book forgets it.
+ * although every process dies in between. It lies here until the history has it, or the book forgets it.
  */
 import {
   argumentMap,
@@ -9,6 +9,7 @@ import {
   dag,
   invocationAnswer,
   requestIdentity,
+  type ArgumentMap,
   type InvocationAnswer,
   type InvocationId,
   type RequestIdentity,
@@ -16,7 +17,9 @@ import {
 import { INVOCATIONS_MAX, type Store } from '@stormglass/runtime';
 import { storedCodec } from '@stormglass/runtime/node';
 import * as z from 'zod';
+import type { Program } from '../catalog/program.ts';
 import type { Cluster, InvocationOutcome, InvokeRequest } from '../cluster-port.ts';
+import { lengthOfArguments } from './invocation-record.ts';
 import { InvocationSlots } from './invocation-slots.ts';
 import { answerOfOutcome } from './outcome-of-answer.ts';
 
@@ -50,6 +53,9 @@ const acceptedInvocation = z.object({
     })
     .optional(),
   answer: invocationAnswer.optional(),
+  /** For the history, and absent where an earlier release wrote this. `arguments` come with the answer. */
+  program: z.string().optional(),
+  arguments: argumentMap.optional(),
 });
 export type AcceptedInvocation = z.infer<typeof acceptedInvocation>;
 
@@ -73,15 +79,12 @@ const CANCELLED_BEFORE_IT_RAN: InvocationOutcome = {
   durationUs: 0,
 };
 
-function charactersOf({ arguments: args }: InvokeRequest): number {
-  let characters = 0;
-  for (const byParameter of args.values()) {
-    for (const argument of byParameter.values()) {
-      if ('value' in argument) characters += argument.value.length;
-    }
-  }
-  return characters;
+/** What is run when its turn has come. */
+export interface Turn {
+  readonly request: InvokeRequest;
+  readonly program: Program;
 }
+type OnTurn = (request: InvokeRequest) => Turn;
 
 export class AcceptedInvocations {
   readonly #cluster: Pick<Cluster, 'invoke' | 'cancel' | 'release' | 'ownStore'>;
@@ -125,9 +128,9 @@ export class AcceptedInvocations {
   }
 
   /** Runs it; one that was accepted when it is its turn, and its end is durable before this resolves. */
-  readonly invoke = (request: InvokeRequest): Promise<InvocationOutcome> =>
+  readonly invoke = (request: InvokeRequest, onTurn?: OnTurn): Promise<InvocationOutcome> =>
     this.#accepted.has(request.invocation)
-      ? this.#invokeAccepted(request).then((outcome) => this.#whenKept(request, outcome))
+      ? this.#invokeAccepted(request, onTurn).then((outcome) => this.#whenKept(request, outcome))
       : this.#invokeNow(request);
 
   /** See {@link Cluster.cancel}; one that waits for its turn ends, too. */
@@ -136,12 +139,16 @@ export class AcceptedInvocations {
   }
 
   /** Resolves when it is durable that one that was accepted has ended so. */
-  async ended(answer: InvocationAnswer): Promise<void> {
+  async ended(answer: InvocationAnswer, args: ArgumentMap): Promise<void> {
     const known = this.#accepted.get(answer.invocation);
-    if (known !== undefined) await this.#save({ ...known.accepted, answer });
+    if (known !== undefined) await this.#save({ ...known.accepted, answer, arguments: args });
   }
 
-  /** Nobody can ask for it any more. */
+  has(id: InvocationId): boolean {
+    return this.#accepted.has(id);
+  }
+
+  /** The history has it, or nobody can ask for it any more. */
   async forget(id: InvocationId): Promise<void> {
     if (this.#accepted.delete(id)) await this.#store.remove([`${PREFIX}${id}`]);
   }
@@ -162,12 +169,15 @@ export class AcceptedInvocations {
   }
 
   async #whenKept(request: InvokeRequest, outcome: InvocationOutcome): Promise<InvocationOutcome> {
-    await this.ended(answerOfOutcome(request, outcome));
+    await this.ended(answerOfOutcome(request, outcome), request.arguments);
     return outcome;
   }
 
-  async #invokeAccepted(request: InvokeRequest): Promise<InvocationOutcome> {
-    const characters = charactersOf(request);
+  async #invokeAccepted(
+    request: InvokeRequest,
+    onTurn: OnTurn | undefined,
+  ): Promise<InvocationOutcome> {
+    const characters = lengthOfArguments(request.arguments);
     this.#waitingCharacters += characters;
     const hasEntered = await this.#slots.enterAccepted(request.invocation);
     this.#waitingCharacters -= characters;
@@ -176,7 +186,10 @@ export class AcceptedInvocations {
       return CANCELLED_BEFORE_IT_RAN;
     }
     try {
-      return await this.#cluster.invoke(request);
+      const turn = onTurn?.(request);
+      const known = this.#accepted.get(request.invocation);
+      if (turn !== undefined && known !== undefined) known.accepted.program = turn.program.text;
+      return await this.#cluster.invoke(turn?.request ?? request);
     } finally {
       this.#slots.leaveAccepted();
     }

@@ -1,5 +1,6 @@
 // What the server remembers of its invocations.
 import { expect, test } from 'vitest';
+import { unversionedProgram } from '../catalog/catalog.ts';
 import type { InvocationOutcome, InvokeRequest } from '../cluster-port.ts';
 import { InvocationBook } from './invocation-book.ts';
 
@@ -17,6 +18,8 @@ function makeBook(invoke: (request: InvokeRequest) => Promise<InvocationOutcome>
   const forgotten: string[] = [];
   const book = new InvocationBook({
     cluster: { invoke },
+    catalog: { programOf: unversionedProgram, targetOf: () => undefined },
+    history: { addStart: () => 1 },
     nowMs: () => 1,
     random: () => Math.random(),
     onBug: (error) => {

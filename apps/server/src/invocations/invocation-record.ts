@@ -1,19 +1,21 @@
 /**
- * What the server remembers of an invocation, and its forms in the API. Values stay the JSON text
- * they came as.
+ * What the server remembers of an invocation, its answer, and its record for the history. Values stay the
+ * JSON text they came as.
  */
 import {
   sinksOf,
+  type Argument,
+  type ArgumentMap,
   type ConsistencyLevel,
   type Dag,
-  type DagEdge,
-  type DagNode,
   type FunctionName,
   type InvocationAnswer,
   type InvocationId,
   type NodeId,
 } from '@stormglass/core';
+import type { Program } from '../catalog/program.ts';
 import type { InvocationOutcome } from '../cluster-port.ts';
+import type { RunRecord } from '../history/run-record.ts';
 import { problemOf } from '../http/problem-document.ts';
 
 export type InvocationTarget =
@@ -22,24 +24,21 @@ export type InvocationTarget =
 
 export interface InvocationRecord {
   readonly id: InvocationId;
-  /** Counts the invocations of this server; the page cursor. */
-  readonly ordinal: number;
+  readonly ordinal: RunRecord['ordinal'];
+  readonly firstBlock: RunRecord['firstBlock'];
+  readonly program: Program;
+  /** `undefined` where an earlier release ran it. */
+  readonly arguments: ArgumentMap | undefined;
   /** The DAG or function as it was when it was invoked. */
   readonly target: InvocationTarget;
   readonly consistency: ConsistencyLevel;
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
   readonly traced: boolean;
-  /** Characters of JSON text that the outcome holds. */
+  /** Characters of JSON text that arguments and outcome hold. */
   readonly weight: number;
   readonly outcome?: InvocationOutcome | undefined;
 }
-
-export const nodesOf = (target: InvocationTarget): readonly DagNode[] =>
-  target.kind === 'dag' ? target.dag.nodes : [{ id: target.name, function: target.name }];
-
-const edgesOf = (target: InvocationTarget): readonly DagEdge[] =>
-  target.kind === 'dag' ? target.dag.edges : [];
 
 export type InvocationStatusName = 'running' | 'succeeded' | 'failed' | 'cancelled';
 
@@ -51,25 +50,28 @@ export function statusOf({ outcome }: InvocationRecord): InvocationStatusName {
 
 const MICROSECONDS_PER_MILLISECOND = 1_000;
 
+type Output = Pick<RunRecord, 'outputField' | 'output'>;
+const NO_OUTPUT: Output = { outputField: '', output: '' };
+
 /**
  * `"result"` with one sink, `"results"` always with several; a sink that returned nothing has no
  * field.
  */
-function resultFields(
+function resultOf(
   sinks: readonly NodeId[],
   outcome: Pick<InvocationOutcome & { ok: true }, 'results'>,
-): string {
+): Output {
   const [only] = sinks;
   if (sinks.length === 1 && only !== undefined) {
     const value = outcome.results.get(only);
-    return value === undefined ? '' : `"result":${value},`;
+    return value === undefined ? NO_OUTPUT : { outputField: 'result', output: value };
   }
   const fields: string[] = [];
   for (const sink of sinks) {
     const value = outcome.results.get(sink);
     if (value !== undefined) fields.push(`${JSON.stringify(sink)}:${value}`);
   }
-  return `"results":{${fields.join(',')}},`;
+  return { outputField: 'results', output: `{${fields.join(',')}}` };
 }
 
 const sinksOfTarget = (target: InvocationTarget): readonly NodeId[] =>
@@ -83,8 +85,9 @@ function answerText(
   sinks: readonly NodeId[],
   outcome: Omit<InvocationOutcome & { ok: true }, 'ok'>,
 ): string {
+  const { outputField, output } = resultOf(sinks, outcome);
   return (
-    `{"invocation":"${head.id}",${resultFields(sinks, outcome)}` +
+    `{"invocation":"${head.id}",${outputField === '' ? '' : `"${outputField}":${output},`}` +
     `"consistency":"${head.consistency}","durationMs":${durationMs(outcome)},` +
     `"attempts":${outcome.attempts},"session":${JSON.stringify(outcome.sessionToken)}}`
   );
@@ -104,44 +107,61 @@ export const keptText = (answer: InvocationAnswer): string =>
     answer,
   );
 
-const targetField = (target: InvocationTarget): string =>
-  target.kind === 'dag'
-    ? `"dag":${JSON.stringify(target.dag.name)}`
-    : `"function":${JSON.stringify(target.name)}`;
-
-/** The fields that status and trace begin with, without braces. */
-function headFields(record: InvocationRecord): string {
-  return (
-    `"invocation":"${record.id}",${targetField(record.target)},` +
-    `"status":"${statusOf(record)}","consistency":"${record.consistency}"`
-  );
+function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): string {
+  let text = '';
+  for (const [name, argument] of parameters ?? []) {
+    const value = 'ref' in argument ? `{"$ref":${JSON.stringify(argument.ref)}}` : argument.value;
+    text += `${text === '' ? '' : ','}"${name}":${value}`;
+  }
+  return `{${text}}`;
 }
 
-/** @param resultLengthMax characters; a longer result is left out */
-export function statusText(record: InvocationRecord, resultLengthMax = Infinity): string {
+/** As the request had them. Names of nodes and parameters need no escaping. */
+function argumentsText({ target, arguments: args }: InvocationRecord): string {
+  if (args === undefined) return '';
+  if (target.kind === 'function') return parametersText(args.values().next().value);
+  let text = '';
+  for (const [node, parameters] of args) {
+    if (parameters.size > 0)
+      text += `${text === '' ? '' : ','}"${node}":${parametersText(parameters)}`;
+  }
+  return `{${text}}`;
+}
+
+function outputOf(outcome: InvocationOutcome | undefined): Output {
+  if (outcome === undefined) return NO_OUTPUT;
+  if (outcome.ok) return resultOf([...outcome.results.keys()], outcome);
+  return { outputField: 'error', output: JSON.stringify(problemOf(outcome.failure)) };
+}
+
+export function runOf(record: InvocationRecord): RunRecord {
   const { outcome } = record;
-  const started = new Date(record.startedAtMs).toISOString();
-  const head = `{${headFields(record)},"startedAt":"${started}"`;
-  if (outcome === undefined) return `${head},"attempts":1}`;
-  const ended = `${head},"durationMs":${durationMs(outcome)},"attempts":${outcome.attempts},`;
-  if (!outcome.ok) return `${ended}"error":${JSON.stringify(problemOf(outcome.failure))}}`;
-  const result = resultFields(sinksOfTarget(record.target), outcome);
-  const shown = result.length <= resultLengthMax ? result : '';
-  return `${ended}${shown}"session":${JSON.stringify(outcome.sessionToken)}}`;
+  const { outputField, output } = outputOf(outcome);
+  return {
+    id: record.id,
+    ordinal: record.ordinal,
+    program: record.program,
+    consistency: record.consistency,
+    status: statusOf(record),
+    startedAtMs: record.startedAtMs,
+    durationUs: outcome?.durationUs ?? 0,
+    attempts: outcome?.attempts ?? 1,
+    workers: outcome?.workers ?? [],
+    isTraced: record.traced,
+    firstBlock: record.firstBlock,
+    arguments: argumentsText(record),
+    outputField,
+    output,
+    session: outcome?.ok === true ? outcome.sessionToken : '',
+  };
 }
 
-/**
- * @param events JSON text of each event, in causal order
- * @param missing why some are not there
- */
-export function traceText(
-  record: InvocationRecord,
-  events: readonly string[],
-  missing: string | undefined,
-): string {
-  const why = missing === undefined ? '' : `"missing":${JSON.stringify(missing)},`;
-  return (
-    `{${headFields(record)},${why}"nodes":${JSON.stringify(nodesOf(record.target))},` +
-    `"edges":${JSON.stringify(edgesOf(record.target))},"events":[${events.join(',')}]}`
-  );
+/** Characters of JSON text. */
+export function lengthOfArguments(args: ArgumentMap | undefined): number {
+  let length = 0;
+  for (const parameters of args?.values() ?? []) {
+    for (const argument of parameters.values())
+      if ('value' in argument) length += argument.value.length;
+  }
+  return length;
 }

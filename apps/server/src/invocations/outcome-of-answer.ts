@@ -9,10 +9,10 @@ export function outcomeOfAnswer(
   answer: InvocationAnswer,
   sessionToken = answer.sessionToken,
 ): InvocationOutcome {
-  const { attempts, durationUs, failure, results } = answer;
+  const { attempts, durationUs, failure, results, workers } = answer;
   return failure === undefined
-    ? { ok: true, results, attempts, durationUs, sessionToken }
-    : { ok: false, failure, attempts, durationUs };
+    ? { ok: true, results, attempts, durationUs, sessionToken, workers }
+    : { ok: false, failure, attempts, durationUs, workers };
 }
 
 export function answerOfOutcome(
@@ -20,9 +20,9 @@ export function answerOfOutcome(
   outcome: InvocationOutcome,
 ): InvocationAnswer {
   const { invocation, consistency } = run;
-  const { attempts, durationUs } = outcome;
+  const { attempts, durationUs, workers } = outcome;
   const ended = outcome.ok
     ? { results: new Map(outcome.results), sessionToken: outcome.sessionToken }
     : { results: new Map(), sessionToken: '', failure: outcome.failure };
-  return { invocation, consistency, attempts, durationUs, ...ended };
+  return { invocation, consistency, attempts, durationUs, workers, ...ended };
 }

@@ -73,9 +73,9 @@ test('an unknown address, a wrong method, an address that cannot be read', async
     type: 'not-found',
     detail: expect.stringContaining('/api/v1/nothing'),
   });
-  const wrong = await server.send('PATCH', '/api/v1/dags/x', { a: 1 });
+  const wrong = await server.send('POST', '/api/v1/dags/x', { a: 1 });
   expect(wrong.statusCode).toBe(405);
-  expect(wrong.headers.allow).toBe('PUT, GET, DELETE');
+  expect(wrong.headers.allow).toBe('PUT, GET, DELETE, PATCH');
   expect(wrong.json().type).toBe('method-not-allowed');
   const unreadable = await server.send('GET', '/api/v1/dags/%E0%A4%A');
   expect(unreadable.statusCode).toBe(400);

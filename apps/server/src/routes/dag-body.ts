@@ -20,7 +20,8 @@ function layoutOf(
 }
 
 export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft {
-  const { layout, ...rest } = body;
+  const { layout, nodes, edges, consistency, timeoutMs } = body;
+  const rest = { nodes, edges, consistency, timeoutMs };
   return layout === undefined
     ? { name, ...rest }
     : { name, ...rest, layout: layoutOf(layout, body.nodes) };

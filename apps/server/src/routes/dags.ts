@@ -14,17 +14,19 @@ import {
   type DagDetail,
   type DagProblem,
 } from '@stormglass/core';
-import { answerResult, json, NO_CONTENT, refuse } from '../http/answer.ts';
+import { invalidName, notFound } from '../catalog/catalog.ts';
+import { answerResult, json, NO_CONTENT, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { ServerContext } from '../server-context.ts';
 import { draftOf } from './dag-body.ts';
+import { versionRoutes } from './versions.ts';
 
 const tag = 'DAGs';
 const path = '/api/v1/dags/{name}';
 
-function detailOf(dag: Dag): DagDetail {
-  const { layout, ...rest } = dag;
+export function dagDetailOf(dag: Dag): DagDetail {
+  const { layout, id: _id, savedAtMs: _savedAtMs, ...rest } = dag;
   return {
     ...rest,
     nodes: [...dag.nodes],
@@ -50,10 +52,7 @@ function refuseDag(problems: readonly DagProblem[]) {
   return refuse(problemFor(type, detail, { ...fields, problems: described }));
 }
 
-const missing = (name: string) =>
-  refuse(problemFor('dag-not-found', `No DAG is called ${name}. PUT it first.`, { dag: name }));
-
-function putDag({ cluster }: ServerContext): Endpoint {
+function putDag({ catalog, cluster }: ServerContext): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
     path,
@@ -78,28 +77,28 @@ function putDag({ cluster }: ServerContext): Endpoint {
     ],
     handle: async ({ param }, body) => {
       const name = param('name');
-      if (!NAME_PATTERN.test(name)) {
-        const detail =
-          'A name starts with a letter or _ and has at most 64 letters, digits, _ and -; ' +
-          `this one is ${JSON.stringify(name)}.`;
-        return refuse(problemFor('invalid-name', detail));
-      }
-      const draft = draftOf(name, body);
+      if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
+      // An old version may name functions that were renamed since.
+      const nodes = body.nodes.map((node) => ({
+        ...node,
+        function: catalog.functions.find(node.function)?.name ?? node.function,
+      }));
+      const draft = draftOf(name, { ...body, nodes });
       if (draft.nodes.length === 0) {
         const detail = 'A DAG needs at least one node; "nodes" is empty. Add one.';
         return refuse(problemFor('dag-empty', detail));
       }
       const refused = refuseDag(validateDag(draft, cluster.findFunction));
       if (refused !== undefined) return refused;
-      return answerResult(await cluster.putDag(draft), ({ version, created }) =>
-        json(created ? 201 : 200, detailOf({ ...draft, version })),
+      return answerResult(await catalog.putDag(draft), ({ version, created }) =>
+        json(created ? 201 : 200, dagDetailOf({ ...draft, version })),
       );
     },
   });
 }
 
 export function dagRoutes(context: ServerContext): readonly Endpoint[] {
-  const { cluster } = context;
+  const { catalog, cluster } = context;
   return [
     putDag(context),
     endpoint({
@@ -109,7 +108,7 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'List the DAGs',
       answers: { 200: { description: 'All of them, by name.', schema: dagList } },
       problems: [],
-      handle: () => json(200, { dags: cluster.dags().map(detailOf) }),
+      handle: () => json(200, { dags: cluster.dags().map(dagDetailOf) }),
     }),
     endpoint({
       method: 'GET',
@@ -119,8 +118,10 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'The DAG.', schema: dagDetail } },
       problems: ['dag-not-found'],
       handle: ({ param }) => {
-        const dag = cluster.findDag(param('name'));
-        return dag === undefined ? missing(param('name')) : json(200, detailOf(dag));
+        const dag = catalog.dags.find(param('name'));
+        return dag === undefined
+          ? refuseFailure(notFound('dag', param('name')))
+          : json(200, dagDetailOf(dag));
       },
     }),
     endpoint({
@@ -131,7 +132,14 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 204: { description: 'Deleted.' } },
       problems: ['dag-not-found'],
       handle: async ({ param }) =>
-        answerResult(await cluster.deleteDag(param('name')), () => NO_CONTENT),
+        answerResult(await catalog.remove('dag', param('name')), () => NO_CONTENT),
+    }),
+    ...versionRoutes(context, {
+      definitions: catalog.dags,
+      path,
+      tag,
+      schema: dagDetail,
+      detailOf: dagDetailOf,
     }),
   ];
 }

@@ -7,12 +7,14 @@ import {
   functionList,
   functionSummary,
   type FunctionDefinition,
+  type FunctionDetail,
   type FunctionSummary,
 } from '@stormglass/core';
-import { answerResult, json, NO_CONTENT, refuse, refuseFailure } from '../http/answer.ts';
+import { notFound } from '../catalog/catalog.ts';
+import { answerResult, json, NO_CONTENT, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
-import { problemFor } from '../http/problem-document.ts';
 import type { ServerContext } from '../server-context.ts';
+import { versionRoutes } from './versions.ts';
 
 const tag = 'Functions';
 const path = '/api/v1/functions/{name}';
@@ -31,14 +33,12 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
   };
 }
 
-const missing = (name: string) =>
-  refuse(
-    problemFor('function-not-found', `No function is called ${name}. PUT it first.`, {
-      function: name,
-    }),
-  );
+export const functionDetailOf = (definition: FunctionDefinition): FunctionDetail => ({
+  ...summaryOf(definition),
+  source: definition.source,
+});
 
-function putFunction({ cluster, analyzeFunction }: ServerContext): Endpoint {
+function putFunction({ catalog, analyzeFunction }: ServerContext): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
     path,
@@ -53,11 +53,18 @@ function putFunction({ cluster, analyzeFunction }: ServerContext): Endpoint {
       200: { description: 'Replaced.', schema: functionSummary },
     },
     problems: ['invalid-name', 'syntax-error', 'unsupported-signature', 'unavailable'],
-    handle: async ({ param }, body) => {
-      const analyzed = await analyzeFunction({ name: param('name'), version: 0, ...body });
+    handle: async ({ param }, { source, language, timeoutMs, memoryMb }) => {
+      const analyzed = await analyzeFunction({
+        name: param('name'),
+        version: 0,
+        source,
+        language,
+        timeoutMs,
+        memoryMb,
+      });
       if (!analyzed.ok) return refuseFailure(analyzed.failure);
       const { version: _unversioned, ...draft } = analyzed.value;
-      return answerResult(await cluster.putFunction(draft), ({ version, created }) =>
+      return answerResult(await catalog.putFunction(draft), ({ version, created }) =>
         json(created ? 201 : 200, summaryOf({ ...draft, version })),
       );
     },
@@ -65,7 +72,7 @@ function putFunction({ cluster, analyzeFunction }: ServerContext): Endpoint {
 }
 
 export function functionRoutes(context: ServerContext): readonly Endpoint[] {
-  const { cluster } = context;
+  const { catalog, cluster } = context;
   return [
     putFunction(context),
     endpoint({
@@ -85,9 +92,9 @@ export function functionRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'The function.', schema: functionDetail } },
       problems: ['function-not-found'],
       handle: ({ param }) => {
-        const definition = cluster.findFunction(param('name'));
-        if (definition === undefined) return missing(param('name'));
-        return json(200, { ...summaryOf(definition), source: definition.source });
+        const definition = catalog.functions.find(param('name'));
+        if (definition === undefined) return refuseFailure(notFound('function', param('name')));
+        return json(200, functionDetailOf(definition));
       },
     }),
     endpoint({
@@ -98,7 +105,14 @@ export function functionRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 204: { description: 'Deleted.' } },
       problems: ['function-not-found', 'function-in-use'],
       handle: async ({ param }) =>
-        answerResult(await cluster.deleteFunction(param('name')), () => NO_CONTENT),
+        answerResult(await catalog.remove('function', param('name')), () => NO_CONTENT),
+    }),
+    ...versionRoutes(context, {
+      definitions: catalog.functions,
+      path,
+      tag,
+      schema: functionDetail,
+      detailOf: functionDetailOf,
     }),
   ];
 }

@@ -1,153 +1,142 @@
 /**
- * `/api/v1/invocations`: what became of them (api.md, "Invocations").
+ * `/api/v1/invocations/{id}`: what became of one (api.md, "Invocations").
  */
-import { invocationList, invocationStatus, invocationTrace } from '@stormglass/core';
+import {
+  invocationPatch,
+  invocationProgram,
+  invocationStatus,
+  invocationTrace,
+  type Dag,
+  type InvocationProgram,
+} from '@stormglass/core';
 import * as z from 'zod';
-import { jsonText, refuse } from '../http/answer.ts';
-import { endpoint, queryEndpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
-import { mapInSlices } from '../http/map-in-slices.ts';
+import type { Catalog } from '../catalog/catalog.ts';
+import type { Program } from '../catalog/program.ts';
+import type { RunRecord } from '../history/run-record.ts';
+import { json, jsonText, refuse, type Answer } from '../http/answer.ts';
+import {
+  bodyEndpoint,
+  endpoint,
+  queryEndpoint,
+  type Endpoint,
+  type EndpointInput,
+} from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { statusText, traceText, type InvocationRecord } from '../invocations/invocation-record.ts';
 import { missingOfTrace } from '../invocations/missing-of-trace.ts';
+import { headOf, statusText } from '../invocations/run-text.ts';
 import type { ServerContext } from '../server-context.ts';
+import { dagDetailOf } from './dags.ts';
+import { functionDetailOf } from './functions.ts';
+import { invocationListRoute } from './invocation-list.ts';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/{id}';
 
 const WAIT_MS_MAX = 60_000;
-/** How long a trace waits for events that are still on their way from the workers. */
-const TRACE_WAIT_MS_MAX = 2_000;
 /** How long a cancellation waits for the invocation to end, so that the answer shows it ended. */
 const CANCEL_WAIT_MS_MAX = 2_000;
-/** Characters; a longer result is left out of the list. */
-const LISTED_RESULT_LENGTH_MAX = 2_000;
-const PAGE_SIZE_DEFAULT = 50;
-const PAGE_SIZE_MAX = 200;
-
-const integerText = (min: number, max: number) =>
-  z.coerce.number().int().min(min).max(max).optional();
-
-const listQuery = z.object({
-  cursor: z
-    .string()
-    .regex(/^\d{1,15}$/u, 'expected a cursor from an earlier page')
-    .optional(),
-  limit: integerText(1, PAGE_SIZE_MAX),
-  dag: z.string().optional(),
-  function: z.string().optional(),
-});
 
 const statusQuery = z.object({
   /** Milliseconds to wait for the end. */
-  wait: integerText(0, WAIT_MS_MAX),
+  wait: z.coerce.number().int().min(0).max(WAIT_MS_MAX).optional(),
 });
 
-const unknown = (id: string) =>
-  refuse(
-    problemFor(
-      'invocation-not-found',
-      `No invocation ${id} is known here. The 10,000 that ended last are kept; over a restart of the server ` +
-        'those that were asked for with Prefer: respond-async.',
-      { invocation: id },
-    ),
+const NO_HISTORY = 'This server records no history: HISTORY_MB is 0, or its log says why.';
+
+async function whyUnknown({ history }: ServerContext): Promise<string> {
+  const { bytesMax, forgottenUntil } = await history.status();
+  if (bytesMax === 0) return `${NO_HISTORY} It knows the 10,000 that ended last.`;
+  if (forgottenUntil === undefined) return 'GET /api/v1/invocations lists the kept ones.';
+  return (
+    `The history has forgotten the runs until ${forgottenUntil} ` +
+    `to stay within HISTORY_MB=${bytesMax / 1024 / 1024}. Pinned runs go last.`
   );
-
-type Client = Pick<EndpointInput, 'onClose'>;
-
-/**
- * Resolves after the delay, when `watch` calls back, or when the client has gone, whichever comes
- * first.
- */
-function waitFor(
-  { after }: ServerContext,
-  { onClose }: Client,
-  delayMs: number,
-  watch: (done: () => void) => (() => void) | undefined,
-): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>();
-  const cancels = [after(delayMs, resolve), onClose(resolve), watch(resolve)];
-  return promise.finally(() => {
-    for (const cancel of cancels) cancel?.();
-  });
 }
 
-/** The record after it has ended or the time is up. */
-async function awaitEnd(
+async function withRun(
   context: ServerContext,
-  input: Client,
-  record: InvocationRecord,
+  { param }: EndpointInput,
+  then: (run: RunRecord) => Answer | Promise<Answer>,
+): Promise<Answer> {
+  const id = param('id');
+  const run = await context.runs.find(id);
+  if (run !== undefined) return then(run);
+  const detail = `No invocation ${id} is known here. ${await whyUnknown(context)}`;
+  return refuse(problemFor('invocation-not-found', detail, { invocation: id }));
+}
+
+/** Its state when it has ended, the time is up or the client has gone, whichever comes first. */
+async function statusAfter(
+  context: ServerContext,
+  input: EndpointInput,
   delayMs: number,
-): Promise<InvocationRecord> {
-  const settled = context.book.whenSettled(record.id);
-  if (settled === undefined || delayMs === 0) return context.book.find(record.id) ?? record;
-  await waitFor(context, input, delayMs, (done) => {
-    void settled.then(done);
-    return undefined;
-  });
-  return context.book.find(record.id) ?? record;
+): Promise<Answer> {
+  const settled = context.book.whenSettled(input.param('id'));
+  if (settled !== undefined && delayMs > 0) {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const cancels = [context.after(delayMs, resolve), input.onClose(resolve)];
+    await Promise.race([promise, settled]);
+    for (const cancel of cancels) cancel();
+  }
+  return withRun(context, input, (run) => jsonText(200, statusText(context.catalog, run)));
+}
+
+async function graphOf(catalog: Catalog, program: Program): Promise<Pick<Dag, 'nodes' | 'edges'>> {
+  if (program.kind === 'function')
+    return { nodes: [{ id: program.name, function: program.name }], edges: [] };
+  return (await catalog.dags.version(program)) ?? { nodes: [], edges: [] };
 }
 
 function traceRoute(context: ServerContext): Endpoint {
-  const { book, log } = context;
-  return endpoint({
+  const { catalog, cluster, runs } = context;
+  return queryEndpoint({
     method: 'GET',
     path: `${path}/trace`,
     tag,
     summary: 'Every event of an invocation, in causal order',
+    description:
+      '`with=keys` adds what other runs wrote to its keys, the pushes, and what each place held before.',
+    query: z.object({ with: z.literal('keys').optional() }),
     answers: { 200: { description: 'The trace.', schema: invocationTrace } },
     problems: ['invocation-not-found'],
-    handle: async (input) => {
-      const record = book.find(input.param('id'));
-      if (record === undefined) return unknown(input.param('id'));
-      if (record.traced && record.outcome !== undefined && !log.hasFinished(record.id)) {
-        await waitFor(context, input, TRACE_WAIT_MS_MAX, (done) =>
-          log.onAppend(({ kind, invocation }) => {
-            if (kind === 'invocation.finished' && invocation === record.id) done();
-          }),
-        );
-      }
-      const events = log.trace(record.id);
-      const missing = missingOfTrace(
-        record,
-        events.map(({ kind }) => kind),
-      );
-      const texts = await mapInSlices(events, ({ text }) => text());
-      return jsonText(200, traceText(record, texts, missing));
-    },
+    handle: (input, query) =>
+      withRun(context, input, async (run) => {
+        const { events, kinds, epochMs, ...ofKeys } = await runs.trace(run, query.with === 'keys');
+        const { nodes, edges } = await graphOf(catalog, run.program);
+        const isOfThisStart = epochMs === cluster.startedAtMs;
+        const head = JSON.stringify({
+          ...headOf(catalog, run),
+          missing: missingOfTrace(run, { kinds, nodes: nodes.length, isOfThisStart }),
+          clusterStartedAt: epochMs === undefined ? undefined : new Date(epochMs).toISOString(),
+          nodes,
+          edges,
+          ...ofKeys,
+        });
+        return jsonText(200, `${head.slice(0, -1)},"events":${events}}`);
+      }),
   });
 }
 
-function listRoute({ book }: ServerContext): Endpoint {
-  return queryEndpoint({
-    method: 'GET',
-    path: '/api/v1/invocations',
-    tag,
-    summary: 'The recent invocations, newest first',
-    description: 'A result of more than 2,000 characters is left out; ask for its invocation.',
-    query: listQuery,
-    answers: { 200: { description: 'One page.', schema: invocationList } },
-    problems: [],
-    handle: (_input, query) => {
-      const { records, complete } = book.list({
-        before: query.cursor === undefined ? undefined : Number(query.cursor),
-        limit: query.limit ?? PAGE_SIZE_DEFAULT,
-        matches: ({ target }) =>
-          (query.dag === undefined || (target.kind === 'dag' && target.dag.name === query.dag)) &&
-          (query.function === undefined ||
-            (target.kind === 'function' && target.name === query.function)),
-      });
-      const last = records.at(-1);
-      const cursor = complete || last === undefined ? '' : `,"cursor":"${last.ordinal}"`;
-      const texts = records.map((record) => statusText(record, LISTED_RESULT_LENGTH_MAX));
-      return jsonText(200, `{"invocations":[${texts.join(',')}]${cursor}}`);
-    },
-  });
+async function sourcesOf(
+  { dags, functions }: Catalog,
+  program: Program,
+): Promise<InvocationProgram> {
+  const dag = program.kind === 'dag' ? await dags.version(program) : undefined;
+  const details: InvocationProgram['functions'] = [];
+  for (const reference of program.functions) {
+    const definition = await functions.version(reference);
+    if (definition === undefined) continue;
+    const newest = functions.newest(reference);
+    const current = newest && { name: newest.name, version: newest.version };
+    details.push({ ...functionDetailOf(definition), name: reference.name, current });
+  }
+  return { dag: dag && { ...dagDetailOf(dag), name: program.name }, functions: details };
 }
 
 export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
-  const { accepted, book } = context;
+  const { accepted, catalog, history, runs } = context;
   return [
-    listRoute(context),
+    invocationListRoute(context),
     queryEndpoint({
       method: 'GET',
       path,
@@ -156,14 +145,36 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       query: statusQuery,
       answers: { 200: { description: 'Its state now.', schema: invocationStatus } },
       problems: ['invocation-not-found'],
-      handle: async (input, { wait = 0 }) => {
-        const record = book.find(input.param('id'));
-        if (record === undefined) return unknown(input.param('id'));
-        const ended = await awaitEnd(context, input, record, wait);
-        return jsonText(200, statusText(ended));
-      },
+      handle: (input, { wait = 0 }) => statusAfter(context, input, wait),
     }),
     traceRoute(context),
+    endpoint({
+      method: 'GET',
+      path: `${path}/program`,
+      tag,
+      summary: 'The graph and the sources that an invocation ran',
+      answers: { 200: { description: 'As they were then.', schema: invocationProgram } },
+      problems: ['invocation-not-found'],
+      handle: (input) =>
+        withRun(context, input, async ({ program }) =>
+          json(200, await sourcesOf(catalog, program)),
+        ),
+    }),
+    bodyEndpoint({
+      method: 'PATCH',
+      path,
+      tag,
+      summary: 'Pin an invocation, so that the history forgets it last',
+      body: invocationPatch,
+      answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
+      problems: ['invocation-not-found'],
+      handle: (input, { pinned }) =>
+        withRun(context, input, async (run) => {
+          if (!history.isRecording) return refuse(problemFor('invalid-request', NO_HISTORY));
+          await runs.pin(run.id, pinned);
+          return jsonText(200, statusText(catalog, { ...run, isPinned: pinned }));
+        }),
+    }),
     endpoint({
       method: 'DELETE',
       path,
@@ -172,14 +183,9 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       description: 'One that has ended stays as it is.',
       answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
       problems: ['invocation-not-found'],
-      handle: async (input) => {
-        const record = book.find(input.param('id'));
-        if (record === undefined) return unknown(input.param('id'));
-        accepted.cancel(record.id);
-        return jsonText(
-          200,
-          statusText(await awaitEnd(context, input, record, CANCEL_WAIT_MS_MAX)),
-        );
+      handle: (input) => {
+        accepted.cancel(input.param('id'));
+        return statusAfter(context, input, CANCEL_WAIT_MS_MAX);
       },
     }),
   ];

@@ -93,14 +93,15 @@ const optionsOf = ({ bound, body }: Request) => {
 
 /** Resolves with 202 when it is durable that the invocation has been accepted. */
 async function accept(
-  { accepted }: ServerContext,
+  { accepted, catalog }: ServerContext,
   request: Request,
   { id, identity, startedAtMs }: Claimed & { readonly startedAtMs: number },
 ): Promise<Answer> {
   const { target, arguments: args } = request.bound.value;
   const { consistency, ...options } = optionsOf(request);
   const toRun = { ...options, arguments: args, identity };
-  await accepted.accept({ id, target, startedAtMs, consistency, request: toRun });
+  const program = catalog.programOf(target).text;
+  await accepted.accept({ id, target, program, startedAtMs, consistency, request: toRun });
   return jsonText(202, `{"invocation":"${id}"}`, {
     location: `/api/v1/invocations/${id}`,
     'preference-applied': 'respond-async',
@@ -232,8 +233,8 @@ const headers = [
   idempotencyHeader,
 ];
 
-function bindDag({ cluster }: ServerContext, name: string, rawBody: unknown): Bound {
-  const dag = cluster.findDag(name);
+function bindDag({ catalog, cluster }: ServerContext, name: string, rawBody: unknown): Bound {
+  const dag = catalog.dags.find(name);
   if (dag === undefined) {
     const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
     return fail({ type: 'dag-not-found', detail, dag: name });
@@ -242,14 +243,16 @@ function bindDag({ cluster }: ServerContext, name: string, rawBody: unknown): Bo
   return bound.ok ? succeed({ target: { kind: 'dag', dag }, arguments: bound.value }) : bound;
 }
 
-function bindFunction({ cluster }: ServerContext, name: string, rawBody: unknown): Bound {
-  const definition = cluster.findFunction(name);
+function bindFunction({ catalog }: ServerContext, name: string, rawBody: unknown): Bound {
+  const definition = catalog.functions.find(name);
   if (definition === undefined) {
     const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
     return fail({ type: 'function-not-found', detail, function: name });
   }
   const bound = bindFunctionArguments(definition, rawArguments(rawBody));
-  return bound.ok ? succeed({ target: { kind: 'function', name }, arguments: bound.value }) : bound;
+  return bound.ok
+    ? succeed({ target: { kind: 'function', name: definition.name }, arguments: bound.value })
+    : bound;
 }
 
 export function invokeRoutes(context: ServerContext): readonly Endpoint[] {

@@ -5,16 +5,20 @@
 import {
   dependenciesOf,
   encodedBytes,
+  etagOf,
   isKey,
   KEY_LENGTH_MAX,
   keyBody,
   keyDetail,
+  keyHistory,
   keyList,
   keyWritten,
+  siblingCountOf,
   siblingsOf,
   toVersionVector,
   toVersionVectors,
   valueOf,
+  valuePreviewOf,
   versionOf,
   type Capsule,
   type Key,
@@ -42,14 +46,18 @@ import {
   idempotencyHeader,
   parseIdempotencyKey,
 } from '../http/idempotency-key.ts';
+import { mapInSlices } from '../http/map-in-slices.ts';
+import { pageQuery } from '../http/page-query.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { requestDigests } from '../invocations/request-digests.ts';
 import type { ServerContext } from '../server-context.ts';
+import { historyOfKey } from './key-history.ts';
 
 const tag = 'Keys';
 const path = '/api/v1/keys/{key...}';
 const PAGE_SIZE_DEFAULT = 100;
 const PAGE_SIZE_MAX = 1_000;
+const SEARCH_MS_MAX = 500;
 
 const ONCE =
   'With `Idempotency-Key` the same request, sent again within 24 hours, writes once and is answered ' +
@@ -66,6 +74,7 @@ function keyOf(cursor: string): Key | undefined {
 
 const listQuery = z.object({
   prefix: z.string().max(KEY_LENGTH_MAX).default(''),
+  contains: z.string().max(KEY_LENGTH_MAX).toLowerCase().default(''),
   cursor: z
     .string()
     .refine((text) => keyOf(text) !== undefined, 'expected a cursor from an earlier page')
@@ -84,7 +93,7 @@ function detailText(key: Key, capsule: Capsule, value: string): string {
     `{"key":${JSON.stringify(key)},"value":${value},"siblings":[${siblings.join(',')}],` +
     `"version":${JSON.stringify(toVersionVector(versionOf(capsule)))},` +
     `"dependencies":${JSON.stringify(toVersionVectors(dependenciesOf(capsule)))},` +
-    `"kind":"${capsule.kind}"}`
+    `"etag":"${etagOf(capsule)}","kind":"${capsule.kind}"}`
   );
 }
 
@@ -124,30 +133,108 @@ function checkKey(key: Key): Answer | undefined {
   return refuse(problemFor('invalid-request', `${message} Use a shorter one.`, { errors }));
 }
 
-function listRoute({ cluster }: ServerContext): Endpoint {
+const summaryOf = ([key, capsule]: readonly [Key, Capsule]) => ({
+  key,
+  version: toVersionVector(versionOf(capsule)),
+  kind: capsule.kind,
+  bytes: encodedBytes(capsule),
+  siblings: siblingCountOf(capsule),
+  preview: valuePreviewOf(capsule),
+});
+type KeySummary = ReturnType<typeof summaryOf>;
+
+function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
   return queryEndpoint({
     method: 'GET',
     path: '/api/v1/keys',
     tag,
     summary: 'Keys with a prefix, in order, in pages',
+    description:
+      '`contains` keeps those whose name has this in it, in any case; such a page may end early.',
     query: listQuery,
     answers: { 200: { description: 'One page.', schema: keyList } },
     problems: ['unavailable'],
-    handle: async (_input, { prefix, cursor, limit }) => {
-      const after = cursor === undefined ? undefined : keyOf(cursor);
-      return answerResult(await cluster.scanKeys({ prefix, after, limit }), (page) => {
-        const keys = page.entries.map(([key, capsule]) => ({
-          key,
-          version: toVersionVector(versionOf(capsule)),
-          kind: capsule.kind,
-          bytes: encodedBytes(capsule),
-        }));
-        const last = keys.at(-1)?.key;
-        if (page.complete || last === undefined) return json(200, { keys });
-        return json(200, { keys, cursor: cursorOf(last) });
-      });
+    handle: async (_input, { prefix, contains, cursor, limit }) => {
+      const keys: KeySummary[] = [];
+      const untilMs = contains === '' ? 0 : nowMs() + SEARCH_MS_MAX;
+      let after = cursor === undefined ? undefined : keyOf(cursor);
+      do {
+        const page = await cluster.scanKeys({
+          prefix,
+          after,
+          limit: contains === '' ? limit : PAGE_SIZE_MAX,
+        });
+        if (!page.ok) return refuseFailure(page.failure);
+        const { entries, complete } = page.value;
+        const matching = entries.filter(([key]) => key.toLowerCase().includes(contains));
+        const taken = matching.slice(0, limit - keys.length);
+        keys.push(...(await mapInSlices(taken, summaryOf)));
+        if (taken.length < matching.length) after = taken.at(-1)?.[0];
+        else after = complete ? undefined : entries.at(-1)?.[0];
+      } while (after !== undefined && keys.length < limit && nowMs() < untilMs);
+      return json(200, { keys, cursor: after === undefined ? undefined : cursorOf(after) });
     },
   });
+}
+
+const HISTORY_SUFFIX = '/history';
+
+/** Keys may have slashes, so the router cannot tell a key from the history of one. */
+function readRoutes(context: ServerContext): readonly Endpoint[] {
+  const { cluster } = context;
+  const value = endpoint({
+    method: 'GET',
+    path,
+    tag,
+    summary: 'The value of a key, its siblings and its version',
+    answers: { 200: { description: 'The key.', schema: keyDetail } },
+    problems: ['key-not-found', 'unavailable'],
+    handle: async ({ param }) => {
+      const key = param('key');
+      return (
+        checkKey(key) ??
+        answerResult(await cluster.getKey(key), (capsule) => {
+          const text = capsule && valueOf(capsule);
+          return capsule === undefined || text === undefined
+            ? missing(key)
+            : jsonText(200, detailText(key, capsule, text), { etag: `"${etagOf(capsule)}"` });
+        })
+      );
+    },
+  });
+  const past = queryEndpoint({
+    method: 'GET',
+    path: `${path}${HISTORY_SUFFIX}`,
+    isRouted: false,
+    tag,
+    summary: 'The versions of a key, newest first, with their writers and reads',
+    description:
+      'Where a key that ends in `/history` is stored, this address reads it unless `limit` is given.',
+    query: pageQuery,
+    answers: { 200: { description: 'One page.', schema: keyHistory } },
+    problems: ['key-not-found', 'unavailable'],
+    handle: async ({ param }, page) => {
+      const key = param('key').slice(0, -HISTORY_SUFFIX.length);
+      const refused = checkKey(key);
+      if (refused !== undefined) return refused;
+      const stored = await cluster.getKey(key);
+      if (!stored.ok) return refuseFailure(stored.failure);
+      const found = await historyOfKey(context, key, stored.value, page);
+      const isUnknown = found.versions.length === 0 && (page.cursor ?? found.cursor) === undefined;
+      return isUnknown ? missing(key) : json(200, found);
+    },
+  });
+  const run: Endpoint['run'] = async (request) => {
+    const [address = '', query] = request.url.split('?');
+    if (!/^\/api\/v1\/keys\/.+\/history$/u.test(address)) return value.run(request);
+    const parameters = new URLSearchParams(query);
+    if (parameters.has('limit') || parameters.has('cursor')) return past.run(request);
+    const stored = await value.run(request);
+    if (stored.kind !== 'problem') return stored;
+    const found = await past.run(request);
+    return found.kind === 'problem' ? stored : found;
+  };
+  return [{ ...value, run }, past];
 }
 
 function putRoute(context: ServerContext): Endpoint {
@@ -179,28 +266,9 @@ function putRoute(context: ServerContext): Endpoint {
 }
 
 export function keyRoutes(context: ServerContext): readonly Endpoint[] {
-  const { cluster } = context;
   return [
     listRoute(context),
-    endpoint({
-      method: 'GET',
-      path,
-      tag,
-      summary: 'The value of a key, its siblings and its version',
-      answers: { 200: { description: 'The key.', schema: keyDetail } },
-      problems: ['key-not-found', 'unavailable'],
-      handle: async ({ param }) => {
-        const key = param('key');
-        const refused = checkKey(key);
-        if (refused !== undefined) return refused;
-        return answerResult(await cluster.getKey(key), (capsule) => {
-          const value = capsule === undefined ? undefined : valueOf(capsule);
-          return capsule === undefined || value === undefined
-            ? missing(key)
-            : jsonText(200, detailText(key, capsule, value));
-        });
-      },
-    }),
+    ...readRoutes(context),
     putRoute(context),
     endpoint({
       method: 'DELETE',

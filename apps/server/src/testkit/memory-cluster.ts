@@ -35,14 +35,7 @@ import {
 import { RequestClaims } from '@stormglass/runtime';
 import { memoryStore } from '@stormglass/runtime/testkit';
 import { answerOfOutcome } from '../invocations/outcome-of-answer.ts';
-import type {
-  Cluster,
-  DagDraft,
-  FunctionDraft,
-  InvocationOutcome,
-  InvokeRequest,
-  Registration,
-} from '../cluster-port.ts';
+import type { Cluster, InvocationOutcome, InvokeRequest, Registration } from '../cluster-port.ts';
 
 const WORKER = 'w1';
 const EXECUTOR = 'w1/e1';
@@ -91,13 +84,15 @@ export class MemoryCluster implements Cluster {
     for (const listener of this.#listeners) listener(toldEvent(this.#at, event));
   };
 
+  readonly whenLogged = (): Promise<void> => Promise.resolve();
+
   readonly functions = (): readonly FunctionDefinition[] =>
     [...this.#functions.values()].toSorted(byName);
   readonly findFunction = (name: string): FunctionDefinition | undefined =>
     this.#functions.get(name);
 
-  readonly putFunction = async (draft: FunctionDraft): Promise<Result<Registration>> => {
-    const version = (this.#functions.get(draft.name)?.version ?? 0) + 1;
+  readonly putFunction = async (draft: FunctionDefinition): Promise<Result<Registration>> => {
+    const version = Math.max(draft.version, (this.#functions.get(draft.name)?.version ?? 0) + 1);
     this.#functions.set(draft.name, { ...draft, version });
     this.emit({ kind: 'cluster.changed', change: 'function-registered', id: draft.name });
     return succeed({ version, created: version === 1 });
@@ -122,8 +117,8 @@ export class MemoryCluster implements Cluster {
   readonly dags = (): readonly Dag[] => [...this.#dags.values()].toSorted(byName);
   readonly findDag = (name: string): Dag | undefined => this.#dags.get(name);
 
-  readonly putDag = async (draft: DagDraft): Promise<Result<Registration>> => {
-    const version = (this.#dags.get(draft.name)?.version ?? 0) + 1;
+  readonly putDag = async (draft: Dag): Promise<Result<Registration>> => {
+    const version = Math.max(draft.version, (this.#dags.get(draft.name)?.version ?? 0) + 1);
     this.#dags.set(draft.name, { ...draft, version });
     return succeed({ version, created: version === 1 });
   };
@@ -167,6 +162,8 @@ export class MemoryCluster implements Cluster {
     const capsule = this.#keys.get(key);
     return succeed(capsule && valueOf(capsule) !== undefined ? capsule : undefined);
   };
+
+  readonly locateKey: Cluster['locateKey'] = async () => ({ owner: 's1', caches: [], silent: [] });
 
   readonly putKey = async (key: Key, value: EncodedValue): Promise<Result<VectorClock>> =>
     succeed(this.#write(key, value));

@@ -21,7 +21,15 @@ export interface NodePlace {
   readonly y: number;
 }
 
-export interface Dag {
+/** Absent where an earlier release saved it. */
+interface Saved {
+  /** The same in all versions, whatever they are called. */
+  readonly id?: string | undefined;
+  /** Milliseconds since 1970. */
+  readonly savedAtMs?: number | undefined;
+}
+
+export interface Dag extends Saved {
   readonly name: DagName;
   readonly version: number;
   readonly nodes: readonly DagNode[];
@@ -38,7 +46,7 @@ export interface Parameter {
   readonly required: boolean;
 }
 
-export interface FunctionDefinition {
+export interface FunctionDefinition extends Saved {
   readonly name: FunctionName;
   readonly version: number;
   readonly language: 'javascript' | 'typescript';

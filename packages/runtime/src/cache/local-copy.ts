@@ -4,10 +4,13 @@
 import {
   covers,
   EMPTY_CLOCK,
+  etagOf,
   needOf,
+  toVersionVector,
   versionOf,
   type ConsistencyLevel,
   type Key,
+  type MessageOf,
   type Session,
 } from '@stormglass/core';
 import type { CacheState } from './cache-state.ts';
@@ -23,3 +26,15 @@ export const isHere = (state: CacheState, key: Key, session: Session): boolean =
   const need = needOf(session, key);
   return need.size === 0 || covers(local === 'absent' ? EMPTY_CLOCK : versionOf(local), need);
 };
+
+export function answerPeek(
+  state: CacheState,
+  { key, from, request }: MessageOf<'cache.peek'>,
+): void {
+  const fresh = state.versions.peek(key)?.fresh ?? 'absent';
+  const held =
+    fresh === 'absent'
+      ? undefined
+      : { etag: etagOf(fresh), version: toVersionVector(versionOf(fresh)) };
+  state.ports.transport.send(from, { type: 'peeked', request, held });
+}

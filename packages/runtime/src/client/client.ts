@@ -4,6 +4,7 @@
  * It promises that what it answers with success is durable.
  */
 import {
+  cacheAddress,
   CLIENT,
   SCHEDULER,
   storageAddress,
@@ -22,6 +23,7 @@ import {
   type Result,
   type RoleMessage,
   type VectorClock,
+  type WorkerId,
   type WriterId,
 } from '@stormglass/core';
 import { firstRequest, REQUEST_RETRY_MS } from '../limits.ts';
@@ -56,7 +58,12 @@ export interface ClientOptions {
   readonly writer: WriterId;
 }
 
-type Answer = MessageOf<'got' | 'stored' | 'scanned' | 'recalled' | 'registered' | 'invoked'>;
+type Answer = MessageOf<
+  'got' | 'stored' | 'scanned' | 'recalled' | 'registered' | 'invoked' | 'peeked'
+>;
+
+/** A worker that computes does not answer, and whoever looks at a key should not wait for it. */
+const PEEK_TIMEOUT_MS = 250;
 
 const NOTHING_TO_CANCEL: Cancel = () => undefined;
 
@@ -100,6 +107,7 @@ export class Client implements Role {
       case 'scanned':
       case 'recalled':
       case 'registered':
+      case 'peeked':
       case 'invoked': {
         const waiting = this.#waiting.get(message.request);
         this.#waiting.delete(message.request);
@@ -188,6 +196,18 @@ export class Client implements Role {
       subscribe: false,
     });
     return got.found === 'absent' ? undefined : got.found;
+  }
+
+  /** What a worker's cache holds of the key; `undefined` when it does not answer in time. */
+  peek(worker: WorkerId, key: Key): Promise<MessageOf<'peeked'> | undefined> {
+    const message = { type: 'cache.peek', ...this.#next(), key } as const;
+    return new Promise((resolve, reject) => {
+      const cancel = this.#ports.timers.after(PEEK_TIMEOUT_MS, () => {
+        this.#waiting.delete(message.request);
+        resolve(undefined);
+      });
+      this.#askOnce('peeked', cacheAddress(worker), message, cancel).then(resolve, reject);
+    });
   }
 
   /** Replaces everything that the key holds; a register only. */

@@ -59,6 +59,8 @@ export interface Invocation {
   sinkSessions: Session[];
   /** For the answer, where the only sink has made it. */
   sinkToken: string | undefined;
+  /** Of all its attempts. */
+  workers: readonly WorkerId[];
   /** Node → its whole session, where it has left something out of its triggers. */
   handedIn: Map<NodeId, Session> | undefined;
   /** Keys that attempts read in versions that did not go together. */
@@ -112,6 +114,7 @@ export const openInvocation = (
   results: new Map(),
   sinkSessions: [],
   sinkToken: undefined,
+  workers: NOWHERE,
   handedIn: undefined,
   seeds: undefined,
   floors: NO_DEPENDENCIES,

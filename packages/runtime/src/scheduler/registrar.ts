@@ -141,7 +141,8 @@ export class Registrar {
   }
 
   #putFunction(given: Extract<Register['change'], { what: 'put-function' }>['definition']): Change {
-    const version = this.#registry.nextFunctionVersion(given.name);
+    // A renamed one keeps its version, unless executors may know another function by that name and number.
+    const version = Math.max(given.version, this.#registry.nextFunctionVersion(given.name));
     const definition = { ...given, version };
     return {
       space: 'functions',
@@ -183,9 +184,11 @@ export class Registrar {
   }
 
   #putDag(given: Extract<Register['change'], { what: 'put-dag' }>['dag']): Change | Failure {
-    const [problem] = validateDag(given, (name) => this.#registry.function(name));
+    // A rename brings its version, and must work also for a DAG that a changed function has broken.
+    const isRename = given.version > 0 && given.id !== undefined;
+    const [problem] = isRename ? [] : validateDag(given, (name) => this.#registry.function(name));
     if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem) };
-    const version = this.#registry.nextDagVersion(given.name);
+    const version = isRename ? given.version : this.#registry.nextDagVersion(given.name);
     const dag = { ...given, version };
     return {
       space: 'dags',

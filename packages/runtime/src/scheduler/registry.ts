@@ -68,6 +68,6 @@ export class Registry {
 
   #keepVersion(name: string, version: number): void {
     this.#revision += 1;
-    this.#lastVersions.set(name, Math.max(version, this.#lastVersions.get(name) ?? 0));
+    this.#lastVersions.set(name, version);
   }
 }

@@ -15,6 +15,11 @@ export const dagBody = z.strictObject({
   consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: z.number().int().min(1).max(600_000).optional(),
   layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
+  // Ignored: a PUT takes back what GET answered.
+  name: z.string().optional(),
+  version: z.number().optional(),
+  sources: z.array(z.string()).optional(),
+  sinks: z.array(z.string()).optional(),
 });
 export type DagBody = z.input<typeof dagBody>;
 

@@ -15,6 +15,12 @@ export const functionBody = z.strictObject({
   language: z.enum(['javascript', 'typescript']).optional(),
   timeoutMs: z.number().int().min(1).max(FUNCTION_TIMEOUT_MS_MAX).optional(),
   memoryMb: z.number().int().min(FUNCTION_MEMORY_MB_MIN).max(FUNCTION_MEMORY_MB_MAX).optional(),
+  // Ignored: a PUT takes back what GET answered.
+  name: z.string().optional(),
+  version: z.number().optional(),
+  parameters: z.array(z.string()).optional(),
+  optional: z.array(z.string()).optional(),
+  usesCloud: z.boolean().optional(),
 });
 export type FunctionBody = z.infer<typeof functionBody>;
 

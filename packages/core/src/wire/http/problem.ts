@@ -22,6 +22,8 @@ export const problemTypes = {
   'unsupported-signature': { status: 400, title: 'The signature of the function is not supported' },
   'invalid-name': { status: 400, title: 'The name is not allowed' },
   'function-not-found': { status: 404, title: 'There is no such function' },
+  'name-taken': { status: 409, title: 'The name is taken' },
+  'version-not-found': { status: 404, title: 'There is no such version' },
   'function-in-use': { status: 409, title: 'A DAG uses this function' },
   'dag-not-found': { status: 404, title: 'There is no such DAG' },
   'dag-cycle': { status: 400, title: 'The edges of the DAG form a cycle' },

@@ -5,6 +5,7 @@
 import * as z from 'zod';
 import { failure } from '../value/failure.ts';
 import { invocationAnswer } from '../value/request-identity.ts';
+import { versionVector } from '../value/version-vector.ts';
 
 export const registered = z.object({
   type: z.literal('registered'),
@@ -21,4 +22,11 @@ export const invoked = z.object({
   ...invocationAnswer.shape,
 });
 
-export const toClient = [registered, invoked] as const;
+/** Answers `cache.peek`. */
+const peeked = z.object({
+  type: z.literal('peeked'),
+  request: z.number(),
+  held: z.object({ etag: z.string(), version: versionVector }).optional(),
+});
+
+export const toClient = [registered, invoked, peeked] as const;

@@ -9,7 +9,10 @@ import { consistencyLevels } from '../../session/consistency-level.ts';
 export const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
 export const dagNode = z.object({ id: z.string(), function: z.string() });
 
+const saved = { id: z.string().optional(), savedAtMs: z.number().optional() };
+
 export const dag: z.ZodType<Dag> = z.object({
+  ...saved,
   name: z.string(),
   version: z.number(),
   nodes: z.array(dagNode),
@@ -20,6 +23,7 @@ export const dag: z.ZodType<Dag> = z.object({
 });
 
 export const functionDefinition: z.ZodType<FunctionDefinition> = z.object({
+  ...saved,
   name: z.string(),
   version: z.number(),
   language: z.enum(['javascript', 'typescript']),

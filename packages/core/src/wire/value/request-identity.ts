@@ -22,6 +22,8 @@ export const invocationAnswer = z.object({
   results: z.map(z.string(), z.string().optional()),
   sessionToken: z.string(),
   failure: failure.optional(),
+  /** Where its attempts were placed. */
+  workers: z.array(z.string()).readonly().optional(),
 });
 export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 

@@ -23,6 +23,8 @@ import { workerOfAddress } from './worker-of-address.ts';
 
 /** How long events wait before they go into the log; a viewer does not see the difference. */
 const LOG_DELAY_MS = 5;
+/** A worker that computes may keep its events back for long. */
+const LOG_WAIT_MS_MAX = 2_000;
 /** Whenever so many more characters of its events are dealt with, a worker gets to know. */
 const TAKEN_LENGTH_STEP = UNTAKEN_LENGTH_MAX / 16;
 /** How long the log may keep the thread at a time, */
@@ -63,10 +65,16 @@ export class ServerHub {
   /** Characters of events that wait in the steps. */
   #waitingLength = 0;
   #emitted = 0;
+  /** How many of the server's own events are in the log, and who waits for which count. */
+  #logged = 0;
+  readonly #waiters: { readonly count: number; readonly wake: () => void }[] = [];
 
   constructor({ clock, log, onEvent }: ServerHubOptions) {
     this.#merge = new CausalMerge({
-      admit: onEvent,
+      admit: (told) => {
+        onEvent(told);
+        if (told.worker === undefined) this.#onOwnLogged();
+      },
       overflowed: (events) => log.warn({ events }, 'events are logged without their causes'),
     });
     this.#merge.open(SERVER_SOURCE);
@@ -81,6 +89,21 @@ export class ServerHub {
       },
       isListening: () => true,
     };
+  }
+
+  /** Resolves when the server's events so far are in the log, and so all that caused them. */
+  async whenLogged(): Promise<void> {
+    if (this.#logged >= this.#emitted) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const timer = setTimeout(resolve, LOG_WAIT_MS_MAX);
+    this.#waiters.push({ count: this.#emitted, wake: resolve });
+    await promise;
+    clearTimeout(timer);
+  }
+
+  #onOwnLogged(): void {
+    this.#logged += 1;
+    while ((this.#waiters[0]?.count ?? Infinity) <= this.#logged) this.#waiters.shift()?.wake();
   }
 
   /** From now on messages to the worker's roles go over this link. */

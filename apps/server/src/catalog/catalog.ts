@@ -1,0 +1,207 @@
+/**
+ * Saves, renames and deletes DAGs and functions, one change at a time, and keeps every version.
+ *
+ * A rename takes several durable steps. Its intent is stored first, and a start finishes it.
+ */
+import {
+  dag as dagSchema,
+  fail,
+  functionDefinition,
+  NAME_PATTERN,
+  succeed,
+  type Dag,
+  type Failure,
+  type FunctionDefinition,
+  type Result,
+} from '@stormglass/core';
+import { storedCodec } from '@stormglass/runtime/node';
+import * as z from 'zod';
+import type { Cluster, DagDraft, FunctionDraft, Registration } from '../cluster-port.ts';
+import type { InvocationTarget } from '../invocations/invocation-record.ts';
+import {
+  Definitions,
+  idOf,
+  mustSucceed,
+  newId,
+  referenceTo,
+  type Definition,
+} from './definitions.ts';
+import { makeProgram, type DefinitionKind, type Program } from './program.ts';
+
+const RENAME_KEY = 'rename';
+const renameIntent = z.object({
+  kind: z.enum(['dag', 'function']),
+  from: z.string(),
+  to: z.string(),
+});
+type Rename = z.infer<typeof renameIntent>;
+const renameCodec = storedCodec((stored) => renameIntent.parse(stored));
+
+export const NOUNS = { dag: 'DAG', function: 'function' } as const;
+
+export const notFound = (kind: DefinitionKind, name: string): Failure => ({
+  type: `${kind}-not-found`,
+  detail: `No ${NOUNS[kind]} is called ${name}. PUT it first.`,
+  [kind]: name,
+});
+
+export const invalidName = (name: string): Failure => ({
+  type: 'invalid-name',
+  detail:
+    'A name starts with a letter or _ and has at most 64 letters, digits, _ and -; ' +
+    `this one is ${JSON.stringify(name.slice(0, 200))}.`,
+});
+
+export class Catalog {
+  readonly dags: Definitions<Dag>;
+  readonly functions: Definitions<FunctionDefinition>;
+  readonly #cluster: Cluster;
+  readonly #nowMs: () => number;
+  readonly #programs = new WeakMap<Definition, Program>();
+  #lastChange: Promise<unknown> = Promise.resolve();
+
+  constructor(cluster: Cluster, nowMs: () => number) {
+    this.#cluster = cluster;
+    this.#nowMs = nowMs;
+    this.dags = new Definitions(
+      'dag',
+      {
+        all: cluster.dags,
+        find: cluster.findDag,
+        put: cluster.putDag,
+        remove: cluster.deleteDag,
+        parse: (stored) => dagSchema.parse(stored),
+      },
+      cluster.ownStore,
+    );
+    this.functions = new Definitions(
+      'function',
+      {
+        all: cluster.functions,
+        find: cluster.findFunction,
+        put: cluster.putFunction,
+        remove: cluster.deleteFunction,
+        parse: (stored) => functionDefinition.parse(stored),
+      },
+      cluster.ownStore,
+    );
+  }
+
+  async load(): Promise<void> {
+    await Promise.all([this.dags.load(), this.functions.load()]);
+    const intent = await this.#cluster.ownStore.load(RENAME_KEY);
+    if (intent !== undefined) await this.#finish(renameCodec.decode(intent));
+  }
+
+  of(kind: DefinitionKind): Definitions<Dag> | Definitions<FunctionDefinition> {
+    return kind === 'dag' ? this.dags : this.functions;
+  }
+
+  readonly putDag = (draft: DagDraft): Promise<Result<Registration>> =>
+    this.#change(() =>
+      this.dags.put({ ...draft, ...this.#stampAfter(this.dags.named(draft.name)) }),
+    );
+
+  readonly putFunction = (draft: FunctionDraft): Promise<Result<Registration>> =>
+    this.#change(() =>
+      this.functions.put({ ...draft, ...this.#stampAfter(this.functions.named(draft.name)) }),
+    );
+
+  /** Not by a former name: whoever tidies up after a rename means to keep it. */
+  remove(kind: DefinitionKind, name: string): Promise<Result<undefined>> {
+    return this.#change(() => this.of(kind).remove(name));
+  }
+
+  rename(kind: DefinitionKind, name: string, to: string): Promise<Result<undefined>> {
+    return this.#change(async () => {
+      const from = this.of(kind).find(name)?.name;
+      if (from === undefined) return fail(notFound(kind, name));
+      if (from === to) return succeed(undefined);
+      if (!NAME_PATTERN.test(to)) return fail(invalidName(to));
+      if (this.of(kind).named(to) !== undefined) {
+        const detail = `Another ${NOUNS[kind]} is called ${to}. Choose another name, or delete that one.`;
+        return fail({ type: 'name-taken', detail, [kind]: to });
+      }
+      const intent = { kind, from, to };
+      await this.#cluster.ownStore.save([{ key: RENAME_KEY, bytes: renameCodec.encode(intent) }]);
+      await this.#finish(intent);
+      return succeed(undefined);
+    });
+  }
+
+  /** The versions that run if the target is invoked now. */
+  readonly programOf = (target: InvocationTarget): Program => {
+    if (target.kind === 'dag') return this.#programOf('dag', target.dag);
+    const definition = this.functions.named(target.name);
+    return definition === undefined
+      ? unversionedProgram(target)
+      : this.#programOf('function', definition);
+  };
+
+  /** What an accepted invocation runs when its turn comes: the newest version, under its name of now. */
+  readonly targetOf = (program: Program): InvocationTarget | undefined => {
+    const definitions = this.of(program.kind);
+    const newest = definitions.newest(program) ?? definitions.named(program.name);
+    if (newest === undefined) return undefined;
+    return 'nodes' in newest
+      ? { kind: 'dag', dag: newest }
+      : { kind: 'function', name: newest.name };
+  };
+
+  #programOf(kind: DefinitionKind, definition: Definition): Program {
+    const known = this.#programs.get(definition);
+    if (
+      known?.functions.every(
+        ({ name, version }) => this.functions.named(name)?.version === version,
+      ) === true
+    )
+      return known;
+    const names =
+      'nodes' in definition ? definition.nodes.map((node) => node.function) : [definition.name];
+    const functions = [...new Set(names)].flatMap((name) => this.functions.named(name) ?? []);
+    const program = makeProgram(kind, referenceTo(definition), functions.map(referenceTo));
+    this.#programs.set(definition, program);
+    return program;
+  }
+
+  #stampAfter(before: Definition | undefined): Pick<Definition, 'id' | 'version' | 'savedAtMs'> {
+    return {
+      id: before === undefined ? newId() : idOf(before),
+      version: 0,
+      savedAtMs: this.#nowMs(),
+    };
+  }
+
+  /** Each step is left out where it was done before a crash. */
+  async #finish({ kind, from, to }: Rename): Promise<void> {
+    const definitions = this.of(kind);
+    await definitions.copy(from, to);
+    for (const dag of kind === 'function' ? this.#cluster.dags() : []) {
+      if (dag.nodes.every((node) => node.function !== from)) continue;
+      const nodes = dag.nodes.map((node) =>
+        node.function === from ? { ...node, function: to } : node,
+      );
+      mustSucceed(
+        await this.dags.put({ ...dag, nodes, ...this.#stampAfter(dag), version: dag.version + 1 }),
+      );
+    }
+    if (definitions.named(from) !== undefined) mustSucceed(await definitions.remove(from));
+    await this.#cluster.ownStore.remove([RENAME_KEY]);
+  }
+
+  #change<T>(change: () => Promise<T>): Promise<T> {
+    const done = this.#lastChange.then(change);
+    this.#lastChange = done.catch(() => undefined);
+    return done;
+  }
+}
+
+/** Where nobody noted which versions of its functions ran. */
+export const unversionedProgram = (target: InvocationTarget): Program =>
+  makeProgram(
+    target.kind,
+    target.kind === 'dag'
+      ? referenceTo(target.dag)
+      : { id: target.name, name: target.name, version: 0 },
+    [],
+  );

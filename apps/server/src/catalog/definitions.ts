@@ -1,0 +1,152 @@
+/**
+ * The DAGs, or the functions, over time. The cluster's registry has the newest version under each name;
+ * earlier versions and former names are in the server's own store. Changes must come one at a time.
+ */
+import { randomBytes } from 'node:crypto';
+import type { Dag, FunctionDefinition, Result } from '@stormglass/core';
+import type { Store } from '@stormglass/runtime';
+import { storedCodec } from '@stormglass/runtime/node';
+import type { Registration } from '../cluster-port.ts';
+import type { DefinitionKind, VersionReference } from './program.ts';
+
+export type Definition = Dag | FunctionDefinition;
+
+/** What an earlier release saved has no id: its name of then is one. */
+export const idOf = ({ id, name }: Definition): string => id ?? name;
+
+/** No name has a dot. */
+export const newId = (): string => `.${randomBytes(8).toString('base64url')}`;
+
+export const referenceTo = (definition: Definition): VersionReference => ({
+  id: idOf(definition),
+  name: definition.name,
+  version: definition.version,
+});
+
+interface Registry<T> {
+  readonly all: () => readonly T[];
+  readonly find: (name: string) => T | undefined;
+  /** Version 0 stands for the next one. */
+  readonly put: (definition: T) => Promise<Result<Registration>>;
+  readonly remove: (name: string) => Promise<Result<undefined>>;
+  readonly parse: (stored: unknown) => T;
+}
+
+/** Versions are stored as the distance to this, so that a scan finds the newest first. */
+const VERSION_BOUND = 2_000_000_000;
+const SCAN_BYTES_MAX = 1024 * 1024;
+
+export class Definitions<T extends Definition> {
+  readonly kind: DefinitionKind;
+  readonly #registry: Registry<T>;
+  readonly #store: Store;
+  readonly #codec: ReturnType<typeof storedCodec<T>>;
+  /** Former name → id. */
+  readonly #aliases = new Map<string, string>();
+
+  constructor(kind: DefinitionKind, registry: Registry<T>, store: Store) {
+    this.kind = kind;
+    this.#registry = registry;
+    this.#store = store;
+    this.#codec = storedCodec(registry.parse);
+  }
+
+  async load(): Promise<void> {
+    const prefix = this.#aliasKey('');
+    for (const { key, bytes } of await this.#store.scan({
+      prefix,
+      limit: Number.MAX_SAFE_INTEGER,
+    })) {
+      this.#aliases.set(key.slice(prefix.length), Buffer.from(bytes).toString());
+    }
+  }
+
+  /** The one that has this name now. */
+  named(name: string): T | undefined {
+    return this.#registry.find(name);
+  }
+
+  /** By its name, or by a former one that nobody has taken since. */
+  find(name: string): T | undefined {
+    const named = this.named(name);
+    if (named !== undefined) return named;
+    const id = this.#aliases.get(name);
+    return id === undefined ? undefined : this.newest({ id, name });
+  }
+
+  /** `undefined` where it has been deleted. */
+  newest({ id, name }: Pick<VersionReference, 'id' | 'name'>): T | undefined {
+    const named = this.named(name);
+    if (named !== undefined && idOf(named) === id) return named;
+    return this.#registry.all().find((one) => idOf(one) === id);
+  }
+
+  async version(reference: VersionReference): Promise<T | undefined> {
+    const newest = this.newest(reference);
+    if (newest?.version === reference.version) return newest;
+    const bytes = await this.#store.load(this.#versionKey(reference.id, reference.version));
+    return bytes && this.#codec.decode(bytes);
+  }
+
+  /** Newest first. */
+  async *versionsBelow(newest: T, below: number): AsyncGenerator<T> {
+    if (newest.version < below) yield newest;
+    const id = idOf(newest);
+    const range = { prefix: this.#versionPrefix(id), limit: 100, bytesMax: SCAN_BYTES_MAX };
+    let after: string | undefined = this.#versionKey(id, Math.min(below, newest.version));
+    while (after !== undefined) {
+      const entries = await this.#store.scan({ ...range, after });
+      for (const { bytes } of entries) yield this.#codec.decode(bytes);
+      after = entries.at(-1)?.key;
+    }
+  }
+
+  /** What it replaces is archived first, so no crash loses a version. */
+  async put(definition: T): Promise<Result<Registration>> {
+    const { name } = definition;
+    await this.archive(this.named(name));
+    const registered = await this.#registry.put(definition);
+    if (registered.ok && this.#aliases.delete(name))
+      await this.#store.remove([this.#aliasKey(name)]);
+    return registered;
+  }
+
+  /** Its versions stay, for the runs that ran them. */
+  async remove(name: string): Promise<Result<undefined>> {
+    await this.archive(this.named(name));
+    return this.#registry.remove(name);
+  }
+
+  /** Registers it under a second name too, to which the first leads once that is removed. */
+  async copy(from: string, to: string): Promise<void> {
+    const definition = this.named(from);
+    if (definition === undefined) return;
+    const id = idOf(definition);
+    await this.#store.save([{ key: this.#aliasKey(from), bytes: Buffer.from(id) }]);
+    this.#aliases.set(from, id);
+    if (this.named(to) === undefined) mustSucceed(await this.put({ ...definition, id, name: to }));
+  }
+
+  async archive(definition: T | undefined): Promise<void> {
+    if (definition === undefined) return;
+    const key = this.#versionKey(idOf(definition), definition.version);
+    await this.#store.save([{ key, bytes: this.#codec.encode(definition) }]);
+  }
+
+  #aliasKey(name: string): string {
+    return `alias/${this.kind}/${name}`;
+  }
+
+  #versionPrefix(id: string): string {
+    return `version/${this.kind}/${id}/`;
+  }
+
+  #versionKey(id: string, version: number): string {
+    return `${this.#versionPrefix(id)}${VERSION_BOUND - version}`;
+  }
+}
+
+/** For the steps of a rename, which was checked before it began. */
+export function mustSucceed(result: Result<unknown>): void {
+  if (!result.ok) throw new Error(`A step of a rename was refused: ${result.failure.detail}`);
+}

@@ -1,0 +1,41 @@
+/**
+ * Which versions a run ran: that of its DAG or function, and those of the DAG's functions.
+ */
+export type DefinitionKind = 'dag' | 'function';
+
+export interface VersionReference {
+  /** Stays over renames. */
+  readonly id: string;
+  /** As it was called then. */
+  readonly name: string;
+  readonly version: number;
+}
+
+export interface Program extends VersionReference {
+  readonly kind: DefinitionKind;
+  /** Empty where an earlier release ran it. */
+  readonly functions: readonly VersionReference[];
+  /** All of the above, as it is stored: words without blanks. */
+  readonly text: string;
+}
+
+export function makeProgram(
+  kind: DefinitionKind,
+  target: VersionReference,
+  functions: readonly VersionReference[],
+): Program {
+  const words = [target, ...functions].map(({ id, name, version }) => `${id} ${name} ${version}`);
+  return { kind, ...target, functions, text: [kind, ...words].join(' ') };
+}
+
+export function parseProgram(text: string): Program {
+  const words = text.split(' ');
+  const referenceAt = (at: number): VersionReference => ({
+    id: words[at] ?? '',
+    name: words[at + 1] ?? '',
+    version: Number(words[at + 2]),
+  });
+  const functions: VersionReference[] = [];
+  for (let at = 4; at < words.length; at += 3) functions.push(referenceAt(at));
+  return { kind: words[0] === 'dag' ? 'dag' : 'function', ...referenceAt(1), functions, text };
+}

@@ -1,0 +1,228 @@
+/**
+ * Blocks on disk: appended, found by their terms, and dropped from the oldest when room is needed.
+ */
+import { crc32 } from 'node:zlib';
+import type { HistoryStatus, InvocationId } from '@stormglass/core';
+import { LRUCache } from 'lru-cache';
+import { parseProgram, type DefinitionKind } from '../catalog/program.ts';
+import { keyTermsOf, type Block } from './block.ts';
+import { compress, decompress, type Database } from './database.ts';
+import { parseRuns, type RunRecord } from './run-record.ts';
+
+const BLOCKS_PER_SEGMENT = 64;
+/** Characters of decompressed blocks, for runs and for events each. */
+const CACHED_LENGTH_MAX = 8 * 1024 * 1024;
+/** Room is made for more than the next block, so that most appends drop nothing. */
+const FREED_BYTES_MAX = 1024 * 1024;
+
+const segmentOf = (block: number): number => Math.floor(block / BLOCKS_PER_SEGMENT);
+
+export class BlockStore {
+  readonly database: Database;
+  readonly #runs = new LRUCache<number, readonly RunRecord[]>({ maxSize: CACHED_LENGTH_MAX });
+  readonly #events = new LRUCache<number, string>({ maxSize: CACHED_LENGTH_MAX });
+
+  constructor(database: Database) {
+    this.database = database;
+  }
+
+  /** Every block before it has been dropped. */
+  get oldest(): number {
+    return this.database.number('SELECT last_block + 1 FROM dropped');
+  }
+
+  get newest(): number {
+    return this.database.number('SELECT max(id) FROM blocks');
+  }
+
+  append(block: Block): void {
+    const { database } = this;
+    const { id, bounds } = block;
+    const hashes = [...block.terms, ...keyTermsOf(block.events)].map((term) => crc32(term));
+    const lastOrdinal = Math.max(block.lastOrdinal, this.lastOrdinalAt(id));
+    const runBounds =
+      bounds === undefined
+        ? []
+        : [
+            bounds.minId,
+            bounds.maxId,
+            bounds.minOrdinal,
+            bounds.minStartedMs,
+            bounds.maxStartedMs,
+            bounds.maxDurationUs,
+          ];
+    database.transaction(block.needsSync, () => {
+      const counts = Array.from(block.programs, ([text, runs]) => [
+        database.number(
+          `INSERT INTO programs (text, runs) VALUES (?, ?)
+           ON CONFLICT (text) DO UPDATE SET runs = runs + excluded.runs RETURNING id`,
+          text,
+          runs,
+        ),
+        runs,
+      ]);
+      database
+        .statement('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)')
+        .run(id, block.epochMs, block.closedMs, lastOrdinal, ...runBounds);
+      database
+        .statement('INSERT INTO contents VALUES (?, ?, ?, ?)')
+        .run(id, JSON.stringify(counts), compress(block.runs), compress(block.events));
+      database
+        .statement('INSERT OR IGNORE INTO terms SELECT ?, value, ? FROM json_each(?)')
+        .run(segmentOf(id), id, JSON.stringify(hashes));
+      this.makeRoom();
+    });
+  }
+
+  /** Inside a transaction. Old blocks go first, then pinned runs; the newest block stays. */
+  makeRoom(): void {
+    const { database } = this;
+    const { bytesMax } = database;
+    if (database.usedBytes() <= bytesMax) return;
+    const goalBytes = bytesMax - Math.min(FREED_BYTES_MAX, bytesMax / 20);
+    let isLeft = true;
+    while (isLeft && database.usedBytes() > goalBytes) isLeft = this.#dropOldest();
+    const { oldest } = this;
+    database
+      .statement('DELETE FROM terms WHERE segment <= ? AND block < ?')
+      .run(segmentOf(oldest), oldest);
+    database.statement('DELETE FROM programs WHERE runs = 0').run();
+    // One huge run is gone with the next block, and must not take the pinned ones along.
+    const newestBytes = database.number(
+      'SELECT total(length(runs)) + total(length(events)) FROM contents WHERE id = ?',
+      this.newest,
+    );
+    const dropPin = database.statement(
+      'DELETE FROM pins WHERE ordinal = (SELECT min(ordinal) FROM pins)',
+    );
+    while (database.usedBytes() - 2 * newestBytes > bytesMax)
+      if (dropPin.run().changes === 0) break;
+    database.shrink();
+  }
+
+  #dropOldest(): boolean {
+    const { database } = this;
+    const id = database.number('SELECT min(id) FROM blocks');
+    if (id === this.newest) return false;
+    const counts: readonly (readonly [number, number])[] = JSON.parse(
+      String(database.value('DELETE FROM contents WHERE id = ? RETURNING programs', id)),
+    );
+    let dropped = 0;
+    for (const [program, runs] of counts) {
+      database.statement('UPDATE programs SET runs = runs - ? WHERE id = ?').run(runs, program);
+      dropped += runs;
+    }
+    const closedMs = database.number('DELETE FROM blocks WHERE id = ? RETURNING closed_ms', id);
+    database
+      .statement('UPDATE dropped SET runs = runs + ?, until_ms = ?, last_block = ?')
+      .run(dropped, closedMs, id);
+    database.statement('DELETE FROM terms WHERE segment < ?').run(segmentOf(id));
+    return true;
+  }
+
+  /** Newest first. Terms are hashed, so a few of these may not have it. */
+  *withTerm(term: string, first = this.oldest, last = this.newest): Generator<number> {
+    const select = this.database.statement(
+      'SELECT block FROM terms WHERE segment = ? AND hash = ? AND block BETWEEN ? AND ? ORDER BY block DESC',
+    );
+    const hash = crc32(term);
+    for (let segment = segmentOf(last); segment >= segmentOf(first); segment -= 1) {
+      for (const { block } of select.all(segment, hash, first, last)) yield Number(block);
+    }
+  }
+
+  hasTerm(block: number, term: string): boolean {
+    return this.withTerm(term, block, block).next().done !== true;
+  }
+
+  /** The block that was open at that time. */
+  openAt(timeMs: number): number {
+    const id = this.database.number(
+      'SELECT id FROM blocks WHERE closed_ms > ? ORDER BY closed_ms LIMIT 1',
+      timeMs,
+    );
+    return id === 0 ? this.newest : id;
+  }
+
+  /** No run that this block or an earlier one tells of has a larger ordinal. */
+  lastOrdinalAt(block: number): number {
+    return this.database.number(
+      'SELECT last_ordinal FROM blocks WHERE id <= ? ORDER BY id DESC LIMIT 1',
+      block,
+    );
+  }
+
+  epochMsOf(block: number): number {
+    return this.database.number('SELECT epoch_ms FROM blocks WHERE id = ?', block);
+  }
+
+  eventsOf(block: number): string {
+    const text =
+      this.#events.get(block) ??
+      decompress(this.database.value('SELECT events FROM contents WHERE id = ?', block));
+    if (text !== '') this.#events.set(block, text, { size: text.length });
+    return text;
+  }
+
+  runTextOf(block: number): string {
+    return decompress(this.database.value('SELECT runs FROM contents WHERE id = ?', block));
+  }
+
+  /** Those that are still whole. */
+  runsOf(block: number): readonly RunRecord[] {
+    let runs = this.#runs.get(block);
+    if (runs === undefined) {
+      const text = this.runTextOf(block);
+      runs = parseRuns(text);
+      // As objects they take several times their text.
+      if (text !== '') this.#runs.set(block, runs, { size: 4 * text.length });
+    }
+    const { oldest } = this;
+    return runs.filter(({ firstBlock }) => firstBlock >= oldest);
+  }
+
+  /** Ids begin with the time of the start, so the first block that can have it mostly does. */
+  find(id: InvocationId): { readonly run: RunRecord; readonly block: number } | undefined {
+    const select = this.database.statement(
+      'SELECT id FROM blocks WHERE max_id >= ? AND min_id <= ? ORDER BY max_id',
+    );
+    for (const row of select.iterate(id, id)) {
+      const block = Number(row['id']);
+      const run = this.runsOf(block).find((one) => one.id === id);
+      if (run !== undefined) return { run, block };
+    }
+    return undefined;
+  }
+
+  /** Version → how many of the kept runs ran it; a function counts inside DAGs too. */
+  runCounts(kind: DefinitionKind, id: string): ReadonlyMap<number, number> {
+    const rows = this.database
+      .statement(
+        `SELECT text, runs FROM programs WHERE instr(text, ?)
+       UNION ALL SELECT program, 1 FROM pins WHERE block < ?`,
+      )
+      .all(` ${id} `, this.oldest);
+    const counts = new Map<number, number>();
+    for (const { text, runs } of rows) {
+      const program = parseProgram(String(text));
+      if (kind === 'dag' && program.kind !== 'dag') continue;
+      const version = (kind === 'dag' ? [program] : program.functions).find(
+        (one) => one.id === id,
+      )?.version;
+      if (version !== undefined) counts.set(version, (counts.get(version) ?? 0) + Number(runs));
+    }
+    return counts;
+  }
+
+  status(): Omit<HistoryStatus, 'bytesMax' | 'lost'> {
+    const { database } = this;
+    const onlyPinned = database.number('SELECT count(*) FROM pins WHERE block < ?', this.oldest);
+    const untilMs = database.number('SELECT until_ms FROM dropped');
+    return {
+      runs: database.number('SELECT sum(runs) FROM programs') + onlyPinned,
+      bytes: database.usedBytes(),
+      forgotten: database.number('SELECT runs FROM dropped') - onlyPinned,
+      forgottenUntil: untilMs === 0 ? undefined : new Date(untilMs).toISOString(),
+    };
+  }
+}

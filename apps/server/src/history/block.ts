@@ -1,0 +1,132 @@
+/**
+ * The unit in which the history is written and forgotten: the events of some milliseconds, and the runs
+ * that ended in them. Blocks are indexed instead of runs, so that a run costs little more than its text.
+ */
+import type { InvocationId, ToldEvent } from '@stormglass/core';
+import { RECORD_SEPARATOR, runText, type RunRecord } from './run-record.ts';
+
+/** Bounds of its runs, by which a search passes over a block unread. */
+interface RunBounds {
+  minId: InvocationId;
+  maxId: InvocationId;
+  minOrdinal: number;
+  minStartedMs: number;
+  maxStartedMs: number;
+  maxDurationUs: number;
+}
+
+export interface Block {
+  readonly id: number;
+  /** When `at` of its events was 0, and when it was closed; milliseconds since 1970. */
+  readonly epochMs: number;
+  readonly closedMs: number;
+  /** No run that had started by then has a larger ordinal. */
+  readonly lastOrdinal: number;
+  readonly bounds: RunBounds | undefined;
+  /** Text of a program → how many of the runs ran it. */
+  readonly programs: ReadonlyMap<string, number>;
+  /** What the block is found by, besides the keys in its events. */
+  readonly terms: readonly string[];
+  readonly runs: string;
+  /** Lines of `seq at kind invocation json`. */
+  readonly events: string;
+  /** It has the end of an accepted invocation, which has to outlive a power failure too. */
+  readonly needsSync: boolean;
+}
+
+export const CRASH_TERM = 'worker-crashed';
+
+/** @param keyText the key as JSON text */
+export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
+  `${access} ${keyText}`;
+
+const keyedEvent =
+  / (?<kind>cache\.(?:read|write|update|evicted)|storage\.merged) \S+ \{[^\n]*?"key":(?<key>"(?:[^"\\\n]|\\.)*")/gu;
+
+export function keyTermsOf(events: string): ReadonlySet<string> {
+  const terms = new Set<string>();
+  for (const [, kind, key = ''] of events.matchAll(keyedEvent)) {
+    terms.add(keyTerm(kind === 'cache.read' ? 'read' : 'change', key));
+  }
+  return terms;
+}
+
+export class OpenBlock {
+  readonly id: number;
+  /** The runs that have ended in it. */
+  readonly ended: InvocationId[] = [];
+  /** Characters. */
+  length = 0;
+  needsSync = false;
+  readonly #started = new Set<InvocationId>();
+  readonly #terms = new Set<string>();
+  readonly #programs = new Map<string, number>();
+  readonly #runs: string[] = [];
+  readonly #events: string[] = [];
+  #bounds: RunBounds | undefined;
+  #lastInvocation: InvocationId | undefined;
+
+  constructor(id: number) {
+    this.id = id;
+  }
+
+  /** The run's record will name this block, so it needs no term here. */
+  addStart(invocation: InvocationId): void {
+    this.#started.add(invocation);
+  }
+
+  addEvent(seq: number, told: ToldEvent): void {
+    const { at, kind, invocation } = told;
+    if (invocation !== undefined && invocation !== this.#lastInvocation) {
+      this.#lastInvocation = invocation;
+      if (!this.#started.has(invocation)) this.#terms.add(invocation);
+    }
+    if (kind === 'cluster.changed') this.#terms.add(CRASH_TERM);
+    const line = `${seq} ${at} ${kind} ${invocation ?? '-'} ${told.heardText()}`;
+    this.#events.push(line);
+    this.length += line.length;
+  }
+
+  addRun(run: RunRecord): void {
+    const { id, program } = run;
+    const text = runText(run);
+    this.#runs.push(text);
+    this.length += text.length;
+    this.ended.push(id);
+    this.#programs.set(program.text, (this.#programs.get(program.text) ?? 0) + 1);
+    this.#terms.add(program.id).add(run.status).add(run.consistency);
+    for (const worker of run.workers) this.#terms.add(worker);
+    this.#widen(run);
+  }
+
+  close(clocks: Pick<Block, 'epochMs' | 'closedMs' | 'lastOrdinal'>): Block {
+    return {
+      ...clocks,
+      id: this.id,
+      bounds: this.#bounds,
+      programs: this.#programs,
+      terms: [...this.#terms],
+      runs: this.#runs.join(RECORD_SEPARATOR),
+      events: this.#events.join('\n'),
+      needsSync: this.needsSync,
+    };
+  }
+
+  #widen({ id, ordinal, startedAtMs, durationUs }: RunRecord): void {
+    this.#bounds ??= {
+      minId: id,
+      maxId: id,
+      minOrdinal: ordinal,
+      minStartedMs: startedAtMs,
+      maxStartedMs: startedAtMs,
+      maxDurationUs: durationUs,
+    };
+    const bounds = this.#bounds;
+    if (id < bounds.minId) bounds.minId = id;
+    if (id > bounds.maxId) bounds.maxId = id;
+    bounds.minOrdinal = Math.min(bounds.minOrdinal, ordinal);
+    bounds.minStartedMs = Math.min(bounds.minStartedMs, startedAtMs);
+    bounds.maxStartedMs = Math.max(bounds.maxStartedMs, startedAtMs);
+    bounds.maxDurationUs = Math.max(bounds.maxDurationUs, durationUs);
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * The history's SQLite file: its tables, and statements that are prepared once.
+ */
+import {
+  DatabaseSync,
+  type SQLInputValue,
+  type SQLOutputValue,
+  type StatementSync,
+} from 'node:sqlite';
+import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
+
+const FORMAT = 1;
+const PAGE_BYTES = 4_096;
+const WAL_BYTES_MAX = 8 * 1024 * 1024;
+
+const TABLES = `
+  CREATE TABLE blocks (
+    id INTEGER PRIMARY KEY, epoch_ms REAL, closed_ms INTEGER, last_ordinal INTEGER,
+    min_id TEXT, max_id TEXT, min_ordinal INTEGER,
+    min_started_ms INTEGER, max_started_ms INTEGER, max_duration_us INTEGER
+  );
+  CREATE INDEX blocks_by_run ON blocks (max_id, min_id) WHERE max_id IS NOT NULL;
+  CREATE INDEX blocks_by_time ON blocks (closed_ms);
+  CREATE TABLE contents (id INTEGER PRIMARY KEY, programs TEXT, runs BLOB, events BLOB);
+  -- The segment comes first, so that writing and forgetting each touch a few neighbouring pages.
+  CREATE TABLE terms (
+    segment INTEGER, hash INTEGER, block INTEGER, PRIMARY KEY (segment, hash, block)
+  ) WITHOUT ROWID;
+  CREATE TABLE programs (id INTEGER PRIMARY KEY, text TEXT UNIQUE, runs INTEGER);
+  CREATE TABLE pins (
+    id TEXT PRIMARY KEY, ordinal INTEGER, block INTEGER, first_block INTEGER, program TEXT,
+    run BLOB, trace BLOB
+  );
+  CREATE TABLE dropped (runs INTEGER, until_ms INTEGER, last_block INTEGER);
+  INSERT INTO dropped VALUES (0, 0, 0);
+  PRAGMA user_version = ${FORMAT};
+`;
+
+const FAST = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
+
+export const compress = (text: string): Uint8Array | null =>
+  text === '' ? null : zstdCompressSync(text, FAST);
+
+export const decompress = (stored: SQLOutputValue | undefined): string =>
+  stored instanceof Uint8Array ? zstdDecompressSync(stored).toString() : '';
+
+export class Database {
+  /** What the tables may take; the rest of the budget is for the write-ahead log. */
+  readonly bytesMax: number;
+  readonly #sqlite: DatabaseSync;
+  readonly #statements = new Map<string, StatementSync>();
+
+  constructor(path: string, budgetBytes: number) {
+    const walPages = Math.ceil(Math.min(WAL_BYTES_MAX, budgetBytes / 8) / PAGE_BYTES);
+    this.bytesMax = budgetBytes - 2 * walPages * PAGE_BYTES;
+    this.#sqlite = new DatabaseSync(path);
+    this.#sqlite.exec(`
+      PRAGMA page_size = ${PAGE_BYTES};
+      PRAGMA auto_vacuum = INCREMENTAL;
+      PRAGMA locking_mode = EXCLUSIVE;
+      PRAGMA journal_mode = WAL;
+      PRAGMA wal_autocheckpoint = ${walPages};
+      PRAGMA journal_size_limit = ${walPages * PAGE_BYTES};
+    `);
+    const format = this.number('PRAGMA user_version');
+    if (format === 0) this.transaction(false, () => this.#sqlite.exec(TABLES));
+    else if (format !== FORMAT)
+      throw new Error(`${path} has format ${format}, this version knows ${FORMAT}`);
+  }
+
+  statement(sql: string): StatementSync {
+    const statement = this.#statements.get(sql) ?? this.#sqlite.prepare(sql);
+    this.#statements.set(sql, statement);
+    return statement;
+  }
+
+  /** The first column of the first row. */
+  value(sql: string, ...parameters: readonly SQLInputValue[]): SQLOutputValue | undefined {
+    return Object.values(this.statement(sql).get(...parameters) ?? {})[0];
+  }
+
+  /** 0 where there is none. */
+  number(sql: string, ...parameters: readonly SQLInputValue[]): number {
+    return Number(this.value(sql, ...parameters) ?? 0);
+  }
+
+  /** @param isSynced outlives a power failure; every transaction outlives the end of the process */
+  transaction(isSynced: boolean, work: () => void): void {
+    this.#sqlite.exec(`PRAGMA synchronous = ${isSynced ? 'FULL' : 'NORMAL'}; BEGIN`);
+    try {
+      work();
+      this.#sqlite.exec('COMMIT');
+    } finally {
+      if (this.#sqlite.isTransaction) this.#sqlite.exec('ROLLBACK');
+    }
+  }
+
+  usedBytes(): number {
+    return (this.number('PRAGMA page_count') - this.number('PRAGMA freelist_count')) * PAGE_BYTES;
+  }
+
+  /** Gives back free pages beyond the budget, as after a large run or when the budget was lowered. */
+  shrink(): void {
+    const pages = this.number('PRAGMA page_count') - Math.floor(this.bytesMax / PAGE_BYTES);
+    if (pages > 0) this.#sqlite.exec(`PRAGMA incremental_vacuum(${pages})`);
+  }
+
+  close(): void {
+    this.#sqlite.close();
+  }
+}

@@ -1,0 +1,188 @@
+/**
+ * The server's end of the history: collects runs and events in a block, and hands it to the history's
+ * thread a moment later. Whoever asks gets an answer that includes all that came before.
+ */
+import { mkdir } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import type { HistoryStatus, InvocationId, ToldEvent } from '@stormglass/core';
+import { createBirpc, type BirpcReturn } from 'birpc';
+import { OpenBlock } from './block.ts';
+import type { HistoryService, HistorySettings } from './history-service.ts';
+import type { RunRecord } from './run-record.ts';
+
+/** How long a block stays open, which is what `kill -9` can lose. Under load fewer blocks cost less. */
+const QUIET_DELAY_MS = 7;
+const BUSY_DELAY_MS = 100;
+/** With more runs in a block the server is under load. */
+const QUIET_RUNS_MAX = 4;
+/** Characters. */
+const BLOCK_LENGTH_MAX = 512 * 1024;
+/** Characters on their way to the disk. Beyond it blocks are lost, as answers must not wait. */
+const BACKLOG_LENGTH_MAX = 256 * 1024 * 1024;
+
+export interface HistorySurroundings {
+  /** When `at` of events was 0, in milliseconds since 1970. */
+  readonly epochMs: number;
+  readonly onKept: (ids: readonly InvocationId[]) => void;
+  readonly onFailure: (error: unknown) => void;
+}
+
+function isWorthKeeping(told: ToldEvent): boolean {
+  if (told.kind !== 'cluster.changed') return told.kind !== 'plan.made';
+  const event = told.event();
+  return event.kind === 'cluster.changed' && event.change === 'worker-crashed';
+}
+
+export class History {
+  readonly #world: HistorySurroundings;
+  /** `undefined` where nothing is recorded. */
+  #thread: { readonly worker: Worker; readonly service: BirpcReturn<HistoryService> } | undefined;
+  #bytesMax = 0;
+  #block = new OpenBlock(1);
+  #timer: NodeJS.Timeout | undefined;
+  #urgent: NodeJS.Immediate | undefined;
+  #delayMs = QUIET_DELAY_MS;
+  #oldestBlock = 0;
+  #lastOrdinal = 0;
+  #backlogLength = 0;
+  #lost = 0;
+  #isFailing = false;
+
+  constructor(world: HistorySurroundings) {
+    this.#world = world;
+  }
+
+  /** Where the file cannot be opened, the failure is reported and the server runs without a history. */
+  async open(settings: HistorySettings): Promise<void> {
+    await mkdir(dirname(settings.path), { recursive: true });
+    const worker = new Worker(new URL('history-main.ts', import.meta.url), {
+      workerData: settings,
+      execArgv: ['--disable-warning=ExperimentalWarning'],
+    });
+    const service = createBirpc<HistoryService>(
+      {},
+      {
+        post: (message) => worker.postMessage(message),
+        on: (receive) => worker.on('message', receive),
+        timeout: -1,
+      },
+    );
+    worker.on('error', (error) => {
+      this.#thread = undefined;
+      service.$close();
+      this.#world.onFailure(error);
+    });
+    const range = await service.range().catch(() => undefined);
+    if (range === undefined) return;
+    this.#oldestBlock = range.oldest;
+    this.#block = new OpenBlock(range.newest + 1);
+    this.#bytesMax = settings.bytesMax;
+    this.#thread = { worker, service };
+    service.trim().catch(this.#world.onFailure);
+  }
+
+  /** @returns the run's first block */
+  readonly addStart = (id: InvocationId, ordinal: number): number => {
+    this.#lastOrdinal = ordinal;
+    if (this.#thread !== undefined) this.#block.addStart(id);
+    return this.#block.id;
+  };
+
+  addEvent(seq: number, told: ToldEvent): void {
+    if (this.#thread === undefined || !isWorthKeeping(told)) return;
+    this.#block.addEvent(seq, told);
+    this.#writeSoon();
+  }
+
+  get isRecording(): boolean {
+    return this.#thread !== undefined;
+  }
+
+  addRun(run: RunRecord, needsSync: boolean): void {
+    // One that has outlasted its first events keeps its result, and its trace says what is missing.
+    this.#block.addRun(
+      run.firstBlock < this.#oldestBlock ? { ...run, firstBlock: this.#block.id } : run,
+    );
+    this.#block.needsSync ||= needsSync;
+    this.#writeSoon();
+  }
+
+  /** The thread, with everything so far on its way there; `undefined` where nothing is recorded. */
+  reader():
+    | Pick<
+        BirpcReturn<HistoryService>,
+        'find' | 'keyPast' | 'known' | 'list' | 'pin' | 'runCounts' | 'status' | 'trace'
+      >
+    | undefined {
+    this.#write();
+    return this.#thread?.service;
+  }
+
+  async status(): Promise<HistoryStatus> {
+    const kept = await this.reader()?.status();
+    return kept === undefined
+      ? { runs: 0, bytes: 0, forgotten: 0, bytesMax: 0, lost: this.#lost }
+      : { ...kept, bytesMax: this.#bytesMax, lost: this.#lost };
+  }
+
+  async close(): Promise<void> {
+    this.#write();
+    const thread = this.#thread;
+    this.#thread = undefined;
+    await thread?.service.close();
+    await thread?.worker.terminate();
+  }
+
+  #writeSoon(): void {
+    if (this.#block.length < BLOCK_LENGTH_MAX) {
+      this.#timer ??= setTimeout(this.#write, this.#delayMs);
+      return;
+    }
+    // Not in this turn: the answer of a large run leaves first.
+    this.#urgent ??= setImmediate(this.#write);
+  }
+
+  readonly #write = (): void => {
+    clearTimeout(this.#timer);
+    clearImmediate(this.#urgent);
+    this.#timer = undefined;
+    this.#urgent = undefined;
+    const block = this.#block;
+    if (block.length === 0 || this.#thread === undefined) return;
+    this.#block = new OpenBlock(block.id + 1);
+    const { ended, length } = block;
+    this.#delayMs = ended.length > QUIET_RUNS_MAX ? BUSY_DELAY_MS : QUIET_DELAY_MS;
+    if (this.#backlogLength > BACKLOG_LENGTH_MAX) {
+      this.#onLost(ended, new Error('The disk does not keep up with the runs'));
+      return;
+    }
+    this.#backlogLength += length;
+    const clocks = {
+      epochMs: this.#world.epochMs,
+      closedMs: Date.now(),
+      lastOrdinal: this.#lastOrdinal,
+    };
+    void this.#thread.service
+      .append(block.close(clocks))
+      .then(
+        (oldest) => this.#onKept(ended, oldest),
+        (error: unknown) => this.#onLost(ended, error),
+      )
+      .finally(() => {
+        this.#backlogLength -= length;
+      });
+  };
+
+  #onKept(ids: readonly InvocationId[], oldestBlock: number): void {
+    this.#oldestBlock = oldestBlock;
+    this.#isFailing = false;
+    this.#world.onKept(ids);
+  }
+
+  #onLost(ids: readonly InvocationId[], error: unknown): void {
+    this.#lost += ids.length;
+    if (!this.#isFailing) this.#world.onFailure(error);
+    this.#isFailing = true;
+  }
+}

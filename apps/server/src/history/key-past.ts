@@ -1,0 +1,241 @@
+/**
+ * The versions of a key over time, each with its writer and its reads.
+ */
+import type { InvocationId, Key, KeyRead, KeyVersion, VersionVector } from '@stormglass/core';
+import type { Program } from '../catalog/program.ts';
+import type { BlockStore } from './block-store.ts';
+import {
+  eventsOfKey,
+  searchDeadline,
+  vectorCovers,
+  writesBehind,
+  type RecordOf,
+  type StoredEvent,
+} from './stored-events.ts';
+
+const READS_PER_VERSION_MAX = 1_000;
+const READS_MAX = 5_000;
+/** How long after a version was replaced a later page looks for its reads: longer than a cache's lease. */
+const STALE_MS_MAX = 15_000;
+
+export interface KeyPastQuery {
+  readonly key: Key;
+  readonly limit: number;
+  /** Microseconds since 1970: versions from before then. */
+  readonly beforeUs: number;
+}
+
+export interface KeyPast {
+  /** Newest first. */
+  readonly versions: readonly KeyVersion[];
+  /** Of the kept runs that they name. */
+  readonly programs: ReadonlyMap<InvocationId, Program>;
+  /** `beforeUs` of the next page. */
+  readonly nextUs?: number | undefined;
+}
+
+interface Entry {
+  /** The merge that made it; of an unrecorded version, its first read. */
+  event: StoredEvent;
+  readonly version: KeyVersion;
+}
+
+/** What storage is known to have had from a moment on. */
+interface Stored {
+  readonly event: StoredEvent;
+  readonly version: VersionVector;
+}
+
+const timeText = ({ timeUs }: StoredEvent): string => new Date(timeUs / 1_000).toISOString();
+const etagField = /"etag":"(?<etag>\w+)"/u;
+
+function entryOf(event: StoredEvent, record: RecordOf<'storage.merged' | 'cache.read'>): Entry {
+  const { etag = '', siblings = 0, preview, values } = record;
+  const state = { etag, at: timeText(event), siblings, preview, values, reads: [] };
+  if (record.kind === 'cache.read')
+    return {
+      event,
+      version: { ...state, version: record.version, replaces: [], unrecorded: true },
+    };
+  const { after, invocation, replaces } = record;
+  return {
+    event,
+    version: {
+      ...state,
+      version: after,
+      invocation,
+      replaces: replaces === undefined ? [] : [replaces],
+    },
+  };
+}
+
+class KeyScan {
+  readonly #store: BlockStore;
+  readonly #query: KeyPastQuery;
+  readonly #lastBlock: number;
+  /** Newest first; one more than the page has, where there are more. */
+  readonly #merges: Entry[] = [];
+  readonly #unrecorded = new Map<string, Entry>();
+  /** Newest first. Pushes tell of untraced writes too. */
+  readonly #stored: Stored[] = [];
+  /** Run → `seq` of its first write of the key. */
+  readonly #firstWrites = new Map<InvocationId | undefined, number>();
+  /** The search ran out of time or room at this moment, and knows nothing of earlier ones. */
+  #changesCutUs: number | undefined;
+  #readsCutUs: number | undefined;
+
+  constructor(store: BlockStore, query: KeyPastQuery) {
+    this.#store = store;
+    this.#query = query;
+    this.#lastBlock = store.openAt(query.beforeUs / 1_000 + STALE_MS_MAX);
+  }
+
+  page(): KeyPast {
+    this.#scanChanges();
+    this.#scanReads();
+    const { limit, beforeUs } = this.#query;
+    const entries = [...this.#merges, ...this.#unrecorded.values()]
+      .filter(({ event }) => event.timeUs < beforeUs && event.timeUs >= (this.#changesCutUs ?? 0))
+      .toSorted((a, b) => b.event.timeUs - a.event.timeUs);
+    const versions = entries.slice(0, limit).map((entry) => this.#completed(entry));
+    const programs = new Map<InvocationId, Program>();
+    for (const id of new Set(
+      versions.flatMap((one) => [one, ...one.reads].flatMap(({ invocation }) => invocation ?? [])),
+    )) {
+      const program = this.#store.find(id)?.run.program;
+      if (program !== undefined) programs.set(id, program);
+    }
+    return {
+      versions,
+      programs,
+      nextUs: entries.length > limit ? entries[limit - 1]?.event.timeUs : this.#changesCutUs,
+    };
+  }
+
+  #scanChanges(): void {
+    const { key, limit, beforeUs } = this.#query;
+    const isLate = searchDeadline();
+    let successor: StoredEvent | undefined;
+    for (const event of eventsOfKey(this.#store, 'change', key, { last: this.#lastBlock })) {
+      if (event.kind === 'cache.write') this.#firstWrites.set(event.invocation, event.seq);
+      else if (event.timeUs < beforeUs) this.#addChange(event);
+      else if (event.kind === 'storage.merged') successor = event;
+      if (this.#merges.length > limit) break;
+      if (event.timeUs >= beforeUs || !isLate()) continue;
+      this.#changesCutUs = event.timeUs;
+      break;
+    }
+    const record = successor?.record();
+    if (successor !== undefined && record?.kind === 'storage.merged')
+      this.#stored.push({ event: successor, version: record.after });
+    this.#stored.sort((a, b) => b.event.timeUs - a.event.timeUs);
+  }
+
+  #addChange(event: StoredEvent): void {
+    const record = event.record();
+    if (record.kind === 'cache.update') this.#stored.push({ event, version: record.version });
+    if (record.kind !== 'storage.merged') return;
+    this.#stored.push({ event, version: record.after });
+    if (record.etag !== record.replaces) this.#merges.push(entryOf(event, record));
+  }
+
+  #scanReads(): void {
+    const { key, limit } = this.#query;
+    const byEtag = Map.groupBy(this.#merges, ({ version }) => version.etag);
+    const isLate = searchDeadline();
+    const blocks = { first: this.#merges[limit]?.event.block, last: this.#lastBlock };
+    let count = 0;
+    for (const event of eventsOfKey(this.#store, 'read', key, blocks)) {
+      if (count >= READS_MAX || isLate()) {
+        this.#readsCutUs = event.timeUs;
+        return;
+      }
+      const etag = etagField.exec(event.text)?.groups?.['etag'];
+      if (etag === undefined) continue;
+      // A key that was deleted may come back to an earlier state after a restart.
+      const same = byEtag.get(etag) ?? [];
+      const entry =
+        same.find((one) => one.event.epochMs <= event.epochMs) ??
+        this.#entryWithoutMerge(event, etag);
+      if (entry !== undefined && this.#addRead(entry.version, event)) count += 1;
+    }
+  }
+
+  #entryWithoutMerge(event: StoredEvent, etag: string): Entry | undefined {
+    // It saw its own write before the commit, so the read belongs to what that commit made.
+    if ((this.#firstWrites.get(event.invocation) ?? Infinity) < event.seq) {
+      return this.#merges.findLast(
+        (one) => one.event.invocation === event.invocation && one.event.seq > event.seq,
+      );
+    }
+    const known = this.#unrecorded.get(etag);
+    if (known !== undefined) {
+      known.event = event;
+      return known;
+    }
+    if (event.timeUs >= this.#query.beforeUs) return undefined;
+    const record = event.record();
+    if (record.kind !== 'cache.read' || record.commitsAfter !== undefined) return undefined;
+    const older = this.#merges[this.#query.limit];
+    if (
+      older?.event.epochMs === event.epochMs &&
+      vectorCovers(older.version.version, record.version)
+    )
+      return undefined;
+    const entry = entryOf(event, record);
+    this.#unrecorded.set(etag, entry);
+    return entry;
+  }
+
+  #addRead(version: KeyVersion, event: StoredEvent): boolean {
+    if (version.reads.length >= READS_PER_VERSION_MAX) {
+      version.readsOmitted = true;
+      return false;
+    }
+    const record = event.record();
+    if (record.kind !== 'cache.read') return false;
+    const { invocation, node, seq, worker, outcome } = record;
+    const read: KeyRead = {
+      invocation,
+      node,
+      seq,
+      at: timeText(event),
+      worker,
+      outcome,
+      stale: this.#isStale(event, record.version),
+    };
+    version.reads.push(read);
+    return true;
+  }
+
+  /** Storage only grows, so the last merge before the read decides, with the pushes since. */
+  #isStale(read: StoredEvent, served: VersionVector): boolean {
+    for (const { event, version } of this.#stored) {
+      if (event.timeUs > read.timeUs) continue;
+      if (event.epochMs !== read.epochMs) return false;
+      if (!vectorCovers(served, version)) return true;
+      if (event.kind === 'storage.merged' || read.timeUs - event.timeUs > STALE_MS_MAX * 1_000)
+        return false;
+    }
+    return false;
+  }
+
+  #completed({ event, version }: Entry): KeyVersion {
+    const write =
+      event.kind === 'storage.merged'
+        ? writesBehind(this.#store, event, this.#query.key).at(-1)?.record()
+        : undefined;
+    const isCut =
+      this.#readsCutUs !== undefined &&
+      (event.timeUs <= this.#readsCutUs || version.unrecorded === true);
+    return {
+      ...version,
+      at: timeText(event),
+      ...(write?.kind === 'cache.write' ? { node: write.node, seq: write.seq } : {}),
+      ...(isCut ? { readsOmitted: true } : {}),
+    };
+  }
+}
+
+export const readKeyPast = (store: BlockStore, query: KeyPastQuery): KeyPast =>
+  new KeyScan(store, query).page();

@@ -1,0 +1,171 @@
+/**
+ * What other runs did to a run's keys: from the write of each version that it read until its end, with the
+ * pushes of all that. And what each place held when it began.
+ */
+import type { HeldBefore, Key, VersionVector, WorkerId } from '@stormglass/core';
+import type { BlockStore } from './block-store.ts';
+import {
+  eventsOfKey,
+  searchDeadline,
+  vectorCovers,
+  writesBehind,
+  type StoredEvent,
+} from './stored-events.ts';
+
+const EVENTS_MAX = 5_000;
+const EVENTS_PER_KEY_MAX = 500;
+/** A push that comes this long after the end of a run still explains its stale read. */
+const LATE_PUSH_MS = 2_000;
+/** Reads before the run that are looked at to learn what caches held. */
+const EARLIER_READS_MAX = 20;
+
+export interface Others {
+  readonly events: readonly StoredEvent[];
+  readonly before: readonly HeldBefore[];
+  readonly isCut: boolean;
+}
+
+export interface Span {
+  readonly first: StoredEvent;
+  /** Microseconds since 1970; infinite while it runs. */
+  readonly endUs: number;
+  /** When each worker last lost its cache before the run. */
+  readonly crashedUs: ReadonlyMap<WorkerId, number>;
+}
+
+/** Key → the versions that the run read of it, siblings one by one. */
+function versionsRead(own: readonly StoredEvent[]): ReadonlyMap<Key, readonly VersionVector[]> {
+  const versions = new Map<Key, VersionVector[]>();
+  for (const event of own) {
+    const record = event.record();
+    if (record.kind !== 'cache.read' && record.kind !== 'cache.write') continue;
+    const ofKey = versions.get(record.key) ?? [];
+    versions.set(record.key, ofKey);
+    if (record.kind !== 'cache.read' || record.etag === undefined) continue;
+    ofKey.push(...(record.values ?? [record]).map(({ version }) => version));
+  }
+  return versions;
+}
+
+/** Newest first, back to the merge of the oldest version read, and at least to one before the run. */
+function changesOf(
+  store: BlockStore,
+  key: Key,
+  read: readonly VersionVector[],
+  { first, endUs }: Span,
+): readonly StoredEvent[] {
+  const changes: StoredEvent[] = [];
+  const late: StoredEvent[] = [];
+  const last = store.openAt(endUs / 1_000 + LATE_PUSH_MS);
+  for (const event of eventsOfKey(store, 'change', key, { last })) {
+    const isOfThisStart = event.epochMs === first.epochMs;
+    if (event.timeUs > endUs) {
+      if (event.kind === 'cache.update' && isOfThisStart) late.push(event);
+      continue;
+    }
+    changes.push(event);
+    if (changes.length >= EVENTS_PER_KEY_MAX) break;
+    const record = event.record();
+    if (record.kind !== 'storage.merged' || event.timeUs >= first.timeUs) continue;
+    if (!isOfThisStart || !read.some((version) => vectorCovers(record.before ?? {}, version)))
+      break;
+  }
+  return [...pushesOf(changes, late.slice(-EVENTS_PER_KEY_MAX)), ...changes];
+}
+
+/** Of the pushes after the run, those that bring what storage had by its end. */
+function pushesOf(
+  changes: readonly StoredEvent[],
+  late: readonly StoredEvent[],
+): readonly StoredEvent[] {
+  const stored = changes.find(({ kind }) => kind === 'storage.merged')?.record();
+  if (stored?.kind !== 'storage.merged') return [];
+  return late.filter((event) => {
+    const record = event.record();
+    return record.kind === 'cache.update' && vectorCovers(stored.after, record.version);
+  });
+}
+
+/** What an event says that its cache holds; `undefined` where it says nothing, empty where none. */
+function cachedAfter(
+  event: StoredEvent,
+): { readonly worker: WorkerId; readonly version: VersionVector } | undefined {
+  const record = event.record();
+  if (record.kind === 'cache.update') return record;
+  if (record.kind === 'cache.evicted') return { worker: record.worker, version: {} };
+  if (record.kind !== 'cache.read') return undefined;
+  const version = record.outcome === 'miss' ? record.version : record.found;
+  return version && { worker: record.worker, version };
+}
+
+function heldBefore(
+  store: BlockStore,
+  key: Key,
+  changes: readonly StoredEvent[],
+  { first, crashedUs }: Span,
+): readonly HeldBefore[] {
+  const isEarlier = ({ timeUs }: StoredEvent): boolean => timeUs < first.timeUs;
+  const reads = eventsOfKey(store, 'read', key, { last: first.block })
+    .filter(isEarlier)
+    .take(EARLIER_READS_MAX);
+  const held = new Map<string, HeldBefore>();
+  for (const event of [...changes.filter(isEarlier), ...reads].toSorted(
+    (a, b) => a.timeUs - b.timeUs,
+  )) {
+    const record = event.record();
+    if (record.kind === 'storage.merged') {
+      const { storage: place, after, preview, invocation } = record;
+      held.set(place, { key, place, version: after, preview, invocation });
+    }
+    const cached = event.epochMs === first.epochMs ? cachedAfter(event) : undefined;
+    if (cached === undefined || event.timeUs < (crashedUs.get(cached.worker) ?? 0)) continue;
+    held.set(cached.worker, { key, place: cached.worker, version: cached.version });
+  }
+  return [...held.values()].filter(({ version }) => Object.keys(version).length > 0);
+}
+
+/** A restart shortens version vectors: storage held the state of an earlier start as the run read it. */
+function inThisStart(event: StoredEvent, own: readonly StoredEvent[]): StoredEvent {
+  const merged = event.record();
+  if (merged.kind !== 'storage.merged') return event;
+  for (const one of own) {
+    const record = one.record();
+    if (!('key' in record) || record.key !== merged.key) continue;
+    let after: VersionVector | undefined;
+    if (record.kind === 'cache.read' && record.etag === merged.etag) after = record.version;
+    if (record.kind === 'storage.merged' && record.replaces === merged.etag) after = record.before;
+    if (after !== undefined) return { ...event, record: () => ({ ...merged, after }) };
+  }
+  return event;
+}
+
+export function othersOf(store: BlockStore, own: readonly StoredEvent[], span: Span): Others {
+  const { epochMs, invocation } = span.first;
+  const events = new Map<number, StoredEvent>();
+  const before: HeldBefore[] = [];
+  const isLate = searchDeadline();
+  let isCut = false;
+  for (const [key, read] of versionsRead(own)) {
+    if (events.size >= EVENTS_MAX || isLate())
+      return { events: [...events.values()], before, isCut: true };
+    const changes = changesOf(store, key, read, span).map((event) =>
+      event.epochMs === epochMs ? event : inThisStart(event, own),
+    );
+    isCut ||= changes.length >= EVENTS_PER_KEY_MAX;
+    before.push(...heldBefore(store, key, changes, span));
+    const foreign = changes.filter(
+      (event) =>
+        event.epochMs === epochMs &&
+        event.invocation !== invocation &&
+        event.kind !== 'cache.evicted',
+    );
+    const writers = new Set(
+      foreign.filter(({ kind }) => kind === 'cache.write').map((event) => event.invocation),
+    );
+    const writes = foreign
+      .filter((event) => event.kind === 'storage.merged' && !writers.has(event.invocation))
+      .flatMap((merged) => writesBehind(store, merged, key));
+    for (const event of [...foreign, ...writes]) events.set(event.seq, event);
+  }
+  return { events: [...events.values()], before, isCut };
+}

@@ -1,0 +1,103 @@
+/**
+ * The trace of a run, put together from blocks.
+ */
+import type { EventKind, EventRecord, HeldBefore, WorkerId } from '@stormglass/core';
+import type { BlockStore } from './block-store.ts';
+import { CRASH_TERM } from './block.ts';
+import { othersOf } from './others-events.ts';
+import type { RunRecord } from './run-record.ts';
+import { eventsOfRun, eventsWith, type StoredEvent } from './stored-events.ts';
+
+export interface Trace {
+  /** In the order of the log. */
+  readonly events: readonly (EventRecord & { readonly of?: 'others' })[];
+  /** When `at` was 0, in milliseconds since 1970. */
+  readonly epochMs?: number | undefined;
+  readonly before?: readonly HeldBefore[] | undefined;
+  readonly othersOmitted?: boolean | undefined;
+}
+
+/** As the server's thread gets it, which then has little to do for a long one. */
+export interface TraceText extends Omit<Trace, 'events'> {
+  /** JSON text of the array. */
+  readonly events: string;
+  /** Of the run's own events. */
+  readonly kinds: readonly EventKind[];
+}
+
+export function textOfTrace(trace: Trace, withKeys: boolean): TraceText {
+  const own = trace.events.filter(({ of }) => of === undefined);
+  const kinds = own.map(({ kind }) => kind);
+  return withKeys
+    ? { ...trace, kinds, events: JSON.stringify(trace.events) }
+    : { epochMs: trace.epochMs, kinds, events: JSON.stringify(own) };
+}
+
+/** Blocks with crashes that are looked at, from the end of a run backwards. */
+const CRASH_BLOCKS_MAX = 100;
+
+interface Crash {
+  readonly event: StoredEvent;
+  readonly worker: WorkerId;
+}
+
+/** Oldest first. */
+function crashesIn(store: BlockStore, first: number, last: number): readonly Crash[] {
+  return [...store.withTerm(CRASH_TERM, first, last).take(CRASH_BLOCKS_MAX)]
+    .toReversed()
+    .flatMap((block) => eventsWith(store, block, ' cluster.changed - {'))
+    .flatMap((event) => {
+      const record = event.record();
+      return record.kind === 'cluster.changed' ? [{ event, worker: record.id }] : [];
+    });
+}
+
+/** Whether the attempt that was under way then had a node on the worker. */
+function hasHit({ event, worker }: Crash, own: readonly StoredEvent[]): boolean {
+  const last = own
+    .findLast(({ kind, seq }) => seq < event.seq && kind.startsWith('invocation.'))
+    ?.record();
+  return (
+    last?.kind === 'invocation.started' &&
+    Object.values(last.schedule).some((place) => place.worker === worker)
+  );
+}
+
+const inLogOrder = (a: EventRecord, b: EventRecord): number => a.seq - b.seq;
+
+export function readTrace(
+  store: BlockStore,
+  run: Pick<RunRecord, 'id' | 'firstBlock'>,
+  withKeys: boolean,
+): Trace {
+  const own = eventsOfRun(store, run);
+  const [first] = own;
+  if (first === undefined) return { events: [] };
+  const { epochMs } = first;
+  const end = own.findLast(({ kind }) => kind === 'invocation.finished');
+  const crashes = crashesIn(
+    store,
+    withKeys ? store.oldest : first.block,
+    end?.block ?? store.newest,
+  ).filter(({ event }) => event.epochMs === epochMs);
+  const events = [
+    ...own.map(({ record }) => record()),
+    ...crashes
+      .filter((crash) => hasHit(crash, own))
+      .map(({ event }) => ({ ...event.record(), invocation: run.id })),
+  ];
+  if (!withKeys) return { epochMs, events: events.toSorted(inLogOrder) };
+  const crashedUs = new Map(
+    crashes
+      .filter(({ event }) => event.seq < first.seq)
+      .map(({ event, worker }) => [worker, event.timeUs]),
+  );
+  const others = othersOf(store, own, { first, endUs: end?.timeUs ?? Infinity, crashedUs });
+  const foreign = others.events.map(({ record }) => ({ ...record(), of: 'others' as const }));
+  return {
+    epochMs,
+    events: [...events, ...foreign].toSorted(inLogOrder),
+    before: others.before,
+    othersOmitted: others.isCut ? true : undefined,
+  };
+}

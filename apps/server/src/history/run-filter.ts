@@ -1,0 +1,70 @@
+/**
+ * Which runs a search keeps.
+ */
+import type { DefinitionKind } from '../catalog/program.ts';
+import type { RunRecord } from './run-record.ts';
+
+/** A DAG or function by its id; by its name of then where none has that name any more. */
+export interface TargetFilter {
+  readonly kind: DefinitionKind;
+  readonly id: string | undefined;
+  readonly name: string;
+}
+
+export interface RunFilter {
+  /** An ordinal. */
+  readonly before?: number | undefined;
+  readonly targets: readonly TargetFilter[];
+  readonly status?: readonly string[] | undefined;
+  readonly consistency?: readonly string[] | undefined;
+  readonly worker?: readonly string[] | undefined;
+  readonly version?: readonly number[] | undefined;
+  /** Milliseconds since 1970, both included. */
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+  readonly minMs?: number | undefined;
+  readonly maxMs?: number | undefined;
+  /** In lower case. */
+  readonly argument?: string | undefined;
+  readonly result?: string | undefined;
+  /** `key` or `key@etag`. */
+  readonly read?: string | undefined;
+  readonly wrote?: string | undefined;
+  readonly pinned?: boolean | undefined;
+}
+
+const isOneOf = <T>(value: T, wanted: readonly T[] | undefined): boolean =>
+  wanted?.includes(value) ?? true;
+const isWithin = (value: number, min = -Infinity, max = Infinity): boolean =>
+  value >= min && value <= max;
+const contains = (text: string, part: string | undefined): boolean =>
+  part === undefined || text.toLowerCase().includes(part);
+
+function isOfTarget({ program }: RunRecord, { kind, id, name }: TargetFilter): boolean {
+  return program.kind === kind && (id === undefined ? program.name === name : program.id === id);
+}
+
+function isInTime(
+  run: RunRecord,
+  { before = Infinity, from, to, minMs, maxMs }: RunFilter,
+): boolean {
+  if (run.status === 'running' && (minMs ?? maxMs) !== undefined) return false;
+  return (
+    run.ordinal < before &&
+    isWithin(run.startedAtMs, from, to) &&
+    isWithin(run.durationUs / 1_000, minMs, maxMs)
+  );
+}
+
+/** Judges all but keys and pins, which the record does not tell. */
+export const matchesRecord = (run: RunRecord, filter: RunFilter): boolean =>
+  isInTime(run, filter) &&
+  filter.targets.every((target) => isOfTarget(run, target)) &&
+  isOneOf(run.status, filter.status) &&
+  isOneOf(run.consistency, filter.consistency) &&
+  isOneOf(run.program.version, filter.version) &&
+  (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&
+  contains(run.arguments, filter.argument) &&
+  contains(run.outputField === 'error' ? '' : run.output, filter.result);
+
+export const newestFirst = (a: RunRecord, b: RunRecord): number => b.ordinal - a.ordinal;

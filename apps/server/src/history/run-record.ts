@@ -1,0 +1,81 @@
+/**
+ * A run as the history has it, and its stored form. Values stay JSON text.
+ */
+import type { InvocationId, WorkerId } from '@stormglass/core';
+import { parseProgram, type Program } from '../catalog/program.ts';
+
+export interface RunRecord {
+  readonly id: InvocationId;
+  /** Grows with the time of the start, also over restarts; the page cursor. */
+  readonly ordinal: number;
+  readonly program: Program;
+  readonly consistency: string;
+  readonly status: string;
+  /** Milliseconds since 1970. */
+  readonly startedAtMs: number;
+  /** 0 while it runs. */
+  readonly durationUs: number;
+  readonly attempts: number;
+  readonly workers: readonly WorkerId[];
+  readonly isTraced: boolean;
+  /** The block that was open when it started. The run is forgotten with it. */
+  readonly firstBlock: number;
+  /** Empty where an earlier release ran it. */
+  readonly arguments: string;
+  /** `result`, `results` or `error`; empty where there is none. */
+  readonly outputField: string;
+  readonly output: string;
+  readonly session: string;
+  /** Not stored in the record. */
+  readonly isPinned?: boolean | undefined;
+}
+
+/** ASCII's separators of records and of units: JSON text has neither. */
+export const RECORD_SEPARATOR = '\u001E';
+const UNIT = '\u001F';
+
+export const runText = (run: RunRecord): string =>
+  `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
+  `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ${run.outputField}` +
+  `${UNIT}${run.program.text}${UNIT}${run.arguments}${UNIT}${run.output}${UNIT}${run.session}`;
+
+export function parseRuns(text: string): readonly RunRecord[] {
+  if (text === '') return [];
+  const programs = new Map<string, Program>();
+  return text.split(RECORD_SEPARATOR).map((record) => {
+    const [head = '', programText = '', args = '', output = '', session = ''] = record.split(UNIT);
+    const words = head.split(' ');
+    const word = (at: number): string => words[at] ?? '';
+    const program = programs.get(programText) ?? parseProgram(programText);
+    programs.set(programText, program);
+    return {
+      id: word(0),
+      ordinal: Number(word(1)),
+      consistency: word(2),
+      status: word(3),
+      startedAtMs: Number(word(4)),
+      durationUs: Number(word(5)),
+      attempts: Number(word(6)),
+      workers: word(7) === '' ? [] : word(7).split(','),
+      isTraced: word(8) === '1',
+      firstBlock: Number(word(9)),
+      outputField: word(10),
+      program,
+      arguments: args,
+      output,
+      session,
+    };
+  });
+}
+
+/** Characters; a list shows only the beginning of longer arguments and results. */
+export const LISTED_LENGTH_MAX = 2_000;
+
+/** Without what a list does not show, so that a page of large runs stays small. */
+export const listed = (run: RunRecord): RunRecord => ({
+  ...run,
+  arguments: beginningOf(run.arguments),
+  output: run.outputField === 'error' ? run.output : beginningOf(run.output),
+});
+
+const beginningOf = (text: string): string => text.slice(0, LISTED_LENGTH_MAX + 1);

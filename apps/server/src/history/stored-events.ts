@@ -1,0 +1,155 @@
+/**
+ * Finds events in blocks. Lines are picked by their text, and parsed only when somebody asks.
+ */
+import {
+  clockOf,
+  covers,
+  eventKinds,
+  heardEvent,
+  type EventKind,
+  type EventRecord,
+  type InvocationId,
+  type Key,
+  type VersionVector,
+} from '@stormglass/core';
+import { recordOf } from '../live/event-log.ts';
+import type { BlockStore } from './block-store.ts';
+import { keyTerm } from './block.ts';
+import type { RunRecord } from './run-record.ts';
+
+export type RecordOf<Kind extends EventKind> = Extract<EventRecord, { kind: Kind }>;
+
+export interface StoredEvent {
+  readonly block: number;
+  /** Tells the starts of the server apart: `seq`, `at` and version vectors compare only within one. */
+  readonly epochMs: number;
+  readonly seq: number;
+  /** Microseconds since 1970. */
+  readonly timeUs: number;
+  readonly kind: EventKind;
+  readonly invocation: InvocationId | undefined;
+  readonly text: string;
+  readonly record: () => EventRecord;
+}
+
+const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
+
+function parseLine(line: string, block: number, epochMs: number): StoredEvent {
+  const [seq, at, kindText = '', id] = line.split(' ', 4);
+  const kind = kinds.get(kindText) ?? 'log';
+  const invocation = id === '-' ? undefined : id;
+  const text = line.slice(line.indexOf('{'));
+  let record: EventRecord | undefined;
+  return {
+    block,
+    epochMs,
+    seq: Number(seq),
+    timeUs: Math.round(epochMs * 1_000 + Number(at)),
+    kind,
+    invocation,
+    text,
+    record: () =>
+      (record ??= recordOf(
+        Number(seq),
+        heardEvent({ at: Number(at), kind, invocation, text }, 'A worker'),
+      )),
+  };
+}
+
+/** In the order of the log. */
+export function eventsWith(store: BlockStore, block: number, part: string): readonly StoredEvent[] {
+  const text = store.eventsOf(block);
+  const epochMs = store.epochMsOf(block);
+  const events: StoredEvent[] = [];
+  for (let at = text.indexOf(part); at >= 0;) {
+    const lineBreak = text.indexOf('\n', at);
+    const end = lineBreak < 0 ? text.length : lineBreak;
+    events.push(parseLine(text.slice(text.lastIndexOf('\n', at) + 1, end), block, epochMs));
+    at = text.indexOf(part, end);
+  }
+  return events;
+}
+
+/** In other events the field may be an argument of that name. */
+const keyedKinds = {
+  read: new Set<EventKind>(['cache.read']),
+  change: new Set<EventKind>(['cache.write', 'cache.update', 'cache.evicted', 'storage.merged']),
+};
+export type Access = keyof typeof keyedKinds;
+
+const keyField = (key: Key): string => `"key":${JSON.stringify(key)}`;
+
+export const eventsOfKeyIn = (
+  store: BlockStore,
+  block: number,
+  access: Access,
+  key: Key,
+): readonly StoredEvent[] =>
+  eventsWith(store, block, keyField(key)).filter(({ kind }) => keyedKinds[access].has(kind));
+
+/** Newest first, from the block `last` back to `first`. */
+export function* eventsOfKey(
+  store: BlockStore,
+  access: Access,
+  key: Key,
+  { first, last }: { readonly first?: number | undefined; readonly last: number },
+): Generator<StoredEvent> {
+  for (const block of store.withTerm(keyTerm(access, JSON.stringify(key)), first, last)) {
+    yield* eventsOfKeyIn(store, block, access, key).toReversed();
+  }
+}
+
+/** Events of a run may reach the log this long after its answer. */
+const LATE_EVENTS_MS = 60_000;
+/** An accepted invocation may have waited for its turn, so the block of its end counts, not its duration. */
+function lastBlockOf(store: BlockStore, id: InvocationId): number {
+  const block = store.find(id)?.block;
+  if (block === undefined) return store.newest;
+  return Math.max(
+    block,
+    store.openAt(
+      store.database.number('SELECT closed_ms FROM blocks WHERE id = ?', block) + LATE_EVENTS_MS,
+    ),
+  );
+}
+
+/** In the order of the log. */
+export function eventsOfRun(
+  store: BlockStore,
+  { id, firstBlock }: Pick<RunRecord, 'id' | 'firstBlock'>,
+): readonly StoredEvent[] {
+  const later = [...store.withTerm(id, firstBlock + 1, lastBlockOf(store, id))].toReversed();
+  return [firstBlock, ...later]
+    .flatMap((block) => eventsWith(store, block, ` ${id} {`))
+    .filter(({ invocation }) => invocation === id);
+}
+
+/** The writes to the key by the run whose commit this merge is, up to that commit. */
+export function writesBehind(
+  store: BlockStore,
+  merged: StoredEvent,
+  key: Key,
+): readonly StoredEvent[] {
+  const { invocation, block } = merged;
+  if (invocation === undefined) return [];
+  const first = store.find(invocation)?.run.firstBlock ?? block;
+  const field = keyField(key);
+  return [first, ...[...store.withTerm(invocation, first + 1, block)].toReversed()]
+    .flatMap((one) => eventsWith(store, one, field))
+    .filter(
+      (event) =>
+        event.kind === 'cache.write' && event.invocation === invocation && event.seq < merged.seq,
+    );
+}
+
+export const vectorCovers = (version: VersionVector, required: VersionVector): boolean =>
+  covers(clockOf(Object.entries(version)), clockOf(Object.entries(required)));
+
+/** How long a search keeps the thread, which also writes; then it answers with what it has, and says so. */
+const SEARCH_MS_MAX = 1_000;
+
+/** Tells whether the time for a search that begins now is up. */
+export function searchDeadline(): () => boolean {
+  const untilMs = performance.now() + SEARCH_MS_MAX;
+  return () => performance.now() > untilMs;
+}

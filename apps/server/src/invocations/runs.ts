@@ -1,0 +1,98 @@
+/**
+ * All runs as one collection: those in the book, which run or have just ended, and those in the history.
+ */
+import type { InvocationId } from '@stormglass/core';
+import type { Cluster } from '../cluster-port.ts';
+import type { RunPage } from '../history/find-runs.ts';
+import type { History } from '../history/history.ts';
+import type { TraceText } from '../history/read-trace.ts';
+import { matchesRecord, newestFirst, type RunFilter } from '../history/run-filter.ts';
+import type { RunRecord } from '../history/run-record.ts';
+import { mapInSlices } from '../http/map-in-slices.ts';
+import type { EventLog } from '../live/event-log.ts';
+import type { InvocationBook } from './invocation-book.ts';
+import { runOf, type InvocationRecord } from './invocation-record.ts';
+
+export interface RunsSurroundings {
+  readonly book: InvocationBook;
+  readonly history: History;
+  readonly log: EventLog;
+  /** When `at` of the log's events was 0, in milliseconds since 1970. */
+  readonly epochMs: number;
+  readonly whenLogged: Cluster['whenLogged'];
+  readonly onBug: (error: unknown) => void;
+}
+
+export class Runs {
+  readonly #world: RunsSurroundings;
+  /** Pinned while they run; the history pins them when they have ended. */
+  readonly #pinnedEarly = new Set<InvocationId>();
+
+  constructor(world: RunsSurroundings) {
+    this.#world = world;
+  }
+
+  /** @param isAccepted it was answered with 202 */
+  onSettled(record: InvocationRecord, isAccepted: boolean): void {
+    const { history, onBug } = this.#world;
+    const { id } = record;
+    if (history.isRecording) history.addRun(runOf(record), isAccepted);
+    if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(onBug);
+  }
+
+  async find(id: InvocationId): Promise<RunRecord | undefined> {
+    const { book, history } = this.#world;
+    const record = book.find(id);
+    const run = record === undefined ? await history.reader()?.find(id) : runOf(record);
+    return run && this.#withEarlyPin(run);
+  }
+
+  async list(filter: RunFilter, limit: number): Promise<RunPage> {
+    const { book, history } = this.#world;
+    const hasKeys = (filter.read ?? filter.wrote) !== undefined;
+    if (hasKeys) await this.#world.whenLogged();
+    const recent = (hasKeys ? [] : book.all())
+      .values()
+      .map((record) => this.#withEarlyPin(runOf(record)))
+      .filter((run) => matchesRecord(run, filter) && filter.pinned !== (run.isPinned !== true))
+      .take(limit + 1)
+      .toArray();
+    const kept = (await history.reader()?.list(filter, limit)) ?? { runs: [], reached: 0 };
+    const byId = new Map([...recent, ...kept.runs].map((run) => [run.id, run]));
+    const all = [...byId.values()]
+      .filter(({ ordinal }) => ordinal >= kept.reached)
+      .toSorted(newestFirst);
+    const runs = all.slice(0, limit);
+    return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : kept.reached };
+  }
+
+  async pin(id: InvocationId, pinned: boolean): Promise<void> {
+    const { book, history } = this.#world;
+    if (book.whenSettled(id) === undefined) {
+      await this.#world.whenLogged();
+      await history.reader()?.pin(id, pinned);
+    } else if (pinned) {
+      this.#pinnedEarly.add(id);
+      return;
+    }
+    this.#pinnedEarly.delete(id);
+  }
+
+  async trace({ id, firstBlock }: RunRecord, withKeys: boolean): Promise<TraceText> {
+    const { history, log, epochMs } = this.#world;
+    await this.#world.whenLogged();
+    const kept = await history.reader()?.trace({ id, firstBlock }, withKeys);
+    if (kept !== undefined && kept.kinds.length > 0) return kept;
+    const events = log.trace(id);
+    const texts = await mapInSlices(events, ({ text }) => text());
+    return {
+      epochMs: events.length === 0 ? undefined : epochMs,
+      kinds: events.map(({ kind }) => kind),
+      events: `[${texts.join(',')}]`,
+    };
+  }
+
+  #withEarlyPin(run: RunRecord): RunRecord {
+    return this.#pinnedEarly.has(run.id) ? { ...run, isPinned: true } : run;
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * `GET /api/v1/keys/{key}/history`: the versions of a key, and who holds which now.
+ */
+import {
+  etagOf,
+  isDeleted,
+  siblingCountOf,
+  siblingPreviewsOf,
+  toVersionVector,
+  valuePreviewOf,
+  versionOf,
+  type Capsule,
+  type InvocationId,
+  type Key,
+  type KeyHistory,
+  type KeyVersion,
+} from '@stormglass/core';
+import type * as z from 'zod';
+import type { KeyPast } from '../history/key-past.ts';
+import type { pageQuery } from '../http/page-query.ts';
+import { targetField } from '../invocations/run-text.ts';
+import type { ServerContext } from '../server-context.ts';
+
+const NO_PAST: KeyPast = { versions: [], programs: new Map() };
+
+/** A preview that was cut is no JSON. */
+function valueIn(preview: string | undefined): unknown {
+  try {
+    return preview === undefined ? undefined : JSON.parse(preview);
+  } catch {
+    return undefined;
+  }
+}
+
+const unrecordedVersion = (capsule: Capsule, nowMs: number): KeyVersion => ({
+  etag: etagOf(capsule),
+  version: toVersionVector(versionOf(capsule)),
+  at: new Date(nowMs).toISOString(),
+  siblings: siblingCountOf(capsule),
+  preview: valuePreviewOf(capsule),
+  values: siblingPreviewsOf(capsule),
+  replaces: [],
+  reads: [],
+  unrecorded: true,
+});
+
+/** @param stored what storage held when the request came */
+export async function historyOfKey(
+  { catalog, cluster, history, nowMs }: ServerContext,
+  key: Key,
+  stored: Capsule | undefined,
+  { cursor, limit }: z.output<typeof pageQuery>,
+): Promise<KeyHistory> {
+  const askedMs = nowMs();
+  const [{ owner, caches, silent }] = await Promise.all([
+    cluster.locateKey(key),
+    cluster.whenLogged(),
+  ]);
+  const past =
+    (await history.reader()?.keyPast({ key, limit, beforeUs: cursor ?? Infinity })) ?? NO_PAST;
+  const current = stored === undefined ? [] : [unrecordedVersion(stored, askedMs)];
+  // Where the key has been written since, the history is ahead of what was read from storage.
+  const isTold = ({ etag }: KeyVersion): boolean =>
+    past.versions.some((one) => one.etag === etag || Date.parse(one.at) >= askedMs);
+  const untold =
+    cursor === undefined && stored !== undefined && !isDeleted(stored)
+      ? current.filter((one) => !isTold(one))
+      : [];
+  const targetOf = (invocation: InvocationId | undefined) => {
+    const program = invocation === undefined ? undefined : past.programs.get(invocation);
+    return program && targetField(catalog, program);
+  };
+  return {
+    key,
+    versions: [...untold, ...past.versions].map((version) => ({
+      ...version,
+      ...targetOf(version.invocation),
+      value: valueIn(version.preview),
+      reads: version.reads.map((read) => ({ ...read, ...targetOf(read.invocation) })),
+    })),
+    held: [...caches, ...current.map(({ etag, version }) => ({ place: owner, etag, version }))],
+    silent: silent.length === 0 ? undefined : [...silent],
+    cursor: past.nextUs?.toString(),
+  };
+}
