@@ -24,7 +24,13 @@ test('the Why panel tells where a read came from, and why', async ({ api, studio
     const because = sentence(recorded?.['because']);
     const rule = String(recorded?.['rule']);
     await studio.explain('load', key);
-    await studio.expectWhy([key, because, rule, `cache ${recorded?.worker}`]);
+    await studio.expectWhy([
+      key,
+      because,
+      rule,
+      String(recorded?.['preview']),
+      `cache ${recorded?.worker}`,
+    ]);
     if (outcome === 'miss') await studio.expectWhy([String(recorded?.from)]);
     const details = await studio.hoverRead('load', key);
     expect(details).toMatch(because);

@@ -74,6 +74,8 @@ const environment = z.object({
    * How much the structured log on standard error says. Default `warn` on a terminal, else `info`.
    */
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
+  /** `off` leaves the previews of stored values out of events. Default `on`. */
+  PREVIEWS: z.enum(['on', 'off']).default('on'),
   /** When set, every API request needs `Authorization: Bearer <token>`. */
   STORMGLASS_TOKEN: z.string().min(TOKEN_LENGTH_MIN).max(TOKEN_LENGTH_MAX).optional(),
   /** Further names that the server may be called by, separated by commas. */
@@ -97,6 +99,7 @@ export interface Config {
   readonly storageMemoryMb: number;
   readonly attemptTimeoutMs: number;
   readonly logLevel: string | undefined;
+  readonly hasPreviews: boolean;
   readonly token: string | undefined;
   /** `undefined`: any name will do, because a token is needed anyway. */
   readonly allowedHosts: readonly string[] | undefined;
@@ -156,6 +159,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     storageMemoryMb: values.STORAGE_MEMORY_MB,
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
     logLevel: values.LOG_LEVEL,
+    hasPreviews: values.PREVIEWS === 'on',
     token,
     allowedHosts: isLoopback(host) ? [...new Set(names)] : undefined,
     allowedOrigins: values.ALLOWED_ORIGINS,

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { versionBefore, type Access } from '../run/access-chips.ts';
+import { AccessPreview } from '../run/AccessPreview.tsx';
 import { omittedWords } from '../run/event-row.ts';
 import { bytesText, countText, durationText } from '../run/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
@@ -80,6 +81,7 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
         <code className={styles['key']}>{access.key}</code>
         <ClockGlyph version={access.version} before={versionBefore(run, access)} />
       </div>
+      <AccessPreview access={access} isCompact={!isValueShown} />
       <div className={styles['line']}>
         <span className={styles['quiet']}>
           {accessWords(access, isUncommitted).map((words, index, all) => (

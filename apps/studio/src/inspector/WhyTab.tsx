@@ -8,6 +8,7 @@ import { IconButton } from '../design/primitives/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { sentenceWithTimes } from '../clock-glyph/clock-entries.ts';
 import { ClockTable } from '../clock-glyph/ClockTable.tsx';
+import { AccessPreview } from '../run/AccessPreview.tsx';
 import { bytesText, countText, durationText } from '../run/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
 import { markOfRead, outcomeWord, sourceWords } from '../run/read-outcome.ts';
@@ -79,6 +80,7 @@ function Explanation({ read, node }: ExplanationProps) {
       <h3 className={styles['heading']}>
         {node} read <code>{read.key}</code>
       </h3>
+      <AccessPreview access={read} />
       <dl className={styles['proof']}>
         <dt>returned</dt>
         <dd>
@@ -128,9 +130,16 @@ function Explanation({ read, node }: ExplanationProps) {
                 <span className={styles['line']}>
                   <Mark kind={option.mark} />
                   <span>{option.where}</span>
-                  <strong>{option.isTaken ? 'taken' : 'refused'}</strong>
+                  <strong>{option.isTaken ? 'taken' : 'not taken'}</strong>
                 </span>
                 <span className={styles['quiet']}>{option.words}</span>
+                {option.version !== undefined && (
+                  <ClockGlyph
+                    version={option.version}
+                    reference={read.version}
+                    referenceName="returned"
+                  />
+                )}
               </li>
             ))}
           </ol>

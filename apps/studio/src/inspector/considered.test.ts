@@ -17,7 +17,11 @@ const read: ReadRecord = {
   siblings: 1,
   rule: 'causal/fetch-upstream',
   because: 'b',
-  held: [],
+  held: [
+    { source: 'local', verdict: 'too-old', version: { a: 2 } },
+    { source: 'upstream', from: 'w3', verdict: 'no-answer' },
+    { source: 'upstream', from: 'w2', verdict: 'served' },
+  ],
   required: { o: 1 },
   found: { a: 2 },
   from: 'w2',
@@ -25,44 +29,28 @@ const read: ReadRecord = {
   durationUs: 1,
 };
 
-test('a refused local version and the upstream that was taken', () => {
+test('every candidate of the event is a row', () => {
   expect(consideredOf(read)).toEqual([
     {
       where: 'cache w1',
       mark: 'refused',
       isTaken: false,
-      words: 'what it held and what was required: neither knows the other (∥)',
+      words: 'lacks what this run needs',
+      version: { a: 2 },
     },
-    {
-      where: 'cache w2',
-      mark: 'upstream',
-      isTaken: true,
-      words: 'holds the version that is needed',
-    },
-  ]);
-  expect(consideredOf({ ...read, found: { o: 0 } })[0]?.words).toBe(
-    'what it held is older than required (≺)',
-  );
-});
-
-test('a hit considers nothing else', () => {
-  const hit: ReadRecord = { ...read, outcome: 'hit', rule: 'lww/local', required: undefined };
-  expect(consideredOf(hit).map(({ where, isTaken }) => [where, isTaken])).toEqual([
-    ['cache w1', true],
+    { where: 'cache w3', mark: 'refused', isTaken: false, words: 'did not answer' },
+    { where: 'cache w2', mark: 'upstream', isTaken: true, words: 'served' },
   ]);
 });
 
-test('a first miss held nothing', () => {
-  const miss: ReadRecord = {
-    ...read,
-    outcome: 'miss',
-    rule: 'lww/store',
-    found: undefined,
-    from: 's1',
-  };
-  expect(consideredOf(miss).map(({ words }) => words)).toEqual([
-    'held no version of the key',
-    'asked, because no cache could serve it',
+test('an own write that was joined with the stored value shows both as taken', () => {
+  const held: ReadRecord['held'] = [
+    { source: 'own-write', verdict: 'joined', version: { a: 2 } },
+    { source: 'store', from: 's1', verdict: 'joined', version: { o: 1 } },
+  ];
+  expect(consideredOf({ ...read, held })).toMatchObject([
+    { where: 'own write', mark: 'hit', isTaken: true },
+    { where: 'storage s1', mark: 'miss', isTaken: true },
   ]);
 });
 

@@ -1,8 +1,7 @@
 /**
- * Which sources a read could have been served from, as far as its event tells. Pure.
+ * The candidates of a read as rows of the Why tab. Pure.
  */
-import type { ReadRecord } from '@stormglass/core';
-import { compareVersions, orderingWords } from '../clock-glyph/clock-entries.ts';
+import { candidateWords, isTaken, type ReadCandidate, type ReadRecord, type VersionVector } from '@stormglass/core';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
 
 export interface Considered {
@@ -10,46 +9,19 @@ export interface Considered {
   readonly mark: MarkKind;
   readonly isTaken: boolean;
   readonly words: string;
+  /** Left out where the place had none, or exactly the one returned. */
+  readonly version: VersionVector | undefined;
 }
 
-export function consideredOf(read: ReadRecord): readonly Considered[] {
-  const isLocal = read.outcome === 'hit';
-  const local: Considered = {
-    where: `cache ${read.worker}`,
-    mark: isLocal ? 'hit' : 'refused',
-    isTaken: isLocal,
-    words: localWords(read),
-  };
-  if (isLocal) return [local];
-  const isStore = read.outcome === 'miss';
-  return [
-    local,
-    {
-      where: `${isStore ? 'storage' : 'cache'} ${read.from ?? ''}`.trim(),
-      mark: read.outcome === 'miss' ? 'miss' : 'upstream',
-      isTaken: true,
-      words: isStore
-        ? 'asked, because no cache could serve it'
-        : 'holds the version that is needed',
-    },
-  ];
+function markOf(candidate: ReadCandidate): MarkKind {
+  if (!isTaken(candidate)) return 'refused';
+  if (candidate.source === 'store') return 'miss';
+  return candidate.source === 'upstream' ? 'upstream' : 'hit';
 }
 
-function localWords(read: ReadRecord): string {
-  if (read.rule === 'session/own-write') return 'this run wrote it itself';
-  if (read.found === undefined) {
-    return read.outcome === 'hit' ? 'had it' : 'held no version of the key';
-  }
-  if (read.required === undefined) {
-    return read.outcome === 'hit' ? 'had it, and nothing more was asked' : 'held another version';
-  }
-  const ordering = compareVersions(read.found, read.required);
-  return `what it held ${comparedWithRequired[ordering]} (${orderingWords[ordering].sign})`;
-}
-
-const comparedWithRequired = {
-  before: 'is older than required',
-  same: 'is what was required',
-  after: 'is newer than required',
-  concurrent: 'and what was required: neither knows the other',
-} as const;
+export const consideredOf = ({ held, worker }: ReadRecord): readonly Considered[] =>
+  held.map((candidate) => {
+    const { where, words } = candidateWords(candidate, worker);
+    const { version } = candidate;
+    return { where, words, mark: markOf(candidate), isTaken: isTaken(candidate), version };
+  });

@@ -3,6 +3,7 @@ import type { VersionVector } from '@stormglass/core';
 import { sentenceWithTimes } from '../clock-glyph/clock-entries.ts';
 import { ClockTable } from '../clock-glyph/ClockTable.tsx';
 import type { Access } from './access-chips.ts';
+import { AccessPreview } from './AccessPreview.tsx';
 import { bytesText, countText, durationText } from './format-amount.ts';
 import { Mark } from './marks/Mark.tsx';
 import {
@@ -31,6 +32,7 @@ export function AccessDetail({ access, before, isUncommitted }: AccessDetailProp
         <span className={styles['fullKey']}>{access.key}</span>
         <span className={styles['rule']}>{isRead ? access.rule : access.operation}</span>
       </p>
+      <AccessPreview access={access} isCompact />
       {isRead ? (
         <>
           <p>

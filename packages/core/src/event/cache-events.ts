@@ -33,7 +33,7 @@ export const cacheRead = z.object({
   found: versionVector.optional(),
   /** What the cache considered, nearest first. */
   held: z.array(readCandidate),
-  /** Shared by the reads of one call that were asked for together. Other calls reuse the numbers. */
+  /** Shared by the reads of one call that were asked for together; 0 for its `$ref` arguments. */
   together: z.number().optional(),
   /** Where storage was asked: the request's `arrival` there, as in `storage.merged`. */
   arrival: z.number().optional(),

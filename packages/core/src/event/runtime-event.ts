@@ -57,9 +57,9 @@ export const eventKinds: readonly EventKind[] = runtimeEvents.map(
  * An event with the time it happened, not yet in the log. `at` in microseconds since the cluster
  * started.
  */
-export interface TimedEvent {
+export interface TimedEvent<Event = RuntimeEvent> {
   readonly at: number;
-  readonly event: RuntimeEvent;
+  readonly event: Event;
 }
 
 export const eventRecord = z.intersection(runtimeEvent, z.object(envelope));

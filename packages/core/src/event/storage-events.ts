@@ -21,7 +21,7 @@ export const storageMerged = z.object({
   values: z.array(siblingPreview).optional(),
   /** The tag of the state before. */
   replaces: z.string().optional(),
-  /** Counts the requests that have reached this storage node since it started. */
+  /** Counts the gets and merges that have reached this storage node since it started. */
   arrival: z.number().optional(),
 });
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { EmittedEvent } from './emitted-event.ts';
 import type { RuntimeEvent } from './runtime-event.ts';
 import { heardEvent, toldEvent, type HeardEvent } from './told-event.ts';
 
@@ -18,6 +19,29 @@ test('an event is the same, told here or heard from elsewhere', () => {
     expect(told).toMatchObject({ at: 7, kind: 'log', invocation: 'i' });
     expect(told.event()).toEqual(event);
     expect(told.text()).toBe(text);
+  }
+});
+
+test('a read gets its sentence where it is read, and is stored without it', () => {
+  const read: EmittedEvent = {
+    kind: 'cache.read',
+    invocation: 'i',
+    attempt: 1,
+    worker: 'w1',
+    key: 'k',
+    outcome: 'hit',
+    version: { a: 1 },
+    siblings: 1,
+    rule: 'causal/first-local',
+    held: [{ source: 'local', verdict: 'served' }],
+    bytes: 1,
+    durationUs: 1,
+  };
+  const because = 'w1 holds k {a:1}, and nothing that this session has seen asks for more.';
+  const heardRead = heardEvent({ ...heard, kind: read.kind, text: JSON.stringify(read) }, 'w1');
+  expect(heardRead.heardText()).not.toContain('because');
+  for (const told of [toldEvent(7, read), heardRead]) {
+    expect(JSON.parse(told.text())).toEqual({ ...read, because });
   }
 });
 

@@ -2,6 +2,7 @@
  * What events show of a stored value.
  */
 import * as z from 'zod';
+import { copyOfText } from '../copy-of-text.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 import { isDeleted, siblingsOf, valueOf } from '../lattice/capsule-view.ts';
 import { clockOfWrite } from '../lattice/register-capsule.ts';
@@ -25,7 +26,7 @@ export type SiblingPreview = z.infer<typeof siblingPreview>;
 function cut(text: string): string {
   if (text.length <= VALUE_PREVIEW_LENGTH_MAX) return text;
   const isInPair = (text.codePointAt(VALUE_PREVIEW_LENGTH_MAX - 1) ?? 0) > 0xff_ff;
-  return text.slice(0, VALUE_PREVIEW_LENGTH_MAX - Number(isInPair));
+  return copyOfText(text.slice(0, VALUE_PREVIEW_LENGTH_MAX - Number(isInPair)));
 }
 
 /** A collection with more members than fit is not sorted whole: its first members stand for it. */

@@ -65,8 +65,6 @@ test('[SC8] a photo that needs a newer list than the one read is not served (S4b
   expect(decideRead(asked)).toMatchObject({
     act: 'fetch-upstream',
     holders: ['w1'],
-    because:
-      'w2 holds photo {q:1,r:1}, which depends on a newer acl {o:1,p:1} than was read, so w1 is asked.',
   });
   expect(decideRead({ ...asked, upstream: 'unreachable' })).toMatchObject({
     act: 'restart',

@@ -1,4 +1,4 @@
-// The decision itself: every rule is reachable, every answer is explained, and asking again comes to an end.
+// The decision itself: every rule is reachable, and asking again comes to an end.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
@@ -76,13 +76,8 @@ const questions: readonly ReadQuestion[] = sessions.flatMap((session) =>
   ),
 );
 
-test('[SES7] every rule is reachable, and every sentence names the key and is one', () => {
-  const reached = new Set<string>();
-  for (const question of questions) {
-    const { rule, because } = decideRead(question);
-    reached.add(rule);
-    expect(because).toMatch(/^[^.].*\bk\b.*\.$/u);
-  }
+test('[SES7] every rule is reachable', () => {
+  const reached = new Set(questions.map((question) => decideRead(question).rule));
   expect(readRules.filter((rule) => !reached.has(rule))).toEqual([]);
 });
 
@@ -177,15 +172,6 @@ test.each(['lww', 'single-key-causal'] as const)(
     });
   },
 );
-
-test('[SES7] the sentence of an upstream fetch says who holds what, what is needed, and who is asked', () => {
-  const begun = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
-  const closure = new Map([['l', new Map([['u', 1]])]]);
-  const session = recordRead(begun, { key: 'k', capsule: version(1, 0), self: 'w2', closure });
-  expect(decideRead(ask({ key: 'l', session, local: version(1, 0) })).because).toBe(
-    'w1 holds l {a:1}, which does not cover {u:1} that this session needs, so w2 is asked.',
-  );
-});
 
 function merge(held: Capsule | undefined, writer: string, add: number): Capsule {
   const by = { writer, counter: 1, timestamp: 1, dependencies: NO_DEPENDENCIES };

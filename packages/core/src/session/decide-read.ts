@@ -1,6 +1,6 @@
 /**
- * The one decision of a read (protocols.md decision 8): what the cache does next, by which rule,
- * and why. A cache asks, does what it is told, and asks again with what a fetch brought, until the
+ * The one decision of a read (protocols.md decision 8): what the cache does next, and by which
+ * rule. A cache asks, does what it is told, and asks again with what a fetch brought, until the
  * answer is `serve` or `restart`.
  */
 import { assertNever } from '../assert.ts';
@@ -14,7 +14,6 @@ import { decideCausal } from './decide-causal.ts';
 import { decideRepeatableRead } from './decide-repeatable-read.ts';
 import { decideWithoutSession } from './decide-without-session.ts';
 import type { ReadDecision, ReadQuestion } from './read-decision.ts';
-import { versionText } from './read-words.ts';
 import type { Session } from './session.ts';
 import { needOf, ordersAcrossKeys } from './session-steps.ts';
 
@@ -28,27 +27,21 @@ export function decideRead(question: ReadQuestion): ReadDecision {
   const { key, session } = question;
   const own = session.writes.get(key);
   if (own === undefined) return decideByLevel(question);
-  if (own.kind === 'register' && coversKnown(session, key, own)) return serveOwn(key, own);
+  if (own.kind === 'register' && coversKnown(session, key, own)) return serveOwn(own);
   const decision = decideByLevel(question);
   if (decision.act !== 'serve') return decision;
   const joined = decision.capsule === 'absent' ? own : joinCapsules(decision.capsule, own);
   // Others have made something else of the key, and the session sees nothing of that. The commit reports
   // the mismatch, unless the session deletes what it wrote.
-  if (isMismatch(joined)) return serveOwn(key, own);
-  return {
-    ...decision,
-    capsule: joined,
-    read: decision.capsule,
-    because: `${decision.because} What this invocation wrote to ${key} itself is joined in.`,
-  };
+  if (isMismatch(joined)) return serveOwn(own);
+  return { ...decision, capsule: joined, read: decision.capsule };
 }
 
-const serveOwn = (key: Key, own: Capsule): ReadDecision => ({
+const serveOwn = (own: Capsule): ReadDecision => ({
   act: 'serve',
   source: 'own-write',
   capsule: own,
   rule: 'session/own-write',
-  because: `This invocation wrote ${key} ${versionText(own)} itself, and its own write comes first.`,
   found: versionOf(own),
 });
 

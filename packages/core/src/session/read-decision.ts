@@ -1,5 +1,5 @@
 /**
- * The one place that decides a read, and says why (protocols.md decision 8). Pure: the cache
+ * The one place that decides a read, and names the rule (protocols.md decision 8). Pure: the cache
  * gathers what it holds, asks, does what it is told, and emits the decision as the `cache.read`
  * event.
  */
@@ -79,8 +79,6 @@ export interface ReadQuestion {
 
 interface Reasoned {
   readonly rule: ReadRule;
-  /** One sentence for people, naming keys and versions. */
-  readonly because: string;
   /** The clock that the answer has to match (repeatable read) or cover (causal), where there is one. */
   readonly required?: VectorClock | undefined;
   /** The version that this cache held when asked, where it held one. */

@@ -12,6 +12,7 @@ import {
   type MessageOf,
   type ReadDecision,
   type Session,
+  type StorageId,
   type VectorClock,
 } from '@stormglass/core';
 import { ACCESSES_TOLD_MAX } from '../limits.ts';
@@ -52,7 +53,14 @@ export interface Read {
   upstreamFrom: CacheId | undefined;
   /** The upstream answers one by one. */
   readonly older: CapsuleOrAbsent[];
+  /** By cache that was asked; `undefined` where it had no copy. */
+  upstreamAnswers: Map<CacheId, CapsuleOrAbsent | 'unreachable' | undefined> | undefined;
   storeAsked: boolean;
+  /** The storage node that answered, and the number of the request there. */
+  storage: StorageId | undefined;
+  arrival: number | undefined;
+  /** The live copy before anything was fetched for this read. */
+  localBefore: CapsuleOrAbsent | undefined;
   /** What this cache held before it fetched anything for this read. */
   held: VectorClock | undefined;
   /** What it may be served that is not durable yet, and after whom it commits then. */

@@ -46,7 +46,11 @@ export class CacheLink {
   }
 
   /** `then` may run before this returns. */
-  get(asker: Asker, keys: readonly Key[], then: (got: Got) => void): void {
+  get(
+    asker: Asker & { readonly together: number },
+    keys: readonly Key[],
+    then: (got: Got) => void,
+  ): void {
     this.#lastRequest += 1;
     this.#gets.set(this.#lastRequest, then);
     this.#transport.send(this.#cache, {

@@ -133,7 +133,7 @@ export class Caller {
       this.#call(run, node, session, values);
       return;
     }
-    const asker = { node, session, trace: run.trace, isOnlyCall: run.isOneCall };
+    const asker = { node, session, trace: run.trace, isOnlyCall: run.isOneCall, together: 0 };
     this.#options.cache.get(asker, keys, (got) => {
       if (got.restart !== undefined) {
         this.#restart(run, node, got.session, got.restart);
@@ -175,6 +175,7 @@ export class Caller {
       startedUs: ports.clock.nowUs(),
       session,
       told: run.trace ? new ToldAccesses(ports.events, place) : undefined,
+      readGroup: 0,
       writesWaiting: 0,
       waitedPuts: 0,
       pipeline: undefined,

@@ -125,11 +125,13 @@ export class Library {
   #serve(call: Call, request: LibraryRequest, reply: Reply): void {
     switch (request.operation) {
       case 'get':
+        if (request.isWithPrevious !== true) call.readGroup += 1;
         this.#read(call, request.keys, reply, (found) =>
           this.#valuesFor(call, request.keys, found),
         );
         break;
       case 'siblings':
+        if (request.isWithPrevious !== true) call.readGroup += 1;
         this.#read(call, [request.key], reply, ([found]) => siblingValues(found));
         break;
       case 'put':
@@ -209,7 +211,13 @@ export class Library {
     const base = call.session;
     const trace = call.told?.take('cache.read', keys.length) ?? false;
     const { node, run } = call;
-    const asker = { node, session: base, trace, isOnlyCall: run.isOneCall };
+    const asker = {
+      node,
+      session: base,
+      trace,
+      isOnlyCall: run.isOneCall,
+      together: call.readGroup,
+    };
     this.#reportIfBulk(call, keys.length, 0);
     this.#options.cache.get(asker, keys, (got) => {
       // Nobody waits for it, and what it adds goes nowhere.

@@ -1,14 +1,14 @@
 // What a trace tells of a call that does very much.
-import type { RuntimeEvent } from '@stormglass/core';
+import type { EmittedEvent } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { ACCESSES_TOLD_MAX } from '../limits.ts';
 import { ToldAccesses } from './told-accesses.ts';
 
 const place = { invocation: 'i1', attempt: 1, node: 'f', worker: 'w1', executor: 'w1/e1' };
 
-function stage(heard: (kind: RuntimeEvent['kind']) => boolean = () => true) {
-  const events: RuntimeEvent[] = [];
-  const sink = { emit: (event: RuntimeEvent) => events.push(event), isListening: heard };
+function stage(heard: (kind: EmittedEvent['kind']) => boolean = () => true) {
+  const events: EmittedEvent[] = [];
+  const sink = { emit: (event: EmittedEvent) => events.push(event), isListening: heard };
   return { events, told: new ToldAccesses(sink, place) };
 }
 const omitted = (reads: number, writes = 0, messages = 0) => ({

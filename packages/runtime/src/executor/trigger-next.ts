@@ -13,10 +13,12 @@ import {
   tellsAllReads,
   toVersionVector,
   toVersionVectors,
+  versionOf,
   type EncodedValue,
   type NodeId,
   type ProtocolStrategies,
   type Session,
+  type VersionVectors,
 } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -128,8 +130,19 @@ const tellTriggered = (
     bytes: (value?.length ?? 0) + metadataBytes(session),
     readSet: Object.fromEntries(readSet),
     dependencies: toVersionVectors(bounds),
+    writes: writtenVersionsOf(session),
+    writeCount: session.writes.size > WRITES_SHOWN_MAX ? session.writes.size : undefined,
   });
 };
+
+/** Every trigger of a chain repeats them. */
+const WRITES_SHOWN_MAX = 64;
+
+function writtenVersionsOf({ writes }: Session): VersionVectors | undefined {
+  if (writes.size === 0) return undefined;
+  const shown = writes.entries().take(WRITES_SHOWN_MAX);
+  return toVersionVectors(new Map(shown.map(([key, capsule]) => [key, versionOf(capsule)])));
+}
 
 /** What the session costs on the wire, approximately: names as they are, 9 bytes a count. */
 const metadataBytes = (session: Session): number => {

@@ -12,8 +12,9 @@ import type {
 
 /** What user code asks of its surroundings through `cloud`. */
 export type LibraryRequest =
-  | { readonly operation: 'get'; readonly keys: readonly Key[] }
-  | { readonly operation: 'siblings'; readonly key: Key }
+  /** `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. */
+  | { readonly operation: 'get'; readonly keys: readonly Key[]; readonly isWithPrevious?: true }
+  | { readonly operation: 'siblings'; readonly key: Key; readonly isWithPrevious?: true }
   | { readonly operation: 'put'; readonly key: Key; readonly value: EncodedValue }
   | { readonly operation: 'delete'; readonly key: Key }
   | { readonly operation: 'merge'; readonly key: Key; readonly operand: MergeOperand }

@@ -147,6 +147,21 @@ test('[STO2] a write is answered, served and pushed only when it is durable', as
   ]);
 });
 
+test('[EVT3] [EVT4] a merge is an event before its push, and is numbered by its arrival', async () => {
+  const stage = new RoleStage();
+  const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
+  node.receive(get(1, 'k'));
+  expect(await taken(stage, 'got')).toMatchObject({ arrival: 1 });
+  node.receive(merge(2, [['k', write('new', 10)]]));
+  node.receive(get(3, 'k'));
+  expect(stage.take('got')).toMatchObject([{ arrival: 3 }]);
+  const emit = vi.spyOn(stage.ports.events, 'emit');
+  const send = vi.spyOn(stage.ports.transport, 'send');
+  await taken(stage, 'cache.update');
+  expect(emit).toHaveBeenCalledBefore(send);
+  expect(stage.told).toMatchObject([{ kind: 'storage.merged', arrival: 2, preview: '"new"' }]);
+});
+
 test('[STO2] writes that arrive during a save are joined and become durable together', async () => {
   const stage = new RoleStage();
   const { store, release } = slowStore(memoryStore());

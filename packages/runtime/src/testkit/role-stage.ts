@@ -1,7 +1,12 @@
 /**
  * A stage for one role: what it sends and tells is recorded, time moves when the test says so.
  */
-import type { MessageOf, RoleMessage, RuntimeEvent } from '@stormglass/core';
+import {
+  publicEventOf,
+  type MessageOf,
+  type RoleMessage,
+  type RuntimeEvent,
+} from '@stormglass/core';
 import type { Ports } from '../ports/ports.ts';
 import type { Random } from '../ports/random.ts';
 
@@ -29,7 +34,7 @@ export class RoleStage {
     },
     random: fixedRandom,
     transport: { send: (to, message) => this.sent.push({ to, message }) },
-    events: { emit: (event) => this.told.push(event), isListening: () => true },
+    events: { emit: (event) => this.told.push(publicEventOf(event)), isListening: () => true },
   };
 
   /** Moves time and runs what is due, in order. */

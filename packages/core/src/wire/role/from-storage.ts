@@ -17,6 +17,8 @@ export const got = z.object({
   found: capsuleOrAbsent,
   /** Of the asking cache, where it subscribed. */
   registration: z.number().optional(),
+  /** For the `cache.read` event. */
+  arrival: z.number().optional(),
 });
 
 /** Answers `storage.register`. */

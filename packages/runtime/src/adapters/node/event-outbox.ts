@@ -8,17 +8,18 @@
  */
 import type { Clock } from '../../ports/clock.ts';
 import type { EventSink } from '../../ports/event-sink.ts';
-import type { EventKind, RuntimeEvent, TimedEvent } from '@stormglass/core';
+import type { EmittedEvent, EventKind, TimedEvent } from '@stormglass/core';
 import type { CausalKnowledge, Causes } from './causal-knowledge.ts';
 
 export interface EventOutboxOptions {
   readonly knowledge: CausalKnowledge;
   readonly clock: Clock;
+  readonly omitsPreviews?: boolean | undefined;
   /**
    * Hands over events with the number of those before them. They are not changed afterwards.
    * Returns how many characters they take.
    */
-  readonly send: (first: number, events: readonly TimedEvent[]) => number;
+  readonly send: (first: number, events: readonly TimedEvent<EmittedEvent>[]) => number;
   /** Runs the callback when the messages of the current turn are about to leave. */
   readonly atTurnEnd: (callback: () => void) => void;
 }
@@ -46,8 +47,9 @@ const endless: ReadonlySet<EventKind> = new Set([
 ]);
 
 export class EventOutbox implements EventSink {
+  readonly omitsPreviews: boolean | undefined;
   readonly #options: EventOutboxOptions;
-  #pending: TimedEvent[] = [];
+  #pending: TimedEvent<EmittedEvent>[] = [];
   #sent = 0;
   #sentLength = 0;
   #takenLength = 0;
@@ -55,9 +57,10 @@ export class EventOutbox implements EventSink {
 
   constructor(options: EventOutboxOptions) {
     this.#options = options;
+    this.omitsPreviews = options.omitsPreviews;
   }
 
-  readonly emit = (event: RuntimeEvent, at?: number): void => {
+  readonly emit = (event: EmittedEvent, at?: number): void => {
     if (this.#untaken() >= UNTAKEN_LENGTH_LIMIT) return;
     this.#pending.push({ at: at ?? this.#options.clock.nowUs(), event });
     this.#options.knowledge.countEmitted(1);

@@ -2,7 +2,7 @@
  * A link to another process as the transport uses it: role messages with what this process knows of
  * events, and the events themselves on the link to the server.
  */
-import type { RoleMessage, TimedEvent } from '@stormglass/core';
+import type { EmittedEvent, RoleMessage, TimedEvent } from '@stormglass/core';
 import { ToldCauses, type CausalKnowledge, type Causes } from './causal-knowledge.ts';
 import { writeEventLines } from './event-lines.ts';
 import type { SocketLink } from './socket-link.ts';
@@ -26,7 +26,7 @@ export class RoleLink {
   }
 
   /** @returns how many characters they take */
-  sendEvents(first: number, events: readonly TimedEvent[]): number {
+  sendEvents(first: number, events: readonly TimedEvent<EmittedEvent>[]): number {
     const lines = writeEventLines(events);
     const causes = this.#told.next();
     this.socket.send({ type: 'events', first, count: events.length, lines, causes });

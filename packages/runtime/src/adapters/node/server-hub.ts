@@ -40,6 +40,8 @@ const LENGTH_PER_SLICE_MS = 512 * 1024;
 export interface ServerHubOptions {
   readonly clock: Clock;
   readonly log: Log;
+  /** For the roles of the server and of every worker. */
+  readonly omitsPreviews?: boolean | undefined;
   /** Every event of the cluster, in an order in which no event comes before one that caused it. */
   readonly onEvent: (told: ToldEvent) => void;
 }
@@ -69,7 +71,7 @@ export class ServerHub {
   #logged = 0;
   readonly #waiters: { readonly count: number; readonly wake: () => void }[] = [];
 
-  constructor({ clock, log, onEvent }: ServerHubOptions) {
+  constructor({ clock, log, onEvent, omitsPreviews }: ServerHubOptions) {
     this.#merge = new CausalMerge({
       admit: (told) => {
         onEvent(told);
@@ -88,6 +90,7 @@ export class ServerHub {
         this.#merge.offer(SERVER_SOURCE, first, [toldEvent(at ?? clock.nowUs(), event)], causes);
       },
       isListening: () => true,
+      omitsPreviews,
     };
   }
 

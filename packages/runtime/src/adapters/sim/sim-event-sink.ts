@@ -2,7 +2,7 @@
  * The EventSink port of one simulation: into an array, in the order of emission, and to whoever
  * watches.
  */
-import type { RuntimeEvent, TimedEvent } from '@stormglass/core';
+import { publicEventOf, type RuntimeEvent, type TimedEvent } from '@stormglass/core';
 import type { EventSink } from '../../ports/event-sink.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { SimLife } from './sim-life.ts';
@@ -25,8 +25,9 @@ export class SimEventLog {
 
   sinkOf(life: SimLife): EventSink {
     return {
-      emit: (event, at = this.#queue.nowUs) => {
+      emit: (emitted, at = this.#queue.nowUs) => {
         if (!life.isAlive) return;
+        const event = publicEventOf(emitted);
         if (this.#heard === undefined) this.#events.push({ at, event });
         for (const watcher of this.#watchers) watcher(event);
       },

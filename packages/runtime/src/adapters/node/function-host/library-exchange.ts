@@ -42,6 +42,10 @@ export function parseRequest(operation: unknown, values: readonly unknown[]): Li
   switch (operation) {
     case 'get':
       return { operation, keys: values.map(asText) };
+    case 'get-too':
+      return { operation: 'get', keys: values.map(asText), isWithPrevious: true };
+    case 'siblings-too':
+      return { operation: 'siblings', key: asText(values[0]), isWithPrevious: true };
     case 'siblings':
     case 'delete':
       return { operation, key: asText(values[0]) };
@@ -60,7 +64,7 @@ export function parseRequest(operation: unknown, values: readonly unknown[]): Li
     case 'send':
       return { operation, to: asText(values[0]), message: asText(values[1]) };
     default: {
-      assert(operation === 'receive', 'the bridge knows nine operations');
+      assert(operation === 'receive', 'the bridge knows no other operation');
       const timeoutMs = values[0] === undefined ? undefined : asNumber(values[0]);
       return { operation: 'receive', timeoutMs };
     }

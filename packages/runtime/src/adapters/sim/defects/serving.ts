@@ -31,7 +31,6 @@ export const serve = (
   capsule,
   source,
   rule,
-  because: 'The planted defect says so.',
 });
 
 /** Reads of attempts at the causal levels, where the session has not written the key itself. */

@@ -49,6 +49,24 @@ function encodeDefined(call: string, subject: string, value: unknown): string {
   );
 }
 
+/** The call that has read since user code last awaited something. */
+let readingSlot: number | undefined;
+
+/** Its continuation is queued before that of any code that awaits the read. */
+async function endReading(): Promise<void> {
+  // oxlint-disable-next-line typescript/await-thenable, unicorn/no-unnecessary-await -- user code can change `Promise`
+  await undefined;
+  readingSlot = undefined;
+}
+
+/** Whether nothing was awaited since the call's last read, as in `Promise.all`. */
+function isWithPrevious(slot: number): boolean {
+  if (readingSlot === slot) return true;
+  readingSlot = slot;
+  void endReading();
+  return false;
+}
+
 function getAll(slot: number, keys: unknown[]): Promise<unknown[]> {
   if (keys.length > KEYS_PER_GET_MAX) {
     throw new TypeErrorConstructor(
@@ -61,7 +79,7 @@ function getAll(slot: number, keys: unknown[]): Promise<unknown[]> {
     checkKey('cloud.get', key);
     wanted[index] = key;
   }
-  return ask(slot, 'get', wanted, readAll);
+  return ask(slot, isWithPrevious(slot) ? 'get-too' : 'get', wanted, readAll);
 }
 
 function merge(slot: number, key: unknown, value: unknown): Promise<void> {
@@ -112,7 +130,7 @@ function put(slot: number, key: unknown, value: unknown): Promise<void> {
 function get(slot: number, keys: unknown): Promise<unknown> {
   if (isArray(keys)) return getAll(slot, keys);
   checkKey('cloud.get', keys);
-  return ask(slot, 'get', texts(keys), readOne);
+  return ask(slot, isWithPrevious(slot) ? 'get-too' : 'get', texts(keys), readOne);
 }
 
 function sleep(slot: number, delayMs: unknown): Promise<void> {
@@ -132,7 +150,7 @@ export function makeCloud(slot: number, id: string): object {
     get: (keys: unknown) => get(slot, keys),
     siblings: (key: unknown) => {
       checkKey('cloud.siblings', key);
-      return ask(slot, 'siblings', texts(key), readAll);
+      return ask(slot, isWithPrevious(slot) ? 'siblings-too' : 'siblings', texts(key), readAll);
     },
     put: (key: unknown, value: unknown) => put(slot, key, value),
     delete: (key: unknown) => {

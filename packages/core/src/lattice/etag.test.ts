@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { afterRestart } from './after-restart.ts';
+import { applyMerge } from './apply-merge.ts';
+import type { Capsule, MergeOperand } from './capsule.ts';
+import { etagOf } from './etag.ts';
+import { isMismatch, joinCapsules } from './join-capsules.ts';
+import { registerOf } from './register-capsule.ts';
+
+/** More than the members of a set that are hashed. */
+const STEPS = 300;
+/** Of today's size, where doubles have no bits to spare. */
+const TIMESTAMP = 1_800_000_000_000 * 4_096;
+
+type Change = (held: Capsule | undefined, step: number) => Capsule;
+
+const dotOf = (step: number) => ({
+  writer: `w${step % 3}`,
+  counter: step,
+  timestamp: TIMESTAMP + step,
+  dependencies: NO_DEPENDENCIES,
+});
+
+const merging =
+  (operandOf: (step: number) => MergeOperand): Change =>
+  (held, step) => {
+    const merged = applyMerge(held, operandOf(step), dotOf(step));
+    const joined = held === undefined || isMismatch(merged) ? merged : joinCapsules(held, merged);
+    if (isMismatch(joined)) throw new Error('the kind stays');
+    return joined;
+  };
+
+test.each<[string, Change]>([
+  [
+    'register',
+    (_, step) => registerOf({ ...dotOf(step), context: new Map([['a', 1]]), value: '1' }),
+  ],
+  ['counter', merging((step) => ({ kind: 'counter', add: step % 2 === 0 ? 0.1 : -0.1 }))],
+  ['set', merging((step) => ({ kind: 'set', elements: [`${step}`] }))],
+  ['map', merging((step) => ({ kind: 'map', fields: [[`f${step % 5}`, `${step}`]] }))],
+  ['max', merging((step) => ({ kind: 'max', max: step }))],
+])('the tag of a %s changes with every write, and not with a restart', (_kind, change) => {
+  const tags = new Set<string>();
+  let held: Capsule | undefined;
+  for (let step = 1; step <= STEPS; step += 1) {
+    held = change(held, step);
+    tags.add(etagOf(held));
+    expect(etagOf(held)).toMatch(/^[\da-z]{10}$/u);
+    expect(etagOf(afterRestart(held, 2))).toBe(etagOf(held));
+  }
+  expect(tags.size).toBe(STEPS);
+});
+
+test('replicas that got the members of a set in another order agree', () => {
+  const add = merging((step) => ({ kind: 'set', elements: [`${step}`] }));
+  expect(etagOf(add(add(undefined, 1), 2))).toBe(etagOf(add(add(undefined, 2), 1)));
+});
