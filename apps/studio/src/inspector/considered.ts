@@ -1,7 +1,13 @@
 /**
  * The candidates of a read as rows of the Why tab. Pure.
  */
-import { candidateWords, isTaken, type ReadCandidate, type ReadRecord, type VersionVector } from '@stormglass/core';
+import {
+  candidateWords,
+  isTaken,
+  type ReadCandidate,
+  type ReadRecord,
+  type VersionVector,
+} from '@stormglass/core';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
 
 export interface Considered {

@@ -16,6 +16,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   4: '841f4b4b',
   5: '1237bdeb',
   6: 'c59535b3',
+  7: 'edc79797',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -6,5 +6,6 @@
  * 4: a trace says how many reads, writes and messages it leaves out.
  * 5: the cluster tells why it has more or fewer workers.
  * 6: a read tells after whom it commits.
+ * 7: events show values, siblings, what a cache considered, and the order of requests.
  */
-export const PROTOCOL_VERSION = 6;
+export const PROTOCOL_VERSION = 7;

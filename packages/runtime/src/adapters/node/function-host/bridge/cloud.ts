@@ -54,7 +54,7 @@ let readingSlot: number | undefined;
 
 /** Its continuation is queued before that of any code that awaits the read. */
 async function endReading(): Promise<void> {
-  // oxlint-disable-next-line typescript/await-thenable, unicorn/no-unnecessary-await -- user code can change `Promise`
+  // oxlint-disable-next-line typescript/await-thenable -- user code can change `Promise`
   await undefined;
   readingSlot = undefined;
 }
