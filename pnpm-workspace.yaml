@@ -59,6 +59,9 @@ catalog:
   zustand: 5.1.0
   birpc: ^4.2.0
   lru-cache: ^11.6.6
+  '@tanstack/react-query': 5.108.9
+  diff: 9.0.0
+  chrono-node: 2.10.3
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

@@ -1,55 +1,36 @@
 /**
- * No serious fault that axe can find, on each screen in both themes; and an example without a
+ * No fault that axe can find, on each screen in both themes; and an example without a
  * mouse.
  */
-import { AxeBuilder } from '@axe-core/playwright';
-import type { Page } from '@playwright/test';
 import { coldTest, expect, test } from '../studio-fixture.ts';
-
-const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-
-async function expectNoSeriousFault(page: Page, where: string): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).withTags(WCAG).analyze();
-  // A mark on a node is as large as the zoom makes it; the Reads tab offers the same at full size,
-  // as 2.5.8 allows.
-  const isMark = (rule: string, html: string): boolean =>
-    rule === 'target-size' && /data-testid="(?:read|write)-chip"/u.test(html);
-  const faults = violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .flatMap(({ id, nodes }) =>
-      nodes
-        .filter(({ html }) => !isMark(id, html))
-        .map((node) => `${id}: ${node.target.join(' ')} ${node.html.slice(0, 160)}`),
-    );
-  expect(faults, where).toEqual([]);
-}
+import { expectAccessible } from '../accessibility.ts';
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test(`every screen in the ${colorScheme} theme`, async ({ page, studio, api, unique }) => {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await studio.open();
     await expect(page.getByTestId('example-weather')).toBeVisible();
-    await expectNoSeriousFault(page, 'start screen');
+    await expectAccessible(page, 'start screen');
 
     await studio.startEmpty();
-    await expectNoSeriousFault(page, 'empty canvas');
+    await expectAccessible(page, 'empty canvas');
 
     await studio.newFunction(unique('shown'));
     await studio.typeSource('export default (x) => {\n  return x +\n}\n');
     await studio.saveFunction();
     await studio.expectSourceProblem({ line: 3, column: 1 });
-    await expectNoSeriousFault(page, 'code editor with a syntax error');
+    await expectAccessible(page, 'code editor with a syntax error');
 
     await studio.open();
     await studio.openExample('weather');
     await studio.run();
     await studio.expectSucceeded('load', 'rank');
-    await expectNoSeriousFault(page, 'finished run');
+    await expectAccessible(page, 'finished run');
     await studio.explain('load', 'weather:seattle:index');
-    await expectNoSeriousFault(page, 'why panel');
+    await expectAccessible(page, 'why panel');
     await studio.press('ControlOrMeta+k');
     await expect(page.getByTestId('palette-input')).toBeFocused();
-    await expectNoSeriousFault(page, 'palette');
+    await expectAccessible(page, 'palette');
     await studio.press('Escape');
 
     const failing = unique('failing');
@@ -58,7 +39,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await studio.openDag(failing);
     await studio.run();
     await studio.expectStatus('a', 'failed');
-    await expectNoSeriousFault(page, 'failed run');
+    await expectAccessible(page, 'failed run');
   });
 }
 

@@ -137,6 +137,9 @@ const studioPackages = [
   'react-aria-components',
   'react-resizable-panels',
   'tinykeys',
+  '@tanstack/react-query',
+  'chrono-node/',
+  'diff',
 ];
 
 const appZones: readonly Zone[] = [

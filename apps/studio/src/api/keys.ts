@@ -32,3 +32,10 @@ export const putKey = (key: Key, value: unknown): Promise<Answer<undefined>> =>
 
 export const deleteKey = (key: Key): Promise<Answer<undefined>> =>
   request('DELETE', path(key), { schema: nothing });
+
+/** As `getKey`, where an absent key is an answer and no problem. */
+export async function findKey(key: Key): Promise<Answer<{ readonly detail?: KeyDetail }>> {
+  const answer = await getKey(key);
+  if (answer.ok) return { ok: true, value: { detail: answer.value } };
+  return answer.problem.type === 'key-not-found' ? { ok: true, value: {} } : answer;
+}

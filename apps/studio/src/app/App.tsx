@@ -1,5 +1,5 @@
 /**
- * The routes: the start screen, and a DAG with or without a run on it.
+ * The routes: every place is loaded when it is first visited.
  */
 import { lazy } from 'react';
 import { Route, Switch } from 'wouter';
@@ -18,6 +18,31 @@ const StartScreen = lazy(async () => {
   return { default: component };
 });
 
+const RunsScreen = lazy(async () => {
+  const { RunsScreen: component } = await import('../runs/RunsScreen.tsx');
+  return { default: component };
+});
+
+const KeysScreen = lazy(async () => {
+  const { KeysScreen: component } = await import('../keys/KeysScreen.tsx');
+  return { default: component };
+});
+
+const KeyScreen = lazy(async () => {
+  const { KeyScreen: component } = await import('../keys/KeyScreen.tsx');
+  return { default: component };
+});
+
+const VersionsScreen = lazy(async () => {
+  const { VersionsScreen: component } = await import('../versions/VersionsScreen.tsx');
+  return { default: component };
+});
+
+const FunctionRunScreen = lazy(async () => {
+  const { FunctionRunScreen: component } = await import('../past/FunctionRunScreen.tsx');
+  return { default: component };
+});
+
 export function App() {
   return (
     <Switch>
@@ -25,6 +50,42 @@ export function App() {
         <Region>
           <StartScreen onIdle={() => void loadEditor().catch(() => undefined)} />
         </Region>
+      </Route>
+      <Route path="/runs">
+        <Region>
+          <RunsScreen />
+        </Region>
+      </Route>
+      <Route path="/keys">
+        <Region>
+          <KeysScreen />
+        </Region>
+      </Route>
+      <Route path={/^\/keys\/./su}>
+        <Region>
+          <KeyScreen />
+        </Region>
+      </Route>
+      <Route path="/d/:name/versions">
+        {({ name }) => (
+          <Region>
+            <VersionsScreen kind="dag" name={name} />
+          </Region>
+        )}
+      </Route>
+      <Route path="/f/:name/versions">
+        {({ name }) => (
+          <Region>
+            <VersionsScreen kind="function" name={name} />
+          </Region>
+        )}
+      </Route>
+      <Route path="/f/:name/r/:run">
+        {({ run }) => (
+          <Region>
+            <FunctionRunScreen invocation={run} />
+          </Region>
+        )}
       </Route>
       <Route path="/d/:dag/*?">
         {({ dag }) => (

@@ -18,6 +18,7 @@ import { dagAddress, runAddress } from '../run/run-address.ts';
 import { useRun } from '../run/run-store.ts';
 import { TopBar } from './TopBar.tsx';
 import { useEditorEntries } from './palette/use-editor-entries.ts';
+import { versionsAddress } from '../versions/versions-address.ts';
 import styles from './TopBar.module.css';
 
 function History() {
@@ -65,12 +66,18 @@ function SaveButton() {
 export function EditorBar({ dag }: { readonly dag: string }) {
   const shown = useRun((run) => run.invocation);
   const run = shown === undefined ? undefined : runAddress(dag, shown);
+  const isOnServer = useOpenDocument((open) => open.saved !== undefined);
   const places = [
     { title: 'Edit', href: run ?? dagAddress(dag), isCurrent: true },
     {
       title: 'Step',
       href: run === undefined ? undefined : `${run}?t=live`,
       hint: 'Run the DAG first',
+    },
+    {
+      title: 'Versions',
+      href: isOnServer ? versionsAddress('dag', dag) : undefined,
+      hint: 'Save the DAG first',
     },
   ];
   return (

@@ -5,7 +5,7 @@
 import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';
-import { Link } from 'wouter';
+import { Link, Redirect, useRoute } from 'wouter';
 import { Button } from '../design/primitives/Button.tsx';
 import { loadDialogWindow } from '../design/primitives/Dialog.tsx';
 import { useOpenDocument } from '../document/document-store.ts';
@@ -29,6 +29,9 @@ import { saveEverything } from './save-everything.ts';
 import { redoShown, undoShown } from './shown-history.ts';
 import { useExampleArguments } from './use-example-arguments.ts';
 import { usePageTitle } from './use-page-title.ts';
+import { usePastRun } from '../past/use-past-run.ts';
+import { dagAddress } from '../run/run-address.ts';
+import { listedRunAddress } from '../runs/runs-address.ts';
 import messageStyles from './Message.module.css';
 import styles from './EditorScreen.module.css';
 
@@ -46,6 +49,11 @@ function useFreshFunctions(): void {
 
 const ClusterStrip = lazy(async () => {
   const { ClusterStrip: component } = await import('../cluster/ClusterStrip.tsx');
+  return { default: component };
+});
+
+const PastRunScreen = lazy(async () => {
+  const { PastRunScreen: component } = await import('../past/PastRunScreen.tsx');
   return { default: component };
 });
 
@@ -75,6 +83,8 @@ interface NotOpenProps {
 }
 
 function NotOpen({ name, phase }: NotOpenProps) {
+  if (phase.is === 'moved')
+    return phase.from === name ? <Redirect replace to={dagAddress(phase.to)} /> : null;
   if (phase.is === 'closed' || phase.is === 'loading') {
     return <main className={messageStyles['message']} aria-busy aria-label={`Opening ${name}`} />;
   }
@@ -86,7 +96,7 @@ function NotOpen({ name, phase }: NotOpenProps) {
       </h2>
       <p className={messageStyles['text']}>
         {isMissing
-          ? 'It may have been renamed or deleted. You can start an empty one under this name.'
+          ? 'It may have been deleted. You can start an empty one under this name.'
           : phase.problem.detail}
       </p>
       <span className={messageStyles['actions']}>
@@ -113,7 +123,7 @@ function NotOpen({ name, phase }: NotOpenProps) {
   );
 }
 
-export function EditorScreen({ name }: { readonly name: string }) {
+function Editor({ name }: { readonly name: string }) {
   const phase = useOpenDocument((open) => open.phase);
   const openName = useOpenDocument((open) => open.name);
   usePageTitle(name);
@@ -156,4 +166,16 @@ export function EditorScreen({ name }: { readonly name: string }) {
       </div>
     </ReactFlowProvider>
   );
+}
+
+/** The editor, unless the address has a run that ran something else than the editor would show. */
+export function EditorScreen({ name }: { readonly name: string }) {
+  const invocation = useRoute('/d/:dag/r/:run')[1]?.run;
+  const decision = usePastRun(invocation);
+  if (decision === undefined) return <NotOpen name={name} phase={{ is: 'loading' }} />;
+  const { run, isPast } = decision;
+  if (run !== undefined && run.record.invocation === invocation && run.record.dag !== name) {
+    return <Redirect replace to={listedRunAddress(run.record) + location.search} />;
+  }
+  return isPast && run !== undefined ? <PastRunScreen run={run} /> : <Editor name={name} />;
 }

@@ -6,6 +6,7 @@ import { useLocation } from 'wouter';
 import { Field } from '../design/primitives/Field.tsx';
 import { renameDocument } from '../document/rename-document.ts';
 import { dagAddress } from '../run/run-address.ts';
+import { changeForm, formOf } from '../run/run-form-store.ts';
 import styles from './TopBar.module.css';
 
 export function RenameField({
@@ -25,7 +26,9 @@ export function RenameField({
     setError(problem);
     if (problem !== undefined) return;
     onDone();
-    if (wanted !== name) navigate(dagAddress(wanted), { replace: true });
+    if (wanted === name) return;
+    changeForm(wanted, formOf(name));
+    navigate(dagAddress(wanted), { replace: true });
   }
 
   return (

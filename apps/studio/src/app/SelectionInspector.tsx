@@ -12,6 +12,7 @@ import { FunctionEditor } from '../editor/FunctionEditor.tsx';
 import { NodeInspector } from '../inspector/NodeInspector.tsx';
 import { commands, offeredCommands } from './commands.ts';
 import { useThrown } from './use-thrown.ts';
+import { useFunctions } from '../library/function-store.ts';
 import styles from './EditorScreen.module.css';
 
 function NodeCode({
@@ -21,7 +22,8 @@ function NodeCode({
   readonly node: string;
   readonly functionName: string;
 }) {
-  const thrown = useThrown(node, functionName);
+  const version = useFunctions((state) => state.functions?.get(functionName)?.version);
+  const thrown = useThrown(node, functionName, version);
   return <FunctionEditor key={functionName} name={functionName} thrown={thrown} />;
 }
 
@@ -93,13 +95,14 @@ function OpenFunction({ name }: { readonly name: string }) {
 export function SelectionInspector() {
   const selectedNode = useStore(selectionStore, (selection) => selection.selectedNode);
   const openFunction = useStore(selectionStore, (selection) => selection.openFunction);
-  const { nodes } = useDocument();
+  const { nodes, edges } = useDocument();
   const node = nodes.find(({ id }) => id === selectedNode);
   if (node !== undefined) {
     return (
       <>
         <NodeHead node={node.id} functionName={node.function} />
         <NodeInspector
+          edges={edges}
           node={node.id}
           codeTab={<NodeCode node={node.id} functionName={node.function} />}
         />

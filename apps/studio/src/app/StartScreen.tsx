@@ -18,7 +18,9 @@ import { ConnectionBadge } from '../live/ConnectionBadge.tsx';
 import { dagAddress } from '../run/run-address.ts';
 import { DagList } from './DagList.tsx';
 import { ExampleCards } from './ExampleCards.tsx';
-import { ThemeSwitch } from './ThemeSwitch.tsx';
+import { Places } from './Places.tsx';
+import { Tools } from './Tools.tsx';
+import { serverPlaces } from './server-places.ts';
 import { Wordmark } from './Wordmark.tsx';
 import { usePageTitle } from './use-page-title.ts';
 import styles from './StartScreen.module.css';
@@ -92,9 +94,10 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
     <div className={styles['screen']}>
       <header className={styles['top']}>
         <Wordmark />
+        <Places places={serverPlaces('DAGs')} />
         <span className={styles['space']} />
         <ConnectionBadge />
-        <ThemeSwitch />
+        <Tools />
       </header>
       <main className={styles['main']}>
         <div className={styles['hero']}>

@@ -43,7 +43,7 @@ export function Tools({ entries }: { readonly entries?: ScreenEntries | undefine
       >
         <Search size={16} aria-hidden />
       </IconButton>
-      <IconButton label="Keys" shortcut="?" onPress={onShowKeys}>
+      <IconButton label="Keyboard shortcuts" shortcut="?" onPress={onShowKeys}>
         <Keyboard size={16} aria-hidden />
       </IconButton>
       <ThemeSwitch />

@@ -5,30 +5,22 @@
 import type { FunctionName, NodeId } from '@stormglass/core';
 import { useMemo } from 'react';
 import type { SourceProblem } from '../editor/source-problem.ts';
-import { functionStore, useFunctions } from '../library/function-store.ts';
-import { useNodeRun } from '../run/run-store.ts';
+import { useNodeRun, useRun } from '../run/run-store.ts';
 
-/** The version of the function when an error was first seen; events do not carry it. */
-const versionThen = new WeakMap<object, number | undefined>();
-
-function rememberVersion(error: object, name: FunctionName): number | undefined {
-  if (!versionThen.has(error)) {
-    versionThen.set(error, functionStore.getState().functions?.get(name)?.version);
-  }
-  return versionThen.get(error);
-}
-
-export function useThrown(node: NodeId, name: FunctionName): SourceProblem | undefined {
+export function useThrown(
+  node: NodeId,
+  name: FunctionName,
+  shownVersion: number | undefined,
+): SourceProblem | undefined {
   const error = useNodeRun(node)?.error;
-  const version = useFunctions((state) => state.functions?.get(name)?.version);
+  const ranVersion = useRun((run) => run.outcome?.functionVersions?.[name]);
+  const isOtherCode = ranVersion !== undefined && ranVersion !== shownVersion;
   return useMemo(() => {
-    if (error?.line === undefined) return undefined;
-    const then = rememberVersion(error, name);
-    if (then !== undefined && then !== version) return undefined;
+    if (error?.line === undefined || isOtherCode) return undefined;
     return {
       message: `${error.name}: ${error.message}`,
       line: error.line,
       column: error.column ?? 1,
     };
-  }, [error, name, version]);
+  }, [error, isOtherCode]);
 }

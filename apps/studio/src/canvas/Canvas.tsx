@@ -30,8 +30,8 @@ import { useCanvasFlow } from './use-canvas-flow.ts';
 import { useFitWhenKnown, useStartViewport, useSteadyView } from './use-fit.ts';
 import styles from './Canvas.module.css';
 
-const nodeTypes = { function: FunctionNode };
-const edgeTypes = { function: FunctionEdge };
+export const nodeTypes = { function: FunctionNode };
+export const edgeTypes = { function: FunctionEdge };
 /** Below this many nodes an overview would only repeat the picture. */
 const MINIMAP_NODES_MIN = 16;
 
@@ -47,11 +47,11 @@ const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 const minimapColor = () => 'var(--edge)';
 
 /** The view moves by itself without an event. */
-const isMovedByHand = (event: MouseEvent | TouchEvent | null): void => {
+export const isMovedByHand = (event: MouseEvent | TouchEvent | null): void => {
   if (event !== null) keepFitted(false);
 };
 
-function useDetail(region: RefObject<HTMLElement | null>, start: Viewport | undefined) {
+export function useDetail(region: RefObject<HTMLElement | null>, start: Viewport | undefined) {
   const [moved, setMoved] = useState<Detail>();
   useLayoutEffect(() => {
     if (start !== undefined) setPrintZoom(region.current, start.zoom);

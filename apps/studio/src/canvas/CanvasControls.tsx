@@ -15,7 +15,7 @@ function zoomBy(zoom: (options: { readonly duration: number }) => Promise<boolea
   void zoom({ duration: motionMs(120) });
 }
 
-export function CanvasControls() {
+export function CanvasControls({ isReadOnly = false }: { readonly isReadOnly?: boolean }) {
   const { zoomIn, zoomOut, zoomTo } = useReactFlow();
   const fit = useFit();
   const { zoom } = useViewport();
@@ -37,12 +37,18 @@ export function CanvasControls() {
         <Plus size={16} aria-hidden />
       </IconButton>
       <span className={styles['divider']} />
-      <IconButton label="Fit everything in view" shortcut="1" onPress={() => fit()}>
+      <IconButton
+        label="Fit everything in view"
+        shortcut={isReadOnly ? undefined : '1'}
+        onPress={() => fit()}
+      >
         <Maximize size={16} aria-hidden />
       </IconButton>
-      <IconButton label="Tidy up" shortcut="l" data-testid="tidy" onPress={() => void tidyAll()}>
-        <Workflow size={16} aria-hidden />
-      </IconButton>
+      {!isReadOnly && (
+        <IconButton label="Tidy up" shortcut="l" data-testid="tidy" onPress={() => void tidyAll()}>
+          <Workflow size={16} aria-hidden />
+        </IconButton>
+      )}
     </Panel>
   );
 }

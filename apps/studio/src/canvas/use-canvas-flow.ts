@@ -16,7 +16,7 @@ import { moveTo } from './gestures.ts';
 type Places = ReadonlyMap<NodeId, NodePlace>;
 const NO_PLACES: Places = new Map();
 
-function applySelection(changes: readonly NodeChange<FlowNode>[]): void {
+export function applySelection(changes: readonly NodeChange<FlowNode>[]): void {
   const picked = changes.filter((change) => change.type === 'select');
   if (picked.length === 0) return;
   const { nodes, edges, selectedNode } = selectionStore.getState();

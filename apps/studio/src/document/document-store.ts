@@ -26,6 +26,7 @@ export type DocumentPhase =
   | { readonly is: 'loading' }
   | { readonly is: 'open' }
   | { readonly is: 'missing' }
+  | { readonly is: 'moved'; readonly from: DagName; readonly to: DagName }
   | { readonly is: 'unreachable'; readonly problem: ApiProblem };
 
 export interface OpenDocument {
@@ -51,6 +52,9 @@ export const closedDocument: OpenDocument = {
 };
 
 export const documentStore = createStore<OpenDocument>(() => closedDocument);
+
+/** The editor then asks the server anew; unsaved changes stay in the browser. */
+export const closeDocument = (): void => documentStore.setState(closedDocument, true);
 
 export const useOpenDocument = <T>(select: (open: OpenDocument) => T): T =>
   useStore(documentStore, select);

@@ -44,7 +44,12 @@ function dagServer() {
     if (!isUp) throw new TypeError('Failed to fetch');
     const name = url.slice(url.lastIndexOf('/') + 1);
     if (init.method === 'PUT') return answer(200, put(name, JSON.parse(init.body)));
-    if (init.method === 'DELETE') return answer(dags.delete(name) ? 200 : 404, {});
+    if (init.method === 'PATCH') {
+      const renamed: DagDetail = { ...dags.get(name), ...JSON.parse(init.body) };
+      dags.delete(name);
+      dags.set(renamed.name, renamed);
+      return answer(200, renamed);
+    }
     if (url.endsWith('/dags')) return answer(200, { dags: [...dags.values()] });
     const detail = dags.get(name);
     if (detail !== undefined) return answer(200, detail);

@@ -9,7 +9,7 @@ import type { DagDocument } from './document.ts';
 import { closedDocument, documentStore, keepDocument } from './document-store.ts';
 import type { OpenDocument } from './document-store.ts';
 import { currentDocument, startHistory } from './history.ts';
-import { readStored, storedNames, writeStored } from './stored-document.ts';
+import { readStored, removeStored, storedNames, writeStored } from './stored-document.ts';
 import type { SavedRevision, StoredDocument } from './stored-document.ts';
 import { clearSelection } from './selection-store.ts';
 
@@ -27,9 +27,24 @@ function readKept(name: DagName): StoredDocument | undefined {
 const hasChanges = (kept: StoredDocument): boolean =>
   kept.saved === undefined || !sameDocument(currentDocument(kept.history), kept.saved.document);
 
-/** Version numbers begin anew on another cluster, so the content has to be the same too. */
-function isOf(saved: SavedRevision | undefined, detail: DagDetail): boolean {
-  if (saved?.version !== detail.version) return false;
+/** Whether this browser has changes to the DAG that are not saved. */
+export function hasDraft(name: DagName): boolean {
+  const kept = readKept(name);
+  return kept !== undefined && hasChanges(kept);
+}
+
+/** The DAG was renamed elsewhere: what this browser kept goes along, unless it would replace a draft. */
+function followRename(from: DagName, to: DagName): Partial<OpenDocument> {
+  const kept = readKept(from);
+  if (kept !== undefined && !hasDraft(to)) {
+    writeStored(localStorage, to, kept);
+    removeStored(localStorage, from);
+  }
+  return { phase: { is: 'moved', from, to } };
+}
+
+/** By content: version numbers begin anew on another cluster, and go up when a function is renamed. */
+function isOf(saved: SavedRevision, detail: DagDetail): boolean {
   const there = fromDagBody(detail);
   const places = lacksPlaces(detail) ? saved.document.places : there.places;
   return sameDocument({ ...there, places }, saved.document);
@@ -68,7 +83,9 @@ async function combine(
   const open = { phase: { is: 'open' } } as const;
   if (answer.ok) {
     const detail = answer.value;
-    if (kept !== undefined && isOf(kept.saved, detail)) return { ...open, ...kept };
+    if (kept?.saved !== undefined && isOf(kept.saved, detail)) {
+      return { ...open, ...kept, saved: { ...kept.saved, version: detail.version } };
+    }
     if (kept !== undefined && hasChanges(kept)) return { ...open, ...kept, newer: detail };
     return { ...open, ...(await fromServer(detail, placeNodes)) };
   }
@@ -84,7 +101,11 @@ export async function openDocument(name: DagName, placeNodes: PlaceNodes): Promi
   clearSelection();
   documentStore.setState({ ...closedDocument, name, phase: { is: 'loading' } }, true);
   const kept = readKept(name);
-  const next = await combine(await askFor(name, kept), kept, placeNodes);
+  const answer = await askFor(name, kept);
+  const next =
+    answer.ok && answer.value.name !== name
+      ? followRename(name, answer.value.name)
+      : await combine(answer, kept, placeNodes);
   // The person may have gone elsewhere meanwhile.
   const current = documentStore.getState();
   if (current.name !== name || current.phase.is !== 'loading') return;

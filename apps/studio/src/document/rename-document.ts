@@ -3,8 +3,7 @@
  */
 import { NAME_PATTERN } from '@stormglass/core';
 import type { DagName } from '@stormglass/core';
-import { deleteDag, findDag, putDag } from '../api/dags.ts';
-import { toDagBody } from './document.ts';
+import { findDag, renameDag } from '../api/dags.ts';
 import { documentStore, keepDocument } from './document-store.ts';
 import { readStored, removeStored } from './stored-document.ts';
 
@@ -18,15 +17,11 @@ export async function renameDocument(name: DagName): Promise<string | undefined>
   if (existing.value !== undefined || readStored(localStorage, name) !== undefined) {
     return `There is already a DAG called ${name}.`;
   }
-  if (saved === undefined) {
-    documentStore.setState({ name });
-  } else {
-    const created = await putDag(name, toDagBody(saved.document));
-    if (!created.ok) return created.problem.detail;
-    const deleted = await deleteDag(before);
-    if (!deleted.ok && deleted.problem.status !== 404) return deleted.problem.detail;
-    documentStore.setState({ name, saved: { ...saved, version: created.value.version } });
+  if (saved !== undefined) {
+    const renamed = await renameDag(before, name);
+    if (!renamed.ok) return renamed.problem.detail;
   }
+  documentStore.setState({ name });
   removeStored(localStorage, before);
   keepDocument(documentStore.getState());
   return undefined;

@@ -42,7 +42,8 @@ export interface CodeEditorProps {
   readonly initialSource: string;
   readonly language: 'javascript' | 'typescript';
   readonly problem: SourceProblem | undefined;
-  readonly onChange: (source: string) => void;
+  /** Without it the text is read-only. */
+  readonly onChange?: (source: string) => void;
 }
 
 const languageOf = (language: CodeEditorProps['language']): Extension =>
@@ -102,11 +103,12 @@ export function CodeEditor({ label, initialSource, language, problem, onChange }
         doc: start.current.initialSource,
         extensions: [
           behaviour,
+          EditorState.readOnly.of(report.current === undefined),
           languageSlot.current.of(languageOf(start.current.language)),
           // The tab stop is said, so that the scrolled text counts as reachable by keyboard.
           EditorView.contentAttributes.of({ 'aria-label': start.current.label, tabindex: '0' }),
           EditorView.updateListener.of((update) => {
-            if (update.docChanged) report.current(update.state.doc.toString());
+            if (update.docChanged) report.current?.(update.state.doc.toString());
           }),
         ],
       }),

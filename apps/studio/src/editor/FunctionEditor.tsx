@@ -13,6 +13,7 @@ import type { FunctionDraft, Language } from '../library/function-store.ts';
 import { loadCodeEditor } from './load-code-editor.ts';
 import { sourceProblemOf } from './source-problem.ts';
 import type { SourceProblem } from './source-problem.ts';
+import { FunctionMenu } from '../library/FunctionMenu.tsx';
 import styles from './FunctionEditor.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);
@@ -59,7 +60,7 @@ function SaveState({
     await saveFunction(name, source);
     setSaving(false);
   }
-  const saved = version === undefined ? 'Saved' : `Saved, version ${version}`;
+  const saved = version === undefined ? 'Saved' : `Saved, v${version}`;
   return (
     <Button
       size="small"
@@ -104,6 +105,7 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
           onChange={(language) => editFunction(name, { ...source, language })}
         />
         <SaveState name={name} source={source} />
+        <FunctionMenu name={name} />
       </div>
       {inSource === undefined && refused === undefined ? null : (
         <div className={styles['notice']} data-testid="code-problem">

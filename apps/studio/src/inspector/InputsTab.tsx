@@ -1,10 +1,8 @@
 /** What went into the node, where each argument came from, what came out, and who it was sent to. */
-import type { NodeId, LogRecord, NodeRun, TriggerRecord } from '@stormglass/core';
+import type { DagEdge, NodeId, LogRecord, NodeRun, TriggerRecord } from '@stormglass/core';
 import { Button } from '../design/primitives/Button.tsx';
-import { useDocument } from '../document/document-store.ts';
 import { selectNode } from '../document/selection-store.ts';
 import { bytesText, countText } from '../run/format-amount.ts';
-import { useRun } from '../run/run-store.ts';
 import { prettyJson } from '../run/sink-results.ts';
 import { argumentRowsOf, type ArgumentRow } from './argument-source.ts';
 import { NoRunYet } from './NoRunYet.tsx';
@@ -12,14 +10,13 @@ import styles from './Inspector.module.css';
 
 interface InputsTabProps {
   readonly node: NodeId;
+  readonly edges: readonly DagEdge[];
   readonly run: NodeRun | undefined;
 }
 
-export function InputsTab({ node, run }: InputsTabProps) {
-  const document = useDocument();
-  const trace = useRun((state) => state.trace);
+export function InputsTab({ node, run, edges }: InputsTabProps) {
   if (run === undefined) return <NoRunYet what="arguments and its result" />;
-  const rows = argumentRowsOf(node, run, trace?.edges ?? document.edges);
+  const rows = argumentRowsOf(node, run, edges);
   return (
     <div className={styles['tab']}>
       <h3 className={styles['heading']}>Arguments</h3>

@@ -1,5 +1,5 @@
 /** Everything about the selected node: its code, what went in and out, what it read and wrote, and why. */
-import type { NodeId } from '@stormglass/core';
+import type { DagEdge, NodeId } from '@stormglass/core';
 import type { ReactNode } from 'react';
 import { Tabs } from '../design/primitives/Tabs.tsx';
 import { useNodeRun } from '../run/run-store.ts';
@@ -10,10 +10,11 @@ import { WhyTab } from './WhyTab.tsx';
 
 interface NodeInspectorProps {
   readonly node: NodeId;
+  readonly edges: readonly DagEdge[];
   readonly codeTab: ReactNode;
 }
 
-export function NodeInspector({ node, codeTab }: NodeInspectorProps) {
+export function NodeInspector({ node, edges, codeTab }: NodeInspectorProps) {
   const tab = useInspectorTab();
   const run = useNodeRun(node);
   const accesses = run === undefined ? 0 : run.reads.length + run.writes.length;
@@ -24,7 +25,11 @@ export function NodeInspector({ node, codeTab }: NodeInspectorProps) {
       onSelect={openTab}
       items={[
         { id: 'code', title: 'Code', content: codeTab },
-        { id: 'inputs', title: 'Inputs', content: <InputsTab node={node} run={run} /> },
+        {
+          id: 'inputs',
+          title: 'Inputs',
+          content: <InputsTab edges={edges} node={node} run={run} />,
+        },
         {
           id: 'reads',
           title: 'Reads',

@@ -19,6 +19,7 @@ import { useRun } from '../run/run-store.ts';
 import { explainAccess } from './inspector-tab-store.ts';
 import { KeyValue } from './KeyValue.tsx';
 import { NoRunYet } from './NoRunYet.tsx';
+import { KeyLink } from '../keys/KeyLink.tsx';
 import styles from './Inspector.module.css';
 
 interface ReadsTabProps {
@@ -78,7 +79,9 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
     <li className={styles['access']} data-testid="access" aria-current={isSelected || undefined}>
       <div className={styles['line']}>
         <Mark kind={isRead ? markOfRead(access) : markOfWrite(access, isUncommitted)} size={13} />
-        <code className={styles['key']}>{access.key}</code>
+        <code className={styles['key']}>
+          <KeyLink access={access} />
+        </code>
         <ClockGlyph version={access.version} before={versionBefore(run, access)} />
       </div>
       <AccessPreview access={access} isCompact={!isValueShown} />

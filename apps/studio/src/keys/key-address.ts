@@ -1,7 +1,19 @@
 /** The address of a key's page. */
-import type { Key } from '@stormglass/core';
+import type { InvocationId, Key } from '@stormglass/core';
 import { queryText } from '../api/query.ts';
 
-/** With `etag` the page opens at that version. */
-export const keyAddress = (key: Key, etag?: string): string =>
-  `/keys/${encodeURIComponent(key)}${queryText({ version: etag })}`;
+const PREFIX = '/keys/';
+
+/** With `etag` the page opens at that version, with the reads of `run` marked. */
+export const keyAddress = (key: Key, etag?: string, run?: InvocationId): string =>
+  `${PREFIX}${encodeURIComponent(key)}${queryText({ version: etag, run })}`;
+
+/** `path` as the browser has it: the router's is half decoded, and confuses `%2F` with `%252F`. */
+export function keyOfPath(path: string): Key {
+  const text = path.slice(PREFIX.length);
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

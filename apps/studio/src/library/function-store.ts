@@ -4,7 +4,13 @@
 import { functionBody } from '@stormglass/core';
 import type { FunctionDetail, FunctionName, FunctionSummary } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
-import { deleteFunction, getFunction, listFunctions, putFunction } from '../api/functions.ts';
+import {
+  deleteFunction,
+  getFunction,
+  listFunctions,
+  putFunction,
+  renameFunction,
+} from '../api/functions.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';
 
 export type Language = FunctionSummary['language'];
@@ -167,4 +173,20 @@ export async function removeFunction(name: FunctionName): Promise<Answer<undefin
     problems: without(problems, name),
   });
   return { ok: true, value: undefined };
+}
+
+/** Renames it on the server; code that is not saved goes along. */
+export async function moveFunction(
+  from: FunctionName,
+  to: FunctionName,
+): Promise<Answer<FunctionSummary>> {
+  const answer = await renameFunction(from, to);
+  if (!answer.ok) return answer;
+  const { drafts, problems } = functionStore.getState();
+  const draft = drafts.get(from);
+  keepDraft(from, undefined);
+  functionStore.setState({ drafts: without(drafts, from), problems: without(problems, from) });
+  if (draft !== undefined) editFunction(to, draft);
+  await loadFunctions();
+  return answer;
 }

@@ -1,10 +1,11 @@
 /** Why a run failed: the problem in words, the line of the user's source, and the way to the code. */
-import { useEffect } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';
 import { openTab } from '../inspector/inspector-tab-store.ts';
-import { loadSource, useFunctions } from '../library/function-store.ts';
 import type { RunFailure } from './run-failure.ts';
+import { getProgram } from '../api/invocations.ts';
+import { useAnswer } from '../api/use-answer.ts';
+import { useRun } from './run-store.ts';
 import styles from './ResultPanel.module.css';
 
 const CONTEXT_LINES = 2;
@@ -59,13 +60,11 @@ interface SourceLinesProps {
   readonly line: number;
 }
 
-/** The source as it is on the server now; it may have been changed since the run. */
+/** The source that ran, whatever has become of it. */
 function SourceLines({ name, line }: SourceLinesProps) {
-  const detail = useFunctions((state) => state.details.get(name));
-  const isMissing = detail === undefined;
-  useEffect(() => {
-    if (isMissing) void loadSource(name);
-  }, [name, isMissing]);
+  const invocation = useRun((run) => run.invocation) ?? '';
+  const program = useAnswer(['program', invocation], () => getProgram(invocation)).value;
+  const detail = program?.functions.find((ran) => ran.name === name);
   const lines = detail?.source.split('\n') ?? [];
   if (line > lines.length) return null;
   const first = Math.max(0, line - 1 - CONTEXT_LINES);

@@ -1,16 +1,15 @@
 /** The runs of this DAG, newest first; choosing one shows it. */
-import type { DagName, InvocationId, InvocationStatus } from '@stormglass/core';
+import type { DagName, InvocationStatus } from '@stormglass/core';
 import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
-import { listInvocations } from '../api/invocations.ts';
+import { listInvocations, type InvocationPage } from '../api/invocations.ts';
 import type { ApiProblem } from '../api/request.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { paced } from '../live/pace.ts';
 import { liveStore } from '../live/stream.ts';
 import { useLive } from '../live/use-live.ts';
-import { useNowMs } from '../live/use-now-ms.ts';
 import { earlierInvocationsOf, type EarlierInvocation } from './earlier-invocations.ts';
-import { ageText, durationText } from './format-amount.ts';
+import { durationText } from './format-amount.ts';
 import { levelWords } from './levels.ts';
 import { Mark } from './marks/Mark.tsx';
 import { StateMark } from './marks/StateMark.tsx';
@@ -19,13 +18,15 @@ import { ProblemNote } from './ProblemNote.tsx';
 import { runAddress } from './run-address.ts';
 import { useRun } from './run-store.ts';
 import { statusWords } from './status-words.ts';
+import { inputText, outputText } from '../runs/run-texts.ts';
+import { timeText } from '../runs/time-text.ts';
+import { shortId } from './short-id.ts';
 import styles from './InvocationsPanel.module.css';
 
 interface InvocationsPanelProps {
   readonly dag: DagName;
 }
 
-const AGE_INTERVAL_MS = 5_000;
 const LIST_INTERVAL_MS = 1_000;
 
 export function InvocationsPanel({ dag }: InvocationsPanelProps) {
@@ -34,7 +35,6 @@ export function InvocationsPanel({ dag }: InvocationsPanelProps) {
   const view = useLive((state) => state.view);
   const clockOffsetUs = useLive((state) => state.clockOffsetUs);
   const shown = useRun((run) => run.invocation);
-  const nowMs = useNowMs(true, AGE_INTERVAL_MS);
   const clusterStartMs =
     clockOffsetUs === undefined ? undefined : performance.timeOrigin + clockOffsetUs / 1_000;
   const invocations = useMemo(
@@ -54,12 +54,7 @@ export function InvocationsPanel({ dag }: InvocationsPanelProps) {
       <ol className={styles['list']}>
         {invocations.map((entry) => (
           <li key={entry.invocation}>
-            <InvocationLink
-              dag={dag}
-              entry={entry}
-              nowMs={nowMs}
-              isShown={entry.invocation === shown}
-            />
+            <InvocationLink dag={dag} entry={entry} isShown={entry.invocation === shown} />
           </li>
         ))}
       </ol>
@@ -76,10 +71,22 @@ interface Listed {
   readonly invocations: readonly InvocationStatus[];
   /** Where the next page begins, when there are older runs. */
   readonly cursor?: string | undefined;
+  readonly hasOlderPages?: boolean;
   readonly problem: ApiProblem | undefined;
 }
 
 const NOTHING_LISTED: Listed = { invocations: [], cursor: undefined, problem: undefined };
+
+/** Older pages stay where the newest one joins up with them. */
+function withNewest(before: Listed, page: InvocationPage): Listed {
+  const last = page.invocations.at(-1)?.invocation;
+  const index = before.invocations.findIndex(({ invocation }) => invocation === last);
+  const older = before.invocations.slice(index + 1);
+  const isKept = before.hasOlderPages === true && index !== -1;
+  return isKept
+    ? { ...before, invocations: [...page.invocations, ...older], problem: undefined }
+    : { ...page, problem: undefined };
+}
 
 /** The server's list, asked for again, at most once a second, when the stream tells of a newer run. */
 function useListed(dag: DagName) {
@@ -89,10 +96,11 @@ function useListed(dag: DagName) {
     const ask = async () => {
       const answer = await listInvocations({ dag });
       if (!isMounted) return;
+      // Its result comes with a later answer.
+      if (answer.ok && answer.value.invocations.some(({ status }) => status === 'running'))
+        askSoon();
       setListed((before) =>
-        answer.ok
-          ? { ...answer.value, problem: undefined }
-          : { ...before, problem: answer.problem },
+        answer.ok ? withNewest(before, answer.value) : { ...before, problem: answer.problem },
       );
     };
     const askSoon = paced(LIST_INTERVAL_MS, () => void ask());
@@ -113,6 +121,7 @@ function useListed(dag: DagName) {
         ? {
             invocations: [...before.invocations, ...answer.value.invocations],
             cursor: answer.value.cursor,
+            hasOlderPages: true,
             problem: undefined,
           }
         : { ...before, problem: answer.problem },
@@ -124,12 +133,11 @@ function useListed(dag: DagName) {
 interface InvocationLinkProps {
   readonly dag: DagName;
   readonly entry: EarlierInvocation;
-  readonly nowMs: number;
   readonly isShown: boolean;
 }
 
-function InvocationLink({ dag, entry, nowMs, isShown }: InvocationLinkProps) {
-  const { invocation, status, durationUs, startedAtMs, attempts, reads } = entry;
+function InvocationLink({ dag, entry, isShown }: InvocationLinkProps) {
+  const { invocation, status, durationUs, startedAtMs, attempts, reads, record } = entry;
   return (
     <Link
       href={runAddress(dag, invocation)}
@@ -145,7 +153,7 @@ function InvocationLink({ dag, entry, nowMs, isShown }: InvocationLinkProps) {
           {durationUs !== undefined && <span>{durationText(durationUs)}</span>}
           {attempts > 1 && <span>↻ {attempts}</span>}
           <span className={styles['age']}>
-            {startedAtMs === undefined ? '' : ageText(Math.max(0, nowMs - startedAtMs))}
+            {startedAtMs === undefined ? '' : timeText(startedAtMs)}
           </span>
         </span>
         <span className={styles['second']}>
@@ -159,6 +167,9 @@ function InvocationLink({ dag, entry, nowMs, isShown }: InvocationLinkProps) {
           )}
           <code className={styles['id']}>{shortId(invocation)}</code>
         </span>
+        <code className={styles['values']}>
+          <span>{record && inputText(record)}</span> → <span>{record && outputText(record)}</span>
+        </code>
       </span>
     </Link>
   );
@@ -180,7 +191,3 @@ function Count({ kind, count, word }: CountProps) {
     </span>
   );
 }
-
-/** The end of an id tells ids of one moment apart better than the beginning. */
-export const shortId = (invocation: InvocationId): string =>
-  invocation.length <= 10 ? invocation : `…${invocation.slice(-8)}`;

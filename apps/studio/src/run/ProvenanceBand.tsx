@@ -9,12 +9,12 @@ import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import type { ApiProblem } from '../api/request.ts';
 import { Button, IconButton } from '../design/primitives/Button.tsx';
-import { useOpenDocument } from '../document/document-store.ts';
+import { BehindLink } from '../past/BehindLink.tsx';
 import { isCurrent } from '../live/connection.ts';
 import { connectionStore } from '../live/stream.ts';
 import { CancelButton } from './CancelButton.tsx';
 import { countText, durationText } from './format-amount.ts';
-import { shortId } from './InvocationsPanel.tsx';
+import { shortId } from './short-id.ts';
 import { levelWords } from './levels.ts';
 import { Mark } from './marks/Mark.tsx';
 import { dagAddress } from './run-address.ts';
@@ -46,6 +46,7 @@ export function ProvenanceBand() {
           <RunWords run={run} />
         </span>
       )}
+      <BehindLink />
       <span className={styles['end']}>
         {run.invocation !== undefined && shownStatus(run) === 'running' && (
           <CancelButton key={run.invocation} invocation={run.invocation} />
@@ -129,7 +130,6 @@ function RunWords({ run }: { readonly run: RunState }) {
         )}
         <span>{countText(records.length, 'event')}</span>
       </span>
-      <RevisionWords dagVersion={summary?.dagVersion} />
       {problem !== undefined && (
         <span className={styles['warning']}>{problemWords(problem, records.length > 0)}</span>
       )}
@@ -148,14 +148,3 @@ const outcomeTitles = {
   upstream: 'fetched from another cache',
   write: 'written',
 } as const;
-
-/** A run is of the revision that ran; say so when the picture has moved on. */
-function RevisionWords({ dagVersion }: { readonly dagVersion: number | undefined }) {
-  const saved = useOpenDocument((open) => open.saved?.version);
-  if (dagVersion === undefined || saved === undefined || saved === dagVersion) return null;
-  return (
-    <span className={styles['warning']}>
-      ran version {dagVersion}, you see version {saved}
-    </span>
-  );
-}

@@ -6,9 +6,12 @@ import type { DagName } from '@stormglass/core';
 import { InvocationsPanel } from './InvocationsPanel.tsx';
 import { ResultPanel } from './ResultPanel.tsx';
 import { useRun } from './run-store.ts';
+import { Link } from 'wouter';
+import { runsAddress } from '../runs/runs-address.ts';
+import { RunFacts } from './RunFacts.tsx';
 import styles from './RunOverview.module.css';
 
-export function RunOverview({ dag }: { readonly dag: DagName }) {
+export function RunOverview({ dag }: { readonly dag: DagName | undefined }) {
   const isRunShown = useRun((run) => run.invocation !== undefined);
   return (
     <div className={styles['overview']}>
@@ -16,10 +19,13 @@ export function RunOverview({ dag }: { readonly dag: DagName }) {
         <>
           <h2 className={styles['heading']}>Result</h2>
           <ResultPanel />
+          <RunFacts />
         </>
       )}
-      <h2 className={styles['heading']}>Runs</h2>
-      <InvocationsPanel dag={dag} />
+      <h2 className={styles['heading']}>
+        Runs <Link href={runsAddress({ dag })}>Search all</Link>
+      </h2>
+      {dag === undefined ? <div /> : <InvocationsPanel dag={dag} />}
     </div>
   );
 }

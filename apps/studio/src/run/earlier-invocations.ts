@@ -12,6 +12,8 @@ export interface EarlierInvocation {
   readonly startedAtMs: number | undefined;
   readonly durationUs: number | undefined;
   readonly attempts: number;
+  /** Absent until the server's list has it. */
+  readonly record?: InvocationStatus;
   /** Absent when the stream does not know this run any more. */
   readonly reads:
     | { readonly hits: number; readonly misses: number; readonly upstream: number }
@@ -56,6 +58,7 @@ function fromList(status: InvocationStatus, known: InvocationView | undefined): 
   const listedUs = status.durationMs === undefined ? undefined : status.durationMs * 1_000;
   return {
     invocation: status.invocation,
+    record: status,
     status: known?.status ?? status.status,
     consistency: status.consistency,
     startedAtMs: Date.parse(status.startedAt),

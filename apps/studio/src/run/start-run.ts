@@ -12,6 +12,7 @@ import {
   type FieldErrors,
 } from './invocation-form.ts';
 import type { RunForm } from './run-form-store.ts';
+import { rememberOwnRun } from './own-run.ts';
 
 export interface RunRequest {
   readonly dag: DagDetail;
@@ -46,6 +47,7 @@ export async function startRun(request: RunRequest): Promise<RunStart> {
     ...(session === undefined ? {} : { session }),
   });
   if (answer.ok) {
+    rememberOwnRun(answer.value.invocation);
     return { is: 'started', invocation: answer.value.invocation, dag: prepared.value };
   }
   const errors = fieldErrorsOf(answer.problem, fields);

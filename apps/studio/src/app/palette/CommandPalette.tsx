@@ -1,5 +1,5 @@
 /**
- * Everything by typing its name: commands, nodes, functions, DAGs, levels.
+ * Everything by typing its name: commands, nodes, functions, DAGs, levels, runs, keys.
  */
 import { Search } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
@@ -9,6 +9,7 @@ import { Shortcut } from '../../design/primitives/Shortcut.tsx';
 import { matchEntries } from './palette-entries.ts';
 import type { PaletteEntry, ScreenEntries } from './palette-entries.ts';
 import { usePaletteEntries } from './use-palette-entries.ts';
+import { useFoundEntries } from './use-found-entries.ts';
 import styles from './CommandPalette.module.css';
 
 interface CommandPaletteProps {
@@ -40,7 +41,7 @@ function Options({
     <div id="palette-list" role="listbox" aria-label="Commands" className={styles['list']}>
       {options.map((entry, index) => (
         <div
-          key={`${entry.kind} ${entry.title}`}
+          key={entry.id ?? `${entry.kind} ${entry.title}`}
           ref={index === active ? activeOption : null}
           id={`palette-${index}`}
           role="option"
@@ -67,7 +68,8 @@ function Options({
 function PaletteBody({ entries, onClose }: CommandPaletteProps) {
   const [text, setText] = useState('');
   const [active, setActive] = useState(0);
-  const options = matchEntries(usePaletteEntries(entries), text);
+  const found = useFoundEntries(text.trim());
+  const options = [...matchEntries(usePaletteEntries(entries), text), ...(found ?? [])];
   const choose = (entry: PaletteEntry | undefined) => {
     if (entry === undefined) return;
     onClose();
@@ -95,7 +97,7 @@ function PaletteBody({ entries, onClose }: CommandPaletteProps) {
           aria-controls="palette-list"
           aria-activedescendant={options.length === 0 ? undefined : `palette-${active}`}
           aria-label="Find a command"
-          placeholder="Run, tidy, go to a node, add a function, open a DAG …"
+          placeholder="A command, a DAG, a key, or a run’s id, input or result"
           spellCheck={false}
           value={text}
           onChange={(event) => {
@@ -108,7 +110,7 @@ function PaletteBody({ entries, onClose }: CommandPaletteProps) {
       <Options options={options} active={active} onPoint={setActive} onChoose={choose} />
       {options.length === 0 && (
         <p role="status" className={styles['nothing']}>
-          Nothing is called “{text.trim()}”.
+          {found === undefined ? 'Searching runs and keys…' : `Nothing is called “${text.trim()}”.`}
         </p>
       )}
     </>

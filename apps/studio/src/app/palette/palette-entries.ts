@@ -2,9 +2,20 @@
  * What the palette finds: everything that can be done, opened or gone to by typing its name. Pure.
  */
 
-export type EntryKind = 'command' | 'node' | 'function' | 'DAG' | 'level' | 'theme';
+export type EntryKind =
+  | 'command'
+  | 'node'
+  | 'function'
+  | 'DAG'
+  | 'level'
+  | 'theme'
+  | 'place'
+  | 'run'
+  | 'key';
 
 export interface PaletteEntry {
+  /** Where titles may be alike. */
+  readonly id?: string;
   readonly kind: EntryKind;
   readonly title: string;
   /** The key that does the same. */
@@ -15,7 +26,15 @@ export interface PaletteEntry {
 /** What only one screen has to find; called when the palette opens. */
 export type ScreenEntries = () => readonly PaletteEntry[];
 
-const kindOrder: readonly EntryKind[] = ['command', 'node', 'function', 'DAG', 'level', 'theme'];
+const kindOrder: readonly EntryKind[] = [
+  'command',
+  'node',
+  'function',
+  'place',
+  'DAG',
+  'level',
+  'theme',
+];
 
 /** Lower is better; `undefined` where some word of the text is nowhere in the title or the kind. */
 function rankOf({ title, kind }: PaletteEntry, words: readonly string[]): number | undefined {

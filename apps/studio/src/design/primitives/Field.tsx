@@ -2,7 +2,7 @@
  * A text field with its label, its hint and, where it belongs, its error.
  */
 import type { ReactNode } from 'react';
-import { FieldError, Input, Label, Text, TextField } from 'react-aria-components';
+import { FieldError, Input, Label, Text, TextArea, TextField } from 'react-aria-components';
 import type { TextFieldProps } from 'react-aria-components';
 import styles from './Field.module.css';
 
@@ -14,6 +14,8 @@ interface FieldProps extends Omit<TextFieldProps, 'className' | 'style' | 'child
   readonly error?: string | undefined;
   readonly placeholder?: string | undefined;
   readonly isMono?: boolean | undefined;
+  /** Makes it a field of several lines. */
+  readonly rows?: number;
   readonly icon?: ReactNode;
   readonly 'data-testid'?: string | undefined;
 }
@@ -26,15 +28,18 @@ export function Field({
   placeholder,
   isMono = false,
   icon,
+  rows,
   'data-testid': testId,
   ...rest
 }: FieldProps) {
+  const Control = rows === undefined ? Input : TextArea;
   return (
     <TextField {...rest} isInvalid={error !== undefined} className={styles['field'] ?? ''}>
       <Label className={isLabelHidden ? 'visually-hidden' : (styles['label'] ?? '')}>{label}</Label>
       <span className={styles['box']} data-with-icon={icon !== undefined}>
         {icon}
-        <Input
+        <Control
+          {...(rows === undefined ? {} : { rows })}
           className={styles['input'] ?? ''}
           data-mono={isMono}
           data-testid={testId}

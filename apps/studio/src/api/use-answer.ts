@@ -1,0 +1,90 @@
+/**
+ * Answers of the server as the state of a component, whole or page by page.
+ */
+import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import type { Answer, ApiProblem } from './request.ts';
+
+/** Everything that the answer depends on. */
+export type Question = readonly unknown[];
+
+export const POLL_INTERVAL_MS = 2_000;
+
+// Nothing outlives its screen, and a server on this computer answers without a network.
+const client = new QueryClient({
+  defaultOptions: { queries: { gcTime: 0, retry: false, networkMode: 'always' } },
+});
+
+class Refusal extends Error {
+  readonly problem: ApiProblem;
+
+  constructor(problem: ApiProblem) {
+    super(problem.detail);
+    this.problem = problem;
+  }
+}
+
+function valueOf<T>(answer: Answer<T>): T {
+  if (!answer.ok) throw new Refusal(answer.problem);
+  return answer.value;
+}
+
+function problemOf(error: Error | null): ApiProblem | undefined {
+  if (error !== null && !(error instanceof Refusal)) throw error;
+  return error?.problem;
+}
+
+/** After a change, or to retry: everything on the screen is asked for again. */
+export const askAgain = (): Promise<void> => client.invalidateQueries();
+
+/** The last good value stays while there is a problem. */
+export function useAnswer<T>(
+  question: Question,
+  ask: () => Promise<Answer<T>>,
+  intervalMs?: number,
+) {
+  const { data, error } = useQuery(
+    {
+      queryKey: question,
+      queryFn: async () => valueOf(await ask()),
+      refetchInterval: intervalMs ?? false,
+    },
+    client,
+  );
+  return { value: data, problem: problemOf(error) };
+}
+
+export interface Paged {
+  readonly cursor?: string | undefined;
+}
+
+export interface Paging {
+  readonly problem: ApiProblem | undefined;
+  readonly hasMore: boolean;
+  readonly isLoading: boolean;
+  readonly loadMore: () => void;
+}
+
+/** The pages of the previous question stay until the first one of this question is there. */
+export function usePages<Page extends Paged>(
+  question: Question,
+  ask: (cursor?: string) => Promise<Answer<Page>>,
+) {
+  const query = useInfiniteQuery(
+    {
+      queryKey: question,
+      queryFn: async ({ pageParam }) =>
+        valueOf(await ask(pageParam === '' ? undefined : pageParam)),
+      initialPageParam: '',
+      getNextPageParam: (last: Page) => last.cursor,
+      placeholderData: keepPreviousData,
+    },
+    client,
+  );
+  const paging: Paging = {
+    problem: problemOf(query.error),
+    hasMore: query.hasNextPage,
+    isLoading: query.isFetching,
+    loadMore: () => void query.fetchNextPage({ cancelRefetch: false }),
+  };
+  return { pages: query.data?.pages ?? [], paging };
+}

@@ -1,0 +1,59 @@
+/**
+ * A dialog with one action that may be refused: it stays open then, and says why.
+ */
+import { useId, useState, type ReactNode } from 'react';
+import { Button } from './Button.tsx';
+import { Dialog } from './Dialog.tsx';
+import { Notice } from './Notice.tsx';
+import styles from './Dialog.module.css';
+
+interface ActionDialogProps {
+  readonly title: string;
+  readonly action: string;
+  readonly variant?: 'primary' | 'danger';
+  /** Answers with what is wrong, or `undefined` when it is done. */
+  readonly perform: () => Promise<string | undefined>;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+export function ActionDialog(props: ActionDialogProps) {
+  const { title, action, variant = 'primary', perform, onClose, children } = props;
+  const form = useId();
+  const [problem, setProblem] = useState<string>();
+  const [isPending, setPending] = useState(false);
+  async function submit() {
+    setPending(true);
+    const refusal = await perform();
+    setPending(false);
+    setProblem(refusal);
+    if (refusal === undefined) onClose();
+  }
+  return (
+    <Dialog
+      title={title}
+      isOpen
+      onClose={onClose}
+      actions={
+        <>
+          <Button onPress={onClose}>Cancel</Button>
+          <Button type="submit" form={form} variant={variant} isPending={isPending}>
+            {action}
+          </Button>
+        </>
+      }
+    >
+      <form
+        id={form}
+        className={styles['form']}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!isPending) void submit();
+        }}
+      >
+        {children}
+        {problem !== undefined && <Notice tone="danger">{problem}</Notice>}
+      </form>
+    </Dialog>
+  );
+}

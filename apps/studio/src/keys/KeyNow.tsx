@@ -1,0 +1,88 @@
+/** The present of a key: its value in the store, and which version each place holds. */
+import type { KeyDetail, KeyHistory } from '@stormglass/core';
+import { Link } from 'wouter';
+import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
+import { compareVersions, orderingWords } from '../clock-glyph/clock-entries.ts';
+import { CopyButton } from '../run/CopyButton.tsx';
+import { keyAddress } from './key-address.ts';
+import page from '../page/Page.module.css';
+import styles from './Keys.module.css';
+
+const SHOWN_LENGTH_MAX = 20_000;
+
+function Value({ value, caption }: { readonly value: unknown; readonly caption: string }) {
+  const text = JSON.stringify(value, undefined, 2) ?? 'nothing';
+  return (
+    <figure>
+      <figcaption className={styles['caption']}>
+        {caption}
+        <CopyButton text={text} label="Copy the value" />
+      </figcaption>
+      <pre className={styles['value']} tabIndex={0}>
+        {text.slice(0, SHOWN_LENGTH_MAX)}
+        {text.length > SHOWN_LENGTH_MAX && '\n… Copy it to get the rest.'}
+      </pre>
+    </figure>
+  );
+}
+
+export function ValueNow({ detail }: { readonly detail: KeyDetail | undefined }) {
+  const siblings = detail?.siblings ?? [];
+  return (
+    <section className={styles['box']} aria-label="Value now">
+      <h3 className={page['heading']}>
+        {siblings.length > 1 ? `${siblings.length} concurrent values now` : 'Value now'}
+      </h3>
+      {detail === undefined ? (
+        <p className={page['quiet']}>The key is absent from the store.</p>
+      ) : siblings.length > 1 ? (
+        siblings.map(({ value, writer, timestamp }) => (
+          <Value key={`${writer} ${timestamp}`} value={value} caption={`by ${writer}`} />
+        ))
+      ) : (
+        <Value
+          value={detail.value}
+          caption={
+            detail.kind === 'register' ? 'register' : `${detail.kind}, changed only by merging`
+          }
+        />
+      )}
+    </section>
+  );
+}
+
+const isStorage = (place: string): boolean => place.startsWith('s');
+
+export function Holders({ history }: { readonly history: KeyHistory }) {
+  const { key, held, silent = [] } = history;
+  const stored = held.find(({ place }) => isStorage(place));
+  return (
+    <section className={styles['box']} aria-label="Who holds what now">
+      <h3 className={page['heading']}>Who holds what now</h3>
+      {held.map(({ place, etag, version }) => (
+        <p key={place} className={page['line']}>
+          <span className={styles['place']}>
+            {isStorage(place) ? 'store' : 'cache'} {place}
+          </span>
+          <span className={page['grow']}>
+            <ClockGlyph version={version} />
+          </span>
+          <Link href={keyAddress(key, etag)} replace>
+            {stored === undefined
+              ? 'show'
+              : etag === stored.etag
+                ? 'newest'
+                : orderingWords[compareVersions(version, stored.version)].words}
+          </Link>
+        </p>
+      ))}
+      {silent.length > 0 ? (
+        <p className={page['quiet']}>Too busy to answer: {silent.join(', ')}.</p>
+      ) : (
+        held.every(({ place }) => isStorage(place)) && (
+          <p className={page['quiet']}>No cache holds it.</p>
+        )
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,117 @@
+/** The page of one key: its versions over time beside its present. */
+import type { Key, KeyVersion } from '@stormglass/core';
+import { Link } from 'wouter';
+import { usePathname } from 'wouter/use-browser-location';
+import { findKey, getKeyHistory } from '../api/keys.ts';
+import { POLL_INTERVAL_MS, useAnswer } from '../api/use-answer.ts';
+import { serverPlaces } from '../app/server-places.ts';
+import { Notice } from '../design/primitives/Notice.tsx';
+import { ListEnd } from '../page/ListEnd.tsx';
+import { NewerButton } from '../page/NewerButton.tsx';
+import { Page } from '../page/Page.tsx';
+import { RetryNotice } from '../page/RetryNotice.tsx';
+import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
+import { useSteadyList } from '../page/use-steady-list.ts';
+import { countText } from '../run/format-amount.ts';
+import { runsAddress } from '../runs/runs-address.ts';
+import { KeyActions } from './KeyActions.tsx';
+import { Holders, ValueNow } from './KeyNow.tsx';
+import { VersionCard } from './VersionCard.tsx';
+import { keyOfPath } from './key-address.ts';
+import page from '../page/Page.module.css';
+import styles from './Keys.module.css';
+
+/** How far back the page looks by itself; further on request. */
+const SEARCHED_VERSIONS_MAX = 1_000;
+
+const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stale);
+
+function KeyPage({ name }: { readonly name: Key }) {
+  const { version: chosen, stale } = useAddressQuery();
+  const { value: now, problem } = useAnswer(['key', name], () => findKey(name), POLL_INTERVAL_MS);
+  const { rows, newest, newer, paging } = useSteadyList(
+    ['key history', name],
+    (cursor) => getKeyHistory(name, cursor),
+    ({ versions }) => versions,
+    ({ etag }) => etag,
+  );
+  const isStaleOnly = stale === '1';
+  const shown = isStaleOnly ? rows.filter((entry) => staleReadsOf(entry).length > 0) : rows;
+  const lacksChosen = chosen !== undefined && !rows.some(({ etag }) => etag === chosen);
+  const isSearching =
+    (lacksChosen || shown.length === 0) && paging.hasMore && rows.length < SEARCHED_VERSIONS_MAX;
+  const replacedAt = new Map(
+    rows.flatMap(({ replaces, at }) => replaces.map((etag) => [etag, at])),
+  );
+  return (
+    <Page title={name} places={serverPlaces('Keys')}>
+      <div className={page['line']}>
+        <h2 className={page['title']}>
+          <code>{name}</code>
+        </h2>
+        <Link href={runsAddress({ read: name })}>Runs that read it</Link>
+        <Link href={runsAddress({ wrote: name })}>Runs that wrote it</Link>
+        {now !== undefined && <KeyActions name={name} detail={now.detail} />}
+      </div>
+      <div className={styles['columns']}>
+        <div className={styles['now']}>
+          <RetryNotice problem={problem} />
+          {now !== undefined && <ValueNow detail={now.detail} />}
+          {newest !== undefined && <Holders history={newest} />}
+        </div>
+        <section className={page['stack']} aria-label="Versions">
+          <div className={page['line']}>
+            <h3 className={page['heading']}>
+              {paging.hasMore && 'The newest '}
+              {countText(rows.length, 'version')}
+            </h3>
+            <NewerButton {...newer} noun="version" />
+            <span className={page['grow']} />
+            <label className={styles['toggle']}>
+              <input
+                type="checkbox"
+                checked={isStaleOnly}
+                onChange={() => changeQuery({ stale: isStaleOnly ? undefined : 1 })}
+              />
+              Only stale reads ({rows.flatMap(staleReadsOf).length})
+            </label>
+          </div>
+          {lacksChosen && !isSearching && !paging.isLoading && (
+            <Notice tone="info">
+              The version you came for is not among these: it is older, newer, or never reached the
+              store in that form.{' '}
+              <Link href={runsAddress({ read: `${name}@${chosen}` })}>Runs that got it</Link>
+            </Notice>
+          )}
+          <ol className={page['stack']}>
+            {shown.map((entry) => (
+              <VersionCard
+                key={entry.etag}
+                name={name}
+                entry={entry}
+                replacedAt={replacedAt.get(entry.etag)}
+                isChosen={entry.etag === chosen}
+                isStaleOnly={isStaleOnly}
+              />
+            ))}
+          </ol>
+          <ListEnd
+            paging={paging}
+            more="Older versions"
+            isEmpty={shown.length === 0}
+            isSearching={isSearching}
+          >
+            {rows.length > 0
+              ? 'None of the listed reads was stale.'
+              : 'The history has no write or read of this key.'}
+          </ListEnd>
+        </section>
+      </div>
+    </Page>
+  );
+}
+
+export function KeyScreen() {
+  const name = keyOfPath(usePathname());
+  return <KeyPage key={name} name={name} />;
+}

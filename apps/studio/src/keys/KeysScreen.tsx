@@ -1,0 +1,107 @@
+/** The keys of the store: browse, search, add one. */
+import { Plus } from 'lucide-react';
+import { useState } from 'react';
+import { Link } from 'wouter';
+import { listKeys, type KeyPage } from '../api/keys.ts';
+import { usePages } from '../api/use-answer.ts';
+import { serverPlaces } from '../app/server-places.ts';
+import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
+import { Button } from '../design/primitives/Button.tsx';
+import { FilterField } from '../page/FilterField.tsx';
+import { LinkedRow } from '../page/LinkedRow.tsx';
+import { ListEnd } from '../page/ListEnd.tsx';
+import { Page } from '../page/Page.tsx';
+import { useAddressQuery } from '../page/use-address-query.ts';
+import { bytesText, countText } from '../run/format-amount.ts';
+import { WriteKey } from './WriteKey.tsx';
+import { keyAddress } from './key-address.ts';
+import page from '../page/Page.module.css';
+import styles from './Keys.module.css';
+
+const PAGE_LENGTH = 100;
+
+function KeyTable({ keys }: Pick<KeyPage, 'keys'>) {
+  return (
+    <div className={page['card']}>
+      <table className={page['table']} aria-label="Keys">
+        <thead>
+          <tr>
+            <th style={{ width: '28%' }}>Key</th>
+            <th>Value</th>
+            <th style={{ width: '9%' }}>Kind</th>
+            <th style={{ width: '18%' }}>Version</th>
+            <th style={{ width: '10%' }} data-number>
+              Size
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {keys.map(({ key, preview, siblings = 1, kind, version, bytes }) => (
+            <LinkedRow key={key} href={keyAddress(key)}>
+              <td title={key}>
+                <Link href={keyAddress(key)}>
+                  <code>{key}</code>
+                </Link>
+              </td>
+              <td title={preview}>
+                {siblings > 1 && (
+                  <span className={page['badge']} data-tone="warning">
+                    {siblings} values
+                  </span>
+                )}{' '}
+                <code>{preview}</code>
+              </td>
+              <td className={page['quiet']}>{kind}</td>
+              <td>
+                <ClockGlyph version={version} />
+              </td>
+              <td data-number>{bytesText(bytes)}</td>
+            </LinkedRow>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+export function KeysScreen() {
+  const { contains, prefix } = useAddressQuery();
+  const [isAdding, setAdding] = useState(false);
+  const { pages, paging } = usePages(['keys', contains, prefix], (cursor) =>
+    listKeys({ contains, prefix, cursor, limit: PAGE_LENGTH }),
+  );
+  const keys = pages.flatMap((one) => one.keys);
+  const sought = contains ?? prefix;
+  return (
+    <Page title="Keys" places={serverPlaces('Keys')}>
+      <div role="search" aria-label="Keys" className={styles['search']}>
+        <FilterField label="Key contains" value={contains} parse={(text) => ({ contains: text })} />
+        <FilterField label="Key begins with" value={prefix} parse={(text) => ({ prefix: text })} />
+        <Button variant="primary" data-testid="new-key" onPress={() => setAdding(true)}>
+          <Plus size={16} aria-hidden />
+          New key
+        </Button>
+      </div>
+      <div className={page['line']}>
+        <p role="status" className={page['heading']}>
+          {pages.length > 0 &&
+            `${paging.hasMore ? 'The first ' : ''}${countText(keys.length, 'key')}`}
+        </p>
+      </div>
+      {keys.length > 0 && <KeyTable keys={keys} />}
+      <ListEnd paging={paging} more="More keys" isEmpty={keys.length === 0}>
+        {sought === undefined ? (
+          <>
+            The store is empty. Add a key here, or call <code>cloud.put</code> in a function.
+          </>
+        ) : (
+          <>
+            No stored key matches. If it was deleted, see{' '}
+            <Link href={keyAddress(sought)}>the past of {sought}</Link>.
+          </>
+        )}
+      </ListEnd>
+      {isAdding && <WriteKey onClose={() => setAdding(false)} />}
+    </Page>
+  );
+}

@@ -1,0 +1,23 @@
+/** Who read or wrote, leading to that event in Step. */
+import type { Key, KeyRead } from '@stormglass/core';
+import { Link } from 'wouter';
+import { shortId } from '../run/short-id.ts';
+import { listedRunAddress, type ListedRun } from '../runs/runs-address.ts';
+
+interface MomentLinkProps {
+  readonly name: Key;
+  readonly moment: ListedRun & Pick<KeyRead, 'node' | 'seq'>;
+}
+
+export function MomentLink({ name, moment }: MomentLinkProps) {
+  const { dag, node, seq = 0, invocation } = moment;
+  if (dag === undefined && moment.function === undefined)
+    return <>run {shortId(invocation)}, which is not kept</>;
+  const who =
+    dag === undefined ? `${moment.function}()` : node === undefined ? dag : `${node} in ${dag}`;
+  return (
+    <Link href={listedRunAddress(moment, { t: seq, key: name })} title="Open this moment in Step">
+      {who}, run {shortId(invocation)}
+    </Link>
+  );
+}

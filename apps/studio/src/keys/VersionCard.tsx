@@ -1,0 +1,132 @@
+/** One version of a key: who wrote it, its values, and who was served it. */
+import { VALUE_PREVIEW_LENGTH_MAX, type Key, type KeyVersion } from '@stormglass/core';
+import { useEffect, useRef, useState } from 'react';
+import { Link } from 'wouter';
+import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
+import { countText } from '../run/format-amount.ts';
+import { Mark } from '../run/marks/Mark.tsx';
+import { runsAddress } from '../runs/runs-address.ts';
+import { timeText } from '../runs/time-text.ts';
+import { MomentLink } from './MomentLink.tsx';
+import { ReadTable } from './ReadTable.tsx';
+import page from '../page/Page.module.css';
+import styles from './Keys.module.css';
+
+interface VersionProps {
+  readonly name: Key;
+  readonly entry: KeyVersion;
+}
+
+function Writer({ name, entry }: VersionProps) {
+  const { invocation, unrecorded, siblings } = entry;
+  if (unrecorded === true)
+    return siblings === 0 ? 'found absent' : 'first seen; its write is not in the history';
+  const verb = siblings === 0 ? 'deleted' : 'written';
+  if (invocation === undefined) return `${verb} over HTTP`;
+  return (
+    <>
+      {verb} by <MomentLink name={name} moment={{ ...entry, invocation }} />
+    </>
+  );
+}
+
+function Preview({ text }: { readonly text: string | undefined }) {
+  if (text === undefined) return <p className={page['quiet']}>Its value was not recorded.</p>;
+  return (
+    <pre className={styles['value']}>
+      {text}
+      {text.length >= VALUE_PREVIEW_LENGTH_MAX && '…'}
+    </pre>
+  );
+}
+
+function Values({ entry: { siblings, values, preview } }: Pick<VersionProps, 'entry'>) {
+  if (siblings === 0) return null;
+  if (values === undefined) return <Preview text={preview} />;
+  return (
+    <div className={styles['siblings']}>
+      {values.map((sibling, index) => (
+        <figure key={`${sibling.writer} ${sibling.timestamp}`}>
+          <figcaption className={styles['caption']}>
+            <ClockGlyph version={sibling.version} />
+            {index === 0 && 'what get returns'}
+          </figcaption>
+          <Preview text={sibling.preview} />
+        </figure>
+      ))}
+    </div>
+  );
+}
+
+interface VersionCardProps extends VersionProps {
+  /** When the next version was stored (ISO 8601). */
+  readonly replacedAt: string | undefined;
+  readonly isChosen: boolean;
+  readonly isStaleOnly: boolean;
+}
+
+export function VersionCard({ name, entry, replacedAt, isChosen, isStaleOnly }: VersionCardProps) {
+  const { reads, siblings, readsOmitted = false } = entry;
+  const card = useRef<HTMLLIElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  const stale = reads.filter((read) => read.stale);
+  useEffect(() => {
+    if (!isChosen) return;
+    card.current?.focus({ preventScroll: true });
+    card.current?.scrollIntoView({ block: 'nearest' });
+  }, [isChosen]);
+  const opensItself = isChosen || isStaleOnly;
+  return (
+    <li
+      ref={card}
+      tabIndex={-1}
+      className={styles['box']}
+      aria-current={isChosen}
+      data-testid="key-version"
+    >
+      <div className={page['line']}>
+        <strong className={page['marked']}>
+          <Mark kind={siblings > 1 ? 'siblings' : siblings === 0 ? 'left' : 'write'} />
+          {timeText(entry.at, { withMs: true })}
+        </strong>
+        <span className={styles['writer']}>
+          <Writer name={name} entry={entry} />
+        </span>
+        {siblings > 1 && <span className={page['badge']}>{siblings} concurrent values</span>}
+        <ClockGlyph version={entry.version} />
+      </div>
+      <Values entry={entry} />
+      {reads.length === 0 && !readsOmitted ? (
+        <p className={page['quiet']}>No recorded read.</p>
+      ) : (
+        <details
+          open={opensItself}
+          className={styles['reads']}
+          onToggle={(event) => setOpen(event.currentTarget.open)}
+        >
+          <summary>
+            {readsOmitted && 'At least '}
+            {countText(reads.length, 'read')}{' '}
+            {stale.length > 0 && (
+              <span className={page['badge']} data-tone="warning">
+                {stale.length} stale
+              </span>
+            )}
+          </summary>
+          {stale.length > 0 && (
+            <p className={page['quiet']}>
+              Stale: served when the store had a newer version
+              {replacedAt !== undefined && `, stored at ${timeText(replacedAt, { withMs: true })}`}.
+            </p>
+          )}
+          {(isOpen || opensItself) && <ReadTable name={name} reads={isStaleOnly ? stale : reads} />}
+          <p className={page['line']}>
+            <Link href={runsAddress({ read: `${name}@${entry.etag}` })}>
+              All runs that got this version
+            </Link>
+          </p>
+        </details>
+      )}
+    </li>
+  );
+}

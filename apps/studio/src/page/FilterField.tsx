@@ -1,0 +1,51 @@
+/** A text field whose meaning is held in the address; it applies when the typing pauses. */
+import { useEffect, useEffectEvent, useState } from 'react';
+import type { Query } from '../api/query.ts';
+import { Field } from '../design/primitives/Field.tsx';
+import { changeQuery } from './use-address-query.ts';
+
+export const TYPING_PAUSE_MS = 200;
+
+interface FilterFieldProps {
+  readonly label: string;
+  readonly placeholder?: string;
+  /** What the address says, as text. */
+  readonly value: string | undefined;
+  /** The fields of the address that a text stands for, or what is wrong with it. */
+  readonly parse: (text: string) => Query | string;
+}
+
+export function FilterField({ value = '', parse, ...field }: FilterFieldProps) {
+  const [typed, setTyped] = useState<string>();
+  const [error, setError] = useState<string>();
+  const apply = (isDone: boolean) => {
+    if (typed === undefined) return;
+    const parsed = parse(typed);
+    if (typeof parsed !== 'string') changeQuery(parsed);
+    if (!isDone) return;
+    if (typeof parsed === 'string') setError(parsed);
+    else setTyped(undefined);
+  };
+  const onPause = useEffectEvent(() => apply(false));
+  useEffect(() => {
+    if (typed === undefined) return undefined;
+    const timer = setTimeout(onPause, TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  return (
+    <Field
+      {...field}
+      value={typed ?? value}
+      error={error}
+      onChange={(text) => {
+        setTyped(text);
+        setError(undefined);
+      }}
+      onBlur={() => apply(true)}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter') apply(true);
+        else event.continuePropagation();
+      }}
+    />
+  );
+}

@@ -1,0 +1,18 @@
+/** The query of the address as state. */
+// The router's own `useSearch` decodes once too often for text with a percent sign.
+import { navigate, useSearch } from 'wouter/use-browser-location';
+import { queryText, type Query } from '../api/query.ts';
+
+export type AddressQuery = Readonly<Partial<Record<string, string>>>;
+
+const parseQuery = (search: string): AddressQuery =>
+  Object.fromEntries(new URLSearchParams(search));
+
+export const useAddressQuery = (): AddressQuery => parseQuery(useSearch());
+
+/** Fields that are not named stay; Back leaves the place instead of undoing each keystroke. */
+export function changeQuery(change: Query): void {
+  navigate(location.pathname + queryText({ ...parseQuery(location.search), ...change }), {
+    replace: true,
+  });
+}

@@ -1,0 +1,23 @@
+/** Says that something was saved since the run under the editor, and leads to what changed. */
+import { Link } from 'wouter';
+import { useOpenDocument } from '../document/document-store.ts';
+import { useFunctions } from '../library/function-store.ts';
+import { useRun } from '../run/run-store.ts';
+import { listedRunAddress } from '../runs/runs-address.ts';
+import { behindText } from './past-run.ts';
+
+const laterVersions = (ran = Infinity, saved = 0): number => Math.max(0, saved - ran);
+
+export function BehindLink() {
+  const record = useRun((run) => run.outcome);
+  const saved = useOpenDocument((open) => open.saved?.version);
+  const functions = useFunctions((state) => state.functions);
+  if (record === undefined) return null;
+  const count = Object.entries(record.functionVersions ?? {}).reduce(
+    (sum, [name, version]) => sum + laterVersions(version, functions?.get(name)?.version),
+    laterVersions(record.dagVersion, saved),
+  );
+  return count === 0 ? null : (
+    <Link href={listedRunAddress(record, { changes: 1 })}>{behindText(count)}</Link>
+  );
+}

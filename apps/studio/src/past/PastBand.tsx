@@ -1,0 +1,62 @@
+/** Says which run and version this is, what has become of it, and leads to today's. */
+import { History } from 'lucide-react';
+import { Link } from 'wouter';
+import { Button } from '../design/primitives/Button.tsx';
+import { Dialog } from '../design/primitives/Dialog.tsx';
+import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
+import { CancelButton } from '../run/CancelButton.tsx';
+import { dagAddress } from '../run/run-address.ts';
+import { shownStatus, useRun } from '../run/run-store.ts';
+import { PinButton } from '../runs/PinButton.tsx';
+import { timeText } from '../runs/time-text.ts';
+import { versionsAddress } from '../versions/versions-address.ts';
+import { RunChanges } from './RunChanges.tsx';
+import { behindText, versionsBehind, type PastRun } from './past-run.ts';
+import styles from './Past.module.css';
+
+const closeChanges = () => changeQuery({ changes: undefined });
+
+export function PastBand({ run }: { readonly run: PastRun }) {
+  const { invocation, dag, startedAt, ranAs, deleted = false } = run.record;
+  const { changes } = useAddressQuery();
+  const isRunning = useRun(shownStatus) === 'running';
+  const behind = versionsBehind(run);
+  const isBesideDraft = dag !== undefined && behind === 0 && !deleted;
+  return (
+    <section className={styles['band']} aria-label="This run" data-region>
+      <History size={16} aria-hidden />
+      <p>
+        <strong>As it ran at {timeText(startedAt)}</strong>
+        {` · version ${(run.program.dag ?? run.program.functions[0])?.version}`}
+        {ranAs !== undefined && ` · then called ${ranAs}`}
+        {deleted && ' · deleted since'}
+        {isBesideDraft && ' · without your unsaved changes'}
+        {' · read-only'}
+      </p>
+      {behind > 0 && (
+        <Button size="small" data-testid="show-changes" onPress={() => changeQuery({ changes: 1 })}>
+          {behindText(behind)}
+        </Button>
+      )}
+      <span className={styles['end']}>
+        {isRunning && <CancelButton key={`cancel ${invocation}`} invocation={invocation} />}
+        <PinButton key={invocation} run={run.record} />
+        {!deleted &&
+          (dag === undefined ? (
+            <Link href={versionsAddress('function', run.record.function ?? '')}>Versions</Link>
+          ) : (
+            <Link href={dagAddress(dag)}>Edit today’s version</Link>
+          ))}
+      </span>
+      <Dialog
+        title="Changes since this run"
+        isWide
+        isOpen={changes !== undefined}
+        onClose={closeChanges}
+        actions={<Button onPress={closeChanges}>Close</Button>}
+      >
+        <RunChanges run={run} />
+      </Dialog>
+    </section>
+  );
+}

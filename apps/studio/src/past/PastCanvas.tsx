@@ -1,0 +1,92 @@
+/** The graph that a run ran, with the editor's nodes. They can be selected, and nothing else. */
+import type { FunctionDetail, NodeId } from '@stormglass/core';
+import { Background, ReactFlow } from '@xyflow/react';
+import { useMemo, useRef, useState } from 'react';
+import { CanvasControls } from '../canvas/CanvasControls.tsx';
+import { edgeTypes, isMovedByHand, nodeTypes, useDetail } from '../canvas/Canvas.tsx';
+import { MIN_ZOOM } from '../canvas/fitted-view.ts';
+import { createFlowModel, type FlowEdge, type FlowNode } from '../canvas/flow-model.ts';
+import { applySelection } from '../canvas/use-canvas-flow.ts';
+import { useStartViewport, useSteadyView } from '../canvas/use-fit.ts';
+import { useTheme } from '../design/theme.ts';
+import type { DagDocument } from '../document/document.ts';
+import { useSelectedNode } from '../document/selection-store.ts';
+import canvasStyles from '../canvas/Canvas.module.css';
+
+interface PastCanvasProps {
+  readonly document: DagDocument;
+  readonly functions: ReadonlyMap<string, FunctionDetail>;
+}
+
+function flowOf({ document, functions }: PastCanvasProps, selected: NodeId | undefined) {
+  const { nodes, edges } = createFlowModel()({
+    document,
+    functions,
+    selectedNodes: new Set(selected === undefined ? [] : [selected]),
+    selectedEdges: new Set(),
+    dragged: new Map(),
+    heights: new Map(),
+    tabStop: undefined,
+    functionProblems: new Map(),
+  });
+  // The arrow keys belong to the editor's canvas: here Tab goes from node to node.
+  return {
+    edges,
+    nodes: nodes.map((node) => ({
+      ...node,
+      domAttributes: { ...node.domAttributes, tabIndex: 0 },
+    })),
+  };
+}
+
+export function PastCanvas({ document, functions }: PastCanvasProps) {
+  const region = useRef<HTMLDivElement>(null);
+  const [isReady, setReady] = useState(false);
+  const selected = useSelectedNode();
+  const theme = useTheme();
+  const flow = useMemo(
+    () => flowOf({ document, functions }, selected),
+    [document, functions, selected],
+  );
+  const start = useStartViewport(region, flow.nodes);
+  const detail = useDetail(region, start);
+  useSteadyView(region);
+  return (
+    <div
+      ref={region}
+      className={canvasStyles['region']}
+      data-testid="canvas"
+      data-canvas
+      data-read-only
+      data-ready={isReady}
+      data-detail={detail.is}
+      // A double click on a name would begin to rename the node.
+      onDoubleClickCapture={(event) => event.stopPropagation()}
+    >
+      {start !== undefined && (
+        <ReactFlow<FlowNode, FlowEdge>
+          {...flow}
+          nodeTypes={nodeTypes}
+          edgeTypes={edgeTypes}
+          defaultViewport={start}
+          minZoom={MIN_ZOOM}
+          onInit={() => setReady(true)}
+          onMoveStart={isMovedByHand}
+          onMove={detail.follow}
+          onNodesChange={applySelection}
+          nodesDraggable={false}
+          nodesConnectable={false}
+          edgesFocusable={false}
+          deleteKeyCode={null}
+          selectionKeyCode={null}
+          multiSelectionKeyCode={null}
+          colorMode={theme}
+          aria-label="Canvas"
+        >
+          <Background gap={24} size={1.5} color="var(--dots)" />
+          <CanvasControls isReadOnly />
+        </ReactFlow>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,53 @@
+/** The inspector of a node of an old run, with the code of then. */
+import type { DagEdge, FunctionDetail, NodeId } from '@stormglass/core';
+import { X } from 'lucide-react';
+import { Suspense, lazy } from 'react';
+import { useThrown } from '../app/use-thrown.ts';
+import { IconButton } from '../design/primitives/Button.tsx';
+import { clearSelection } from '../document/selection-store.ts';
+import { loadCodeEditor } from '../editor/load-code-editor.ts';
+import { NodeInspector } from '../inspector/NodeInspector.tsx';
+import editorStyles from '../app/EditorScreen.module.css';
+import styles from './Past.module.css';
+
+const CodeEditor = lazy(loadCodeEditor);
+
+export function PastNode({
+  node,
+  ran,
+  edges,
+}: {
+  readonly edges: readonly DagEdge[];
+  readonly node: NodeId;
+  readonly ran: FunctionDetail;
+}) {
+  const { name, version, source, language } = ran;
+  const thrown = useThrown(node, name, version);
+  const code = (
+    <div className={styles['code']}>
+      <Suspense>
+        <CodeEditor
+          key={`${name} ${version}`}
+          label={`Source of ${name}`}
+          initialSource={source}
+          language={language}
+          problem={thrown}
+        />
+      </Suspense>
+    </div>
+  );
+  return (
+    <>
+      <div className={editorStyles['inspectorHead']}>
+        <h2 className={editorStyles['inspectorTitle']}>{node}</h2>
+        <span className={editorStyles['inspectorKind']}>
+          <code>{name}</code> v{version}, read-only
+        </span>
+        <IconButton label="Close" onPress={clearSelection}>
+          <X size={16} aria-hidden />
+        </IconButton>
+      </div>
+      <NodeInspector edges={edges} node={node} codeTab={code} />
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+/** A run on the graph and code that it ran. Nothing here changes the document that is being edited. */
+// First, so that the studio's own styles win over it.
+import '@xyflow/react/dist/style.css';
+import type { InvocationProgram } from '@stormglass/core';
+import { ReactFlowProvider } from '@xyflow/react';
+import { useEffect, useMemo } from 'react';
+import { Group, Panel, Separator } from 'react-resizable-panels';
+import { Dock } from '../app/Dock.tsx';
+import { TopBar } from '../app/TopBar.tsx';
+import { usePageTitle } from '../app/use-page-title.ts';
+import { layoutRequestOf } from '../canvas/layout/request-layout.ts';
+import { tidyLayout } from '../canvas/layout/tidy-layout.ts';
+import { fromDagBody, lacksPlaces } from '../document/document.ts';
+import { clearSelection, useSelectedNode } from '../document/selection-store.ts';
+import { RunOverview } from '../run/RunOverview.tsx';
+import { runStore } from '../run/run-store.ts';
+import { listedRunAddress } from '../runs/runs-address.ts';
+import { PastBand } from './PastBand.tsx';
+import { PastCanvas } from './PastCanvas.tsx';
+import { PastNode } from './PastNode.tsx';
+import type { PastRun } from './past-run.ts';
+import editorStyles from '../app/EditorScreen.module.css';
+
+function pictureOf({ dag, functions: ran }: InvocationProgram) {
+  const functions = new Map(ran.map((detail) => [detail.name, detail]));
+  const document = fromDagBody(
+    dag ?? { nodes: ran.map(({ name }) => ({ id: name, function: name })) },
+  );
+  if (dag === undefined || !lacksPlaces(dag)) return { functions, document };
+  const places = new Map(tidyLayout(layoutRequestOf(document, functions, new Map())));
+  return { functions, document: { ...document, places } };
+}
+
+export function PastRunScreen({ run }: { readonly run: PastRun }) {
+  const { record, program } = run;
+  const { dag, invocation } = record;
+  const name = dag ?? `${record.function}()`;
+  const picture = useMemo(() => pictureOf(program), [program]);
+  const selected = useSelectedNode();
+  const node = picture.document.nodes.find(({ id }) => id === selected);
+  const ran = node && picture.functions.get(node.function);
+  usePageTitle(name);
+  useEffect(() => {
+    clearSelection();
+    runStore.show(dag, invocation);
+    return clearSelection;
+  }, [dag, invocation]);
+  const places = [
+    { title: dag === undefined ? 'Run' : 'Edit', href: listedRunAddress(record), isCurrent: true },
+    { title: 'Step', href: listedRunAddress(record, { t: 'live' }) },
+  ];
+  return (
+    <div className={editorStyles['screen']}>
+      <TopBar title={name} places={places} />
+      <PastBand run={run} />
+      <Group className={editorStyles['columns'] ?? ''} role="main">
+        <Panel minSize={320}>
+          <Dock>
+            <section
+              className={editorStyles['canvas']}
+              aria-label={`Canvas of ${name}`}
+              data-region
+            >
+              <ReactFlowProvider key={invocation}>
+                <PastCanvas {...picture} />
+              </ReactFlowProvider>
+            </section>
+          </Dock>
+        </Panel>
+        <Separator
+          className={editorStyles['separator'] ?? ''}
+          aria-label="Width of the inspector"
+        />
+        <Panel minSize={264} defaultSize="30%">
+          <section className={editorStyles['inspector']} aria-label="Inspector" data-region>
+            {node === undefined || ran === undefined ? (
+              <RunOverview dag={record.deleted === true ? undefined : dag} />
+            ) : (
+              <PastNode node={node.id} ran={ran} edges={picture.document.edges} />
+            )}
+          </section>
+        </Panel>
+      </Group>
+    </div>
+  );
+}

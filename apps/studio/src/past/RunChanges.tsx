@@ -1,0 +1,91 @@
+/** What has changed between a run and today: the graph, and the code of each function. */
+import type { DagDetail, DagName, InvocationProgram } from '@stormglass/core';
+import { Link } from 'wouter';
+import { getDag } from '../api/dags.ts';
+import { getFunction } from '../api/functions.ts';
+import { useAnswer } from '../api/use-answer.ts';
+import { RetryNotice } from '../page/RetryNotice.tsx';
+import { FunctionDiff } from '../versions/Diffs.tsx';
+import { GraphDiff } from '../versions/GraphDiff.tsx';
+import { TextDiff } from '../versions/TextDiff.tsx';
+import { dagChangesOf, dagText } from '../versions/dag-changes.ts';
+import { versionsAddress } from '../versions/versions-address.ts';
+import type { PastRun } from './past-run.ts';
+import page from '../page/Page.module.css';
+
+interface HeadingProps {
+  readonly kind: 'dag' | 'function';
+  readonly name: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+function Heading({ kind, name, from, to }: HeadingProps) {
+  return (
+    <div className={page['line']}>
+      <h3 className={page['heading']}>
+        {kind === 'dag' ? 'DAG' : 'Function'} {name}
+      </h3>
+      <span className={page['grow']}>
+        {from === to ? `still version ${to}` : `version ${from} → ${to}`}
+      </span>
+      <Link href={versionsAddress(kind, name, { from, to })}>All versions</Link>
+    </div>
+  );
+}
+
+function OfDag({
+  name,
+  ran,
+  edited,
+}: {
+  readonly name: DagName;
+  readonly ran: DagDetail;
+  readonly edited: readonly string[];
+}) {
+  const { value: today, problem } = useAnswer(['dag', name], () => getDag(name));
+  if (today === undefined) return <RetryNotice problem={problem} />;
+  const [before, after] = [dagText(ran), dagText(today)];
+  return (
+    <>
+      <Heading kind="dag" name={name} from={ran.version} to={today.version} />
+      <GraphDiff changes={dagChangesOf(ran, today, edited)} />
+      {before !== after && <TextDiff before={before} after={after} />}
+    </>
+  );
+}
+
+function OfFunction({
+  name,
+  ran,
+}: {
+  readonly name: string;
+  readonly ran: InvocationProgram['functions'][number];
+}) {
+  const { value: today, problem } = useAnswer(['function', name], () => getFunction(name));
+  if (today === undefined) return <RetryNotice problem={problem} />;
+  return (
+    <>
+      <Heading kind="function" name={name} from={ran.version} to={today.version} />
+      <FunctionDiff before={ran} after={today} />
+    </>
+  );
+}
+
+export function RunChanges({ run: { record, program } }: { readonly run: PastRun }) {
+  const edited = program.functions.filter(({ version, current }) => current?.version !== version);
+  return (
+    <div className={page['stack']}>
+      {program.dag !== undefined && record.dag !== undefined && record.deleted !== true && (
+        <OfDag name={record.dag} ran={program.dag} edited={edited.map(({ name }) => name)} />
+      )}
+      {edited.map((ran) =>
+        ran.current === undefined ? (
+          <p key={ran.name}>Function {ran.name} has been deleted.</p>
+        ) : (
+          <OfFunction key={ran.name} name={ran.current.name} ran={ran} />
+        ),
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+/**
+ * Whether the run in the address can be shown in the editor, or needs its own graph and code. Decided on
+ * arrival only, so that editing and saving under a run never takes the editor away.
+ */
+import type { InvocationId } from '@stormglass/core';
+import { useEffect, useState } from 'react';
+import { useSearchParams } from 'wouter';
+import { placeNodes } from '../canvas/tidy.ts';
+import { documentStore } from '../document/document-store.ts';
+import { hasDraft, openDocument } from '../document/open-document.ts';
+import { functionStore, loadFunctions } from '../library/function-store.ts';
+import { isOwnRun } from '../run/own-run.ts';
+import { loadPastRun, versionsBehind, type PastRun } from './past-run.ts';
+
+function differsFromEditor(run: PastRun): boolean {
+  const { record, program } = run;
+  if (record.dag === undefined || record.deleted === true || versionsBehind(run) > 0) return true;
+  if (isOwnRun(record.invocation)) return false;
+  const { drafts } = functionStore.getState();
+  return hasDraft(record.dag) || program.functions.some(({ name }) => drafts.has(name));
+}
+
+/** The run may be of versions that somebody else has saved since the editor looked. */
+function catchUpWith({ record, program }: PastRun): void {
+  const { name, saved } = documentStore.getState();
+  const { functions } = functionStore.getState();
+  if (name === record.dag && saved !== undefined && saved.version < (record.dagVersion ?? 0)) {
+    void openDocument(name, placeNodes);
+  }
+  if (program.functions.some((ran) => ran.version !== functions?.get(ran.name)?.version))
+    void loadFunctions();
+}
+
+interface Decision {
+  /** Absent where the address has no run, or the server does not know it. */
+  readonly run?: PastRun;
+  readonly isPast: boolean;
+}
+
+const EDITOR: Decision = { isPast: false };
+
+/** `undefined` until the first decision; a later one replaces its predecessor when it is made. */
+export function usePastRun(invocation: InvocationId | undefined): Decision | undefined {
+  const [decision, setDecision] = useState<Decision>();
+  const wantsChanges = useSearchParams()[0].has('changes');
+  if (invocation === undefined && decision !== EDITOR) setDecision(EDITOR);
+  useEffect(() => {
+    if (invocation === undefined) return undefined;
+    let isCurrent = true;
+    void loadPastRun(invocation).then((answer) => {
+      if (!isCurrent) return;
+      const next = answer.ok
+        ? { run: answer.value, isPast: differsFromEditor(answer.value) }
+        : EDITOR;
+      if (answer.ok && !next.isPast) catchUpWith(answer.value);
+      setDecision(next);
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [invocation, wantsChanges]);
+  return decision;
+}

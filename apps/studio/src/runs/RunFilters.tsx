@@ -1,0 +1,102 @@
+/** The filters of the list of runs. The address holds them under the names that the API has. */
+import { SlidersHorizontal } from 'lucide-react';
+import { useState } from 'react';
+import { listDags } from '../api/dags.ts';
+import { listFunctions } from '../api/functions.ts';
+import { useAnswer } from '../api/use-answer.ts';
+import { Button } from '../design/primitives/Button.tsx';
+import { Select, type Choice } from '../design/primitives/Select.tsx';
+import { FilterField } from '../page/FilterField.tsx';
+import { changeQuery, type AddressQuery } from '../page/use-address-query.ts';
+import { levels } from '../run/levels.ts';
+import { statusWords } from '../run/status-words.ts';
+import { inputFilterOf } from './run-texts.ts';
+import { parseTimeRange, timeRangeText } from './time-range.ts';
+import styles from './Runs.module.css';
+
+const rareNames = [
+  'function',
+  'consistency',
+  'read',
+  'wrote',
+  'worker',
+  'version',
+  'minMs',
+  'maxMs',
+];
+export const filterNames = ['dag', 'status', 'from', 'to', 'argument', 'result', ...rareNames];
+
+const statusChoices = [
+  ...(['succeeded', 'failed', 'cancelled', 'running'] as const).map((id) => ({
+    id,
+    label: statusWords[id],
+  })),
+  { id: 'failed,cancelled', label: 'failed or cancelled' },
+];
+const levelChoices = levels.map(({ level, words }) => ({ id: level, label: words }));
+const nameChoices = (named: readonly { readonly name: string }[] = []) =>
+  named.map(({ name }) => ({ id: name, label: name }));
+
+const ANY = '*';
+
+export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
+  const dags = useAnswer(['dags'], listDags).value;
+  const functions = useAnswer(['functions'], listFunctions).value;
+  const rareCount = rareNames.filter((name) => filters[name] !== undefined).length;
+  const [isExpanded, setExpanded] = useState(rareCount > 0);
+  const choice = (name: string, known: readonly Choice<string>[]) => {
+    const value = filters[name] ?? ANY;
+    const choices = [{ id: ANY, label: 'Any' }, ...known];
+    if (!choices.some(({ id }) => id === value)) choices.push({ id: value, label: value });
+    return {
+      value,
+      choices,
+      onChange: (id: string) => changeQuery({ [name]: id === ANY ? undefined : id }),
+    };
+  };
+  const text = (name: string) => ({
+    value: filters[name],
+    parse: (typed: string) => ({ [name]: typed }),
+  });
+  const number = (name: string) => ({
+    value: filters[name],
+    parse: (typed: string) => (Number(typed) >= 0 ? { [name]: typed.trim() } : 'Type a number.'),
+  });
+  return (
+    <div role="search" aria-label="Runs" className={styles['filters']}>
+      <div className={styles['common']}>
+        <FilterField
+          label="Time"
+          placeholder="10:42, yesterday, last hour"
+          value={timeRangeText({ from: filters['from'], to: filters['to'] })}
+          parse={(typed) => parseTimeRange(typed) ?? 'Try 10:42 or 10:40 to 10:45.'}
+        />
+        <FilterField
+          label="Input contains"
+          placeholder="user: 7"
+          value={filters['argument']}
+          parse={(typed) => ({ argument: inputFilterOf(typed) })}
+        />
+        <FilterField label="Result contains" {...text('result')} />
+        <Select label="DAG" {...choice('dag', nameChoices(dags))} />
+        <Select label="Status" {...choice('status', statusChoices)} />
+        <Button aria-expanded={isExpanded} onPress={() => setExpanded(!isExpanded)}>
+          <SlidersHorizontal size={14} aria-hidden />
+          More filters{rareCount > 0 && ` (${rareCount})`}
+        </Button>
+      </div>
+      {isExpanded && (
+        <div className={styles['rare']}>
+          <FilterField label="Read the key" {...text('read')} />
+          <FilterField label="Wrote the key" {...text('wrote')} />
+          <Select label="Function" {...choice('function', nameChoices(functions))} />
+          <Select label="Level" {...choice('consistency', levelChoices)} />
+          <FilterField label="Worker" {...text('worker')} />
+          <FilterField label="Version" {...number('version')} />
+          <FilterField label="At least, ms" {...number('minMs')} />
+          <FilterField label="At most, ms" {...number('maxMs')} />
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,101 @@
+/** Runs as rows: when, of what, how it ended, what came in and what came out. */
+import type { InvocationStatus } from '@stormglass/core';
+import { memo } from 'react';
+import { Link } from 'wouter';
+import { LinkedRow } from '../page/LinkedRow.tsx';
+import { durationText } from '../run/format-amount.ts';
+import { levelWords } from '../run/levels.ts';
+import { StateMark } from '../run/marks/StateMark.tsx';
+import { statusWords } from '../run/status-words.ts';
+import { PinButton } from './PinButton.tsx';
+import { inputText, outputText } from './run-texts.ts';
+import { listedRunAddress } from './runs-address.ts';
+import { timeText } from './time-text.ts';
+import page from '../page/Page.module.css';
+import styles from './Runs.module.css';
+
+function RunRowView({ run }: { readonly run: InvocationStatus }) {
+  const href = listedRunAddress(run);
+  const name = run.dag ?? `${run.function}()`;
+  const version =
+    run.dag === undefined ? Object.values(run.functionVersions ?? {})[0] : run.dagVersion;
+  const [input, output, level] = [inputText(run), outputText(run), levelWords(run.consistency)];
+  return (
+    <LinkedRow href={href}>
+      <td>
+        <Link href={href} data-testid={`run-${run.invocation}`}>
+          {timeText(run.startedAt)}
+        </Link>
+      </td>
+      <td title={run.ranAs === undefined ? name : `${name}, then called ${run.ranAs}`}>
+        <span className={styles['name']}>
+          <span>{name}</span>
+          <span className={page['quiet']}>
+            {version !== undefined && ` v${version}`}
+            {run.deleted === true && ', deleted'}
+          </span>
+        </span>
+      </td>
+      <td>
+        <span className={page['marked']}>
+          <StateMark status={run.status} />
+          {statusWords[run.status]}
+        </span>
+      </td>
+      <td title={input}>
+        <code>{input}</code>
+      </td>
+      <td title={output}>
+        {run.error === undefined ? (
+          <code>{output}</code>
+        ) : (
+          <span className={styles['failure']}>{output}</span>
+        )}
+      </td>
+      <td title={level} className={page['quiet']}>
+        {level}
+      </td>
+      <td data-number>{run.durationMs !== undefined && durationText(run.durationMs * 1_000)}</td>
+      <td>
+        <span className={styles['actions']}>
+          <Link href={listedRunAddress(run, { t: 'live' })}>Step</Link>
+          <PinButton run={run} />
+        </span>
+      </td>
+    </LinkedRow>
+  );
+}
+
+const RunRow = memo(RunRowView);
+
+export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] }) {
+  const oldest = runs.at(-1);
+  if (oldest === undefined) return null;
+  return (
+    <div className={page['card']}>
+      <table className={styles['runs']} aria-label="Runs, newest first">
+        <thead>
+          <tr>
+            <th style={{ width: `${timeText(oldest.startedAt).length + 4}ch` }}>Started</th>
+            <th style={{ width: '14%' }}>DAG</th>
+            <th style={{ width: 100 }}>Status</th>
+            <th>Input</th>
+            <th>Result</th>
+            <th style={{ width: 128 }}>Level</th>
+            <th style={{ width: 88 }} data-number>
+              Duration
+            </th>
+            <th style={{ width: 88 }}>
+              <span className="visually-hidden">Actions</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {runs.map((run) => (
+            <RunRow key={run.invocation} run={run} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,75 @@
+/** Every run that is kept, to be found by anything that is known of it. */
+import type { HistoryStatus } from '@stormglass/core';
+import { listInvocations } from '../api/invocations.ts';
+import { serverPlaces } from '../app/server-places.ts';
+import { Button } from '../design/primitives/Button.tsx';
+import { Notice } from '../design/primitives/Notice.tsx';
+import { ListEnd } from '../page/ListEnd.tsx';
+import { NewerButton } from '../page/NewerButton.tsx';
+import { Page } from '../page/Page.tsx';
+import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
+import { useSteadyList } from '../page/use-steady-list.ts';
+import { bytesText, countText } from '../run/format-amount.ts';
+import { RunFilters, filterNames } from './RunFilters.tsx';
+import { RunTable } from './RunTable.tsx';
+import { timeText } from './time-text.ts';
+import page from '../page/Page.module.css';
+
+const PAGE_LENGTH = 50;
+
+function keptText({ runs, bytes, bytesMax, forgotten, forgottenUntil }: HistoryStatus): string {
+  if (bytesMax === 0) return 'Runs are not kept on disk: HISTORY_MB is 0.';
+  const kept = `${countText(runs, 'run')} kept, ${bytesText(bytes)} of ${bytesText(bytesMax)}.`;
+  if (forgotten === 0) return `${kept} None forgotten.`;
+  const until = forgottenUntil === undefined ? '' : ` up to ${timeText(forgottenUntil)}`;
+  return `${kept} ${countText(forgotten, 'run')}${until} forgotten to make room; pinned runs go last.`;
+}
+
+const clearFilters = () =>
+  changeQuery(Object.fromEntries(filterNames.map((name) => [name, undefined])));
+
+export function RunsScreen() {
+  const filters = Object.fromEntries(
+    Object.entries(useAddressQuery()).filter(([name]) => filterNames.includes(name)),
+  );
+  const isFiltered = Object.keys(filters).length > 0;
+  const { rows, newest, newer, paging } = useSteadyList(
+    ['runs', filters],
+    (cursor) => listInvocations({ ...filters, limit: PAGE_LENGTH, cursor }),
+    ({ invocations }) => invocations,
+    ({ invocation }) => invocation,
+  );
+  const history = newest?.history;
+  return (
+    <Page title="Runs" places={serverPlaces('Runs')}>
+      <RunFilters filters={filters} />
+      <div className={page['line']}>
+        <p role="status" className={page['heading']}>
+          {newest !== undefined &&
+            `${paging.hasMore ? 'The newest ' : ''}${countText(rows.length, 'run')}`}
+        </p>
+        {isFiltered && (
+          <Button size="small" onPress={clearFilters}>
+            Clear filters
+          </Button>
+        )}
+        <NewerButton {...newer} noun="run" />
+        <span className={page['grow']} />
+        {history !== undefined && <p className={page['quiet']}>{keptText(history)}</p>}
+      </div>
+      {history !== undefined && history.lost > 0 && (
+        <Notice tone="warning">
+          {countText(history.lost, 'run')} could not be written to disk since the server started.
+        </Notice>
+      )}
+      <RunTable runs={rows} />
+      <ListEnd paging={paging} more="Older runs" isEmpty={rows.length === 0}>
+        {isFiltered
+          ? 'No kept run matches these filters.'
+          : 'Nothing has run yet. Run a DAG here or over HTTP, and it appears in this list.'}
+        {filters['argument'] !== undefined &&
+          ' To find the value of one parameter, type it as name: value.'}
+      </ListEnd>
+    </Page>
+  );
+}

@@ -1,0 +1,31 @@
+/** What came into a run and what came out, each on one line. Pure. */
+import type { InvocationStatus } from '@stormglass/core';
+
+const LINE_LENGTH_MAX = 300;
+
+const cut = (text: string): string =>
+  text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}…` : text;
+
+const pairsOf = (values: unknown): readonly string[] =>
+  Object.entries(values ?? {}).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+
+/** `user: 7, city: "Oslo"`. What several nodes were given alike is said once. */
+export function inputText(run: InvocationStatus): string {
+  if (run.argumentsPreview !== undefined) return `${run.argumentsPreview}…`;
+  const ofNodes = run.dag === undefined ? [run.arguments] : Object.values(run.arguments ?? {});
+  return cut([...new Set(ofNodes.flatMap(pairsOf))].join(', '));
+}
+
+export function outputText(run: InvocationStatus): string {
+  if (run.error !== undefined) return cut(run.error.detail);
+  if (run.resultPreview !== undefined) return `${run.resultPreview}…`;
+  return cut(JSON.stringify(run.results ?? run.result) ?? '');
+}
+
+/** The server searches JSON text; people type `user: 7`, as the rows show it. */
+export function inputFilterOf(typed: string): string {
+  const [, name, value = ''] = /^(\w+): +(.*)$/u.exec(typed) ?? [];
+  if (name === undefined) return typed;
+  const isJson = /^(?:["[{].*|-?[\d.]*,?|true|false|null)$/u.test(value);
+  return `"${name}":${isJson ? '' : '"'}${value}`;
+}

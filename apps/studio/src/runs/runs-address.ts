@@ -1,0 +1,17 @@
+/** The addresses of the list of runs, and of a run that the server has listed. */
+import type { InvocationStatus } from '@stormglass/core';
+import { queryText, type Query } from '../api/query.ts';
+import { runAddress } from '../run/run-address.ts';
+
+export const runsAddress = (filters: Query): string => `/runs${queryText(filters)}`;
+
+export type ListedRun = Pick<InvocationStatus, 'invocation' | 'dag' | 'function'>;
+
+/** With `t` in the query it is Step. */
+export function listedRunAddress(run: ListedRun, query: Query = {}): string {
+  const path =
+    run.dag === undefined
+      ? `/f/${encodeURIComponent(run.function ?? '')}/r/${encodeURIComponent(run.invocation)}`
+      : runAddress(run.dag, run.invocation);
+  return path + queryText(query);
+}

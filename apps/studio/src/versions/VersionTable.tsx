@@ -1,0 +1,80 @@
+/** The saved versions: which two are compared, and which one to restore. */
+import type { VersionList } from '@stormglass/core';
+import { Link } from 'wouter';
+import { Button } from '../design/primitives/Button.tsx';
+import { changeQuery } from '../page/use-address-query.ts';
+import { countText } from '../run/format-amount.ts';
+import { timeText } from '../runs/time-text.ts';
+import page from '../page/Page.module.css';
+import styles from './Versions.module.css';
+
+interface VersionTableProps {
+  readonly versions: VersionList['versions'];
+  readonly compared: Readonly<Record<'from' | 'to', number>>;
+  readonly runsOf: (version: number) => string | undefined;
+  readonly onRestore: (version: number) => void;
+}
+
+export function VersionTable({ versions, compared, runsOf, onRestore }: VersionTableProps) {
+  return (
+    <div className={page['card']}>
+      <table className={styles['versions']} aria-label="Versions, newest first">
+        <thead>
+          <tr>
+            <th style={{ width: 58 }}>From</th>
+            <th style={{ width: 36 }}>To</th>
+            <th>Version</th>
+            <th style={{ width: 92 }}>
+              <span className="visually-hidden">Restore</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {versions.map(({ version, savedAt, runs }, index) => {
+            const href = runs === 0 ? undefined : runsOf(version);
+            return (
+              <tr key={version}>
+                {(['from', 'to'] as const).map((side) => (
+                  <td key={side}>
+                    <input
+                      type="radio"
+                      name={side}
+                      aria-label={`Compare ${side} version ${version}`}
+                      checked={compared[side] === version}
+                      onChange={() => changeQuery({ ...compared, [side]: version })}
+                    />
+                  </td>
+                ))}
+                <td>
+                  <p>
+                    <strong>v{version}</strong> ·{' '}
+                    {href === undefined ? (
+                      countText(runs, 'run')
+                    ) : (
+                      <Link href={href}>{countText(runs, 'run')}</Link>
+                    )}
+                  </p>
+                  <p className={page['quiet']}>{savedAt !== undefined && timeText(savedAt)}</p>
+                </td>
+                <td>
+                  {index === 0 ? (
+                    <span className={page['badge']}>current</span>
+                  ) : (
+                    <Button
+                      size="small"
+                      aria-label={`Restore version ${version}`}
+                      data-testid={`restore-${version}`}
+                      onPress={() => onRestore(version)}
+                    >
+                      Restore
+                    </Button>
+                  )}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,130 @@
+/** The versions of a DAG or function: list, compare any two, restore. */
+import { useState } from 'react';
+import { Redirect } from 'wouter';
+import { askAgain, useAnswer, usePages } from '../api/use-answer.ts';
+import { ActionDialog } from '../design/primitives/ActionDialog.tsx';
+import { ListEnd } from '../page/ListEnd.tsx';
+import { Page } from '../page/Page.tsx';
+import { RetryNotice } from '../page/RetryNotice.tsx';
+import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
+import { dagAddress } from '../run/run-address.ts';
+import { runsAddress } from '../runs/runs-address.ts';
+import { VersionTable } from './VersionTable.tsx';
+import { versionedDag, versionedFunction, type Versioned } from './versioned.ts';
+import { versionsAddress } from './versions-address.ts';
+import page from '../page/Page.module.css';
+import styles from './Versions.module.css';
+
+interface VersionsProps<T> {
+  readonly of: Versioned<T>;
+  readonly name: string;
+}
+
+function Comparison<T>({
+  of,
+  name,
+  from,
+  to,
+}: VersionsProps<T> & Readonly<Record<'from' | 'to', number>>) {
+  const before = useAnswer([of.kind, name, from], () => of.get(name, from));
+  const after = useAnswer([of.kind, name, to], () => of.get(name, to));
+  return (
+    <section className={page['stack']} aria-label="Changes">
+      <h2 className={page['title']}>
+        {from === to ? `Version ${to}` : `From version ${from} to version ${to}`}
+      </h2>
+      <RetryNotice problem={before.problem ?? after.problem} />
+      {before.value !== undefined && after.value !== undefined && (
+        <of.Diff before={before.value} after={after.value} />
+      )}
+    </section>
+  );
+}
+
+function Versions<T>({ of, name }: VersionsProps<T>) {
+  const query = useAddressQuery();
+  const [restoring, setRestoring] = useState<number>();
+  const current = useAnswer([of.kind, name], () => of.current(name)).value;
+  const { pages, paging } = usePages([of.kind, name, 'versions'], (cursor) =>
+    of.list(name, cursor),
+  );
+  if (current !== undefined && current.name !== name)
+    return <Redirect replace to={versionsAddress(of.kind, current.name, query)} />;
+
+  const versions = pages.flatMap((one) => one.versions);
+  const to = Number(query['to']) || (versions[0]?.version ?? 1);
+  const from =
+    Number(query['from']) || (versions.find(({ version }) => version < to)?.version ?? to);
+  // A function is edited beside a DAG: the one from which this page was opened.
+  const dag = of.kind === 'dag' ? name : query['dag'];
+  const places = [
+    ...(dag === undefined ? [] : [{ title: 'Edit', href: dagAddress(dag) }]),
+    { title: 'Versions', href: versionsAddress(of.kind, name, query), isCurrent: true },
+  ];
+
+  async function restore(version: number) {
+    const old = await of.get(name, version);
+    const answer = old.ok ? await of.restore(name, old.value) : old;
+    if (!answer.ok) return answer.problem.detail;
+    await askAgain();
+    changeQuery({ from: undefined, to: undefined });
+    return undefined;
+  }
+
+  const end = (
+    <ListEnd paging={paging} more="Older versions" isEmpty={versions.length === 0}>
+      No version is saved yet.
+    </ListEnd>
+  );
+  return (
+    <Page title={name} places={places}>
+      {versions.length === 0 ? (
+        end
+      ) : (
+        <div className={styles['columns']}>
+          <div className={page['stack']}>
+            <h2 className={page['title']}>Versions</h2>
+            <VersionTable
+              versions={versions}
+              compared={{ from, to }}
+              onRestore={setRestoring}
+              // A function's count includes the runs of DAGs, which no filter finds by it.
+              runsOf={(version) =>
+                of.kind === 'dag' ? runsAddress({ dag: name, version }) : undefined
+              }
+            />
+            {end}
+          </div>
+          <Comparison of={of} name={name} from={from} to={to} />
+        </div>
+      )}
+      {restoring !== undefined && (
+        <ActionDialog
+          title={`Restore version ${restoring} of ${name}?`}
+          action="Restore"
+          perform={() => restore(restoring)}
+          onClose={() => setRestoring(undefined)}
+        >
+          <p>
+            It is saved as a new version; the others, and your unsaved changes, stay. {of.caution}
+          </p>
+        </ActionDialog>
+      )}
+    </Page>
+  );
+}
+
+export function VersionsScreen({
+  kind,
+  name,
+}: {
+  readonly kind: 'dag' | 'function';
+  readonly name: string;
+}) {
+  const key = `${kind} ${name}`;
+  return kind === 'dag' ? (
+    <Versions key={key} of={versionedDag} name={name} />
+  ) : (
+    <Versions key={key} of={versionedFunction} name={name} />
+  );
+}

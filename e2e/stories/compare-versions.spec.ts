@@ -1,0 +1,72 @@
+/**
+ * Versions of a DAG and of a function are compared and restored, and go along with a new name.
+ */
+import { expectAccessible } from '../accessibility.ts';
+import { coldTest as test, expect } from '../studio-fixture.ts';
+
+const chain = (first: string, second: string) => ({
+  nodes: [
+    { id: 'a', function: first },
+    { id: second, function: 'double' },
+  ],
+  edges: [{ from: 'a', to: second, parameter: 'x' }],
+});
+
+test.beforeEach(async ({ api }) => {
+  await api.putFunction('one', 'export default () => 1');
+  await api.putFunction('five', 'export default () => 5');
+  await api.putFunction('double', 'export default (x) => {\n  return x * 2\n}');
+  await api.putDag('sum', chain('one', 'b'));
+  await api.invokeDag('sum');
+});
+
+test('of a DAG', async ({ api, page, studio }) => {
+  await api.putDag('sum', chain('five', 'b'));
+  await api.putDag('sum', chain('five', 'c'));
+  await studio.openDag('sum');
+  await studio.renameDag('total');
+  await page.getByRole('link', { name: 'Versions', exact: true }).press('Enter');
+  await expect(page.getByTestId('change-a')).toHaveAttribute('data-change', 'same');
+  await page.getByLabel('Compare from version 2').press('ArrowDown');
+  await expect(page.getByTestId(/^change-/u)).toHaveText([/one → five/u, /removed/u, /added/u]);
+  await expect(page.getByRole('deletion')).toContainText(['edge a → b.x']);
+  await expect(page.getByRole('row', { name: 'v1' })).toContainText('1 run');
+  await expectAccessible(page, 'versions of a DAG');
+  await studio.tabTo('restore-1');
+  await studio.press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).press('Enter');
+  await expect(page.getByRole('row', { name: 'current' })).toContainText('v4');
+  await page.getByRole('link', { name: 'Edit' }).press('Enter');
+  await studio.expectNodes('a', 'b');
+  await studio.run();
+  await studio.expectResult(2);
+});
+
+test('of a function, renamed under an unsaved DAG', async ({ api, page, studio }) => {
+  await api.putFunction('double', 'export default (x) => {\n  return x * 3\n}');
+  await studio.openDag('sum');
+  await studio.moveNode('b', 0, 80);
+  await studio.openFunction('double');
+  await page.getByTestId('function-menu').press('Enter');
+  await page.getByRole('menuitem', { name: 'Rename' }).press('Enter');
+  await page.getByLabel('New name').fill('five');
+  await studio.press('Enter');
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('five');
+  await expectAccessible(page, 'name that is taken');
+  await page.getByLabel('New name').fill('scale');
+  await studio.press('Enter');
+  await expect(page.getByTestId('node-b')).toContainText('scale');
+  await expect(page.getByTestId('save-state')).toHaveText('Unsaved changes');
+
+  await page.getByTestId('function-menu').click();
+  await page.getByRole('menuitem', { name: 'Versions' }).click();
+  await expect(page.getByRole('deletion')).toHaveText('return x * 2');
+  await expect(page.getByRole('insertion')).toHaveText('return x * 3');
+  await expectAccessible(page, 'versions of a function');
+  await page.getByTestId('restore-1').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
+  await expect(page.getByRole('insertion')).toHaveText('return x * 2');
+  await page.getByRole('link', { name: 'Edit' }).click();
+  await studio.run();
+  await studio.expectResult(2);
+});

@@ -1,0 +1,56 @@
+/**
+ * A key is created, found, edited and deleted with the keyboard, and keeps its past.
+ */
+import { expectAccessible } from '../accessibility.ts';
+import { keyPath } from '../api-client.ts';
+import { coldTest as test, expect } from '../studio-fixture.ts';
+
+const KEY = 'Größe/100% %2F?#<b>🌧/history';
+
+test('whatever characters it has', async ({ api, page, studio }) => {
+  await api.send('POST', '/api/v1/examples/timeline/install', {});
+  const now = page.getByRole('region', { name: 'Value now' });
+  const save = async (text: string) => {
+    await page.getByLabel('Value, as JSON').fill(text);
+    await studio.press('Tab', 'Tab', 'Enter');
+  };
+  await page.goto('/keys');
+  await expect(page.getByRole('link', { name: 'posts:ann' })).toBeVisible();
+  await expectAccessible(page, 'keys');
+  await studio.tabTo('new-key');
+  await studio.press('Enter');
+  await page.getByLabel('Key', { exact: true }).fill(KEY);
+  await save('small');
+  await expect(page.getByRole('alert')).toContainText('not JSON');
+  await expectAccessible(page, 'new key');
+  await save('"small"');
+  await expect(now).toContainText('"small"');
+
+  await page.getByRole('link', { name: 'Keys', exact: true }).press('Enter');
+  await page.getByLabel('Key contains').fill('% %2f');
+  await expect(page.getByRole('table').getByRole('link')).toHaveText([KEY]);
+  await studio.find('größe', KEY);
+  await expect(now).toBeVisible();
+  await page.reload();
+  await studio.tabTo('edit-key');
+  await studio.press('Enter');
+  await api.putKey(KEY, 'medium');
+  await save('"large"');
+  await expect(page.getByRole('alert')).toContainText('while you were editing');
+  await save('"large"');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  expect((await api.key(KEY)).value).toBe('large');
+
+  await studio.tabTo('delete-key');
+  await studio.press('Enter');
+  await page.getByRole('button', { name: 'Delete key' }).press('Enter');
+  await expect(now).toContainText('absent');
+  expect((await api.get(keyPath(KEY))).body).not.toHaveProperty('value');
+  await expect(page.getByTestId('key-version')).toHaveText([
+    /deleted/u,
+    /large/u,
+    /medium/u,
+    /small/u,
+  ]);
+  await expectAccessible(page, 'deleted key');
+});

@@ -1,0 +1,122 @@
+/**
+ * From "user 7 got a stale value at 10:42" to the read, its writer, and who else got that version.
+ */
+import { expectAccessible } from '../accessibility.ts';
+import { keyPath, type ApiClient } from '../api-client.ts';
+import { coldTest as test, expect } from '../studio-fixture.ts';
+
+const timeZone = 'Asia/Kolkata';
+test.use({ timezoneId: timeZone });
+
+/** A slow one reads again when it is woken; at repeatable read it gets the old price then. */
+const QUOTE = `export default async (cloud, user, slow = false) => {
+  const price = await cloud.get('price')
+  if (!slow) return { price }
+  await cloud.put('waiting', cloud.id)
+  await cloud.flush()
+  await cloud.recv({ timeoutMs: 9000 })
+  return { price: await cloud.get('price') }
+}`;
+
+async function openShop(api: ApiClient) {
+  await api.putFunction('quote', QUOTE);
+  await api.putFunction('setPrice', `export default (cloud, price) => cloud.put('price', price)`);
+  await api.putFunction('wake', `export default (cloud, id) => cloud.send(id, 'go')`);
+  await api.putDag('checkout', { nodes: [{ id: 'quote', function: 'quote' }], edges: [] });
+}
+
+async function checkOut(api: ApiClient, first: number, count: number) {
+  for (let user = first; user < first + count; user++)
+    await api.invokeDag('checkout', { quote: { user } });
+}
+
+test('among 400 runs, from the start page', async ({ api, page, studio }) => {
+  test.slow();
+  await openShop(api);
+  await api.invokeFunction('setPrice', { price: 10 });
+  await checkOut(api, 100, 200);
+  const writer = (await api.invokeFunction('setPrice', { price: 12 })).body.invocation;
+  await checkOut(api, 1, 3);
+  const reader = await api.startDag(
+    'checkout',
+    { quote: { user: 7, slow: true } },
+    { consistency: 'repeatable-read' },
+  );
+  await expect.poll(async () => (await api.get(keyPath('waiting'))).status).toBe(200);
+  await api.invokeFunction('setPrice', { price: 15 });
+  await api.invokeFunction('wake', { id: (await api.key('waiting')).value });
+  await api.awaitInvocation(reader);
+  await checkOut(api, 300, 200);
+  const { startedAt } = (await api.get<{ startedAt: string }>(`/api/v1/invocations/${reader}`))
+    .body;
+
+  await studio.open();
+  await expectAccessible(page, 'start page');
+  await page.getByRole('link', { name: 'Runs', exact: true }).click();
+  await expect(page.getByText('408 runs kept')).toBeVisible();
+  await expectAccessible(page, 'runs');
+  await page.getByLabel('Time').fill('yesterday 0:00');
+  await expect(page.getByText('No kept run matches')).toBeVisible();
+  await page
+    .getByLabel('Time')
+    .fill(new Date(startedAt).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' }));
+  await page.getByLabel('Input contains').fill('user: 7');
+  await page.getByRole('cell', { name: 'user: 7' }).click();
+  await studio.expectResult({ price: 12 });
+  await expectAccessible(page, 'run that was found');
+  await page.getByRole('link', { name: 'price', exact: true }).click();
+
+  const version = page.getByTestId('key-version').and(page.locator('[aria-current=true]'));
+  await expect(version.getByRole('link', { name: 'setPrice' })).toHaveAttribute(
+    'href',
+    new RegExp(`${writer}\\?t=`, 'u'),
+  );
+  await expect(version.getByRole('row', { name: 'checkout' })).toHaveCount(5);
+  await expectAccessible(page, 'key with a stale read');
+  await page.getByLabel('Only stale reads').check();
+  await expect(version.getByRole('row', { name: 'checkout' })).toHaveCount(1);
+  await version.getByRole('link', { name: 'quote in checkout' }).click();
+  await expect(page).toHaveURL(new RegExp(`${reader}\\?t=\\d+&key=price`, 'u'));
+  await expect(page.getByText(/quote reads price/u).first()).toBeVisible();
+  await page.goBack();
+  await version.getByRole('link', { name: 'All runs that got this version' }).click();
+  await expect(page.getByRole('cell', { name: /^user: \d\b/u })).toHaveText([
+    /7/u,
+    /3/u,
+    /2/u,
+    /1/u,
+  ]);
+  await expectAccessible(page, 'runs that read a version');
+});
+
+test('the list pages, holds still, keeps a pin, and the palette finds runs', async ({
+  api,
+  page,
+  studio,
+}) => {
+  await openShop(api);
+  await page.goto('/runs');
+  await expect(page.getByText('Nothing has run yet')).toBeVisible();
+  await expectAccessible(page, 'no runs');
+  const { invocation } = (await api.invokeDag('checkout', { quote: { user: 'ann' } })).body;
+  const rows = page.getByRole('row', { name: 'checkout' });
+  await studio.tabTo(`run-${invocation}`);
+  await studio.press('Tab', 'Tab', 'Enter');
+  await checkOut(api, 1, 55);
+  const newer = page.getByRole('button', { name: '50+ new runs' });
+  await expect(newer).toBeVisible();
+  await expect(rows).toHaveCount(1);
+  await newer.press('Enter');
+  await expect(rows).toHaveCount(50);
+  await page.getByRole('button', { name: 'Older runs' }).press('Enter');
+  await expect(rows).toHaveCount(56);
+  await expect(rows.filter({ has: page.getByRole('button', { pressed: true }) })).toContainText(
+    'ann',
+  );
+
+  for (const text of ['user: ann', invocation]) {
+    await studio.open();
+    await studio.find(text, 'user: "ann"');
+    await expect(page).toHaveURL(`/d/checkout/r/${invocation}`);
+  }
+});

@@ -1,0 +1,120 @@
+/**
+ * A run opens as it was, whatever has happened to the server, its DAG and its functions since.
+ */
+import { expectAccessible } from '../accessibility.ts';
+import type { ApiClient, DagDetail } from '../api-client.ts';
+import { coldTest as test, expect } from '../studio-fixture.ts';
+
+interface Examples {
+  readonly examples: readonly {
+    readonly id: string;
+    readonly arguments: Parameters<ApiClient['invokeDag']>[1];
+  }[];
+}
+
+async function runExample(api: ApiClient, name: string) {
+  const { examples } = (await api.get<Examples>('/api/v1/examples')).body;
+  await api.send('POST', `/api/v1/examples/${name}/install`, {});
+  return (await api.invokeDag(name, examples.find(({ id }) => id === name)?.arguments)).body;
+}
+
+async function editFunction(api: ApiClient, name: string) {
+  const { source } = (await api.get<{ source: string }>(`/api/v1/functions/${name}`)).body;
+  await api.putFunction(name, `// Edited later.\n${source}`);
+}
+
+test('after a crash, edits, a rename and a deletion', async ({ api, ownServer, page, studio }) => {
+  test.slow();
+  const weather = await runExample(api, 'weather');
+  const timeline = await runExample(api, 'timeline');
+  await expect
+    .poll(async () => (await api.get('/api/v1/invocations')).body)
+    .toMatchObject({ history: { runs: 2 } });
+  await ownServer.killEverything();
+  await ownServer.start();
+  await editFunction(api, 'loadWeather');
+  await editFunction(api, 'writePost');
+  const { nodes, edges } = (await api.get<DagDetail>('/api/v1/dags/weather')).body;
+  await api.putDag('weather', {
+    nodes: nodes.filter(({ id }) => id !== 'rank'),
+    edges: edges.filter(({ to }) => to !== 'rank'),
+  });
+  await api.send('PATCH', '/api/v1/dags/weather', { name: 'climate' });
+
+  await studio.openDag(`weather/r/${weather.invocation}`);
+  await expect(page).toHaveURL(`/d/climate/r/${weather.invocation}`);
+  await studio.expectSucceeded('load', 'rank');
+  await studio.expectResult(weather.result);
+  await expect(page.getByTestId('run-input')).toContainText('seattle');
+  await expectAccessible(page, 'old run');
+  await studio.tabTo('node-load');
+  await studio.press('Enter');
+  await page.getByTestId('tab-code').click();
+  const code = page.getByLabel('Source of loadWeather');
+  await code.pressSequentially('Edited');
+  await expect(code).toContainText('export default');
+  await expect(code).not.toContainText('Edited');
+  await expectAccessible(page, 'old code');
+  await page.getByRole('button', { name: '2 versions behind: show changes' }).press('Enter');
+  await expect(page.getByTestId('change-rank')).toContainText('removed');
+  await expect(page.getByTestId('change-load')).toContainText('changed');
+  await expect(page.getByRole('insertion')).toHaveText(['// Edited later.']);
+  await expectAccessible(page, 'changes since a run');
+
+  await studio.openDag('weather');
+  await expect(page).toHaveURL('/d/climate');
+  await expect(page.getByTestId(`invocation-${weather.invocation}`)).toContainText('seattle');
+
+  await studio.openDag(`timeline/r/${timeline.invocation}`);
+  await expect(page.getByTestId('show-changes')).toHaveText('1 version behind: show changes');
+  await api.send('DELETE', '/api/v1/dags/timeline');
+  await studio.reload();
+  await expect(page.getByRole('region', { name: 'This run' })).toContainText('deleted since');
+  await studio.expectSucceeded('phone', 'compare');
+  await studio.expectResult(timeline.result);
+  await expectAccessible(page, 'run of a deleted DAG');
+
+  await page.goto('/keys/posts:ann');
+  await expect(page.getByTestId('key-version').first()).toContainText('2 concurrent values');
+  await expectAccessible(page, 'key with siblings');
+});
+
+test('editing goes on under one’s own run, and an old run leaves the draft alone', async ({
+  api,
+  page,
+  studio,
+}) => {
+  const old = await runExample(api, 'composition');
+  await studio.openDag('composition');
+  await studio.setArgument('increment', 'x', '2');
+  await studio.run();
+  await studio.expectResult(9);
+  await studio.deleteNode('square');
+  await studio.reload();
+  await studio.expectNodes('increment');
+
+  await page.getByTestId(`invocation-${old.invocation}`).click();
+  await studio.expectNodes('increment', 'square');
+  await studio.selectNode('increment');
+  await studio.press('Delete');
+  await page.goBack();
+  await studio.expectNodes('increment');
+  await studio.save();
+  await studio.expectSaved();
+  await expectAccessible(page, 'editor ahead of its run');
+  await page.getByRole('link', { name: '1 version behind: show changes' }).click();
+  await expect(page.getByTestId('change-square')).toContainText('removed');
+});
+
+test('a function that failed alone shows the line of then', async ({ api, page, studio }) => {
+  await api.putFunction('check', `export default (x) => { throw new Error('too early') }`);
+  await api.invokeFunction('check', { x: 1 });
+  await api.putFunction('check', 'export default (x) => x');
+  await api.invokeFunction('check', { x: 2 });
+  await page.goto('/runs?status=failed');
+  await page.getByRole('cell', { name: /^x:/u }).click();
+  await expect(page).toHaveURL(/\/f\/check\/r\//u);
+  await studio.expectStatus('check', 'failed');
+  await studio.expectFailingLine(1, 'too early');
+  await expectAccessible(page, 'run of a function');
+});
