@@ -1,0 +1,85 @@
+// Versions and renames, through the routes.
+import { expect, test } from 'vitest';
+import { MemoryCluster } from '../testkit/memory-cluster.ts';
+import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
+
+const get = async ({ send }: TestApp, path: string) =>
+  (await send('GET', `/api/v1/${path}`)).json();
+const rename = ({ send }: TestApp, path: string, name: string) =>
+  send('PATCH', `/api/v1/${path}`, { name });
+
+test('every version is listed in pages, and a PUT of an old one restores it', async () => {
+  await using server = await makeTestApp();
+  for (const n of [1, 2, 3])
+    await server.send('PUT', '/api/v1/functions/f', { source: `export default () => ${n}` });
+  const first = await get(server, 'functions/f/versions?limit=2');
+  expect(first.versions).toMatchObject([
+    { version: 3, savedAt: expect.any(String) },
+    { version: 2 },
+  ]);
+  expect((await get(server, `functions/f/versions?cursor=${first.cursor}`)).versions).toMatchObject(
+    [{ version: 1 }],
+  );
+  await server.send('PUT', '/api/v1/functions/f', await get(server, 'functions/f/versions/1'));
+  expect(await get(server, 'functions/f')).toMatchObject({
+    version: 4,
+    source: 'export default () => 1',
+  });
+  expect((await get(server, 'functions/f/versions/9')).type).toBe('version-not-found');
+});
+
+test('an old name leads to the renamed one until it is taken, and never deletes it', async () => {
+  await using server = await makeTestApp();
+  await server.registerComposition();
+  const dag = await get(server, 'dags/composition');
+  expect((await rename(server, 'dags/composition', 'chain')).json()).toEqual({
+    ...dag,
+    name: 'chain',
+  });
+  const ran = await server.send('POST', '/api/v1/dags/composition/invocations', {
+    arguments: { inc: { x: 1 } },
+  });
+  expect(ran.json().result).toBe(4);
+  expect((await server.send('DELETE', '/api/v1/dags/composition')).statusCode).toBe(404);
+  expect((await server.send('PUT', '/api/v1/dags/composition', dag)).statusCode).toBe(201);
+  expect((await rename(server, 'dags/chain', 'composition')).json().type).toBe('name-taken');
+  expect((await rename(server, 'dags/chain', 'two words')).json().type).toBe('invalid-name');
+  await server.send('DELETE', '/api/v1/dags/composition');
+  expect((await get(server, 'dags/composition')).type).toBe('dag-not-found');
+});
+
+test('a version from before one of its functions was renamed can be restored', async () => {
+  await using server = await makeTestApp();
+  await server.registerComposition();
+  await rename(server, 'functions/square', 'power');
+  const restored = await server.send(
+    'PUT',
+    '/api/v1/dags/composition',
+    await get(server, 'dags/composition/versions/1'),
+  );
+  expect(restored.json()).toMatchObject({ version: 3, nodes: [{}, { function: 'power' }] });
+});
+
+test.each(['putFunction', 'putDag', 'deleteFunction'] as const)(
+  'a rename that ended at %s is finished by the next start',
+  async (step) => {
+    const cluster = new MemoryCluster();
+    await using first = await makeTestApp({ cluster });
+    await first.registerComposition();
+    const works = cluster[step];
+    Object.assign(cluster, { [step]: () => Promise.reject(new Error('killed')) });
+    await using dying = await makeTestApp({ cluster });
+    expect((await rename(dying, 'functions/square', 'power')).statusCode).toBe(500);
+    Object.assign(cluster, { [step]: works });
+    await using server = await makeTestApp({ cluster });
+    expect((await get(server, 'functions')).functions).toMatchObject([
+      { name: 'increment' },
+      { name: 'power' },
+    ]);
+    expect((await get(server, 'functions/square')).name).toBe('power');
+    expect(await get(server, 'dags/composition')).toMatchObject({
+      version: 2,
+      nodes: [{}, { function: 'power' }],
+    });
+  },
+);

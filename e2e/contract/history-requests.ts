@@ -1,0 +1,43 @@
+/**
+ * What the tests of the history ask again and again.
+ */
+import { expect } from '@playwright/test';
+import type { ApiClient } from '../api-client.ts';
+
+/** The body of a GET below `/api/v1/` that has to succeed. */
+export async function read(api: ApiClient, path: string) {
+  const response = await fetch(`${api.url}/api/v1/${path}`);
+  expect(response.status, path).toBe(200);
+  return response.json();
+}
+
+/** The ids of all pages. */
+export async function findRuns(api: ApiClient, filter: Record<string, string>): Promise<string[]> {
+  const { invocations, cursor } = await read(api, `invocations?${new URLSearchParams(filter)}`);
+  const ids = invocations.map(({ invocation }: { invocation: string }) => invocation);
+  return cursor === undefined ? ids : [...ids, ...(await findRuns(api, { ...filter, cursor }))];
+}
+
+/** Starts a run at `repeatable-read` that reads the key, waits to be resumed, and reads it again. */
+export async function startPaused(api: ApiClient, name: string, key: string) {
+  await api.putFunction(`${name}_wake`, 'export default (id, cloud) => cloud.send(id, 1)');
+  await api.putFunction(
+    name,
+    `export default async (key, cloud) => {
+      await cloud.get(key)
+      console.log(cloud.id)
+      await cloud.recv({ timeoutMs: 9000 })
+      return cloud.get(key)
+    }`,
+  );
+  const id = await api.startFunction(name, { key }, { consistency: 'repeatable-read' });
+  const address = async () => (await api.trace(id)).find(({ kind }) => kind === 'log')?.['text'];
+  await expect.poll(address).toBeDefined();
+  /** Resolves with the run that woke it, when both have ended. */
+  const resume = async () => {
+    const { body } = await api.invokeFunction(`${name}_wake`, { id: await address() });
+    await api.awaitInvocation(id);
+    return body.invocation;
+  };
+  return { id, resume };
+}

@@ -1,0 +1,160 @@
+/**
+ * Every run is kept, can be found, and opens as it was.
+ */
+import { randomBytes } from 'node:crypto';
+import { ApiClient } from '../api-client.ts';
+import { expect, test } from '../contract-fixture.ts';
+import { ServerProcess } from '../server-process.ts';
+import { findRuns, read, startPaused } from './history-requests.ts';
+
+const oneNode = (name: string) => ({ nodes: [{ id: 'n', function: name }], edges: [] });
+
+test('after kill -9, edits and renames a run opens as it was', async ({ ownServer }) => {
+  const api = new ApiClient(ownServer.url);
+  const source = 'export default async (x, cloud) => { await cloud.put("k", x); return [x] }';
+  await api.putFunction('keep', source);
+  await api.putDag('first', { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } });
+  const x = 'line\nbreak \u001E \u2028 "key":"k" 🌧';
+  const { invocation } = (await api.invokeDag('first', { n: { x } })).body;
+  const path = `invocations/${invocation}`;
+  const [record, trace] = [await read(api, path), await read(api, `${path}/trace`)];
+  expect(record).toMatchObject({
+    arguments: { n: { x } },
+    result: [x],
+    dagVersion: 1,
+    functionVersions: { keep: 1 },
+    behind: 0,
+    pinned: false,
+  });
+  expect(trace.missing).toBeUndefined();
+
+  await ownServer.killEverything();
+  await ownServer.start();
+  expect(await read(api, path)).toEqual(record);
+  expect(await read(api, `${path}/trace`)).toEqual(trace);
+
+  await api.putFunction('keep', 'export default (x) => 0');
+  await api.send('PATCH', '/api/v1/functions/keep', { name: 'drop' });
+  await api.send('PATCH', '/api/v1/dags/first', { name: 'second' });
+  await api.putDag('first', oneNode('drop'));
+  const later = (await api.invokeDag('second', { n: { x: 1 } })).body.invocation;
+  expect(await read(api, path)).toEqual({ ...record, dag: 'second', ranAs: 'first', behind: 1 });
+  expect(await findRuns(api, { dag: 'second' })).toEqual([later, invocation]);
+  expect(await findRuns(api, { dag: 'first' })).toEqual([]);
+  await api.send('DELETE', '/api/v1/dags/second');
+  expect(await read(api, `${path}/program`)).toMatchObject({
+    dag: { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } },
+    functions: [{ name: 'keep', source, current: { name: 'drop', version: 2 } }],
+  });
+});
+
+test('each filter finds its runs, page by page', async ({ api, unique }) => {
+  const [name, key] = [unique('visit'), unique('ann@example')];
+  const source = `export default async (who, act, cloud) => {
+    if (act === 'put') await cloud.put('${key}', who)
+    if (act === 'get') return cloud.get('${key}')
+    if (act === 'wait') await cloud.sleep(300)
+    if (act === 'throw') throw new Error('no')
+  }`;
+  await api.putFunction(name, source);
+  const run = async (who: string, act: string, options = {}) =>
+    (await api.invokeFunction(name, { who, act }, options)).body.invocation;
+  const put = await run('Zoë', 'put');
+  const get = await run('ben', 'get', { consistency: 'causal' });
+  const { etag } = await read(api, `keys/${key}`);
+  await api.putFunction(name, source);
+  const wait = await run('cleo', 'wait', { trace: 'off' });
+  const failed = await run('dan', 'throw');
+  const again = await run('eva', 'put');
+  const { startedAt, workers, durationMs } = await read(api, `invocations/${wait}`);
+  const cases: [Record<string, string>, string[]][] = [
+    [{}, [again, failed, wait, get, put]],
+    [{ status: 'failed,cancelled' }, [failed]],
+    [{ consistency: 'causal' }, [get]],
+    [{ version: '1' }, [get, put]],
+    [{ from: startedAt }, [again, failed, wait]],
+    [{ to: startedAt }, [wait, get, put]],
+    [{ minMs: durationMs, maxMs: durationMs, worker: workers[0] }, [wait]],
+    [{ worker: 'w99' }, []],
+    [{ argument: 'ZOË' }, [put]],
+    [{ result: 'zoë' }, [get]],
+    [{ read: key }, [get]],
+    [{ read: `${key}@${etag}` }, [get]],
+    [{ wrote: key }, [again, put]],
+    [{ wrote: `${key}@${etag}` }, [put]],
+    [{ wrote: key, read: key }, []],
+  ];
+  for (const [filter, expected] of cases) {
+    expect(
+      await findRuns(api, { function: name, limit: '1', ...filter }),
+      JSON.stringify(filter),
+    ).toEqual(expected);
+  }
+  expect((await read(api, `functions/${name}/versions`)).versions).toMatchObject([
+    { version: 2, runs: 3 },
+    { version: 1, runs: 2 },
+  ]);
+  expect((await api.get('/api/v1/invocations?from=yesterday')).body.detail).toContain(
+    'expected a time',
+  );
+});
+
+test('a run that ends late keeps its place in the list, and its pin', async ({ api, unique }) => {
+  const key = unique('key');
+  const slow = await startPaused(api, unique('slow'), key);
+  await api.send('PATCH', `/api/v1/invocations/${slow.id}`, { pinned: true });
+  const { startedAt: from } = await read(api, `invocations/${slow.id}`);
+  const waker = await slow.resume();
+  expect(await findRuns(api, { from, limit: '1' })).toEqual([waker, slow.id]);
+  await expect.poll(() => findRuns(api, { from, pinned: 'true' })).toEqual([slow.id]);
+});
+
+test('a trace has the crash that hit its run', async ({ ownServer }) => {
+  const api = new ApiClient(ownServer.url);
+  const { id } = await startPaused(api, 'slow', 'k');
+  const worker = (await api.trace(id)).find(({ kind }) => kind === 'function.started')?.worker;
+  await api.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
+  const outline = async () =>
+    (await api.trace(id)).filter(({ kind }) => /^(?:cluster|invocation)/u.test(kind));
+  await expect
+    .poll(outline)
+    .toMatchObject([{ attempt: 1 }, { change: 'worker-crashed', id: worker }, { attempt: 2 }]);
+});
+
+test('a full history forgets whole old runs, pinned ones last, and says so', async () => {
+  const server = await ServerProcess.start({ env: { HISTORY_MB: '1' } });
+  try {
+    const api = new ApiClient(server.url);
+    await api.putFunction(
+      'size',
+      'export default async (x, cloud) => x.length + await cloud.get("k")',
+    );
+    await api.putKey('k', 1);
+    const run = async () =>
+      (await api.invokeFunction('size', { x: randomBytes(20_000).toString('base64') })).body
+        .invocation;
+    const pinned = await run();
+    await api.send('PATCH', `/api/v1/invocations/${pinned}`, { pinned: true });
+    const trace = await read(api, `invocations/${pinned}/trace?with=keys`);
+    const ids: string[] = [];
+    while (ids.length < 100) ids.unshift(await run());
+    await api.trace(ids[0]!);
+
+    const kept = await findRuns(api, { read: 'k' });
+    expect(kept.length).toBeGreaterThan(5);
+    expect(kept).toEqual([...ids.slice(0, kept.length - 1), pinned]);
+    for (const id of kept)
+      expect((await read(api, `invocations/${id}/trace`)).missing).toBeUndefined();
+    expect(await read(api, `invocations/${pinned}/trace?with=keys`)).toEqual(trace);
+    const { history } = await read(api, 'invocations');
+    expect(history.runs + history.forgotten).toBe(101);
+    expect(history.bytes).toBeLessThanOrEqual(1024 * 1024);
+    const gone = await api.get(`/api/v1/invocations/${ids.at(-1)}`);
+    expect(gone.body).toMatchObject({
+      status: 404,
+      detail: expect.stringContaining('HISTORY_MB=1'),
+    });
+  } finally {
+    await server.dispose();
+  }
+});

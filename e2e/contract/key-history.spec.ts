@@ -1,0 +1,122 @@
+/**
+ * The past of a key: versions, writers, reads, and what other runs did to the keys of a run.
+ */
+import { ApiClient, type StreamEvent } from '../api-client.ts';
+import { expect, test } from '../contract-fixture.ts';
+import { read, startPaused } from './history-requests.ts';
+
+const PUT = 'export default (key, value, cloud) => cloud.put(key, value)';
+
+test('a stale read is marked, and its trace has the writes before and beside it', async ({
+  api,
+  unique,
+}) => {
+  const [put, key] = [unique('put'), unique('user/7')];
+  await api.putFunction(put, PUT);
+  const write = async (value: string) =>
+    (await api.invokeFunction(put, { key, value })).body.invocation;
+  await api.putKey(key, 'oldest');
+  const old = await write('old');
+  const reader = await startPaused(api, unique('reader'), key);
+  const fresh = await write('new');
+  await reader.resume();
+
+  const { versions, held } = await read(api, `keys/${key}/history`);
+  expect(versions).toMatchObject([
+    {
+      value: 'new',
+      invocation: fresh,
+      function: put,
+      node: put,
+      replaces: [versions[1].etag],
+      reads: [],
+    },
+    {
+      value: 'old',
+      invocation: old,
+      reads: [{ invocation: reader.id, stale: true }, { stale: false }],
+    },
+    { value: 'oldest', siblings: 1, replaces: [] },
+  ]);
+  expect(held).toContainEqual(
+    expect.objectContaining({ place: versions[1].reads[0].worker, etag: versions[0].etag }),
+  );
+  const { cursor } = await read(api, `keys/${key}/history?limit=1`);
+  expect((await read(api, `keys/${key}/history?limit=1&cursor=${cursor}`)).versions).toEqual([
+    versions[1],
+  ]);
+
+  const { events, before } = await read(api, `invocations/${reader.id}/trace?with=keys`);
+  const others: StreamEvent[] = events.filter(({ of }: StreamEvent) => of === 'others');
+  expect(
+    others
+      .filter(({ kind }) => kind !== 'cache.update')
+      .map(({ kind, invocation }) => [kind, invocation]),
+  ).toEqual([
+    ['cache.write', old],
+    ['storage.merged', old],
+    ['cache.write', fresh],
+    ['storage.merged', fresh],
+  ]);
+  expect(others.at(-1)).toMatchObject({ kind: 'cache.update', version: versions[0].version });
+  expect(before).toContainEqual(
+    expect.objectContaining({ key, preview: '"old"', invocation: old }),
+  );
+});
+
+test('siblings, untraced writes and deletes are versions', async ({ api, unique }) => {
+  const [put, get, key] = [unique('put'), unique('get'), unique('key')];
+  await api.putFunction(put, PUT);
+  await api.putFunction(get, 'export default (key, cloud) => cloud.get(key)');
+  const consistency = 'causal';
+  await api.invokeFunction(put, { key, value: 'unseen' }, { consistency, trace: 'off' });
+  expect((await read(api, `keys/${key}/history`)).versions).toMatchObject([
+    { value: 'unseen', unrecorded: true },
+  ]);
+  const { session, invocation } = (await api.invokeFunction(get, { key }, { consistency })).body;
+  for (const value of ['a', 'b'])
+    await api.invokeFunction(put, { key, value }, { consistency, session });
+  await api.send('DELETE', `/api/v1/keys/${key}`);
+  expect((await read(api, `keys/${key}/history`)).versions).toMatchObject([
+    { siblings: 0 },
+    { siblings: 2, values: [{ preview: '"b"' }, { preview: '"a"' }] },
+    { value: 'a' },
+    { value: 'unseen', unrecorded: true, reads: [{ invocation }] },
+  ]);
+});
+
+test('a read after a restart belongs to the version from before it', async ({ ownServer }) => {
+  const api = new ApiClient(ownServer.url);
+  await api.putFunction(
+    'add',
+    'export default (cloud) => cloud.merge("n", cloud.lattice.counter(2))',
+  );
+  await api.putFunction('get', 'export default (cloud) => cloud.get("n")');
+  const writer = (await api.invokeFunction('add')).body.invocation;
+  await ownServer.stop();
+  await ownServer.start();
+  const { invocation } = (await api.invokeFunction('get')).body;
+  expect((await read(api, 'keys/n/history')).versions).toMatchObject([
+    { value: 2, invocation: writer, reads: [{ invocation, stale: false }] },
+  ]);
+  const { before } = await read(api, `invocations/${invocation}/trace?with=keys`);
+  expect(before).toMatchObject([{ invocation: writer, version: (await api.key('n')).version }]);
+});
+
+test('a key that ends in /history is still read, and keys are found by a part of their name', async ({
+  api,
+  unique,
+}) => {
+  const key = unique('Ledger');
+  expect((await api.get(`/api/v1/keys/${key}/history`)).status).toBe(404);
+  await api.putKey(key, 1);
+  await api.putKey(`${key}/history`, 2);
+  expect((await read(api, `keys/${key}/history`)).value).toBe(2);
+  expect((await read(api, `keys/${key}/history?limit=5`)).versions).toMatchObject([{ value: 1 }]);
+  const search = `keys?limit=1&contains=${key.slice(1).toUpperCase()}`;
+  const first = await read(api, search);
+  expect(first.keys).toMatchObject([{ key, preview: '1' }]);
+  expect((await read(api, `${search}&cursor=${first.cursor}`)).keys).toMatchObject([
+    { preview: '2' },
+  ]);
+});
