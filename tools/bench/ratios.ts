@@ -24,7 +24,7 @@ import {
 /** Until V8 has compiled what is hot, which takes it calls and not seconds. */
 const WARM_UP = { calls: 25_000, seconds: 10 };
 
-type ServerName = ContestantName | 'stormglass' | 'another checkout';
+type ServerName = ContestantName | 'stormglass' | 'no history' | 'another checkout';
 
 interface Side {
   readonly server: ServerName;
@@ -50,6 +50,13 @@ const besideItself = (label: string, request: Request): Side => ({
   server: 'stormglass',
   label,
   request,
+});
+
+const withHistory = (name: string, request: Request): Comparison => ({
+  name: `history of ${name}`,
+  clients: 32,
+  request,
+  beside: { server: 'no history', label: 'HISTORY_MB=0', request },
 });
 
 const causal = { consistency: 'causal' };
@@ -125,6 +132,9 @@ const comparisons: readonly Comparison[] = [
     request: lengthOf('large-bytes'),
     beside: besideItself('8 MB of text', lengthOf('large-text')),
   },
+  withHistory('f(g(x))', composition()),
+  withHistory('ten keys read', readTen()),
+  withHistory('two puts', keptComposition()),
 ];
 
 interface Round extends Run {
@@ -219,8 +229,11 @@ class Servers {
   }
 
   async #start(name: ServerName): Promise<ServerProcess> {
-    if (name !== 'stormglass' && name !== 'another checkout') return startContestant(name);
-    const server = await startStormglass(name === 'stormglass' ? undefined : this.#checkout);
+    if (isContestant(name)) return startContestant(name);
+    const server = await startStormglass(
+      name === 'another checkout' ? this.#checkout : undefined,
+      name === 'no history' ? { HISTORY_MB: '0' } : {},
+    );
     await fillStormglass(server.url);
     return server;
   }

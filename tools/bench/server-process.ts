@@ -29,11 +29,15 @@ async function freePort(): Promise<number> {
 }
 
 /** Starts a program that listens on `PORT` and keeps what it has in `DATA_DIR`. */
-async function start(command: string, args: readonly string[]): Promise<ServerProcess> {
+async function start(
+  command: string,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv = {},
+): Promise<ServerProcess> {
   const dataDir = await mkdtemp(join(tmpdir(), 'stormglass-bench-'));
   const port = await freePort();
   const child = spawn(command, args, {
-    env: { ...process.env, PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: 'error' },
+    env: { ...process.env, ...env, PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: 'error' },
     // With the channel a server notices when the bench is gone, however it ended.
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
@@ -54,8 +58,11 @@ async function start(command: string, args: readonly string[]): Promise<ServerPr
 }
 
 /** @param checkout whose server to start, default this one */
-export const startStormglass = (checkout = projectRoot): Promise<ServerProcess> =>
-  start(process.execPath, [...V8_FLAGS, join(checkout, 'apps/server/src/main.ts')]);
+export const startStormglass = (
+  checkout = projectRoot,
+  env: NodeJS.ProcessEnv = {},
+): Promise<ServerProcess> =>
+  start(process.execPath, [...V8_FLAGS, join(checkout, 'apps/server/src/main.ts')], env);
 
 /** What Stormglass is compared with: the files in `contestants/`. */
 export const contestants = {

@@ -23,7 +23,11 @@ export function makeHistoryService({ path, bytesMax }: HistorySettings) {
   const store = new BlockStore(database);
   return {
     range: () => ({ oldest: store.oldest, newest: store.newest }),
-    trim: () => database.transaction(false, () => store.makeRoom()),
+    /** What the start does not wait for. The budget may have been lowered. */
+    prepare: async () => {
+      database.transaction(false, () => store.makeRoom());
+      await readers();
+    },
     /** @returns the oldest block that is left */
     append: (block: Block): number => {
       store.append(block);

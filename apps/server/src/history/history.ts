@@ -79,7 +79,7 @@ export class History {
     this.#block = new OpenBlock(range.newest + 1);
     this.#bytesMax = settings.bytesMax;
     this.#thread = { worker, service };
-    service.trim().catch(this.#world.onFailure);
+    service.prepare().catch(this.#world.onFailure);
   }
 
   /** @returns the run's first block */

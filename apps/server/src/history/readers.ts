@@ -1,5 +1,5 @@
 /**
- * The part of the history's thread that is loaded with the first question.
+ * The part of the history's thread that is loaded after the start.
  */
 export { findRuns } from './find-runs.ts';
 export { readKeyPast } from './key-past.ts';
