@@ -57,6 +57,7 @@ for (const consistency of mainLevels) {
           executor: expect.any(String),
           rule: expect.any(String),
           because: expect.any(String),
+          held: expect.arrayContaining([expect.objectContaining({ verdict: 'served' })]),
           siblings: expect.any(Number),
           bytes: expect.any(Number),
           durationUs: expect.any(Number),

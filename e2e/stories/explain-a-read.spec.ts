@@ -38,6 +38,19 @@ test('the Why panel tells where a read came from, and why', async ({ api, studio
   }
 });
 
+test('a read of concurrent values shows each of them', async ({ page, studio }) => {
+  await studio.open();
+  await studio.openExample('timeline');
+  await studio.chooseLevel('causal');
+  await studio.run();
+  await studio.expectSucceeded('compare');
+  await studio.explain('compare', 'posts:ann');
+  const values = page
+    .getByTestId('why')
+    .getByRole('list', { name: 'Concurrent values of posts:ann' });
+  await expect(values.getByTestId('preview')).toHaveText([/ann-2-/u, /ann-2-/u]);
+});
+
 test('in a small window no sentence of it is cut off', async ({ page, studio }) => {
   await page.setViewportSize({ width: 1_024, height: 700 });
   await studio.open();

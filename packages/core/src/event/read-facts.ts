@@ -76,7 +76,7 @@ function refusalOf(
 }
 
 /** Nearly every read: the live copy was served, and there was no other. */
-const isPlainHit = (question: ReadQuestion, decision: ReadDecision): boolean =>
+export const isPlainHit = (question: ReadQuestion, decision: ReadDecision): boolean =>
   decision.act === 'serve' &&
   decision.source === 'local' &&
   (decision.read ?? question.pinned ?? question.snapshot ?? question.upstream) === undefined;
@@ -87,7 +87,6 @@ export function candidatesOf(
   decision: ReadDecision,
   fetches: ReadFetches,
 ): ReadCandidate[] {
-  if (isPlainHit(question, decision)) return [{ source: 'local', verdict: 'served' }];
   if (decision.rule === 'session/own-write') return [{ source: 'own-write', verdict: 'served' }];
   const own = decision.act === 'serve' ? question.session.writes.get(question.key) : undefined;
   const ownCopies: readonly Copy[] = own === undefined ? [] : [{ source: 'own-write', found: own }];

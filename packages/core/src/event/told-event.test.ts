@@ -22,7 +22,7 @@ test('an event is the same, told here or heard from elsewhere', () => {
   }
 });
 
-test('a read gets its sentence where it is read, and is stored without it', () => {
+test('a plain hit gets its sentence and its candidate where it is read', () => {
   const read: EmittedEvent = {
     kind: 'cache.read',
     invocation: 'i',
@@ -33,7 +33,6 @@ test('a read gets its sentence where it is read, and is stored without it', () =
     version: { a: 1 },
     siblings: 1,
     rule: 'causal/first-local',
-    held: [{ source: 'local', verdict: 'served' }],
     bytes: 1,
     durationUs: 1,
   };
@@ -41,7 +40,11 @@ test('a read gets its sentence where it is read, and is stored without it', () =
   const heardRead = heardEvent({ ...heard, kind: read.kind, text: JSON.stringify(read) }, 'w1');
   expect(heardRead.heardText()).not.toContain('because');
   for (const told of [toldEvent(7, read), heardRead]) {
-    expect(JSON.parse(told.text())).toEqual({ ...read, because });
+    expect(JSON.parse(told.text())).toEqual({
+      ...read,
+      because,
+      held: [{ source: 'local', verdict: 'served' }],
+    });
   }
 });
 

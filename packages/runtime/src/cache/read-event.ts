@@ -33,7 +33,7 @@ export class ReadEvents {
     this.#state = state;
   }
 
-  emit(read: Read, decision: Served, held: ReadCandidate[]): void {
+  emit(read: Read, decision: Served, held: ReadCandidate[] | undefined): void {
     const { message } = read.request;
     // Nobody has read anything yet where versions are only pinned.
     if (message.type === 'cache.pin') return;
