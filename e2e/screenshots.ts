@@ -2,18 +2,17 @@
  * Takes the pictures of the README anew: `node e2e/screenshots.ts`, after the studio is built. A server of its own
  * runs over an empty folder, and every picture is of something that really ran on it.
  */
-import { chromium, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import type { DagDetail, FunctionDetail } from '@stormglass/core';
-import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { ApiClient } from './api-client.ts';
+import { launchChromium } from './launch-chromium.ts';
 import { ServerProcess } from './server-process.ts';
 import { StudioDriver } from './studio-driver.ts';
 
 const IMAGES = fileURLToPath(new URL('../docs/images/', import.meta.url));
 const SIZE = { width: 1440, height: 900 };
-const SYSTEM_CHROMIUM = '/usr/bin/chromium';
 /** Long enough to be in the picture, short enough to wait for. */
 const SLOW_STEP_MS = 4_000;
 const WATCHED_DAG = 'weather-slowly';
@@ -32,7 +31,7 @@ async function settle(page: Page): Promise<void> {
 async function take(page: Page, name: string, scheme: Scheme): Promise<void> {
   await page.mouse.move(SIZE.width / 2, SIZE.height - 2);
   await settle(page);
-  await page.screenshot({ path: `${IMAGES}${name}-${scheme}.png` });
+  await page.screenshot({ path: `${IMAGES}${name}-${scheme}.png`, animations: 'disabled' });
 }
 
 /** The weather DAG with one branch that takes its time. */
@@ -80,6 +79,17 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   await page.getByTestId('toggle-dock').click();
   await take(page, 'editor', scheme);
 
+  if (scheme === 'light') {
+    await studio.open();
+    await studio.openExample('timeline');
+    await studio.chooseLevel('causal');
+    await studio.run();
+    await studio.expectSucceeded('compare');
+    await page.getByRole('link', { name: 'Step', exact: true }).click();
+    await page.getByRole('button', { name: 'Next conflict' }).click();
+    await take(page, 'step', scheme);
+  }
+
   await studio.openDag('composition');
   await studio.setArgument('increment', 'x', '4');
   await studio.run();
@@ -92,10 +102,7 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
 async function main(): Promise<void> {
   await mkdir(IMAGES, { recursive: true });
   const server = await ServerProcess.start();
-  const browser = await chromium.launch({
-    ...(existsSync(SYSTEM_CHROMIUM) ? { executablePath: SYSTEM_CHROMIUM } : {}),
-    args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--hide-scrollbars'],
-  });
+  const browser = await launchChromium();
   try {
     const api = new ApiClient(server.url);
     for (const example of ['weather', 'composition', 'timeline']) {

@@ -2,7 +2,7 @@
  * The routes: every place is loaded when it is first visited.
  */
 import { lazy } from 'react';
-import { Route, Switch } from 'wouter';
+import { Route, Switch, useRoute, useSearchParams } from 'wouter';
 import { NotFound } from './NotFound.tsx';
 import { Region } from './Region.tsx';
 
@@ -43,7 +43,23 @@ const FunctionRunScreen = lazy(async () => {
   return { default: component };
 });
 
+const StepScreen = lazy(async () => {
+  const { StepScreen: component } = await import('../step/StepScreen.tsx');
+  return { default: component };
+});
+
+const STEPPABLE = /^\/[df]\/(?<name>[^/]+)(?:\/r\/(?<run>[^/]+))?\/?$/u;
+
 export function App() {
+  const [query] = useSearchParams();
+  const [isSteppable, path] = useRoute(STEPPABLE);
+  if (isSteppable && query.has('t')) {
+    return (
+      <Region>
+        <StepScreen key={path['run']} name={path['name'] ?? ''} invocation={path['run']} />
+      </Region>
+    );
+  }
   return (
     <Switch>
       <Route path="/">

@@ -4,12 +4,16 @@
 import { Button } from '../design/primitives/Button.tsx';
 import { Dialog } from '../design/primitives/Dialog.tsx';
 import { printShortcut } from '../design/primitives/print-shortcut.ts';
-import { commandIds, commands } from './commands.ts';
+import { commandIds, commands, offeredCommands } from './commands.ts';
 import type { CommandScope } from './commands.ts';
 import styles from './KeysDialog.module.css';
 
+const isStepping = (): boolean => offeredCommands().has('next-step');
+
 function KeyList({ title, scope }: { readonly title: string; readonly scope: CommandScope }) {
-  const ids = commandIds.filter((id) => commands[id].scope === scope);
+  const ids = commandIds.filter(
+    (id) => commands[id].scope === scope && (!isStepping() || offeredCommands().has(id)),
+  );
   return (
     <section>
       <h3 className={styles['scope']}>{title}</h3>
@@ -70,8 +74,14 @@ export function KeysDialog({
     >
       <div className={styles['columns']}>
         <KeyList title="Everywhere" scope="everywhere" />
-        <KeyList title="On the canvas" scope="canvas" />
-        <PointerList />
+        {isStepping() ? (
+          <KeyList title="In Step" scope="step" />
+        ) : (
+          <>
+            <KeyList title="On the canvas" scope="canvas" />
+            <PointerList />
+          </>
+        )}
       </div>
     </Dialog>
   );

@@ -4,7 +4,7 @@
 import { tinykeys } from 'tinykeys';
 import { useEffect, useRef } from 'react';
 
-export type CommandScope = 'everywhere' | 'canvas';
+export type CommandScope = 'everywhere' | 'canvas' | 'step';
 
 interface CommandInfo {
   readonly title: string;
@@ -54,6 +54,32 @@ export const commands = {
   'fit-selection': { title: 'Fit the selection in view', scope: 'canvas', keys: ['2'] },
   'actual-size': { title: 'Zoom to 100 %', scope: 'canvas', keys: ['0'] },
   escape: { title: 'One step back', scope: 'canvas', keys: ['Escape'] },
+  'next-step': { title: 'Next step', scope: 'step', keys: ['ArrowRight', 'PageDown'] },
+  'previous-step': { title: 'Previous step', scope: 'step', keys: ['ArrowLeft', 'PageUp'] },
+  'first-step': { title: 'First step', scope: 'step', keys: ['Home'] },
+  'last-step': { title: 'Last step, or live', scope: 'step', keys: ['End'] },
+  play: { title: 'Play or pause', scope: 'step', keys: ['Space'] },
+  slower: { title: 'Slower', scope: 'step', keys: [','] },
+  faster: { title: 'Faster', scope: 'step', keys: ['.'] },
+  'next-of-key': { title: 'Next of the followed key', scope: 'step', keys: ['Shift+ArrowRight'] },
+  'previous-of-key': { title: 'Previous of that key', scope: 'step', keys: ['Shift+ArrowLeft'] },
+  'next-read': { title: 'Next read', scope: 'step', keys: ['r'] },
+  'previous-read': { title: 'Previous read', scope: 'step', keys: ['Shift+r'] },
+  'next-write': { title: 'Next write', scope: 'step', keys: ['w'] },
+  'previous-write': { title: 'Previous write', scope: 'step', keys: ['Shift+w'] },
+  'next-conflict': { title: 'Next conflict', scope: 'step', keys: ['c'] },
+  'previous-conflict': { title: 'Previous conflict', scope: 'step', keys: ['Shift+c'] },
+  'next-crash': { title: 'Next crash', scope: 'step', keys: ['x'] },
+  'previous-crash': { title: 'Previous crash', scope: 'step', keys: ['Shift+x'] },
+  follow: { title: 'Follow another key', scope: 'step', keys: ['k'] },
+  why: { title: 'Go to the reason', scope: 'step', keys: ['y'] },
+  compare: { title: 'Compare with this step', scope: 'step', keys: ['Shift+Enter'] },
+  'next-link': { title: 'Along the chain', scope: 'step', keys: [']'] },
+  'previous-link': { title: 'Back along the chain', scope: 'step', keys: ['['] },
+  'toggle-table': { title: 'Lanes or events', scope: 'step', keys: ['$mod+j'] },
+  'toggle-panel': { title: 'Show or hide the panel', scope: 'step', keys: ['$mod+.'] },
+  present: { title: 'Present', scope: 'step', keys: ['Shift+p'] },
+  leave: { title: 'Stop comparing, presenting', scope: 'step', keys: ['Escape'] },
 } as const satisfies Record<string, CommandInfo>;
 
 export type CommandId = keyof typeof commands;
@@ -98,7 +124,14 @@ function isHere(event: KeyboardEvent, within: Within): boolean {
   return target instanceof Node && within()?.contains(target) === true;
 }
 
+/** Text fields, dialogs and menus come first, and Space presses a button that has the focus. */
+function isForStep({ target, code }: KeyboardEvent): boolean {
+  const owners = `[role="dialog"], [role="menu"], [role="listbox"]${code === 'Space' ? ', button' : ''}`;
+  return !isTyping(target) && !(target instanceof Element && target.closest(owners) !== null);
+}
+
 function isMeant(event: KeyboardEvent, id: CommandId, within: Within): boolean {
+  if (commands[id].scope === 'step') return isForStep(event);
   const isOfCanvas = commands[id].scope === 'canvas';
   if (isTyping(event.target) && (isOfCanvas || staysWithText.has(id))) return false;
   return !isOfCanvas || isHere(event, within);

@@ -2,7 +2,13 @@
  * Turns a version vector into what people read: short writer names, counts, and clock times for LWW
  * writes. Pure.
  */
-import { LWW_WRITER, type Ordering, type VersionVector, type WriterId } from '@stormglass/core';
+import {
+  COUNTS_PER_INCARNATION,
+  LWW_WRITER,
+  type Ordering,
+  type VersionVector,
+  type WriterId,
+} from '@stormglass/core';
 
 export interface ClockEntry {
   readonly writer: WriterId;
@@ -197,4 +203,21 @@ function timeDifference(own: number, other: number): string {
   const sign = own > other ? '+' : '−';
   const ms = Math.abs(own - other) / TICKS_PER_MS;
   return ms >= 1_000 ? `${sign}${(ms / 1_000).toFixed(1)} s` : `${sign}${Number(ms.toFixed(3))} ms`;
+}
+
+/** `7` for a worker's seventh write, `2.7` for that of its second incarnation. */
+export function shortCountText(count: number): string {
+  const incarnation = Math.floor(count / COUNTS_PER_INCARNATION);
+  return `${incarnation > 1 ? `${incarnation}.` : ''}${count % COUNTS_PER_INCARNATION}`;
+}
+
+/** `w1·2 w2·1`, two writers at most; the time of the write where no writer has a count. */
+export function shortVersionText(version: VersionVector): string {
+  const entries = clockEntriesOf(version);
+  const counted = entries.filter(({ isLww }) => !isLww);
+  if (counted.length === 0)
+    return entries[0] === undefined ? 'absent' : shortHybridTimeText(entries[0].count);
+  const shown = tellingEntries(counted, counted.some(({ label }) => label.includes('.')) ? 1 : 2);
+  const rest = counted.length > shown.length ? ` +${counted.length - shown.length}` : '';
+  return shown.map(({ label, count }) => `${label}·${shortCountText(count)}`).join(' ') + rest;
 }

@@ -5,7 +5,7 @@ import { Button } from '../design/primitives/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { versionBefore, type Access } from '../run/access-chips.ts';
 import { AccessPreview } from '../run/AccessPreview.tsx';
-import { omittedWords } from '../run/event-row.ts';
+import { omittedWords } from '../run/event-sentence.ts';
 import { bytesText, countText, durationText } from '../run/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
 import {

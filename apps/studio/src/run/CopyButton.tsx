@@ -3,11 +3,17 @@
  */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { IconButton } from '../design/primitives/Button.tsx';
+import { Button, IconButton } from '../design/primitives/Button.tsx';
 
 const SAID_MS = 2_000;
 
-export function CopyButton({ text, label }: { readonly text: string; readonly label: string }) {
+interface CopyButtonProps {
+  readonly text: string;
+  readonly label: string;
+  readonly isLabelShown?: boolean;
+}
+
+export function CopyButton({ text, label, isLabelShown = false }: CopyButtonProps) {
   const [isCopied, setCopied] = useState(false);
   useEffect(() => {
     if (!isCopied) return undefined;
@@ -20,13 +26,19 @@ export function CopyButton({ text, label }: { readonly text: string; readonly la
   };
   // A page that came neither from this computer nor over TLS has no clipboard.
   if (!isSecureContext) return null;
+  const onPress = () => void copy().catch(() => undefined);
+  const icon = isCopied ? <Check size={14} aria-hidden /> : <Copy size={14} aria-hidden />;
+  if (isLabelShown) {
+    return (
+      <Button size="small" onPress={onPress}>
+        {icon}
+        {isCopied ? 'Copied' : label}
+      </Button>
+    );
+  }
   return (
-    <IconButton
-      label={isCopied ? 'Copied' : label}
-      data-testid="copy"
-      onPress={() => void copy().catch(() => undefined)}
-    >
-      {isCopied ? <Check size={14} aria-hidden /> : <Copy size={14} aria-hidden />}
+    <IconButton label={isCopied ? 'Copied' : label} data-testid="copy" onPress={onPress}>
+      {icon}
     </IconButton>
   );
 }

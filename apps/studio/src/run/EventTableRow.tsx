@@ -17,7 +17,8 @@ interface EventTableRowProps {
   readonly isSelected: boolean;
   readonly isUncommitted: boolean;
   readonly isTabStop: boolean;
-  readonly onSelect: (record: EventRecord) => void;
+  readonly relation: string | undefined;
+  readonly onSelect: (record: EventRecord, withShift: boolean) => void;
 }
 
 function EventTableRowView(props: EventTableRowProps) {
@@ -32,27 +33,30 @@ function EventTableRowView(props: EventTableRowProps) {
       data-testid="events-row"
       data-kind={record.kind}
       data-seq={record.seq}
-      onClick={() => {
-        onSelect(record);
+      onClick={(event) => {
+        onSelect(record, event.shiftKey);
       }}
       onKeyDown={(event) => {
         if (event.key === 'Enter' || event.key === ' ') {
           event.preventDefault();
-          onSelect(record);
+          onSelect(record, event.shiftKey);
         } else {
           moveFocus(event);
         }
       }}
     >
       <td className={styles['number']}>{record.seq}</td>
-      <td className={styles['number']}>{durationText(afterUs)}</td>
+      <td className={styles['number']}>
+        {afterUs < 0 && '−'}
+        {durationText(Math.abs(afterUs))}
+      </td>
       <td className={styles['node']}>{row.node}</td>
-      <td className={styles['sentence']} title={row.sentence}>
+      <td className={styles['sentence']} title={[row.sentence, row.detail].join('\n')}>
         <span className={styles['shape']}>
           {row.mark !== undefined && <Mark kind={row.mark} />}
           {row.state !== undefined && <StateMark status={row.state} size={12} />}
         </span>
-        {row.sentence}
+        {row.sentence} <span className={styles['detail']}>{row.detail}</span>
       </td>
       <td className={styles['key']} title={row.key}>
         {row.key}
@@ -65,6 +69,7 @@ function EventTableRowView(props: EventTableRowProps) {
           </>
         )}
       </td>
+      {props.relation !== undefined && <td>{props.relation}</td>}
     </tr>
   );
 }

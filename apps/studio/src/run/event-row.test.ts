@@ -32,7 +32,8 @@ test('a read says where it came from, a write how large it was', () => {
     node: 'a',
     key: 'k',
     version: { 'w2.1': 1 },
-    sentence: 'Read: upstream from cache w2, 2.1 ms, 2 concurrent values',
+    sentence: 'a reads k: two values, and neither knows the other',
+    detail: 'upstream, 2.1 ms',
   });
   const write: EventRecord = {
     kind: 'cache.write',
@@ -43,10 +44,14 @@ test('a read says where it came from, a write how large it was', () => {
     operation: 'put',
     bytes: 2_048,
   };
-  expect(eventRowOf(write)).toMatchObject({ mark: 'write', sentence: 'Written, 2.0 KB' });
+  expect(eventRowOf(write)).toMatchObject({
+    mark: 'write',
+    sentence: 'a writes k',
+    detail: '2.0 KB',
+  });
   expect(eventRowOf(write, true)).toMatchObject({
     mark: 'uncommitted',
-    sentence: 'Written, 2.0 KB, not committed',
+    sentence: 'a writes k, not committed',
   });
 });
 
@@ -63,7 +68,8 @@ test('a trigger says what travels', () => {
     }),
   ).toEqual({
     node: 'a',
-    sentence: 'Result to b: 90 B, session carries 1 read and 2 dependencies',
+    sentence: 'a hands its result to b',
+    detail: '90 B, session carries 1 read and 2 dependencies',
   });
 });
 

@@ -1,21 +1,17 @@
 /**
- * One event as a row of the events table: its shape, one sentence, and the key and version it is about.
- * Total over event kinds: a new kind does not compile until it can be told. Pure.
+ * One event as a row of the events table: its sentence with shape, figures, key and version. Pure.
  */
-import type { EventKind, EventRecord, VersionVector, NodeStatus, RecordOf } from '@stormglass/core';
+import type { EventKind, EventRecord, NodeStatus, RecordOf, VersionVector } from '@stormglass/core';
+import { eventSentence, sentenceText } from './event-sentence.ts';
 import { bytesText, countText, durationText } from './format-amount.ts';
 import { levelWords } from './levels.ts';
 import type { MarkKind } from './marks/mark-shapes.ts';
-import {
-  markOfRead,
-  markOfWrite,
-  operationWord,
-  outcomeWord,
-  sourceWords,
-} from './read-outcome.ts';
+import { markOfRead, markOfWrite, outcomeWord } from './read-outcome.ts';
 
 export interface EventRow {
   readonly sentence: string;
+  /** The figures that the sentence leaves out. */
+  readonly detail?: string | undefined;
   readonly mark?: MarkKind | undefined;
   readonly state?: NodeStatus | undefined;
   readonly node?: string | undefined;
@@ -26,133 +22,68 @@ export interface EventRow {
 
 /** `isUncommitted`: a write of a run that did not succeed, which is not kept. */
 export function eventRowOf(record: EventRecord, isUncommitted = false): EventRow {
-  const row = tell(record, record.kind);
-  if (record.kind !== 'cache.write' || !isUncommitted) return row;
-  return { ...row, mark: markOfWrite(record, true), sentence: `${row.sentence}, not committed` };
+  const sentence = sentenceText(eventSentence(record, !('of' in record)));
+  return {
+    sentence: isUncommitted ? `${sentence}, not committed` : sentence,
+    mark: markOfEvent(record, isUncommitted),
+    node: 'node' in record ? record.node : undefined,
+    key: 'key' in record ? record.key : undefined,
+    version: 'version' in record ? record.version : undefined,
+    before: 'before' in record ? record.before : undefined,
+    ...particularsOf(record),
+  };
 }
 
-function tell<K extends EventKind>(record: RecordOf<K>, kind: K): EventRow {
-  return tellers[kind](record);
-}
-
-const tellers: { readonly [K in EventKind]: (record: RecordOf<K>) => EventRow } = {
-  'invocation.started': (record) => ({
-    state: 'running',
-    sentence:
-      record.attempt === 1
-        ? `Started: ${levelWords(record.consistency)}, ${placedWords(record.schedule)}`
-        : `Attempt ${record.attempt}: ${record.cause ?? 'placed again'}`,
-  }),
-  'invocation.finished': (record) => ({
-    state: record.status,
-    sentence:
-      record.error === undefined
-        ? `${ending[record.status]} after ${durationText(record.durationUs)}`
-        : `${ending[record.status]} after ${durationText(record.durationUs)}: ${record.error.detail}`,
-  }),
-  'function.started': (record) => ({
-    state: 'running',
-    node: record.node,
-    sentence: `${record.function} starts on ${record.executor ?? record.worker}`,
-  }),
-  'function.finished': (record) => ({
-    state: record.status,
-    node: record.node,
-    sentence:
-      record.error === undefined
-        ? `${record.function} ${ending[record.status].toLowerCase()} in ${durationText(record.durationUs)}`
-        : `${record.error.name}: ${record.error.message}`,
-  }),
-  'function.triggered': (record) => ({
-    node: record.from,
-    sentence: `Result to ${record.to}: ${bytesText(record.bytes)}${luggageOf(record)}`,
-  }),
-  'cache.read': (record) => ({
-    mark: markOfRead(record),
-    node: record.node,
-    key: record.key,
-    version: record.version,
-    sentence: `Read: ${readWords(record)}`,
-  }),
-  'cache.write': (record) => ({
-    mark: markOfWrite(record),
-    node: record.node,
-    key: record.key,
-    version: record.version,
-    before: record.before,
-    sentence: `${capital(operationWord[record.operation])}, ${bytesText(record.bytes)}`,
-  }),
-  'cache.update': (record) => ({
-    mark: 'update',
-    key: record.key,
-    version: record.version,
-    sentence: `Cache ${record.worker} was updated by ${record.from}`,
-  }),
-  'cache.evicted': (record) => ({
-    mark: 'left',
-    key: record.key,
-    version: record.version,
-    sentence: `Left the cache of ${record.worker}`,
-  }),
-  'cache.pinned': (record) => ({
-    mark: 'pinned',
-    key: record.key,
-    version: record.version,
-    sentence: `Pinned at ${record.worker} for this run`,
-  }),
-  'cache.released': (record) => ({
-    mark: 'left',
-    key: record.key,
-    version: record.version,
-    sentence: `Released at ${record.worker}`,
-  }),
-  'storage.merged': (record) => ({
-    mark: record.relation === 'concurrent' ? 'siblings' : 'merge',
-    key: record.key,
-    version: record.after,
-    before: record.before,
-    sentence: `Storage ${record.storage}: ${relationWords[record.relation]}`,
-  }),
-  'storage.gossip': (record) => ({
-    mark: 'update',
-    sentence: `Storage ${record.from} told ${record.to} about ${countText(record.keys.length, 'key')}`,
-  }),
-  'message.sent': (record) => ({
-    node: record.node,
-    sentence: `Message to ${record.to}, ${bytesText(record.bytes)}`,
-  }),
-  'message.received': (record) => ({
-    node: record.node,
-    sentence: `Message from ${record.from}, ${bytesText(record.bytes)}`,
-  }),
-  log: (record) => ({ node: record.node, sentence: `${record.level}: ${record.text}` }),
-  'events.omitted': (record) => ({ node: record.node, sentence: omittedWords(record) }),
-  'cluster.changed': (record) => ({
-    sentence: `${capital(record.change.replaceAll('-', ' '))}: ${record.id}`,
-  }),
-  'plan.made': (record) => ({
-    sentence: [...record.actions.map(planWords), ...record.unmet].join(' '),
-  }),
+const marks: Partial<Record<EventKind, MarkKind>> = {
+  'cache.update': 'update',
+  'cache.evicted': 'left',
+  'cache.pinned': 'pinned',
+  'cache.released': 'left',
+  'storage.gossip': 'update',
 };
 
-/** `1 worker more: w1 computes slow.` */
-const planWords = ({ add, why }: RecordOf<'plan.made'>['actions'][number]): string =>
-  `${countText(Math.abs(add), 'worker')} ${add > 0 ? 'more' : 'fewer'}: ${why}`;
-
-/** `Counted, but not told one by one: 12 reads and 1 write` */
-export function omittedWords(
-  record: Pick<RecordOf<'events.omitted'>, 'reads' | 'writes' | 'messages'>,
-): string {
-  const { reads, writes, messages } = record;
-  const parts = [
-    ...(reads > 0 ? [countText(reads, 'read')] : []),
-    ...(writes > 0 ? [countText(writes, 'write')] : []),
-    ...(messages > 0 ? [countText(messages, 'message')] : []),
-  ];
-  return `Counted, but not told one by one: ${parts.join(' and ')}`;
+export function markOfEvent(record: EventRecord, isUncommitted = false): MarkKind | undefined {
+  if (record.kind === 'cache.read') return markOfRead(record);
+  if (record.kind === 'cache.write') return markOfWrite(record, isUncommitted);
+  if (record.kind === 'storage.merged')
+    return record.relation === 'concurrent' ? 'siblings' : 'merge';
+  return marks[record.kind];
 }
 
-const ending = { succeeded: 'Succeeded', failed: 'Failed', cancelled: 'Cancelled' } as const;
+function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
+  switch (record.kind) {
+    case 'invocation.started':
+      return {
+        state: 'running',
+        detail: record.attempt === 1 ? levelWords(record.consistency) : `attempt ${record.attempt}`,
+      };
+    case 'invocation.finished':
+      return { state: record.status };
+    case 'function.started':
+      return {
+        state: 'running',
+        detail: `${record.function}, ${record.executor ?? record.worker}`,
+      };
+    case 'function.finished':
+      return {
+        state: record.status,
+        detail: record.error?.name ?? durationText(record.durationUs),
+      };
+    case 'function.triggered':
+      return { node: record.from, detail: `${bytesText(record.bytes)}${luggageOf(record)}` };
+    case 'cache.read':
+      return { detail: `${outcomeWord(record)}, ${durationText(record.durationUs)}` };
+    case 'cache.update':
+      return { detail: `from ${record.from}` };
+    case 'storage.merged':
+      return {
+        version: record.after,
+        detail: `${record.storage}: ${relationWords[record.relation]}`,
+      };
+    default:
+      return 'bytes' in record ? { detail: bytesText(record.bytes) } : {};
+  }
+}
 
 const relationWords = {
   new: 'first version',
@@ -161,8 +92,6 @@ const relationWords = {
   equal: 'already there',
   concurrent: 'neither knows the other, both are kept',
 } as const;
-
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 function luggageOf(record: RecordOf<'function.triggered'>): string {
   const reads = Object.keys(record.readSet).length;
@@ -174,25 +103,16 @@ function luggageOf(record: RecordOf<'function.triggered'>): string {
   return parts.length === 0 ? '' : `, session carries ${parts.join(' and ')}`;
 }
 
-const placedWords = (schedule: RecordOf<'invocation.started'>['schedule']): string =>
-  `${countText(Object.keys(schedule).length, 'node')} placed`;
-
-function readWords(record: RecordOf<'cache.read'>): string {
-  const served = `${outcomeWord(record)} ${sourceWords(record)}`;
-  const siblings = record.siblings > 1 ? `, ${countText(record.siblings, 'concurrent value')}` : '';
-  return `${served}, ${durationText(record.durationUs)}${siblings}`;
-}
-
 /** Bookkeeping of the caches: true, seldom the question. */
 const housekeeping: ReadonlySet<EventKind> = new Set<EventKind>([
   'cache.pinned',
   'cache.released',
-  'cache.update',
   'cache.evicted',
   'storage.gossip',
 ]);
 
-export const isHousekeeping = (record: EventRecord): boolean => housekeeping.has(record.kind);
+export const isHousekeeping = (record: EventRecord): boolean =>
+  record.kind === 'cache.update' ? record.via !== undefined : housekeeping.has(record.kind);
 
 /** `12 pins and releases`: what of the bookkeeping is left out. Empty when nothing is. */
 export function housekeepingWords(records: readonly EventRecord[]): string {

@@ -119,3 +119,6 @@ function formatEntries(clock: VectorClock): string {
   if (rest > 0) parts.splice(WRITERS_TOLD_MAX, rest, `and ${rest} more`);
   return `{${parts.join(',')}}`;
 }
+
+/** More writes than a cache of one incarnation makes: its counts begin at a multiple of this. */
+export const COUNTS_PER_INCARNATION = 1_000_000;

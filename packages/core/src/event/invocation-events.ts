@@ -15,6 +15,8 @@ export const invocationStarted = z.object({
   schedule: z.record(z.string(), z.object({ worker: z.string(), executor: z.string() })),
   /** Why this attempt exists, when it is not the first. */
   cause: z.string().optional(),
+  /** Nodes of the attempt before whose result, or request to start again, the scheduler had. */
+  heardFrom: z.array(z.string()).optional(),
 });
 
 export const invocationFinished = z.object({
@@ -23,6 +25,8 @@ export const invocationFinished = z.object({
   status: z.enum(['succeeded', 'failed', 'cancelled']),
   durationUs: z.number(),
   attempts: z.number(),
+  /** Unless it succeeded: the nodes whose result or failure the scheduler had. */
+  heardFrom: z.array(z.string()).optional(),
   /** The slug and sentence of the problem, when the invocation failed. */
   error: z.object({ type: z.string(), detail: z.string(), node: z.string().optional() }).optional(),
 });

@@ -99,15 +99,22 @@ class ControlFlow {
       ends: new Map(),
       crashes: [],
     });
-    return before === undefined ? [] : [before.start, ...before.crashes];
+    return before === undefined ? [] : this.#giveUp(before, record.heardFrom);
   }
 
-  #finish({ invocation, status, error }: RecordOf<'invocation.finished'>): Found {
+  #giveUp({ record, start, crashes }: Attempt, heardFrom: readonly string[] = []): Found {
+    const calls = heardFrom.map((node) => callId(record, node));
+    // A node that finds its inputs at odds reports before it has an event of its own.
+    const reports = calls.flatMap((call) => this.#lastOfCall.get(call) ?? this.#triggers.get(call));
+    return [start, ...crashes, ...reports];
+  }
+
+  #finish({ invocation, status, heardFrom }: RecordOf<'invocation.finished'>): Found {
     const attempt = this.#attempts.get(invocation);
     this.#attempts.delete(invocation);
     if (attempt === undefined) return [];
-    const { start, ends, crashes } = attempt;
-    if (status !== 'succeeded') return [ends.get(error?.node) ?? start, ...crashes];
+    const { start, ends } = attempt;
+    if (status !== 'succeeded') return this.#giveUp(attempt, heardFrom);
     return ends.size === 0 ? [start] : [...ends.values(), ...this.#merges.get(invocation)];
   }
 

@@ -14,7 +14,9 @@ export function keyThreadsOf({ moments }: Timeline, key: string | undefined): Ke
   const threads: (readonly Moment[])[] = [];
   if (key === undefined) return threads;
   const through = (cause: Moment) => (cause.key === key ? [cause] : (threads[cause.index] ?? []));
-  for (const { causes } of moments) {
+  for (const moment of moments) {
+    // A new attempt takes no version along.
+    const causes = moment.record.kind === 'invocation.started' ? [] : moment.causes;
     const [first] = causes;
     threads.push(
       first !== undefined && causes.length === 1

@@ -5,6 +5,7 @@ import type { EventRecord } from '../event/runtime-event.ts';
 import type { HeldBefore } from '../wire/http/invocations.ts';
 import { callOf, causesOf } from './causes.ts';
 import { Lists } from './lists.ts';
+import { lossesOf, type Loss } from './lost-writes.ts';
 import { BEFORE_THE_RUN, groupIntoSteps, type Moment, type Step } from './steps.ts';
 
 /** One node in one attempt. */
@@ -21,6 +22,10 @@ export interface Timeline {
   /** By step, and every cause before its effects. */
   readonly moments: readonly Moment[];
   readonly steps: readonly Step[];
+  /** For a `RunCursor`: the run's own records, and how many of them have happened by each step. */
+  readonly ownRecords: readonly EventRecord[];
+  readonly ownCounts: readonly number[];
+  readonly losses: ReadonlyMap<Moment, Loss>;
   readonly calls: readonly Call[];
   readonly byKey: ReadonlyMap<string, readonly Moment[]>;
   /** By key, its merges and pushes alone. */
@@ -43,11 +48,15 @@ export function timelineOf(trace: Trace): Timeline {
   const moments = inTime
     .filter(({ step }) => step < steps.length)
     .toSorted((a, b) => a.step - b.step);
+  const ownRecords: EventRecord[] = [];
+  const ownCounts: number[] = [];
   const transfers = new Lists<Moment>();
   const byKey = new Lists<Moment>();
   for (const [index, moment] of moments.entries()) {
     moment.index = index;
     const { key, record } = moment;
+    if (moment.isOwn) ownRecords.push(record);
+    if (moment.step >= 0) ownCounts[moment.step] = ownRecords.length;
     if (key !== undefined) byKey.add(key, moment);
     if (record.kind === 'storage.merged' || record.kind === 'cache.update')
       transfers.add(record.key, moment);
@@ -60,6 +69,9 @@ export function timelineOf(trace: Trace): Timeline {
     moments,
     steps,
     breaks,
+    ownRecords,
+    ownCounts,
+    losses: lossesOf(moments),
     calls: callsOf(moments, breaks),
     transfers: transfers.byName,
     byKey: byKey.byName,

@@ -2,7 +2,6 @@
  * The causes that a version brings with it: from a write to storage, on to caches, and into reads.
  */
 import type { EventRecord } from '../event/runtime-event.ts';
-import { LWW_WRITER } from '../lattice/capsule.ts';
 import type { ReadRecord, RecordOf, WriteRecord } from '../view/run-view.ts';
 import { coversVersion, type VersionVector } from '../wire/value/version-vector.ts';
 import { Lists } from './lists.ts';
@@ -82,8 +81,7 @@ export class VersionFlow {
 
   #sourcesOf(read: ReadRecord): readonly (number | undefined)[] {
     const { key, version, outcome } = read;
-    // A later timestamp covers every earlier one without having heard of it.
-    if (read.rule === 'session/own-write' && LWW_WRITER in version) return [];
+    if (read.rule === 'session/own-write') return [];
     const early = (read.commitsAfter ?? []).flatMap((run) => this.#writesIn(version, run, key));
     const merge = this.#mergeBehind(read);
     if (outcome === 'miss') return [...early, merge];

@@ -17,6 +17,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   5: '1237bdeb',
   6: 'c59535b3',
   7: 'edc79797',
+  8: 'e13ad04b',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -7,5 +7,6 @@
  * 5: the cluster tells why it has more or fewer workers.
  * 6: a read tells after whom it commits.
  * 7: events show values, siblings, what a cache considered, and the order of requests.
+ * 8: a new attempt and a failure name the nodes that the scheduler had heard from.
  */
-export const PROTOCOL_VERSION = 7;
+export const PROTOCOL_VERSION = 8;

@@ -16,14 +16,12 @@ import {
   type CounterShare,
   type HybridTimestamp,
   type Key,
+  COUNTS_PER_INCARNATION,
   type NodeId,
   type VectorClock,
   type WriterId,
 } from '@stormglass/core';
 import { PUBLISHED_BYTES_MAX } from '../limits.ts';
-
-/** More writes than a cache of one incarnation makes. */
-const COUNTS_PER_INCARNATION = 1_000_000;
 
 /** Who writes: a node of an attempt. */
 export interface WriteOwner {

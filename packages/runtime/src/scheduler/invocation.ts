@@ -41,6 +41,8 @@ export interface Invocation {
   attempt: number;
   /** Attempts that were moved, because another call had taken their worker. */
   moves: number;
+  /** The node that has reported a failure of this attempt, or asked for another. */
+  stoppedBy: NodeId | undefined;
   schedule: Schedule;
   /** When the attempt was placed; microseconds since the cluster started. */
   placedUs: number;
@@ -104,6 +106,7 @@ export const openInvocation = (
   state: 'waiting',
   attempt: 1,
   moves: 0,
+  stoppedBy: undefined,
   schedule: NOT_PLACED,
   placedUs: startedUs,
   sliceMs: undefined,

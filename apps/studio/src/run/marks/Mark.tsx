@@ -19,14 +19,22 @@ export function Mark({ kind, size = 11, isSpoken = false }: MarkProps) {
     : { 'aria-hidden': true };
   return (
     <svg {...label} width={size} height={size} viewBox="0 0 12 12" style={{ flex: 'none' }}>
-      <path
-        d={shape.path}
-        fill={shape.drawn === 'filled' ? shape.colour : 'none'}
-        stroke={shape.drawn === 'outlined' ? shape.colour : 'none'}
-        strokeWidth={1.7}
-        strokeLinejoin="round"
-        strokeLinecap="round"
-      />
+      <MarkPath kind={kind} />{' '}
     </svg>
+  );
+}
+
+/** For use inside an SVG, on a grid of 12 × 12. */
+export function MarkPath({ kind }: { readonly kind: MarkKind }) {
+  const shape = markShapes[kind];
+  return (
+    <path
+      d={shape.path}
+      fill={shape.drawn === 'filled' ? shape.colour : 'none'}
+      stroke={shape.drawn === 'outlined' ? shape.colour : 'none'}
+      strokeWidth={1.7}
+      strokeLinejoin="round"
+      strokeLinecap="round"
+    />
   );
 }

@@ -6,6 +6,7 @@ import {
   assert,
   type Key,
   type ProtocolStrategies,
+  type RoleMessage,
   type RuntimeEvent,
   type TimedEvent,
 } from '@stormglass/core';
@@ -81,6 +82,8 @@ export interface SimulationOptions {
   readonly recordsRest?: boolean | undefined;
   /** Hears of every message between machines, event, answer and fault. */
   readonly trace?: Tracer | undefined;
+  /** Sees every message, also within a machine, just before its recipient does. */
+  readonly onDelivery?: ((to: string, message: RoleMessage) => void) | undefined;
   /** Hears every event as it is told. */
   readonly onEvent?: ((event: RuntimeEvent) => void) | undefined;
 }
@@ -129,6 +132,7 @@ export async function runSimulation(
     isStrict,
     ring,
     trace,
+    onDelivery: options.onDelivery,
   });
   const driver = new FaultDriver({ queue, cluster, scenario, faults, trace });
   const scripts = new ClientScripts({ queue, cluster, log, scenario, history, record });
@@ -197,6 +201,7 @@ function clusterOf(
     readonly isStrict: boolean;
     readonly ring: Ownership | undefined;
     readonly trace: Tracer | undefined;
+    readonly onDelivery: SimulationOptions['onDelivery'];
   },
 ): SimCluster {
   const { queue, record } = world;
@@ -215,7 +220,10 @@ function clusterOf(
         record({ kind: 'seen', atUs: queue.nowUs, call, operation, keys: keysOf(request), values });
       },
     },
-    onDelivery: (to, message) => messages.onDelivery(to, message),
+    onDelivery: (to, message) => {
+      messages.onDelivery(to, message);
+      world.onDelivery?.(to, message);
+    },
     onAnswer: ({ invocation, attempts, results, failure }) => {
       const entry = { kind: 'answer', atUs: queue.nowUs, invocation, attempts } as const;
       record({ ...entry, results: [...results], failure: failure?.type });

@@ -1,0 +1,51 @@
+/** Versions above each other, a column for each writer. The count that decides is boxed. */
+import { joinVersions, type VersionVector } from '@stormglass/core';
+import { clockEntriesOf, shortCountText, shortHybridTimeText } from './clock-entries.ts';
+import styles from './ClockRows.module.css';
+
+const COLUMNS_MAX = 4;
+
+interface ClockRowsProps {
+  readonly rows: readonly (readonly [name: string, version: VersionVector])[];
+  readonly note: string;
+}
+
+export function ClockRows({ rows, note }: ClockRowsProps) {
+  const entries = clockEntriesOf(rows.map(([, version]) => version).reduce(joinVersions, {}));
+  const differing = entries.filter(({ writer, count }) =>
+    rows.some(([, version]) => version[writer] !== count),
+  );
+  const columns = (
+    differing.length > 0 ? differing : entries.filter(({ isLww }) => !isLww || entries.length === 1)
+  ).slice(0, COLUMNS_MAX);
+  return (
+    <div className={styles['rows']}>
+      <table>
+        <tbody>
+          <tr>
+            <td />
+            {columns.map(({ writer, label }) => (
+              <th key={writer} scope="col">
+                {label}
+              </th>
+            ))}
+          </tr>
+          {rows.map(([name, version], at) => (
+            <tr key={at}>
+              <th scope="row">{name}</th>
+              {columns.map(({ writer, count: most, isLww }) => {
+                const count = version[writer] ?? 0;
+                return (
+                  <td key={writer} data-most={count === most}>
+                    {isLww && count > 0 ? shortHybridTimeText(count) : shortCountText(count)}
+                  </td>
+                );
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p>{note}</p>
+    </div>
+  );
+}

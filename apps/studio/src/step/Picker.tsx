@@ -1,0 +1,80 @@
+/**
+ * One of many texts. Unlike a select, its closed button leaves arrows and letters to Step.
+ */
+import { Check, ChevronDown } from 'lucide-react';
+import { useState } from 'react';
+import {
+  Autocomplete,
+  Dialog,
+  DialogTrigger,
+  Input,
+  Menu,
+  MenuItem,
+  Popover,
+  TextField,
+} from 'react-aria-components';
+import { Button } from '../design/primitives/Button.tsx';
+import selectStyles from '../design/primitives/Select.module.css';
+import styles from './MovesBar.module.css';
+
+const LISTED_MAX = 50;
+const WITHOUT_SEARCH_MAX = 5;
+
+interface PickerProps {
+  readonly label: string;
+  readonly choices: readonly string[];
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+  readonly isOpen: boolean;
+  readonly onOpenChange: (isOpen: boolean) => void;
+}
+
+export function Picker(props: PickerProps) {
+  const { label, value, isOpen, onOpenChange } = props;
+  return (
+    <DialogTrigger isOpen={isOpen} onOpenChange={onOpenChange}>
+      <Button size="small" aria-label={`${label}: ${value}`}>
+        <span className={styles['picked']}>{value}</span>
+        <ChevronDown size={14} aria-hidden />
+      </Button>
+      <Popover offset={4} placement="top end" className={selectStyles['popover'] ?? ''}>
+        <Dialog aria-label={label} className={styles['picker'] ?? ''}>
+          <Choices {...props} />
+        </Dialog>
+      </Popover>
+    </DialogTrigger>
+  );
+}
+
+function Choices({ label, choices, value, onChange, onOpenChange }: PickerProps) {
+  const [text, setText] = useState('');
+  const found = choices.filter((choice) => choice.toLowerCase().includes(text.toLowerCase()));
+  const hasSearch = choices.length > WITHOUT_SEARCH_MAX;
+  const menu = (
+    <Menu
+      aria-label={label}
+      autoFocus={!hasSearch}
+      renderEmptyState={() => 'Nothing matches.'}
+      onAction={(id) => {
+        onChange(String(id));
+        onOpenChange(false);
+      }}
+    >
+      {found.slice(0, LISTED_MAX).map((choice) => (
+        <MenuItem key={choice} id={choice} textValue={choice}>
+          <Check size={14} aria-hidden opacity={Number(choice === value)} />
+          {choice}
+        </MenuItem>
+      ))}
+    </Menu>
+  );
+  if (!hasSearch) return menu;
+  return (
+    <Autocomplete inputValue={text} onInputChange={setText}>
+      <TextField aria-label="Find" autoFocus>
+        <Input placeholder={`Find among ${choices.length}`} />
+      </TextField>
+      {menu}
+    </Autocomplete>
+  );
+}

@@ -1,0 +1,8 @@
+/** A sentence with its keys in the type of code. */
+import type { Sentence } from '../run/event-sentence.ts';
+
+export function SentenceView({ sentence }: { readonly sentence: Sentence }) {
+  return sentence.map((part, at) =>
+    typeof part === 'string' ? part : <code key={at}>{part.key}</code>,
+  );
+}

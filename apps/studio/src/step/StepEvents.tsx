@@ -1,0 +1,42 @@
+/** The events table in place of the lanes: the same content as text. */
+import { futureOf, pastOf, RunCursor, type EventRecord } from '@stormglass/core';
+import { useMemo } from 'react';
+import { EventsTable } from '../run/EventsTable.tsx';
+import type { Moves } from './moves.ts';
+import type { Scene } from './scene.ts';
+import styles from './Step.module.css';
+
+export function StepEvents({ scene, moves }: { readonly scene: Scene; readonly moves: Moves }) {
+  const { timeline, head, pair, anchor } = scene;
+  const { momentOf, records, view } = useMemo(() => {
+    const byRecord = new Map(timeline.moments.map((moment) => [moment.record, moment]));
+    return {
+      momentOf: byRecord,
+      records: [...byRecord.keys()],
+      view: new RunCursor().seek(timeline.ownRecords),
+    };
+  }, [timeline]);
+  const a = pair?.a ?? anchor;
+  const relationOf = useMemo(() => {
+    if (a === undefined) return undefined;
+    const [past, future] = [pastOf(a), futureOf(timeline, a)];
+    return (record: EventRecord) => {
+      const moment = momentOf.get(record) ?? a;
+      if (moment === a) return 'A';
+      return past.has(moment) ? 'before A' : future.has(moment) ? 'after A' : 'beside A';
+    };
+  }, [a, timeline, momentOf]);
+  return (
+    <div className={styles['events']} data-region>
+      <EventsTable
+        records={records}
+        nodes={view.nodes}
+        invocation={view.summary?.invocation}
+        startedAt={view.summary?.startedAt}
+        selectedSeq={head.record.seq}
+        relationOf={relationOf}
+        onSelect={(record, withShift) => moves.select(momentOf.get(record) ?? head, withShift)}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,100 @@
+/**
+ * Step: any moment of a run. This is the frame, and what it says while there is nothing to step through.
+ */
+import { timelineOf } from '@stormglass/core';
+import { useMemo } from 'react';
+import { Link } from 'wouter';
+import { usePathname } from 'wouter/use-browser-location';
+import { TopBar } from '../app/TopBar.tsx';
+import { usePageTitle } from '../app/use-page-title.ts';
+import { CopyButton } from '../run/CopyButton.tsx';
+import { headAt, rankedKeys } from './scene.ts';
+import { Stepper } from './Stepper.tsx';
+import { searchOf, usePosition } from './use-position.ts';
+import { useSteppedRun } from './use-stepped-run.ts';
+import messageStyles from '../app/Message.module.css';
+import styles from './Step.module.css';
+
+interface StepScreenProps {
+  /** Of the DAG or function, as the address has it. */
+  readonly name: string;
+  readonly invocation: string | undefined;
+}
+
+export function StepScreen({ name, invocation }: StepScreenProps) {
+  const path = usePathname();
+  const [position, setPosition] = usePosition();
+  const loaded = useSteppedRun(invocation);
+  const { run } = loaded;
+  const timeline = useMemo(() => run && timelineOf(run.trace), [run]);
+  const keys = useMemo(() => (timeline === undefined ? [] : rankedKeys(timeline)), [timeline]);
+  const head = timeline && headAt(timeline, position.t);
+  const isNamed = head?.record.seq === position.t;
+  const shown = { ...position, key: position.key ?? (isNamed ? head.key : undefined) ?? keys[0] };
+  const title = run?.status?.dag ?? run?.status?.function ?? name;
+  const address = `${path}${searchOf(shown)}`;
+  const places = [
+    { title: path.startsWith('/f/') ? 'Run' : 'Edit', href: path },
+    { title: 'Step', href: address, isCurrent: true },
+  ];
+  usePageTitle(`${title}, Step`);
+  return (
+    <div
+      className={styles['screen']}
+      data-presenting={(position.isPresenting && head !== undefined) || undefined}
+    >
+      <TopBar title={title} places={places}>
+        <CopyButton text={`${location.origin}${address}`} label="Copy link" isLabelShown />
+      </TopBar>
+      {run !== undefined && timeline !== undefined && head !== undefined ? (
+        <Stepper
+          run={run}
+          timeline={timeline}
+          head={head}
+          keys={keys}
+          position={shown}
+          onChange={(change) => setPosition({ ...shown, ...change })}
+        />
+      ) : (
+        <Nothing
+          words={
+            invocation === undefined
+              ? ['Nothing to step through yet', 'Run it in Edit.']
+              : reasonOf(loaded)
+          }
+        />
+      )}
+    </div>
+  );
+}
+
+type Words = readonly [title: string, text: string];
+
+function reasonOf({ run, problem }: ReturnType<typeof useSteppedRun>): Words | undefined {
+  if (problem !== undefined) {
+    return [
+      problem.status === 404
+        ? 'The server does not have this run'
+        : 'This run cannot be opened now',
+      problem.detail,
+    ];
+  }
+  if (run === undefined) return undefined;
+  const { status, missing } = run.trace;
+  return status === 'running' && missing === undefined
+    ? ['Nothing to step through yet', 'The run has told no event so far.']
+    : ['The server has no events of this run', missing ?? 'It ran without a trace.'];
+}
+
+function Nothing({ words }: { readonly words: Words | undefined }) {
+  if (words === undefined) return <main aria-busy aria-label="Opening the run" />;
+  return (
+    <main className={messageStyles['message']}>
+      <h2 className={messageStyles['title']}>{words[0]}</h2>
+      <p className={messageStyles['text']}>{words[1]}</p>
+      <Link href="/runs" className={messageStyles['link'] ?? ''}>
+        All runs
+      </Link>
+    </main>
+  );
+}

@@ -1,0 +1,132 @@
+/**
+ * The regions of Step around one scene, and the keys that move it.
+ */
+import { keyThreadsOf } from '@stormglass/core';
+import type { Moment, Timeline } from '@stormglass/core';
+import { useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useCommandKeys } from '../app/commands.ts';
+import { StepGraph } from './graph/StepGraph.tsx';
+import { Headline } from './Headline.tsx';
+import { Lanes } from './lanes/Lanes.tsx';
+import { landmarksOf, movesOf } from './moves.ts';
+import { MovesBar } from './MovesBar.tsx';
+import { Panel, type PanelTab } from './panel/Panel.tsx';
+import { momentAt, pairOf } from './scene.ts';
+import { StepEvents } from './StepEvents.tsx';
+import { TraceNotices } from './TraceNotices.tsx';
+import { usePlayer } from './use-player.ts';
+import type { Position } from './use-position.ts';
+import type { SteppedRun } from './use-stepped-run.ts';
+import styles from './Step.module.css';
+
+interface StepperProps {
+  readonly run: SteppedRun;
+  readonly timeline: Timeline;
+  readonly head: Moment;
+  readonly keys: readonly string[];
+  readonly position: Position;
+  readonly onChange: (change: Partial<Position>) => void;
+}
+
+export function Stepper({ run, timeline, head, keys, position, onChange }: StepperProps) {
+  const { key: followed, a, b, isPresenting } = position;
+  const threads = useMemo(() => keyThreadsOf(timeline, followed), [timeline, followed]);
+  const landmarks = useMemo(() => landmarksOf(timeline), [timeline]);
+  const anchor = useMemo(() => momentAt(timeline, a), [timeline, a]);
+  const pair = useMemo(
+    () => pairOf(timeline, anchor, momentAt(timeline, b)),
+    [timeline, anchor, b],
+  );
+  const scene = { timeline, head, followed, threads, anchor, pair };
+  const moves = movesOf(scene, landmarks, onChange);
+  const isRunning = run.trace.status === 'running';
+  const player = usePlayer(scene, moves, isRunning);
+  const [tab, setTab] = useState<PanelTab>('why');
+  const [hasPanel, setHasPanel] = useState(true);
+  const [hasTable, setHasTable] = useState(false);
+  const [isPickingKey, setPickingKey] = useState(false);
+
+  useCommandKeys({
+    'next-step': () => moves.by(1),
+    'previous-step': () => moves.by(-1),
+    'first-step': () => moves.toStep(0),
+    'last-step': () => (isRunning ? moves.toLive() : moves.toStep(timeline.steps.length)),
+    'next-of-key': () => moves.alongKey(1),
+    'previous-of-key': () => moves.alongKey(-1),
+    'next-read': () => moves.jump('read', 1),
+    'previous-read': () => moves.jump('read', -1),
+    'next-write': () => moves.jump('write', 1),
+    'previous-write': () => moves.jump('write', -1),
+    'next-conflict': () => moves.jump('conflict', 1),
+    'previous-conflict': () => moves.jump('conflict', -1),
+    'next-crash': () => moves.jump('crash', 1),
+    'previous-crash': () => moves.jump('crash', -1),
+    'next-link': () => moves.alongChain(1),
+    'previous-link': () => moves.alongChain(-1),
+    play: () => (isPresenting && !player.isPlaying ? moves.by(1) : player.toggle()),
+    faster: () => (isPresenting ? moves.by(1) : player.changeSpeed(1)),
+    slower: () => player.changeSpeed(-1),
+    compare: moves.startComparing,
+    follow: () => setPickingKey(keys.length > 0),
+    why: () => {
+      flushSync(() => {
+        setHasPanel(true);
+        setTab('why');
+      });
+      (
+        document.querySelector<HTMLElement>('[data-why]') ?? document.querySelector('aside')
+      )?.focus();
+    },
+    present: () => onChange({ isPresenting: !isPresenting }),
+    leave: () => (anchor === undefined ? onChange({ isPresenting: false }) : moves.stopComparing()),
+    'toggle-table': () => setHasTable(!hasTable),
+    'toggle-panel': () => setHasPanel(!hasPanel),
+  });
+
+  return (
+    <main className={styles['stepper']}>
+      <Headline
+        scene={scene}
+        trace={run.trace}
+        isAtLive={position.t === 'live'}
+        isPlaying={player.isPlaying}
+        isPresenting={isPresenting}
+        onLive={moves.toLive}
+      />
+      <div className={styles['stage']}>
+        <TraceNotices run={run} />
+        <StepGraph graph={run.graph} scene={scene} moves={moves} />
+        <MovesBar
+          landmarks={landmarks}
+          isPlaying={player.isPlaying}
+          speed={player.speed}
+          onSpeed={player.setSpeed}
+          keys={keys}
+          followed={followed}
+          onFollow={moves.follow}
+          isPickingKey={isPickingKey}
+          onPickingKey={setPickingKey}
+          onPlay={player.toggle}
+          hasTable={hasTable}
+          isPresenting={isPresenting}
+        />
+        {hasTable ? (
+          <StepEvents scene={scene} moves={moves} />
+        ) : (
+          <Lanes scene={scene} moves={moves} landmarks={landmarks} isPresenting={isPresenting} />
+        )}
+      </div>
+      {hasPanel && (
+        <Panel
+          run={run}
+          scene={scene}
+          moves={moves}
+          keys={keys}
+          tab={isPresenting ? undefined : tab}
+          onTab={setTab}
+        />
+      )}
+    </main>
+  );
+}

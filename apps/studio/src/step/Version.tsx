@@ -1,0 +1,14 @@
+/** A version where there is little room: `w1·2 w2·1`, or the time of a write that has no count. */
+import type { VersionVector } from '@stormglass/core';
+import { clockWords, shortVersionText } from '../clock-glyph/clock-entries.ts';
+import styles from './Step.module.css';
+
+export function Version({ version }: { readonly version: VersionVector }) {
+  return (
+    <span className={styles['version']} title={clockWords(version)}>
+      {shortVersionText(version)
+        .split(/(?<=·)([\d.]+)/u)
+        .map((part, at) => (at % 2 === 0 ? part : <b key={at}>{part}</b>))}
+    </span>
+  );
+}

@@ -1,0 +1,104 @@
+/** The graph of then, as it stood at the step. A click on a node goes to what it did. */
+import { RunCursor, type Moment } from '@stormglass/core';
+import { useMemo, useState, type MouseEvent } from 'react';
+import type { Moves } from '../moves.ts';
+import { lettersOf, type Scene } from '../scene.ts';
+import { useBox } from '../use-box.ts';
+import { fitGraph } from './fit-graph.ts';
+import type { Graph } from './load-graph.ts';
+import { carriedBy, lastAccessesOf, nodeStateOf } from './node-states.ts';
+import { StepNode } from './StepNode.tsx';
+import { StepWire } from './StepWire.tsx';
+import styles from './StepGraph.module.css';
+
+interface StepGraphProps {
+  readonly graph: Graph;
+  readonly scene: Scene;
+  readonly moves: Moves;
+}
+
+const nodeOf = ({ isOwn, record }: Moment) => (isOwn && 'node' in record ? record.node : undefined);
+
+export function StepGraph({ graph, scene, moves }: StepGraphProps) {
+  const { timeline, head, followed } = scene;
+  const [room, ref] = useBox();
+  const fitted = useMemo(() => fitGraph(graph.nodes, graph.edges, room), [graph, room]);
+  const [cursor] = useState(() => new RunCursor());
+  const view = useMemo(
+    () => cursor.seek(timeline.ownRecords, timeline.ownCounts[head.step]),
+    [cursor, timeline, head.step],
+  );
+  const attempt = view.summary?.attempt ?? 1;
+  const { calls, triggers } = useMemo(
+    () => ({
+      calls: new Map(
+        timeline.calls.filter((call) => call.attempt === attempt).map((call) => [call.node, call]),
+      ),
+      triggers: new Map(
+        timeline.moments.flatMap((moment) => {
+          const { record } = moment;
+          return record.kind === 'function.triggered' && record.attempt === attempt
+            ? [[`${record.from} ${record.to}`, moment]]
+            : [];
+        }),
+      ),
+    }),
+    [timeline, attempt],
+  );
+  const accesses = lastAccessesOf(scene, view);
+  const letters = lettersOf(scene);
+  const goToNode = ({ target, shiftKey }: MouseEvent) => {
+    const id = target instanceof Element ? target.closest('li')?.dataset['node'] : undefined;
+    const moments = calls.get(id ?? '')?.moments;
+    if (moments !== undefined)
+      moves.select(moments.findLast(({ key }) => key === followed) ?? moments[0], shiftKey);
+  };
+  const { width, height, size, isCompact } = fitted;
+  return (
+    <section
+      ref={ref}
+      className={styles['graph']}
+      aria-label="The nodes at this step"
+      tabIndex={width > room.width || height > room.height ? 0 : undefined}
+    >
+      <ul data-compact={isCompact || undefined} onClick={goToNode}>
+        {fitted.nodes.map((node) => (
+          <StepNode
+            key={node.id}
+            node={node}
+            size={size}
+            {...nodeStateOf(
+              view.nodes.get(node.id),
+              calls.get(node.id),
+              fitted.inputs.get(node.id) ?? [],
+              head,
+            )}
+            worker={view.nodes.get(node.id)?.worker}
+            attempt={attempt}
+            hasKey={followed !== undefined}
+            access={accesses.get(node.id)}
+            isNow={nodeOf(head) === node.id}
+            letters={letters
+              .flatMap(([letter, moment]) => (nodeOf(moment) === node.id ? letter : []))
+              .join('')}
+          />
+        ))}
+      </ul>
+      <svg width={width} height={height} className={styles['wires']} aria-hidden>
+        {fitted.wires.map((wire) => {
+          const trigger = triggers.get(`${wire.from} ${wire.to}`);
+          const isSent = trigger !== undefined && trigger.step <= head.step;
+          return (
+            <StepWire
+              key={`${wire.to} ${wire.parameter}`}
+              wire={wire}
+              isSent={isSent}
+              isNow={trigger?.step === head.step}
+              carried={isSent ? carriedBy(trigger, scene) : undefined}
+            />
+          );
+        })}
+      </svg>
+    </section>
+  );
+}

@@ -1,0 +1,101 @@
+/** A node at a step: its state, and what it has done with the followed key. */
+import type { Moment } from '@stormglass/core';
+import { memo, useEffect, useRef } from 'react';
+import { Mark } from '../../run/marks/Mark.tsx';
+import { StateMark } from '../../run/marks/StateMark.tsx';
+import { markOf } from '../scene.ts';
+import type { Box } from '../use-box.ts';
+import { Version } from '../Version.tsx';
+import type { PlacedNode } from './fit-graph.ts';
+import type { NodeState } from './node-states.ts';
+import stepStyles from '../Step.module.css';
+import styles from './StepGraph.module.css';
+
+interface StepNodeProps extends NodeState {
+  readonly node: PlacedNode;
+  readonly size: Box;
+  readonly worker: string | undefined;
+  readonly attempt: number;
+  readonly hasKey: boolean;
+  readonly access: Moment | undefined;
+  readonly isNow: boolean;
+  readonly letters: string;
+}
+
+function StepNodeView(props: StepNodeProps) {
+  const { node, size, status, attempt, access, isNow } = props;
+  const element = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (isNow) element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [isNow, node]);
+  const unused = status === 'waiting' || status === 'running' ? 'not yet' : 'does not use it';
+  return (
+    <li
+      ref={element}
+      className={styles['node']}
+      style={{ left: node.x, top: node.y, ...size }}
+      aria-current={isNow ? 'step' : undefined}
+      data-status={status}
+      data-node={node.id}
+      data-testid={`step-node-${node.id}`}
+    >
+      <span className={styles['letters']}>
+        {props.letters.split('').map((letter) => (
+          <span key={letter} className={stepStyles['letter']}>
+            {letter}
+          </span>
+        ))}
+      </span>
+      <p className={styles['name']} title={`${node.id}: ${node.function}`}>
+        <b>{node.id}</b> {node.function !== node.id && <small>{node.function}</small>}
+      </p>
+      <p className={styles['state']}>
+        {attempt > 1 && <i title={`Attempt ${attempt}`}>{attempt}</i>}
+        <StateMark status={status} />
+        <span>
+          <b>{props.word}</b> {props.detail}
+        </span>
+        {status !== 'waiting' && <small>{props.worker}</small>}
+      </p>
+      {access === undefined ? (
+        <p className={styles['access']} data-none>
+          {props.hasKey ? unused : 'no key'}
+        </p>
+      ) : (
+        <Access access={access} />
+      )}
+    </li>
+  );
+}
+
+export const StepNode = memo(StepNodeView);
+
+const isOfAnotherRun = ({ record, isOwn, causes }: Moment): boolean =>
+  record.kind === 'cache.update'
+    ? causes.slice(0, 1).some(isOfAnotherRun)
+    : !isOwn && 'invocation' in record && record.invocation !== undefined;
+
+function Access({ access }: { readonly access: Moment }) {
+  const { record, version = {}, causes } = access;
+  const isRead = record.kind === 'cache.read';
+  return (
+    <p className={styles['access']}>
+      <Mark kind={markOf(access) ?? 'hit'} size={14} />
+      <span className={styles['deed']}>
+        {isRead && record.siblings > 1 ? (
+          <>
+            {record.siblings} <em>values</em>
+          </>
+        ) : (
+          <>
+            {isRead ? 'read' : 'wrote'}{' '}
+            {isRead && record.rule !== 'session/own-write' && causes.some(isOfAnotherRun) && (
+              <small>another run’s</small>
+            )}
+          </>
+        )}
+      </span>
+      <Version version={version} />
+    </p>
+  );
+}

@@ -1,0 +1,34 @@
+/** The graph that a run had, with a place for every node. */
+import type { DagEdge, DagNode, InvocationTrace, NodePlace } from '@stormglass/core';
+import { getProgram } from '../../api/invocations.ts';
+import { requestLayout } from '../../canvas/layout/request-layout.ts';
+import { FULL_NODE } from './fit-graph.ts';
+
+export interface Graph {
+  readonly nodes: readonly (DagNode & NodePlace)[];
+  readonly edges: readonly DagEdge[];
+  /** The program of then was not to be had, and with it the places that the user gave. */
+  readonly isFromTrace: boolean;
+}
+
+export async function loadGraph(trace: InvocationTrace): Promise<Graph> {
+  const program = await getProgram(trace.invocation);
+  const dag = program.ok ? program.value.dag : undefined;
+  const { nodes, edges } = dag ?? trace;
+  const given = new Map(Object.entries(dag?.layout ?? {}));
+  const { height } = FULL_NODE;
+  const places =
+    nodes.length === 1 || nodes.every(({ id }) => given.has(id))
+      ? given
+      : await requestLayout({ nodes: nodes.map(({ id }) => ({ id, height })), edges }).catch(
+          () => given,
+        );
+  return {
+    nodes: nodes.map((node, at) => ({
+      ...node,
+      ...(places.get(node.id) ?? { x: 0, y: at * 2 * height }),
+    })),
+    edges,
+    isFromTrace: !program.ok,
+  };
+}

@@ -1,0 +1,110 @@
+/** Calls as bars on their workers, and what breaks them: starts, crashes, the end. */
+import type { Moment } from '@stormglass/core';
+import { Skull } from 'lucide-react';
+import { isCrash } from '../scene.ts';
+import type { Drawing } from './Marks.tsx';
+import { GUTTER } from './viewport.ts';
+import styles from './Lanes.module.css';
+
+const CHARACTER_WIDTH = 7.5;
+const LABELLED_HEIGHT_MIN = 13;
+
+export function cutToFit(text: string, width: number): string {
+  const length = Math.floor(width / CHARACTER_WIDTH);
+  if (text.length <= length) return text;
+  return length < 2 ? '' : `${text.slice(0, length - 1)}…`;
+}
+
+export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
+  const newest = Math.max(
+    ...timeline.breaks.map(({ record }) => ('attempt' in record ? record.attempt : 0)),
+  );
+  return layout.bars
+    .filter(({ from, to }) => view.shows(from, to))
+    .map((bar) => {
+      const {
+        call: { node, attempt, end },
+        y,
+        height,
+      } = bar;
+      const { left, right } = view.edgesOf(bar);
+      const textX = Math.max(left, GUTTER) + (right - left > 60 ? 6 : 2);
+      const isLost = attempt < newest || (end !== undefined && isCrash(end));
+      return (
+        <g
+          key={`${attempt} ${node}`}
+          className={styles['call']}
+          data-lost={isLost || undefined}
+          data-failed={
+            (end?.record.kind === 'function.finished' && end.record.status === 'failed') ||
+            undefined
+          }
+        >
+          <title>{node}</title>
+          <rect
+            x={left}
+            y={y - height / 2}
+            width={Math.max(2, right - left)}
+            height={height}
+            rx={5}
+          />
+          {height >= LABELLED_HEIGHT_MIN && (
+            <text x={textX} y={y + 4}>
+              {cutToFit(node, right - textX)}
+            </text>
+          )}
+          {isLost && <path d={`M${left} ${y}H${right}`} />}
+        </g>
+      );
+    });
+}
+
+export function Breaks(drawing: Drawing) {
+  const { scene, view } = drawing;
+  return scene.timeline.breaks
+    .filter(({ step }) => view.shows(step))
+    .map((moment) => (
+      <g
+        key={moment.index}
+        transform={`translate(${view.xOf(moment.step)})`}
+        opacity={scene.pair === undefined && moment.step > scene.head.step ? 0.38 : 1}
+      >
+        <Break {...drawing} moment={moment} />
+      </g>
+    ));
+}
+
+function Break({ moment, layout }: Drawing & { readonly moment: Moment }) {
+  const { record } = moment;
+  const { y, top, height } = layout.laneOf(moment);
+  if (record.kind === 'invocation.started') {
+    return (
+      <>
+        {record.attempt > 1 && (
+          <path d={`M-11 0V${layout.height}m3 0V0`} className={styles['wire']} />
+        )}
+        <circle cy={y} r={5} className={styles['client']} data-filled />
+        <text x={14} y={y + 4} className={styles['quiet']}>
+          {record.attempt > 1 ? `attempt ${record.attempt}` : 'starts the run'}
+        </text>
+      </>
+    );
+  }
+  if (record.kind === 'invocation.finished') {
+    return (
+      <>
+        <circle cy={y} r={5} className={styles['client']} />
+        <text x={-14} y={y + 4} textAnchor="end" className={styles['quiet']}>
+          {record.status === 'succeeded' ? 'has the answer' : record.status}
+        </text>
+      </>
+    );
+  }
+  return (
+    <g className={styles['crash']}>
+      <path d={`M12 ${top}${`l5 ${height / 8}l-5 ${height / 8}`.repeat(4)}`} />
+      <circle cy={y} r={11} />
+      <Skull x={-9} y={y - 9} size={18} />
+    </g>
+  );
+}

@@ -1,0 +1,167 @@
+/** Ruler and lanes: the machines over time, cut by the line. Only the steps in view are drawn. */
+import { heldAt, type Moment } from '@stormglass/core';
+import { useMemo, useState, useSyncExternalStore, type MouseEvent } from 'react';
+import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
+import type { Landmarks, Moves } from '../moves.ts';
+import { lettersOf, markOf, type Scene } from '../scene.ts';
+import { useBox } from '../use-box.ts';
+import { Breaks, CallBars } from './Calls.tsx';
+import { Proof, Shades } from './Comparison.tsx';
+import { laneLayoutOf } from './lane-layout.ts';
+import { MarkAt, Marks, Threads, type Drawing } from './Marks.tsx';
+import { Ruler } from './Ruler.tsx';
+import { firstAround, GUTTER, viewportOf } from './viewport.ts';
+import styles from './Lanes.module.css';
+
+const PRESENTING_SCALE = 1.5;
+const ROOMY_FROM_HEIGHT = 800;
+
+function onResize(notify: () => void): () => void {
+  window.addEventListener('resize', notify);
+  return () => window.removeEventListener('resize', notify);
+}
+
+interface LanesProps {
+  readonly scene: Scene;
+  readonly moves: Moves;
+  readonly landmarks: Landmarks;
+  readonly isPresenting: boolean;
+}
+
+export function Lanes({ scene, moves, landmarks, isPresenting }: LanesProps) {
+  const { timeline, head, pair, followed } = scene;
+  const scale = isPresenting ? PRESENTING_SCALE : 1;
+  const isLow = useSyncExternalStore(onResize, () => innerHeight / scale < ROOMY_FROM_HEIGHT);
+  const layout = useMemo(() => laneLayoutOf(timeline, isLow), [timeline, isLow]);
+  const [box, ref] = useBox();
+  const width = box.width / scale;
+  const count = timeline.steps.length;
+  const [scroll, setScroll] = useState({ first: 0, step: -1, width });
+  const view = viewportOf(width, count, scroll.first);
+  if (scroll.step !== head.step || scroll.width !== width)
+    setScroll({ first: firstAround(view, head.step), step: head.step, width });
+  const drawing = { scene, layout, view };
+  const { height } = layout;
+  const mark = markOf(head);
+
+  const select = (event: MouseEvent) => {
+    const { left, top } = event.currentTarget.getBoundingClientRect();
+    const [x, y] = [(event.clientX - left) / scale, (event.clientY - top) / scale];
+    if (x < GUTTER) return;
+    const lead = moves.leadAt(view.stepAt(x));
+    const distance = (moment: Moment) => Math.abs(layout.yOf(moment) - y);
+    const nearest = (timeline.steps[lead.step] ?? [lead]).reduce(
+      (best, one) => (distance(one) < distance(best) ? one : best),
+      lead,
+    );
+    // What was clicked stays under the pointer.
+    setScroll({ ...scroll, step: nearest.step });
+    moves.select(nearest, event.shiftKey);
+  };
+
+  return (
+    <div
+      ref={ref}
+      className={styles['lanes']}
+      data-region
+      onWheel={({ deltaX, deltaY, shiftKey }) => {
+        const first = scroll.first + (deltaX || (shiftKey ? deltaY : 0)) / view.stepWidth;
+        setScroll({ ...scroll, first: Math.max(0, Math.min(count - view.shown, first)) });
+      }}
+    >
+      <Ruler scene={scene} moves={moves} landmarks={landmarks} view={view} scale={scale} />
+      <svg
+        role="img"
+        aria-label={`The steps on the lanes of their machines${followed === undefined ? '' : `, following ${followed}`}. The events table has the same as text.`}
+        width={box.width}
+        height={height * scale}
+        viewBox={`0 0 ${width} ${height}`}
+        onClick={select}
+        data-testid="step-lanes"
+      >
+        {layout.lanes.map(
+          (lane) =>
+            lane.places.length > 0 && (
+              <rect
+                key={lane.top}
+                y={lane.top + 1}
+                width={width}
+                height={lane.height - 2}
+                className={styles['ground']}
+              />
+            ),
+        )}
+        <svg x={GUTTER} width={Math.max(0, width - GUTTER)}>
+          <g transform={`translate(${-GUTTER})`}>
+            {pair !== undefined && <Shades {...drawing} pair={pair} />}
+            <Threads {...drawing} />
+            <CallBars {...drawing} />
+            <Marks {...drawing} />
+            <g className={styles['gliding']} style={{ translate: `${view.xOf(head.step)}px` }}>
+              {pair === undefined && (
+                <rect
+                  x={Math.min(14, view.stepWidth / 2)}
+                  width={2 * width}
+                  height={height}
+                  className={styles['cover']}
+                />
+              )}
+              <path d={`M0 0V${height}`} className={styles['line']} />
+              {pair === undefined && (
+                <circle
+                  cy={layout.yOf(head)}
+                  r={mark === undefined ? 5 : 14}
+                  className={styles['disc']}
+                />
+              )}
+              {pair === undefined && mark !== undefined && (
+                <MarkAt kind={mark} x={0} y={layout.yOf(head)} size={16} />
+              )}
+            </g>
+            <Breaks {...drawing} />
+            {pair !== undefined && <Proof {...drawing} pair={pair} />}
+            {lettersOf(scene).map(([letter, moment]) => (
+              <g
+                key={letter}
+                className={styles['letter']}
+                transform={`translate(${view.xOf(moment.step)} ${layout.laneOf(moment).y})`}
+              >
+                <circle r={12} />
+                <text y={5}>{letter}</text>
+              </g>
+            ))}
+          </g>
+        </svg>
+        <Labels {...drawing} />
+      </svg>
+    </div>
+  );
+}
+
+function Labels({ scene: { timeline, followed = '', head }, layout }: Drawing) {
+  const held = heldAt(timeline, followed, head.step);
+  return layout.lanes.map(({ kind, label, places, y }) => {
+    const [holding] = places.flatMap((place) => held.get(place) ?? []);
+    const text = holding === undefined ? '' : shortVersionText(holding.version);
+    return (
+      <g key={y}>
+        <text
+          x={14}
+          y={y + 4}
+          className={styles[kind === 'calls' || kind === 'storage' ? 'machine' : 'quiet']}
+        >
+          {label}
+        </text>
+        <text
+          x={GUTTER - 4}
+          y={y + 4}
+          className={styles['held']}
+          textLength={text.length > 12 ? 80 : undefined}
+          lengthAdjust="spacingAndGlyphs"
+        >
+          {text}
+        </text>
+      </g>
+    );
+  });
+}

@@ -1,0 +1,151 @@
+/** Reads, writes, pushes and merges on their lanes, and the threads of the followed key between them. */
+import type { Moment } from '@stormglass/core';
+import { memo, useMemo } from 'react';
+import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
+import { eventSentence, sentenceText } from '../../run/event-sentence.ts';
+import { MarkPath } from '../../run/marks/Mark.tsx';
+import type { MarkKind } from '../../run/marks/mark-shapes.ts';
+import { markOf, type Scene } from '../scene.ts';
+import { Traveller } from '../Traveller.tsx';
+import type { Lane, LaneLayout } from './lane-layout.ts';
+import { bend, type Viewport } from './viewport.ts';
+import styles from './Lanes.module.css';
+
+export interface Drawing {
+  readonly scene: Scene;
+  readonly layout: LaneLayout;
+  readonly view: Viewport;
+}
+
+interface MarkAtProps {
+  readonly kind: MarkKind;
+  readonly x: number;
+  readonly y: number;
+  readonly size: number;
+}
+
+export function MarkAt({ kind, x, y, size }: MarkAtProps) {
+  return (
+    <g transform={`translate(${x - size / 2} ${y - size / 2}) scale(${size / 12})`}>
+      <MarkPath kind={kind} />
+    </g>
+  );
+}
+
+const LABEL_WIDTH = 70;
+
+export function Marks({ scene: { timeline, followed, head }, layout, view }: Drawing) {
+  const settled =
+    view.first > 0
+      ? []
+      : (timeline.byKey.get(followed ?? '') ?? [])
+          .filter(({ step, record }) => step < 0 && record.kind !== 'cache.update')
+          .toReversed();
+  const marks = [
+    settled,
+    ...timeline.steps.slice(Math.max(0, view.first - 1), view.first + view.shown + 1),
+  ].flatMap((step) =>
+    [...Map.groupBy(step, layout.laneOf)].flatMap(([lane, moments]) => {
+      const moment = moments.find(({ key }) => key === followed) ?? moments[0];
+      return moment?.key === undefined ? [] : { lane, moment, x: view.xOf(moment.step) };
+    }),
+  );
+  const writes = marks.filter(
+    ({ moment }) =>
+      moment.key === followed && moment.record.kind === 'cache.write' && moment.step >= 0,
+  );
+  const labelled = writes.filter(
+    (one) =>
+      !writes.some(({ lane, x }) => lane === one.lane && x > one.x && x < one.x + LABEL_WIDTH),
+  );
+  return marks.map((mark) => (
+    <g key={mark.moment.index} transform={`translate(${mark.x} ${mark.lane.y})`}>
+      <Access
+        moment={mark.moment}
+        lane={mark.lane}
+        isFollowed={mark.moment.key === followed}
+        isLabelled={labelled.includes(mark) && mark.moment.step !== head.step}
+      />
+    </g>
+  ));
+}
+
+interface AccessProps {
+  readonly moment: Moment;
+  readonly lane: Lane;
+  readonly isFollowed: boolean;
+  readonly isLabelled: boolean;
+}
+
+const Access = memo(({ moment, lane, isFollowed, isLabelled }: AccessProps) => {
+  const isOutside = lane.kind === 'outside';
+  return (
+    <>
+      <title>{sentenceText(eventSentence(moment.record, moment.isOwn))}</title>
+      {isFollowed && !isOutside && <circle r={10} className={styles['ground']} />}
+      <MarkAt
+        kind={markOf(moment) ?? 'hit'}
+        x={0}
+        y={!isFollowed && lane.kind === 'cache' ? 15 : 0}
+        size={isFollowed ? 15 : 8}
+      />
+      {isLabelled && (
+        <text
+          x={isOutside ? -14 : 0}
+          y={isOutside ? 4 : -13}
+          textAnchor={isOutside ? 'end' : 'middle'}
+          className={styles['version']}
+        >
+          {shortVersionText(moment.version ?? {})}
+        </text>
+      )}
+    </>
+  );
+});
+
+type Link = readonly [from: Moment, to: Moment];
+
+export function Threads({ scene: { timeline, threads, followed, head }, layout, view }: Drawing) {
+  const { ofKey, messages } = useMemo(() => {
+    const moments = timeline.steps.flat();
+    const isMessage = ([from, to]: Link) =>
+      (from.record.kind === 'function.triggered' || from.record.kind === 'message.sent') &&
+      layout.barOf(from)?.y !== layout.barOf(to)?.y;
+    return {
+      ofKey: moments
+        .filter(({ key }) => key === followed)
+        .flatMap((to) => (threads[to.index] ?? []).map((from): Link => [from, to])),
+      messages: moments
+        .flatMap((to) => to.causes.map((from): Link => [from, to]))
+        .filter(isMessage),
+    };
+  }, [timeline, threads, followed, layout]);
+  const pathsOf = (links: readonly Link[], yOf: (moment: Moment) => number) =>
+    links
+      .filter(([from, to]) => view.shows(from.step, to.step))
+      .map(([from, to]) => {
+        const [y1, y2] = [yOf(from), yOf(to)];
+        const path = bend(view.xOf(from.step) + 9, y1, view.xOf(to.step) - 10, y2);
+        return {
+          path,
+          arrow: y1 === y2 ? path : `${path}m-5 -4l5 4l-5 4`,
+          isNow: to === head && y1 !== y2,
+        };
+      });
+  const keyPaths = pathsOf(ofKey, layout.yOf);
+  const joined = (paths: typeof keyPaths) => [...new Set(paths.map(({ arrow }) => arrow))].join('');
+  return (
+    <>
+      <path
+        d={joined(pathsOf(messages, (moment) => (layout.barOf(moment) ?? layout.laneOf(moment)).y))}
+        className={styles['wire']}
+      />
+      <path d={joined(keyPaths)} className={styles['thread']} />
+      {keyPaths
+        .filter(({ isNow }) => isNow)
+        .map(({ path }, at) => (
+          <Traveller key={`${head.index} ${at}`} path={path} />
+        ))}
+    </>
+  );
+}

@@ -1,0 +1,130 @@
+/** Which lanes a run has, and how high each stands. Pure. */
+import { callOf } from '@stormglass/core';
+import type { Call, Moment, Timeline } from '@stormglass/core';
+
+export interface Lane {
+  readonly kind: 'outside' | 'calls' | 'cache' | 'storage';
+  readonly label: string;
+  /** The machines whose version of the followed key stands beside the label. */
+  readonly places: readonly string[];
+  readonly top: number;
+  readonly height: number;
+  readonly y: number;
+}
+
+export interface Bar {
+  readonly call: Call;
+  readonly from: number;
+  readonly to: number;
+  readonly y: number;
+  readonly height: number;
+  /** The bottom of its worker's cache. */
+  readonly bottom: number;
+  /** It shares its first or last step with a neighbour. */
+  readonly isHandedTo: boolean;
+  readonly handsOn: boolean;
+}
+
+const ROOMY = { outside: 25, call: 28, cache: 48, storage: 31 };
+const LOW = { outside: 22, call: 25, cache: 42, storage: 24 };
+/** More calls at once on one worker get thinner bars. */
+const TRACKS_IN_FULL_MAX = 3;
+
+const sorted = (names: Iterable<string>) =>
+  [...names].toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+
+export function machinesOf({ moments }: Timeline) {
+  const [workers, storages] = [new Set<string>(), new Set<string>()];
+  for (const { record, isOwn, step } of moments) {
+    if ('worker' in record && (isOwn || (record.kind === 'cache.update' && step >= 0)))
+      workers.add(record.worker);
+    if (record.kind === 'cluster.changed') workers.add(record.id);
+    if (record.kind === 'storage.merged') storages.add(record.storage);
+    if (record.kind === 'cache.read' && record.outcome === 'miss' && record.from !== undefined)
+      storages.add(record.from);
+  }
+  return { workers: sorted(workers), storages: sorted(storages) };
+}
+
+/** Calls that overlap get tracks of their own. */
+function tracksOf(calls: readonly Call[]): readonly (readonly Call[])[] {
+  const tracks: Call[][] = [];
+  for (const call of calls) {
+    const free = tracks.find(
+      (track) => (track.at(-1)?.end?.step ?? Number.POSITIVE_INFINITY) <= call.moments[0].step,
+    );
+    if (free === undefined) tracks.push([call]);
+    else free.push(call);
+  }
+  return tracks;
+}
+
+/** @param isLow other runs share the client's lane, and storage nodes share one */
+export function laneLayoutOf(timeline: Timeline, isLow: boolean) {
+  const heights = isLow ? LOW : ROOMY;
+  const lanes: Lane[] = [];
+  const bars = new Map<string | undefined, Bar>();
+  let bottom = 0;
+  const add = (
+    kind: Lane['kind'],
+    label: string,
+    height: number,
+    places: readonly string[] = [],
+  ): Lane => {
+    const lane = { kind, label, places, height, top: bottom, y: bottom + height / 2 };
+    lanes.push(lane);
+    bottom += height;
+    return lane;
+  };
+  const hasOthers = timeline.moments.some(
+    ({ isOwn, record }) => !isOwn && record.kind === 'cache.write',
+  );
+  const others = hasOthers
+    ? add('outside', isLow ? 'outside' : 'other runs', heights.outside)
+    : undefined;
+  const client = (isLow ? others : undefined) ?? add('outside', 'client', heights.outside);
+  const { workers, storages } = machinesOf(timeline);
+  for (const worker of workers) {
+    const tracks = tracksOf(timeline.calls.filter((call) => call.worker === worker));
+    const lane = add(
+      'calls',
+      worker,
+      heights.call + 20 * (Math.min(TRACKS_IN_FULL_MAX, tracks.length || 1) - 1),
+    );
+    add('cache', 'cache', heights.cache, [worker]);
+    const pitch = (lane.height - 3) / tracks.length;
+    for (const [row, track] of tracks.entries()) {
+      for (const [at, call] of track.entries()) {
+        const [from, to] = [call.moments[0].step, call.end?.step ?? timeline.steps.length - 1];
+        bars.set(callOf(call.moments[0].record), {
+          call,
+          from,
+          to,
+          bottom,
+          y: lane.top + 2 + (row + 0.5) * pitch,
+          height: pitch * 0.88,
+          isHandedTo: track[at - 1]?.end?.step === from,
+          handsOn: track[at + 1]?.moments[0].step === to,
+        });
+      }
+    }
+  }
+  if (isLow && storages.length > 1) add('storage', 'store', heights.storage, storages);
+  else for (const storage of storages) add('storage', storage, heights.storage, [storage]);
+
+  const laneAt = (place: string): Lane =>
+    lanes.find(({ places }) => places.includes(place)) ?? client;
+  /** Whatever happens in a call is on the lane of its cache. */
+  const laneOf = ({ record, isOwn }: Moment): Lane => {
+    if (record.kind === 'storage.merged') return laneAt(record.storage);
+    if (record.kind === 'cluster.changed') return laneAt(record.id);
+    if (record.kind === 'cache.write' && !isOwn) return others ?? client;
+    return 'worker' in record ? laneAt(record.worker) : client;
+  };
+  const barOf = ({ record }: Moment) => bars.get(callOf(record));
+  const yOf = (moment: Moment): number =>
+    ((moment.key === undefined ? barOf(moment) : undefined) ?? laneOf(moment)).y;
+  return { lanes, bars: [...bars.values()], height: bottom + 4, laneOf, barOf, yOf };
+}
+
+export type LaneLayout = ReturnType<typeof laneLayoutOf>;

@@ -1,0 +1,133 @@
+/** Who has which version at this step: of one key, and of all. */
+import { heldAt, THIS_RUN, type Holding, type Timeline } from '@stormglass/core';
+import { useDeferredValue, useMemo } from 'react';
+import { machinesOf } from '../lanes/lane-layout.ts';
+import type { Scene } from '../scene.ts';
+import { Version } from '../Version.tsx';
+import styles from './Panel.module.css';
+
+const KEYS_LISTED_MAX = 100;
+
+function standingText({ standing, untilStep }: Holding): string {
+  const word = standing === 'concurrent' ? 'has a part' : standing;
+  return untilStep === undefined ? word : `${word} until step ${untilStep + 1}`;
+}
+
+const useMachines = (timeline: Timeline) => useMemo(() => machinesOf(timeline), [timeline]);
+
+/** A key has one owner among the storage nodes, which are called `s1`, `s2` and so on. */
+const ownerIn = (held: ReadonlyMap<string, Holding>): string =>
+  held.keys().find((place) => place.startsWith('s')) ?? '';
+
+export function Holders({
+  scene: { timeline, head },
+  name,
+}: {
+  readonly scene: Scene;
+  readonly name: string;
+}) {
+  const { workers } = useMachines(timeline);
+  const held = heldAt(timeline, name, head.step);
+  const owner = ownerIn(held);
+  const places = [
+    [THIS_RUN, THIS_RUN],
+    ...workers.map((worker) => [worker, `cache ${worker}`]),
+    [owner, `store ${owner}`],
+  ];
+  return (
+    <table className={styles['holders']}>
+      <tbody>
+        {places.map(([place = '', label]) => {
+          const holding = held.get(place);
+          return (
+            <tr key={place} data-standing={holding?.standing}>
+              <th scope="row">{label}</th>
+              <td>{holding !== undefined && <Version version={holding.version} />}</td>
+              <td>{holding === undefined ? 'not told' : standingText(holding)}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+interface KeysTableProps {
+  readonly scene: Scene;
+  readonly keys: readonly string[];
+  readonly onFollow: (key: string) => void;
+}
+
+export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow }: KeysTableProps) {
+  const { workers } = useMachines(timeline);
+  const step = useDeferredValue(head.step);
+  const rows = useMemo(
+    () =>
+      keys
+        .slice(0, KEYS_LISTED_MAX)
+        .map((key) => {
+          const held = heldAt(timeline, key, step);
+          const holdings = [THIS_RUN, ...workers, ownerIn(held)].map((place) => held.get(place));
+          const cells = holdings.map((holding, at) => <HoldingCell key={at} holding={holding} />);
+          return {
+            key,
+            cells,
+            differs: holdings.some((one) => one !== undefined && one.standing !== 'newest'),
+          };
+        })
+        .toSorted((a, b) => Number(b.differs) - Number(a.differs)),
+    [keys, timeline, step, workers],
+  );
+  if (keys.length === 0)
+    return (
+      <section>
+        <p className={styles['why']}>This run touched no key.</p>
+      </section>
+    );
+  return (
+    <table className={styles['keys']}>
+      {keys.length > rows.length && (
+        <caption>The {rows.length} busiest keys. Follow finds the others.</caption>
+      )}
+      <thead>
+        <tr>
+          {[THIS_RUN, ...workers, 'store'].map((place) => (
+            <th key={place} scope="col">
+              {place}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      {rows.map(({ key, cells }) => (
+        <tbody key={key} data-followed={key === followed || undefined}>
+          <tr>
+            <th scope="rowgroup" colSpan={cells.length}>
+              <button
+                type="button"
+                className={styles['link']}
+                title="Follow this key"
+                aria-pressed={key === followed}
+                onClick={() => onFollow(key)}
+              >
+                <code>{key}</code>
+              </button>
+            </th>
+          </tr>
+          <tr>{cells}</tr>
+        </tbody>
+      ))}
+    </table>
+  );
+}
+
+function HoldingCell({ holding }: { readonly holding: Holding | undefined }) {
+  if (holding === undefined) return <td title="not told">–</td>;
+  return (
+    <td>
+      <Version version={holding.version} />
+      {holding.standing !== 'newest' && (
+        <small>{standingText({ ...holding, untilStep: undefined })}</small>
+      )}
+    </td>
+  );
+}

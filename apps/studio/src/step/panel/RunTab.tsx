@@ -1,0 +1,65 @@
+/** The run as a whole: how it ended, what came out and what came in. */
+import { RunCursor, type Timeline } from '@stormglass/core';
+import { memo } from 'react';
+import { countText, durationText } from '../../run/format-amount.ts';
+import { StateMark } from '../../run/marks/StateMark.tsx';
+import { runFailureOf } from '../../run/run-failure.ts';
+import { sinkResultsOf } from '../../run/sink-results.ts';
+import { statusWords } from '../../run/status-words.ts';
+import type { SteppedRun } from '../use-stepped-run.ts';
+import { Texts } from './Section.tsx';
+import styles from './Panel.module.css';
+
+function RunTabView({
+  run: { trace, status },
+  timeline,
+}: {
+  readonly run: SteppedRun;
+  readonly timeline: Timeline;
+}) {
+  const { summary, nodes } = new RunCursor().seek(timeline.ownRecords);
+  const failure = runFailureOf(summary, status, nodes);
+  const behind = status?.behind ?? 0;
+  const facts = [
+    status && new Date(status.startedAt).toLocaleString('en-GB'),
+    countText(summary?.attempt ?? 1, 'attempt'),
+    behind > 0 && `${countText(behind, 'version')} behind`,
+  ];
+  return (
+    <>
+      <section>
+        <p className={styles['why']}>
+          <StateMark status={trace.status} /> <b>{statusWords[trace.status]}</b>{' '}
+          {summary?.durationUs !== undefined && durationText(summary.durationUs)}
+        </p>
+        <p className={styles['rule']}>{facts.filter(Boolean).join(' · ')}</p>
+      </section>
+      {failure === undefined ? (
+        <Texts
+          title="Result"
+          texts={sinkResultsOf(status, nodes).map(({ node = '', text = 'nothing' }) => [
+            node,
+            text,
+          ])}
+        />
+      ) : (
+        <Texts
+          title="Failure"
+          texts={[
+            ['', failure.detail],
+            ['Stack', failure.thrown?.stack],
+          ]}
+        />
+      )}
+      <Texts
+        title="Inputs"
+        texts={Object.entries(status?.arguments ?? {}).map(([name, value]) => [
+          name,
+          JSON.stringify(value, undefined, 2),
+        ])}
+      />
+    </>
+  );
+}
+
+export const RunTab = memo(RunTabView);

@@ -1,0 +1,39 @@
+/** The parts that the panel is made of. */
+import type { ReactNode } from 'react';
+import styles from './Panel.module.css';
+
+export function Section({
+  title,
+  children,
+}: {
+  readonly title: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section>
+      <h2>{title}</h2>
+      {children}
+    </section>
+  );
+}
+
+interface TextsProps {
+  readonly title: string;
+  readonly texts: readonly (readonly [name: string, text: string | undefined])[];
+}
+
+/** Values and messages as they are. Nothing where there are none. */
+export function Texts({ title, texts }: TextsProps) {
+  const shown = texts.filter(([, text]) => text !== undefined);
+  if (shown.length === 0) return null;
+  return (
+    <Section title={title}>
+      {shown.map(([name, text]) => (
+        <figure key={name} className={styles['text']}>
+          {name !== '' && <figcaption>{name}</figcaption>}
+          <pre tabIndex={0}>{text}</pre>
+        </figure>
+      ))}
+    </Section>
+  );
+}

@@ -1,0 +1,59 @@
+/** Values side by side. What only one of them has stands out. */
+import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
+import { Version } from '../Version.tsx';
+import { linesOf, type ShownValue } from './shown-values.ts';
+import styles from './Panel.module.css';
+
+const LINES_MAX = 12;
+
+export function ValueCards({ values }: { readonly values: readonly Omit<ShownValue, 'write'>[] }) {
+  const lines = values.map(({ preview, version }) =>
+    preview === undefined
+      ? [Object.keys(version).length === 0 ? 'none' : 'not recorded']
+      : linesOf(preview),
+  );
+  return values.map(({ writer, version }, at) => {
+    const own = lines[at] ?? [];
+    return (
+      <div key={at} className={styles['value']}>
+        <p>
+          <b>{writer}</b> <Version version={version} />
+        </p>
+        <ul>
+          {(own.length > LINES_MAX ? [own.join(', ')] : own).map((line, row) => (
+            <li
+              key={row}
+              data-differs={
+                (own.length <= LINES_MAX && lines.some((other) => !other.includes(line))) ||
+                undefined
+              }
+            >
+              {line}
+            </li>
+          ))}
+        </ul>
+      </div>
+    );
+  });
+}
+
+export function Values({ values }: { readonly values: readonly ShownValue[] }) {
+  return (
+    <>
+      <div className={styles['values']}>
+        <ValueCards values={values} />
+        {values.length === 2 && (
+          <span className={styles['apart']} aria-hidden>
+            ∥
+          </span>
+        )}
+      </div>
+      {values.length === 2 && (
+        <ClockRows
+          rows={values.map(({ writer, version }) => [`${writer} knows`, version])}
+          note="Each has what the other lacks."
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,258 @@
+/** One step: its value, why it is this one, and who has what. */
+import { candidateWords, isTaken, stalenessOf, whyOfRead, whyOfSiblings } from '@stormglass/core';
+import type { Moment, ReadRecord } from '@stormglass/core';
+import { Link } from 'wouter';
+import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
+import { keyAddress } from '../../keys/key-address.ts';
+import { eventRowOf } from '../../run/event-row.ts';
+import { durationText } from '../../run/format-amount.ts';
+import { Mark } from '../../run/marks/Mark.tsx';
+import type { Moves } from '../moves.ts';
+import { markOf, type Scene } from '../scene.ts';
+import { actorOf, delayText } from '../step-sentence.ts';
+import { Holders } from './Holders.tsx';
+import { Section, Texts } from './Section.tsx';
+import { shownValuesOf, type ShownValue } from './shown-values.ts';
+import { ValueCards, Values } from './Values.tsx';
+import { WriterLink } from './WriterLink.tsx';
+import styles from './Panel.module.css';
+
+const LISTED_MAX = 12;
+
+interface WhyProps {
+  readonly scene: Scene;
+  readonly moves: Moves;
+}
+
+export function Why({ scene, moves }: WhyProps) {
+  const { timeline, head, followed } = scene;
+  const { record } = head;
+  const key = head.key ?? followed;
+  const values = shownValuesOf(head);
+  const others = (timeline.steps[head.step] ?? []).filter(
+    (one) => one !== head && one.key !== undefined,
+  );
+  return (
+    <>
+      {head.key === undefined ? (
+        <Facts head={head} />
+      ) : (
+        <Access scene={scene} moves={moves} name={head.key} values={values} />
+      )}
+      <Lost scene={scene} moves={moves} />
+      {record.kind === 'cache.read' && (
+        <Reason scene={scene} moves={moves} read={record} values={values} />
+      )}
+      {key === undefined ? (
+        <section>
+          <p className={styles['why']}>This run touched no key.</p>
+        </section>
+      ) : (
+        <Section
+          title={
+            head.key === undefined ? (
+              <>
+                Who has <code>{key}</code> at this step
+              </>
+            ) : (
+              'Who has what at this step'
+            )
+          }
+        >
+          <Holders scene={scene} name={key} />
+        </Section>
+      )}
+      {others.length > 0 && (
+        <Section title="Also in this step">
+          {others.slice(0, LISTED_MAX).map((moment) => (
+            <button
+              key={moment.index}
+              type="button"
+              className={styles['link']}
+              onClick={() => moves.follow(moment.key ?? '')}
+            >
+              <Mark kind={markOf(moment) ?? 'hit'} /> <code>{moment.key}</code>
+            </button>
+          ))}
+          {others.length > LISTED_MAX && <p>and {others.length - LISTED_MAX} more</p>}
+        </Section>
+      )}
+    </>
+  );
+}
+
+type WithValues = WhyProps & { readonly values: readonly ShownValue[] };
+
+function Access({
+  scene: { head, followed },
+  moves,
+  name,
+  values,
+}: WithValues & { readonly name: string }) {
+  const { record } = head;
+  const etag = 'etag' in record ? record.etag : undefined;
+  const title = ['No value', 'The value', 'Both values'][values.length] ?? 'The values';
+  const [write] = values.flatMap((value) => (value.write === head ? [] : (value.write ?? [])));
+  return (
+    <Section
+      title={
+        <>
+          {title} of <code>{name}</code>
+        </>
+      }
+    >
+      <Values values={values} />
+      {record.kind === 'storage.merged' && (
+        <p className={styles['rule']}>{eventRowOf(record).detail}</p>
+      )}
+      <p className={styles['links']}>
+        {values.map(
+          (value, at) =>
+            value.write?.isOwn === false && <WriterLink key={at} write={value.write} />,
+        )}
+        <Link
+          href={keyAddress(
+            name,
+            etag,
+            record.kind === 'cache.read' ? record.invocation : undefined,
+          )}
+          className={styles['link'] ?? ''}
+        >
+          {etag === undefined ? 'History of this key' : 'Who else got this version'}
+        </Link>
+        {write !== undefined && values.length === 1 && (
+          <button type="button" className={styles['link']} onClick={() => moves.compare(write)}>
+            How it got here
+          </button>
+        )}
+        {name !== followed && (
+          <button type="button" className={styles['link']} onClick={() => moves.follow(name)}>
+            Follow this key
+          </button>
+        )}
+      </p>
+    </Section>
+  );
+}
+
+function Reason({
+  scene: { timeline, head },
+  moves,
+  read,
+  values,
+}: WithValues & { readonly read: ReadRecord }) {
+  const stale = stalenessOf(timeline, head);
+  const refused = read.held
+    .filter((one) => !isTaken(one) && one.version !== undefined)
+    .map((one) => candidateWords(one, read.worker));
+  const writers = values.map(({ writer }, at) =>
+    values.some((other, to) => to !== at && other.writer === writer)
+      ? `${writer} (${at + 1})`
+      : writer,
+  );
+  return (
+    <Section title={['Why none', 'Why this one', 'Why both'][values.length] ?? 'Why all of them'}>
+      <p className={styles['why']} tabIndex={-1} data-why>
+        {values.length > 1 ? whyOfSiblings(writers) : whyOfRead(read, shortVersionText)}
+      </p>
+      {stale !== undefined && (
+        <>
+          <p className={styles['why']}>
+            {stale.storage} has had a newer one for <b>{delayText(stale.missed, head)}</b>.
+          </p>
+          <button
+            type="button"
+            className={styles['link']}
+            onClick={() => moves.compare(stale.missed)}
+          >
+            Compare with the write that it missed
+          </button>
+        </>
+      )}
+      {refused.map(({ where, words }) => (
+        <p key={where} className={styles['rule']}>
+          <Mark kind="refused" /> {where}: {words}
+        </p>
+      ))}
+      <p className={styles['rule']}>
+        {read.rule} · {read.outcome} · {durationText(read.durationUs)}
+      </p>
+    </Section>
+  );
+}
+
+function Lost({ scene: { timeline, head }, moves }: WhyProps) {
+  const loss = timeline.losses.get(head);
+  if (loss === undefined) return null;
+  const { winner, losers } = loss;
+  return (
+    <Section title="What is lost">
+      <div className={styles['values']} data-lost>
+        <ValueCards values={losers.slice(0, LISTED_MAX).flatMap(shownValuesOf)} />
+      </div>
+      <p className={styles['why']} tabIndex={-1} data-why>
+        {actorOf(winner)} wrote on another branch, and had not read this. At this level the later
+        timestamp wins.
+      </p>
+      <button
+        type="button"
+        className={styles['link']}
+        onClick={() => moves.compare(winner, losers[0])}
+      >
+        Compare the two writes
+      </button>
+    </Section>
+  );
+}
+
+/** What a step without a key has to show. */
+function Facts({ head: { record, causes } }: { readonly head: Moment }) {
+  switch (record.kind) {
+    case 'function.started':
+      return (
+        <Texts
+          title={`What ${record.node} is given`}
+          texts={Object.entries(record.arguments ?? {})}
+        />
+      );
+    case 'function.finished':
+      return record.error === undefined ? (
+        <Texts title={`What ${record.node} returns`} texts={[['', record.result]]} />
+      ) : (
+        <Texts
+          title={`Why ${record.node} fails`}
+          texts={[['', record.error.stack ?? record.error.message]]}
+        />
+      );
+    case 'invocation.started': {
+      const byWorker = Map.groupBy(Object.entries(record.schedule), ([, { worker }]) => worker);
+      return (
+        <>
+          <Texts title="Why again" texts={[['', record.cause]]} />
+          <Texts
+            title="Where the nodes will run"
+            texts={[...byWorker].map(([worker, nodes]) => [
+              worker,
+              nodes.map(([node]) => node).join(', '),
+            ])}
+          />
+        </>
+      );
+    }
+    case 'invocation.finished':
+      return record.error === undefined ? (
+        <Texts
+          title="The answer"
+          texts={causes.flatMap(({ record: end }) =>
+            end.kind === 'function.finished' ? [[end.node ?? '', end.result] as const] : [],
+          )}
+        />
+      ) : (
+        <Texts title="Why it ends" texts={[['', record.error.detail]]} />
+      );
+    case 'cluster.changed':
+      return <Texts title={`How ${record.id} ended`} texts={[['', record.detail]]} />;
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,40 @@
+/** Leads to a write in the run that made it. */
+import type { InvocationStatus, Moment } from '@stormglass/core';
+import { useEffect, useState } from 'react';
+import { Link } from 'wouter';
+import { getInvocation } from '../../api/invocations.ts';
+import { listedRunAddress } from '../../runs/runs-address.ts';
+import styles from './Panel.module.css';
+
+/** Steps that are only passed ask the server nothing. */
+const REST_MS = 80;
+
+export function WriterLink({ write: { record, key } }: { readonly write: Moment }) {
+  const invocation = 'invocation' in record ? record.invocation : undefined;
+  const [found, setFound] = useState<{ invocation: string; run: InvocationStatus | undefined }>();
+  useEffect(() => {
+    if (invocation === undefined) return undefined;
+    let isWanted = true;
+    const load = async () => {
+      const answer = await getInvocation(invocation);
+      if (isWanted) setFound({ invocation, run: answer.ok ? answer.value : undefined });
+    };
+    const timer = setTimeout(() => void load(), REST_MS);
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [invocation]);
+  if (invocation === undefined) return null;
+  if (found?.invocation !== invocation)
+    return <span className={styles['link']}>The run that wrote it</span>;
+  if (found.run === undefined) return <span>The run that wrote it cannot be opened.</span>;
+  return (
+    <Link
+      href={listedRunAddress(found.run, { t: record.seq, key })}
+      className={styles['link'] ?? ''}
+    >
+      The run that wrote it
+    </Link>
+  );
+}

@@ -1,0 +1,57 @@
+/** The value or values of an access, each with its writer. Pure. */
+import { coversVersion, writesBehind } from '@stormglass/core';
+import type { Moment, VersionVector } from '@stormglass/core';
+import { namesText } from '../../run/event-sentence.ts';
+import { actorOf } from '../step-sentence.ts';
+
+export interface ShownValue {
+  readonly writer: string;
+  readonly write: Moment | undefined;
+  readonly version: VersionVector;
+  readonly preview: string | undefined;
+}
+
+/** A push has the value of its merge. */
+export function previewOf({ record, causes: [cause] }: Moment): string | undefined {
+  if (record.kind === 'cache.update')
+    return cause?.record.kind === 'storage.merged' ? previewOf(cause) : undefined;
+  return 'preview' in record ? record.preview : undefined;
+}
+
+export function shownValuesOf(access: Moment): readonly ShownValue[] {
+  const { record, version } = access;
+  const isAbsent =
+    'siblings' in record
+      ? record.siblings === 0
+      : 'operation' in record && record.operation === 'delete';
+  if (version === undefined || isAbsent) return [];
+  const writes = writesBehind(access);
+  const siblings =
+    'values' in record
+      ? record.values?.toSorted((a, b) => a.writer.localeCompare(b.writer))
+      : undefined;
+  return (siblings ?? [{ version, preview: previewOf(access) }]).map((value) => {
+    const own = writes.filter(
+      (write) => siblings === undefined || coversVersion(value.version, write.version ?? {}),
+    );
+    const writer = namesText([...new Set(own.map(actorOf))]) || 'an earlier write';
+    return { writer, write: own[0], version: value.version, preview: value.preview };
+  });
+}
+
+const textOf = (value: unknown): string =>
+  typeof value === 'string' ? value : JSON.stringify(value);
+
+/** The members of a list or an object, a line each. Anything else, and cut text, is one line. */
+export function linesOf(preview: string): readonly string[] {
+  try {
+    const value: unknown = JSON.parse(preview);
+    if (typeof value !== 'object' || value === null || Object.keys(value).length === 0)
+      return [preview];
+    return Array.isArray(value)
+      ? value.map(textOf)
+      : Object.entries(value).map(([name, member]) => `${name}: ${JSON.stringify(member)}`);
+  } catch {
+    return [`${preview}…`];
+  }
+}

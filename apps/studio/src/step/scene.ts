@@ -1,0 +1,143 @@
+/**
+ * What an address means in a timeline: the one moment that headline, graph, lanes and panel show. Pure.
+ */
+import {
+  callOf,
+  chainOf,
+  coversVersion,
+  futureOf,
+  headOf,
+  pastOf,
+  stalenessOf,
+} from '@stormglass/core';
+import type { KeyThreads, Moment, Staleness, Step, Timeline } from '@stormglass/core';
+import { markOfEvent } from '../run/event-row.ts';
+import type { MarkKind } from '../run/marks/mark-shapes.ts';
+import type { Position } from './use-position.ts';
+
+/** Two events compared. A is the earlier one. */
+export interface Pair {
+  readonly a: Moment;
+  readonly b: Moment;
+  /** `undefined`: neither knows the other. */
+  readonly chain: readonly Moment[] | undefined;
+  readonly pastOfB: ReadonlySet<Moment>;
+  readonly futureOfA: ReadonlySet<Moment>;
+  /** Where B is a read that lacks A's version. */
+  readonly stale: Staleness | undefined;
+}
+
+export interface Scene {
+  readonly timeline: Timeline;
+  /** The event on the line. */
+  readonly head: Moment;
+  readonly followed: string | undefined;
+  readonly threads: KeyThreads;
+  /** The event that stays while the other one of a pair is chosen. */
+  readonly anchor: Moment | undefined;
+  readonly pair: Pair | undefined;
+}
+
+/** From the end: an event from before a restart may have the same number as one of the run. */
+export const momentAt = ({ moments }: Timeline, seq: number | undefined): Moment | undefined =>
+  seq === undefined ? undefined : moments.findLast(({ record }) => record.seq === seq);
+
+/** The newest step of a running run, the answer of one that has ended, or what made it fail. */
+function liveStep({ steps, breaks }: Timeline): number {
+  const end = breaks.find(({ record }) => record.kind === 'invocation.finished');
+  const failure = end?.causes.find(
+    ({ record }) => record.kind === 'function.finished' && record.status === 'failed',
+  );
+  return (failure ?? end)?.step ?? steps.length - 1;
+}
+
+/** `undefined` only where there is no step. */
+export function headAt(timeline: Timeline, t: Position['t']): Moment | undefined {
+  const { steps, moments } = timeline;
+  if (t === 'live' || t === 0) return steps[t === 0 ? 0 : liveStep(timeline)]?.[0];
+  let nearest = moments[0];
+  for (const moment of moments) {
+    if (Math.abs(moment.record.seq - t) <= Math.abs((nearest?.record.seq ?? 0) - t))
+      nearest = moment;
+  }
+  const step = steps[Math.max(0, nearest?.step ?? 0)];
+  return nearest?.key !== undefined && step?.includes(nearest) === true ? nearest : step?.[0];
+}
+
+const hasSiblings = ({ record }: Moment): boolean =>
+  'siblings' in record && (record.siblings ?? 0) > 1;
+
+/** Concurrent values, a lost write, or a read of an old one. */
+export const isConflict = (timeline: Timeline, moment: Moment): boolean =>
+  hasSiblings(moment) || timeline.losses.has(moment) || stalenessOf(timeline, moment) !== undefined;
+
+export const isCrash = ({ record }: Moment): boolean => record.kind === 'cluster.changed';
+
+/** A conflict is not hidden among the keys that were read with it. */
+export const leadOf = (timeline: Timeline, step: Step, followed: string | undefined): Moment =>
+  step.find(
+    (moment) =>
+      moment.record.kind === 'cache.read' &&
+      moment.key !== followed &&
+      isConflict(timeline, moment),
+  ) ?? headOf(step, followed);
+
+export const markOf = (moment: Moment): MarkKind | undefined =>
+  moment.record.kind === 'cache.read' && hasSiblings(moment)
+    ? 'siblings'
+    : markOfEvent(moment.record);
+
+/** The keys of the run: those with a conflict first, then the busiest. */
+export function rankedKeys(timeline: Timeline): readonly string[] {
+  return [...timeline.byKey]
+    .map(([key, accesses]) => {
+      const own = accesses.filter(({ isOwn }) => isOwn);
+      return {
+        key,
+        count: own.length,
+        conflicts: Number(own.some((one) => isConflict(timeline, one))),
+      };
+    })
+    .filter(({ count }) => count > 0)
+    .toSorted((a, b) => b.conflicts - a.conflicts || b.count - a.count)
+    .map(({ key }) => key);
+}
+
+export function pairOf(
+  timeline: Timeline,
+  one: Moment | undefined,
+  other: Moment | undefined,
+): Pair | undefined {
+  if (one === undefined || other === undefined || one === other) return undefined;
+  const [a, b] = one.index < other.index ? [one, other] : [other, one];
+  const chain = chainOf(a, b);
+  const isMissed =
+    chain === undefined && a.key === b.key && !coversVersion(b.version ?? {}, a.version ?? {});
+  return {
+    a,
+    b,
+    chain,
+    pastOfB: pastOf(b),
+    futureOfA: futureOf(timeline, a),
+    stale: isMissed ? stalenessOf(timeline, b) : undefined,
+  };
+}
+
+/** The links of a chain that are worth a line: its ends, and where it comes to another place. */
+export const stationsOf = (chain: readonly Moment[]): readonly Moment[] =>
+  chain.filter((moment, at) => {
+    const [before, after] = [chain[at - 1], chain[at + 1]];
+    if (before === undefined || after === undefined) return true;
+    if (moment.record.kind === 'function.triggered') return true;
+    if (before.record.kind === 'function.triggered') return false;
+    return !('node' in moment.record) || callOf(moment.record) !== callOf(before.record);
+  });
+
+export function lettersOf({ pair, anchor }: Scene): readonly (readonly [string, Moment])[] {
+  if (pair !== undefined)
+    return [
+      ['A', pair.a],
+      ['B', pair.b],
+    ];
+  return anchor === undefined ? [] : [['A', anchor]];
+}

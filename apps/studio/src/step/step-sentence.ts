@@ -1,0 +1,118 @@
+/**
+ * The sentence of a step, or of two events compared: that of the event, with what only the whole
+ * timeline knows. Pure.
+ */
+import { stalenessOf } from '@stormglass/core';
+import type { EventKind, Moment, Timeline } from '@stormglass/core';
+import { capital, eventSentence, namesText, type Sentence } from '../run/event-sentence.ts';
+import { ageText, durationText } from '../run/format-amount.ts';
+import type { Pair } from './scene.ts';
+
+/** `head` is the event that stands for its step. */
+export function stepSentence(
+  timeline: Timeline,
+  head: Moment,
+  followed: string | undefined,
+): Sentence {
+  const { record, isOwn } = head;
+  const step = timeline.steps[head.step] ?? [head];
+  const plain = eventSentence(record, isOwn);
+  const losers = timeline.losses.get(head)?.losers;
+  if (losers !== undefined)
+    return [...plain.slice(0, 2), `: what ${namesText(losers.map(actorOf))} wrote is lost`];
+  switch (record.kind) {
+    case 'cache.read': {
+      const { node, key, siblings } = record;
+      const stale = stalenessOf(timeline, head);
+      if (stale !== undefined) {
+        const late = stale.arrival && `: the new one comes ${delayText(head, stale.arrival)} later`;
+        return [`${node} reads an old `, { key }, late ?? ''];
+      }
+      return step.length > 1 && siblings < 2 && key !== followed
+        ? [`${node} reads ${step.length} keys together`]
+        : plain;
+    }
+    case 'function.finished': {
+      if (record.status !== 'succeeded') return plain;
+      const next = step.flatMap((one) =>
+        one.record.kind === 'function.triggered' ? one.record.to : [],
+      );
+      if (next.length > 0) return [...plain, ` and hands its result to ${namesText(next)}`];
+      const isLast = timeline.calls.every(
+        ({ end }) => end !== undefined && end.index <= head.index,
+      );
+      return isLast ? [...plain, ': the run has its result'] : plain;
+    }
+    case 'storage.merged':
+      return isOwn && step.length > 1
+        ? [`The store takes the run’s ${step.length} writes at once`]
+        : plain;
+    case 'cluster.changed': {
+      const lost = timeline.calls.filter(({ end }) => end === head).map(({ node }) => node);
+      return lost.length > 0 ? [...plain, `, with ${namesText(lost)} on it`] : plain;
+    }
+    default:
+      return plain;
+  }
+}
+
+export const delayText = (from: Moment, to: Moment): string => spanText(to.atUs - from.atUs);
+
+const HOUR_US = 3_600_000_000;
+
+function spanText(spanUs: number): string {
+  if (spanUs >= HOUR_US) return ageText(spanUs / 1_000);
+  return spanUs >= 1_000 && spanUs < 1_000_000
+    ? `${(spanUs / 1_000).toFixed(1)} ms`
+    : durationText(spanUs);
+}
+
+export function timeText({ atUs, movedUs }: Moment): string {
+  if (atUs === 0) return 'at the start';
+  const time =
+    atUs < 0 ? `${spanText(-atUs)} before this run` : `${spanText(atUs)} after the start`;
+  return movedUs > 0 ? `${time}, moved by ${spanText(movedUs)}` : time;
+}
+
+/** Whose event it is. */
+export function actorOf({ record, isOwn }: Moment): string {
+  if (record.kind === 'cache.update') return record.worker;
+  if (record.kind === 'cluster.changed') return record.id;
+  if (record.kind === 'function.triggered') return record.from;
+  if (record.kind === 'storage.merged' && record.invocation === undefined) return 'a client';
+  if (!isOwn) return 'another run';
+  return ('node' in record ? record.node : undefined) ?? 'the run';
+}
+
+const deeds: Partial<Record<EventKind, string>> = {
+  'cache.read': 'read',
+  'cache.write': 'write',
+  'cache.update': 'update',
+  'storage.merged': 'stored write',
+  'function.started': 'start',
+  'function.finished': 'end',
+  'function.triggered': 'hand-over',
+  'invocation.started': 'start',
+  'invocation.finished': 'end',
+  'message.sent': 'message',
+  'message.received': 'receipt',
+  'cluster.changed': 'crash',
+};
+
+const deedOf = ({ record }: Moment): string => deeds[record.kind] ?? 'step';
+
+export function pairSentence({ a, b, chain, stale }: Pair): Sentence {
+  // Names of nodes and machines have no space, and keep their case.
+  const first = actorOf(a).includes(' ') ? capital(actorOf(a)) : actorOf(a);
+  const second = `${actorOf(b)}’s ${deedOf(b)}`;
+  if (chain !== undefined)
+    return [
+      `${first}’s `,
+      a.key === undefined ? deedOf(a) : { key: a.key },
+      ` came before ${second}`,
+    ];
+  if (stale?.arrival !== undefined && b.key !== undefined) {
+    return [`${actorOf(b)} missed the new `, { key: b.key }, ` by ${delayText(b, stale.arrival)}`];
+  }
+  return [`${first}’s ${deedOf(a)} and ${second}: neither knows the other`];
+}

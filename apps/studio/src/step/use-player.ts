@@ -1,0 +1,51 @@
+/** Plays the steps one after the other. */
+import { useEffect, useEffectEvent, useState } from 'react';
+import type { Moves } from './moves.ts';
+import type { Scene } from './scene.ts';
+
+/** With the time of one step. */
+const speeds = new Map([
+  ['½ step/s', 2_000],
+  ['1 step/s', 1_000],
+  ['2 steps/s', 500],
+  ['5 steps/s', 200],
+  ['as it was', undefined],
+]);
+export const speedNames = [...speeds.keys()];
+const FRAME_MS = 16;
+
+export function usePlayer({ timeline: { steps }, head }: Scene, moves: Moves, isRunning: boolean) {
+  const [isPlaying, setPlaying] = useState(false);
+  const [speed, setSpeed] = useState('1 step/s');
+  const next = steps[head.step + 1]?.[0];
+  const stepMs = speeds.get(speed);
+  const waitMs =
+    next === undefined ? 0 : (stepMs ?? Math.max(FRAME_MS, (next.atUs - head.atUs) / 1_000));
+  const advance = useEffectEvent(() => {
+    if (next === undefined) {
+      setPlaying(false);
+      if (isRunning) moves.toLive();
+    } else if (stepMs === undefined) {
+      const untilUs = Math.max(next.atUs, head.atUs + FRAME_MS * 1_000);
+      moves.toStep(steps.findLastIndex(([first]) => first.atUs <= untilUs));
+    } else {
+      moves.by(1);
+    }
+  });
+  useEffect(() => {
+    if (!isPlaying) return undefined;
+    const timer = setTimeout(() => advance(), waitMs);
+    return () => clearTimeout(timer);
+  }, [isPlaying, head.step, waitMs]);
+  return {
+    isPlaying,
+    speed,
+    setSpeed,
+    changeSpeed: (by: 1 | -1) => setSpeed(speedNames[speedNames.indexOf(speed) + by] ?? speed),
+    toggle: () => {
+      if (!isPlaying && (next === undefined || head.record.kind === 'invocation.finished'))
+        moves.toStep(0);
+      setPlaying(!isPlaying);
+    },
+  };
+}

@@ -1,0 +1,65 @@
+/**
+ * Where Step stands, as the query of its address says it: `t`, `key`, `a`, `b` and `present`.
+ */
+import { useEffect, useRef, useState } from 'react';
+import { useSearch } from 'wouter/use-browser-location';
+import { queryText } from '../api/query.ts';
+
+export interface Position {
+  /** Events are named by `seq`. */
+  readonly t: number | 'live';
+  readonly key: string | undefined;
+  readonly a: number | undefined;
+  readonly b: number | undefined;
+  readonly isPresenting: boolean;
+}
+
+function positionOf(search: string): Position {
+  const query = new URLSearchParams(search);
+  const seq = (name: string) =>
+    /^-?\d+$/u.test(query.get(name) ?? '') ? Number(query.get(name)) : undefined;
+  return {
+    t: seq('t') ?? 'live',
+    key: query.get('key') ?? undefined,
+    a: seq('a'),
+    b: seq('b'),
+    isPresenting: query.get('present') === '1',
+  };
+}
+
+export const searchOf = ({ t, key, a, b, isPresenting }: Position): string =>
+  queryText({ t, key, a, b, present: isPresenting ? '1' : undefined });
+
+/** Safari refuses more than 100 changes of the address in 30 seconds, and a held key makes more. */
+const WRITE_INTERVAL_MS = 450;
+/** So many changes are written at once, so that Back returns to the very step that was left. */
+const BURST = 20;
+
+export function usePosition(): readonly [Position, (position: Position) => void] {
+  const search = useSearch();
+  const [position, setPosition] = useState(() => positionOf(search));
+  const written = useRef({ search, dueMs: Number.NEGATIVE_INFINITY });
+  useEffect(() => {
+    if (search === written.current.search) return;
+    written.current.search = search;
+    setPosition(positionOf(search));
+  }, [search]);
+  useEffect(() => {
+    const next = searchOf(position);
+    if (next === written.current.search) return undefined;
+    const { href } = location;
+    const write = () => {
+      if (location.href !== href) return;
+      written.current = {
+        search: next,
+        dueMs:
+          Math.max(written.current.dueMs, performance.now() - BURST * WRITE_INTERVAL_MS) +
+          WRITE_INTERVAL_MS,
+      };
+      history.replaceState(history.state, '', next);
+    };
+    const timer = setTimeout(write, written.current.dueMs - performance.now());
+    return () => clearTimeout(timer);
+  }, [position]);
+  return [position, setPosition];
+}

@@ -1,0 +1,249 @@
+/**
+ * Step: any moment of a run, what every place knew then, and which of two events could know of the other.
+ */
+import type { Page } from '@playwright/test';
+import { callAddress } from '@stormglass/core';
+import { expectAccessible } from '../accessibility.ts';
+import type { ApiClient, Level } from '../api-client.ts';
+import type { StudioDriver } from '../studio-driver.ts';
+import { coldTest, expect, test } from '../studio-fixture.ts';
+
+const sentence = (page: Page) => page.getByTestId('step-sentence');
+const panel = (page: Page) => page.getByTestId('step-panel');
+const CONFLICT = 'compare reads posts:ann: two values, and neither knows the other';
+
+async function expectAfter(page: Page, key: string, text: string | RegExp): Promise<void> {
+  await page.keyboard.press(key);
+  await expect(sentence(page)).toHaveText(text);
+}
+
+async function stepIntoTimeline(
+  page: Page,
+  studio: StudioDriver,
+  level: Level = 'causal',
+): Promise<void> {
+  await studio.open();
+  await studio.openExample('timeline');
+  await studio.chooseLevel(level);
+  await studio.run();
+  await studio.expectSucceeded('compare');
+  await page.getByRole('link', { name: 'Step', exact: true }).press('Enter');
+  await expect(sentence(page)).toHaveText(/^The client has the answer after/u);
+}
+
+/** A run that reads a key, waits for mail, and reads it again. */
+async function startWaiting(api: ApiClient) {
+  await api.putFunction('post', 'export default (cloud, price) => cloud.put("price", price)');
+  await api.putFunction('wake', 'export default (cloud, to) => cloud.send(to, "go")');
+  await api.putFunction(
+    'quote',
+    'export default async (cloud) => { await cloud.get("price"); await cloud.recv(); return cloud.get("price") }',
+    { timeoutMs: 120_000 },
+  );
+  await api.invokeFunction('post', { price: 1_111 });
+  const invocation = await api.startFunction(
+    'quote',
+    {},
+    { consistency: 'repeatable-read', timeoutMs: 120_000 },
+  );
+  const lastRead = async () =>
+    (await api.trace(invocation)).findLast(({ kind }) => kind === 'cache.read');
+  const wake = async () => {
+    const read = await lastRead();
+    const to = callAddress({
+      executor: String(read?.executor),
+      invocation,
+      attempt: Number(read?.attempt),
+      node: 'quote',
+    });
+    await api.invokeFunction('wake', { to });
+  };
+  return { address: `/f/quote/r/${invocation}?t=live`, lastRead, wake };
+}
+
+coldTest(
+  'by keyboard from the start to a conflict, and a link opens the same moment',
+  async ({ page, studio, context }) => {
+    await stepIntoTimeline(page, studio);
+    await expectAfter(page, 'Home', /^The run starts: 6 nodes/u);
+    await expect(page.getByTestId('step-node-compare')).toContainText('waits for cleo and dan');
+    await expectAfter(page, 'ArrowRight', /^(?:phone|laptop) starts on w/u);
+    await expectAfter(page, 'c', CONFLICT);
+    await expect(page.getByTestId('step-node-compare')).toContainText('2 values');
+    await expect(panel(page)).toContainText(/store s\d.*older until step/u);
+    await studio.press('y');
+    await expect(
+      page.getByText(/(?:phone and laptop|laptop and phone) each changed/u),
+    ).toBeFocused();
+
+    await studio.press('k');
+    await page
+      .getByRole('dialog', { name: 'Follow' })
+      .getByRole('textbox')
+      .pressSequentially('following:dan');
+    await expect(page.getByRole('menuitem')).toHaveAttribute('data-focused');
+    await studio.press('Enter');
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await expectAfter(page, 'Shift+ArrowLeft', /^dan reads following:dan/u);
+
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.getByRole('button', { name: 'Copy link' }).press('Enter');
+    await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    await expect(page).toHaveURL(link);
+    const other = await context.newPage();
+    await other.goto(link);
+    await expect(sentence(other)).toHaveText(/^dan reads following:dan/u);
+    await expect(other.getByRole('button', { name: 'Follow: following:dan' })).toBeVisible();
+  },
+);
+
+coldTest('two events: one came before, or neither knows the other', async ({ page, studio }) => {
+  await stepIntoTimeline(page, studio);
+  await studio.press('Home', 'c', 'Shift+Enter');
+  await expectAfter(
+    page,
+    'Shift+ArrowLeft',
+    /^(?:cleo|dan)’s posts:ann came before compare’s read$/u,
+  );
+  await expect(panel(page).getByRole('listitem')).toHaveText([
+    /reads posts:ann/u,
+    /hands its result to compare/u,
+    /compare reads/u,
+  ]);
+
+  await page.getByTestId('step-node-phone').click();
+  await page.getByTestId('step-node-laptop').click({ modifiers: ['Shift'] });
+  await expect(panel(page)).toContainText(
+    /Neither knows the other.*Each has what the other lacks/u,
+  );
+  const address = await page.getByRole('link', { name: 'Step', exact: true }).getAttribute('href');
+  await page.goto(address!);
+  await expect(sentence(page)).toHaveText(/write: neither knows the other$/u);
+  await studio.press('ControlOrMeta+j');
+  await expect(page.locator('tr[aria-current]')).toContainText('beside A');
+  await expectAfter(page, 'Escape', /^(?:phone|laptop) writes posts:ann$/u);
+});
+
+coldTest('where the last writer wins, the lost write is the conflict', async ({ page, studio }) => {
+  await stepIntoTimeline(page, studio, 'lww');
+  await expectAfter(page, 'c', /^compare reads posts:ann: what (?:phone|laptop) wrote is lost$/u);
+  await page.getByRole('button', { name: 'Compare the two writes' }).click();
+  await expect(panel(page)).toContainText('Neither knows the other');
+});
+
+coldTest('a live run reads an old value, which leads to its writer', async ({ page, api }) => {
+  const { address, wake } = await startWaiting(api);
+  await page.goto(address);
+  await expect(sentence(page)).toHaveText(/^quote reads price/u);
+  await expect(page.getByTestId('step-provenance')).toHaveText('LIVE');
+  await expectAfter(page, 'Home', /^The run starts/u);
+  await page.getByRole('button', { name: 'Back to live' }).click();
+  await api.invokeFunction('post', { price: 2_222 });
+  await wake();
+  await expect(sentence(page)).toHaveText(/^The client has the answer/u);
+  await expect(page.getByTestId('step-provenance')).toHaveText('RECORDED');
+
+  await expectAfter(page, 'c', /^quote reads an old price/u);
+  await page.getByRole('button', { name: 'Compare with the write that it missed' }).click();
+  await expect(panel(page)).toContainText(/What quote got.*1111.*2222/u);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('link', { name: 'Who else got this version' })).toHaveAttribute(
+    'href',
+    /^\/keys\/price\?version=\w+/u,
+  );
+  await page.getByRole('link', { name: 'The run that wrote it' }).click();
+  await expect(sentence(page)).toHaveText('post writes price');
+  await expect(panel(page)).toContainText('1111');
+  await page.goBack();
+  await expect(sentence(page)).toHaveText(/^quote reads an old price/u);
+});
+
+coldTest(
+  'a crash and the second attempt, also when the server is gone',
+  async ({ page, api, ownServer }) => {
+    const { address, lastRead, wake } = await startWaiting(api);
+    await page.goto(address);
+    await expect(sentence(page)).toHaveText(/^quote reads price/u);
+    const read = await lastRead();
+    await api.send('POST', `/api/v1/cluster/workers/${read?.worker}/kill`);
+    await expect
+      .poll(async () => (await lastRead())?.attempt)
+      .toBeGreaterThan(Number(read?.attempt));
+    await wake();
+    await expect(sentence(page)).toHaveText(/^The client has the answer/u);
+    await expectAfter(page, 'x', `${read?.worker} crashes, with quote on it`);
+    await expect(page.getByTestId('step-node-quote')).toContainText('lost in the crash');
+    await ownServer.stop();
+    await expect(page.getByTestId('step-provenance')).toHaveText('LAST KNOWN STATE');
+    await expectAfter(
+      page,
+      'ArrowRight',
+      `The run starts again: The worker ${read?.worker} was lost.`,
+    );
+    await expectAccessible(page, 'second attempt');
+  },
+);
+
+test('a failed run opens where it failed, plays, and can be presented', async ({
+  page,
+  api,
+  studio,
+  unique,
+}) => {
+  const name = unique('reserve');
+  await api.putFunction(name, 'export default () => { throw new Error("<b>sold out</b>") }');
+  const invocation = await api.startFunction(name);
+  await api.awaitInvocation(invocation);
+  await page.goto(`/f/${name}/r/${invocation}?t=live`);
+  await expect(sentence(page)).toHaveText(`${name} fails: <b>sold out</b>`);
+  await expect(panel(page)).toContainText('This run touched no key.');
+  await studio.press('Home', '.', '.');
+  await expectAfter(page, 'Space', /^The run fails after/u);
+
+  await studio.press('Home', 'Shift+P');
+  await expect(page).toHaveURL(/present=1/u);
+  await page.reload();
+  await expect(sentence(page)).toHaveCSS('font-size', '32px');
+  await expect(page.getByRole('banner')).toBeHidden();
+  await studio.press('Space');
+  await expect(page.getByRole('slider')).toHaveAttribute(
+    'aria-valuetext',
+    /^step 2 of .* starts on/u,
+  );
+  await studio.press('Escape');
+  await expect(page.getByRole('banner')).toBeVisible();
+});
+
+test('where there are no steps it says why', async ({ page, api, unique }) => {
+  const name = unique('quiet');
+  await api.putFunction(name, 'export default () => 1');
+  const { body } = await api.invokeFunction(name, {}, { trace: 'off' });
+  for (const [path, words] of [
+    [`/r/${body.invocation}`, 'no events of this run'],
+    ['/r/unknown', 'does not have this run'],
+    ['', 'Nothing to step through yet'],
+  ] as const) {
+    await page.goto(`/f/${name}${path}?t=0`);
+    await expect(page.getByRole('main')).toContainText(words);
+  }
+});
+
+for (const colorScheme of ['light', 'dark'] as const) {
+  coldTest(`Step is accessible in the ${colorScheme} theme`, async ({ page, studio }) => {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await stepIntoTimeline(page, studio);
+    // What the editor's Run button has announced stays in the page for some seconds.
+    await page.reload();
+    await page.getByRole('slider').press('c');
+    for (const name of ['Keys', 'Run', 'Why']) {
+      await page.getByRole('tab', { name }).click();
+      await expectAccessible(page, name);
+    }
+    await studio.press('y', 'Shift+Enter', 'Shift+W', 'ControlOrMeta+j');
+    await expect(panel(page)).toContainText('A came before B');
+    await expectAccessible(page, 'two events, with the table');
+    await studio.press('Escape', 'ControlOrMeta+j', 'Shift+P', 'k');
+    await expectAccessible(page, 'presenting, with the list of keys');
+  });
+}

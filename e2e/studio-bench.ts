@@ -1,0 +1,113 @@
+/**
+ * How smooth the studio is: `node e2e/studio-bench.ts [step|editor]`, after the studio is built. Frames
+ * depend on what else the machine does; the CPU time of the page's thread hardly does.
+ */
+import type { Page } from '@playwright/test';
+import { ApiClient } from './api-client.ts';
+import { launchChromium } from './launch-chromium.ts';
+import { ServerProcess } from './server-process.ts';
+
+const MEASURED_MS = 5_000;
+const NODES = 200;
+const CHAIN_LENGTH = 20;
+const RUNS_PER_SECOND = 20;
+
+/** Counts frames, and presses `key` in each. */
+async function measure(page: Page, title: string, key?: string): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const framesMs = await page.evaluate(
+    async ([pressed, durationMs]) => {
+      const frames: number[] = [];
+      for (const endMs = performance.now() + durationMs; performance.now() < endMs;) {
+        const startMs = performance.now();
+        if (pressed !== undefined)
+          window.dispatchEvent(new KeyboardEvent('keydown', { key: pressed, code: pressed }));
+        await new Promise(requestAnimationFrame);
+        frames.push(performance.now() - startMs);
+      }
+      return frames.toSorted((a, b) => a - b);
+    },
+    [key, MEASURED_MS] as const,
+  );
+  const { metrics } = await session.send('Performance.getMetrics');
+  await session.detach();
+  const perFrameMs = (name: string) =>
+    ((metrics.find((metric) => metric.name === name)!.value * 1_000) / framesMs.length).toFixed(1);
+  const figures = [
+    `${Math.round((framesMs.length * 1_000) / MEASURED_MS)} frames/s`,
+    `p95 ${framesMs[Math.floor(framesMs.length * 0.95)]?.toFixed(0)} ms`,
+    `CPU a frame ${perFrameMs('TaskDuration')} ms`,
+    `of it style ${perFrameMs('RecalcStyleDuration')}, layout ${perFrameMs('LayoutDuration')}`,
+  ];
+  console.log(`${title}: ${figures.join(', ')}`);
+}
+
+async function stepThroughALongRun(page: Page, api: ApiClient): Promise<void> {
+  const source = `export default async (cloud) => {
+    for (let n = 0; n < 1250; n += 1) await cloud.put('k' + n % 5, (await cloud.get('k' + n % 5) ?? 0) + 1);
+  }`;
+  await api.putFunction('busy', source, { timeoutMs: 60_000 });
+  await api.putDag('long', {
+    nodes: ['a', 'b', 'c', 'd'].map((id) => ({ id, function: 'busy' })),
+    edges: [],
+  });
+  const { invocation } = (await api.invokeDag('long', {}, { consistency: 'causal' })).body;
+  const events = await api.trace(invocation);
+  const startMs = performance.now();
+  await page.goto(`/d/long/r/${invocation}?t=live`);
+  await page.getByRole('slider').waitFor();
+  console.log(`${events.length} events open in ${Math.round(performance.now() - startMs)} ms`);
+  await measure(page, 'a step back in each frame', 'ArrowLeft');
+  await page.getByRole('slider').click();
+  await measure(page, 'a step on in each frame', 'ArrowRight');
+  await page.keyboard.press('Shift+Enter');
+  await measure(page, 'the same while comparing', 'ArrowRight');
+}
+
+async function followALargeDag(page: Page, api: ApiClient): Promise<void> {
+  await api.putFunction('next', 'export default (x = 0) => x + 1');
+  const nodes = Array.from({ length: NODES }, (_, at) => ({ id: `n${at}`, function: 'next' }));
+  const edges = nodes.flatMap(({ id }, at) =>
+    at % CHAIN_LENGTH === 0 ? [] : { from: `n${at - 1}`, to: id, parameter: 'x' },
+  );
+  await api.putDag('large', { nodes, edges });
+  await page.goto('/d/large');
+  const { invocation } = (await api.invokeDag('large')).body;
+  await page
+    .getByTestId('node-n0')
+    .locator('[data-status="succeeded"]')
+    .first()
+    .waitFor({ state: 'attached' });
+  const runs: Promise<unknown>[] = [];
+  let answered = 0;
+  const timer = setInterval(
+    () =>
+      runs.push(api.invokeDag('large').then(({ status }) => (answered += Number(status === 200)))),
+    1_000 / RUNS_PER_SECOND,
+  );
+  await measure(page, `the editor follows ${NODES} nodes, warming up`);
+  await measure(page, `the editor follows ${NODES} nodes`);
+  clearInterval(timer);
+  console.log(`${answered} of ${runs.length} runs were answered meanwhile`);
+  await Promise.all(runs);
+  await page.goto(`/d/large/r/${invocation}?t=live`);
+  await page.getByRole('slider').waitFor();
+  await measure(page, `a step back among ${NODES} nodes`, 'ArrowLeft');
+}
+
+const [only] = process.argv.slice(2);
+const server = await ServerProcess.start();
+const browser = await launchChromium();
+try {
+  const page = await browser.newPage({
+    baseURL: server.url,
+    viewport: { width: 1_440, height: 900 },
+  });
+  const api = new ApiClient(server.url);
+  if (only !== 'editor') await stepThroughALongRun(page, api);
+  if (only !== 'step') await followALargeDag(page, api);
+} finally {
+  await browser.close();
+  await server.dispose();
+}
