@@ -74,7 +74,7 @@ test('among 400 runs, from the start page', async ({ api, page, studio }) => {
   await expect(version.getByRole('row', { name: 'checkout' })).toHaveCount(5);
   await expectAccessible(page, 'key with a stale read');
   await page.getByLabel('Only stale reads').check();
-  await expect(version.getByRole('row', { name: 'checkout' })).toHaveCount(1);
+  await expect(version.getByRole('row', { name: 'checkout' })).toHaveText([/user: 7.*stale/u]);
   await version.getByRole('link', { name: 'quote in checkout' }).click();
   await expect(page).toHaveURL(new RegExp(`${reader}\\?t=\\d+&key=price`, 'u'));
   await expect(page.getByText(/quote reads price/u).first()).toBeVisible();

@@ -15,7 +15,11 @@ interface Examples {
 async function runExample(api: ApiClient, name: string) {
   const { examples } = (await api.get<Examples>('/api/v1/examples')).body;
   await api.send('POST', `/api/v1/examples/${name}/install`, {});
-  return (await api.invokeDag(name, examples.find(({ id }) => id === name)?.arguments)).body;
+  return (
+    await api.invokeDag(name, examples.find(({ id }) => id === name)?.arguments, {
+      consistency: 'causal',
+    })
+  ).body;
 }
 
 async function editFunction(api: ApiClient, name: string) {

@@ -1,9 +1,9 @@
 /**
- * The name of the open DAG; pressing it changes it. Says beside it whether everything is saved.
+ * The name of the open DAG; pressing it changes it.
  */
 import { Suspense, lazy, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
-import { hasUnsavedChanges, useOpenDocument } from '../document/document-store.ts';
+import { useOpenDocument } from '../document/document-store.ts';
 import styles from './TopBar.module.css';
 
 export async function loadRenameField() {
@@ -12,29 +12,6 @@ export async function loadRenameField() {
 }
 
 const RenameField = lazy(loadRenameField);
-
-function SaveState() {
-  const isSaving = useOpenDocument((open) => open.isSaving);
-  const isUnsaved = useOpenDocument(hasUnsavedChanges);
-  const isOnServer = useOpenDocument((open) => open.saved !== undefined);
-  const text = isSaving
-    ? 'Saving…'
-    : !isUnsaved
-      ? 'Saved'
-      : isOnServer
-        ? 'Unsaved changes'
-        : 'Not on the server yet';
-  return (
-    <span
-      className={styles['state']}
-      data-testid="save-state"
-      data-unsaved={isUnsaved}
-      role="status"
-    >
-      {text}
-    </span>
-  );
-}
 
 export function DagTitle() {
   const name = useOpenDocument((open) => open.name);
@@ -60,7 +37,6 @@ export function DagTitle() {
           {name}
         </AriaButton>
       </h1>
-      <SaveState />
     </div>
   );
 }

@@ -48,6 +48,29 @@ function History() {
   );
 }
 
+function SaveState() {
+  const isSaving = useOpenDocument((open) => open.isSaving);
+  const isUnsaved = useOpenDocument(hasUnsavedChanges);
+  const isOnServer = useOpenDocument((open) => open.saved !== undefined);
+  const text = isSaving
+    ? 'Saving…'
+    : !isUnsaved
+      ? 'Saved'
+      : isOnServer
+        ? 'Unsaved changes'
+        : 'Not on the server yet';
+  return (
+    <span
+      className={styles['state']}
+      data-testid="save-state"
+      data-unsaved={isUnsaved}
+      role="status"
+    >
+      {text}
+    </span>
+  );
+}
+
 function SaveButton() {
   const isSaving = useOpenDocument((open) => open.isSaving);
   const isUnsaved = useOpenDocument(hasUnsavedChanges);
@@ -67,6 +90,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
   const shown = useRun((run) => run.invocation);
   const run = shown === undefined ? undefined : runAddress(dag, shown);
   const isOnServer = useOpenDocument((open) => open.saved !== undefined);
+  const isOpen = useOpenDocument((open) => open.phase.is === 'open');
   const places = [
     { title: 'Edit', href: run ?? dagAddress(dag), isCurrent: true },
     {
@@ -81,7 +105,12 @@ export function EditorBar({ dag }: { readonly dag: string }) {
     },
   ];
   return (
-    <TopBar title={<DagTitle />} places={places} entries={useEditorEntries(dag)}>
+    <TopBar
+      note={isOpen && <SaveState />}
+      title={<DagTitle />}
+      places={places}
+      entries={useEditorEntries(dag)}
+    >
       <History />
       <SaveButton />
     </TopBar>

@@ -11,22 +11,27 @@ import styles from './TopBar.module.css';
 
 interface TopBarProps {
   /** Text becomes the page's heading; anything else brings its own. */
-  readonly title: ReactNode;
+  readonly title?: ReactNode;
+  /** Stands after the places, so that they stay where they are when it changes. */
+  readonly note?: ReactNode;
   readonly places: readonly Place[];
   readonly entries?: ScreenEntries;
   /** The buttons of this place. */
   readonly children?: ReactNode;
 }
 
-export function TopBar({ title, places, entries, children }: TopBarProps) {
+export function TopBar({ title, note, places, entries, children }: TopBarProps) {
   return (
     <header className={styles['bar']} data-region>
-      <Wordmark isCompact />
-      <span className={styles['slash']} aria-hidden>
-        /
-      </span>
+      <Wordmark isCompact={title !== undefined} />
+      {title !== undefined && (
+        <span className={styles['slash']} aria-hidden>
+          /
+        </span>
+      )}
       {typeof title === 'string' ? <h1 className={styles['subject']}>{title}</h1> : title}
       <Places places={places} />
+      {note}
       <span className={styles['space']} />
       <ConnectionBadge />
       {children}

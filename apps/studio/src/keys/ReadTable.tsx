@@ -1,22 +1,33 @@
 /** The reads that were served one version of a key. */
 import type { Key, KeyRead } from '@stormglass/core';
 import { useState } from 'react';
+import { listInvocations } from '../api/invocations.ts';
+import { useAnswer } from '../api/use-answer.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { useAddressQuery } from '../page/use-address-query.ts';
 import { Mark } from '../run/marks/Mark.tsx';
+import { inputText } from '../runs/run-texts.ts';
 import { timeText } from '../runs/time-text.ts';
 import { MomentLink } from './MomentLink.tsx';
 import page from '../page/Page.module.css';
 
 const FIRST_ROWS = 8;
+const READERS_MAX = 200;
 
-export function ReadTable({
-  name,
-  reads,
-}: {
+interface ReadTableProps {
   readonly name: Key;
+  readonly etag: string;
   readonly reads: readonly KeyRead[];
-}) {
+}
+
+export function ReadTable({ name, etag, reads }: ReadTableProps) {
+  // What a run was given says who it was for; its id does not.
+  const { value: readers } = useAnswer(['readers', name, etag, reads.length], () =>
+    listInvocations({ read: `${name}@${etag}`, limit: READERS_MAX }),
+  );
+  const inputs = new Map(
+    readers?.invocations.map((reader) => [reader.invocation, inputText(reader)]),
+  );
   const { run } = useAddressQuery();
   const [showsAll, setShowsAll] = useState(false);
   const shown = reads.filter(
@@ -29,7 +40,8 @@ export function ReadTable({
           <tr>
             <th style={{ width: `${timeText(reads.at(-1)?.at ?? 0).length + 8}ch` }}>Read at</th>
             <th>By</th>
-            <th style={{ width: 128 }}>Cache</th>
+            <th style={{ width: '22%' }}>Input</th>
+            <th style={{ width: 120 }}>Cache</th>
             <th style={{ width: 72 }}>It was</th>
           </tr>
         </thead>
@@ -39,6 +51,9 @@ export function ReadTable({
               <td>{timeText(read.at, { withMs: true })}</td>
               <td>
                 <MomentLink name={name} moment={read} />
+              </td>
+              <td title={inputs.get(read.invocation)}>
+                <code>{inputs.get(read.invocation)}</code>
               </td>
               <td>
                 <span className={page['marked']}>

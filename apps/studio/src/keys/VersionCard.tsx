@@ -93,7 +93,12 @@ export function VersionCard({ name, entry, replacedAt, isChosen, isStaleOnly }: 
           <Writer name={name} entry={entry} />
         </span>
         {siblings > 1 && <span className={page['badge']}>{siblings} concurrent values</span>}
-        <ClockGlyph version={entry.version} />
+        <span className={page['marked']}>
+          <span aria-hidden className={page['quiet']}>
+            version
+          </span>
+          <ClockGlyph version={entry.version} />
+        </span>
       </div>
       <Values entry={entry} />
       {reads.length === 0 && !readsOmitted ? (
@@ -119,7 +124,9 @@ export function VersionCard({ name, entry, replacedAt, isChosen, isStaleOnly }: 
               {replacedAt !== undefined && `, stored at ${timeText(replacedAt, { withMs: true })}`}.
             </p>
           )}
-          {(isOpen || opensItself) && <ReadTable name={name} reads={isStaleOnly ? stale : reads} />}
+          {(isOpen || opensItself) && (
+            <ReadTable etag={entry.etag} name={name} reads={isStaleOnly ? stale : reads} />
+          )}
           <p className={page['line']}>
             <Link href={runsAddress({ read: `${name}@${entry.etag}` })}>
               All runs that got this version

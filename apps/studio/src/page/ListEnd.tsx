@@ -25,9 +25,7 @@ export function ListEnd({ paging, more, isEmpty, isSearching = isEmpty, children
   if (hasMore) {
     return (
       <div className={styles['more']}>
-        <Button isPending={isLoading} onPress={loadMore}>
-          {isSearching ? 'Searching…' : more}
-        </Button>
+        <Button onPress={loadMore}>{isSearching ? 'Searching…' : more}</Button>
       </div>
     );
   }

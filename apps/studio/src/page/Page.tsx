@@ -7,16 +7,19 @@ import styles from './Page.module.css';
 
 interface PageProps {
   readonly title: string;
+  /** What the places are of; absent for those of the whole server. */
+  readonly subject?: string;
   readonly places: readonly Place[];
   readonly children: ReactNode;
 }
 
-export function Page({ title, places, children }: PageProps) {
+export function Page({ title, subject, places, children }: PageProps) {
   usePageTitle(title);
   return (
     <div className={styles['screen']}>
-      <TopBar title={title} places={places} />
+      <TopBar title={subject} places={places} />
       <main className={styles['main']} data-region>
+        {subject === undefined && <h1 className="visually-hidden">{title}</h1>}
         <div className={styles['content']}>{children}</div>
       </main>
     </div>

@@ -9,7 +9,6 @@ import { dagAddress } from '../run/run-address.ts';
 import { shownStatus, useRun } from '../run/run-store.ts';
 import { PinButton } from '../runs/PinButton.tsx';
 import { timeText } from '../runs/time-text.ts';
-import { versionsAddress } from '../versions/versions-address.ts';
 import { RunChanges } from './RunChanges.tsx';
 import { behindText, versionsBehind, type PastRun } from './past-run.ts';
 import styles from './Past.module.css';
@@ -41,12 +40,7 @@ export function PastBand({ run }: { readonly run: PastRun }) {
       <span className={styles['end']}>
         {isRunning && <CancelButton key={`cancel ${invocation}`} invocation={invocation} />}
         <PinButton key={invocation} run={run.record} />
-        {!deleted &&
-          (dag === undefined ? (
-            <Link href={versionsAddress('function', run.record.function ?? '')}>Versions</Link>
-          ) : (
-            <Link href={dagAddress(dag)}>Edit today’s version</Link>
-          ))}
+        {!deleted && dag !== undefined && <Link href={dagAddress(dag)}>Edit today’s version</Link>}
       </span>
       <Dialog
         title="Changes since this run"

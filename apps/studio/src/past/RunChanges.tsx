@@ -50,7 +50,12 @@ function OfDag({
     <>
       <Heading kind="dag" name={name} from={ran.version} to={today.version} />
       <GraphDiff changes={dagChangesOf(ran, today, edited)} />
-      {before !== after && <TextDiff before={before} after={after} />}
+      {before !== after && (
+        <details open={edited.length === 0}>
+          <summary>The graph’s changes as text</summary>
+          <TextDiff before={before} after={after} />
+        </details>
+      )}
     </>
   );
 }

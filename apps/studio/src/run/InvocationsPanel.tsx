@@ -30,7 +30,7 @@ interface InvocationsPanelProps {
 const LIST_INTERVAL_MS = 1_000;
 
 export function InvocationsPanel({ dag }: InvocationsPanelProps) {
-  const { listed, loadOlder } = useListed(dag);
+  const { listed, askedAtMs, loadOlder } = useListed(dag);
   const { problem } = listed;
   const view = useLive((state) => state.view);
   const clockOffsetUs = useLive((state) => state.clockOffsetUs);
@@ -38,8 +38,12 @@ export function InvocationsPanel({ dag }: InvocationsPanelProps) {
   const clusterStartMs =
     clockOffsetUs === undefined ? undefined : performance.timeOrigin + clockOffsetUs / 1_000;
   const invocations = useMemo(
-    () => earlierInvocationsOf(dag, listed.invocations, view, clusterStartMs),
-    [dag, listed.invocations, view, clusterStartMs],
+    () =>
+      earlierInvocationsOf(dag, listed.invocations, view, clusterStartMs).filter(
+        // The stream knows only names: an earlier run that is not listed may be of another DAG of this name.
+        ({ record, startedAtMs = 0 }) => record !== undefined || startedAtMs > askedAtMs,
+      ),
+    [dag, listed.invocations, view, clusterStartMs, askedAtMs],
   );
   // That nobody answers is said at the top of the page already, beside the age of what is shown.
   const isTold = problem?.type === 'unreachable' && invocations.length > 0;
@@ -91,11 +95,14 @@ function withNewest(before: Listed, page: InvocationPage): Listed {
 /** The server's list, asked for again, at most once a second, when the stream tells of a newer run. */
 function useListed(dag: DagName) {
   const [listed, setListed] = useState(NOTHING_LISTED);
+  const [askedAtMs, setAskedAtMs] = useState(0);
   useEffect(() => {
     let isMounted = true;
     const ask = async () => {
+      const nowMs = performance.timeOrigin + performance.now();
       const answer = await listInvocations({ dag });
       if (!isMounted) return;
+      if (answer.ok) setAskedAtMs(nowMs);
       // Its result comes with a later answer.
       if (answer.ok && answer.value.invocations.some(({ status }) => status === 'running'))
         askSoon();
@@ -127,7 +134,7 @@ function useListed(dag: DagName) {
         : { ...before, problem: answer.problem },
     );
   };
-  return { listed, loadOlder };
+  return { listed, askedAtMs, loadOlder };
 }
 
 interface InvocationLinkProps {

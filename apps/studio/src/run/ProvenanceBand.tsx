@@ -9,7 +9,6 @@ import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import type { ApiProblem } from '../api/request.ts';
 import { Button, IconButton } from '../design/primitives/Button.tsx';
-import { BehindLink } from '../past/BehindLink.tsx';
 import { isCurrent } from '../live/connection.ts';
 import { connectionStore } from '../live/stream.ts';
 import { CancelButton } from './CancelButton.tsx';
@@ -46,7 +45,6 @@ export function ProvenanceBand() {
           <RunWords run={run} />
         </span>
       )}
-      <BehindLink />
       <span className={styles['end']}>
         {run.invocation !== undefined && shownStatus(run) === 'running' && (
           <CancelButton key={run.invocation} invocation={run.invocation} />

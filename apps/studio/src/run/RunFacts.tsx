@@ -23,7 +23,7 @@ function UsedKeys() {
   return (
     <details open={accesses.length <= KEYS_OPEN_MAX}>
       <summary>
-        <strong>Keys</strong> {accesses.length}, as first used
+        <strong>Keys</strong> {accesses.length}
       </summary>
       <ul aria-label="Keys of this run">
         {accesses.slice(0, KEYS_SHOWN_MAX).map((access) => (

@@ -23,7 +23,8 @@ export function RunOverview({ dag }: { readonly dag: DagName | undefined }) {
         </>
       )}
       <h2 className={styles['heading']}>
-        Runs <Link href={runsAddress({ dag })}>Search all</Link>
+        {dag === undefined ? 'Other runs' : 'Runs'}{' '}
+        <Link href={runsAddress({ dag })}>Search all</Link>
       </h2>
       {dag === undefined ? <div /> : <InvocationsPanel dag={dag} />}
     </div>

@@ -1,6 +1,7 @@
 /** The versions of a DAG or function: list, compare any two, restore. */
 import { useState } from 'react';
 import { Redirect } from 'wouter';
+import { listInvocations } from '../api/invocations.ts';
 import { askAgain, useAnswer, usePages } from '../api/use-answer.ts';
 import { ActionDialog } from '../design/primitives/ActionDialog.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
@@ -8,7 +9,7 @@ import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
 import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
 import { dagAddress } from '../run/run-address.ts';
-import { runsAddress } from '../runs/runs-address.ts';
+import { listedRunAddress, runsAddress } from '../runs/runs-address.ts';
 import { VersionTable } from './VersionTable.tsx';
 import { versionedDag, versionedFunction, type Versioned } from './versioned.ts';
 import { versionsAddress } from './versions-address.ts';
@@ -45,6 +46,9 @@ function Versions<T>({ of, name }: VersionsProps<T>) {
   const query = useAddressQuery();
   const [restoring, setRestoring] = useState<number>();
   const current = useAnswer([of.kind, name], () => of.current(name)).value;
+  const last = useAnswer([of.kind, name, 'last run'], () =>
+    listInvocations({ [of.kind]: name, limit: 1 }),
+  ).value?.invocations[0];
   const { pages, paging } = usePages([of.kind, name, 'versions'], (cursor) =>
     of.list(name, cursor),
   );
@@ -59,6 +63,15 @@ function Versions<T>({ of, name }: VersionsProps<T>) {
   const dag = of.kind === 'dag' ? name : query['dag'];
   const places = [
     ...(dag === undefined ? [] : [{ title: 'Edit', href: dagAddress(dag) }]),
+    ...(of.kind === 'dag'
+      ? [
+          {
+            title: 'Step',
+            href: last && listedRunAddress(last, { t: 'live' }),
+            hint: 'Run the DAG first',
+          },
+        ]
+      : []),
     { title: 'Versions', href: versionsAddress(of.kind, name, query), isCurrent: true },
   ];
 
@@ -77,7 +90,7 @@ function Versions<T>({ of, name }: VersionsProps<T>) {
     </ListEnd>
   );
   return (
-    <Page title={name} places={places}>
+    <Page title={`Versions of ${name}`} subject={name} places={places}>
       {versions.length === 0 ? (
         end
       ) : (

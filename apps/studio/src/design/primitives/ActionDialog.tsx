@@ -37,7 +37,7 @@ export function ActionDialog(props: ActionDialogProps) {
       actions={
         <>
           <Button onPress={onClose}>Cancel</Button>
-          <Button type="submit" form={form} variant={variant} isPending={isPending}>
+          <Button type="submit" form={form} variant={variant}>
             {action}
           </Button>
         </>
