@@ -39,5 +39,16 @@ export default defineConfig({
   server: { proxy },
   preview: { proxy },
   // Small files inlined as data: would need a wider content security policy.
-  build: { target: 'es2024', assetsInlineLimit: 0 },
+  build: {
+    target: 'es2024',
+    assetsInlineLimit: 0,
+    rolldownOptions: {
+      // Core only defines things, so the schemas that only the server uses can be left out.
+      treeshake: {
+        moduleSideEffects: (id) => (id.includes('/packages/core/') ? false : undefined),
+      },
+      // What every screen needs compresses better as one file than as many.
+      output: { codeSplitting: { groups: [{ name: 'shell', tags: ['$initial'] }] } },
+    },
+  },
 });
