@@ -114,6 +114,14 @@ test('the list pages, holds still, keeps a pin, and the palette finds runs', asy
     'ann',
   );
 
+  const heightOfRow = async () => (await rows.first().boundingBox())?.height ?? 0;
+  const usual = await heightOfRow();
+  await studio.press('Shift+P');
+  await expect.poll(heightOfRow).toBeGreaterThan(usual * 1.3);
+  await expectAccessible(page, 'runs on a projector');
+  await rows.first().getByRole('link', { name: 'Step' }).click();
+  await expect(page).toHaveURL(/\/r\/.*present=1/u);
+
   for (const text of ['user: ann', invocation]) {
     await studio.open();
     await studio.find(text, 'user: "ann"');

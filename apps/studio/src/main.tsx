@@ -3,9 +3,11 @@
  */
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { Router } from 'wouter';
 import './design/tokens.css';
 import './design/base.css';
 import { App } from './app/App.tsx';
+import { keepPresenting } from './app/keep-presenting.ts';
 import { applyTheme } from './design/theme.ts';
 import { openStream } from './live/stream.ts';
 
@@ -16,7 +18,9 @@ const root = document.getElementById('root');
 if (root !== null) {
   createRoot(root).render(
     <StrictMode>
-      <App />
+      <Router aroundNav={keepPresenting}>
+        <App />
+      </Router>
     </StrictMode>,
   );
 }

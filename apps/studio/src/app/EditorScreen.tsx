@@ -32,6 +32,7 @@ import { usePageTitle } from './use-page-title.ts';
 import { usePastRun } from '../past/use-past-run.ts';
 import { dagAddress } from '../run/run-address.ts';
 import { listedRunAddress } from '../runs/runs-address.ts';
+import { usePresenting } from '../page/use-presenting.ts';
 import messageStyles from './Message.module.css';
 import styles from './EditorScreen.module.css';
 
@@ -126,6 +127,7 @@ function NotOpen({ name, phase }: NotOpenProps) {
 function Editor({ name }: { readonly name: string }) {
   const phase = useOpenDocument((open) => open.phase);
   const openName = useOpenDocument((open) => open.name);
+  const presenting = usePresenting();
   usePageTitle(name);
   useFreshFunctions();
   useRunFromAddress();
@@ -143,7 +145,7 @@ function Editor({ name }: { readonly name: string }) {
   });
   return (
     <ReactFlowProvider>
-      <div className={styles['screen']}>
+      <div className={styles['screen']} data-presenting={presenting}>
         <EditorBar dag={name} />
         {phase.is === 'open' ? (
           <>

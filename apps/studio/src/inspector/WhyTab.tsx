@@ -15,6 +15,7 @@ import { markOfRead, outcomeWord, sourceWords } from '../run/read-outcome.ts';
 import { runStore, useRun } from '../run/run-store.ts';
 import { consideredOf } from './considered.ts';
 import { NoRunYet } from './NoRunYet.tsx';
+import { KeyLink } from '../keys/KeyLink.tsx';
 import styles from './Inspector.module.css';
 
 interface WhyTabProps {
@@ -78,7 +79,10 @@ function Explanation({ read, node }: ExplanationProps) {
   return (
     <article aria-label={`Why ${node} read this version of ${read.key}`} className={styles['why']}>
       <h3 className={styles['heading']}>
-        {node} read <code>{read.key}</code>
+        {node} read{' '}
+        <code>
+          <KeyLink access={read} />
+        </code>
       </h3>
       <AccessPreview access={read} />
       <dl className={styles['proof']}>

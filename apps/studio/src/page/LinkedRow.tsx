@@ -1,6 +1,6 @@
 /** A table row that leads somewhere as a whole. For the keyboard one of its cells has the same link. */
 import type { MouseEvent, ReactNode } from 'react';
-import { navigate } from 'wouter/use-browser-location';
+import { useLocation } from 'wouter';
 import styles from './Page.module.css';
 
 export function LinkedRow({
@@ -10,6 +10,7 @@ export function LinkedRow({
   readonly href: string;
   readonly children: ReactNode;
 }) {
+  const [, navigate] = useLocation();
   function follow({ target }: MouseEvent) {
     const isControl = target instanceof Element && target.closest('a, button') !== null;
     const isSelecting = getSelection()?.type === 'Range';

@@ -2,7 +2,10 @@
 import type { ReactNode } from 'react';
 import type { Place } from '../app/Places.tsx';
 import { TopBar } from '../app/TopBar.tsx';
+import { useCommandKeys } from '../app/commands.ts';
 import { usePageTitle } from '../app/use-page-title.ts';
+import { usePresenting } from './use-presenting.ts';
+import { changeQuery } from './use-address-query.ts';
 import styles from './Page.module.css';
 
 interface PageProps {
@@ -14,9 +17,11 @@ interface PageProps {
 }
 
 export function Page({ title, subject, places, children }: PageProps) {
+  const presenting = usePresenting();
+  useCommandKeys({ leave: () => changeQuery({ present: undefined }) });
   usePageTitle(title);
   return (
-    <div className={styles['screen']}>
+    <div className={styles['screen']} data-presenting={presenting}>
       <TopBar title={subject} places={places} />
       <main className={styles['main']} data-region>
         {subject === undefined && <h1 className="visually-hidden">{title}</h1>}

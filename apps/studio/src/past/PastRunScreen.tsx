@@ -20,6 +20,7 @@ import { PastBand } from './PastBand.tsx';
 import { PastCanvas } from './PastCanvas.tsx';
 import { PastNode } from './PastNode.tsx';
 import type { PastRun } from './past-run.ts';
+import { usePresenting } from '../page/use-presenting.ts';
 import editorStyles from '../app/EditorScreen.module.css';
 
 function pictureOf({ dag, functions: ran }: InvocationProgram) {
@@ -40,6 +41,7 @@ export function PastRunScreen({ run }: { readonly run: PastRun }) {
   const selected = useSelectedNode();
   const node = picture.document.nodes.find(({ id }) => id === selected);
   const ran = node && picture.functions.get(node.function);
+  const presenting = usePresenting();
   usePageTitle(name);
   useEffect(() => {
     clearSelection();
@@ -59,7 +61,7 @@ export function PastRunScreen({ run }: { readonly run: PastRun }) {
     },
   ];
   return (
-    <div className={editorStyles['screen']}>
+    <div className={editorStyles['screen']} data-presenting={presenting}>
       <TopBar title={name} places={places} />
       <PastBand run={run} />
       <Group className={editorStyles['columns'] ?? ''} role="main">

@@ -23,6 +23,7 @@ const rareNames = [
   'version',
   'minMs',
   'maxMs',
+  'pinned',
 ];
 export const filterNames = ['dag', 'status', 'from', 'to', 'argument', 'result', ...rareNames];
 
@@ -32,6 +33,10 @@ const statusChoices = [
     label: statusWords[id],
   })),
   { id: 'failed,cancelled', label: 'failed or cancelled' },
+];
+const pinChoices = [
+  { id: 'true', label: 'yes' },
+  { id: 'false', label: 'no' },
 ];
 const levelChoices = levels.map(({ level, words }) => ({ id: level, label: words }));
 const nameChoices = (named: readonly { readonly name: string }[] = []) =>
@@ -95,6 +100,7 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
           <FilterField label="Version" {...number('version')} />
           <FilterField label="At least, ms" {...number('minMs')} />
           <FilterField label="At most, ms" {...number('maxMs')} />
+          <Select label="Pinned" {...choice('pinned', pinChoices)} />
         </div>
       )}
     </div>

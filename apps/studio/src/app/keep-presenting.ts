@@ -1,0 +1,11 @@
+/** A presentation goes on when a link leads to another place, and ends at the start screen. */
+import type { AroundNavHandler } from 'wouter';
+
+export const keepPresenting: AroundNavHandler = (navigate, to, options) => {
+  const target = new URL(to, location.href);
+  const isPresenting = new URLSearchParams(location.search).get('present') === '1';
+  if (isPresenting && target.pathname !== location.pathname && target.pathname !== '/') {
+    target.searchParams.set('present', '1');
+  }
+  navigate(target.pathname + target.search + target.hash, options);
+};
