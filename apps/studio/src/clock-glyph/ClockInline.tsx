@@ -1,6 +1,11 @@
 /** `w1·3 w2·1`: at most four writers, the newest underlined. Decorative: its owner says the words. */
 import type { VersionVector } from '@stormglass/core';
-import { clockEntriesOf, shortHybridTimeText, tellingEntries } from './clock-entries.ts';
+import {
+  clockEntriesOf,
+  shortCountText,
+  shortHybridTimeText,
+  tellingEntries,
+} from './clock-entries.ts';
 import type { ClockEntry } from './clock-entries.ts';
 import styles from './ClockGlyph.module.css';
 
@@ -43,7 +48,7 @@ export function ClockInline({ version, before, isShort = false }: ClockInlinePro
             <>
               <span className={styles['writer']}>{entry.label}</span>
               <span className={styles['dot']}>·</span>
-              <span className={styles['count']}>{entry.countText}</span>
+              <span className={styles['count']}>{shortCountText(entry.count)}</span>
             </>
           )}
         </span>

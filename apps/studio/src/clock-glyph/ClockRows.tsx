@@ -15,9 +15,10 @@ export function ClockRows({ rows, note }: ClockRowsProps) {
   const differing = entries.filter(({ writer, count }) =>
     rows.some(([, version]) => version[writer] !== count),
   );
-  const columns = (
-    differing.length > 0 ? differing : entries.filter(({ isLww }) => !isLww || entries.length === 1)
-  ).slice(0, COLUMNS_MAX);
+  const shared = entries.filter(
+    (entry) => !differing.includes(entry) && (!entry.isLww || entries.length === 1),
+  );
+  const columns = [...differing, ...shared].slice(0, COLUMNS_MAX);
   return (
     <div className={styles['rows']}>
       <table>

@@ -8,7 +8,7 @@ import { Button, IconButton } from '../design/primitives/Button.tsx';
 const SAID_MS = 2_000;
 
 interface CopyButtonProps {
-  readonly text: string;
+  readonly text: string | (() => string);
   readonly label: string;
   readonly isLabelShown?: boolean;
 }
@@ -21,7 +21,7 @@ export function CopyButton({ text, label, isLabelShown = false }: CopyButtonProp
     return () => clearTimeout(timer);
   }, [isCopied]);
   const copy = async () => {
-    await navigator.clipboard.writeText(text);
+    await navigator.clipboard.writeText(typeof text === 'string' ? text : text());
     setCopied(true);
   };
   // A page that came neither from this computer nor over TLS has no clipboard.

@@ -261,3 +261,16 @@ test('news come at most once per interval', () => {
   expect(commits).toBe(2);
   expect(run.state.getState().records).toHaveLength(101);
 });
+
+test('following a large DAG stays with each run for a while, and ends at the newest', () => {
+  const { run, hear, pass } = start();
+  const place = { worker: 'w1', executor: 'w1/e1' };
+  const schedule = Object.fromEntries(Array.from({ length: 100 }, (_, at) => [`n${at}`, place]));
+  run.show('d', undefined);
+  hear({ ...started(1, 'i1'), schedule } as EventRecord);
+  hear(started(2, 'i2'), started(3, 'i3'));
+  pass(500);
+  expect(run.state.getState().invocation).toBe('i1');
+  pass(500);
+  expect(run.state.getState().invocation).toBe('i3');
+});

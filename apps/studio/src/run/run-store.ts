@@ -67,6 +67,9 @@ const INITIAL_RUN_STATE: RunState = {
 type RunStatus = InvocationStatus['status'];
 
 export const VIEW_INTERVAL_MS = 100;
+/** Another run redraws every node, so a large DAG that is followed stays with each run for a while. */
+const DWELL_PER_NODE_MS = 10;
+const DWELL_MAX_MS = 2_000;
 const OUTCOME_WAIT_MS = 20_000;
 
 type Known = Pick<RunState, 'summary' | 'outcome' | 'trace'>;
@@ -102,6 +105,8 @@ export class RunStore {
   readonly state: StoreApi<RunState> = createStore(() => INITIAL_RUN_STATE);
   readonly #live: StoreApi<LiveState>;
   readonly #world: RunSurroundings;
+  readonly #refreshSoon: () => void;
+  #shownSinceMs = 0;
   readonly #cursor = new RunCursor();
   #asked = NOTHING_ASKED;
   /** With which the nodes were drawn last. */
@@ -112,9 +117,9 @@ export class RunStore {
   constructor(live: StoreApi<LiveState>, world: RunSurroundings) {
     this.#live = live;
     this.#world = world;
-    const refreshSoon = paced(VIEW_INTERVAL_MS, () => this.#refresh(), world);
+    this.#refreshSoon = paced(VIEW_INTERVAL_MS, () => this.#refresh(true), world);
     live.subscribe((now, before) => {
-      if (this.#isNews(now, before)) refreshSoon();
+      if (this.#isNews(now, before)) this.#refreshSoon();
     });
   }
 
@@ -154,8 +159,9 @@ export class RunStore {
     );
   }
 
-  #refresh(): void {
-    const invocation = this.#chooseInvocation();
+  /** @param mayDwell false where a person has asked for the change */
+  #refresh(mayDwell = false): void {
+    const invocation = this.#chooseInvocation(mayDwell);
     if (invocation === undefined) return;
     const streamed = this.#live.getState().invocations.get(invocation);
     const state = this.state.getState();
@@ -173,16 +179,30 @@ export class RunStore {
     this.#askFor(invocation, streamed?.isComplete === true);
   }
 
-  #chooseInvocation(): InvocationId | undefined {
+  #chooseInvocation(mayDwell: boolean): InvocationId | undefined {
     const { dag, chosen, follow, invocation: shown } = this.state.getState();
     const newest = dag === undefined ? undefined : this.#live.getState().newestOf.get(dag);
     const invocation = chosen ?? (follow ? newest : undefined);
     if (shown !== invocation) {
+      if (mayDwell && this.#isDwelling()) {
+        this.#refreshSoon();
+        return shown;
+      }
+      this.#shownSinceMs = this.#world.nowMs();
       this.#kept = [];
       this.state.setState({ ...NOTHING_SHOWN, invocation });
     }
     if (this.#asked.invocation !== invocation) this.#asked = { ...NOTHING_ASKED, invocation };
     return invocation;
+  }
+
+  #isDwelling(): boolean {
+    const { invocation = '', nodes } = this.state.getState();
+    const dwellMs = Math.min(DWELL_MAX_MS, nodes.size * DWELL_PER_NODE_MS);
+    return (
+      this.#live.getState().invocations.has(invocation) &&
+      this.#world.nowMs() - this.#shownSinceMs < dwellMs
+    );
   }
 
   #askFor(invocation: InvocationId, isStreamed: boolean): void {
@@ -230,7 +250,7 @@ export class RunStore {
     const answer = await this.#world.loadOutcome(invocation);
     if (this.state.getState().invocation === invocation && answer.ok) {
       this.state.setState({ outcome: answer.value });
-      this.#refresh();
+      this.#refresh(true);
     }
   }
 }

@@ -76,7 +76,7 @@ interface MovesBarProps {
   readonly isPresenting: boolean;
 }
 
-export function MovesBar(props: MovesBarProps) {
+function MovesBarView(props: MovesBarProps) {
   const { isPlaying, followed } = props;
   const [isPickingSpeed, setPickingSpeed] = useState(false);
   const PlayIcon = isPlaying ? Pause : Play;
@@ -123,3 +123,5 @@ export function MovesBar(props: MovesBarProps) {
     </div>
   );
 }
+
+export const MovesBar = memo(MovesBarView);

@@ -2,15 +2,16 @@
  * Step: any moment of a run. This is the frame, and what it says while there is nothing to step through.
  */
 import { timelineOf } from '@stormglass/core';
-import { useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import { Link } from 'wouter';
-import { usePathname } from 'wouter/use-browser-location';
+import { usePathname, useSearch } from 'wouter/use-browser-location';
 import { TopBar } from '../app/TopBar.tsx';
 import { usePageTitle } from '../app/use-page-title.ts';
 import { CopyButton } from '../run/CopyButton.tsx';
 import { headAt, rankedKeys } from './scene.ts';
 import { Stepper } from './Stepper.tsx';
 import { searchOf, usePosition } from './use-position.ts';
+import { useStable } from './use-stable.ts';
 import { useSteppedRun } from './use-stepped-run.ts';
 import messageStyles from '../app/Message.module.css';
 import styles from './Step.module.css';
@@ -22,7 +23,6 @@ interface StepScreenProps {
 }
 
 export function StepScreen({ name, invocation }: StepScreenProps) {
-  const path = usePathname();
   const [position, setPosition] = usePosition();
   const loaded = useSteppedRun(invocation);
   const { run } = loaded;
@@ -32,20 +32,14 @@ export function StepScreen({ name, invocation }: StepScreenProps) {
   const isNamed = head?.record.seq === position.t;
   const shown = { ...position, key: position.key ?? (isNamed ? head.key : undefined) ?? keys[0] };
   const title = run?.status?.dag ?? run?.status?.function ?? name;
-  const address = `${path}${searchOf(shown)}`;
-  const places = [
-    { title: path.startsWith('/f/') ? 'Run' : 'Edit', href: path },
-    { title: 'Step', href: address, isCurrent: true },
-  ];
+  const link = useStable(() => `${location.origin}${location.pathname}${searchOf(shown)}`);
   usePageTitle(`${title}, Step`);
   return (
     <div
       className={styles['screen']}
       data-presenting={(position.isPresenting && head !== undefined) || undefined}
     >
-      <TopBar title={title} places={places}>
-        <CopyButton text={`${location.origin}${address}`} label="Copy link" isLabelShown />
-      </TopBar>
+      <StepBar title={title} link={link} />
       {run !== undefined && timeline !== undefined && head !== undefined ? (
         <Stepper
           run={run}
@@ -67,6 +61,20 @@ export function StepScreen({ name, invocation }: StepScreenProps) {
     </div>
   );
 }
+
+const StepBar = memo(({ title, link }: { readonly title: string; readonly link: () => string }) => {
+  const path = usePathname();
+  const search = useSearch();
+  const places = [
+    { title: path.startsWith('/f/') ? 'Run' : 'Edit', href: path },
+    { title: 'Step', href: `${path}${search}`, isCurrent: true },
+  ];
+  return (
+    <TopBar title={title} places={places}>
+      <CopyButton text={link} label="Copy link" isLabelShown />
+    </TopBar>
+  );
+});
 
 type Words = readonly [title: string, text: string];
 

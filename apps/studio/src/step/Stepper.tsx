@@ -17,6 +17,7 @@ import { StepEvents } from './StepEvents.tsx';
 import { TraceNotices } from './TraceNotices.tsx';
 import { usePlayer } from './use-player.ts';
 import type { Position } from './use-position.ts';
+import { useStable } from './use-stable.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
 import styles from './Step.module.css';
 
@@ -42,6 +43,8 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
   const moves = movesOf(scene, landmarks, onChange);
   const isRunning = run.trace.status === 'running';
   const player = usePlayer(scene, moves, isRunning);
+  const follow = useStable(moves.follow);
+  const togglePlay = useStable(player.toggle);
   const [tab, setTab] = useState<PanelTab>('why');
   const [hasPanel, setHasPanel] = useState(true);
   const [hasTable, setHasTable] = useState(false);
@@ -104,10 +107,10 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
           onSpeed={player.setSpeed}
           keys={keys}
           followed={followed}
-          onFollow={moves.follow}
+          onFollow={follow}
           isPickingKey={isPickingKey}
           onPickingKey={setPickingKey}
-          onPlay={player.toggle}
+          onPlay={togglePlay}
           hasTable={hasTable}
           isPresenting={isPresenting}
         />

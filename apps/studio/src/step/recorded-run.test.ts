@@ -75,7 +75,7 @@ test.each([
 test('two threads meet in the conflict, whose values name their writers', () => {
   expect(keyThreadsOf(timeline, 'posts:ann')[at(144).index]?.map(actorOf)).toEqual(['cleo', 'dan']);
   expect(keyThreadsOf(timeline, 'posts:ann')[at(148).index]?.map(actorOf)).toEqual(['compare']);
-  expect(writesBehind(at(144)).map(actorOf).toSorted()).toEqual(['laptop', 'phone']);
+  expect(writesBehind(timeline, at(144)).map(actorOf).toSorted()).toEqual(['laptop', 'phone']);
 });
 
 test('who has what, and until when', () => {
@@ -100,7 +100,7 @@ test('what was stored long before is no step, and still has a writer and a chain
   const read = momentAt(late, 119)!;
   expect(late.steps).toHaveLength(34);
   expect(heldAt(late, 'posts:ben', 0).get('s1')?.version).toEqual(read.version);
-  expect(pairOf(late, writesBehind(read)[0], read)?.chain).toHaveLength(3);
+  expect(pairOf(late, writesBehind(late, read)[0], read)?.chain).toHaveLength(3);
 });
 
 test('an effect that a clock puts before its cause moves behind it, and says so', () => {

@@ -38,9 +38,8 @@ export interface Scene {
   readonly pair: Pair | undefined;
 }
 
-/** From the end: an event from before a restart may have the same number as one of the run. */
-export const momentAt = ({ moments }: Timeline, seq: number | undefined): Moment | undefined =>
-  seq === undefined ? undefined : moments.findLast(({ record }) => record.seq === seq);
+export const momentAt = ({ bySeq }: Timeline, seq: number | undefined): Moment | undefined =>
+  seq === undefined ? undefined : bySeq.get(seq);
 
 /** The newest step of a running run, the answer of one that has ended, or what made it fail. */
 function liveStep({ steps, breaks }: Timeline): number {
@@ -55,11 +54,8 @@ function liveStep({ steps, breaks }: Timeline): number {
 export function headAt(timeline: Timeline, t: Position['t']): Moment | undefined {
   const { steps, moments } = timeline;
   if (t === 'live' || t === 0) return steps[t === 0 ? 0 : liveStep(timeline)]?.[0];
-  let nearest = moments[0];
-  for (const moment of moments) {
-    if (Math.abs(moment.record.seq - t) <= Math.abs((nearest?.record.seq ?? 0) - t))
-      nearest = moment;
-  }
+  const distance = ({ record }: Moment) => Math.abs(record.seq - t);
+  const nearest = momentAt(timeline, t) ?? moments.toSorted((a, b) => distance(a) - distance(b))[0];
   const step = steps[Math.max(0, nearest?.step ?? 0)];
   return nearest?.key !== undefined && step?.includes(nearest) === true ? nearest : step?.[0];
 }

@@ -2,7 +2,6 @@
  * Where a version came from, and whether storage had a newer one when it was read.
  */
 import { coversVersion, type VersionVector } from '../wire/value/version-vector.ts';
-import { pastOf } from './happened-before.ts';
 import type { Moment } from './steps.ts';
 import type { Timeline } from './timeline.ts';
 import { hasSameTag } from './version-flow.ts';
@@ -46,23 +45,21 @@ export function stalenessOf(
  * The writes in the version of an access that no other write in it replaced. A merge stands for a
  * write that the trace does not have, such as a client's.
  */
-export function writesBehind(access: Moment): readonly Moment[] {
-  const { key, version = {}, record: got } = access;
-  if (got.kind === 'cache.write') return [access];
-  const latest = new Map<Moment, VersionVector>();
-  for (const moment of pastOf(access)) {
-    const written = moment.key === key ? writtenBy(moment) : undefined;
+export function writesBehind(timeline: Timeline, access: Moment): readonly Moment[] {
+  const { key = '', version = {}, record } = access;
+  if (record.kind === 'cache.write') return [access];
+  const writes: Moment[] = [];
+  /** The counts of the version that no write found so far accounts for. */
+  let open = Object.entries(version);
+  for (const moment of (timeline.byKey.get(key) ?? []).toReversed()) {
+    if (open.length === 0) break;
+    const written = moment.index > access.index ? undefined : writtenBy(moment);
     if (written === undefined || !coversVersion(version, written)) continue;
-    // A version that shares no count with this one was replaced by a write that the trace lacks.
-    if (!Object.entries(written).some(([writer, count]) => version[writer] === count)) continue;
-    if (latest.values().some((other) => coversVersion(other, written))) continue;
-    for (const [other, older] of latest) if (coversVersion(written, older)) latest.delete(other);
-    latest.set(moment, written);
+    const rest = open.filter(([writer, count]) => written[writer] !== count);
+    if (rest.length < open.length) writes.push(moment);
+    open = rest;
   }
-  if (latest.size > 0 || got.kind !== 'cache.read') return [...latest.keys()];
-  return access.causes
-    .filter(({ record }) => record.kind === 'storage.merged' && hasSameTag(got, record))
-    .flatMap(writesBehind);
+  return writes;
 }
 
 function writtenBy({ record, causes }: Moment): VersionVector | undefined {

@@ -27,6 +27,7 @@ export interface Timeline {
   readonly ownCounts: readonly number[];
   readonly losses: ReadonlyMap<Moment, Loss>;
   readonly calls: readonly Call[];
+  readonly bySeq: ReadonlyMap<number, Moment>;
   readonly byKey: ReadonlyMap<string, readonly Moment[]>;
   /** By key, its merges and pushes alone. */
   readonly transfers: ReadonlyMap<string, readonly Moment[]>;
@@ -74,6 +75,7 @@ export function timelineOf(trace: Trace): Timeline {
     losses: lossesOf(moments),
     calls: callsOf(moments, breaks),
     transfers: transfers.byName,
+    bySeq: new Map(moments.map((moment) => [moment.record.seq, moment])),
     byKey: byKey.byName,
     before,
   };

@@ -75,7 +75,7 @@ export function StepGraph({ graph, scene, moves }: StepGraphProps) {
             )}
             worker={view.nodes.get(node.id)?.worker}
             attempt={attempt}
-            hasKey={followed !== undefined}
+            result={followed === undefined ? (view.nodes.get(node.id)?.result ?? '') : undefined}
             access={accesses.get(node.id)}
             isNow={nodeOf(head) === node.id}
             letters={letters

@@ -16,7 +16,8 @@ interface StepNodeProps extends NodeState {
   readonly size: Box;
   readonly worker: string | undefined;
   readonly attempt: number;
-  readonly hasKey: boolean;
+  /** Shown where the run has no key to follow. */
+  readonly result: string | undefined;
   readonly access: Moment | undefined;
   readonly isNow: boolean;
   readonly letters: string;
@@ -59,7 +60,7 @@ function StepNodeView(props: StepNodeProps) {
       </p>
       {access === undefined ? (
         <p className={styles['access']} data-none>
-          {props.hasKey ? unused : 'no key'}
+          <span>{props.result === undefined ? unused : props.result && `→ ${props.result}`}</span>
         </p>
       ) : (
         <Access access={access} />

@@ -7,12 +7,14 @@ import { GUTTER } from './viewport.ts';
 import styles from './Lanes.module.css';
 
 const CHARACTER_WIDTH = 7.5;
+/** The width of the smaller type that a short call is labelled in. */
+const TIGHT_SCALE = 0.8;
 const LABELLED_HEIGHT_MIN = 13;
 
 export function cutToFit(text: string, width: number): string {
   const length = Math.floor(width / CHARACTER_WIDTH);
   if (text.length <= length) return text;
-  return length < 2 ? '' : `${text.slice(0, length - 1)}…`;
+  return length < 4 ? '' : `${text.slice(0, length - 1)}…`;
 }
 
 export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
@@ -29,6 +31,7 @@ export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
       } = bar;
       const { left, right } = view.edgesOf(bar);
       const textX = Math.max(left, GUTTER) + (right - left > 60 ? 6 : 2);
+      const isTight = cutToFit(node, right - textX) !== node;
       const isLost = attempt < newest || (end !== undefined && isCrash(end));
       return (
         <g
@@ -49,8 +52,8 @@ export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
             rx={5}
           />
           {height >= LABELLED_HEIGHT_MIN && (
-            <text x={textX} y={y + 4}>
-              {cutToFit(node, right - textX)}
+            <text x={textX} y={y + 4} data-tight={isTight || undefined}>
+              {cutToFit(node, (right - textX) / TIGHT_SCALE)}
             </text>
           )}
           {isLost && <path d={`M${left} ${y}H${right}`} />}

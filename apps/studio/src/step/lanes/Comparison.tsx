@@ -19,10 +19,10 @@ export function Shades({ scene, layout, view, pair }: ComparisonProps) {
   const shade = (cone: ReadonlySet<Moment>) => {
     const ofCalls = bars.flatMap((bar) => {
       const { moments } = bar.call;
-      const [first, last] = [
-        moments.find((one) => cone.has(one)),
-        moments.findLast((one) => cone.has(one)),
-      ];
+      // A call knows all that it did before: a cone has its beginning, its end, or nothing of it.
+      if (!cone.has(moments[0]) && !cone.has(moments.at(-1) ?? moments[0])) return [];
+      const first = moments.find((one) => cone.has(one));
+      const last = moments.findLast((one) => cone.has(one));
       if (first === undefined || last === undefined) return [];
       const edges = view.edgesOf(bar);
       const x = first === moments[0] ? edges.left : view.xOf(first.step) - REACH;

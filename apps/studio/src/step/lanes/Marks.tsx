@@ -120,27 +120,39 @@ export function Threads({ scene: { timeline, threads, followed, head }, layout, 
         .filter(isMessage),
     };
   }, [timeline, threads, followed, layout]);
-  const pathsOf = (links: readonly Link[], yOf: (moment: Moment) => number) =>
-    links
-      .filter(([from, to]) => view.shows(from.step, to.step))
-      .map(([from, to]) => {
-        const [y1, y2] = [yOf(from), yOf(to)];
-        const path = bend(view.xOf(from.step) + 9, y1, view.xOf(to.step) - 10, y2);
-        return {
-          path,
-          arrow: y1 === y2 ? path : `${path}m-5 -4l5 4l-5 4`,
-          isNow: to === head && y1 !== y2,
-        };
-      });
-  const keyPaths = pathsOf(ofKey, layout.yOf);
-  const joined = (paths: typeof keyPaths) => [...new Set(paths.map(({ arrow }) => arrow))].join('');
+  const keyPaths = ofKey
+    .filter(([from, to]) => view.shows(from.step, to.step))
+    .map(([from, to]) => {
+      const [y1, y2] = [layout.yOf(from), layout.yOf(to)];
+      const path = bend(view.xOf(from.step) + 9, y1, view.xOf(to.step) - 10, y2);
+      return {
+        path,
+        arrow: y1 === y2 ? path : `${path}m-5 -4l5 4l-5 4`,
+        isNow: to === head && y1 !== y2,
+      };
+    });
+  /** From the edge of one bar to the edge of the other, which may stand right behind a third. */
+  const messagePath = ([from, to]: Link) => {
+    const [start, end] = [layout.barOf(from), layout.barOf(to)];
+    if (start === undefined || end === undefined) return '';
+    const down = Math.sign(end.y - start.y);
+    const [x1, y1] = [view.xOf(from.step) - 4, start.y + (down * start.height) / 2];
+    const [x2, y2] = [view.xOf(to.step) + 6, end.y - (down * end.height) / 2];
+    return `M${x1} ${y1}C${x1} ${y2} ${x2} ${y1} ${x2} ${y2}m-4 ${-5 * down}l4 ${5 * down}l4 ${-5 * down}`;
+  };
   return (
     <>
       <path
-        d={joined(pathsOf(messages, (moment) => (layout.barOf(moment) ?? layout.laneOf(moment)).y))}
+        d={messages
+          .filter(([from, to]) => view.shows(from.step, to.step))
+          .map(messagePath)
+          .join('')}
         className={styles['wire']}
       />
-      <path d={joined(keyPaths)} className={styles['thread']} />
+      <path
+        d={[...new Set(keyPaths.map(({ arrow }) => arrow))].join('')}
+        className={styles['thread']}
+      />
       {keyPaths
         .filter(({ isNow }) => isNow)
         .map(({ path }, at) => (

@@ -1,9 +1,11 @@
 /** The panel: one step in three tabs, or two events compared. */
 import { GitCompareArrows } from 'lucide-react';
+import { createContext, memo, use, type ReactNode } from 'react';
 import { Button } from '../../design/primitives/Button.tsx';
 import { Tabs } from '../../design/primitives/Tabs.tsx';
 import type { Moves } from '../moves.ts';
 import type { Scene } from '../scene.ts';
+import { useStable } from '../use-stable.ts';
 import type { SteppedRun } from '../use-stepped-run.ts';
 import { KeysTable } from './Holders.tsx';
 import { PairPanel } from './PairPanel.tsx';
@@ -25,6 +27,12 @@ interface PanelProps {
 
 export function Panel({ run, scene, moves, keys, tab, onTab }: PanelProps) {
   const why = <Why scene={scene} moves={moves} />;
+  const contents = {
+    why,
+    keys: <KeysTable scene={scene} keys={keys} onFollow={moves.follow} />,
+    run: <RunTab run={run} timeline={scene.timeline} />,
+  };
+  const onCompare = useStable(moves.startComparing);
   return (
     <aside
       className={styles['panel']}
@@ -38,30 +46,42 @@ export function Panel({ run, scene, moves, keys, tab, onTab }: PanelProps) {
       ) : tab === undefined ? (
         why
       ) : (
-        <>
-          <Tabs<PanelTab>
-            label="About this step"
-            selected={tab}
-            onSelect={onTab}
-            items={[
-              { id: 'why', title: 'Why', content: why },
-              {
-                id: 'keys',
-                title: 'Keys',
-                badge: keys.length,
-                content: <KeysTable scene={scene} keys={keys} onFollow={moves.follow} />,
-              },
-              { id: 'run', title: 'Run', content: <RunTab run={run} timeline={scene.timeline} /> },
-            ]}
-          />
-          <div className={styles['end']}>
-            <Button onPress={moves.startComparing}>
-              <GitCompareArrows size={15} aria-hidden />
-              Compare with another step
-            </Button>
-          </div>
-        </>
+        <Content value={contents[tab]}>
+          <PanelTabs tab={tab} onTab={onTab} keyCount={keys.length} onCompare={onCompare} />
+        </Content>
       )}
     </aside>
   );
 }
+
+/** Goes past the tabs, which force a layout whenever they render. */
+const Content = createContext<ReactNode>(null);
+const ShownContent = () => use(Content);
+
+interface PanelTabsProps {
+  readonly tab: PanelTab;
+  readonly onTab: (tab: PanelTab) => void;
+  readonly keyCount: number;
+  readonly onCompare: () => void;
+}
+
+const PanelTabs = memo(({ tab, onTab, keyCount, onCompare }: PanelTabsProps) => (
+  <>
+    <Tabs<PanelTab>
+      label="About this step"
+      selected={tab}
+      onSelect={onTab}
+      items={[
+        { id: 'why', title: 'Why', content: <ShownContent /> },
+        { id: 'keys', title: 'Keys', badge: keyCount, content: <ShownContent /> },
+        { id: 'run', title: 'Run', content: <ShownContent /> },
+      ]}
+    />
+    <div className={styles['end']}>
+      <Button onPress={onCompare}>
+        <GitCompareArrows size={15} aria-hidden />
+        Compare with another step
+      </Button>
+    </div>
+  </>
+));

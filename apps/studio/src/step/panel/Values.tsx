@@ -2,17 +2,18 @@
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
 import { Version } from '../Version.tsx';
 import { linesOf, type ShownValue } from './shown-values.ts';
+import { WriterLink } from './WriterLink.tsx';
 import styles from './Panel.module.css';
 
 const LINES_MAX = 12;
 
-export function ValueCards({ values }: { readonly values: readonly Omit<ShownValue, 'write'>[] }) {
+export function ValueCards({ values }: { readonly values: readonly ShownValue[] }) {
   const lines = values.map(({ preview, version }) =>
     preview === undefined
       ? [Object.keys(version).length === 0 ? 'none' : 'not recorded']
       : linesOf(preview),
   );
-  return values.map(({ writer, version }, at) => {
+  return values.map(({ writer, version, write }, at) => {
     const own = lines[at] ?? [];
     return (
       <div key={at} className={styles['value']}>
@@ -32,6 +33,7 @@ export function ValueCards({ values }: { readonly values: readonly Omit<ShownVal
             </li>
           ))}
         </ul>
+        {write?.isOwn === false && <WriterLink write={write} />}
       </div>
     );
   });

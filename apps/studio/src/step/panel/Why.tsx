@@ -14,7 +14,6 @@ import { Holders } from './Holders.tsx';
 import { Section, Texts } from './Section.tsx';
 import { shownValuesOf, type ShownValue } from './shown-values.ts';
 import { ValueCards, Values } from './Values.tsx';
-import { WriterLink } from './WriterLink.tsx';
 import styles from './Panel.module.css';
 
 const LISTED_MAX = 12;
@@ -28,7 +27,7 @@ export function Why({ scene, moves }: WhyProps) {
   const { timeline, head, followed } = scene;
   const { record } = head;
   const key = head.key ?? followed;
-  const values = shownValuesOf(head);
+  const values = shownValuesOf(timeline, head);
   const others = (timeline.steps[head.step] ?? []).filter(
     (one) => one !== head && one.key !== undefined,
   );
@@ -106,10 +105,6 @@ function Access({
         <p className={styles['rule']}>{eventRowOf(record).detail}</p>
       )}
       <p className={styles['links']}>
-        {values.map(
-          (value, at) =>
-            value.write?.isOwn === false && <WriterLink key={at} write={value.write} />,
-        )}
         <Link
           href={keyAddress(
             name,
@@ -188,7 +183,9 @@ function Lost({ scene: { timeline, head }, moves }: WhyProps) {
   return (
     <Section title="What is lost">
       <div className={styles['values']} data-lost>
-        <ValueCards values={losers.slice(0, LISTED_MAX).flatMap(shownValuesOf)} />
+        <ValueCards
+          values={losers.slice(0, LISTED_MAX).flatMap((write) => shownValuesOf(timeline, write))}
+        />
       </div>
       <p className={styles['why']} tabIndex={-1} data-why>
         {actorOf(winner)} wrote on another branch, and had not read this. At this level the later

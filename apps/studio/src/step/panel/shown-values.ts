@@ -1,12 +1,12 @@
 /** The value or values of an access, each with its writer. Pure. */
 import { coversVersion, writesBehind } from '@stormglass/core';
-import type { Moment, VersionVector } from '@stormglass/core';
+import type { Moment, Timeline, VersionVector } from '@stormglass/core';
 import { namesText } from '../../run/event-sentence.ts';
 import { actorOf } from '../step-sentence.ts';
 
 export interface ShownValue {
   readonly writer: string;
-  readonly write: Moment | undefined;
+  readonly write?: Moment | undefined;
   readonly version: VersionVector;
   readonly preview: string | undefined;
 }
@@ -18,14 +18,17 @@ export function previewOf({ record, causes: [cause] }: Moment): string | undefin
   return 'preview' in record ? record.preview : undefined;
 }
 
-export function shownValuesOf(access: Moment): readonly ShownValue[] {
+const writerOf = (write: Moment): string =>
+  ('node' in write.record ? write.record.node : undefined) ?? actorOf(write);
+
+export function shownValuesOf(timeline: Timeline, access: Moment): readonly ShownValue[] {
   const { record, version } = access;
   const isAbsent =
     'siblings' in record
       ? record.siblings === 0
       : 'operation' in record && record.operation === 'delete';
   if (version === undefined || isAbsent) return [];
-  const writes = writesBehind(access);
+  const writes = writesBehind(timeline, access);
   const siblings =
     'values' in record
       ? record.values?.toSorted((a, b) => a.writer.localeCompare(b.writer))
@@ -34,7 +37,7 @@ export function shownValuesOf(access: Moment): readonly ShownValue[] {
     const own = writes.filter(
       (write) => siblings === undefined || coversVersion(value.version, write.version ?? {}),
     );
-    const writer = namesText([...new Set(own.map(actorOf))]) || 'an earlier write';
+    const writer = namesText([...new Set(own.map(writerOf))]) || 'an earlier write';
     return { writer, write: own[0], version: value.version, preview: value.preview };
   });
 }

@@ -42,8 +42,10 @@ export function toVersionVectors(clocks: ReadonlyMap<string, VectorClock>): Vers
 }
 
 /** Whether `version` has every write that `required` has. */
-export const coversVersion = (version: VersionVector, required: VersionVector): boolean =>
-  Object.entries(required).every(([writer, count]) => (version[writer] ?? 0) >= count);
+export function coversVersion(version: VersionVector, required: VersionVector): boolean {
+  for (const writer in required) if ((version[writer] ?? 0) < (required[writer] ?? 0)) return false;
+  return true;
+}
 
 export function joinVersions(a: VersionVector, b: VersionVector): VersionVector {
   if (coversVersion(a, b)) return a;
