@@ -113,12 +113,13 @@ coldTest('two events: one came before, or neither knows the other', async ({ pag
   ]);
 
   await page.getByTestId('step-node-phone').click();
+  await expect(page).not.toHaveURL(/a=/u);
   await page.getByTestId('step-node-laptop').click({ modifiers: ['Shift'] });
   await expect(panel(page)).toContainText(
     /Neither knows the other.*Each has what the other lacks/u,
   );
-  const address = await page.getByRole('link', { name: 'Step', exact: true }).getAttribute('href');
-  await page.goto(address!);
+  await expect(page).toHaveURL(/a=\d+&b=\d+/u);
+  await page.reload();
   await expect(sentence(page)).toHaveText(/write: neither knows the other$/u);
   await studio.press('ControlOrMeta+j');
   await expect(page.locator('tr[aria-current]')).toContainText('beside A');

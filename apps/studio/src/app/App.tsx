@@ -56,7 +56,11 @@ export function App() {
   if (isSteppable && query.has('t')) {
     return (
       <Region>
-        <StepScreen key={path['run']} name={path['name'] ?? ''} invocation={path['run']} />
+        <StepScreen
+          key={`${path['name']} ${path['run']}`}
+          name={path['name'] ?? ''}
+          invocation={path['run']}
+        />
       </Region>
     );
   }

@@ -22,7 +22,7 @@ interface StepScreenProps {
   readonly invocation: string | undefined;
 }
 
-export function StepScreen({ name, invocation }: StepScreenProps) {
+function StepScreenView({ name, invocation }: StepScreenProps) {
   const [position, setPosition] = usePosition();
   const loaded = useSteppedRun(invocation);
   const { run } = loaded;
@@ -61,6 +61,8 @@ export function StepScreen({ name, invocation }: StepScreenProps) {
     </div>
   );
 }
+
+export const StepScreen = memo(StepScreenView);
 
 const StepBar = memo(({ title, link }: { readonly title: string; readonly link: () => string }) => {
   const path = usePathname();

@@ -2,7 +2,6 @@
  * Where Step stands, as the query of its address says it: `t`, `key`, `a`, `b` and `present`.
  */
 import { useEffect, useRef, useState } from 'react';
-import { useSearch } from 'wouter/use-browser-location';
 import { queryText } from '../api/query.ts';
 
 export interface Position {
@@ -36,20 +35,25 @@ const WRITE_INTERVAL_MS = 450;
 const BURST = 20;
 
 export function usePosition(): readonly [Position, (position: Position) => void] {
-  const search = useSearch();
-  const [position, setPosition] = useState(() => positionOf(search));
-  const written = useRef({ search, dueMs: Number.NEGATIVE_INFINITY });
+  const [position, setPosition] = useState(() => positionOf(location.search));
+  const [path] = useState(location.pathname);
+  const written = useRef({ search: location.search, dueMs: Number.NEGATIVE_INFINITY });
   useEffect(() => {
-    if (search === written.current.search) return;
-    written.current.search = search;
-    setPosition(positionOf(search));
-  }, [search]);
+    // Not the router's hook: that would render every step a second time, when its address is written.
+    const read = () => {
+      written.current.search = location.search;
+      setPosition(positionOf(location.search));
+    };
+    const listening = new AbortController();
+    for (const type of ['popstate', 'pushState'])
+      window.addEventListener(type, read, { signal: listening.signal });
+    return () => listening.abort();
+  }, []);
   useEffect(() => {
     const next = searchOf(position);
     if (next === written.current.search) return undefined;
-    const { href } = location;
     const write = () => {
-      if (location.href !== href) return;
+      if (location.pathname !== path || !new URLSearchParams(location.search).has('t')) return;
       written.current = {
         search: next,
         dueMs:
@@ -60,6 +64,6 @@ export function usePosition(): readonly [Position, (position: Position) => void]
     };
     const timer = setTimeout(write, written.current.dueMs - performance.now());
     return () => clearTimeout(timer);
-  }, [position]);
+  }, [position, path]);
   return [position, setPosition];
 }
