@@ -55,7 +55,9 @@ export function headAt(timeline: Timeline, t: Position['t']): Moment | undefined
   const { steps, moments } = timeline;
   if (t === 'live' || t === 0) return steps[t === 0 ? 0 : liveStep(timeline)]?.[0];
   const distance = ({ record }: Moment) => Math.abs(record.seq - t);
-  const nearest = momentAt(timeline, t) ?? moments.toSorted((a, b) => distance(a) - distance(b))[0];
+  const nearest =
+    momentAt(timeline, t) ??
+    moments.toSorted((a, b) => distance(a) - distance(b) || a.record.seq - b.record.seq)[0];
   const step = steps[Math.max(0, nearest?.step ?? 0)];
   return nearest?.key !== undefined && step?.includes(nearest) === true ? nearest : step?.[0];
 }
