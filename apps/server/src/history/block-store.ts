@@ -8,6 +8,7 @@ import { parseProgram, type DefinitionKind } from '../catalog/program.ts';
 import { keyTermsOf, type Block } from './block.ts';
 import { compress, decompress, type Database } from './database.ts';
 import { parseRuns, type RunRecord } from './run-record.ts';
+import { bytesOf } from './text-chunks.ts';
 
 const BLOCKS_PER_SEGMENT = 64;
 /** Characters of decompressed blocks, for runs and for events each. */
@@ -66,7 +67,12 @@ export class BlockStore {
         .run(id, block.epochMs, block.closedMs, lastOrdinal, ...runBounds);
       database
         .statement('INSERT INTO contents VALUES (?, ?, ?, ?)')
-        .run(id, JSON.stringify(counts), compress(block.runs), compress(block.events));
+        .run(
+          id,
+          JSON.stringify(counts),
+          compress(bytesOf(block.runs)),
+          compress(bytesOf(block.events)),
+        );
       database
         .statement('INSERT OR IGNORE INTO terms SELECT ?, value, ? FROM json_each(?)')
         .run(segmentOf(id), id, JSON.stringify(hashes));

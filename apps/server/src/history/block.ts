@@ -4,6 +4,7 @@
  */
 import type { InvocationId, ToldEvent } from '@stormglass/core';
 import { RECORD_SEPARATOR, runText, type RunRecord } from './run-record.ts';
+import { TextChunks, textOfChunk, type Chunks } from './text-chunks.ts';
 
 /** Bounds of its runs, by which a search passes over a block unread. */
 interface RunBounds {
@@ -27,9 +28,9 @@ export interface Block {
   readonly programs: ReadonlyMap<string, number>;
   /** What the block is found by, besides the keys in its events. */
   readonly terms: readonly string[];
-  readonly runs: string;
+  readonly runs: Chunks;
   /** Lines of `seq at kind invocation json`. */
-  readonly events: string;
+  readonly events: Chunks;
   /** It has the end of an accepted invocation, which has to outlive a power failure too. */
   readonly needsSync: boolean;
 }
@@ -40,15 +41,30 @@ export const CRASH_TERM = 'worker-crashed';
 export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
   `${access} ${keyText}`;
 
-const keyedEvent =
-  / (?<kind>cache\.(?:read|write|update|evicted)|storage\.merged) \S+ \{[^\n]*?"key":(?<key>"(?:[^"\\\n]|\\.)*")/gu;
+/** Without its first quote: a search that begins with a rare character is several times faster. */
+const KEY_FIELD = 'key":';
+const jsonString = /"(?:[^"\\\n]|\\.)*"/uy;
 
-export function keyTermsOf(events: string): ReadonlySet<string> {
-  const terms = new Set<string>();
-  for (const [, kind, key = ''] of events.matchAll(keyedEvent)) {
-    terms.add(keyTerm(kind === 'cache.read' ? 'read' : 'change', key));
+export function keyTermsOf(events: Chunks): readonly string[] {
+  const [read, changed] = [new Set<string>(), new Set<string>()];
+  for (const chunk of events) {
+    const text = textOfChunk(chunk);
+    for (let at = text.indexOf(KEY_FIELD); at >= 0; at = text.indexOf(KEY_FIELD, at)) {
+      const line = text.lastIndexOf('\n', at) + 1;
+      const kind = text.indexOf(' ', text.indexOf(' ', line) + 1) + 1;
+      at += KEY_FIELD.length;
+      jsonString.lastIndex = at;
+      // The events of functions may have an argument of that name.
+      if (text.startsWith('function.', kind) || !jsonString.test(text)) continue;
+      (text.startsWith('cache.read ', kind) ? read : changed).add(
+        text.slice(at, jsonString.lastIndex),
+      );
+    }
   }
-  return terms;
+  return [
+    ...Array.from(read, (key) => keyTerm('read', key)),
+    ...Array.from(changed, (key) => keyTerm('change', key)),
+  ];
 }
 
 export class OpenBlock {
@@ -61,8 +77,8 @@ export class OpenBlock {
   readonly #started = new Set<InvocationId>();
   readonly #terms = new Set<string>();
   readonly #programs = new Map<string, number>();
-  readonly #runs: string[] = [];
-  readonly #events: string[] = [];
+  readonly #runs = new TextChunks(RECORD_SEPARATOR);
+  readonly #events = new TextChunks('\n');
   #bounds: RunBounds | undefined;
   #lastInvocation: InvocationId | undefined;
 
@@ -83,14 +99,14 @@ export class OpenBlock {
     }
     if (kind === 'cluster.changed') this.#terms.add(CRASH_TERM);
     const line = `${seq} ${at} ${kind} ${invocation ?? '-'} ${told.heardText()}`;
-    this.#events.push(line);
+    this.#events.add(line);
     this.length += line.length;
   }
 
   addRun(run: RunRecord): void {
     const { id, program } = run;
     const text = runText(run);
-    this.#runs.push(text);
+    this.#runs.add(text);
     this.length += text.length;
     this.ended.push(id);
     this.#programs.set(program.text, (this.#programs.get(program.text) ?? 0) + 1);
@@ -106,8 +122,8 @@ export class OpenBlock {
       bounds: this.#bounds,
       programs: this.#programs,
       terms: [...this.#terms],
-      runs: this.#runs.join(RECORD_SEPARATOR),
-      events: this.#events.join('\n'),
+      runs: this.#runs.end(),
+      events: this.#events.end(),
       needsSync: this.needsSync,
     };
   }

@@ -38,8 +38,8 @@ const TABLES = `
 
 const FAST = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 
-export const compress = (text: string): Uint8Array | null =>
-  text === '' ? null : zstdCompressSync(text, FAST);
+export const compress = (text: string | Uint8Array): Uint8Array | null =>
+  text.length === 0 ? null : zstdCompressSync(text, FAST);
 
 export const decompress = (stored: SQLOutputValue | undefined): string =>
   stored instanceof Uint8Array ? zstdDecompressSync(stored).toString() : '';

@@ -10,6 +10,7 @@ import { createBirpc, type BirpcReturn } from 'birpc';
 import { OpenBlock } from './block.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
 import type { RunRecord } from './run-record.ts';
+import { buffersOf } from './text-chunks.ts';
 
 /** How long a block stays open, which is what `kill -9` can lose. Under load fewer blocks cost less. */
 const QUIET_DELAY_MS = 7;
@@ -38,6 +39,8 @@ export class History {
   readonly #world: HistorySurroundings;
   /** `undefined` where nothing is recorded. */
   #thread: { readonly worker: Worker; readonly service: BirpcReturn<HistoryService> } | undefined;
+  /** Buffers that the next message hands over instead of copying them. */
+  readonly #transfer: ArrayBuffer[] = [];
   #bytesMax = 0;
   #block = new OpenBlock(1);
   #timer: NodeJS.Timeout | undefined;
@@ -63,7 +66,7 @@ export class History {
     const service = createBirpc<HistoryService>(
       {},
       {
-        post: (message) => worker.postMessage(message),
+        post: (message) => worker.postMessage(message, this.#transfer.splice(0)),
         on: (receive) => worker.on('message', receive),
         timeout: -1,
       },
@@ -97,6 +100,11 @@ export class History {
 
   get isRecording(): boolean {
     return this.#thread !== undefined;
+  }
+
+  /** The last block could not be written. */
+  get isFailing(): boolean {
+    return this.#isFailing;
   }
 
   addRun(run: RunRecord, needsSync: boolean): void {
@@ -163,8 +171,10 @@ export class History {
       closedMs: Date.now(),
       lastOrdinal: this.#lastOrdinal,
     };
+    const closed = block.close(clocks);
+    this.#transfer.push(...buffersOf(closed.runs), ...buffersOf(closed.events));
     void this.#thread.service
-      .append(block.close(clocks))
+      .append(closed)
       .then(
         (oldest) => this.#onKept(ended, oldest),
         (error: unknown) => this.#onLost(ended, error),

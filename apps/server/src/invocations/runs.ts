@@ -34,9 +34,12 @@ export class Runs {
 
   /** @param isAccepted it was answered with 202 */
   onSettled(record: InvocationRecord, isAccepted: boolean): void {
-    const { history, onBug } = this.#world;
+    const { book, history, onBug } = this.#world;
     const { id } = record;
-    if (history.isRecording) history.addRun(runOf(record), isAccepted);
+    if (!history.isRecording) return;
+    history.addRun(runOf(record), isAccepted);
+    // The others stay in the book until their block is on the disk.
+    if (!isAccepted && !history.isFailing) book.release([id]);
     if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(onBug);
   }
 
