@@ -154,7 +154,29 @@ test('a full history forgets whole old runs, pinned ones last, and says so', asy
       status: 404,
       detail: expect.stringContaining('HISTORY_MB=1'),
     });
+
+    const huge = await api.startFunction('size', { x: randomBytes(1_500_000).toString('base64') });
+    await expect.poll(async () => (await read(api, 'invocations')).history.lost).toBe(1);
+    expect((await api.awaitInvocation(huge)).result).toBe(2_000_001);
+    expect(await findRuns(api, { read: 'k' })).toContain(ids[0]);
   } finally {
     await server.dispose();
   }
+});
+
+test('accepted runs keep their places and pins over kill -9', async ({ ownServer }) => {
+  const api = new ApiClient(ownServer.url);
+  await api.putFunction('wait', 'export default (ms, cloud) => cloud.sleep(ms)');
+  const ids = await Promise.all(
+    Array.from({ length: 20 }, (_, n) =>
+      api.startFunction('wait', { ms: n % 2 === 0 ? 9_000 : 0 }),
+    ),
+  );
+  await api.send('PATCH', `/api/v1/invocations/${ids[0]}`, { pinned: true });
+  await api.awaitInvocation(ids.at(-1)!);
+  const before = await findRuns(api, {});
+  await ownServer.killEverything();
+  await ownServer.start();
+  expect(await findRuns(api, { limit: '1' })).toEqual(before);
+  expect(await findRuns(api, { pinned: 'true' })).toEqual([ids[0]]);
 });

@@ -116,7 +116,15 @@ function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDep
   const image = new ClusterImage(setImmediate);
   const log = new EventLog(eventCapacity, image);
   image.follow(log);
-  const runs = new Runs({ book, history, log, epochMs, whenLogged, onBug });
+  const runs = new Runs({
+    book,
+    history,
+    log,
+    store: cluster.ownStore,
+    epochMs,
+    whenLogged,
+    onBug,
+  });
   const stopListening = cluster.onEvent((told) => {
     metrics.countEvent(told);
     if (told.kind === 'cluster.changed') logClusterChange(logger, told.event());
@@ -203,5 +211,6 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   // The processes of the workers have started meanwhile. Not a hook of Fastify: that has ten seconds.
   await Promise.all([context.cluster.whenWhole(), context.catalog.load(), opened]);
   await resumeAccepted(context);
+  await context.runs.resumePins();
   return app;
 }

@@ -135,7 +135,7 @@ export interface Cluster {
 
   /** `undefined` when the key is absent or deleted. */
   readonly getKey: (key: Key) => Promise<Result<Capsule | undefined>>;
-  /** What its owner and each cache hold of the key now. */
+  /** Which storage node owns the key, and what each cache holds of it now. */
   readonly locateKey: (key: Key) => Promise<KeyPlaces>;
   /** Answers with the version after the write. */
   readonly putKey: (key: Key, value: EncodedValue) => Promise<Result<VectorClock>>;

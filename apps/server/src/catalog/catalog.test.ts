@@ -58,6 +58,8 @@ test('a version from before one of its functions was renamed can be restored', a
     await get(server, 'dags/composition/versions/1'),
   );
   expect(restored.json()).toMatchObject({ version: 3, nodes: [{}, { function: 'power' }] });
+  await server.send('PUT', '/api/v1/functions/square', { source: 'export default (x) => 0' });
+  expect((await get(server, 'dags/composition/versions/1')).nodes[1].function).toBe('power');
 });
 
 test.each(['putFunction', 'putDag', 'deleteFunction'] as const)(

@@ -99,7 +99,13 @@ export class Catalog {
 
   readonly putDag = (draft: DagDraft): Promise<Result<Registration>> =>
     this.#change(() =>
-      this.dags.put({ ...draft, ...this.#stampAfter(this.dags.named(draft.name)) }),
+      this.dags.put({
+        ...draft,
+        functionIds: draft.nodes.map(
+          (node) => this.functions.named(node.function)?.id ?? node.function,
+        ),
+        ...this.#stampAfter(this.dags.named(draft.name)),
+      }),
     );
 
   readonly putFunction = (draft: FunctionDraft): Promise<Result<Registration>> =>
@@ -127,6 +133,18 @@ export class Catalog {
       await this.#finish(intent);
       return succeed(undefined);
     });
+  }
+
+  /** An old version that still means its own functions where others have taken their names. */
+  restorable(dag: Dag): Dag {
+    const nodes = dag.nodes.map((node, index) => {
+      const { function: name } = node;
+      const meant = this.functions.newest({ name, id: dag.functionIds?.[index] ?? name });
+      return meant === undefined || meant === this.functions.find(name)
+        ? node
+        : { ...node, function: meant.name };
+    });
+    return { ...dag, nodes };
   }
 
   /** The versions that run if the target is invoked now. */
@@ -175,7 +193,7 @@ export class Catalog {
   /** Each step is left out where it was done before a crash. */
   async #finish({ kind, from, to }: Rename): Promise<void> {
     const definitions = this.of(kind);
-    await definitions.copy(from, to);
+    await definitions.beginRename(from, to);
     for (const dag of kind === 'function' ? this.#cluster.dags() : []) {
       if (dag.nodes.every((node) => node.function !== from)) continue;
       const nodes = dag.nodes.map((node) =>

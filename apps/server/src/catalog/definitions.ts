@@ -118,7 +118,7 @@ export class Definitions<T extends Definition> {
   }
 
   /** Registers it under a second name too, to which the first leads once that is removed. */
-  async copy(from: string, to: string): Promise<void> {
+  async beginRename(from: string, to: string): Promise<void> {
     const definition = this.named(from);
     if (definition === undefined) return;
     const id = idOf(definition);

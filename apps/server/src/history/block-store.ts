@@ -39,6 +39,10 @@ export class BlockStore {
   append(block: Block): void {
     const { database } = this;
     const { id, bounds } = block;
+    const contents = [block.runs, block.events].map((chunks) => compress(bytesOf(chunks)));
+    const bytes = contents.reduce((sum, content) => sum + (content?.length ?? 0), 0);
+    if (bytes > database.bytesMax)
+      throw new Error(`Runs of ${bytes} bytes do not fit into HISTORY_MB`);
     const hashes = [...block.terms, ...keyTermsOf(block.events)].map((term) => crc32(term));
     const lastOrdinal = Math.max(block.lastOrdinal, this.lastOrdinalAt(id));
     const runBounds =
@@ -63,16 +67,11 @@ export class BlockStore {
         runs,
       ]);
       database
-        .statement('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)')
-        .run(id, block.epochMs, block.closedMs, lastOrdinal, ...runBounds);
+        .statement('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)')
+        .run(id, block.epochMs, block.driftMs, block.closedMs, lastOrdinal, ...runBounds);
       database
         .statement('INSERT INTO contents VALUES (?, ?, ?, ?)')
-        .run(
-          id,
-          JSON.stringify(counts),
-          compress(bytesOf(block.runs)),
-          compress(bytesOf(block.events)),
-        );
+        .run(id, JSON.stringify(counts), ...contents);
       database
         .statement('INSERT OR IGNORE INTO terms SELECT ?, value, ? FROM json_each(?)')
         .run(segmentOf(id), id, JSON.stringify(hashes));
@@ -158,8 +157,11 @@ export class BlockStore {
     );
   }
 
-  epochMsOf(block: number): number {
-    return this.database.number('SELECT epoch_ms FROM blocks WHERE id = ?', block);
+  clocksOf(block: number): Pick<Block, 'epochMs' | 'driftMs'> {
+    const row = this.database
+      .statement('SELECT epoch_ms, drift_ms FROM blocks WHERE id = ?')
+      .get(block);
+    return { epochMs: Number(row?.['epoch_ms']), driftMs: Number(row?.['drift_ms']) };
   }
 
   eventsOf(block: number): string {
@@ -174,7 +176,7 @@ export class BlockStore {
     return decompress(this.database.value('SELECT runs FROM contents WHERE id = ?', block));
   }
 
-  /** Those that are still whole. */
+  /** Those that are not forgotten. */
   runsOf(block: number): readonly RunRecord[] {
     let runs = this.#runs.get(block);
     if (runs === undefined) {
@@ -184,7 +186,7 @@ export class BlockStore {
       if (text !== '') this.#runs.set(block, runs, { size: 4 * text.length });
     }
     const { oldest } = this;
-    return runs.filter(({ firstBlock }) => firstBlock >= oldest);
+    return runs.filter(({ firstBlock, isAccepted }) => isAccepted || firstBlock >= oldest);
   }
 
   /** Ids begin with the time of the start, so the first block that can have it mostly does. */

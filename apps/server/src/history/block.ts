@@ -21,6 +21,8 @@ export interface Block {
   /** When `at` of its events was 0, and when it was closed; milliseconds since 1970. */
   readonly epochMs: number;
   readonly closedMs: number;
+  /** How far the wall clock has moved against `at` since then, as when the machine was suspended. */
+  readonly driftMs: number;
   /** No run that had started by then has a larger ordinal. */
   readonly lastOrdinal: number;
   readonly bounds: RunBounds | undefined;
@@ -67,13 +69,20 @@ export function keyTermsOf(events: Chunks): readonly string[] {
   ];
 }
 
+/** Of the changes of the cluster only crashes concern a run. */
+function isWorthKeeping(told: ToldEvent): boolean {
+  if (told.kind !== 'cluster.changed') return told.kind !== 'plan.made';
+  const event = told.event();
+  return event.kind === 'cluster.changed' && event.change === 'worker-crashed';
+}
+
 export class OpenBlock {
   readonly id: number;
   /** The runs that have ended in it. */
   readonly ended: InvocationId[] = [];
   /** Characters. */
   length = 0;
-  needsSync = false;
+  #needsSync = false;
   readonly #started = new Set<InvocationId>();
   readonly #terms = new Set<string>();
   readonly #programs = new Map<string, number>();
@@ -92,6 +101,7 @@ export class OpenBlock {
   }
 
   addEvent(seq: number, told: ToldEvent): void {
+    if (!isWorthKeeping(told)) return;
     const { at, kind, invocation } = told;
     if (invocation !== undefined && invocation !== this.#lastInvocation) {
       this.#lastInvocation = invocation;
@@ -112,10 +122,11 @@ export class OpenBlock {
     this.#programs.set(program.text, (this.#programs.get(program.text) ?? 0) + 1);
     this.#terms.add(program.id).add(run.status).add(run.consistency);
     for (const worker of run.workers) this.#terms.add(worker);
+    this.#needsSync ||= run.isAccepted;
     this.#widen(run);
   }
 
-  close(clocks: Pick<Block, 'epochMs' | 'closedMs' | 'lastOrdinal'>): Block {
+  close(clocks: Pick<Block, 'epochMs' | 'closedMs' | 'driftMs' | 'lastOrdinal'>): Block {
     return {
       ...clocks,
       id: this.id,
@@ -124,7 +135,7 @@ export class OpenBlock {
       terms: [...this.#terms],
       runs: this.#runs.end(),
       events: this.#events.end(),
-      needsSync: this.needsSync,
+      needsSync: this.#needsSync,
     };
   }
 

@@ -15,7 +15,7 @@ const WAL_BYTES_MAX = 8 * 1024 * 1024;
 
 const TABLES = `
   CREATE TABLE blocks (
-    id INTEGER PRIMARY KEY, epoch_ms REAL, closed_ms INTEGER, last_ordinal INTEGER,
+    id INTEGER PRIMARY KEY, epoch_ms REAL, drift_ms INTEGER, closed_ms INTEGER, last_ordinal INTEGER,
     min_id TEXT, max_id TEXT, min_ordinal INTEGER,
     min_started_ms INTEGER, max_started_ms INTEGER, max_duration_us INTEGER
   );

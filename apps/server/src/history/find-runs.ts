@@ -32,12 +32,14 @@ function keyFilter(access: Access, text: string | undefined): readonly KeyFilter
   ];
 }
 
-/** A run has written what storage took of it. */
+/** A run has written the keys that it committed, and the versions that this made: none, where it lost. */
 function isAccess(record: EventRecord, { access, readings }: KeyFilter): boolean {
-  if (record.kind !== (access === 'read' ? 'cache.read' : 'storage.merged')) return false;
-  if (record.kind !== 'cache.read' && record.kind !== 'storage.merged') return false;
-  return readings.some(
-    ({ key, etag }) => record.key === key && (etag === undefined || record.etag === etag),
+  const isOf = (key: Key, etag: string | undefined): boolean =>
+    readings.some((one) => one.key === key && (one.etag === undefined || one.etag === etag));
+  if (access === 'read') return record.kind === 'cache.read' && isOf(record.key, record.etag);
+  return (
+    record.kind === 'storage.merged' &&
+    isOf(record.key, record.etag === record.replaces ? undefined : record.etag)
   );
 }
 

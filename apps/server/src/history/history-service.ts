@@ -1,6 +1,7 @@
 /**
- * What the history's thread does for the server, in the order in which it is asked.
+ * What the history's thread does for the server.
  */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { InvocationId } from '@stormglass/core';
 import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
@@ -21,33 +22,39 @@ const readers = () => import('./readers.ts');
 export function makeHistoryService({ path, bytesMax }: HistorySettings) {
   const database = new Database(path, bytesMax);
   const store = new BlockStore(database);
+  let lastSearch: Promise<unknown> = Promise.resolve();
+  /** One search a turn, so that blocks and short questions pass between them. */
+  const search = <T>(work: (loaded: Awaited<ReturnType<typeof readers>>) => T): Promise<T> => {
+    const done = lastSearch
+      .then(() => nextTurn())
+      .then(readers)
+      .then(work);
+    lastSearch = done.catch(() => undefined);
+    return done;
+  };
   return {
-    range: () => ({ oldest: store.oldest, newest: store.newest }),
+    newestBlock: () => store.newest,
     /** What the start does not wait for. The budget may have been lowered. */
     prepare: async () => {
       database.transaction(false, () => store.makeRoom());
       await readers();
     },
-    /** @returns the oldest block that is left */
-    append: (block: Block): number => {
-      store.append(block);
-      return store.oldest;
-    },
+    append: (block: Block) => store.append(block),
     status: () => store.status(),
     runCounts: (kind: DefinitionKind, id: string) => store.runCounts(kind, id),
     known: (ids: readonly InvocationId[]) => ids.filter((id) => store.find(id) !== undefined),
     find: async (id: InvocationId) => (await readers()).pinnedRun(store, id) ?? store.find(id)?.run,
-    list: async (filter: RunFilter, limit: number) =>
-      (await readers()).findRuns(store, filter, limit),
     pin: async (id: InvocationId, pinned: boolean) =>
       (await readers()).setPinned(store, id, pinned),
-    keyPast: async (query: KeyPastQuery) => (await readers()).readKeyPast(store, query),
-    trace: async (run: Pick<RunRecord, 'id' | 'firstBlock'>, withKeys: boolean) => {
-      const { pinnedTrace, readTrace, textOfTrace } = await readers();
-      const copy = run.firstBlock < store.oldest ? pinnedTrace(store, run.id) : undefined;
-      return textOfTrace(copy ?? readTrace(store, run, withKeys), withKeys);
-    },
-    close: () => database.close(),
+    list: (filter: RunFilter, limit: number) =>
+      search(({ findRuns }) => findRuns(store, filter, limit)),
+    keyPast: (query: KeyPastQuery) => search(({ readKeyPast }) => readKeyPast(store, query)),
+    trace: (run: Pick<RunRecord, 'id' | 'firstBlock'>, withKeys: boolean) =>
+      search(({ pinnedTrace, readTrace, textOfTrace }) => {
+        const copy = run.firstBlock < store.oldest ? pinnedTrace(store, run.id) : undefined;
+        return textOfTrace(copy ?? readTrace(store, run, withKeys), withKeys);
+      }),
+    close: () => search(() => database.close()),
   };
 }
 

@@ -29,11 +29,8 @@ export interface HistorySurroundings {
   readonly onFailure: (error: unknown) => void;
 }
 
-function isWorthKeeping(told: ToldEvent): boolean {
-  if (told.kind !== 'cluster.changed') return told.kind !== 'plan.made';
-  const event = told.event();
-  return event.kind === 'cluster.changed' && event.change === 'worker-crashed';
-}
+/** Less is jitter between the two clocks, which must not reorder events. */
+const DRIFT_MS_MIN = 250;
 
 export class History {
   readonly #world: HistorySurroundings;
@@ -46,7 +43,8 @@ export class History {
   #timer: NodeJS.Timeout | undefined;
   #urgent: NodeJS.Immediate | undefined;
   #delayMs = QUIET_DELAY_MS;
-  #oldestBlock = 0;
+  readonly #clockOffsetMs = Date.now() - performance.now();
+  #driftMs = 0;
   #lastOrdinal = 0;
   #backlogLength = 0;
   #lost = 0;
@@ -76,10 +74,9 @@ export class History {
       service.$close();
       this.#world.onFailure(error);
     });
-    const range = await service.range().catch(() => undefined);
-    if (range === undefined) return;
-    this.#oldestBlock = range.oldest;
-    this.#block = new OpenBlock(range.newest + 1);
+    const newest = await service.newestBlock().catch(() => undefined);
+    if (newest === undefined) return;
+    this.#block = new OpenBlock(newest + 1);
     this.#bytesMax = settings.bytesMax;
     this.#thread = { worker, service };
     service.prepare().catch(this.#world.onFailure);
@@ -87,13 +84,13 @@ export class History {
 
   /** @returns the run's first block */
   readonly addStart = (id: InvocationId, ordinal: number): number => {
-    this.#lastOrdinal = ordinal;
+    this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
     if (this.#thread !== undefined) this.#block.addStart(id);
     return this.#block.id;
   };
 
   addEvent(seq: number, told: ToldEvent): void {
-    if (this.#thread === undefined || !isWorthKeeping(told)) return;
+    if (this.#thread === undefined) return;
     this.#block.addEvent(seq, told);
     this.#writeSoon();
   }
@@ -107,12 +104,8 @@ export class History {
     return this.#isFailing;
   }
 
-  addRun(run: RunRecord, needsSync: boolean): void {
-    // One that has outlasted its first events keeps its result, and its trace says what is missing.
-    this.#block.addRun(
-      run.firstBlock < this.#oldestBlock ? { ...run, firstBlock: this.#block.id } : run,
-    );
-    this.#block.needsSync ||= needsSync;
+  addRun(run: RunRecord): void {
+    this.#block.addRun(run);
     this.#writeSoon();
   }
 
@@ -166,7 +159,10 @@ export class History {
       return;
     }
     this.#backlogLength += length;
+    const driftMs = Math.round(Date.now() - performance.now() - this.#clockOffsetMs);
+    if (Math.abs(driftMs - this.#driftMs) > DRIFT_MS_MIN) this.#driftMs = driftMs;
     const clocks = {
+      driftMs: this.#driftMs,
       epochMs: this.#world.epochMs,
       closedMs: Date.now(),
       lastOrdinal: this.#lastOrdinal,
@@ -176,7 +172,7 @@ export class History {
     void this.#thread.service
       .append(closed)
       .then(
-        (oldest) => this.#onKept(ended, oldest),
+        () => this.#onKept(ended),
         (error: unknown) => this.#onLost(ended, error),
       )
       .finally(() => {
@@ -184,8 +180,7 @@ export class History {
       });
   };
 
-  #onKept(ids: readonly InvocationId[], oldestBlock: number): void {
-    this.#oldestBlock = oldestBlock;
+  #onKept(ids: readonly InvocationId[]): void {
     this.#isFailing = false;
     this.#world.onKept(ids);
   }

@@ -30,6 +30,8 @@ export interface KeyPast {
   readonly versions: readonly KeyVersion[];
   /** Of the kept runs that they name. */
   readonly programs: ReadonlyMap<InvocationId, Program>;
+  /** When the last one was stored, where the page is full. */
+  readonly lastUs?: number | undefined;
   /** `beforeUs` of the next page. */
   readonly nextUs?: number | undefined;
 }
@@ -105,10 +107,12 @@ class KeyScan {
       const program = this.#store.find(id)?.run.program;
       if (program !== undefined) programs.set(id, program);
     }
+    const lastUs = entries[limit - 1]?.event.timeUs;
     return {
       versions,
       programs,
-      nextUs: entries.length > limit ? entries[limit - 1]?.event.timeUs : this.#changesCutUs,
+      lastUs,
+      nextUs: entries.length > limit ? lastUs : this.#changesCutUs,
     };
   }
 

@@ -73,13 +73,13 @@ export function readTrace(
   const own = eventsOfRun(store, run);
   const [first] = own;
   if (first === undefined) return { events: [] };
-  const { epochMs } = first;
+  const epochMs = first.epochMs + store.clocksOf(first.block).driftMs;
   const end = own.findLast(({ kind }) => kind === 'invocation.finished');
   const crashes = crashesIn(
     store,
     withKeys ? store.oldest : first.block,
     end?.block ?? store.newest,
-  ).filter(({ event }) => event.epochMs === epochMs);
+  ).filter(({ event }) => event.epochMs === first.epochMs);
   const events = [
     ...own.map(({ record }) => record()),
     ...crashes

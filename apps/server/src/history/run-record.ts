@@ -18,6 +18,8 @@ export interface RunRecord {
   readonly attempts: number;
   readonly workers: readonly WorkerId[];
   readonly isTraced: boolean;
+  /** It was answered with 202: its record is all that its caller gets, so it outlasts its first block. */
+  readonly isAccepted: boolean;
   /** The block that was open when it started. The run is forgotten with it. */
   readonly firstBlock: number;
   /** Empty where an earlier release ran it. */
@@ -36,8 +38,9 @@ const UNIT = '\u001F';
 
 export const runText = (run: RunRecord): string =>
   `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
-  `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ${run.outputField}` +
-  `${UNIT}${run.program.text}${UNIT}${run.arguments}${UNIT}${run.output}${UNIT}${run.session}`;
+  `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ${run.outputField} ` +
+  `${Number(run.isAccepted)}${UNIT}${run.program.text}${UNIT}` +
+  `${run.arguments}${UNIT}${run.output}${UNIT}${run.session}`;
 
 export function parseRuns(text: string): readonly RunRecord[] {
   if (text === '') return [];
@@ -60,6 +63,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       isTraced: word(8) === '1',
       firstBlock: Number(word(9)),
       outputField: word(10),
+      isAccepted: word(11) === '1',
       program,
       arguments: args,
       output,
@@ -70,10 +74,12 @@ export function parseRuns(text: string): readonly RunRecord[] {
 
 /** Characters; a list shows only the beginning of longer arguments and results. */
 export const LISTED_LENGTH_MAX = 2_000;
+const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
 
 /** Without what a list does not show, so that a page of large runs stays small. */
 export const listed = (run: RunRecord): RunRecord => ({
   ...run,
+  session: run.session.length > LISTED_SESSION_LENGTH_MAX ? '' : run.session,
   arguments: beginningOf(run.arguments),
   output: run.outputField === 'error' ? run.output : beginningOf(run.output),
 });

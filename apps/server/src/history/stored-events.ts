@@ -14,7 +14,7 @@ import {
 } from '@stormglass/core';
 import { recordOf } from '../live/event-log.ts';
 import type { BlockStore } from './block-store.ts';
-import { keyTerm } from './block.ts';
+import { keyTerm, type Block } from './block.ts';
 import type { RunRecord } from './run-record.ts';
 
 export type RecordOf<Kind extends EventKind> = Extract<EventRecord, { kind: Kind }>;
@@ -34,7 +34,11 @@ export interface StoredEvent {
 
 const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
 
-function parseLine(line: string, block: number, epochMs: number): StoredEvent {
+function parseLine(
+  line: string,
+  block: number,
+  { epochMs, driftMs }: Pick<Block, 'epochMs' | 'driftMs'>,
+): StoredEvent {
   const [seq, at, kindText = '', id] = line.split(' ', 4);
   const kind = kinds.get(kindText) ?? 'log';
   const invocation = id === '-' ? undefined : id;
@@ -44,7 +48,7 @@ function parseLine(line: string, block: number, epochMs: number): StoredEvent {
     block,
     epochMs,
     seq: Number(seq),
-    timeUs: Math.round(epochMs * 1_000 + Number(at)),
+    timeUs: Math.round((epochMs + driftMs) * 1_000 + Number(at)),
     kind,
     invocation,
     text,
@@ -59,12 +63,12 @@ function parseLine(line: string, block: number, epochMs: number): StoredEvent {
 /** In the order of the log. */
 export function eventsWith(store: BlockStore, block: number, part: string): readonly StoredEvent[] {
   const text = store.eventsOf(block);
-  const epochMs = store.epochMsOf(block);
+  const clocks = store.clocksOf(block);
   const events: StoredEvent[] = [];
   for (let at = text.indexOf(part); at >= 0;) {
     const lineBreak = text.indexOf('\n', at);
     const end = lineBreak < 0 ? text.length : lineBreak;
-    events.push(parseLine(text.slice(text.lastIndexOf('\n', at) + 1, end), block, epochMs));
+    events.push(parseLine(text.slice(text.lastIndexOf('\n', at) + 1, end), block, clocks));
     at = text.indexOf(part, end);
   }
   return events;

@@ -55,6 +55,7 @@ const acceptedInvocation = z.object({
   answer: invocationAnswer.optional(),
   /** For the history, and absent where an earlier release wrote this. `arguments` come with the answer. */
   program: z.string().optional(),
+  ordinal: z.number().optional(),
   arguments: argumentMap.optional(),
 });
 export type AcceptedInvocation = z.infer<typeof acceptedInvocation>;

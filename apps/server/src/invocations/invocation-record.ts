@@ -134,7 +134,7 @@ function outputOf(outcome: InvocationOutcome | undefined): Output {
   return { outputField: 'error', output: JSON.stringify(problemOf(outcome.failure)) };
 }
 
-export function runOf(record: InvocationRecord): RunRecord {
+export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
   const { outcome } = record;
   const { outputField, output } = outputOf(outcome);
   return {
@@ -148,6 +148,7 @@ export function runOf(record: InvocationRecord): RunRecord {
     attempts: outcome?.attempts ?? 1,
     workers: outcome?.workers ?? [],
     isTraced: record.traced,
+    isAccepted,
     firstBlock: record.firstBlock,
     arguments: argumentsText(record),
     outputField,

@@ -39,9 +39,11 @@ async function resume(surroundings: Surroundings, stored: AcceptedInvocation): P
   const { accepted, book, cluster, history } = surroundings;
   const { id, target, startedAtMs, consistency, request } = stored;
   const program = await programOf(surroundings, stored);
+  const ordinal = stored.ordinal ?? book.nextOrdinal(startedAtMs);
   const restore = (answer: InvocationAnswer): void => {
     const ended = {
       id,
+      ordinal,
       target,
       program,
       startedAtMs,
@@ -49,7 +51,7 @@ async function resume(surroundings: Surroundings, stored: AcceptedInvocation): P
       arguments: request?.arguments ?? stored.arguments,
     };
     const record = book.restore(ended, outcomeOfAnswer(answer));
-    if (history.isRecording) history.addRun(runOf(record), true);
+    if (history.isRecording) history.addRun(runOf(record, true));
   };
   if (stored.answer !== undefined) restore(stored.answer);
   if (request === undefined) return;
@@ -57,7 +59,7 @@ async function resume(surroundings: Surroundings, stored: AcceptedInvocation): P
   const claim = await cluster.claim(identity, id);
   if (claim.state === 'new') {
     const claimed = { identity, id };
-    book.start(target, args, { ...options, consistency, claimed, startedAtMs, program });
+    book.start(target, args, { ...options, consistency, claimed, startedAtMs, ordinal, program });
   } else if (claim.state === 'answered') {
     await accepted.ended(claim.answer, args);
     restore(claim.answer);

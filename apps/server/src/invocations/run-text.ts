@@ -48,7 +48,7 @@ export function statusText(catalog: Catalog, run: RunRecord, lengthMax = Infinit
     attempts: run.attempts,
     workers: hasEnded ? run.workers : undefined,
     pinned: run.isPinned === true,
-    session: run.status === 'succeeded' ? run.session : undefined,
+    session: run.session === '' ? undefined : run.session,
   });
   const field = (name: string, previewName: string, text: string): string => {
     if (text === '') return '';

@@ -7,16 +7,19 @@ import type { RunPage } from '../history/find-runs.ts';
 import type { History } from '../history/history.ts';
 import type { TraceText } from '../history/read-trace.ts';
 import { matchesRecord, newestFirst, type RunFilter } from '../history/run-filter.ts';
-import type { RunRecord } from '../history/run-record.ts';
+import { listed, type RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { EventLog } from '../live/event-log.ts';
 import type { InvocationBook } from './invocation-book.ts';
 import { runOf, type InvocationRecord } from './invocation-record.ts';
 
+const EARLY_PIN_PREFIX = 'pinned/';
+
 export interface RunsSurroundings {
   readonly book: InvocationBook;
   readonly history: History;
   readonly log: EventLog;
+  readonly store: Cluster['ownStore'];
   /** When `at` of the log's events was 0, in milliseconds since 1970. */
   readonly epochMs: number;
   readonly whenLogged: Cluster['whenLogged'];
@@ -32,13 +35,23 @@ export class Runs {
     this.#world = world;
   }
 
+  /** At a start, after accepted invocations are known again. */
+  async resumePins(): Promise<void> {
+    const range = { prefix: EARLY_PIN_PREFIX, limit: Number.MAX_SAFE_INTEGER };
+    for (const { key } of await this.#world.store.scan(range)) {
+      const id = key.slice(EARLY_PIN_PREFIX.length);
+      this.#pinnedEarly.add(id);
+      await this.pin(id, true);
+    }
+  }
+
   /** @param isAccepted it was answered with 202 */
   onSettled(record: InvocationRecord, isAccepted: boolean): void {
     const { book, history, onBug } = this.#world;
     const { id } = record;
     if (!history.isRecording) return;
-    history.addRun(runOf(record), isAccepted);
-    // The others stay in the book until their block is on the disk.
+    history.addRun(runOf(record, isAccepted));
+    // An accepted one stays in the book until its block is on the disk; while writing fails, all do.
     if (!isAccepted && !history.isFailing) book.release([id]);
     if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(onBug);
   }
@@ -54,12 +67,14 @@ export class Runs {
     const { book, history } = this.#world;
     const hasKeys = (filter.read ?? filter.wrote) !== undefined;
     if (hasKeys) await this.#world.whenLogged();
-    const recent = (hasKeys ? [] : book.all())
-      .values()
-      .map((record) => this.#withEarlyPin(runOf(record)))
-      .filter((run) => matchesRecord(run, filter) && filter.pinned !== (run.isPinned !== true))
-      .take(limit + 1)
-      .toArray();
+    const recent: RunRecord[] = [];
+    await mapInSlices(hasKeys ? [] : book.all(), (record) => {
+      if (recent.length > limit) return;
+      const run = this.#withEarlyPin(runOf(record));
+      const { isPinned = false } = run;
+      if (matchesRecord(run, filter) && isPinned === (filter.pinned ?? isPinned))
+        recent.push(listed(run));
+    });
     const kept = (await history.reader()?.list(filter, limit)) ?? { runs: [], reached: 0 };
     const byId = new Map([...recent, ...kept.runs].map((run) => [run.id, run]));
     const all = [...byId.values()]
@@ -70,15 +85,17 @@ export class Runs {
   }
 
   async pin(id: InvocationId, pinned: boolean): Promise<void> {
-    const { book, history } = this.#world;
+    const { book, history, store } = this.#world;
+    const key = `${EARLY_PIN_PREFIX}${id}`;
     if (book.whenSettled(id) === undefined) {
       await this.#world.whenLogged();
       await history.reader()?.pin(id, pinned);
     } else if (pinned) {
       this.#pinnedEarly.add(id);
+      await store.save([{ key, bytes: Uint8Array.of(1) }]);
       return;
     }
-    this.#pinnedEarly.delete(id);
+    if (this.#pinnedEarly.delete(id)) await store.remove([key]);
   }
 
   async trace({ id, firstBlock }: RunRecord, withKeys: boolean): Promise<TraceText> {

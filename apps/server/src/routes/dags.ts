@@ -26,7 +26,7 @@ const tag = 'DAGs';
 const path = '/api/v1/dags/{name}';
 
 export function dagDetailOf(dag: Dag): DagDetail {
-  const { layout, id: _id, savedAtMs: _savedAtMs, ...rest } = dag;
+  const { layout, id: _id, functionIds: _functionIds, savedAtMs: _savedAtMs, ...rest } = dag;
   return {
     ...rest,
     nodes: [...dag.nodes],
@@ -139,7 +139,7 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       path,
       tag,
       schema: dagDetail,
-      detailOf: dagDetailOf,
+      detailOf: (dag) => dagDetailOf(catalog.restorable(dag)),
     }),
   ];
 }

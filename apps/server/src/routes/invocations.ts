@@ -103,7 +103,7 @@ function traceRoute(context: ServerContext): Endpoint {
       withRun(context, input, async (run) => {
         const { events, kinds, epochMs, ...ofKeys } = await runs.trace(run, query.with === 'keys');
         const { nodes, edges } = await graphOf(catalog, run.program);
-        const isOfThisStart = epochMs === cluster.startedAtMs;
+        const isOfThisStart = (epochMs ?? 0) >= cluster.startedAtMs;
         const head = JSON.stringify({
           ...headOf(catalog, run),
           missing: missingOfTrace(run, { kinds, nodes: nodes.length, isOfThisStart }),

@@ -95,13 +95,18 @@ const optionsOf = ({ bound, body }: Request) => {
 async function accept(
   { accepted, catalog }: ServerContext,
   request: Request,
-  { id, identity, startedAtMs }: Claimed & { readonly startedAtMs: number },
+  {
+    id,
+    identity,
+    startedAtMs,
+    ordinal,
+  }: Claimed & { readonly startedAtMs: number; readonly ordinal: number | undefined },
 ): Promise<Answer> {
   const { target, arguments: args } = request.bound.value;
   const { consistency, ...options } = optionsOf(request);
   const toRun = { ...options, arguments: args, identity };
   const program = catalog.programOf(target).text;
-  await accepted.accept({ id, target, program, startedAtMs, consistency, request: toRun });
+  await accepted.accept({ id, ordinal, target, program, startedAtMs, consistency, request: toRun });
   return jsonText(202, `{"invocation":"${id}"}`, {
     location: `/api/v1/invocations/${id}`,
     'preference-applied': 'respond-async',
@@ -118,10 +123,11 @@ async function runLater(
     return refuseFailure(TOO_MANY_WAIT);
   }
   const startedAtMs = context.nowMs();
+  const ordinal = context.book.nextOrdinal(startedAtMs);
   try {
-    const answer = await accept(context, request, { ...claimed, startedAtMs });
+    const answer = await accept(context, request, { ...claimed, startedAtMs, ordinal });
     const { target, arguments: args } = request.bound.value;
-    context.book.start(target, args, { ...optionsOf(request), claimed, startedAtMs });
+    context.book.start(target, args, { ...optionsOf(request), claimed, startedAtMs, ordinal });
     return answer;
   } catch (error) {
     context.cluster.release(claimed.identity);
@@ -168,8 +174,8 @@ async function runOnce(
     case 'running': {
       if (isAsync(input) && bound.ok) {
         const { invocation } = claim;
-        const startedAtMs = context.book.find(invocation)?.startedAtMs ?? context.nowMs();
-        const joined = { id: invocation, identity, startedAtMs };
+        const { startedAtMs = context.nowMs(), ordinal } = context.book.find(invocation) ?? {};
+        const joined = { id: invocation, identity, startedAtMs, ordinal };
         return accept(context, { bound, body }, joined);
       }
       const answer = await claim.answer;

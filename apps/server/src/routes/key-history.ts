@@ -2,11 +2,13 @@
  * `GET /api/v1/keys/{key}/history`: the versions of a key, and who holds which now.
  */
 import {
+  encodedBytes,
   etagOf,
   isDeleted,
   siblingCountOf,
   siblingPreviewsOf,
   toVersionVector,
+  valueOf,
   valuePreviewOf,
   versionOf,
   type Capsule,
@@ -21,6 +23,8 @@ import type { pageQuery } from '../http/page-query.ts';
 import { targetField } from '../invocations/run-text.ts';
 import type { ServerContext } from '../server-context.ts';
 
+/** The newest version comes with its whole value up to this size. */
+const VALUE_BYTES_MAX = 256 * 1024;
 const NO_PAST: KeyPast = { versions: [], programs: new Map() };
 
 /** A preview that was cut is no JSON. */
@@ -66,20 +70,23 @@ export async function historyOfKey(
     cursor === undefined && stored !== undefined && !isDeleted(stored)
       ? current.filter((one) => !isTold(one))
       : [];
+  const nextUs = untold.length > 0 && past.lastUs !== undefined ? past.lastUs + 1 : past.nextUs;
+  const whole =
+    stored !== undefined && encodedBytes(stored) <= VALUE_BYTES_MAX ? valueOf(stored) : undefined;
   const targetOf = (invocation: InvocationId | undefined) => {
     const program = invocation === undefined ? undefined : past.programs.get(invocation);
     return program && targetField(catalog, program);
   };
   return {
     key,
-    versions: [...untold, ...past.versions].map((version) => ({
+    versions: [...untold, ...past.versions].slice(0, limit).map((version) => ({
       ...version,
       ...targetOf(version.invocation),
-      value: valueIn(version.preview),
+      value: valueIn(version.etag === current[0]?.etag ? whole : version.preview),
       reads: version.reads.map((read) => ({ ...read, ...targetOf(read.invocation) })),
     })),
     held: [...caches, ...current.map(({ etag, version }) => ({ place: owner, etag, version }))],
     silent: silent.length === 0 ? undefined : [...silent],
-    cursor: past.nextUs?.toString(),
+    cursor: nextUs?.toString(),
   };
 }

@@ -37,6 +37,8 @@ export interface Dag extends Saved {
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
   readonly layout?: ReadonlyMap<NodeId, NodePlace> | undefined;
+  /** Of each node's function when this version was saved, as its name may go to another one later. */
+  readonly functionIds?: readonly string[] | undefined;
 }
 
 /** A parameter of a function: an input port. */

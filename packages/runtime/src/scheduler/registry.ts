@@ -7,7 +7,7 @@ import type { Dag, DagName, FunctionDefinition, FunctionName } from '@stormglass
 export class Registry {
   readonly #functions = new Map<FunctionName, FunctionDefinition>();
   readonly #dags = new Map<DagName, Dag>();
-  /** Survives a delete: executors keep definitions by name and version, so no version may come twice. */
+  /** Survives a delete: executors keep functions by name and version, so no such pair may come twice. */
   readonly #lastVersions = new Map<string, number>();
   #revision = 0;
 

@@ -64,7 +64,7 @@ const keyVersion = z.object({
   /** Absent where it was written over HTTP. */
   invocation: z.string().optional(),
   ...moment,
-  /** Where `preview` is all of it. */
+  /** Where `preview` is all of it, and of the newest version up to 256 KB. */
   value: z.unknown().optional(),
   preview: z.string().optional(),
   /** 0: the key was deleted. */

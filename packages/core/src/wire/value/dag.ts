@@ -17,6 +17,7 @@ export const dag: z.ZodType<Dag> = z.object({
   version: z.number(),
   nodes: z.array(dagNode),
   edges: z.array(dagEdge),
+  functionIds: z.array(z.string()).optional(),
   consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: z.number().optional(),
   layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
