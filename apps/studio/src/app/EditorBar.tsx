@@ -96,7 +96,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
     {
       title: 'Step',
       href: run === undefined ? undefined : `${run}?t=live`,
-      hint: 'Run the DAG first',
+      hint: 'Run the DAG, or choose one of its runs',
     },
     {
       title: 'Versions',

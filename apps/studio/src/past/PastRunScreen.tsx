@@ -15,7 +15,7 @@ import { clearSelection, useSelectedNode } from '../document/selection-store.ts'
 import { RunOverview } from '../run/RunOverview.tsx';
 import { runStore } from '../run/run-store.ts';
 import { listedRunAddress } from '../runs/runs-address.ts';
-import { versionsAddress } from '../versions/versions-address.ts';
+import { versionsPlace } from '../versions/versions-address.ts';
 import { PastBand } from './PastBand.tsx';
 import { PastCanvas } from './PastCanvas.tsx';
 import { PastNode } from './PastNode.tsx';
@@ -51,14 +51,7 @@ export function PastRunScreen({ run }: { readonly run: PastRun }) {
   const places = [
     { title: dag === undefined ? 'Run' : 'Edit', href: listedRunAddress(record), isCurrent: true },
     { title: 'Step', href: listedRunAddress(record, { t: 'live' }) },
-    {
-      title: 'Versions',
-      href:
-        record.deleted === true
-          ? undefined
-          : versionsAddress(dag === undefined ? 'function' : 'dag', dag ?? record.function ?? ''),
-      hint: `${name} has been deleted`,
-    },
+    versionsPlace(record),
   ];
   return (
     <div className={editorStyles['screen']} data-presenting={presenting}>

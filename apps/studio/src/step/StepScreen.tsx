@@ -1,7 +1,7 @@
 /**
  * Step: any moment of a run. This is the frame, and what it says while there is nothing to step through.
  */
-import { timelineOf } from '@stormglass/core';
+import { timelineOf, type InvocationStatus } from '@stormglass/core';
 import { memo, useMemo } from 'react';
 import { Link } from 'wouter';
 import { usePathname, useSearch } from 'wouter/use-browser-location';
@@ -13,6 +13,7 @@ import { Stepper } from './Stepper.tsx';
 import { searchOf, usePosition } from './use-position.ts';
 import { useStable } from './use-stable.ts';
 import { useSteppedRun } from './use-stepped-run.ts';
+import { versionsPlace } from '../versions/versions-address.ts';
 import messageStyles from '../app/Message.module.css';
 import styles from './Step.module.css';
 
@@ -39,7 +40,7 @@ function StepScreenView({ name, invocation }: StepScreenProps) {
       className={styles['screen']}
       data-presenting={(position.isPresenting && head !== undefined) || undefined}
     >
-      <StepBar title={title} link={link} />
+      <StepBar title={title} link={link} record={run?.status} />
       {run !== undefined && timeline !== undefined && head !== undefined ? (
         <Stepper
           run={run}
@@ -64,12 +65,19 @@ function StepScreenView({ name, invocation }: StepScreenProps) {
 
 export const StepScreen = memo(StepScreenView);
 
-const StepBar = memo(({ title, link }: { readonly title: string; readonly link: () => string }) => {
+interface StepBarProps {
+  readonly title: string;
+  readonly link: () => string;
+  readonly record: InvocationStatus | undefined;
+}
+
+const StepBar = memo(({ title, link, record }: StepBarProps) => {
   const path = usePathname();
   const search = useSearch();
   const places = [
     { title: path.startsWith('/f/') ? 'Run' : 'Edit', href: path },
     { title: 'Step', href: `${path}${search}`, isCurrent: true },
+    ...(record === undefined ? [] : [versionsPlace(record)]),
   ];
   return (
     <TopBar title={title} places={places}>
