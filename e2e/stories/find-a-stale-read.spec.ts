@@ -77,7 +77,7 @@ test('among 400 runs, from the start page', async ({ api, page, studio }) => {
   await expect(version.getByRole('row', { name: 'checkout' })).toHaveText([/user: 7.*stale/u]);
   await version.getByRole('link', { name: 'quote in checkout' }).click();
   await expect(page).toHaveURL(new RegExp(`${reader}\\?t=\\d+&key=price`, 'u'));
-  await expect(page.getByText(/quote reads price/u).first()).toBeVisible();
+  await expect(page.getByTestId('step-sentence')).toContainText('quote reads an old price');
   await page.goBack();
   await version.getByRole('link', { name: 'All runs that got this version' }).click();
   await expect(page.getByRole('cell', { name: /^user: \d\b/u })).toHaveText([

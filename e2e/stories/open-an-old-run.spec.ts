@@ -116,7 +116,8 @@ test('a function that failed alone shows the line of then', async ({ api, page, 
   await api.putFunction('check', 'export default (x) => x');
   await api.invokeFunction('check', { x: 2 });
   await page.goto('/runs?status=failed');
-  await page.getByRole('cell', { name: /^x:/u }).click();
+  await expect(page.getByRole('row', { name: 'check' })).toHaveCount(1);
+  await page.getByRole('cell', { name: /^Error: too early/u }).click();
   await expect(page).toHaveURL(/\/f\/check\/r\//u);
   await studio.expectStatus('check', 'failed');
   await studio.expectFailingLine(1, 'too early');

@@ -27,7 +27,7 @@ const SEARCHED_VERSIONS_MAX = 1_000;
 const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stale);
 
 function KeyPage({ name }: { readonly name: Key }) {
-  const { version: chosen, stale } = useAddressQuery();
+  const { version, run, stale } = useAddressQuery();
   const { value: now, problem } = useAnswer(['key', name], () => findKey(name), POLL_INTERVAL_MS);
   const { rows, newest, newer, paging } = useSteadyList(
     ['key history', name],
@@ -37,6 +37,11 @@ function KeyPage({ name }: { readonly name: Key }) {
   );
   const isStaleOnly = stale === '1';
   const shown = isStaleOnly ? rows.filter((entry) => staleReadsOf(entry).length > 0) : rows;
+  // What a run wrote may have been joined with another write before it was stored, under another tag.
+  const written = run === undefined ? undefined : rows.find(({ invocation }) => invocation === run);
+  const isUnlisted =
+    version === undefined || (!paging.hasMore && !rows.some(({ etag }) => etag === version));
+  const chosen = isUnlisted ? (written?.etag ?? version) : version;
   const lacksChosen = chosen !== undefined && !rows.some(({ etag }) => etag === chosen);
   const isSearching =
     (lacksChosen || shown.length === 0) && paging.hasMore && rows.length < SEARCHED_VERSIONS_MAX;

@@ -9,6 +9,7 @@ import { ProblemNote } from './ProblemNote.tsx';
 import { runFailureOf } from './run-failure.ts';
 import { sinkResultsOf, type SinkResult } from './sink-results.ts';
 import { statusWords } from './status-words.ts';
+import { timeText } from '../runs/time-text.ts';
 import styles from './ResultPanel.module.css';
 
 export function ResultPanel() {
@@ -37,6 +38,7 @@ export function ResultPanel() {
           {run.summary !== undefined && run.summary.attempt > 1 && (
             <span>{run.summary.attempt} attempts</span>
           )}
+          {run.outcome !== undefined && <span>at {timeText(run.outcome.startedAt)}</span>}
         </p>
       )}
       {run.problem !== undefined && run.records.length === 0 && (

@@ -94,7 +94,7 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
         <div className={styles['rare']}>
           <FilterField label="Read the key" {...text('read')} />
           <FilterField label="Wrote the key" {...text('wrote')} />
-          <Select label="Function" {...choice('function', nameChoices(functions))} />
+          <Select label="Function alone" {...choice('function', nameChoices(functions))} />
           <Select label="Level" {...choice('consistency', levelChoices)} />
           <FilterField label="Worker" {...text('worker')} />
           <FilterField label="Version" {...number('version')} />

@@ -77,7 +77,7 @@ export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] 
         <thead>
           <tr>
             <th style={{ width: `${timeText(oldest.startedAt).length + 4}ch` }}>Started</th>
-            <th style={{ width: '14%' }}>DAG</th>
+            <th style={{ width: '16%' }}>DAG</th>
             <th style={{ width: 100 }}>Status</th>
             <th>Input</th>
             <th>Result</th>

@@ -61,7 +61,7 @@ async function findRuns(filter: 'argument' | 'result', text: string): Promise<Fo
 }
 
 async function findById(text: string): Promise<Found> {
-  if (!/^(?=.*\d)[\w-]{6,}$/u.test(text)) return [];
+  if (!/^[\da-z]{8,}$/u.test(text)) return [];
   const recent = await listInvocations({ limit: RECENT_RUNS });
   const found = recent.ok
     ? recent.value.invocations.filter(({ invocation }) => invocation.endsWith(text))
