@@ -2,17 +2,11 @@
  * What floats over the top of the canvas: the panels at its sides, and between them what the picture is of.
  */
 import { PanelLeftOpen, PanelRightClose, PanelRightOpen } from 'lucide-react';
-import { lazy } from 'react';
 import { IconButton } from '../design/primitives/Button.tsx';
 import { BehindLink } from '../past/BehindLink.tsx';
-import { Region } from './Region.tsx';
+import { ProvenanceBand } from '../run/ProvenanceBand.tsx';
 import { commands } from './commands.ts';
 import styles from './CanvasHead.module.css';
-
-const ProvenanceBand = lazy(async () => {
-  const { ProvenanceBand: component } = await import('../run/ProvenanceBand.tsx');
-  return { default: component };
-});
 
 interface SidePanel {
   readonly isOpen: boolean;
@@ -40,9 +34,7 @@ export function CanvasHead({ library, inspector }: CanvasHeadProps) {
           </IconButton>
         </span>
       )}
-      <Region>
-        <ProvenanceBand />
-      </Region>
+      <ProvenanceBand />
       <BehindLink />
       <span className={styles['tool']}>
         <IconButton
