@@ -54,14 +54,18 @@ coldTest('timeline: two workers, two versions of one key', async ({ studio }) =>
 });
 
 test('a run can be watched while it goes on', async ({ api, studio, unique }) => {
-  const [wait, dag] = [unique('wait'), unique('watched')];
+  const [wait, wake, dag] = [unique('wait'), unique('wake'), unique('watched')];
+  const key = unique('key');
+  await api.putFunction(wake, `export default (id, cloud) => cloud.send(id, 'go')`);
   await api.putFunction(
     wait,
     `export default async (key, ms, before = 0, cloud) => {
-      await cloud.put(key, ms)
+      await cloud.put(key, cloud.id)
+      await cloud.flush()
       await cloud.recv({ timeoutMs: ms })
       return before + ms
     }`,
+    { timeoutMs: 30_000 },
   );
   await api.putDag(dag, {
     nodes: ['a', 'b'].map((id) => ({ id, function: wait })),
@@ -69,8 +73,8 @@ test('a run can be watched while it goes on', async ({ api, studio, unique }) =>
   });
   await studio.openDag(dag);
   for (const node of ['a', 'b']) {
-    await studio.setArgument(node, 'key', unique('key'));
-    await studio.setArgument(node, 'ms', node === 'a' ? '1200' : '300');
+    await studio.setArgument(node, 'key', `${key}-${node}`);
+    await studio.setArgument(node, 'ms', node === 'a' ? '25000' : '300');
   }
   await studio.run();
   await studio.expectStatus('a', 'running');
@@ -78,8 +82,11 @@ test('a run can be watched while it goes on', async ({ api, studio, unique }) =>
   // The start and the write are two events, and may come in two frames.
   await expect.poll(() => studio.writes('a')).toHaveLength(1);
   await studio.expectStatus('a', 'running');
+  const address = async () => (await api.key(`${key}-a`)).value;
+  await expect.poll(address).toBeDefined();
+  await api.invokeFunction(wake, { id: await address() });
   await studio.expectSucceeded('a', 'b');
-  await studio.expectResult(1_500);
+  await studio.expectResult(25_300);
 });
 
 test('a reload shows the same run of the same DAG', async ({ studio }) => {
