@@ -1,26 +1,67 @@
 /**
- * A data folder of format 2 opens whole. It was recorded by `kill -9` while a commit of 3,000 keys was half
- * merged, so it has a commit record in parts and dependency records beside ordinary and deleted keys. A
- * recording is never made anew: a later format gets one of its own.
+ * Data folders of every format open whole. Each was recorded by `kill -9`. A recording is never made anew: a
+ * later format gets one of its own.
  */
 import { join } from 'node:path';
 import { ApiClient } from '../api-client.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { ServerProcess } from '../server-process.ts';
+import { findRuns, read } from './history-requests.ts';
 
-test('a data folder of format 2 opens, and its interrupted commit is completed', async () => {
+async function withFolder(
+  format: number,
+  use: (api: ApiClient, server: ServerProcess) => Promise<void>,
+) {
   const server = await ServerProcess.start({
-    dataArchive: join(import.meta.dirname, 'recorded-data/format-2.tar.gz'),
+    dataArchive: join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`),
   });
   try {
-    const api = new ApiClient(server.url);
+    await use(new ApiClient(server.url), server);
+  } finally {
+    await server.dispose();
+  }
+}
+
+test('format 1: an accepted invocation moves into the history once, with the graph of then', () =>
+  withFolder(1, async (api, server) => {
+    await api.send('PATCH', '/api/v1/dags/hello', { name: 'welcome' });
+    await server.stop();
+    await server.start();
+    const { invocations, history } = await read(api, 'invocations?dag=welcome');
+    expect(invocations).toMatchObject([{ result: 'grüß dich, ann', dagVersion: 1, behind: 1 }]);
+    expect(history.runs).toBe(1);
+    expect((await read(api, `invocations/${invocations[0].invocation}/trace`)).nodes).toMatchObject(
+      [{ id: 'before' }],
+    );
+    expect((await api.invokeDag('hello', { now: { who: 'ben' } })).body.result).toBe(
+      'grüß dich, ben',
+    );
+  }));
+
+// A commit of 3,000 keys was half merged, so it has a commit record in parts and dependency records.
+test('format 2: an interrupted commit is completed', () =>
+  withFolder(2, async (api) => {
     expect((await api.key('text')).value).toEqual({ greeting: 'grüß dich' });
     expect((await api.key('tags')).value).toEqual(['a', 'b']);
     expect((await api.get('/api/v1/keys/deleted')).status).toBe(404);
     expect((await api.invokeFunction('count', {})).body.result).toBe(3);
     const filled = await api.invokeFunction('filled', {}, { consistency: 'causal' });
     expect(filled.body.result).toBe(3_000);
-  } finally {
-    await server.dispose();
-  }
-});
+  }));
+
+test('format 3: a pinned run has its trace, its source of then and its read', () =>
+  withFolder(3, async (api) => {
+    const [invocation] = await findRuns(api, { dag: 'hello', read: 'greeting' });
+    const path = `invocations/${invocation}`;
+    expect(await read(api, path)).toMatchObject({
+      dag: 'welcome',
+      pinned: true,
+      arguments: { before: { who: 'ann' } },
+      result: 'grüß dich, ann',
+    });
+    expect((await read(api, `${path}/trace`)).missing).toBeUndefined();
+    expect((await read(api, `${path}/program`)).functions[0].source).toContain('greeting');
+    expect((await read(api, 'keys/greeting/history')).versions).toMatchObject([
+      { value: 'grüß dich', reads: [{ invocation }] },
+    ]);
+  }));
