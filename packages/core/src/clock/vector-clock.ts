@@ -120,5 +120,5 @@ function formatEntries(clock: VectorClock): string {
   return `{${parts.join(',')}}`;
 }
 
-/** More writes than a cache of one incarnation makes: its counts begin at a multiple of this. */
+/** A cache's counts begin at its incarnation times this, and go on from any larger one that it meets. */
 export const COUNTS_PER_INCARNATION = 1_000_000;

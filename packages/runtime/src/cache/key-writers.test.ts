@@ -16,6 +16,7 @@ import {
 import { expect, test } from 'vitest';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Cache } from './cache.ts';
+import { KeyWriters } from './key-writers.ts';
 
 const PUT = { operation: 'put', value: '1' } as const;
 const ADD = { operation: 'merge', operand: { kind: 'counter', add: 1 } } as const;
@@ -278,3 +279,13 @@ test('[CACHE29] nobody waits for functions that go on for long after they have w
   cache.ask('k');
   expect(cache.take('cache.got')).toHaveLength(1);
 });
+
+test.each(['forPut', 'forMerge'] as const)(
+  '%s counts on where an earlier process made millions of writes',
+  (take) => {
+    const writers = new KeyWriters('w1.1', 2);
+    const here = new Map([['w1.1', 7_000_000]]);
+    const use = writers[take]('k', { attempt: {}, node: 'f', sinceUs: 0 }, { known: here, here });
+    expect([use.writer, writers.count(use)]).toEqual(['w1.1', 7_000_001]);
+  },
+);

@@ -79,18 +79,21 @@ export class KeyWriters {
   }
 
   /** For a write that replaces what it knows. */
-  forPut(key: Key, owner: WriteOwner, { known, here }: KeyView): KeyWriter {
-    return this.#take(key, owner, (name, use) => {
+  forPut(key: Key, owner: WriteOwner, view: KeyView): KeyWriter {
+    const { known, here } = view;
+    return this.#take(key, owner, view, (name, use) => {
       const seen = known.get(name) ?? 0;
       return lastOf(name, use, here) <= seen && isFree(use, owner, seen);
     });
   }
 
   /** For a merge, which includes all that its name has merged before: so that has to be here. */
-  forMerge(key: Key, owner: WriteOwner, { known, here }: KeyView): KeyWriter {
+  forMerge(key: Key, owner: WriteOwner, view: KeyView): KeyWriter {
+    const { known, here } = view;
     return this.#take(
       key,
       owner,
+      view,
       (name, use) =>
         lastOf(name, use, here) <= (here.get(name) ?? 0) &&
         isFree(use, owner, known.get(name) ?? 0),
@@ -159,11 +162,19 @@ export class KeyWriters {
   #take(
     key: Key,
     owner: WriteOwner,
+    view: KeyView,
     fits: (name: WriterId, use: KeyWriter | undefined) => boolean,
   ): KeyWriter {
     const uses = this.#inUse.get(key) ?? [];
     let index = 0;
     while (!fits(this.#nameOf(index), uses[index])) index += 1;
+    const writer = this.#nameOf(index);
+    // An earlier process of this name may have counted past where this one began.
+    this.#lastCounter = Math.max(
+      this.#lastCounter,
+      view.here.get(writer) ?? 0,
+      view.known.get(writer) ?? 0,
+    );
     const known = uses[index];
     if (known !== undefined) {
       // What its last owner has added is in the version that the cache has.
@@ -171,7 +182,6 @@ export class KeyWriters {
       known.owner = owner;
       return known;
     }
-    const writer = this.#nameOf(index);
     const taken: KeyWriter = { key, writer, owner, pending: 0, uncertain: 0, counter: undefined };
     uses[index] = taken;
     this.#inUse.set(key, uses);
