@@ -74,12 +74,19 @@ test('siblings, untraced writes and deletes are versions', async ({ api, unique 
     { value: 'unseen', unrecorded: true },
   ]);
   const { session, invocation } = (await api.invokeFunction(get, { key }, { consistency })).body;
-  for (const value of ['a', 'b'])
-    await api.invokeFunction(put, { key, value }, { consistency, session });
+  const write = async (value: string) =>
+    (await api.invokeFunction(put, { key, value }, { consistency, session })).body.invocation;
+  const [a, b] = [await write('a'), await write('b')];
   await api.send('DELETE', `/api/v1/keys/${key}`);
   expect((await read(api, `keys/${key}/history`)).versions).toMatchObject([
     { siblings: 0 },
-    { siblings: 2, values: [{ preview: '"b"' }, { preview: '"a"' }] },
+    {
+      siblings: 2,
+      values: [
+        { preview: '"b"', invocation: b },
+        { preview: '"a"', invocation: a },
+      ],
+    },
     { value: 'a' },
     { value: 'unseen', unrecorded: true, reads: [{ invocation }] },
   ]);

@@ -1,7 +1,15 @@
 /**
  * The versions of a key over time, each with its writer and its reads.
  */
-import type { InvocationId, Key, KeyRead, KeyVersion, VersionVector } from '@stormglass/core';
+import {
+  LWW_WRITER,
+  type InvocationId,
+  type Key,
+  type KeyRead,
+  type KeyVersion,
+  type SiblingPreview,
+  type VersionVector,
+} from '@stormglass/core';
 import type { Program } from '../catalog/program.ts';
 import type { BlockStore } from './block-store.ts';
 import {
@@ -80,6 +88,8 @@ class KeyScan {
   readonly #unrecorded = new Map<string, Entry>();
   /** Newest first. Pushes tell of untraced writes too. */
   readonly #stored: Stored[] = [];
+  /** Of the versions completed so far, oldest first. */
+  readonly #writes: StoredEvent[] = [];
   /** Run → `seq` of its first write of the key. */
   readonly #firstWrites = new Map<InvocationId | undefined, number>();
   /** The search ran out of time or room at this moment, and knows nothing of earlier ones. */
@@ -99,7 +109,11 @@ class KeyScan {
     const entries = [...this.#merges, ...this.#unrecorded.values()]
       .filter(({ event }) => event.timeUs < beforeUs && event.timeUs >= (this.#changesCutUs ?? 0))
       .toSorted((a, b) => b.event.timeUs - a.event.timeUs);
-    const versions = entries.slice(0, limit).map((entry) => this.#completed(entry));
+    const versions = entries
+      .slice(0, limit)
+      .toReversed()
+      .map((entry) => this.#completed(entry))
+      .toReversed();
     const programs = new Map<InvocationId, Program>();
     for (const id of new Set(
       versions.flatMap((one) => [one, ...one.reads].flatMap(({ invocation }) => invocation ?? [])),
@@ -224,16 +238,31 @@ class KeyScan {
     return false;
   }
 
+  /** The first write that has the sibling's dot: later ones have it as their context. */
+  #writerOf({
+    writer,
+    version,
+  }: SiblingPreview): Pick<KeyVersion, 'invocation' | 'node' | 'seq'> | undefined {
+    const name = writer in version ? writer : LWW_WRITER;
+    for (const { record } of this.#writes) {
+      const write = record();
+      if (write.kind !== 'cache.write' || write.version[name] !== version[name]) continue;
+      return { invocation: write.invocation, node: write.node, seq: write.seq };
+    }
+    return undefined;
+  }
+
   #completed({ event, version }: Entry): KeyVersion {
-    const write =
-      event.kind === 'storage.merged'
-        ? writesBehind(this.#store, event, this.#query.key).at(-1)?.record()
-        : undefined;
+    const writes =
+      event.kind === 'storage.merged' ? writesBehind(this.#store, event, this.#query.key) : [];
+    this.#writes.push(...writes);
+    const write = writes.at(-1)?.record();
     const isCut =
       this.#readsCutUs !== undefined &&
       (event.timeUs <= this.#readsCutUs || version.unrecorded === true);
     return {
       ...version,
+      values: version.values?.map((sibling) => ({ ...sibling, ...this.#writerOf(sibling) })),
       at: timeText(event),
       ...(write?.kind === 'cache.write' ? { node: write.node, seq: write.seq } : {}),
       ...(isCut ? { readsOmitted: true } : {}),

@@ -83,6 +83,7 @@ export async function historyOfKey(
       ...version,
       ...targetOf(version.invocation),
       value: valueIn(version.etag === current[0]?.etag ? whole : version.preview),
+      values: version.values?.map((sibling) => ({ ...sibling, ...targetOf(sibling.invocation) })),
       reads: version.reads.map((read) => ({ ...read, ...targetOf(read.invocation) })),
     })),
     held: [...caches, ...current.map(({ etag, version }) => ({ place: owner, etag, version }))],

@@ -1,7 +1,7 @@
 /**
  * Saving: refuses to overwrite what someone else saved meanwhile, and says why when the server refuses.
  */
-import { findDag, putDag } from '../api/dags.ts';
+import { findDag, getDag, putDag } from '../api/dags.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';
 import type { DagName } from '@stormglass/core';
 import { toDagBody } from './document.ts';
@@ -28,13 +28,17 @@ export async function saveDocument(): Promise<Answer<DagName>> {
 
   const before = await findDag(name);
   if (!before.ok) return refuse(before.problem);
-  if (before.value !== undefined && before.value.version !== saved?.version) {
-    documentStore.setState({ newer: before.value });
+  // Where someone else has renamed it, its old name leads there.
+  const renamed =
+    before.value === undefined && saved !== undefined ? await getDag(name) : undefined;
+  const current = renamed?.ok === true ? renamed.value : before.value;
+  if (current !== undefined && current.version !== saved?.version) {
+    documentStore.setState({ newer: current });
     return refuse(changedElsewhere);
   }
   // Edits made while the answer was on its way belong to the next save.
   const document = documentOf(documentStore.getState());
-  const answer = await putDag(name, toDagBody(document));
+  const answer = await putDag(current?.name ?? name, toDagBody(document));
   if (!answer.ok) return refuse(answer.problem);
   if (documentStore.getState().name !== name) return { ok: true, value: name };
   documentStore.setState({ isSaving: false, saved: { document, version: answer.value.version } });

@@ -1,9 +1,10 @@
 /** The page of one key: its versions over time beside its present. */
 import type { Key, KeyVersion } from '@stormglass/core';
 import { Link } from 'wouter';
-import { usePathname } from 'wouter/use-browser-location';
+import { navigate, usePathname } from 'wouter/use-browser-location';
 import { findKey, getKeyHistory } from '../api/keys.ts';
 import { POLL_INTERVAL_MS, useAnswer } from '../api/use-answer.ts';
+import { useCommandKeys } from '../app/commands.ts';
 import { serverPlaces } from '../app/server-places.ts';
 import { Notice } from '../design/primitives/Notice.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
@@ -118,5 +119,6 @@ function KeyPage({ name }: { readonly name: Key }) {
 
 export function KeyScreen() {
   const name = keyOfPath(usePathname());
+  useCommandKeys({ follow: () => navigate('/keys') });
   return <KeyPage key={name} name={name} />;
 }

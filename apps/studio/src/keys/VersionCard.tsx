@@ -40,7 +40,7 @@ function Preview({ text }: { readonly text: string | undefined }) {
   );
 }
 
-function Values({ entry: { siblings, values, preview } }: Pick<VersionProps, 'entry'>) {
+function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
   if (siblings === 0) return null;
   if (values === undefined) return <Preview text={preview} />;
   return (
@@ -52,6 +52,11 @@ function Values({ entry: { siblings, values, preview } }: Pick<VersionProps, 'en
             {index === 0 && 'what get returns'}
           </figcaption>
           <Preview text={sibling.preview} />
+          {sibling.invocation !== undefined && (
+            <p className={page['quiet']}>
+              by <MomentLink name={name} moment={{ ...sibling, invocation: sibling.invocation }} />
+            </p>
+          )}
         </figure>
       ))}
     </div>
@@ -100,7 +105,7 @@ export function VersionCard({ name, entry, replacedAt, isChosen, isStaleOnly }: 
           <ClockGlyph version={entry.version} />
         </span>
       </div>
-      <Values entry={entry} />
+      <Values name={name} entry={entry} />
       {reads.length === 0 && !readsOmitted ? (
         <p className={page['quiet']}>No recorded read.</p>
       ) : (

@@ -69,7 +69,10 @@ const keyVersion = z.object({
   preview: z.string().optional(),
   /** 0: the key was deleted. */
   siblings: z.number(),
-  values: z.array(siblingPreview).optional(),
+  /** With its writer, where that is on the same page. */
+  values: z
+    .array(siblingPreview.extend({ invocation: z.string().optional(), ...moment }))
+    .optional(),
   replaces: z.array(z.string()),
   /** Newest first. */
   reads: z.array(keyRead),
