@@ -58,6 +58,7 @@ async function stepThroughALongRun(page: Page, api: ApiClient): Promise<void> {
   await page.goto(`/d/long/r/${invocation}?t=live`);
   await page.getByRole('slider').waitFor();
   console.log(`${events.length} events open in ${Math.round(performance.now() - startMs)} ms`);
+  await measure(page, 'a step back in each frame, warming up', 'ArrowLeft');
   await measure(page, 'a step back in each frame', 'ArrowLeft');
   await page.getByRole('slider').click();
   await measure(page, 'a step on in each frame', 'ArrowRight');

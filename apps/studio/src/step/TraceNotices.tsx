@@ -1,9 +1,7 @@
 /** Says what the picture lacks. */
 import { callOf, type InvocationTrace } from '@stormglass/core';
 import { memo } from 'react';
-import { useStore } from 'zustand';
 import { Notice } from '../design/primitives/Notice.tsx';
-import { connectionStore } from '../live/stream.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
 import styles from './Step.module.css';
 
@@ -24,12 +22,7 @@ function omittedText({ events }: InvocationTrace): string | undefined {
 }
 
 function TraceNoticesView({ run: { trace, graph } }: { readonly run: SteppedRun }) {
-  const lostAtMs = useStore(connectionStore, (now) =>
-    now.status === 'reconnecting' ? now.lostAtMs : undefined,
-  );
   const sentences = [
-    lostAtMs !== undefined &&
-      `Last known state of ${new Date(lostAtMs).toLocaleTimeString('en-GB')}.`,
     trace.missing,
     omittedText(trace),
     trace.othersOmitted === true && 'Other runs did more with these keys than is shown.',

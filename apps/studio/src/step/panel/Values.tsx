@@ -20,6 +20,7 @@ export function ValueCards({ values }: { readonly values: readonly ShownValue[] 
         <p>
           <b>{writer}</b> <Version version={version} />
         </p>
+        {write?.isOwn === false && 'node' in write.record && <small>in another run</small>}
         <ul>
           {(own.length > LINES_MAX ? [own.join(', ')] : own).map((line, row) => (
             <li
