@@ -22,9 +22,8 @@ export interface Timeline {
   /** By step, and every cause before its effects. */
   readonly moments: readonly Moment[];
   readonly steps: readonly Step[];
-  /** For a `RunCursor`: the run's own records, and how many of them have happened by each step. */
+  /** For a `RunCursor`: the run's own records. */
   readonly ownRecords: readonly EventRecord[];
-  readonly ownCounts: readonly number[];
   readonly losses: ReadonlyMap<Moment, Loss>;
   readonly calls: readonly Call[];
   readonly bySeq: ReadonlyMap<number, Moment>;
@@ -50,14 +49,12 @@ export function timelineOf(trace: Trace): Timeline {
     .filter(({ step }) => step < steps.length)
     .toSorted((a, b) => a.step - b.step);
   const ownRecords: EventRecord[] = [];
-  const ownCounts: number[] = [];
   const transfers = new Lists<Moment>();
   const byKey = new Lists<Moment>();
   for (const [index, moment] of moments.entries()) {
     moment.index = index;
     const { key, record } = moment;
     if (moment.isOwn) ownRecords.push(record);
-    if (moment.step >= 0) ownCounts[moment.step] = ownRecords.length;
     if (key !== undefined) byKey.add(key, moment);
     if (record.kind === 'storage.merged' || record.kind === 'cache.update')
       transfers.add(record.key, moment);
@@ -71,7 +68,6 @@ export function timelineOf(trace: Trace): Timeline {
     steps,
     breaks,
     ownRecords,
-    ownCounts,
     losses: lossesOf(moments),
     calls: callsOf(moments, breaks),
     transfers: transfers.byName,

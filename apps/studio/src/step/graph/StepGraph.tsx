@@ -24,9 +24,14 @@ export function StepGraph({ graph, scene, moves }: StepGraphProps) {
   const [room, ref] = useBox();
   const fitted = useMemo(() => fitGraph(graph.nodes, graph.edges, room), [graph, room]);
   const [cursor] = useState(() => new RunCursor());
+  // A step back folds anew, and the state of a node does not depend on its reads and writes.
+  const progress = useMemo(
+    () => timeline.moments.filter(({ isOwn, record }) => isOwn && !('key' in record)),
+    [timeline],
+  );
   const view = useMemo(
-    () => cursor.seek(timeline.ownRecords, timeline.ownCounts[head.step]),
-    [cursor, timeline, head.step],
+    () => cursor.seek(progress.filter(({ step }) => step <= head.step).map(({ record }) => record)),
+    [cursor, progress, head.step],
   );
   const attempt = view.summary?.attempt ?? 1;
   const { calls, triggers } = useMemo(
