@@ -22,7 +22,8 @@ import {
 } from './server-process.ts';
 
 /** Until V8 has compiled what is hot, which takes it calls and not seconds. */
-const WARM_UP = { calls: 25_000, seconds: 10 };
+const WARM_UP = { calls: 4_000, seconds: 1 };
+const WARM_UP_ROUNDS = 10;
 
 type ServerName = ContestantName | 'stormglass' | 'no history' | 'another checkout';
 
@@ -275,7 +276,8 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
         { server: await servers.get('stormglass'), request, taken: [] as Round[] },
         { server: await servers.get(other.server), request: other.request, taken: [] as Round[] },
       ] as const;
-      if (callsMin === 0) {
+      // In turns: the side that rested while the other warmed up came out a tenth slower.
+      for (let round = 0; round < (callsMin === 0 ? WARM_UP_ROUNDS : 0); round += 1) {
         for (const side of sides)
           await drive(side.server.url, side.request, { clients, ...WARM_UP });
       }

@@ -39,11 +39,12 @@ export class BlockStore {
   append(block: Block): void {
     const { database } = this;
     const { id, bounds } = block;
-    const contents = [block.runs, block.events].map((chunks) => compress(bytesOf(chunks)));
+    const events = bytesOf(block.events);
+    const contents = [compress(bytesOf(block.runs)), compress(events)];
     const bytes = contents.reduce((sum, content) => sum + (content?.length ?? 0), 0);
     if (bytes > database.bytesMax)
       throw new Error(`Runs of ${bytes} bytes do not fit into HISTORY_MB`);
-    const hashes = [...block.terms, ...keyTermsOf(block.events)].map((term) => crc32(term));
+    const hashes = [...block.terms, ...keyTermsOf(events)].map((term) => crc32(term));
     const lastOrdinal = Math.max(block.lastOrdinal, this.lastOrdinalAt(id));
     const runBounds =
       bounds === undefined

@@ -4,7 +4,7 @@
  */
 import type { InvocationId, ToldEvent } from '@stormglass/core';
 import { RECORD_SEPARATOR, runText, type RunRecord } from './run-record.ts';
-import { TextChunks, textOfChunk, type Chunks } from './text-chunks.ts';
+import { TextChunks, type Chunks } from './text-chunks.ts';
 
 /** Bounds of its runs, by which a search passes over a block unread. */
 interface RunBounds {
@@ -45,22 +45,28 @@ export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
 
 /** Without its first quote: a search that begins with a rare character is several times faster. */
 const KEY_FIELD = 'key":';
-const jsonString = /"(?:[^"\\\n]|\\.)*"/uy;
+const keyedLine =
+  /^[^ ]+ [^ ]+ (?:(?<read>cache\.read)|cache\.|storage\.merged).*?"key":(?<key>"(?:[^"\\]|\\.)*")/su;
 
-export function keyTermsOf(events: Chunks): readonly string[] {
+/** Strings of this size are still made in the young generation. */
+const SLICE_BYTES = 64 * 1024;
+
+/** Whole lines, from the first that may have a key. */
+function* slicesWithKeys(events: Buffer): Generator<string> {
+  for (let at = events.indexOf(KEY_FIELD); at >= 0;) {
+    const lineBreak = events.indexOf('\n', at + SLICE_BYTES);
+    const end = lineBreak < 0 ? events.length : lineBreak;
+    yield events.toString('utf8', events.lastIndexOf('\n', at) + 1, end);
+    at = events.indexOf(KEY_FIELD, end);
+  }
+}
+
+export function keyTermsOf(events: Buffer): readonly string[] {
   const [read, changed] = [new Set<string>(), new Set<string>()];
-  for (const chunk of events) {
-    const text = textOfChunk(chunk);
-    for (let at = text.indexOf(KEY_FIELD); at >= 0; at = text.indexOf(KEY_FIELD, at)) {
-      const line = text.lastIndexOf('\n', at) + 1;
-      const kind = text.indexOf(' ', text.indexOf(' ', line) + 1) + 1;
-      at += KEY_FIELD.length;
-      jsonString.lastIndex = at;
-      // The events of functions may have an argument of that name.
-      if (text.startsWith('function.', kind) || !jsonString.test(text)) continue;
-      (text.startsWith('cache.read ', kind) ? read : changed).add(
-        text.slice(at, jsonString.lastIndex),
-      );
+  for (const text of slicesWithKeys(events)) {
+    for (const line of text.split('\n')) {
+      const found = keyedLine.exec(line);
+      if (found !== null) (found[1] === undefined ? changed : read).add(found[2] ?? '');
     }
   }
   return [
@@ -137,6 +143,12 @@ export class OpenBlock {
       events: this.#events.end(),
       needsSync: this.#needsSync,
     };
+  }
+
+  /** After the closed block was written or lost. */
+  release(): void {
+    this.#runs.release();
+    this.#events.release();
   }
 
   #widen({ id, ordinal, startedAtMs, durationUs }: RunRecord): void {

@@ -10,7 +10,6 @@ import { createBirpc, type BirpcReturn } from 'birpc';
 import { OpenBlock } from './block.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
 import type { RunRecord } from './run-record.ts';
-import { buffersOf } from './text-chunks.ts';
 
 /** How long a block stays open, which is what `kill -9` can lose. Under load fewer blocks cost less. */
 const QUIET_DELAY_MS = 7;
@@ -36,8 +35,6 @@ export class History {
   readonly #world: HistorySurroundings;
   /** `undefined` where nothing is recorded. */
   #thread: { readonly worker: Worker; readonly service: BirpcReturn<HistoryService> } | undefined;
-  /** Buffers that the next message hands over instead of copying them. */
-  readonly #transfer: ArrayBuffer[] = [];
   #bytesMax = 0;
   #block = new OpenBlock(1);
   #timer: NodeJS.Timeout | undefined;
@@ -64,7 +61,7 @@ export class History {
     const service = createBirpc<HistoryService>(
       {},
       {
-        post: (message) => worker.postMessage(message, this.#transfer.splice(0)),
+        post: (message) => worker.postMessage(message),
         on: (receive) => worker.on('message', receive),
         timeout: -1,
       },
@@ -167,16 +164,15 @@ export class History {
       closedMs: Date.now(),
       lastOrdinal: this.#lastOrdinal,
     };
-    const closed = block.close(clocks);
-    this.#transfer.push(...buffersOf(closed.runs), ...buffersOf(closed.events));
     void this.#thread.service
-      .append(closed)
+      .append(block.close(clocks))
       .then(
         () => this.#onKept(ended),
         (error: unknown) => this.#onLost(ended, error),
       )
       .finally(() => {
         this.#backlogLength -= length;
+        block.release();
       });
   };
 

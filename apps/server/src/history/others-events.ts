@@ -63,6 +63,7 @@ function changesOf(
       if (event.kind === 'cache.update' && isOfThisStart) late.push(event);
       continue;
     }
+    if (event.kind === 'cache.write' && event.invocation === first.invocation) continue;
     changes.push(event);
     if (changes.length >= EVENTS_PER_KEY_MAX) break;
     const record = event.record();

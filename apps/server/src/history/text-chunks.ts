@@ -1,17 +1,26 @@
 /**
- * Collects many short texts as UTF-8. Kept as strings until their block is closed, they would outlive the
- * young generation, and collecting them would cost more than all else the history does.
+ * Collects many short texts as UTF-8, in memory that is shared with the history's thread and used again.
+ * Kept as strings until their block is closed, they would outlive the young generation.
  */
-const CHUNK_LENGTH = 16 * 1024;
-/** A longer text stays a string, for the history's thread to encode. */
-const ENCODED_LENGTH_MAX = 256 * 1024;
+const CHUNK_LENGTH = 8 * 1024;
+const BUFFER_BYTES = 1024 * 1024;
+const SPARE_BUFFERS_MAX = 8;
+/** No UTF-16 unit takes more. */
+const BYTES_PER_UNIT_MAX = 3;
 
-export type Chunks = readonly (Uint8Array | string)[];
+const spareBuffers: Buffer[] = [];
+
+/** Bytes first, then what did not fit or was too little to encode; no text is split between them. */
+export interface Chunks {
+  readonly head: Uint8Array | undefined;
+  readonly tail: string;
+}
 
 export class TextChunks {
   readonly #separator: string;
-  readonly #chunks: (Uint8Array | string)[] = [];
-  #pending = '';
+  #buffer: Buffer | undefined;
+  #bytes = 0;
+  #tail = '';
   #isEmpty = true;
 
   constructor(separator: string) {
@@ -19,35 +28,34 @@ export class TextChunks {
   }
 
   add(text: string): void {
-    this.#pending += this.#isEmpty ? text : this.#separator + text;
+    this.#tail += this.#isEmpty ? text : this.#separator + text;
     this.#isEmpty = false;
-    if (this.#pending.length < CHUNK_LENGTH) return;
-    this.#chunks.push(
-      this.#pending.length > ENCODED_LENGTH_MAX ? this.#pending : ownBytesOf(this.#pending),
-    );
-    this.#pending = '';
+    if (this.#tail.length >= CHUNK_LENGTH) this.#encode();
   }
 
   end(): Chunks {
-    return [...this.#chunks, this.#pending];
+    if (this.#buffer !== undefined) this.#encode();
+    return { head: this.#buffer?.subarray(0, this.#bytes), tail: this.#tail };
+  }
+
+  /** Nobody reads its chunks any more. */
+  release(): void {
+    if (this.#buffer !== undefined && spareBuffers.length < SPARE_BUFFERS_MAX)
+      spareBuffers.push(this.#buffer);
+    this.#buffer = undefined;
+  }
+
+  #encode(): void {
+    if (this.#bytes + this.#tail.length * BYTES_PER_UNIT_MAX > BUFFER_BYTES) return;
+    this.#buffer ??= spareBuffers.pop() ?? Buffer.from(new SharedArrayBuffer(BUFFER_BYTES));
+    this.#bytes += this.#buffer.write(this.#tail, this.#bytes);
+    this.#tail = '';
   }
 }
 
-/** Not from Node's pool, so that they can be transferred. */
-function ownBytesOf(text: string): Uint8Array {
-  const bytes = Buffer.allocUnsafeSlow(Buffer.byteLength(text));
-  bytes.write(text);
-  return bytes;
+export function bytesOf({ head, tail }: Chunks): Buffer {
+  if (head === undefined) return Buffer.from(tail);
+  return tail === ''
+    ? Buffer.from(head.buffer, 0, head.length)
+    : Buffer.concat([head, Buffer.from(tail)]);
 }
-
-export const buffersOf = (chunks: Chunks): ArrayBuffer[] =>
-  chunks.flatMap((chunk) =>
-    typeof chunk !== 'string' && chunk.buffer instanceof ArrayBuffer ? [chunk.buffer] : [],
-  );
-
-export const bytesOf = (chunks: Chunks): Buffer =>
-  Buffer.concat(chunks.map((chunk) => (typeof chunk === 'string' ? Buffer.from(chunk) : chunk)));
-
-/** No text is split between two of them. */
-export const textOfChunk = (chunk: Chunks[number]): string =>
-  typeof chunk === 'string' ? chunk : Buffer.from(chunk.buffer).toString();

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { bytesOf, TextChunks } from './text-chunks.ts';
+
+test.each([[[]], [[3]], [[5_000, 5_000, 1]], [[9_000, 400_000, 2]]])(
+  'texts of %j characters come out in order, also from a used buffer',
+  (lengths) => {
+    for (const character of ['€', 'a']) {
+      const texts = lengths.map((length, index) => character.repeat(length) + index);
+      const chunks = new TextChunks('|');
+      for (const text of texts) chunks.add(text);
+      expect(bytesOf(structuredClone(chunks.end())).toString()).toBe(texts.join('|'));
+      chunks.release();
+    }
+  },
+);
