@@ -25,7 +25,7 @@ import {
 const WARM_UP = { calls: 4_000, seconds: 1 };
 const WARM_UP_ROUNDS = 10;
 
-type ServerName = ContestantName | 'stormglass' | 'no history' | 'another checkout';
+type ServerName = ContestantName | 'stormglass' | 'history' | 'no history' | 'another checkout';
 
 interface Side {
   readonly server: ServerName;
@@ -37,6 +37,8 @@ interface Comparison {
   readonly name: string;
   readonly clients: number;
   readonly request: Request;
+  /** One of its own, where both sides must have served the same calls before. */
+  readonly server?: ServerName;
   readonly beside: Side;
   /** Measured until there were so many: for what may grow with the number of calls. */
   readonly callsMin?: number;
@@ -57,6 +59,7 @@ const withHistory = (name: string, request: Request): Comparison => ({
   name: `history of ${name}`,
   clients: 32,
   request,
+  server: 'history',
   beside: { server: 'no history', label: 'HISTORY_MB=0', request },
 });
 
@@ -262,7 +265,7 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
   const servers = new Servers(values.against === undefined ? undefined : resolve(values.against));
   try {
     row('', 'CPU µs', 'of server', 'calls/s', 'median', 'last/first');
-    for (const { name, clients, request, beside, callsMin = 0 } of chosen) {
+    for (const { name, clients, request, server = 'stormglass', beside, callsMin = 0 } of chosen) {
       const other: Side =
         values.against === undefined
           ? beside
@@ -273,7 +276,7 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
         continue;
       }
       const sides = [
-        { server: await servers.get('stormglass'), request, taken: [] as Round[] },
+        { server: await servers.get(server), request, taken: [] as Round[] },
         { server: await servers.get(other.server), request: other.request, taken: [] as Round[] },
       ] as const;
       // In turns: the side that rested while the other warmed up came out a tenth slower.
