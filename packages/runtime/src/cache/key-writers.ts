@@ -8,6 +8,7 @@
  */
 import {
   encodedBytes,
+  InFlightMap,
   isMismatch,
   joinCapsules,
   versionOf,
@@ -57,7 +58,7 @@ export class KeyWriters {
   readonly #names: WriterId[];
   #lastCounter: number;
   /** By key, in the order of the names. */
-  readonly #inUse = new Map<Key, (KeyWriter | undefined)[]>();
+  readonly #inUse = new InFlightMap<Key, (KeyWriter | undefined)[]>();
   /** By key and name, the join of all that was merged into a set, a map or a maximum. */
   readonly #published = new Map<Key, Map<WriterId, Capsule>>();
   #publishedBytes = 0;

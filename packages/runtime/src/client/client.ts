@@ -6,6 +6,7 @@
 import {
   cacheAddress,
   CLIENT,
+  InFlightMap,
   SCHEDULER,
   storageAddress,
   fail,
@@ -76,7 +77,7 @@ export class Client implements Role {
   readonly address = CLIENT;
   readonly #ports: Ports;
   readonly #ring: Ownership;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new InFlightMap<number, Waiting>();
   readonly #claims = new RequestClaims((key) => this.#recall(key));
   readonly #keys: KeyWriter;
   #lastRequest: number;

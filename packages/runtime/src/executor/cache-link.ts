@@ -3,6 +3,7 @@
  */
 import {
   cacheAddress,
+  InFlightMap,
   type Failure,
   type Key,
   type MessageOf,
@@ -28,8 +29,8 @@ export class CacheLink {
   readonly #cache: Address;
   readonly #from: Address;
   readonly #executor: string;
-  readonly #gets = new Map<number, (got: Got) => void>();
-  readonly #writes = new Map<number, (wrote: Wrote) => void>();
+  readonly #gets = new InFlightMap<number, (got: Got) => void>();
+  readonly #writes = new InFlightMap<number, (wrote: Wrote) => void>();
   #lastRequest = 0;
   #lastOfOtherKind: Key | undefined;
 

@@ -6,6 +6,7 @@
  */
 import {
   executorAddress,
+  InFlightMap,
   parseCallAddress,
   storageAddress,
   type EncodedValue,
@@ -63,7 +64,7 @@ export interface MessengerOptions {
 export class Messenger {
   readonly #options: MessengerOptions;
   readonly #ports: Ports;
-  readonly #calls = new Map<string, Call>();
+  readonly #calls = new InFlightMap<string, Call>();
   /** Calls that are over: a message that comes again is answered as before. */
   readonly #ended = new Map<string, Ended>();
   readonly #channels = new Map<Call, Map<string, Channel>>();

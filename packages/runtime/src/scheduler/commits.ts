@@ -6,6 +6,7 @@
 import {
   attemptIdOf,
   commitIdOf,
+  InFlightMap,
   isCausal,
   RecentIds,
   writesToCommit,
@@ -72,8 +73,8 @@ export class Commits {
   /** Of those that others may have read. */
   readonly #committed = new RecentIds(ENDED_ATTEMPTS_MAX);
   /** By the attempt that they wait for. */
-  readonly #waiting = new Map<AttemptId, Waiting[]>();
-  readonly #sent = new Map<AttemptId, Sent>();
+  readonly #waiting = new InFlightMap<AttemptId, Waiting[]>();
+  readonly #sent = new InFlightMap<AttemptId, Sent>();
 
   constructor(options: CommitsOptions) {
     this.#options = options;

@@ -9,6 +9,7 @@
  */
 import {
   commitIdOf,
+  InFlightMap,
   RecentIds,
   type CommitRecord,
   type Failure,
@@ -54,7 +55,7 @@ const MADE_MAX = 1_000;
 export class CommitCoordinator {
   readonly #options: CommitCoordinatorOptions;
   readonly #owners: OwnerLink;
-  readonly #underWay = new Map<string, Commit>();
+  readonly #underWay = new InFlightMap<string, Commit>();
   /** By commit. Its key may be free a moment later, and a message that comes twice is answered alike. */
   readonly #refused = new Map<string, Failure>();
   /** The last ones; what follows one that is not among them is asked for again without it. */

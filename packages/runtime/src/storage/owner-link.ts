@@ -2,7 +2,13 @@
  * What a coordinator asks of the other owners of keys. A request whose answer does not come is sent
  * again: all of them are idempotent.
  */
-import { storageAddress, type Failure, type MessageOf, type StorageId } from '@stormglass/core';
+import {
+  InFlightMap,
+  storageAddress,
+  type Failure,
+  type MessageOf,
+  type StorageId,
+} from '@stormglass/core';
 import { firstRequest, REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
@@ -19,7 +25,7 @@ interface Waiting {
 export class OwnerLink {
   readonly #address: Address;
   readonly #ports: Ports;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new InFlightMap<number, Waiting>();
   #lastRequest: number;
 
   constructor(options: {

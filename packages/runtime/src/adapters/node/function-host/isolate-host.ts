@@ -16,7 +16,7 @@
  * - built-ins that V8 does not interrupt, and memory outside the isolate's heap: start-watchdog.ts.
  */
 import { setFlagsFromString } from 'node:v8';
-import { assert } from '@stormglass/core';
+import { assert, InFlightMap } from '@stormglass/core';
 import type { ExecutorId, Failure, FunctionDefinition } from '@stormglass/core';
 import type {
   CallListener,
@@ -90,7 +90,7 @@ class IsolateHost implements FunctionHost {
   readonly #bridge = loadBridge();
   readonly #hostCalls: HostCalls;
   readonly #watch: EntryWatch | undefined;
-  readonly #calls = new Map<number, ActiveCall>();
+  readonly #calls = new InFlightMap<number, ActiveCall>();
   readonly #slots = new Map<string, number>();
   /** Calls whose outcome is known; their listeners hear of it once the isolate is left. */
   readonly #decided: ActiveCall[] = [];
