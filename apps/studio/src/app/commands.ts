@@ -137,6 +137,19 @@ function isMeant(event: KeyboardEvent, id: CommandId, within: Within): boolean {
   return !isOfCanvas || isHere(event, within);
 }
 
+const signCodes: Readonly<Partial<Record<string, string>>> = {
+  ',': 'Comma',
+  '.': 'Period',
+  '[': 'BracketLeft',
+  ']': 'BracketRight',
+};
+
+/** `Shift+p` becomes `Shift+KeyP`: the key in that place, whatever it writes. */
+const byCode = (key: string): string =>
+  key.replace(/(?<=^|\+)[a-z,.[\]]$/u, (last) => signCodes[last] ?? `Key${last.toUpperCase()}`);
+
+const isOfOtherScript = ({ key }: KeyboardEvent): boolean => /[^\p{ASCII}\p{sc=Latin}]/u.test(key);
+
 function bindingsOf(runs: () => CommandRuns, within: Within) {
   const bindings: Record<string, (event: KeyboardEvent) => void> = {};
   for (const id of commandIds) {
@@ -148,6 +161,12 @@ function bindingsOf(runs: () => CommandRuns, within: Within) {
         runs()[id]?.();
       };
     }
+  }
+  // These come last because the first match wins, and a Latin layout may have its letters elsewhere.
+  for (const [key, run] of Object.entries(bindings)) {
+    bindings[byCode(key)] ??= (event) => {
+      if (isOfOtherScript(event)) run(event);
+    };
   }
   return bindings;
 }
