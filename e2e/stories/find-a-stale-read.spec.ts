@@ -46,7 +46,7 @@ test('among 400 runs, from the start page', async ({ api, page, studio }) => {
   await api.invokeFunction('setPrice', { price: 15 });
   await api.invokeFunction('wake', { id: (await api.key('waiting')).value });
   await api.awaitInvocation(reader);
-  await checkOut(api, 300, 200);
+  await checkOut(api, 700, 200);
   const { startedAt } = (await api.get<{ startedAt: string }>(`/api/v1/invocations/${reader}`))
     .body;
 
@@ -61,7 +61,9 @@ test('among 400 runs, from the start page', async ({ api, page, studio }) => {
     .getByLabel('Time')
     .fill(new Date(startedAt).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' }));
   await page.getByLabel('Input contains').fill('user: 7');
-  await page.getByRole('cell', { name: 'user: 7' }).click();
+  const inputs = page.getByRole('cell', { name: /^user: /u });
+  await expect(inputs).toHaveText(['user: 7, slow: true']);
+  await inputs.click();
   await studio.expectResult({ price: 12 });
   await expectAccessible(page, 'run that was found');
   await page.getByRole('link', { name: 'price', exact: true }).click();

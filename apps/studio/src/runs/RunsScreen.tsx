@@ -1,6 +1,5 @@
 /** Every run that is kept, to be found by anything that is known of it. */
 import type { HistoryStatus } from '@stormglass/core';
-import { listInvocations } from '../api/invocations.ts';
 import { serverPlaces } from '../app/server-places.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { Notice } from '../design/primitives/Notice.tsx';
@@ -12,6 +11,7 @@ import { useSteadyList } from '../page/use-steady-list.ts';
 import { bytesText, countText } from '../run/format-amount.ts';
 import { RunFilters, filterNames } from './RunFilters.tsx';
 import { RunTable } from './RunTable.tsx';
+import { searchRuns } from './search-runs.ts';
 import { timeText } from './time-text.ts';
 import page from '../page/Page.module.css';
 
@@ -35,7 +35,7 @@ export function RunsScreen() {
   const isFiltered = Object.keys(filters).length > 0;
   const { rows, newest, newer, paging } = useSteadyList(
     ['runs', filters],
-    (cursor) => listInvocations({ ...filters, limit: PAGE_LENGTH, cursor }),
+    (cursor) => searchRuns({ ...filters, limit: PAGE_LENGTH, cursor }),
     ({ invocations }) => invocations,
     ({ invocation }) => invocation,
   );

@@ -11,10 +11,14 @@ import { keyAddress } from '../../keys/key-address.ts';
 import { TYPING_PAUSE_MS } from '../../page/FilterField.tsx';
 import { inputFilterOf, inputText, outputText } from '../../runs/run-texts.ts';
 import { listedRunAddress, runsAddress } from '../../runs/runs-address.ts';
+import { searchRuns } from '../../runs/search-runs.ts';
 import { timeText } from '../../runs/time-text.ts';
+import { keepPresenting } from '../keep-presenting.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
 const FOUND_MAX = 5;
+/** More than are shown, since some may only begin with the number that is sought. */
+const SEARCHED_RUNS = 50;
 /** Among how many of the newest runs the end of an id is looked for. */
 const RECENT_RUNS = 200;
 
@@ -24,7 +28,7 @@ const entryTo = (href: string, kind: 'run' | 'key', title: string): PaletteEntry
   id: href,
   kind,
   title,
-  run: () => navigate(href),
+  run: () => keepPresenting(navigate, href),
 });
 
 const runEntry = (run: InvocationStatus) =>
@@ -46,10 +50,11 @@ async function findKeys(contains: string): Promise<Found> {
 }
 
 async function findRuns(filter: 'argument' | 'result', text: string): Promise<Found> {
-  const answer = await listInvocations({ [filter]: text, limit: FOUND_MAX });
+  const answer = await searchRuns({ [filter]: text, limit: SEARCHED_RUNS });
   if (!answer.ok) return [];
-  const found = answer.value.invocations.map(runEntry);
-  if (answer.value.cursor === undefined) return found;
+  const { invocations, cursor } = answer.value;
+  const found = invocations.slice(0, FOUND_MAX).map(runEntry);
+  if (cursor === undefined && invocations.length <= FOUND_MAX) return found;
   return [
     ...found,
     entryTo(
