@@ -26,7 +26,9 @@ test('whatever characters it has', async ({ api, page, studio }) => {
   await save('"small"');
   await expect(now).toContainText('"small"');
 
-  await page.getByRole('link', { name: 'Keys', exact: true }).press('Enter');
+  // K, as a Russian keyboard sends it.
+  await page.locator('body').dispatchEvent('keydown', { key: 'л', code: 'KeyK' });
+  await expect(page.getByLabel('Key contains')).toBeFocused();
   await page.getByLabel('Key contains').fill('% %2f');
   await expect(page.getByRole('table').getByRole('link')).toHaveText([KEY]);
   await studio.find('größe', KEY);

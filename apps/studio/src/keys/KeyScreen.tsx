@@ -1,7 +1,7 @@
 /** The page of one key: its versions over time beside its present. */
 import type { Key, KeyVersion } from '@stormglass/core';
-import { Link } from 'wouter';
-import { navigate, usePathname } from 'wouter/use-browser-location';
+import { Link, useLocation } from 'wouter';
+import { usePathname } from 'wouter/use-browser-location';
 import { findKey, getKeyHistory } from '../api/keys.ts';
 import { POLL_INTERVAL_MS, useAnswer } from '../api/use-answer.ts';
 import { useCommandKeys } from '../app/commands.ts';
@@ -18,7 +18,7 @@ import { runsAddress } from '../runs/runs-address.ts';
 import { KeyActions } from './KeyActions.tsx';
 import { Holders, ValueNow } from './KeyNow.tsx';
 import { VersionCard } from './VersionCard.tsx';
-import { keyOfPath } from './key-address.ts';
+import { SEARCHING, keyOfPath } from './key-address.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
@@ -119,6 +119,7 @@ function KeyPage({ name }: { readonly name: Key }) {
 
 export function KeyScreen() {
   const name = keyOfPath(usePathname());
-  useCommandKeys({ follow: () => navigate('/keys') });
+  const [, navigate] = useLocation();
+  useCommandKeys({ follow: () => navigate('/keys', { state: SEARCHING }) });
   return <KeyPage key={name} name={name} />;
 }

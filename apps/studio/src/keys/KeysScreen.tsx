@@ -14,7 +14,7 @@ import { Page } from '../page/Page.tsx';
 import { useAddressQuery } from '../page/use-address-query.ts';
 import { bytesText, countText } from '../run/format-amount.ts';
 import { WriteKey } from './WriteKey.tsx';
-import { keyAddress } from './key-address.ts';
+import { SEARCHING, keyAddress } from './key-address.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
@@ -28,8 +28,8 @@ function KeyTable({ keys }: Pick<KeyPage, 'keys'>) {
           <tr>
             <th style={{ width: '28%' }}>Key</th>
             <th>Value</th>
-            <th style={{ width: '9%' }}>Kind</th>
-            <th style={{ width: '18%' }}>Version</th>
+            <th style={{ width: 84 }}>Kind</th>
+            <th style={{ width: '22%' }}>Version</th>
             <th style={{ width: '10%' }} data-number>
               Size
             </th>
@@ -75,7 +75,12 @@ export function KeysScreen() {
   return (
     <Page title="Keys" places={serverPlaces('Keys')}>
       <div role="search" aria-label="Keys" className={styles['search']}>
-        <FilterField label="Key contains" value={contains} parse={(text) => ({ contains: text })} />
+        <FilterField
+          label="Key contains"
+          autoFocus={history.state === SEARCHING}
+          value={contains}
+          parse={(text) => ({ contains: text })}
+        />
         <FilterField label="Key begins with" value={prefix} parse={(text) => ({ prefix: text })} />
         <Button variant="primary" data-testid="new-key" onPress={() => setAdding(true)}>
           <Plus size={16} aria-hidden />

@@ -21,6 +21,9 @@ function Writer({ name, entry }: VersionProps) {
   const { invocation, unrecorded, siblings } = entry;
   if (unrecorded === true)
     return siblings === 0 ? 'found absent' : 'first seen; its write is not in the history';
+  // Each value names its own writer below.
+  if (siblings > 1 && entry.values?.every((value) => value.invocation !== undefined) === true)
+    return null;
   const verb = siblings === 0 ? 'deleted' : 'written';
   if (invocation === undefined) return `${verb} over HTTP`;
   return (
@@ -53,7 +56,7 @@ function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
           </figcaption>
           <Preview text={sibling.preview} />
           {sibling.invocation !== undefined && (
-            <p className={page['quiet']}>
+            <p className={styles['caption']}>
               by <MomentLink name={name} moment={{ ...sibling, invocation: sibling.invocation }} />
             </p>
           )}

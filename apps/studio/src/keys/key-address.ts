@@ -4,6 +4,9 @@ import { queryText } from '../api/query.ts';
 
 const PREFIX = '/keys/';
 
+/** The history state with which the list of keys opens ready for typing. */
+export const SEARCHING = 'searching';
+
 /** With `etag` the page opens at that version, with the reads of `run` marked. */
 export const keyAddress = (key: Key, etag?: string, run?: InvocationId): string =>
   `${PREFIX}${encodeURIComponent(key)}${queryText({ version: etag, run })}`;

@@ -9,6 +9,7 @@ export const TYPING_PAUSE_MS = 200;
 interface FilterFieldProps {
   readonly label: string;
   readonly placeholder?: string;
+  readonly autoFocus?: boolean;
   /** What the address says, as text. */
   readonly value: string | undefined;
   /** The fields of the address that a text stands for, or what is wrong with it. */
