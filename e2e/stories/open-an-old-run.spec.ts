@@ -83,6 +83,22 @@ test('after a crash, edits, a rename and a deletion', async ({ api, ownServer, p
   await expectAccessible(page, 'key with siblings');
 });
 
+test('a read leads to its writer across a restart', async ({ api, ownServer, page, studio }) => {
+  test.slow();
+  const writer = await runExample(api, 'timeline');
+  await ownServer.stop();
+  await ownServer.start();
+  await api.putFunction('look', `export default (cloud) => cloud.get('posts:ann')`);
+  await api.putDag('reader', { nodes: [{ id: 'look', function: 'look' }], edges: [] });
+  await studio.openDag(`reader/r/${(await api.invokeDag('reader')).body.invocation}`);
+  await page.getByRole('link', { name: 'Step through this run' }).click();
+  await page.getByRole('button', { name: 'Next read' }).click();
+  await page.getByRole('link', { name: 'Find who wrote it' }).first().click();
+  await page.getByRole('figure').getByRole('link', { name: 'phone in timeline' }).click();
+  await expect(page.getByTestId('step-sentence')).toHaveText('phone writes posts:ann');
+  expect(page.url()).toContain(writer.invocation);
+});
+
 test('editing goes on under one’s own run, and an old run leaves the draft alone', async ({
   api,
   page,

@@ -7,17 +7,24 @@ import { InvocationsPanel } from './InvocationsPanel.tsx';
 import { ResultPanel } from './ResultPanel.tsx';
 import { useRun } from './run-store.ts';
 import { Link } from 'wouter';
-import { runsAddress } from '../runs/runs-address.ts';
+import { listedRunAddress, runsAddress } from '../runs/runs-address.ts';
 import { RunFacts } from './RunFacts.tsx';
 import styles from './RunOverview.module.css';
 
 export function RunOverview({ dag }: { readonly dag: DagName | undefined }) {
-  const isRunShown = useRun((run) => run.invocation !== undefined);
+  const invocation = useRun((run) => run.invocation);
   return (
     <div className={styles['overview']}>
-      {isRunShown && (
+      {invocation !== undefined && (
         <>
-          <h2 className={styles['heading']}>Result</h2>
+          <h2 className={styles['heading']}>
+            Result{' '}
+            {dag !== undefined && (
+              <Link href={listedRunAddress({ dag, invocation }, { t: 0 })}>
+                Step through this run
+              </Link>
+            )}
+          </h2>
           <ResultPanel />
           <RunFacts />
         </>

@@ -1,4 +1,5 @@
 /** Values side by side. What only one of them has stands out. */
+import { Link } from 'wouter';
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
 import { Version } from '../Version.tsx';
 import { linesOf, type ShownValue } from './shown-values.ts';
@@ -13,7 +14,7 @@ export function ValueCards({ values }: { readonly values: readonly ShownValue[] 
       ? [Object.keys(version).length === 0 ? 'none' : 'not recorded']
       : linesOf(preview),
   );
-  return values.map(({ writer, version, write }, at) => {
+  return values.map(({ writer, version, write, historyHref }, at) => {
     const own = lines[at] ?? [];
     return (
       <div key={at} className={styles['value']}>
@@ -35,6 +36,11 @@ export function ValueCards({ values }: { readonly values: readonly ShownValue[] 
           ))}
         </ul>
         {write?.isOwn === false && <WriterLink write={write} />}
+        {historyHref !== undefined && (
+          <Link href={historyHref} className={styles['link'] ?? ''}>
+            Find who wrote it
+          </Link>
+        )}
       </div>
     );
   });

@@ -1,12 +1,15 @@
 /** The value or values of an access, each with its writer. Pure. */
 import { coversVersion, writesBehind } from '@stormglass/core';
 import type { Moment, Timeline, VersionVector } from '@stormglass/core';
+import { keyAddress } from '../../keys/key-address.ts';
 import { namesText } from '../../run/event-sentence.ts';
 import { actorOf } from '../step-sentence.ts';
 
 export interface ShownValue {
   readonly writer: string;
   readonly write?: Moment | undefined;
+  /** Where the trace lacks the write, as after a restart: the key's page, which goes further back. */
+  readonly historyHref?: string | undefined;
   readonly version: VersionVector;
   readonly preview: string | undefined;
 }
@@ -33,12 +36,17 @@ export function shownValuesOf(timeline: Timeline, access: Moment): readonly Show
     'values' in record
       ? record.values?.toSorted((a, b) => a.writer.localeCompare(b.writer))
       : undefined;
-  return (siblings ?? [{ version, preview: previewOf(access) }]).map((value) => {
+  return (siblings ?? [{ version, preview: previewOf(access) }]).map((value, at) => {
     const own = writes.filter(
       (write) => siblings === undefined || coversVersion(value.version, write.version ?? {}),
     );
-    const writer = namesText([...new Set(own.map(writerOf))]) || 'an earlier write';
-    return { writer, write: own[0], version: value.version, preview: value.preview };
+    const unknown = siblings === undefined ? 'an earlier write' : `writer ${at + 1}`;
+    const writer = namesText([...new Set(own.map(writerOf))]) || unknown;
+    const historyHref =
+      own.length === 0 && record.kind === 'cache.read'
+        ? keyAddress(record.key, record.etag)
+        : undefined;
+    return { writer, write: own[0], historyHref, version: value.version, preview: value.preview };
   });
 }
 
