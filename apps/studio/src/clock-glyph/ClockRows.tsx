@@ -1,6 +1,6 @@
 /** Versions above each other, a column for each writer. The count that decides is boxed. */
 import { joinVersions, type VersionVector } from '@stormglass/core';
-import { clockEntriesOf, shortCountText, shortHybridTimeText } from './clock-entries.ts';
+import { clockEntriesOf, shortCountText, wallTimeText } from './clock-entries.ts';
 import styles from './ClockRows.module.css';
 
 const COLUMNS_MAX = 4;
@@ -38,7 +38,7 @@ export function ClockRows({ rows, note }: ClockRowsProps) {
                 const count = version[writer] ?? 0;
                 return (
                   <td key={writer} data-most={count === most}>
-                    {isLww && count > 0 ? shortHybridTimeText(count) : shortCountText(count)}
+                    {isLww && count > 0 ? wallTimeText(count) : shortCountText(count)}
                   </td>
                 );
               })}

@@ -37,12 +37,14 @@ export function hybridTimeText(timestamp: number): string {
   return logical === 0 ? clock : `${clock}+${logical}`;
 }
 
+/** `10:41:58.744`, without the logical part. */
+export const wallTimeText = (timestamp: number): string => hybridTimeText(timestamp).slice(0, 12);
+
 /**
  * The same without the hour and the logical part, for narrow places whose owner shows the rest on
  * hover.
  */
-export const shortHybridTimeText = (timestamp: number): string =>
-  hybridTimeText(timestamp).slice(3, 12);
+export const shortHybridTimeText = (timestamp: number): string => wallTimeText(timestamp).slice(3);
 
 /** A recorded sentence names versions as `{lww:7354125807329219,w1.2:6}`; says the time instead of the number. */
 export const sentenceWithTimes = (sentence: string): string =>
@@ -216,7 +218,7 @@ export function shortVersionText(version: VersionVector): string {
   const entries = clockEntriesOf(version);
   const counted = entries.filter(({ isLww }) => !isLww);
   if (counted.length === 0)
-    return entries[0] === undefined ? 'absent' : shortHybridTimeText(entries[0].count);
+    return entries[0] === undefined ? 'absent' : wallTimeText(entries[0].count);
   const shown = tellingEntries(counted, counted.some(({ label }) => label.includes('.')) ? 1 : 2);
   const rest = counted.length > shown.length ? ` +${counted.length - shown.length}` : '';
   return shown.map(({ label, count }) => `${label}·${shortCountText(count)}`).join(' ') + rest;

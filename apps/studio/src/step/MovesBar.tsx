@@ -18,6 +18,7 @@ import { Button } from 'react-aria-components';
 import { commands, offeredCommands, type CommandId } from '../app/commands.ts';
 import { IconButton } from '../design/primitives/Button.tsx';
 import { Shortcut } from '../design/primitives/Shortcut.tsx';
+import { Tooltip } from '../design/primitives/Tooltip.tsx';
 import { Mark } from '../run/marks/Mark.tsx';
 import { jumpKinds, type Landmarks } from './moves.ts';
 import { Picker } from './Picker.tsx';
@@ -47,17 +48,18 @@ const jumpMarks = {
 
 const Jumps = memo(({ landmarks }: { readonly landmarks: Landmarks }) =>
   jumpKinds.map((kind) => (
-    <Button
-      key={kind}
-      className={styles['jump'] ?? ''}
-      aria-label={`Next ${kind} ${commands[`next-${kind}`].keys[0].toUpperCase()}`}
-      isDisabled={landmarks[kind].length === 0}
-      {...pressing(`next-${kind}`)}
-    >
-      {jumpMarks[kind]}
-      <span className={styles['word']}>{kind}</span>{' '}
-      <Shortcut keys={commands[`next-${kind}`].keys[0]} />
-    </Button>
+    <Tooltip key={kind} text={commands[`next-${kind}`].title}>
+      <Button
+        className={styles['jump'] ?? ''}
+        aria-label={`Next ${kind} ${commands[`next-${kind}`].keys[0].toUpperCase()}`}
+        isDisabled={landmarks[kind].length === 0}
+        {...pressing(`next-${kind}`)}
+      >
+        {jumpMarks[kind]}
+        <span className={styles['word']}>{kind}</span>{' '}
+        <Shortcut keys={commands[`next-${kind}`].keys[0]} />
+      </Button>
+    </Tooltip>
   )),
 );
 

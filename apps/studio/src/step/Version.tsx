@@ -4,9 +4,19 @@ import { clockWords, shortVersionText } from '../clock-glyph/clock-entries.ts';
 import styles from './Step.module.css';
 
 export function Version({ version }: { readonly version: VersionVector }) {
+  const text = shortVersionText(version);
+  const [, time, fraction] = /^([\d:]+)(\.\d+)$/u.exec(text) ?? [];
+  if (time !== undefined) {
+    return (
+      <time className={styles['version']} title={clockWords(version)}>
+        {time}
+        <span>{fraction}</span>
+      </time>
+    );
+  }
   return (
     <span className={styles['version']} title={clockWords(version)}>
-      {shortVersionText(version)
+      {text
         .split(/(?<=·)([\d.]+)/u)
         .map((part, at) => (at % 2 === 0 ? part : <b key={at}>{part}</b>))}
     </span>

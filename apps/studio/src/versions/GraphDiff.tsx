@@ -9,7 +9,7 @@ import styles from './Diff.module.css';
 const NODE_HEIGHT = 56;
 const MARGIN = 20;
 /** Smaller print cannot be read: a larger graph scrolls. */
-const SCALE_MIN = 0.6;
+const SCALE_MIN = 0.5;
 
 const changeWords: Readonly<Record<Change, string>> = {
   same: '',

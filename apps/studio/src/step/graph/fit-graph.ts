@@ -9,6 +9,8 @@ import type { Box } from '../use-box.ts';
 export const FULL_NODE: Box = { width: NODE_WIDTH, height: 93 };
 const NARROW_NODE: Box = { ...FULL_NODE, width: 180 };
 const COMPACT_NODE: Box = { width: 142, height: 60 };
+/** Five of these fit beside the panel of a window 1,024 px wide. */
+const TINY_NODE: Box = { ...COMPACT_NODE, width: 110 };
 const MARGIN = 16;
 const GAP_MIN: Box = { width: 28, height: 8 };
 const PORT_DISTANCE = 22;
@@ -60,11 +62,11 @@ export function fitGraph(given: readonly PlacedNode[], edges: readonly DagEdge[]
     ),
   });
   const { size, across, down } =
-    [FULL_NODE, NARROW_NODE]
+    [FULL_NODE, NARROW_NODE, COMPACT_NODE, TINY_NODE]
       .map(fit)
       .find((one) => one.across.length <= room.width && one.down.length <= room.height) ??
     fit(COMPACT_NODE);
-  const isCompact = size === COMPACT_NODE;
+  const isCompact = size.height === COMPACT_NODE.height;
   const nodes = new Map(
     given.map((node) => [node.id, { ...node, x: across.place(node.x), y: down.place(node.y) }]),
   );

@@ -156,7 +156,7 @@ function Labels({ scene: { timeline, followed = '', head }, layout }: Drawing) {
           x={GUTTER - 4}
           y={y + 4}
           className={styles['held']}
-          textLength={text.length > 12 ? 80 : undefined}
+          textLength={text.length > 11 ? 78 : undefined}
           lengthAdjust="spacingAndGlyphs"
         >
           {text}

@@ -32,7 +32,7 @@ export function MarkAt({ kind, x, y, size }: MarkAtProps) {
   );
 }
 
-const LABEL_WIDTH = 70;
+const LABEL_WIDTH = 84;
 
 export function Marks({ scene: { timeline, followed, head }, layout, view }: Drawing) {
   const settled =

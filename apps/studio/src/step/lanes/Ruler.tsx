@@ -135,7 +135,10 @@ export function Ruler({
           style={{ translate: `${x}px` }}
         >
           <path d={`M0 ${Y}V${HEIGHT}`} className={styles['line']} />
-          <g className={styles['handle']}>
+          <g
+            className={styles['handle']}
+            transform={`translate(${Math.min(0, view.width - x - radius)})`}
+          >
             <rect x={-radius} y={Y - 11} width={2 * radius} height={22} rx={11} />
             <text y={Y + 4}>{number}</text>
           </g>

@@ -22,7 +22,16 @@ interface TextsProps {
   readonly texts: readonly (readonly [name: string, text: string | undefined])[];
 }
 
-/** Values and messages as they are. Nothing where there are none. */
+/** Messages, and values that were cut, are no JSON and stay as they are. */
+function indented(text = ''): string {
+  try {
+    return JSON.stringify(JSON.parse(text), undefined, 2);
+  } catch {
+    return text;
+  }
+}
+
+/** Values and messages. Nothing where there are none. */
 export function Texts({ title, texts }: TextsProps) {
   const shown = texts.filter(([, text]) => text !== undefined);
   if (shown.length === 0) return null;
@@ -31,7 +40,7 @@ export function Texts({ title, texts }: TextsProps) {
       {shown.map(([name, text]) => (
         <figure key={name} className={styles['text']}>
           {name !== '' && <figcaption>{name}</figcaption>}
-          <pre tabIndex={0}>{text}</pre>
+          <pre tabIndex={0}>{indented(text)}</pre>
         </figure>
       ))}
     </Section>
