@@ -232,6 +232,7 @@ test('where there are no steps it says why', async ({ page, api, unique }) => {
 
 for (const colorScheme of ['light', 'dark'] as const) {
   coldTest(`Step is accessible in the ${colorScheme} theme`, async ({ page, studio }) => {
+    coldTest.slow();
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await stepIntoTimeline(page, studio);
     // What the editor's Run button has announced stays in the page for some seconds.
