@@ -17,7 +17,7 @@ test('only this user can enter, and paths stay within what a socket address hold
   expect(Buffer.byteLength(directory.socketPath('w123456.1234567890'))).toBeLessThanOrEqual(103);
 });
 
-test('the directory of a killed server is removed, that of a living one is not', async () => {
+test('the directory of a killed server is removed, not that of a living one or one with data', async () => {
   const [killed, alive, fresh] = [
     await makeDirectory(),
     await makeDirectory(),
@@ -29,9 +29,15 @@ test('the directory of a killed server is removed, that of a living one is not',
   const ended = await listenAt(killed.socketPath('other'), (socket) => socket.destroy());
   await rename(killed.socketPath('other'), killed.socketPath(SERVER_SOCKET));
   ended.close();
-  await mkdir(join(killed.path, 'folder'));
+  const data = await makeDirectory();
+  await mkdir(join(data.path, 'storage'));
   const longAgo = new Date(Date.now() - 3_600_000);
-  for (const { path } of [killed, alive]) await utimes(path, longAgo, longAgo);
+  for (const { path } of [killed, alive, data]) await utimes(path, longAgo, longAgo);
   await makeDirectory();
-  expect([killed, alive, fresh].map(({ path }) => existsSync(path))).toEqual([false, true, true]);
+  expect([killed, alive, fresh, data].map(({ path }) => existsSync(path))).toEqual([
+    false,
+    true,
+    true,
+    true,
+  ]);
 });

@@ -41,10 +41,13 @@ function isDead(path: string): Promise<boolean> {
 /** A server that was killed could not remove its directory. */
 async function removeDead(parent: string, nowMs: number): Promise<void> {
   for (const name of await readdir(parent)) {
-    if (!name.startsWith(PREFIX)) continue;
+    if (!name.startsWith(PREFIX) || name.length !== `${PREFIX}XXXXXX`.length) continue;
     const path = join(parent, name);
     const { uid, mtimeMs } = await stat(path);
     if (uid !== process.getuid?.() || nowMs - mtimeMs < START_MS_MAX) continue;
+    // People call their own folders so too.
+    const entries = await readdir(path, { withFileTypes: true }).catch(() => []);
+    if (entries.length === 0 || !entries.every((entry) => entry.isSocket())) continue;
     if (await isDead(join(path, SERVER_SOCKET))) await rm(path, { recursive: true, force: true });
   }
 }
