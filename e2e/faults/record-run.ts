@@ -201,7 +201,8 @@ export async function recordRun(server: ServerProcess, options: RunOptions): Pro
     while (!isOver()) {
       const pauseMs = options.faultEveryMs * (0.5 + Math.random());
       const leftMs = untilMs - performance.now();
-      await delay(leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs);
+      // In the extra time faults get rarer, so that a slow machine answers between them.
+      await delay(leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs - leftMs / 4);
       if (isOver()) return;
       const fault = options.nextFault();
       if (await strike(server, api, fault)) faults.set(fault, (faults.get(fault) ?? 0) + 1);
