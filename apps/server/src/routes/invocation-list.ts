@@ -15,7 +15,7 @@ import type { TargetFilter } from '../history/run-filter.ts';
 import { LISTED_LENGTH_MAX } from '../history/run-record.ts';
 import { jsonText } from '../http/answer.ts';
 import { queryEndpoint, type Endpoint } from '../http/endpoint.ts';
-import { pageQuery } from '../http/page-query.ts';
+import { cursorText, pageQuery } from '../http/page-query.ts';
 import { statusText } from '../invocations/run-text.ts';
 import type { ServerContext } from '../server-context.ts';
 
@@ -56,6 +56,7 @@ const keyWithEtag = z
   .describe('A key, or `key@etag` for one version of it.');
 
 const listQuery = pageQuery.extend({
+  cursor: cursorText(/^\d{1,15}$/u),
   dag: z.string().optional(),
   function: z.string().optional(),
   status: oneOf(invocationStatus.shape.status.options),
