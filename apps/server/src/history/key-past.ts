@@ -2,6 +2,7 @@
  * The versions of a key over time, each with its writer and its reads.
  */
 import {
+  coversVersion,
   LWW_WRITER,
   type InvocationId,
   type Key,
@@ -15,7 +16,6 @@ import type { BlockStore } from './block-store.ts';
 import {
   eventsOfKey,
   searchDeadline,
-  vectorCovers,
   writesBehind,
   type RecordOf,
   type StoredEvent,
@@ -197,7 +197,7 @@ class KeyScan {
     const older = this.#merges[this.#query.limit];
     if (
       older?.event.epochMs === event.epochMs &&
-      vectorCovers(older.version.version, record.version)
+      coversVersion(older.version.version, record.version)
     )
       return undefined;
     const entry = entryOf(event, record);
@@ -231,7 +231,7 @@ class KeyScan {
     for (const { event, version } of this.#stored) {
       if (event.timeUs > read.timeUs) continue;
       if (event.epochMs !== read.epochMs) return false;
-      if (!vectorCovers(served, version)) return true;
+      if (!coversVersion(served, version)) return true;
       if (event.kind === 'storage.merged' || read.timeUs - event.timeUs > STALE_MS_MAX * 1_000)
         return false;
     }

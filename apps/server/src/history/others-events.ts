@@ -2,15 +2,15 @@
  * What other runs did to a run's keys: from the write of each version that it read until its end, with the
  * pushes of all that. And what each place held when it began.
  */
-import type { HeldBefore, Key, VersionVector, WorkerId } from '@stormglass/core';
-import type { BlockStore } from './block-store.ts';
 import {
-  eventsOfKey,
-  searchDeadline,
-  vectorCovers,
-  writesBehind,
-  type StoredEvent,
-} from './stored-events.ts';
+  coversVersion,
+  type HeldBefore,
+  type Key,
+  type VersionVector,
+  type WorkerId,
+} from '@stormglass/core';
+import type { BlockStore } from './block-store.ts';
+import { eventsOfKey, searchDeadline, writesBehind, type StoredEvent } from './stored-events.ts';
 
 const EVENTS_MAX = 5_000;
 const EVENTS_PER_KEY_MAX = 500;
@@ -68,7 +68,7 @@ function changesOf(
     if (changes.length >= EVENTS_PER_KEY_MAX) break;
     const record = event.record();
     if (record.kind !== 'storage.merged' || event.timeUs >= first.timeUs) continue;
-    if (!isOfThisStart || !read.some((version) => vectorCovers(record.before ?? {}, version)))
+    if (!isOfThisStart || !read.some((version) => coversVersion(record.before ?? {}, version)))
       break;
   }
   return [...pushesOf(changes, late.slice(-EVENTS_PER_KEY_MAX)), ...changes];
@@ -83,7 +83,7 @@ function pushesOf(
   if (stored?.kind !== 'storage.merged') return [];
   return late.filter((event) => {
     const record = event.record();
-    return record.kind === 'cache.update' && vectorCovers(stored.after, record.version);
+    return record.kind === 'cache.update' && coversVersion(stored.after, record.version);
   });
 }
 

@@ -2,15 +2,12 @@
  * Finds events in blocks. Lines are picked by their text, and parsed only when somebody asks.
  */
 import {
-  clockOf,
-  covers,
   eventKinds,
   heardEvent,
   type EventKind,
   type EventRecord,
   type InvocationId,
   type Key,
-  type VersionVector,
 } from '@stormglass/core';
 import { recordOf } from '../live/event-log.ts';
 import type { BlockStore } from './block-store.ts';
@@ -145,9 +142,6 @@ export function writesBehind(
         event.kind === 'cache.write' && event.invocation === invocation && event.seq < merged.seq,
     );
 }
-
-export const vectorCovers = (version: VersionVector, required: VersionVector): boolean =>
-  covers(clockOf(Object.entries(version)), clockOf(Object.entries(required)));
 
 /** How long a search keeps the thread, which also writes; then it answers with what it has, and says so. */
 const SEARCH_MS_MAX = 1_000;
