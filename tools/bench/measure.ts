@@ -46,10 +46,12 @@ export const measure = async (
   },
 ): Promise<readonly Figures[]> => {
   const durations = new Map(contestants.map(({ name }) => [name, [] as number[]]));
-  for (let done = 0; done < calls; done += turn) {
+  // The first round does not count: whoever comes first on a server would pay for all that V8 compiles.
+  for (let done = -turn; done < calls; done += turn) {
     for (const { name, call } of contestants) {
       const settled = performance.now() + SETTLE_MS_MAX;
       for (let n = 0; n < settle && performance.now() < settled; n += 1) await call();
+      if (done < 0) continue;
       for (let n = 0; n < turn; n += 1) durations.get(name)?.push(await timeUs(call));
     }
   }
