@@ -7,7 +7,6 @@ import {
   type Capsule,
   type ClusterStatus,
   type Dag,
-  type EncodedValue,
   type Failure,
   type FunctionDefinition,
   type InvocationAnswer,
@@ -16,17 +15,9 @@ import {
   type RequestIdentity,
   type Result,
   type ToldEvent,
-  type VectorClock,
   type WorkerId,
 } from '@stormglass/core';
-import type {
-  Claim,
-  KeyWrite,
-  NamedWrite,
-  RegistryChange,
-  ServerRoles,
-  Store,
-} from '@stormglass/runtime';
+import type { Claim, RegistryChange, ServerRoles, Store } from '@stormglass/runtime';
 import type { Supervisor } from '@stormglass/runtime/node';
 import type {
   Cluster,
@@ -142,15 +133,8 @@ export class ClusterOverRoles implements Cluster {
     };
   };
 
-  readonly putKey = (key: Key, value: EncodedValue): Promise<Result<VectorClock>> =>
-    this.#roles.client.put(key, value);
-
-  readonly deleteKey = (key: Key): Promise<Result<VectorClock>> => this.#roles.client.delete(key);
-
-  readonly writeKeyOnce = (
-    identity: RequestIdentity,
-    write: KeyWrite,
-  ): Promise<Result<NamedWrite>> => this.#roles.client.writeOnce(identity, write);
+  readonly writeKey: Cluster['writeKey'] = (write, identity) =>
+    this.#roles.client.write(write, identity);
 
   readonly scanKeys = async (range: {
     readonly prefix: string;

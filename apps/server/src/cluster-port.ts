@@ -21,11 +21,10 @@ import type {
   Result,
   StorageId,
   ToldEvent,
-  VectorClock,
   VersionVector,
   WorkerId,
 } from '@stormglass/core';
-import type { Claim, KeyWrite, NamedWrite, Store } from '@stormglass/runtime';
+import type { Claim, KeyWrite, WrittenKey, Store } from '@stormglass/runtime';
 
 /** A function as its author gives it; the cluster counts the versions. */
 export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
@@ -137,17 +136,11 @@ export interface Cluster {
   readonly getKey: (key: Key) => Promise<Result<Capsule | undefined>>;
   /** Which storage node owns the key, and what each cache holds of it now. */
   readonly locateKey: (key: Key) => Promise<KeyPlaces>;
-  /** Answers with the version after the write. */
-  readonly putKey: (key: Key, value: EncodedValue) => Promise<Result<VectorClock>>;
-  readonly deleteKey: (key: Key) => Promise<Result<VectorClock>>;
   /**
-   * A write that its client has named: made once, and answered the same whenever it comes again, for
-   * a day, also when every process dies.
+   * With an identity it is made once, and answered the same whenever it comes again, for a day, also when
+   * every process dies.
    */
-  readonly writeKeyOnce: (
-    identity: RequestIdentity,
-    write: KeyWrite,
-  ) => Promise<Result<NamedWrite>>;
+  readonly writeKey: (write: KeyWrite, identity?: RequestIdentity) => Promise<Result<WrittenKey>>;
   readonly scanKeys: (range: {
     readonly prefix: string;
     /** Exclusive. */

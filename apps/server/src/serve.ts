@@ -61,7 +61,11 @@ function listenFailure(error: NodeJS.ErrnoException, { host, port }: Config): Ca
 }
 
 function listen(config: Config): Promise<Server> {
-  const server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS });
+  const server = createServer({
+    keepAliveTimeout: KEEP_ALIVE_MS,
+    // Many clients offer HTTP/2 or TLS in this way, and expect an ordinary answer from who has neither.
+    shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
+  });
   return new Promise((resolve, reject) => {
     server.once('error', (error) => {
       reject(listenFailure(error, config));

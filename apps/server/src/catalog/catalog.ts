@@ -9,6 +9,8 @@ import {
   functionDefinition,
   NAME_PATTERN,
   succeed,
+  versionConflict,
+  type Precondition,
   type Dag,
   type Failure,
   type FunctionDefinition,
@@ -20,6 +22,7 @@ import type { Cluster, DagDraft, FunctionDraft, Registration } from '../cluster-
 import type { InvocationTarget } from '../invocations/invocation-record.ts';
 import {
   Definitions,
+  etagOfDefinition,
   idOf,
   mustSucceed,
   newId,
@@ -51,6 +54,10 @@ export const invalidName = (name: string): Failure => ({
     'A name starts with a letter or _ and has at most 64 letters, digits, _ and -; ' +
     `this one is ${JSON.stringify(name.slice(0, 200))}.`,
 });
+
+export interface Saved<T> extends Registration {
+  readonly definition: T;
+}
 
 export class Catalog {
   readonly dags: Definitions<Dag>;
@@ -97,31 +104,62 @@ export class Catalog {
     return kind === 'dag' ? this.dags : this.functions;
   }
 
-  readonly putDag = (draft: DagDraft): Promise<Result<Registration>> =>
-    this.#change(() =>
-      this.dags.put({
-        ...draft,
-        functionIds: draft.nodes.map(
-          (node) => this.functions.named(node.function)?.id ?? node.function,
-        ),
-        ...this.#stampAfter(this.dags.named(draft.name)),
-      }),
-    );
+  readonly putDag = (draft: DagDraft, precondition?: Precondition): Promise<Result<Saved<Dag>>> =>
+    this.#change(() => {
+      const functionIds = draft.nodes.map(
+        (node) => this.functions.named(node.function)?.id ?? node.function,
+      );
+      const stamp = this.#stampAfter(this.dags.named(draft.name));
+      return this.#put(this.dags, { ...draft, functionIds, ...stamp }, precondition);
+    });
 
-  readonly putFunction = (draft: FunctionDraft): Promise<Result<Registration>> =>
-    this.#change(() =>
-      this.functions.put({ ...draft, ...this.#stampAfter(this.functions.named(draft.name)) }),
-    );
+  readonly putFunction = (
+    draft: FunctionDraft,
+    precondition?: Precondition,
+  ): Promise<Result<Saved<FunctionDefinition>>> =>
+    this.#change(() => {
+      const stamp = this.#stampAfter(this.functions.named(draft.name));
+      return this.#put(this.functions, { ...draft, ...stamp }, precondition);
+    });
 
-  /** Not by a former name: whoever tidies up after a rename means to keep it. */
-  remove(kind: DefinitionKind, name: string): Promise<Result<undefined>> {
-    return this.#change(() => this.of(kind).remove(name));
+  /** Why a write to what has this name now must not be made. */
+  conflictOf(
+    kind: DefinitionKind,
+    name: string,
+    precondition: Precondition = {},
+  ): Failure | undefined {
+    const current = this.of(kind).named(name);
+    const conflict = versionConflict(
+      precondition,
+      current && etagOfDefinition(current),
+      `The ${NOUNS[kind]} ${name}`,
+    );
+    return conflict && { ...conflict, [kind]: name };
   }
 
-  rename(kind: DefinitionKind, name: string, to: string): Promise<Result<undefined>> {
+  /** Not by a former name: whoever tidies up after a rename means to keep it. */
+  remove(
+    kind: DefinitionKind,
+    name: string,
+    precondition?: Precondition,
+  ): Promise<Result<undefined>> {
+    return this.#change(async () => {
+      const conflict = this.of(kind).named(name) && this.conflictOf(kind, name, precondition);
+      return conflict === undefined ? this.of(kind).remove(name) : fail(conflict);
+    });
+  }
+
+  rename(
+    kind: DefinitionKind,
+    name: string,
+    to: string,
+    precondition?: Precondition,
+  ): Promise<Result<undefined>> {
     return this.#change(async () => {
       const from = this.of(kind).find(name)?.name;
       if (from === undefined) return fail(notFound(kind, name));
+      const conflict = this.conflictOf(kind, from, precondition);
+      if (conflict !== undefined) return fail(conflict);
       if (from === to) return succeed(undefined);
       if (!NAME_PATTERN.test(to)) return fail(invalidName(to));
       if (this.of(kind).named(to) !== undefined) {
@@ -180,6 +218,18 @@ export class Catalog {
     const program = makeProgram(kind, referenceTo(definition), functions.map(referenceTo));
     this.#programs.set(definition, program);
     return program;
+  }
+
+  async #put<T extends Definition>(
+    definitions: Definitions<T>,
+    definition: T,
+    precondition: Precondition | undefined,
+  ): Promise<Result<Saved<T>>> {
+    const conflict = this.conflictOf(definitions.kind, definition.name, precondition);
+    const registered = conflict === undefined ? await definitions.put(definition) : fail(conflict);
+    if (!registered.ok) return registered;
+    const { version, created } = registered.value;
+    return succeed({ version, created, definition: { ...definition, version } });
   }
 
   #stampAfter(before: Definition | undefined): Pick<Definition, 'id' | 'version' | 'savedAtMs'> {

@@ -17,6 +17,10 @@ export const idOf = ({ id, name }: Definition): string => id ?? name;
 /** No name has a dot. */
 export const newId = (): string => `.${randomBytes(8).toString('base64url')}`;
 
+/** With the id, as another one of the same name may count its versions anew. A rename keeps it. */
+export const etagOfDefinition = (definition: Definition): string =>
+  `${definition.version}-${idOf(definition)}`;
+
 export const referenceTo = (definition: Definition): VersionReference => ({
   id: idOf(definition),
   name: definition.name,

@@ -28,7 +28,7 @@ export interface ExampleCatalog {
   readonly install: (id: string) => Promise<Result<{ readonly dag: string }> | undefined>;
 }
 
-type Destination = Pick<Cluster, 'findDag' | 'findFunction' | 'getKey' | 'putKey'> &
+type Destination = Pick<Cluster, 'findDag' | 'findFunction' | 'getKey' | 'writeKey'> &
   Pick<Catalog, 'putDag' | 'putFunction'>;
 
 const definitions: readonly ExampleDefinition[] = [composition, weather, timeline];
@@ -78,7 +78,7 @@ async function installEntries(
     const held = await cluster.getKey(key);
     if (!held.ok) return held;
     if (held.value !== undefined) continue;
-    const written = await cluster.putKey(key, JSON.stringify(value));
+    const written = await cluster.writeKey({ key, value: JSON.stringify(value) });
     if (!written.ok) return written;
   }
   return succeed(undefined);

@@ -7,6 +7,7 @@ import { Readable } from 'node:stream';
 import { setTimeout as laterTurn } from 'node:timers/promises';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { BodyCodec } from './body-codec.ts';
+import { prefersMsgpack } from './header-list.ts';
 import { mapInSlices } from './map-in-slices.ts';
 import { problemOf } from './problem-document.ts';
 
@@ -17,6 +18,8 @@ export type Answer =
       /** JSON text: values of users are spliced in as they are, never parsed on the way. */
       readonly text: string;
       readonly headers?: Readonly<Record<string, string>> | undefined;
+      /** The text is a problem document, which is JSON whatever the client accepts. */
+      readonly isProblem?: boolean;
     }
   | { readonly kind: 'text'; readonly status: number; readonly text: string; readonly type: string }
   | { readonly kind: 'problem'; readonly problem: Problem }
@@ -41,12 +44,13 @@ export const answerResult = <T>(result: Result<T>, then: (value: T) => Answer): 
   result.ok ? then(result.value) : refuseFailure(result.failure);
 
 const RETRY_AFTER_SECONDS = '1';
+const PROBLEM_TYPE = 'application/problem+json; charset=utf-8';
 
 export function sendProblem(reply: FastifyReply, problem: Problem): void {
   if (problem.status === 503) reply.header('retry-after', RETRY_AFTER_SECONDS);
   reply
     .code(problem.status)
-    .header('content-type', 'application/problem+json; charset=utf-8')
+    .header('content-type', PROBLEM_TYPE)
     .header('x-content-type-options', 'nosniff')
     .send(JSON.stringify(problem));
 }
@@ -69,8 +73,12 @@ async function encodeInSlices(text: string): Promise<readonly Buffer[]> {
   return mapInSlices(starts, (start, index) => Buffer.from(text.slice(start, starts[index + 1])));
 }
 
-const wantsMsgpack = ({ headers }: FastifyRequest): boolean =>
-  headers.accept?.includes('msgpack') === true;
+/** Whether a call is answered with 200 or 202 depends on `Prefer`. */
+function addVary({ method }: FastifyRequest, reply: FastifyReply): void {
+  const names = method === 'POST' ? 'Accept, Prefer' : 'Accept';
+  const before = reply.getHeader('vary');
+  reply.header('vary', before === undefined ? names : `${String(before)}, ${names}`);
+}
 
 /** Throws, or rejects, when the answer cannot be written; nothing of it has been sent then. */
 export function sendAnswer(
@@ -96,8 +104,9 @@ export function sendAnswer(
           .headers({ 'x-content-type-options': 'nosniff', ...answer.headers });
         reply.header('content-type', type).send(body);
       };
-      if (!wantsMsgpack(request)) {
-        const type = 'application/json; charset=utf-8';
+      addVary(request, reply);
+      if (answer.isProblem === true || !prefersMsgpack(request.headers.accept)) {
+        const type = answer.isProblem === true ? PROBLEM_TYPE : 'application/json; charset=utf-8';
         if (answer.text.length > AT_ONCE_LENGTH_MAX) {
           return encodeInSlices(answer.text).then((slices) => {
             reply.header(

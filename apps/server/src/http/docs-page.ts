@@ -1,5 +1,5 @@
 /**
- * The readable form of the OpenAPI document: one static page, no script, nothing from elsewhere.
+ * The OpenAPI document and the problem types as static pages: no script, nothing from elsewhere.
  */
 import type { OpenApiDocument } from './openapi-document.ts';
 
@@ -74,12 +74,16 @@ const bodyOf = (content: unknown): string => {
 
 function parametersHtml(operation: unknown): string {
   const rows = list(member(operation, 'parameters')).filter(
-    (parameter) => member(parameter, 'in') === 'query',
+    (parameter) => member(parameter, 'in') !== 'path',
   );
   if (rows.length === 0) return '';
   const items = rows.map((parameter) => {
+    const name = prose(member(parameter, 'name'));
+    if (member(parameter, 'in') === 'header') {
+      return `<li><code>${name}:</code> ${prose(member(parameter, 'description'))}</li>`;
+    }
     const type = escapeHtml(typeText(member(parameter, 'schema')));
-    return `<li><code>?${prose(member(parameter, 'name'))}</code> ${type}</li>`;
+    return `<li><code>?${name}</code> ${type}</li>`;
   });
   return `<ul>${items.join('')}</ul>`;
 }
@@ -110,6 +114,11 @@ dt{font-weight:600;float:left;clear:left;width:4.5rem}dd{margin:0 0 .5rem 4.5rem
 b{display:inline-block;min-width:4.5rem;font-size:.85em}
 `;
 
+const page = (title: string, html: string): string =>
+  `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>${escapeHtml(title)}</title>` +
+  `<meta name="viewport" content="width=device-width"><style>${STYLE}</style></head><body>` +
+  `<main><h1>${escapeHtml(title)}</h1>${html}</main></body></html>`;
+
 export function docsPage(document: OpenApiDocument): string {
   const operations = Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ path, method, operation })),
@@ -120,10 +129,29 @@ export function docsPage(document: OpenApiDocument): string {
       `<h2>${prose(tag)}</h2>` +
       members.map(({ path, method, operation }) => operationHtml(path, method, operation)).join(''),
   );
-  return (
-    '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Stormglass API</title>' +
-    `<meta name="viewport" content="width=device-width"><style>${STYLE}</style></head><body>` +
-    `<h1>Stormglass API</h1><p>${prose(document.info['description'])}</p>` +
-    `<p>Machine-readable: <a href="/openapi.json">/openapi.json</a>.</p>${html.join('')}</body></html>`
+  return page(
+    'Stormglass API',
+    `<p>${prose(document.info['description'])}</p>` +
+      `<p>Machine-readable: <a href="/openapi.json">/openapi.json</a>.</p>${html.join('')}`,
   );
+}
+
+/** @param manual docs/errors.md; `undefined` where that has no such type */
+export function helpPage(manual: string, type: string): string | undefined {
+  const sections = manual.split(/^## /mu).map((section) => section.trim().split(/(?:\r?\n){2}/u));
+  const paragraphs = sections
+    .slice(1)
+    .find(([heading]) => heading === type)
+    ?.slice(1);
+  if (paragraphs === undefined) return undefined;
+  const html = paragraphs.map((paragraph) => {
+    const { label, text = paragraph } =
+      /^\*\*(?<label>[^*]+)\*\*(?<text>.*)/su.exec(paragraph)?.groups ?? {};
+    const plain = text.replaceAll(
+      /\[(?<words>[^\]]+)\]\((?<file>[^)#]*)[^)]*\)/gu,
+      '$<words> in docs/$<file>',
+    );
+    return `${label === undefined ? '' : `<h2>${prose(label)}</h2>`}<p>${prose(plain)}</p>`;
+  });
+  return page(type, `${html.join('')}<p><a href="/docs">All operations of the API</a></p>`);
 }

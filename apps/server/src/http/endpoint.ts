@@ -20,6 +20,7 @@ export interface EndpointInput {
   readonly param: (name: string) => string;
   /** The body before it went through a schema, own properties called `__proto__` included. */
   readonly rawBody: unknown;
+  readonly rawQuery: unknown;
   /** Of each field of the body, when the client has named its request. */
   readonly bodyDigests: ReadonlyMap<string, string>;
   readonly header: (name: string) => string | undefined;
@@ -41,6 +42,8 @@ export interface EndpointDescription {
   readonly body?: z.ZodType | undefined;
   /** Where the body has values of users; they arrive as JSON text. */
   readonly valuePath?: ValuePath | undefined;
+  /** A source file may stand for the body `{"source", "language"}`. */
+  readonly takesSource?: boolean | undefined;
   /** For a WebSocket: what goes up and what comes down. */
   readonly frames?: { readonly up: z.ZodType; readonly down: z.ZodType } | undefined;
   /** Status → what it means and its body. */
@@ -59,8 +62,13 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
 
 function paramOf(request: FastifyRequest, name: string): string {
   const params: unknown = request.params;
-  const value = isRecord(params) ? (params[name] ?? params['*']) : undefined;
-  return typeof value === 'string' ? value : '';
+  if (!isRecord(params)) return '';
+  const { [name]: named, '*': rest } = params;
+  if (typeof named === 'string') return named;
+  if (typeof rest !== 'string') return '';
+  // The router drops a last slash, which is part of a key.
+  const [path = ''] = request.url.split(/[?#]/u, 1);
+  return path.endsWith('/') ? `${rest}/` : rest;
 }
 
 function headerOf(request: FastifyRequest, name: string): string | undefined {
@@ -74,6 +82,7 @@ function inputOf(request: FastifyRequest): EndpointInput {
   return {
     param: (name) => paramOf(request, name),
     rawBody: request.body,
+    rawQuery: request.query,
     bodyDigests: request.bodyDigests ?? NO_DIGESTS,
     header: (name) => headerOf(request, name),
     onClose: (listener) => {
@@ -122,6 +131,8 @@ export function queryEndpoint<Query>(
 export function bodyEndpoint<Body>(
   definition: Unparsed & {
     readonly body: z.ZodType<Body>;
+    /** For the document; `handle` checks `rawQuery` itself. */
+    readonly query?: z.ZodType;
     readonly handle: (input: EndpointInput, body: Body) => Handled;
   },
 ): Endpoint {
@@ -149,14 +160,14 @@ const routerPath = (path: string): string =>
 /** Whatever goes wrong, also while the answer is written, concerns this request alone. */
 export function addEndpoint(
   app: FastifyInstance,
-  { method, path, valuePath, run, isRouted = true }: Endpoint,
+  { method, path, valuePath, takesSource, run, isRouted = true }: Endpoint,
   codec: BodyCodec,
 ): void {
   if (!isRouted) return;
   app.route({
     method,
     url: routerPath(path),
-    config: { valuePath },
+    config: { valuePath, takesSource },
     handler: (request, reply) => {
       const answer = run(request);
       const send = (value: Answer): void | Promise<void> =>

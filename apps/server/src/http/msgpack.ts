@@ -3,6 +3,7 @@
  * server there is JSON text only, so this is a translation at the door, in both directions.
  */
 import { Packr, Unpackr } from 'msgpackr';
+import { checkMsgpackTokens } from './msgpack-tokens.ts';
 
 const packr = new Packr({ useRecords: false, variableMapSize: true });
 /**
@@ -65,6 +66,7 @@ const TOO_DEEP = 'it holds a value that is nested more than 500 levels deep, fla
  * @param depthMax maps and arrays inside each other
  */
 export function unpackToJsonForm(bytes: Uint8Array, depthMax: number): unknown {
+  checkMsgpackTokens(bytes);
   let unpacked: unknown;
   try {
     unpacked = unpackr.unpack(bytes);
@@ -88,11 +90,20 @@ function isBytesForm(value: object): value is { readonly [BYTES]: string } {
   );
 }
 
+/** msgpackr would write it as a float, which typed clients do not read into an integer. */
+const isLongInteger = (value: number): boolean =>
+  (value >= 2 ** 32 || value < -(2 ** 31)) && Number.isSafeInteger(value);
+
 function fromJsonForm(value: unknown): unknown {
+  if (typeof value === 'number') return isLongInteger(value) ? BigInt(value) : value;
+  // UTF-8 has no half characters.
+  if (typeof value === 'string') return value.toWellFormed();
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(fromJsonForm);
   if (isBytesForm(value)) return Buffer.from(value[BYTES], 'base64');
-  return new Map(Object.entries(value).map(([key, member]) => [key, fromJsonForm(member)]));
+  return new Map(
+    Object.entries(value).map(([key, member]) => [key.toWellFormed(), fromJsonForm(member)]),
+  );
 }
 
 export const packJsonText = (text: string): Buffer => packr.pack(fromJsonForm(JSON.parse(text)));

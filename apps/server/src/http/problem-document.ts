@@ -5,13 +5,15 @@
 import { problemTypes, type Failure, type Problem, type ProblemType } from '@stormglass/core';
 import type * as z from 'zod';
 
+export const HELP_PATH = '/docs/errors';
+
 export function problemFor(
   type: ProblemType,
   detail: string,
   fields: Readonly<Record<string, unknown>> = {},
 ): Problem {
   const { title, status } = problemTypes[type];
-  return { type, title, status, detail, ...fields };
+  return { type, title, status, detail, help: `${HELP_PATH}/${type}`, ...fields };
 }
 
 export function problemOf(failure: Failure): Problem {
@@ -40,9 +42,16 @@ function valueAt(root: unknown, path: readonly PropertyKey[]): unknown {
   return value;
 }
 
+const STEP_LENGTH_MAX = 200;
+
 /** JSON pointer (RFC 6901). */
 const pointer = (path: readonly PropertyKey[]): string =>
-  path.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+  path
+    .map(
+      (step) =>
+        `/${String(step).slice(0, STEP_LENGTH_MAX).replaceAll('~', '~0').replaceAll('/', '~1')}`,
+    )
+    .join('');
 
 const FIELDS_NAMED_MAX = 20;
 
@@ -54,12 +63,15 @@ interface FieldProblem {
 function fieldProblems(issue: z.core.$ZodIssue, input: unknown): readonly FieldProblem[] {
   if (issue.code === 'unrecognized_keys') {
     const message = 'there is no such field';
-    return issue.keys.map((key) => ({ field: pointer([...issue.path, key]), message }));
+    return issue.keys
+      .slice(0, FIELDS_NAMED_MAX)
+      .map((key) => ({ field: pointer([...issue.path, key]), message }));
   }
   const expected = issue.message
     .replace(/^Invalid (?:input|option|string|key in record): /u, '')
     .replace(/, received .*$/u, '')
-    .replace(/^expected record$/u, 'expected object');
+    .replace(/^expected record$/u, 'expected object')
+    .replace(/^expected nonoptional$/u, 'expected a value');
   const message = `${expected}, got ${shown(valueAt(input, issue.path))}`;
   return [{ field: pointer(issue.path), message }];
 }
@@ -67,14 +79,17 @@ function fieldProblems(issue: z.core.$ZodIssue, input: unknown): readonly FieldP
 /** `invalid-request` with one entry a field: where, what was expected, what came. */
 export function schemaProblem(error: z.ZodError, input: unknown, where: string): Problem {
   const errors = error.issues
+    .slice(0, FIELDS_NAMED_MAX)
     .flatMap((issue) => fieldProblems(issue, input))
     .slice(0, FIELDS_NAMED_MAX);
   const [first] = errors;
   const place = first === undefined || first.field === '' ? `the ${where}` : first.field.slice(1);
   const more = errors.length > 1 ? ` (and ${errors.length - 1} more, see errors)` : '';
-  return problemFor(
-    'invalid-request',
-    `${place}: ${first?.message ?? 'does not fit'}${more}. Correct it and send the request again.`,
-    { errors },
-  );
+  const wrong =
+    input === undefined
+      ? `${place} is missing: the ${where} is empty`
+      : `${place}: ${first?.message ?? 'does not fit'}${more}`;
+  return problemFor('invalid-request', `${wrong}. Correct it and send the request again.`, {
+    errors,
+  });
 }

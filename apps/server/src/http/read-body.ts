@@ -1,12 +1,11 @@
 /**
  * Bytes of a request → its body. Everything here is linear in the number of bytes, and runs for
- * large bodies on a thread of its own (read-body-main.ts).
+ * large bodies on a thread of its own (body-codec-main.ts).
  *
  * Values of users come out as JSON text, the form in which they travel and are stored, so that
  * nobody has to walk through them again.
  */
-import { isUtf8 } from 'node:buffer';
-import { setOwn, type ProblemType } from '@stormglass/core';
+import { decodeText, parseJsonText, setOwn, type ProblemType } from '@stormglass/core';
 import { digestOf } from '../invocations/request-digests.ts';
 import { unpackToJsonForm } from './msgpack.ts';
 
@@ -27,7 +26,7 @@ export type ValuePath = readonly string[];
 
 export interface BodyToRead {
   readonly bytes: Uint8Array;
-  readonly format: 'json' | 'msgpack';
+  readonly format: 'json' | 'msgpack' | 'javascript' | 'typescript';
   readonly valuePath: ValuePath | undefined;
   /** For a request that its client has named. */
   readonly needsDigests: boolean;
@@ -63,80 +62,25 @@ const tooDeep = (): Refusal =>
     `The body holds a value that is nested more than ${VALUE_DEPTH_MAX} levels deep. Flatten it.`,
   );
 
-const codeOf = (character: string): number => character.charCodeAt(0);
-const QUOTE = codeOf('"');
-const BACKSLASH = codeOf('\\');
-const MINUS = codeOf('-');
-const ZERO = codeOf('0');
-const NINE = codeOf('9');
-const EXPONENTS: ReadonlySet<number> = new Set([codeOf('e'), codeOf('E')]);
-const OPENING: ReadonlySet<number> = new Set([codeOf('['), codeOf('{')]);
-const CLOSING: ReadonlySet<number> = new Set([codeOf(']'), codeOf('}')]);
-/** The largest double has 309 digits. */
-const DIGITS_MAX = 308;
-
-const isDigit = (code: number): boolean => code >= ZERO && code <= NINE;
-
-/** The first byte behind the string that begins at `start`. */
-function endOfString(bytes: Uint8Array, start: number): number {
-  let at = start + 1;
-  while (at < bytes.length && bytes[at] !== QUOTE) at += bytes[at] === BACKSLASH ? 2 : 1;
-  return at + 1;
-}
-
-/** The first byte behind the number that begins at `start`. */
-function endOfNumber(bytes: Uint8Array, start: number): number {
-  let at = start + 1;
-  let hasExponent = false;
-  for (; at < bytes.length; at += 1) {
-    const code = bytes[at] ?? 0;
-    if (EXPONENTS.has(code)) hasExponent = true;
-    // A sign, or the point.
-    else if (!isDigit(code) && (code < 0x2b || code > 0x2e)) break;
-  }
-  if (!hasExponent && at - start <= DIGITS_MAX) return at;
-  const text = Buffer.from(bytes.buffer, bytes.byteOffset + start, at - start).toString('latin1');
-  if (Math.abs(Number(text)) !== Infinity) return at;
-  // Written as JSON again it would be null, and nobody told.
-  const detail = 'The body holds a number beyond ±1.8e308, the largest there is. Send it as text.';
-  throw new Refusal('malformed-json', detail);
-}
-
-/** Refuses what `JSON.parse` takes and nothing behind it can carry. */
-function checkJson(bytes: Uint8Array, depthMax: number): void {
-  let depth = 0;
-  for (let at = 0; at < bytes.length;) {
-    const code = bytes[at] ?? 0;
-    if (code === QUOTE) at = endOfString(bytes, at);
-    else if (code === MINUS || isDigit(code)) at = endOfNumber(bytes, at);
-    else {
-      if (OPENING.has(code)) depth += 1;
-      else if (CLOSING.has(code)) depth -= 1;
-      if (depth > depthMax) throw tooDeep();
-      at += 1;
-    }
-  }
-}
-
 const messageOf = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);
 
-/**
- * `JSON.parse` makes own properties whatever their names; an entry called `__proto__` is data, and
- * stays data because nothing here assigns by a name that came from outside.
- */
+function textOf(bytes: Uint8Array, problem: ProblemType): string {
+  const decoded = decodeText(bytes, TextDecoder);
+  if (decoded.ok) return decoded.text;
+  throw new Refusal(problem, `The body ${decoded.reason}`);
+}
+
+/** An entry called `__proto__` stays data because nothing here assigns by a name that came from outside. */
 function parseJson(bytes: Uint8Array, depthMax: number): unknown {
-  if (!isUtf8(bytes)) {
-    throw new Refusal('malformed-json', 'The body is not UTF-8. Encode its text as UTF-8.');
-  }
-  checkJson(bytes, depthMax);
-  const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    const detail = `The body does not parse as JSON: ${messageOf(error)}.`;
-    throw new Refusal('malformed-json', detail);
-  }
+  const text = textOf(bytes, 'malformed-json');
+  const parsed = parseJsonText(text, depthMax);
+  if (parsed.ok) return parsed.value;
+  // An empty file, as editors save it.
+  if (text.trim() === '') return undefined;
+  throw parsed.cause === 'depth'
+    ? tooDeep()
+    : new Refusal('malformed-json', `The body ${parsed.reason}`);
 }
 
 function unpack(bytes: Uint8Array, depthMax: number): unknown {
@@ -209,6 +153,10 @@ export function readBody({ bytes, format, valuePath = [], needsDigests }: BodyTo
   // The value itself is the first of its levels.
   const depthMax = valuePath.length + VALUE_DEPTH_MAX + 1;
   try {
+    if (format === 'javascript' || format === 'typescript') {
+      const source = textOf(bytes, 'invalid-request');
+      return { ok: true, body: { source, language: format }, digests: NO_DIGESTS };
+    }
     const body = format === 'json' ? parseJson(bytes, depthMax) : unpack(bytes, depthMax);
     if (bytes.length > MEMBERS_MAX) {
       countMembers(body, valuePath.length === 0 ? undefined : valuePath, MEMBERS_MAX);

@@ -1,16 +1,18 @@
 /**
- * The two body formats. A form or plain text is refused, so no page of another site can cause an
+ * The body formats. A form or plain text is refused, so no page of another site can cause an
  * effect with a request that browsers send unasked.
  */
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { BodyCodec } from '../http/body-codec.ts';
 import type { BodyRead, BodyToRead, ValuePath } from '../http/read-body.ts';
-import { UnreadableBody } from './problems.ts';
+import { MSGPACK_TYPES } from '../http/header-list.ts';
+import { mediaTypeDetail, UnreadableBody } from './problems.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
     /** Where the bodies of this route hold values of users. */
     valuePath?: ValuePath | undefined;
+    takesSource?: boolean | undefined;
   }
   interface FastifyRequest {
     /** Of the fields of the body, when there is one and the client has named its request. */
@@ -27,7 +29,14 @@ function refuseEncoded({ headers }: FastifyRequest): void {
 
 const formats: Readonly<Record<BodyToRead['format'], readonly string[]>> = {
   json: ['application/json'],
-  msgpack: ['application/msgpack', 'application/x-msgpack', 'application/vnd.msgpack'],
+  msgpack: MSGPACK_TYPES,
+  javascript: ['text/javascript', 'application/javascript', 'application/x-javascript'],
+  typescript: [
+    'text/typescript',
+    'application/typescript',
+    'application/x-typescript',
+    'text/x-typescript',
+  ],
 };
 
 export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
@@ -38,7 +47,8 @@ export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
     return read.body;
   };
   app.removeAllContentTypeParsers();
-  for (const format of ['json', 'msgpack'] as const) {
+  for (const format of ['json', 'msgpack', 'javascript', 'typescript'] as const) {
+    const isSource = format === 'javascript' || format === 'typescript';
     app.addContentTypeParser<Buffer>(
       [...formats[format]],
       { parseAs: 'buffer' },
@@ -48,7 +58,10 @@ export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
         };
         try {
           refuseEncoded(request);
-          const { valuePath } = request.routeOptions.config;
+          const { valuePath, takesSource } = request.routeOptions.config;
+          if (isSource && takesSource !== true) {
+            throw new UnreadableBody('unsupported-media-type', mediaTypeDetail(request));
+          }
           const needsDigests = request.headers['idempotency-key'] !== undefined;
           const read = codec.read({ bytes, format, valuePath, needsDigests });
           if (read instanceof Promise) {

@@ -4,6 +4,7 @@
  */
 import type { Problem, ProblemType } from '@stormglass/core';
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import { sendProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
@@ -27,7 +28,11 @@ export class UnreadableBody extends Error {
   }
 }
 
-const MEDIA_TYPES = 'application/json or application/msgpack';
+export function mediaTypeDetail({ headers, routeOptions }: FastifyRequest): string {
+  const came = headers['content-type'] ?? 'no content type';
+  const source = routeOptions.config.takesSource === true ? ', or a source as text/javascript' : '';
+  return `A body is application/json or application/msgpack${source}; this one came as ${came}.`;
+}
 
 function problemOfError(error: FastifyError | UnreadableBody, request: FastifyRequest): Problem {
   if (error instanceof UnreadableBody) return error.problem;
@@ -39,11 +44,8 @@ function problemOfError(error: FastifyError | UnreadableBody, request: FastifyRe
       const remedy = 'PUT large values into keys in parts, and pass {"$ref": key}.';
       return problemFor('body-too-large', `${limit}${came && `, ${came}`}. ${remedy}`);
     }
-    case 'FST_ERR_CTP_INVALID_MEDIA_TYPE': {
-      const came = request.headers['content-type'] ?? 'no content type';
-      const detail = `A body is ${MEDIA_TYPES}; this one came as ${came}.`;
-      return problemFor('unsupported-media-type', detail);
-    }
+    case 'FST_ERR_CTP_INVALID_MEDIA_TYPE':
+      return problemFor('unsupported-media-type', mediaTypeDetail(request));
     case 'FST_ERR_BAD_URL':
     case 'FST_ERR_MAX_PARAM_LENGTH':
       return problemFor('invalid-request', `The address cannot be read: ${error.message}.`);
@@ -123,23 +125,43 @@ export function onFrameworkError(
   sendProblem(reply, problemOfError(error, request));
 }
 
+function problemOfClientError(code: string | undefined): Problem {
+  switch (code) {
+    case 'ERR_HTTP_REQUEST_TIMEOUT':
+      return problemFor(
+        'request-timeout',
+        'The rest of the request did not come. Check its Content-Length.',
+      );
+    case 'HPE_HEADER_OVERFLOW': {
+      const detail =
+        'The headers of the request are too large. A session token belongs into the body.';
+      return problemFor('invalid-request', detail, { status: 431 });
+    }
+    case 'HPE_INVALID_EOF_STATE':
+      return problemFor('invalid-request', 'The request ends too early. Check its Content-Length.');
+    case 'HPE_INVALID_URL':
+      return problemFor(
+        'invalid-request',
+        'The address has a character that has to be percent-encoded.',
+      );
+    default:
+      return problemFor('invalid-request', 'This is not a valid HTTP request.');
+  }
+}
+
 /** What is not HTTP at all has no request to answer, only a socket. */
 export function onClientError(error: NodeJS.ErrnoException, socket: Socket): void {
   if (error.code === 'ECONNRESET' || !socket.writable) {
     socket.destroy();
     return;
   }
-  const isHeader = error.code === 'HPE_HEADER_OVERFLOW';
-  const status = isHeader ? '431 Request Header Fields Too Large' : '400 Bad Request';
-  const detail = isHeader
-    ? 'The headers of the request are too large. A session token belongs into the body.'
-    : 'This is not a valid HTTP request.';
-  const body = JSON.stringify({
-    ...problemFor('invalid-request', detail),
-    status: isHeader ? 431 : 400,
-  });
+  const problem = problemOfClientError(error.code);
+  const status = `${problem.status} ${STATUS_CODES[problem.status]}`;
+  const body = JSON.stringify(problem);
   socket.end(
     `HTTP/1.1 ${status}\r\nContent-Type: application/problem+json\r\nConnection: close\r\n` +
       `Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`,
   );
+  // A client that stalls would keep its half of the connection, and could still complete the request.
+  if (problem.type === 'request-timeout') socket.destroySoon();
 }

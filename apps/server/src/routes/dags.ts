@@ -14,13 +14,15 @@ import {
   type DagDetail,
   type DagProblem,
 } from '@stormglass/core';
-import { invalidName, notFound } from '../catalog/catalog.ts';
-import { answerResult, json, NO_CONTENT, refuse, refuseFailure } from '../http/answer.ts';
+import { invalidName } from '../catalog/catalog.ts';
+import { etagOfDefinition } from '../catalog/definitions.ts';
+import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
+import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { ServerContext } from '../server-context.ts';
 import { draftOf } from './dag-body.ts';
-import { versionRoutes } from './versions.ts';
+import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 
 const tag = 'DAGs';
 const path = '/api/v1/dags/{name}';
@@ -29,6 +31,7 @@ export function dagDetailOf(dag: Dag): DagDetail {
   const { layout, id: _id, functionIds: _functionIds, savedAtMs: _savedAtMs, ...rest } = dag;
   return {
     ...rest,
+    etag: etagOfDefinition(dag),
     nodes: [...dag.nodes],
     edges: [...dag.edges],
     sources: [...sourcesOf(dag)],
@@ -52,7 +55,7 @@ function refuseDag(problems: readonly DagProblem[]) {
   return refuse(problemFor(type, detail, { ...fields, problems: described }));
 }
 
-function putDag({ catalog, cluster }: ServerContext): Endpoint {
+function putDag({ catalog, cluster }: ServerContext, resource: Resource<Dag>): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
     path,
@@ -60,6 +63,7 @@ function putDag({ catalog, cluster }: ServerContext): Endpoint {
     summary: 'Register or replace a DAG',
     description:
       'Nodes name functions, edges carry a result into a parameter. Several nodes may use one function.',
+    headers: preconditionHeaders,
     body: dagBody,
     answers: {
       201: { description: 'New.', schema: dagDetail },
@@ -74,10 +78,14 @@ function putDag({ catalog, cluster }: ServerContext): Endpoint {
       'unknown-parameter',
       'duplicate-node',
       'parameter-bound-twice',
+      'version-conflict',
     ],
-    handle: async ({ param }, body) => {
-      const name = param('name');
+    handle: async (input, body) => {
+      const { name, precondition } = targetOfPut(resource, input);
       if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
+      // First, as an outdated DAG may no longer fit its functions. The catalog looks again when it saves.
+      const conflict = catalog.conflictOf('dag', name, precondition);
+      if (conflict !== undefined) return refuseWrite(resource, name, conflict);
       // An old version may name functions that were renamed since.
       const nodes = body.nodes.map((node) => ({
         ...node,
@@ -90,17 +98,24 @@ function putDag({ catalog, cluster }: ServerContext): Endpoint {
       }
       const refused = refuseDag(validateDag(draft, cluster.findFunction));
       if (refused !== undefined) return refused;
-      return answerResult(await catalog.putDag(draft), ({ version, created }) =>
-        json(created ? 201 : 200, dagDetailOf({ ...draft, version })),
-      );
+      const saved = await catalog.putDag(draft, precondition);
+      if (!saved.ok) return refuseWrite(resource, name, saved.failure);
+      return tagged(saved.value.created ? 201 : 200, dagDetailOf(saved.value.definition));
     },
   });
 }
 
 export function dagRoutes(context: ServerContext): readonly Endpoint[] {
   const { catalog, cluster } = context;
+  const resource = {
+    definitions: catalog.dags,
+    path,
+    tag,
+    schema: dagDetail,
+    detailOf: (dag: Dag) => dagDetailOf(catalog.restorable(dag)),
+  };
   return [
-    putDag(context),
+    putDag(context, resource),
     endpoint({
       method: 'GET',
       path: '/api/v1/dags',
@@ -110,36 +125,6 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       problems: [],
       handle: () => json(200, { dags: cluster.dags().map(dagDetailOf) }),
     }),
-    endpoint({
-      method: 'GET',
-      path,
-      tag,
-      summary: 'One DAG',
-      answers: { 200: { description: 'The DAG.', schema: dagDetail } },
-      problems: ['dag-not-found'],
-      handle: ({ param }) => {
-        const dag = catalog.dags.find(param('name'));
-        return dag === undefined
-          ? refuseFailure(notFound('dag', param('name')))
-          : json(200, dagDetailOf(dag));
-      },
-    }),
-    endpoint({
-      method: 'DELETE',
-      path,
-      tag,
-      summary: 'Delete a DAG',
-      answers: { 204: { description: 'Deleted.' } },
-      problems: ['dag-not-found'],
-      handle: async ({ param }) =>
-        answerResult(await catalog.remove('dag', param('name')), () => NO_CONTENT),
-    }),
-    ...versionRoutes(context, {
-      definitions: catalog.dags,
-      path,
-      tag,
-      schema: dagDetail,
-      detailOf: (dag) => dagDetailOf(catalog.restorable(dag)),
-    }),
+    ...definitionRoutes(context, resource),
   ];
 }

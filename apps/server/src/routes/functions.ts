@@ -2,19 +2,23 @@
  * `/api/v1/functions` (api.md, "Functions").
  */
 import {
+  breaksDag,
   functionBody,
   functionDetail,
   functionList,
-  functionSummary,
+  functionSaved,
   type FunctionDefinition,
   type FunctionDetail,
   type FunctionSummary,
 } from '@stormglass/core';
-import { notFound } from '../catalog/catalog.ts';
-import { answerResult, json, NO_CONTENT, refuseFailure } from '../http/answer.ts';
+import * as z from 'zod';
+import { etagOfDefinition } from '../catalog/definitions.ts';
+import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
+import { preconditionHeaders, tagged } from '../http/preconditions.ts';
+import { schemaProblem } from '../http/problem-document.ts';
 import type { ServerContext } from '../server-context.ts';
-import { versionRoutes } from './versions.ts';
+import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 
 const tag = 'Functions';
 const path = '/api/v1/functions/{name}';
@@ -30,6 +34,7 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
     usesCloud: definition.cloudPosition !== undefined,
     timeoutMs,
     memoryMb,
+    etag: etagOfDefinition(definition),
   };
 }
 
@@ -38,7 +43,12 @@ export const functionDetailOf = (definition: FunctionDefinition): FunctionDetail
   source: definition.source,
 });
 
-function putFunction({ catalog, analyzeFunction }: ServerContext): Endpoint {
+const putQuery = z.object({ dryRun: z.enum(['true', 'false']).optional() });
+
+function putFunction(
+  { catalog, cluster, analyzeFunction }: ServerContext,
+  resource: Resource<FunctionDefinition>,
+): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
     path,
@@ -46,16 +56,30 @@ function putFunction({ catalog, analyzeFunction }: ServerContext): Endpoint {
     summary: 'Register or replace a function',
     description:
       'The source is an ES module whose default export is a function. The names in its signature ' +
-      'are its ports; a parameter called `cloud` receives the state API.',
+      'are its ports; a parameter called `cloud` receives the state API. The file itself may be the body, ' +
+      'as `text/javascript` or `text/typescript`. `breaks` names the DAGs that the new parameters do not ' +
+      'fit, or whose callers have to send other arguments; `dryRun` tells that and saves nothing.',
+    headers: preconditionHeaders,
+    query: putQuery,
     body: functionBody,
+    takesSource: true,
     answers: {
-      201: { description: 'New.', schema: functionSummary },
-      200: { description: 'Replaced.', schema: functionSummary },
+      201: { description: 'New.', schema: functionSaved },
+      200: { description: 'Replaced.', schema: functionSaved },
     },
-    problems: ['invalid-name', 'syntax-error', 'unsupported-signature', 'unavailable'],
-    handle: async ({ param }, { source, language, timeoutMs, memoryMb }) => {
+    problems: [
+      'invalid-name',
+      'syntax-error',
+      'unsupported-signature',
+      'version-conflict',
+      'unavailable',
+    ],
+    handle: async (input, { source, language, timeoutMs, memoryMb }) => {
+      const query = putQuery.safeParse(input.rawQuery);
+      if (!query.success) return refuse(schemaProblem(query.error, input.rawQuery, 'query string'));
+      const { name, precondition } = targetOfPut(resource, input);
       const analyzed = await analyzeFunction({
-        name: param('name'),
+        name,
         version: 0,
         source,
         language,
@@ -63,18 +87,41 @@ function putFunction({ catalog, analyzeFunction }: ServerContext): Endpoint {
         memoryMb,
       });
       if (!analyzed.ok) return refuseFailure(analyzed.failure);
-      const { version: _unversioned, ...draft } = analyzed.value;
-      return answerResult(await catalog.putFunction(draft), ({ version, created }) =>
-        json(created ? 201 : 200, summaryOf({ ...draft, version })),
-      );
+      const draft = analyzed.value;
+      const before = catalog.functions.named(name);
+      const breaks = cluster
+        .dags()
+        .filter((dag) => before !== undefined && breaksDag(dag, before, draft))
+        .map((dag) => dag.name);
+      if (query.data.dryRun === 'true') {
+        const conflict = catalog.conflictOf('function', name, precondition);
+        if (conflict !== undefined) return refuseWrite(resource, name, conflict);
+        return json(200, {
+          ...summaryOf(draft),
+          version: before?.version ?? 0,
+          etag: before && etagOfDefinition(before),
+          breaks,
+        });
+      }
+      const saved = await catalog.putFunction(draft, precondition);
+      if (!saved.ok) return refuseWrite(resource, name, saved.failure);
+      const answer = { ...summaryOf(saved.value.definition), breaks };
+      return tagged(saved.value.created ? 201 : 200, answer);
     },
   });
 }
 
 export function functionRoutes(context: ServerContext): readonly Endpoint[] {
   const { catalog, cluster } = context;
+  const resource = {
+    definitions: catalog.functions,
+    path,
+    tag,
+    schema: functionDetail,
+    detailOf: functionDetailOf,
+  };
   return [
-    putFunction(context),
+    putFunction(context, resource),
     endpoint({
       method: 'GET',
       path: '/api/v1/functions',
@@ -84,35 +131,6 @@ export function functionRoutes(context: ServerContext): readonly Endpoint[] {
       problems: [],
       handle: () => json(200, { functions: cluster.functions().map(summaryOf) }),
     }),
-    endpoint({
-      method: 'GET',
-      path,
-      tag,
-      summary: 'One function with its source',
-      answers: { 200: { description: 'The function.', schema: functionDetail } },
-      problems: ['function-not-found'],
-      handle: ({ param }) => {
-        const definition = catalog.functions.find(param('name'));
-        if (definition === undefined) return refuseFailure(notFound('function', param('name')));
-        return json(200, functionDetailOf(definition));
-      },
-    }),
-    endpoint({
-      method: 'DELETE',
-      path,
-      tag,
-      summary: 'Delete a function that no DAG uses',
-      answers: { 204: { description: 'Deleted.' } },
-      problems: ['function-not-found', 'function-in-use'],
-      handle: async ({ param }) =>
-        answerResult(await catalog.remove('function', param('name')), () => NO_CONTENT),
-    }),
-    ...versionRoutes(context, {
-      definitions: catalog.functions,
-      path,
-      tag,
-      schema: functionDetail,
-      detailOf: functionDetailOf,
-    }),
+    ...definitionRoutes(context, resource),
   ];
 }

@@ -27,6 +27,7 @@ import {
   idempotencyHeader,
   parseIdempotencyKey,
 } from '../http/idempotency-key.ts';
+import { hasPreference } from '../http/header-list.ts';
 import { problemOf } from '../http/problem-document.ts';
 import { acceptedIdentity } from '../invocations/accepted-invocations.ts';
 import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
@@ -72,7 +73,7 @@ type Bound = Result<{ readonly target: InvocationTarget; readonly arguments: Arg
 type Claimed = NonNullable<InvocationOptions['claimed']>;
 
 const isAsync = ({ header }: EndpointInput): boolean =>
-  header('prefer')?.includes('respond-async') === true;
+  hasPreference(header('prefer'), 'respond-async');
 
 interface Request {
   readonly bound: Bound & { readonly ok: true };
@@ -227,7 +228,9 @@ const answers = {
 
 const description =
   'An argument `{"$ref": key}` is read from the store before the function runs. ' +
-  'With `Prefer: respond-async` the answer comes when it is durable that the request is accepted: ' +
+  'A call may take ten minutes, but clients give up earlier (`fetch` of Node after 300 s): send long ' +
+  'calls with `Prefer: respond-async` and ask for their `Location`. ' +
+  'Then the answer comes when it is durable that the request is accepted: ' +
   'it runs and takes effect once, also when the server is killed and started again. Where there ' +
   'is no capacity it waits for its turn; when too many wait, the answer is 503. ' +
   'With `Idempotency-Key` the same request, sent again within 24 hours, is run once and answered ' +

@@ -22,7 +22,6 @@ import {
   versionOf,
   type Capsule,
   type Key,
-  type VectorClock,
 } from '@stormglass/core';
 import type { KeyWrite } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -48,6 +47,12 @@ import {
 } from '../http/idempotency-key.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import { pageQuery } from '../http/page-query.ts';
+import {
+  conflictAnswer,
+  etagHeader,
+  preconditionHeaders,
+  preconditionOf,
+} from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { requestDigests } from '../invocations/request-digests.ts';
 import type { ServerContext } from '../server-context.ts';
@@ -100,29 +105,42 @@ function detailText(key: Key, capsule: Capsule, value: string): string {
 const missing = (key: Key): Answer =>
   refuse(problemFor('key-not-found', `The key ${JSON.stringify(key)} has no value.`, { key }));
 
-const written = (key: Key) => (clock: VectorClock) =>
-  json(200, { key, version: toVersionVector(clock) });
+async function readKey({ cluster }: ServerContext, key: Key): Promise<Answer> {
+  return answerResult(await cluster.getKey(key), (capsule) => {
+    const text = capsule && valueOf(capsule);
+    return capsule === undefined || text === undefined
+      ? missing(key)
+      : jsonText(200, detailText(key, capsule, text), etagHeader(etagOf(capsule)));
+  });
+}
 
 /** With an `Idempotency-Key` once, and answered the same whenever it comes again. */
 async function writeKey(
-  { cluster }: ServerContext,
-  { header, bodyDigests }: EndpointInput,
+  context: ServerContext,
+  input: EndpointInput,
   { method, key, value }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
 ): Promise<Answer> {
-  const name = parseIdempotencyKey(header('idempotency-key'));
+  const name = parseIdempotencyKey(input.header('idempotency-key'));
   if (!name.ok) return refuseFailure(name.failure);
-  if (name.value === undefined) {
-    const done = value === null ? cluster.deleteKey(key) : cluster.putKey(key, value);
-    return answerResult(await done, written(key));
+  const identity =
+    name.value === undefined
+      ? undefined
+      : {
+          key: name.value,
+          digests: requestDigests(`${method} /api/v1/keys/${key}`, input.bodyDigests),
+        };
+  const done = await context.cluster.writeKey(
+    { key, value, precondition: preconditionOf(input) },
+    identity,
+  );
+  if (!done.ok && done.failure.type === 'version-conflict') {
+    return conflictAnswer(done.failure, await readKey(context, key));
   }
-  const digests = requestDigests(`${method} /api/v1/keys/${key}`, bodyDigests);
-  const done = await cluster.writeKeyOnce({ key: name.value, digests }, { key, value });
-  return answerResult(done, ({ version, isReplayed }) =>
-    jsonText(
-      200,
-      `{"key":${JSON.stringify(key)},"version":${version}}`,
-      isReplayed ? IDEMPOTENT_REPLAYED : {},
-    ),
+  return answerResult(done, ({ version, etag, isReplayed }) =>
+    jsonText(200, JSON.stringify({ key, version, etag }), {
+      ...etagHeader(etag),
+      ...(isReplayed ? IDEMPOTENT_REPLAYED : {}),
+    }),
   );
 }
 
@@ -137,6 +155,7 @@ const summaryOf = ([key, capsule]: readonly [Key, Capsule]) => ({
   key,
   version: toVersionVector(versionOf(capsule)),
   kind: capsule.kind,
+  etag: etagOf(capsule),
   bytes: encodedBytes(capsule),
   siblings: siblingCountOf(capsule),
   preview: valuePreviewOf(capsule),
@@ -189,18 +208,7 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
     summary: 'The value of a key, its siblings and its version',
     answers: { 200: { description: 'The key.', schema: keyDetail } },
     problems: ['key-not-found', 'unavailable'],
-    handle: async ({ param }) => {
-      const key = param('key');
-      return (
-        checkKey(key) ??
-        answerResult(await cluster.getKey(key), (capsule) => {
-          const text = capsule && valueOf(capsule);
-          return capsule === undefined || text === undefined
-            ? missing(key)
-            : jsonText(200, detailText(key, capsule, text), { etag: `"${etagOf(capsule)}"` });
-        })
-      );
-    },
+    handle: ({ param }) => checkKey(param('key')) ?? readKey(context, param('key')),
   });
   const past = queryEndpoint({
     method: 'GET',
@@ -244,11 +252,17 @@ function putRoute(context: ServerContext): Endpoint {
     tag,
     summary: 'Write a key',
     description: `When it answers, the value is durable. ${ONCE}`,
-    headers: [idempotencyHeader],
+    headers: [idempotencyHeader, ...preconditionHeaders],
     body: keyBody,
     valuePath: ['value'],
     answers: { 200: { description: 'The version after the write.', schema: keyWritten } },
-    problems: ['lattice-mismatch', 'value-too-large', ...ONCE_PROBLEMS, 'unavailable'],
+    problems: [
+      'lattice-mismatch',
+      'value-too-large',
+      'version-conflict',
+      ...ONCE_PROBLEMS,
+      'unavailable',
+    ],
     handle: (input, body) => {
       const key = input.param('key');
       const refused = checkKey(key);
@@ -276,9 +290,9 @@ export function keyRoutes(context: ServerContext): readonly Endpoint[] {
       tag,
       summary: 'Delete a key',
       description: `Writes a tombstone, ordered like any other write. ${ONCE}`,
-      headers: [idempotencyHeader],
+      headers: [idempotencyHeader, ...preconditionHeaders],
       answers: { 200: { description: 'The version after the delete.', schema: keyWritten } },
-      problems: [...ONCE_PROBLEMS, 'unavailable'],
+      problems: ['version-conflict', ...ONCE_PROBLEMS, 'unavailable'],
       handle: (input) => {
         const key = input.param('key');
         return checkKey(key) ?? writeKey(context, input, { method: 'DELETE', key, value: null });

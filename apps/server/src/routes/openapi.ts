@@ -1,11 +1,17 @@
 /**
- * `/openapi.json` and `/docs`. Made once, at the first request.
+ * `/openapi.json`, `/docs` and the page of each problem type. Made once, at the first request.
  */
+import { readFileSync } from 'node:fs';
 import type { FastifyInstance } from 'fastify';
-import { docsPage } from '../http/docs-page.ts';
+import { docsPage, helpPage } from '../http/docs-page.ts';
 import type { EndpointDescription } from '../http/endpoint.ts';
 import { openApiDocument } from '../http/openapi-document.ts';
+import { sendProblem } from '../http/answer.ts';
+import { HELP_PATH } from '../http/problem-document.ts';
+import { addressProblem } from '../plugins/problems.ts';
 import { PAGE_HEADERS } from '../plugins/security.ts';
+
+const ERRORS_MANUAL = new URL('../../../../docs/errors.md', import.meta.url);
 
 export function addOpenApi(app: FastifyInstance, endpoints: readonly EndpointDescription[]): void {
   let json: string | undefined;
@@ -17,5 +23,12 @@ export function addOpenApi(app: FastifyInstance, endpoints: readonly EndpointDes
   app.get('/docs', (_request, reply) => {
     page ??= docsPage(openApiDocument(endpoints));
     reply.headers(PAGE_HEADERS).header('content-type', 'text/html; charset=utf-8').send(page);
+  });
+  let manual: string | undefined;
+  app.get<{ Params: { type: string } }>(`${HELP_PATH}/:type`, (request, reply) => {
+    manual ??= readFileSync(ERRORS_MANUAL, 'utf8');
+    const help = helpPage(manual, request.params.type);
+    if (help === undefined) sendProblem(reply, addressProblem(request));
+    else reply.headers(PAGE_HEADERS).header('content-type', 'text/html; charset=utf-8').send(help);
   });
 }

@@ -31,6 +31,7 @@ import {
   type RuntimeEvent,
   type ToldEvent,
   type VectorClock,
+  type VersionVector,
 } from '@stormglass/core';
 import { RequestClaims } from '@stormglass/runtime';
 import { memoryStore } from '@stormglass/runtime/testkit';
@@ -73,7 +74,7 @@ export class MemoryCluster implements Cluster {
   readonly #listeners = new Set<(told: ToldEvent) => void>();
   readonly #kept = new Map<string, KeptAnswer>();
   readonly #claims = new RequestClaims(async (key) => this.#kept.get(key));
-  readonly #named = new Map<string, string>();
+  readonly #named = new Map<string, VersionVector>();
   readonly #cancels = new Map<string, () => void>();
   readonly #workers = new Set([WORKER]);
   #at = 0;
@@ -165,17 +166,12 @@ export class MemoryCluster implements Cluster {
 
   readonly locateKey: Cluster['locateKey'] = async () => ({ owner: 's1', caches: [], silent: [] });
 
-  readonly putKey = async (key: Key, value: EncodedValue): Promise<Result<VectorClock>> =>
-    succeed(this.#write(key, value));
-  readonly deleteKey = async (key: Key): Promise<Result<VectorClock>> =>
-    succeed(this.#write(key, null));
-
-  readonly writeKeyOnce: Cluster['writeKeyOnce'] = async (identity, { key, value }) => {
-    const known = this.#named.get(identity.key);
-    if (known !== undefined) return succeed({ version: known, isReplayed: true });
-    const version = JSON.stringify(toVersionVector(this.#write(key, value)));
-    this.#named.set(identity.key, version);
-    return succeed({ version, isReplayed: false });
+  /** Without tags and preconditions: those are tested on a real cluster. */
+  readonly writeKey: Cluster['writeKey'] = async ({ key, value }, identity) => {
+    const known = identity && this.#named.get(identity.key);
+    const version = known ?? toVersionVector(this.#write(key, value));
+    if (identity !== undefined) this.#named.set(identity.key, version);
+    return succeed({ version, etag: undefined, isReplayed: known !== undefined });
   };
 
   readonly scanKeys: Cluster['scanKeys'] = async ({ prefix, after, limit }) => {

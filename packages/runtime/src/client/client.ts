@@ -23,7 +23,6 @@ import {
   type RequestIdentity,
   type Result,
   type RoleMessage,
-  type VectorClock,
   type WorkerId,
   type WriterId,
 } from '@stormglass/core';
@@ -32,7 +31,7 @@ import type { Ownership } from '../ports/ownership.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address, Role } from '../ports/transport.ts';
-import { KeyWriter, type KeyWrite, type NamedWrite } from './key-writer.ts';
+import { KeyWriter, type KeyWrite, type WrittenKey } from './key-writer.ts';
 import { keyReused, RequestClaims, type Claim } from './request-claims.ts';
 
 export type RegistryChange = MessageOf<'scheduler.register'>['change'];
@@ -212,18 +211,18 @@ export class Client implements Role {
   }
 
   /** Replaces everything that the key holds; a register only. */
-  put(key: Key, value: EncodedValue): Promise<Result<VectorClock>> {
+  put(key: Key, value: EncodedValue): Promise<Result<WrittenKey>> {
     return this.#keys.write({ key, value });
   }
 
   /** Writes a tombstone; on a key that never was, nothing happens and the version is empty. */
-  delete(key: Key): Promise<Result<VectorClock>> {
+  delete(key: Key): Promise<Result<WrittenKey>> {
     return this.#keys.write({ key, value: null });
   }
 
-  /** A put or a delete that its client has named: see {@link KeyWriter.writeOnce}. */
-  writeOnce(identity: RequestIdentity, write: KeyWrite): Promise<Result<NamedWrite>> {
-    return this.#keys.writeOnce(identity, write);
+  /** A put or a delete. For one that its client has named see {@link KeyWriter.writeOnce}. */
+  write(write: KeyWrite, identity?: RequestIdentity): Promise<Result<WrittenKey>> {
+    return identity === undefined ? this.#keys.write(write) : this.#keys.writeOnce(identity, write);
   }
 
   /** Keys in order, deleted ones left out, from all storage nodes. */

@@ -8,6 +8,9 @@ import {
   isDeleted,
   isMismatch,
   deletion,
+  etagOf,
+  versionConflict,
+  type Precondition,
   nextTimestamp,
   newestTimestamp,
   registerOf,
@@ -29,20 +32,25 @@ import {
   type RequestIdentity,
   type Result,
   type VectorClock,
+  type VersionVector,
+  versionVector,
   type WriterId,
 } from '@stormglass/core';
 import type { Clock } from '../ports/clock.ts';
+import { KeyLocks } from './key-locks.ts';
 import { keyReused, type RequestClaims } from './request-claims.ts';
 
 /** `null` deletes. */
 export interface KeyWrite {
   readonly key: Key;
   readonly value: EncodedValue | null;
+  readonly precondition?: Precondition | undefined;
 }
 
-/** `version` as JSON text. */
-export interface NamedWrite {
-  readonly version: EncodedValue;
+export interface WrittenKey {
+  readonly version: VersionVector;
+  /** Of what was written; a delete has none. */
+  readonly etag: string | undefined;
   readonly isReplayed: boolean;
 }
 
@@ -68,6 +76,7 @@ export class KeyWriter {
   readonly #options: KeyWriterOptions;
   /** By key, the writes that storage has not answered, joined. */
   readonly #unanswered = new Map<Key, { readonly capsule: Capsule; readonly writes: number }>();
+  readonly #locks = new KeyLocks();
   #lastCounter = 0;
   #lastNamed = 0;
   #lastTimestamp: HybridTimestamp = 0;
@@ -76,49 +85,69 @@ export class KeyWriter {
     this.#options = options;
   }
 
-  async write({ key, value }: KeyWrite): Promise<Result<VectorClock>> {
-    const made = await this.#make(key, value);
-    if (!made.ok) return made;
-    return made.value === undefined ? succeed(EMPTY_CLOCK) : this.#merge(key, made.value);
+  write(write: KeyWrite): Promise<Result<WrittenKey>> {
+    return this.#makeAndStore(write, async (capsule) => {
+      const merged =
+        capsule === undefined ? succeed(EMPTY_CLOCK) : await this.#merge(write.key, capsule);
+      if (!merged.ok) return merged;
+      return succeed({
+        version: toVersionVector(merged.value),
+        etag: etagOfValue(capsule),
+        isReplayed: false,
+      });
+    });
   }
 
   /**
    * A put, or a delete where the value is `null`, that its client has named: made once, and answered
    * the same whenever it comes again. The version is that of the write and of what it replaced.
    */
-  async writeOnce(
-    identity: RequestIdentity,
-    { key, value }: KeyWrite,
-  ): Promise<Result<NamedWrite>> {
+  async writeOnce(identity: RequestIdentity, write: KeyWrite): Promise<Result<WrittenKey>> {
+    const { key } = write;
     const { writer, claims } = this.#options;
     this.#lastNamed += 1;
     const invocation = `${writer}.put${this.#lastNamed}`;
     const claim = await claims.claim(identity, invocation);
     switch (claim.state) {
       case 'answered':
-        return succeed({ version: versionOfAnswer(claim.answer, key), isReplayed: true });
+        return succeed(writtenOf(claim.answer, key, true));
       case 'reused':
         return fail(keyReused(identity.key, claim.differs));
       case 'running': {
         const answer = await claim.answer;
-        if (answer === undefined) return this.writeOnce(identity, { key, value });
-        return succeed({ version: versionOfAnswer(answer, key), isReplayed: true });
+        if (answer === undefined) return this.writeOnce(identity, write);
+        return succeed(writtenOf(answer, key, true));
       }
       case 'new': {
-        const made = await this.#make(key, value);
-        const committed = made.ok
-          ? await this.#commit(identity, invocation, { key, capsule: made.value })
-          : made;
+        const committed = await this.#makeAndStore(write, (capsule) =>
+          this.#commit(identity, invocation, { key, capsule }),
+        );
         claims.settle(identity.key, committed.ok ? committed.value : undefined);
         if (!committed.ok) return committed;
-        return succeed({ version: versionOfAnswer(committed.value, key), isReplayed: false });
+        return succeed(writtenOf(committed.value, key, false));
       }
     }
   }
 
+  /** No other write of this client comes between the check of a precondition and its write. */
+  #makeAndStore<T>(
+    write: KeyWrite,
+    store: (capsule: Capsule | undefined) => Promise<Result<T>>,
+  ): Promise<Result<T>> {
+    const mode = write.precondition === undefined ? 'shared' : 'exclusive';
+    return this.#locks.hold(write.key, mode, async () => {
+      const made = await this.#make(write);
+      return made.ok ? store(made.value) : made;
+    });
+  }
+
   /** `undefined` where there is nothing to delete. */
-  async #make(key: Key, value: EncodedValue | null): Promise<Result<Capsule | undefined>> {
+  async #make({ key, value, precondition }: KeyWrite): Promise<Result<Capsule | undefined>> {
     const held = await this.#options.get(key);
+    const conflict =
+      precondition &&
+      versionConflict(precondition, etagOfValue(held), `The key ${JSON.stringify(key)}`);
+    if (conflict !== undefined) return fail({ ...conflict, key });
     const isFree = held === undefined || held.kind === 'register' || isDeleted(held);
     if (value !== null && !isFree) {
       return fail({
@@ -155,7 +184,10 @@ export class KeyWriter {
       consistency: 'lww',
       attempts: 1,
       durationUs: 0,
-      results: new Map([[key, JSON.stringify(toVersionVector(clock))]]),
+      results: new Map([
+        [key, JSON.stringify(toVersionVector(clock))],
+        [ETAG_RESULT, etagOfValue(capsule)],
+      ]),
       sessionToken: '',
     };
     const stored = await this.#options.store(identity.key, {
@@ -214,6 +246,16 @@ export class KeyWriter {
   }
 }
 
-/** JSON text of the version that a write of `key` was answered with. */
-const versionOfAnswer = ({ results }: InvocationAnswer, key: Key): EncodedValue =>
-  must(results.get(key), 'the answer to a write names its key');
+/** Where a kept answer has the tag: no key is empty. */
+const ETAG_RESULT = '';
+
+const etagOfValue = (capsule: Capsule | undefined): string | undefined =>
+  capsule === undefined || isDeleted(capsule) ? undefined : etagOf(capsule);
+
+const writtenOf = ({ results }: InvocationAnswer, key: Key, isReplayed: boolean): WrittenKey => ({
+  version: versionVector.parse(
+    JSON.parse(must(results.get(key), 'the answer to a write names its key')),
+  ),
+  etag: results.get(ETAG_RESULT),
+  isReplayed,
+});

@@ -20,12 +20,14 @@ export const dagBody = z.strictObject({
   version: z.number().optional(),
   sources: z.array(z.string()).optional(),
   sinks: z.array(z.string()).optional(),
+  etag: z.string().optional(),
 });
 export type DagBody = z.input<typeof dagBody>;
 
 export const dagDetail = z.object({
   name: z.string(),
   version: z.number(),
+  etag: z.string().optional(),
   nodes: z.array(z.object({ id: z.string(), function: z.string() })),
   edges: z.array(z.object({ from: z.string(), to: z.string(), parameter: z.string() })),
   sources: z.array(z.string()),

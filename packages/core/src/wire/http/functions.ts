@@ -21,6 +21,8 @@ export const functionBody = z.strictObject({
   parameters: z.array(z.string()).optional(),
   optional: z.array(z.string()).optional(),
   usesCloud: z.boolean().optional(),
+  etag: z.string().optional(),
+  breaks: z.array(z.string()).optional(),
 });
 export type FunctionBody = z.infer<typeof functionBody>;
 
@@ -34,8 +36,12 @@ export const functionSummary = z.object({
   usesCloud: z.boolean(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
+  etag: z.string().optional(),
 });
 export type FunctionSummary = z.infer<typeof functionSummary>;
+
+/** `breaks`: the DAGs that the new parameters do not fit, or whose callers have to send other arguments. */
+export const functionSaved = functionSummary.extend({ breaks: z.array(z.string()) });
 
 export const functionDetail = functionSummary.extend({ source: z.string() });
 export type FunctionDetail = z.infer<typeof functionDetail>;

@@ -5,7 +5,16 @@ import * as z from 'zod';
 import { siblingPreview } from '../../event/value-preview.ts';
 import { versionVector, versionVectors } from '../value/version-vector.ts';
 
-export const keyBody = z.strictObject({ value: z.unknown() });
+export const keyBody = z.strictObject({
+  value: z.unknown(),
+  // Ignored: a PUT takes back what GET answered.
+  key: z.string().optional(),
+  siblings: z.array(z.unknown()).optional(),
+  version: z.unknown().optional(),
+  etag: z.string().optional(),
+  dependencies: z.unknown().optional(),
+  kind: z.string().optional(),
+});
 
 export const keyDetail = z.object({
   key: z.string(),
@@ -18,7 +27,11 @@ export const keyDetail = z.object({
 });
 export type KeyDetail = z.infer<typeof keyDetail>;
 
-export const keyWritten = z.object({ key: z.string(), version: versionVector });
+export const keyWritten = z.object({
+  key: z.string(),
+  version: versionVector,
+  etag: z.string().optional(),
+});
 
 export const keyList = z.object({
   keys: z.array(
@@ -27,6 +40,7 @@ export const keyList = z.object({
       version: versionVector,
       kind: z.enum(['register', 'counter', 'set', 'map', 'max']),
       bytes: z.number(),
+      etag: z.string().optional(),
       siblings: z.number().optional(),
       /** The value's JSON text, cut at 200 characters. */
       preview: z.string().optional(),

@@ -9,6 +9,7 @@ export const problemTypes = {
   'malformed-msgpack': { status: 400, title: 'The body is not valid MessagePack' },
   'invalid-request': { status: 400, title: 'The request does not fit its schema' },
   'unsupported-media-type': { status: 415, title: 'The content type is not supported' },
+  'request-timeout': { status: 408, title: 'The request did not arrive in time' },
   'body-too-large': { status: 413, title: 'The body is too large' },
   unauthorized: { status: 401, title: 'The request needs a valid token' },
   'forbidden-origin': {
@@ -23,6 +24,7 @@ export const problemTypes = {
   'invalid-name': { status: 400, title: 'The name is not allowed' },
   'function-not-found': { status: 404, title: 'There is no such function' },
   'name-taken': { status: 409, title: 'The name is taken' },
+  'version-conflict': { status: 412, title: 'It is not the version that the request expects' },
   'version-not-found': { status: 404, title: 'There is no such version' },
   'function-in-use': { status: 409, title: 'A DAG uses this function' },
   'dag-not-found': { status: 404, title: 'There is no such DAG' },
@@ -69,6 +71,8 @@ export const problem = z.looseObject({
   title: z.string(),
   status: z.number(),
   detail: z.string(),
+  /** The path of the page that explains this type. */
+  help: z.string().optional(),
   errors: z.array(z.object({ field: z.string(), message: z.string() })).optional(),
 });
 export type Problem = z.infer<typeof problem>;

@@ -12,8 +12,6 @@ import {
   type InvocationAnswer,
   type InvocationId,
   type Key,
-  type Result,
-  type VectorClock,
 } from '@stormglass/core';
 import type { Client, RegistryChange } from '../../client/client.ts';
 import type { EventQueue } from './event-queue.ts';
@@ -248,7 +246,7 @@ export class ClientScripts {
   async #write(
     client: number,
     key: Key,
-    write: (role: Client) => Promise<Result<VectorClock>>,
+    write: (role: Client) => ReturnType<Client['write']>,
   ): Promise<void> {
     const { queue, record } = this.#options;
     const written = await this.#ask({ client, key }, write);
@@ -258,7 +256,7 @@ export class ClientScripts {
       atUs: queue.nowUs,
       client,
       key,
-      version: written.ok ? toVersionVector(written.value) : {},
+      version: written.ok ? written.value.version : {},
       failure: written.ok ? undefined : written.failure.type,
     });
   }

@@ -1,0 +1,41 @@
+/**
+ * Headers that are lists with parameters (RFC 9110, section 5.6): `Accept` and `Prefer`.
+ */
+interface Member {
+  /** In lower case, without a value of its own. */
+  readonly name: string;
+  readonly quality: number;
+}
+
+const QUOTED = /"(?:[^"\\]|\\.)*"?/gu;
+
+function membersOf(header: string): readonly Member[] {
+  // Nothing that is asked here stands in quotes, but commas and names may.
+  const members = header.replaceAll(QUOTED, '""').toLowerCase().split(',');
+  return members.map((member) => {
+    const [name = ''] = member.split(/[;=]/u, 1);
+    const quality = Number(/;\s*q=(?<quality>[\d.]+)/u.exec(member)?.groups?.['quality'] ?? 1);
+    return { name: name.trim(), quality };
+  });
+}
+
+/** RFC 7240. */
+export const hasPreference = (prefer: string | undefined, preference: string): boolean =>
+  prefer !== undefined && membersOf(prefer).some(({ name }) => name === preference);
+
+export const MSGPACK_TYPES = [
+  'application/msgpack',
+  'application/x-msgpack',
+  'application/vnd.msgpack',
+];
+/** The most specific first. */
+const JSON_RANGES = ['application/json', 'application/*', '*/*'];
+
+/** MessagePack is named, and JSON is not rated higher. */
+export function prefersMsgpack(accept: string | undefined): boolean {
+  if (accept === undefined || !/msgpack/iu.test(accept)) return false;
+  const qualities = new Map(membersOf(accept).map(({ name, quality }) => [name, quality]));
+  const msgpack = Math.max(...MSGPACK_TYPES.map((type) => qualities.get(type) ?? 0));
+  const [json = 0] = JSON_RANGES.flatMap((range) => qualities.get(range) ?? []);
+  return msgpack > 0 && msgpack >= json;
+}

@@ -1,0 +1,62 @@
+/**
+ * What msgpackr takes on trust: that text is UTF-8, and that what a length announces is there.
+ */
+import { isUtf8 } from 'node:buffer';
+
+type Content = 'text' | 'bytes' | 'extension' | 'members';
+
+/** First byte → the bytes of the length behind it, and what that counts. */
+const counted = new Map<number, readonly [number, Content]>([
+  [0xc4, [1, 'bytes']],
+  [0xc5, [2, 'bytes']],
+  [0xc6, [4, 'bytes']],
+  [0xc7, [1, 'extension']],
+  [0xc8, [2, 'extension']],
+  [0xc9, [4, 'extension']],
+  [0xd9, [1, 'text']],
+  [0xda, [2, 'text']],
+  [0xdb, [4, 'text']],
+  [0xdc, [2, 'members']],
+  [0xdd, [4, 'members']],
+  [0xde, [2, 'members']],
+  [0xdf, [4, 'members']],
+]);
+
+/** The bytes behind the first of floats, integers and fixed extensions, from 0xca on. */
+const FIXED_BYTES = [4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17];
+const FIRST_FIXED = 0xca;
+
+const cutOff = (): Error => new Error('it ends too early');
+
+function endOfText(bytes: Buffer, start: number, length: number): number {
+  const end = start + length;
+  if (end > bytes.length) throw cutOff();
+  let at = start;
+  while (at < end && (bytes[at] ?? 0) < 0x80) at += 1;
+  if (at === end || isUtf8(bytes.subarray(at, end))) return end;
+  throw new Error(`the text at byte ${start} is not UTF-8, send bytes as binary`);
+}
+
+/** Throws an error that says why. */
+export function checkMsgpackTokens(packed: Uint8Array): void {
+  const bytes = Buffer.from(packed.buffer, packed.byteOffset, packed.length);
+  // Each takes a byte at least, and msgpackr makes room for them before it reads any.
+  let members = 0;
+  let at = 0;
+  while (at < bytes.length) {
+    const first = bytes[at] ?? 0;
+    at += 1;
+    const form = counted.get(first);
+    if (form !== undefined) {
+      const [lengthBytes, content] = form;
+      if (at + lengthBytes > bytes.length) throw cutOff();
+      const length = bytes.readUIntBE(at, lengthBytes);
+      at += lengthBytes;
+      if (content === 'text') at = endOfText(bytes, at, length);
+      else if (content === 'members') members += length;
+      else at += content === 'extension' ? length + 1 : length;
+    } else if (first >= 0xa0 && first < 0xc0) at = endOfText(bytes, at, first - 0xa0);
+    else if (first >= FIRST_FIXED) at += FIXED_BYTES[first - FIRST_FIXED] ?? 0;
+  }
+  if (at > bytes.length || members > bytes.length) throw cutOff();
+}

@@ -1,0 +1,177 @@
+/**
+ * The routes that DAGs and functions have in common: reading, deleting, renaming, and their versions.
+ */
+import {
+  renameBody,
+  versionList,
+  type Failure,
+  type Precondition,
+  type VersionList,
+} from '@stormglass/core';
+import type * as z from 'zod';
+import { notFound, NOUNS } from '../catalog/catalog.ts';
+import { idOf, referenceTo, type Definition, type Definitions } from '../catalog/definitions.ts';
+import { json, NO_CONTENT, refuse, refuseFailure, type Answer } from '../http/answer.ts';
+import {
+  bodyEndpoint,
+  endpoint,
+  queryEndpoint,
+  type Endpoint,
+  type EndpointInput,
+} from '../http/endpoint.ts';
+import { pageQuery } from '../http/page-query.ts';
+import {
+  conflictAnswer,
+  preconditionHeaders,
+  preconditionOf,
+  tagged,
+} from '../http/preconditions.ts';
+import { problemFor, shown } from '../http/problem-document.ts';
+import type { ServerContext } from '../server-context.ts';
+
+export interface Resource<T extends Definition> {
+  readonly definitions: Definitions<T>;
+  readonly path: string;
+  readonly tag: string;
+  readonly schema: z.ZodType;
+  readonly detailOf: (definition: T) => { readonly etag?: string | undefined };
+}
+
+function read<T extends Definition>({ definitions, detailOf }: Resource<T>, name: string): Answer {
+  const newest = definitions.find(name);
+  return newest === undefined
+    ? refuseFailure(notFound(definitions.kind, name))
+    : tagged(200, detailOf(newest));
+}
+
+export const refuseWrite = <T extends Definition>(
+  resource: Resource<T>,
+  name: string,
+  failure: Failure,
+): Answer =>
+  failure.type === 'version-conflict'
+    ? conflictAnswer(failure, read(resource, name))
+    : refuseFailure(failure);
+
+/** A PUT to a former name takes that name, unless `If-Match` says that it means what was read there. */
+export function targetOfPut<T extends Definition>(
+  { definitions }: Resource<T>,
+  input: EndpointInput,
+): { readonly name: string; readonly precondition: Precondition | undefined } {
+  const precondition = preconditionOf(input);
+  const name = input.param('name');
+  const meant = precondition?.ifMatch === undefined ? undefined : definitions.find(name);
+  return { name: meant?.name ?? name, precondition };
+}
+
+export function definitionRoutes<T extends Definition>(
+  context: ServerContext,
+  resource: Resource<T>,
+): readonly Endpoint[] {
+  const { catalog } = context;
+  const { definitions, path, tag, schema } = resource;
+  const { kind } = definitions;
+  return [
+    endpoint({
+      method: 'GET',
+      path,
+      tag,
+      summary: `One ${NOUNS[kind]}`,
+      answers: { 200: { description: 'Its newest version, with `ETag`.', schema } },
+      problems: [`${kind}-not-found`],
+      handle: ({ param }) => read(resource, param('name')),
+    }),
+    endpoint({
+      method: 'DELETE',
+      path,
+      tag,
+      summary: kind === 'dag' ? 'Delete a DAG' : 'Delete a function that no DAG uses',
+      headers: preconditionHeaders,
+      answers: { 204: { description: 'Deleted.' } },
+      problems: [
+        `${kind}-not-found`,
+        'version-conflict',
+        ...(kind === 'dag' ? [] : ['function-in-use' as const]),
+      ],
+      handle: async (input) => {
+        const name = input.param('name');
+        const removed = await catalog.remove(kind, name, preconditionOf(input));
+        return removed.ok ? NO_CONTENT : refuseWrite(resource, name, removed.failure);
+      },
+    }),
+    bodyEndpoint({
+      method: 'PATCH',
+      path,
+      tag,
+      summary: `Rename a ${NOUNS[kind]}`,
+      description:
+        'Its versions and runs go along. The old name leads to it until another one takes that.',
+      headers: preconditionHeaders,
+      body: renameBody,
+      answers: { 200: { description: 'Renamed.', schema } },
+      problems: [`${kind}-not-found`, 'invalid-name', 'name-taken', 'version-conflict'],
+      handle: async (input, { name }) => {
+        const from = input.param('name');
+        const renamed = await catalog.rename(kind, from, name, preconditionOf(input));
+        return renamed.ok ? read(resource, name) : refuseWrite(resource, from, renamed.failure);
+      },
+    }),
+    ...versionRoutes(context, resource),
+  ];
+}
+
+function versionRoutes<T extends Definition>(
+  { history }: ServerContext,
+  { definitions, path, tag, schema, detailOf }: Resource<T>,
+): readonly Endpoint[] {
+  const { kind } = definitions;
+  const withNewest = (
+    name: string,
+    then: (newest: T) => Promise<Answer>,
+  ): Answer | Promise<Answer> => {
+    const newest = definitions.find(name);
+    return newest === undefined ? refuseFailure(notFound(kind, name)) : then(newest);
+  };
+  return [
+    queryEndpoint({
+      method: 'GET',
+      path: `${path}/versions`,
+      tag,
+      summary: `The versions of a ${NOUNS[kind]}, newest first`,
+      query: pageQuery,
+      answers: { 200: { description: 'One page.', schema: versionList } },
+      problems: [`${kind}-not-found`],
+      handle: ({ param }, { cursor = Infinity, limit }) =>
+        withNewest(param('name'), async (newest) => {
+          const counts = await history.reader()?.runCounts(kind, idOf(newest));
+          const versions: VersionList['versions'] = [];
+          for await (const { version, savedAtMs } of definitions.versionsBelow(newest, cursor)) {
+            if (versions.length === limit)
+              return json(200, { versions, cursor: String(version + 1) });
+            const savedAt = savedAtMs === undefined ? undefined : new Date(savedAtMs).toISOString();
+            versions.push({ version, savedAt, runs: counts?.get(version) ?? 0 });
+          }
+          return json(200, { versions });
+        }),
+    }),
+    endpoint({
+      method: 'GET',
+      path: `${path}/versions/{version}`,
+      tag,
+      summary: `A ${NOUNS[kind]} as it was; PUT it to restore it`,
+      answers: { 200: { description: 'That version.', schema } },
+      problems: [`${kind}-not-found`, 'version-not-found'],
+      handle: ({ param }) =>
+        withNewest(param('name'), async (newest) => {
+          const { name } = newest;
+          const old = await definitions.version({
+            ...referenceTo(newest),
+            version: Number(param('version')),
+          });
+          if (old !== undefined) return json(200, detailOf({ ...old, name }));
+          const detail = `${name} has no version ${shown(param('version'))}; its newest is ${newest.version}.`;
+          return refuse(problemFor('version-not-found', detail, { [kind]: name }));
+        }),
+    }),
+  ];
+}

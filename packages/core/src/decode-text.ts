@@ -1,0 +1,45 @@
+/**
+ * Bytes as people save them → text. The one place for the API, the scripts and the studio.
+ */
+import { placeIn } from './text-place.ts';
+
+/** The platform's `TextDecoder`, which this package cannot name itself. */
+type Decoder = new (
+  encoding: string,
+  options: { readonly fatal: boolean },
+) => { decode: (bytes: Uint8Array) => string };
+
+/** `reason` goes on from a subject: "The file" + " is not UTF-8 …". */
+export type DecodedText =
+  | { readonly ok: true; readonly text: string }
+  | { readonly ok: false; readonly reason: string };
+
+/** By the byte order mark, or by the zeros of a first character that is ASCII. */
+function encodingOf(bytes: Uint8Array): 'UTF-8' | 'UTF-16LE' | 'UTF-16BE' | 'UTF-32' {
+  const first = bytes[0];
+  const second = bytes[1];
+  if (first === 0 && second === 0) return 'UTF-32';
+  if ((first === 0xff && second === 0xfe) || second === 0) {
+    return bytes[2] === 0 && bytes[3] === 0 ? 'UTF-32' : 'UTF-16LE';
+  }
+  return (first === 0xfe && second === 0xff) || first === 0 ? 'UTF-16BE' : 'UTF-8';
+}
+
+const refused = (why: string): DecodedText => ({
+  ok: false,
+  reason: `is not UTF-8: ${why}. Save it as UTF-8.`,
+});
+
+/** Reads UTF-8 and UTF-16, without the byte order mark. It never guesses what another byte stands for. */
+export function decodeText(bytes: Uint8Array, TextDecoder: Decoder): DecodedText {
+  const encoding = encodingOf(bytes);
+  if (encoding === 'UTF-32') return refused('it looks like UTF-32, or is no text');
+  try {
+    return { ok: true, text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
+  } catch {
+    if (encoding !== 'UTF-8') return refused('it looks like UTF-16 that is cut off or damaged');
+    const lenient = new TextDecoder(encoding, { fatal: false }).decode(bytes);
+    const place = placeIn(lenient, lenient.indexOf('\uFFFD'));
+    return refused(`${place} has a character of another encoding, such as Windows-1252`);
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * JSON as people send, save and type it → its value, or why it would not mean what it says. Linear in the
+ * length of the text.
+ */
+import { findJsonMistake } from './json-mistake.ts';
+import { placeIn } from './text-place.ts';
+
+/** `reason` goes on from a subject: "The body" + " is not JSON: …". */
+interface RefusedJson {
+  readonly ok: false;
+  readonly cause: 'syntax' | 'number' | 'depth';
+  readonly reason: string;
+}
+
+export type ParsedJson = { readonly ok: true; readonly value: unknown } | RefusedJson;
+
+/** A double holds every number of so many digits. */
+const EXACT_DIGITS_MAX = 15;
+/** With so many a program prints a double, and not always in the shortest way. */
+const PRINTED_DIGITS_MAX = 17;
+const SHOWN_LENGTH_MAX = 40;
+
+/** Without sign, point, exponent and the zeros at both ends. */
+function significantDigits(literal: string): string {
+  const [mantissa = ''] = literal.split(/e/iu);
+  const digits = mantissa.replace('.', '').replace(/^-?0*/u, '');
+  let end = digits.length;
+  while (digits[end - 1] === '0') end -= 1;
+  return digits.slice(0, end);
+}
+
+/** Fractions are rounded, as everywhere. An integer is often an id, and then every digit counts. */
+function lossOf(literal: string): string | undefined {
+  const value = Number(literal);
+  const size = Math.abs(value);
+  if (size === Infinity) return 'a number beyond ±1.8e308, the largest there is';
+  if (size <= Number.MAX_SAFE_INTEGER) return undefined;
+  const digits = significantDigits(literal);
+  if (digits === significantDigits(String(value))) return undefined;
+  if (/e/iu.test(literal) && digits.length <= PRINTED_DIGITS_MAX) return undefined;
+  const shown =
+    literal.length > SHOWN_LENGTH_MAX ? `${literal.slice(0, SHOWN_LENGTH_MAX)}…` : literal;
+  return `the number ${shown}, which would become ${value}`;
+}
+
+const QUOTE = 0x22;
+const BACKSLASH = 0x5c;
+const isDigit = (code: number): boolean => code >= 0x30 && code <= 0x39;
+const isExponent = (code: number): boolean => code === 0x45 || code === 0x65;
+const isSignOrPoint = (code: number): boolean => code === 0x2b || code === 0x2d || code === 0x2e;
+
+function depthStep(code: number): number {
+  if (code === 0x5b || code === 0x7b) return 1;
+  return code === 0x5d || code === 0x7d ? -1 : 0;
+}
+
+function skipString(text: string, start: number): number {
+  let at = start + 1;
+  while (at < text.length && text.charCodeAt(at) !== QUOTE) {
+    at += text.charCodeAt(at) === BACKSLASH ? 2 : 1;
+  }
+  return at + 1;
+}
+
+/** What `JSON.parse` takes without a word. */
+function scan(text: string, depthMax: number): { isTooDeep: boolean; loss: string | undefined } {
+  let depth = 0;
+  let loss: string | undefined;
+  for (let at = 0; at < text.length && depth <= depthMax;) {
+    const start = at;
+    let code = text.charCodeAt(at);
+    let hasExponent = false;
+    if (isDigit(code) || isSignOrPoint(code)) {
+      while (isDigit(code) || isExponent(code) || isSignOrPoint(code)) {
+        hasExponent ||= isExponent(code);
+        at += 1;
+        code = text.charCodeAt(at);
+      }
+      if (hasExponent || at - start > EXACT_DIGITS_MAX) loss ??= lossOf(text.slice(start, at));
+    } else {
+      depth += depthStep(code);
+      at = code === QUOTE ? skipString(text, at) : at + 1;
+    }
+  }
+  return { isTooDeep: depth > depthMax, loss };
+}
+
+function syntaxReason(text: string): string {
+  if (text.trim() === '') return 'is empty.';
+  const { offset, what } = findJsonMistake(text);
+  return `does not parse as JSON: ${placeIn(text, offset)} has ${what}.`;
+}
+
+/**
+ * `JSON.parse` makes own properties whatever their names, so an entry called `__proto__` is data.
+ *
+ * @param depthMax arrays and objects inside each other
+ */
+export function parseJsonText(marked: string, depthMax = Infinity): ParsedJson {
+  const text = marked.startsWith('\uFEFF') ? marked.slice(1) : marked;
+  const { isTooDeep, loss } = scan(text, depthMax);
+  if (isTooDeep) return { ok: false, cause: 'depth', reason: 'is nested too deeply. Flatten it.' };
+  try {
+    const value: unknown = JSON.parse(text);
+    if (loss === undefined) return { ok: true, value };
+    return { ok: false, cause: 'number', reason: `holds ${loss}; send it as text, in quotes.` };
+  } catch {
+    return { ok: false, cause: 'syntax', reason: syntaxReason(text) };
+  }
+}

@@ -1,0 +1,40 @@
+/**
+ * What a write expects to find (RFC 9110, section 13).
+ */
+import type { Failure } from './failure.ts';
+
+/** Entity tags without their quotes; `*` stands for any. */
+export type EntityTags = readonly string[] | '*';
+
+export interface Precondition {
+  readonly ifMatch?: EntityTags | undefined;
+  readonly ifNoneMatch?: EntityTags | undefined;
+}
+
+const matches = (tags: EntityTags, etag: string | undefined): boolean =>
+  etag !== undefined && (tags === '*' || tags.includes(etag));
+
+/**
+ * @param etag of what is there now; `undefined` where nothing is
+ * @param subject begins the sentence: "The DAG orders"
+ */
+export function versionConflict(
+  { ifMatch, ifNoneMatch }: Precondition,
+  etag: string | undefined,
+  subject: string,
+): Failure | undefined {
+  const conflict = (what: string): Failure => ({
+    type: 'version-conflict',
+    detail: `${subject} ${what}`,
+  });
+  if (ifMatch !== undefined && !matches(ifMatch, etag)) {
+    return conflict(
+      etag === undefined
+        ? 'does not exist, or no longer. Nothing was changed; create it with If-None-Match: *.'
+        : 'has changed since you read it. Nothing was changed; compare with "current" and send its etag.',
+    );
+  }
+  return ifNoneMatch !== undefined && matches(ifNoneMatch, etag)
+    ? conflict('exists already. Nothing was changed; "current" has what is there.')
+    : undefined;
+}
