@@ -8,6 +8,8 @@ import { defineConfig } from 'vitest/config';
 const ignored = ['**/node_modules/**', '**/dist/**', '**/.cache/**', '**/.toolchain/**'];
 /** Tests that only a page can run. */
 const pageTests = '**/*.page.test.ts';
+/** Tests that install from the registry. */
+const installTests = '**/*.install.test.ts';
 const SYSTEM_CHROMIUM = '/usr/bin/chromium';
 
 function project(name: string, root: string, include: readonly string[], isolate = true) {
@@ -53,7 +55,8 @@ function inChromium(name: string, root: string, include: readonly string[], setu
 export default defineConfig({
   test: {
     projects: [
-      project('tidy', 'tools', ['**/*.test.ts']),
+      project('tidy', 'tools', ['**/*.test.ts', `!${installTests}`]),
+      project('install', 'tools', [installTests]),
       // Nothing in these two leaves anything behind, so files need no process of their own.
       project('core', 'packages/core', ['src/**/*.test.ts'], false),
       project('checker', 'packages/checker', ['src/**/*.test.ts'], false),

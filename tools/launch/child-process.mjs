@@ -83,14 +83,19 @@ export function endingSignal() {
   return endedBy;
 }
 
-/** Installs the handlers. Without it a signal would end the launcher and leave its programs behind. */
-export function endTogether() {
+/**
+ * Installs the handlers. Without it a signal would end the launcher and leave its programs behind.
+ *
+ * @param {{ withParent: boolean }} options whether the end of what started the launcher ends it too
+ */
+export function endTogether({ withParent } = { withParent: true }) {
   for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
     process.on(signal, () => endAll(signal));
   }
+  process.on('exit', killAll);
+  if (!withParent) return;
   const parent = process.ppid;
   setInterval(() => {
     if (process.ppid !== parent) endAll('SIGTERM');
   }, parentPollMs).unref();
-  process.on('exit', killAll);
 }

@@ -1,4 +1,5 @@
 // What a person sees while the launcher works: a line when a step begins, signs of life, a line when it ends.
+import { constants } from 'node:os';
 import { endingSignal, exitCode, startProcess } from './child-process.mjs';
 
 const signOfLifeMs = 10_000;
@@ -24,13 +25,18 @@ async function run(title, command, args, env) {
   const output = [];
   child.stdout?.on('data', (chunk) => output.push(chunk));
   child.stderr?.on('data', (chunk) => output.push(chunk));
+  child.once('error', ({ message }) => {
+    output.push(Buffer.from(`${command} could not be started (${message}). Is it installed?\n`));
+  });
   const signOfLife = setInterval(() => {
     console.log(`    still working, ${secondsSince(startedMs)}`);
   }, signOfLifeMs);
   const code = await exitCode(child);
   clearInterval(signOfLife);
+  // Also when the program finished all the same: the signal is passed on only once.
+  const signal = endingSignal();
+  if (signal !== undefined) process.exit(128 + constants.signals[signal]);
   if (code === 0) console.log(`    done in ${secondsSince(startedMs)}`);
-  else if (endingSignal() !== undefined) process.exit(code);
   return { code, output: Buffer.concat(output) };
 }
 

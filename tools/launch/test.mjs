@@ -114,6 +114,7 @@ const stages = [
   pages,
   check('studio', 'Build of the studio', pnpmPath, ['--filter', '@stormglass/studio', 'build']),
   stories,
+  vitest('install', 'The package, packed and installed', ['install']),
 ];
 
 /** @param {readonly string[]} names */

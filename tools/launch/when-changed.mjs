@@ -41,7 +41,7 @@ export function sourcesBelow(root, folder) {
  * @param {readonly string[]} files
  * @param {(file: string) => string | Buffer} describe
  */
-function digest(files, describe) {
+export function digest(files, describe) {
   const hash = createHash('sha256');
   for (const file of files) hash.update(`${file}\0`).update(describe(file)).update('\0');
   return hash.digest('hex');

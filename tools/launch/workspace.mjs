@@ -3,7 +3,10 @@ import { attempt, step } from './progress.mjs';
 import { pnpmPath, projectRoot, toolchainEnvironment } from './toolchain.mjs';
 import { sourcesBelow, whenChanged } from './when-changed.mjs';
 
-const manifests = [
+export const BUILT_SERVER = 'apps/server/dist/main.js';
+export const BUILT_STUDIO = 'apps/studio/dist/index.html';
+
+export const manifests = [
   'package.json',
   'pnpm-lock.yaml',
   'pnpm-workspace.yaml',
@@ -15,6 +18,32 @@ const manifests = [
   'packages/runtime/package.json',
 ];
 
+/** @typedef {[command: string, args: string[], env: NodeJS.ProcessEnv]} Command */
+
+/**
+ * @param {string[]} selection pnpm's options for installing only a part
+ * @returns {Command}
+ */
+export function installCommand(...selection) {
+  const options = ['--frozen-lockfile', '--config.confirmModulesPurge=false'];
+  return [pnpmPath, ['install', ...options, ...selection], toolchainEnvironment()];
+}
+
+/**
+ * @param {'studio' | 'server'} app
+ * @returns {Command}
+ */
+export function buildCommand(app) {
+  const env = {
+    ...toolchainEnvironment(),
+    // A build is kept, so it must not depend on the shell of the start that made it.
+    NODE_ENV: 'production',
+    // Where only a part is installed, pnpm would first install the rest.
+    pnpm_config_verify_deps_before_run: 'false',
+  };
+  return [pnpmPath, ['--filter', `@stormglass/${app}`, 'build'], env];
+}
+
 /** Installs exactly what the lockfile says. */
 export async function ensureInstalled() {
   const made = {
@@ -23,10 +52,7 @@ export async function ensureInstalled() {
     result: 'node_modules/.pnpm',
     stampFile: 'node_modules/.stormglass-install',
   };
-  const options = ['--frozen-lockfile', '--config.confirmModulesPurge=false'];
-  await whenChanged(made, () =>
-    step('Installing the dependencies', pnpmPath, ['install', ...options], toolchainEnvironment()),
-  );
+  await whenChanged(made, () => step('Installing the dependencies', ...installCommand()));
 }
 
 /**
@@ -38,16 +64,15 @@ function builtApp(app, result) {
   return {
     root: projectRoot,
     files: [...manifests, ...folders.flatMap((folder) => sourcesBelow(projectRoot, folder))],
-    result: `apps/${app}/dist/${result}`,
+    result,
     stampFile: `apps/${app}/.cache/build-stamp`,
   };
 }
 
 /** Builds the studio; the server serves the result. */
 export async function ensureStudioBuilt() {
-  const build = ['--filter', '@stormglass/studio', 'build'];
-  await whenChanged(builtApp('studio', 'index.html'), () =>
-    step('Building the studio', pnpmPath, build, toolchainEnvironment()),
+  await whenChanged(builtApp('studio', BUILT_STUDIO), () =>
+    step('Building the studio', ...buildCommand('studio')),
   );
 }
 
@@ -57,13 +82,12 @@ export async function ensureStudioBuilt() {
  * @returns {Promise<string>} the module to run: the built one, or its source when it could not be built
  */
 export async function ensureServerBuilt() {
-  const build = ['--filter', '@stormglass/server', 'build'];
-  const isBuilt = await whenChanged(builtApp('server', 'main.js'), () =>
-    attempt('Building the server', pnpmPath, build, toolchainEnvironment()),
+  const isBuilt = await whenChanged(builtApp('server', BUILT_SERVER), () =>
+    attempt('Building the server', ...buildCommand('server')),
   );
-  if (isBuilt) return 'apps/server/dist/main.js';
+  if (isBuilt) return BUILT_SERVER;
   console.error(
-    `    It could not be built, so its sources run. 'npm run with -- pnpm ${build.join(' ')}' says why.`,
+    `    It could not be built, so its sources run. 'npm run with -- pnpm --filter @stormglass/server build' says why.`,
   );
   return 'apps/server/src/main.ts';
 }

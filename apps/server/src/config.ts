@@ -85,6 +85,8 @@ const environment = z.object({
    * `http://localhost:5173`.
    */
   ALLOWED_ORIGINS: listText,
+  /** Set by the command `stormglass`, so that advice names what its user can type. */
+  STORMGLASS_STARTED_BY: z.enum(['npm', 'command']).default('npm'),
 });
 
 export interface Config {
@@ -104,6 +106,7 @@ export interface Config {
   /** `undefined`: any name will do, because a token is needed anyway. */
   readonly allowedHosts: readonly string[] | undefined;
   readonly allowedOrigins: readonly string[];
+  readonly startedBy: 'npm' | 'command';
 }
 
 export type ConfigResult =
@@ -163,6 +166,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     token,
     allowedHosts: isLoopback(host) ? [...new Set(names)] : undefined,
     allowedOrigins: values.ALLOWED_ORIGINS,
+    startedBy: values.STORMGLASS_STARTED_BY,
   };
   return { ok: true, config: Object.freeze(config) };
 }

@@ -38,17 +38,20 @@ export interface RunningServer {
   readonly close: () => Promise<void>;
 }
 
-function listenFailure(error: NodeJS.ErrnoException, { host, port }: Config): CannotListen {
+function listenFailure(error: NodeJS.ErrnoException, config: Config): CannotListen {
+  const { host, port, startedBy } = config;
+  const withPort = (other: number): string =>
+    startedBy === 'command' ? `--port ${other}` : `PORT=${other} npm start`;
   switch (error.code) {
     case 'EADDRINUSE': {
-      const other = `PORT=${port + 1} npm start`;
+      const other = withPort(port + 1);
       return new CannotListen(
         `Port ${port} is in use. Stop what runs there, or take another port: ${other}`,
       );
     }
     case 'EACCES':
       return new CannotListen(
-        `Port ${port} needs more rights than this user has. Take one above 1023: PORT=4600 npm start`,
+        `Port ${port} needs more rights than this user has. Take one above 1023: ${withPort(4_600)}`,
       );
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':

@@ -5,6 +5,7 @@ import { Component, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
 import { Notice } from '../design/primitives/Notice.tsx';
+import { browserAdvice } from './browser-advice.ts';
 import styles from './Region.module.css';
 
 interface RegionProps {
@@ -37,7 +38,8 @@ export class Region extends Component<RegionProps, RegionState> {
             </Button>
           }
         >
-          This panel failed: {failure}. The rest is safe, and what you drew is kept in this browser.
+          {browserAdvice() ?? `This panel failed: ${failure}.`} The rest is safe, and what you drew
+          is kept in this browser.
         </Notice>
       </div>
     );

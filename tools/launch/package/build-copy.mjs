@@ -1,0 +1,21 @@
+// Runs inside a new copy of the package: installs, builds, and removes what only building needed.
+import { rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { endTogether } from '../child-process.mjs';
+import { step } from '../progress.mjs';
+import { ensureToolchain, keepOnlyNode, projectRoot } from '../toolchain.mjs';
+import { buildCommand, installCommand, manifests } from '../workspace.mjs';
+
+const server = ['--filter', '@stormglass/server...'];
+const studio = ['--filter', '@stormglass/studio...'];
+
+endTogether();
+await ensureToolchain();
+await step('Installing the dependencies', ...installCommand(...server, ...studio));
+await step('Building the studio', ...buildCommand('studio'));
+await step('Building the server', ...buildCommand('server'));
+for (const path of manifests.filter((each) => basename(each) === 'package.json')) {
+  rmSync(join(projectRoot, dirname(path), 'node_modules'), { recursive: true, force: true });
+}
+await step('Keeping what the server needs', ...installCommand('--prod', ...server));
+keepOnlyNode();

@@ -1,0 +1,54 @@
+// The options of `stormglass`. Each stands for an environment variable, whose value the server checks.
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+
+export const USAGE = `Usage: stormglass [options]
+
+Runs Stormglass and serves its studio until Ctrl-C.
+
+  --port NUMBER      default 4600; 0 takes any free port                PORT
+  --host ADDRESS     default 127.0.0.1; others need STORMGLASS_TOKEN    HOST
+  --data-dir FOLDER  on a local disk; default ./stormglass-data         DATA_DIR
+  --workers NUMBER   worker processes; default 2                        WORKERS
+  -v, --version
+  -h, --help
+
+An option overrides the environment variable beside it; README.md lists more.
+The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.`;
+
+const variables = { port: 'PORT', host: 'HOST', 'data-dir': 'DATA_DIR', workers: 'WORKERS' };
+
+/** @type {import('node:util').ParseArgsOptionsConfig} */
+const options = {
+  ...Object.fromEntries(Object.keys(variables).map((name) => [name, { type: 'string' }])),
+  help: { type: 'boolean', short: 'h' },
+  version: { type: 'boolean', short: 'v' },
+};
+
+/**
+ * @param {string[]} args
+ * @param {NodeJS.ProcessEnv} inherited
+ * @returns {{ kind: 'help' | 'version' }
+ *   | { kind: 'mistake', message: string }
+ *   | { kind: 'serve', env: NodeJS.ProcessEnv }}
+ */
+export function readCommandLine(args, inherited) {
+  let values;
+  try {
+    ({ values } = parseArgs({ args, options }));
+  } catch (error) {
+    return { kind: 'mistake', message: error instanceof Error ? error.message : String(error) };
+  }
+  if (values['help'] === true) return { kind: 'help' };
+  if (values['version'] === true) return { kind: 'version' };
+  const env = { ...inherited };
+  for (const [option, variable] of Object.entries(variables)) {
+    const value = values[option];
+    // Mostly a shell variable that is not set. The default would open other data than was meant.
+    if (value === '') return { kind: 'mistake', message: `Option '--${option}' is empty` };
+    if (typeof value === 'string') env[variable] = value;
+  }
+  // The server runs in the cache folder, where no data may end up.
+  env['DATA_DIR'] = resolve(env['DATA_DIR'] || 'stormglass-data');
+  return { kind: 'serve', env };
+}

@@ -1,0 +1,30 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readCommandLine } from './command-line.mjs';
+
+test('an option overrides its variable, and other variables are passed on', () => {
+  const args = ['--port=0', '--host', '::1', '--workers', '3', '--data-dir', '/srv/data'];
+  expect(readCommandLine(args, { PORT: '1', DATA_DIR: '/other', EXECUTORS: '4' })).toEqual({
+    kind: 'serve',
+    env: { PORT: '0', HOST: '::1', WORKERS: '3', DATA_DIR: '/srv/data', EXECUTORS: '4' },
+  });
+});
+
+test.each([
+  [[], {}, 'stormglass-data'],
+  [[], { DATA_DIR: '' }, 'stormglass-data'],
+  [[], { DATA_DIR: '../data' }, '../data'],
+  [['--data-dir', 'my data'], {}, 'my data'],
+])('with %j and %j the data is in %s, from the current folder', (args, env, folder) => {
+  expect(readCommandLine(args, env)).toHaveProperty('env.DATA_DIR', join(process.cwd(), folder));
+});
+
+test.each([
+  ['--prot', '--prot'],
+  ['--port', '--port'],
+  ['--data-dir=', '--data-dir'],
+  ['4700', '4700'],
+])('%s is refused by name', (arg, name) => {
+  const message = expect.stringContaining(name);
+  expect(readCommandLine([arg], {})).toEqual({ kind: 'mistake', message });
+});

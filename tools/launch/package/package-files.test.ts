@@ -1,0 +1,31 @@
+// The package installs what the checkout was tested with.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { projectRoot } from '../toolchain.mjs';
+import { manifests } from '../workspace.mjs';
+import { packageFiles } from './package-files.mjs';
+
+const files = packageFiles();
+const inCheckout = (path: string) => readFileSync(join(projectRoot, path));
+const rootManifest = JSON.parse(String(inCheckout('package.json')));
+
+test('the package has the lockfile of the checkout', () => {
+  expect(
+    files.get('pnpm-lock.yaml')?.equals(inCheckout('pnpm-lock.yaml')),
+    'The lockfile has changed. Run: cp pnpm-lock.yaml tools/launch/package/',
+  ).toBe(true);
+});
+
+test('the package has the manifests that the lockfile was made from', () => {
+  expect(manifests.filter((path) => !files.has(path))).toEqual([]);
+  const { devDependencies } = JSON.parse(String(files.get('package.json')));
+  expect(devDependencies).toEqual(rootManifest.devDependencies);
+});
+
+test('nothing makes a package manager install or build inside the clone of a git URL', () => {
+  const triggers = /^(?:build|prepare|prepack|(?:pre)?publish|(?:pre|post)?install)$/u;
+  expect(Object.keys(rootManifest.scripts).filter((name) => triggers.test(name))).toEqual([]);
+  expect(rootManifest).not.toHaveProperty('dependencies');
+  expect(rootManifest).not.toHaveProperty('workspaces');
+});

@@ -1,0 +1,129 @@
+// The checkout as somebody without one gets it: packed, installed in an empty folder, and run.
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { projectRoot } from '../toolchain.mjs';
+import { manifest } from './package-files.mjs';
+
+const FIRST_START_MS_MAX = 600_000;
+vi.setConfig({ testTimeout: FIRST_START_MS_MAX });
+
+const home = mkdtempSync(join(tmpdir(), 'stormglass für alle '));
+const folder = join(home, 'my project');
+const command = join(folder, 'node_modules/.bin/stormglass');
+/** The one that ran `npm test`, which may be Node 20. */
+const usersNode = process.env['npm_node_execpath'] ?? process.execPath;
+const env = {
+  ...process.env,
+  PATH: `${dirname(usersNode)}${delimiter}${process.env['PATH']}`,
+  XDG_CACHE_HOME: join(home, '.cache'),
+  // As on a server; what builds the studio has to be installed all the same.
+  NODE_ENV: 'production',
+  DATA_DIR: undefined,
+  PORT: '0',
+  WORKERS: '1',
+};
+
+const run = (program: string, args: string[], variables = {}) =>
+  promisify(execFile)(program, args, { cwd: folder, env: { ...env, ...variables } });
+
+function start(variables = {}) {
+  const child = spawn(command, { cwd: folder, env: { ...env, ...variables } });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
+  // The server shares the pipes, so they close only when it is gone too.
+  const closed = once(child, 'close');
+  const stop = async (signal: NodeJS.Signals) => {
+    child.kill(signal);
+    await closed;
+    return child.exitCode;
+  };
+  onTestFinished(async () => void (await stop('SIGTERM')));
+  const says = async (pattern: RegExp) => {
+    await vi.waitUntil(() => pattern.test(output) || child.exitCode !== null, FIRST_START_MS_MAX);
+    expect(output).toMatch(pattern);
+    return pattern.exec(output)![0];
+  };
+  return { stop, says, url: () => says(/(?<=ready at )\S+/u), output: () => output };
+}
+
+async function call(url: string, method: string, path: string, body: object): Promise<unknown> {
+  const headers = { 'content-type': 'application/json' };
+  const answer = await fetch(`${url}/api/v1/${path}`, {
+    method,
+    headers,
+    body: JSON.stringify(body),
+  });
+  expect(answer.ok, await answer.clone().text()).toBe(true);
+  return answer.json();
+}
+
+const saveSquare = (url: string) =>
+  call(url, 'PUT', 'functions/square', { source: 'export default (x) => x * x' });
+const square = (url: string, x: number) =>
+  call(url, 'POST', 'functions/square/invocations', { arguments: { x } });
+
+beforeAll(async () => {
+  mkdirSync(folder);
+  const { stdout: tarball } = await run('npm', ['pack', projectRoot, '--pack-destination', home]);
+  await run('npm', ['install', '--prefix', folder, '--no-audit', join(home, tarball.trim())]);
+});
+afterAll(() => rmSync(home, { recursive: true }));
+
+test('help, the version and a mistake are answered without installing', async () => {
+  const cache = { XDG_CACHE_HOME: join(home, 'untouched') };
+  expect((await run(command, ['--version'], cache)).stdout).toBe(`${manifest.version}\n`);
+  expect((await run(command, ['--help'], cache)).stdout).toContain('--data-dir');
+  await expect(run(command, ['--prot'], cache)).rejects.toMatchObject({ code: 2 });
+  expect(existsSync(cache.XDG_CACHE_HOME)).toBe(false);
+});
+
+test('a cache folder that cannot be made is said in one line', async () => {
+  const refused = run(command, [], { XDG_CACHE_HOME: join(folder, 'package.json') });
+  const stderr = expect.stringMatching(/^Stormglass cannot .* Set XDG_CACHE_HOME .*\n$/u);
+  await expect(refused).rejects.toMatchObject({ code: 1, stderr });
+});
+
+test('an interrupted first start leaves nothing', async () => {
+  const first = start({ XDG_CACHE_HOME: join(home, 'interrupted') });
+  await first.says(/Installing Node/u);
+  expect(await first.stop('SIGINT')).not.toBe(0);
+  expect(readdirSync(join(home, 'interrupted/stormglass'))).toEqual([]);
+});
+
+test('two first starts at once serve the studio and run a function, from one copy', async () => {
+  for (const server of [start(), start({ DATA_DIR: 'other data' })]) {
+    const url = await server.url();
+    const page = await (await fetch(url)).text();
+    const script = await fetch(`${url}${/\/assets\/[^"]+\.js/u.exec(page)?.[0]}`);
+    expect(script.headers.get('content-type')).toContain('javascript');
+    await script.arrayBuffer();
+    await saveSquare(url);
+    expect(await square(url, 5)).toMatchObject({ result: 25 });
+  }
+  expect(readdirSync(folder)).toEqual(expect.arrayContaining(['stormglass-data', 'other data']));
+  expect(readdirSync(join(env.XDG_CACHE_HOME, 'stormglass'))).toHaveLength(1);
+});
+
+test.each([
+  ['SIGINT', 0],
+  ['SIGKILL', null],
+] as const)('%s ends the server, and the next start finds its data', async (signal, code) => {
+  const first = start({ DATA_DIR: signal });
+  await saveSquare(await first.url());
+  expect(await first.stop(signal)).toBe(code);
+  const next = start({ DATA_DIR: signal });
+  expect(await square(await next.url(), 6)).toMatchObject({ result: 36 });
+  expect(next.output()).not.toContain('Installing');
+});
+
+test('a port in use is answered with the option, not with npm start', async () => {
+  const { port } = new URL(await start().url());
+  const refused = run(command, ['--port', port, '--data-dir', 'second']);
+  const stderr = expect.stringContaining(`another port: --port ${Number(port) + 1}\n`);
+  await expect(refused).rejects.toMatchObject({ code: 1, stderr });
+});

@@ -1,0 +1,44 @@
+#!/usr/bin/env node
+// `stormglass`: the command of the installed package. Its first start builds a copy of the package in the
+// user's cache folder, and every start runs the server from there.
+import { endTogether } from '../child-process.mjs';
+import { launchServer } from '../launch-server.mjs';
+import { requirePlatform } from '../platform.mjs';
+import { BUILT_SERVER } from '../workspace.mjs';
+import { cacheFolder, ensureCopy } from './cached-copy.mjs';
+import { readCommandLine, USAGE } from './command-line.mjs';
+import { manifest } from './package-files.mjs';
+
+async function main() {
+  const command = readCommandLine(process.argv.slice(2), process.env);
+  if (command.kind === 'mistake') {
+    console.error(`${command.message}\n\n${USAGE}`);
+    return 2;
+  }
+  if (command.kind !== 'serve') {
+    console.log(command.kind === 'help' ? USAGE : manifest.version);
+    return 0;
+  }
+  requirePlatform();
+  // A package manager may end without passing a signal on. A script that says `stormglass &` means it
+  // to stay.
+  endTogether({ withParent: process.env['npm_config_user_agent'] !== undefined });
+  console.log(`Stormglass ${manifest.version}`);
+  const copy = await ensureCopy().catch(endIfUnwritable);
+  return launchServer(copy, [BUILT_SERVER], { ...command.env, STORMGLASS_STARTED_BY: 'command' });
+}
+
+/**
+ * @param {unknown} error
+ * @returns {never}
+ */
+function endIfUnwritable(error) {
+  if (!(error instanceof Error && 'syscall' in error)) throw error;
+  console.error(
+    `Stormglass cannot install itself into ${cacheFolder()} (${error.message}). ` +
+      'Set XDG_CACHE_HOME to a folder that you can write to, with 1 GB free.',
+  );
+  process.exit(1);
+}
+
+process.exit(await main());

@@ -1,0 +1,43 @@
+// The toolchain of a project of its own, from the real registry.
+import { execFile } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test } from 'vitest';
+import { isOlder, requirePlatform } from './platform.mjs';
+
+function newProject(): string {
+  const root = mkdtempSync(join(tmpdir(), 'stormglass-toolchain-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  cpSync(import.meta.dirname, join(root, 'tools/launch'), { recursive: true });
+  return root;
+}
+
+function ensureToolchainIn(cwd: string, before = '') {
+  const program = `${before}; import('./tools/launch/toolchain.mjs').then((it) => it.ensureToolchain())`;
+  return promisify(execFile)(process.execPath, ['-e', program], { cwd });
+}
+
+test('another platform is refused in one line, before anything is installed', async () => {
+  const root = newProject();
+  const refused = ensureToolchainIn(
+    root,
+    `Object.defineProperty(process, 'arch', { value: 'arm' })`,
+  );
+  const stderr = expect.stringMatching(/^Stormglass does not run on .*\n$/u);
+  await expect(refused).rejects.toMatchObject({ code: 1, stderr });
+  expect(readdirSync(root)).toEqual(['tools']);
+});
+
+test('Node is kept until it is older than the lowest version', { timeout: 600_000 }, async () => {
+  const root = newProject();
+  const { nodePackage, nodeMin } = requirePlatform();
+  await ensureToolchainIn(root);
+  expect((await ensureToolchainIn(root)).stdout).toBe('');
+
+  const manifest = join(root, '.toolchain/node_modules', nodePackage, 'package.json');
+  writeFileSync(manifest, JSON.stringify({ name: nodePackage, version: '24.9.0' }));
+  expect((await ensureToolchainIn(root)).stdout).toContain('Node 24.9.0 in .toolchain lacks');
+  expect(isOlder(JSON.parse(readFileSync(manifest, 'utf8')).version, nodeMin)).toBe(false);
+});
