@@ -26,6 +26,7 @@ catalog:
   '@xyflow/react': 12.12.1
   '@vitest/browser-playwright': 5.1.1
   acorn: 8.19.0
+  ajv: 8.20.0
   bullmq: 6.7.12
   fast-check: 4.10.2
   fastify: 5.12.8

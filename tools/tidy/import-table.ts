@@ -180,6 +180,7 @@ const appZones: readonly Zone[] = [
       'node:',
       '@playwright/test',
       '@axe-core/playwright',
+      'ajv/',
     ],
   },
 ];
@@ -234,6 +235,8 @@ function testZone(path: string): Zone | undefined {
     outside: [
       ...testTools,
       ...(isChecker ? [] : testkits),
+      // The checker's command reads its file as all else does; nothing that judges has seen core.
+      ...(isChecker && path.endsWith('-main.ts') ? ['@stormglass/core'] : []),
       ...(folder?.outside ?? []),
       ...(owner[0] === 'packages/core/' ? ['zod'] : ['node:']),
       ...(isRuntime ? ['@stormglass/core', ...purePackages] : []),

@@ -28,7 +28,7 @@ import { ClusterImage } from './live/cluster-image.ts';
 import { EventLog } from './live/event-log.ts';
 import { addLiveStream } from './live/socket.ts';
 import { addBodies } from './plugins/bodies.ts';
-import { makeMetrics } from './plugins/metrics.ts';
+import { Metrics } from './metrics/metrics.ts';
 import {
   addProblems,
   BODY_BYTES_MAX,
@@ -86,7 +86,7 @@ function logClusterChange(logger: Logger, event: RuntimeEvent): void {
 
 /** Everything behind the routes, following the events of the cluster. */
 function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDependencies) {
-  const metrics = makeMetrics();
+  const metrics = new Metrics();
   const accepted = new AcceptedInvocations(cluster);
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');

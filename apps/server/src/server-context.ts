@@ -11,7 +11,7 @@ import type { AcceptedInvocations } from './invocations/accepted-invocations.ts'
 import type { InvocationBook } from './invocations/invocation-book.ts';
 import type { Runs } from './invocations/runs.ts';
 import type { EventLog } from './live/event-log.ts';
-import type { Metrics } from './plugins/metrics.ts';
+import type { Metrics } from './metrics/metrics.ts';
 
 export interface ServerContext {
   readonly cluster: Cluster;

@@ -4,7 +4,7 @@
 import { placeIn } from './text-place.ts';
 
 /** The platform's `TextDecoder`, which this package cannot name itself. */
-type Decoder = new (
+export type Decoder = new (
   encoding: string,
   options: { readonly fatal: boolean },
 ) => { decode: (bytes: Uint8Array) => string };

@@ -69,6 +69,9 @@ catalogs:
     acorn:
       specifier: 8.19.0
       version: 8.19.0
+    ajv:
+      specifier: 8.20.0
+      version: 8.20.0
     birpc:
       specifier: ^4.2.0
       version: 4.2.0
@@ -382,9 +385,15 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
+      ajv:
+        specifier: 'catalog:'
+        version: 8.20.0
 
   packages/checker:
     devDependencies:
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2

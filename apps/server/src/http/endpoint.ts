@@ -8,7 +8,7 @@ import type * as z from 'zod';
 import { refuse, sendAnswer, type Answer } from './answer.ts';
 import type { BodyCodec } from './body-codec.ts';
 import { schemaProblem } from './problem-document.ts';
-import type { ValuePath } from './read-body.ts';
+import type { BodyToRead, ValuePath } from './read-body.ts';
 
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 
@@ -44,6 +44,7 @@ export interface EndpointDescription {
   readonly valuePath?: ValuePath | undefined;
   /** A source file may stand for the body `{"source", "language"}`. */
   readonly takesSource?: boolean | undefined;
+  readonly ignoredFields?: BodyToRead['ignoredFields'];
   /** For a WebSocket: what goes up and what comes down. */
   readonly frames?: { readonly up: z.ZodType; readonly down: z.ZodType } | undefined;
   /** Status → what it means and its body. */
@@ -160,14 +161,14 @@ const routerPath = (path: string): string =>
 /** Whatever goes wrong, also while the answer is written, concerns this request alone. */
 export function addEndpoint(
   app: FastifyInstance,
-  { method, path, valuePath, takesSource, run, isRouted = true }: Endpoint,
+  { method, path, valuePath, takesSource, ignoredFields, run, isRouted = true }: Endpoint,
   codec: BodyCodec,
 ): void {
   if (!isRouted) return;
   app.route({
     method,
     url: routerPath(path),
-    config: { valuePath, takesSource },
+    config: { valuePath, takesSource, ignoredFields },
     handler: (request, reply) => {
       const answer = run(request);
       const send = (value: Answer): void | Promise<void> =>

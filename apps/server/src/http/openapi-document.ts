@@ -81,6 +81,32 @@ function problemAnswers(slugs: readonly ProblemType[]): JsonObject {
 const EVERYWHERE =
   'malformed-json, invalid-request, unsupported-media-type, body-too-large, internal';
 
+const SOURCE_CONTENT = {
+  'text/javascript': { schema: { type: 'string' } },
+  'text/typescript': { schema: { type: 'string' } },
+};
+
+const requestBodyOf = (body: z.ZodType, { takesSource }: EndpointDescription): JsonObject => ({
+  // No body is the same as an empty object.
+  required: !body.safeParse({}).success,
+  content: { ...both(schemaOf(body, 'input')), ...(takesSource === true ? SOURCE_CONTENT : {}) },
+});
+
+/** What generated clients call the operation: `putDagsByName`. */
+const operationIdOf = ({ method, path }: EndpointDescription): string =>
+  method.toLowerCase() +
+  path
+    .replace('/api/v1', '')
+    .replaceAll('{', 'by-')
+    .replaceAll(/\W+(?<first>\w?)/gu, (_text, first: string) => first.toUpperCase());
+
+const TOKEN_SCHEME = {
+  type: 'http',
+  scheme: 'bearer',
+  description:
+    'Needed where the server has `STORMGLASS_TOKEN`. Browsers get a cookie for it by signing in.',
+};
+
 function operationOf(endpoint: EndpointDescription): JsonObject {
   const { tag, summary, description, body } = endpoint;
   const parameters = [
@@ -89,11 +115,12 @@ function operationOf(endpoint: EndpointDescription): JsonObject {
     ...headerParameters(endpoint),
   ];
   return {
+    operationId: operationIdOf(endpoint),
     tags: [tag],
     summary,
     ...(description === undefined ? {} : { description }),
     ...(parameters.length === 0 ? {} : { parameters }),
-    ...(body === undefined ? {} : { requestBody: { content: both(schemaOf(body, 'input')) } }),
+    ...(body === undefined ? {} : { requestBody: requestBodyOf(body, endpoint) }),
     ...(endpoint.frames === undefined
       ? {}
       : {
@@ -114,6 +141,7 @@ export interface OpenApiDocument {
   readonly openapi: '3.1.0';
   readonly info: JsonObject;
   readonly paths: Readonly<Record<string, Readonly<Record<string, JsonObject>>>>;
+  readonly security: readonly JsonObject[];
   readonly components: JsonObject;
 }
 
@@ -139,6 +167,11 @@ export function openApiDocument(endpoints: readonly EndpointDescription[]): Open
         'The live stream is a WebSocket at `/api/v1/events`.',
     },
     paths: Object.fromEntries(paths),
-    components: { schemas: { Problem: schemaOf(problem, 'output') } },
+    // The empty one: a server without a token asks for nothing.
+    security: [{ token: [] }, {}],
+    components: {
+      securitySchemes: { token: TOKEN_SCHEME },
+      schemas: { Problem: schemaOf(problem, 'output') },
+    },
   };
 }

@@ -20,6 +20,8 @@ const VALUE_LENGTH_MAX = 22.5 * 1024 * 1024;
 
 /** Names and items in a body, those inside values of users aside: a DAG of 10,000 nodes has fewer. */
 const MEMBERS_MAX = 100_000;
+/** And in one object or array of these: a schema looks at each on the server's thread. */
+const WIDTH_MAX = 10_000;
 
 /** The way to the values of users in a body, `*` for any name: `['arguments', '*']`. */
 export type ValuePath = readonly string[];
@@ -28,6 +30,8 @@ export interface BodyToRead {
   readonly bytes: Uint8Array;
   readonly format: 'json' | 'msgpack' | 'javascript' | 'typescript';
   readonly valuePath: ValuePath | undefined;
+  /** Fields that are dropped unread, however large they are. */
+  readonly ignoredFields?: readonly string[] | undefined;
   /** For a request that its client has named. */
   readonly needsDigests: boolean;
 }
@@ -106,10 +110,10 @@ function countMembers(part: unknown, path: ValuePath | undefined, left: number):
   if (typeof part !== 'object' || part === null) return left;
   const members = Object.entries(part);
   let remaining = left - members.length;
-  if (remaining < 0) {
+  if (remaining < 0 || members.length > WIDTH_MAX) {
     const detail =
-      `The body has more than ${MEMBERS_MAX.toLocaleString('en')} names and items beside its values. ` +
-      'Send it in parts.';
+      `The body has more than ${MEMBERS_MAX.toLocaleString('en')} names and items beside its values, ` +
+      `or ${WIDTH_MAX.toLocaleString('en')} in one object or array. Send it in parts.`;
     throw new Refusal('invalid-request', detail);
   }
   for (const [key, member] of members) {
@@ -148,7 +152,13 @@ function digestsOf(body: unknown): ReadonlyMap<string, string> {
   return new Map(fields.map(([name, value]) => [name, digestOf(value)]));
 }
 
-export function readBody({ bytes, format, valuePath = [], needsDigests }: BodyToRead): BodyRead {
+export function readBody({
+  bytes,
+  format,
+  valuePath = [],
+  ignoredFields,
+  needsDigests,
+}: BodyToRead): BodyRead {
   if (bytes.length === 0) return { ok: true, body: undefined, digests: NO_DIGESTS };
   // The value itself is the first of its levels.
   const depthMax = valuePath.length + VALUE_DEPTH_MAX + 1;
@@ -158,7 +168,10 @@ export function readBody({ bytes, format, valuePath = [], needsDigests }: BodyTo
       return { ok: true, body: { source, language: format }, digests: NO_DIGESTS };
     }
     const body = format === 'json' ? parseJson(bytes, depthMax) : unpack(bytes, depthMax);
-    if (bytes.length > MEMBERS_MAX) {
+    if (ignoredFields !== undefined && isRecord(body)) {
+      for (const name of ignoredFields) Reflect.deleteProperty(body, name);
+    }
+    if (bytes.length > WIDTH_MAX) {
       countMembers(body, valuePath.length === 0 ? undefined : valuePath, MEMBERS_MAX);
     }
     return {

@@ -105,6 +105,10 @@ export class AcceptedInvocations {
     this.#slots = new InvocationSlots(slots);
   }
 
+  get waiting(): number {
+    return this.#slots.waiting;
+  }
+
   /** So many wait for their turn that no more can be promised one. */
   get isFull(): boolean {
     return this.#slots.waiting >= WAITING_MAX || this.#waitingCharacters >= WAITING_CHARACTERS_MAX;

@@ -13,6 +13,7 @@ declare module 'fastify' {
     /** Where the bodies of this route hold values of users. */
     valuePath?: ValuePath | undefined;
     takesSource?: boolean | undefined;
+    ignoredFields?: BodyToRead['ignoredFields'];
   }
   interface FastifyRequest {
     /** Of the fields of the body, when there is one and the client has named its request. */
@@ -58,12 +59,12 @@ export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
         };
         try {
           refuseEncoded(request);
-          const { valuePath, takesSource } = request.routeOptions.config;
+          const { valuePath, takesSource, ignoredFields } = request.routeOptions.config;
           if (isSource && takesSource !== true) {
             throw new UnreadableBody('unsupported-media-type', mediaTypeDetail(request));
           }
           const needsDigests = request.headers['idempotency-key'] !== undefined;
-          const read = codec.read({ bytes, format, valuePath, needsDigests });
+          const read = codec.read({ bytes, format, valuePath, ignoredFields, needsDigests });
           if (read instanceof Promise) {
             read
               .then((large) => {

@@ -2,6 +2,7 @@
  * Bad input, whatever it is, is answered with a problem document that says what to do, and changes
  * nothing.
  */
+import { createServer } from 'node:http';
 import { request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
@@ -236,4 +237,15 @@ test('what is not HTTP is answered and closed', async () => {
   });
   expect(text).toContain('400 Bad Request');
   expect(text).toContain('"type":"invalid-request"');
+});
+
+test('a body that stalls is answered with 408', async () => {
+  const http = createServer({ requestTimeout: 50, connectionsCheckingInterval: 10 });
+  await using server = await makeTestApp({ server: http });
+  http.on('request', (request, response) => server.app.routing(request, response));
+  const socket = connect(Number(new URL(await server.listen()).port), '127.0.0.1');
+  socket.write(
+    'PUT /api/v1/keys/k HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 9\r\n\r\n{',
+  );
+  expect((await socket.toArray()).join('')).toMatch(/^HTTP\/1\.1 408 .*"request-timeout"/su);
 });

@@ -5,12 +5,13 @@ import * as z from 'zod';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { METRICS_TYPE } from '../metrics/metrics.ts';
 import type { ServerContext } from '../server-context.ts';
 
 const tag = 'Health';
 const ready = z.object({ status: z.literal('ok') });
 
-export function healthRoutes({ cluster, metrics }: ServerContext): readonly Endpoint[] {
+export function healthRoutes({ accepted, cluster, metrics }: ServerContext): readonly Endpoint[] {
   return [
     endpoint({
       method: 'GET',
@@ -43,8 +44,8 @@ export function healthRoutes({ cluster, metrics }: ServerContext): readonly Endp
       answers: { 200: { description: 'In its text format.' } },
       problems: [],
       handle: async () => {
-        const { text, type } = await metrics.read(await cluster.status());
-        return { kind: 'text', status: 200, text, type };
+        const text = await metrics.read(await cluster.status(), accepted.waiting);
+        return { kind: 'text', status: 200, text, type: METRICS_TYPE };
       },
     }),
   ];

@@ -213,6 +213,7 @@ const problems: readonly ProblemType[] = [
   'invalid-idempotency-key',
   'idempotency-key-reused',
   'function-failed',
+  'receiver-gone',
   'memory-limit',
   'value-too-large',
   'lattice-mismatch',

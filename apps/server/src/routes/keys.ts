@@ -255,6 +255,7 @@ function putRoute(context: ServerContext): Endpoint {
     headers: [idempotencyHeader, ...preconditionHeaders],
     body: keyBody,
     valuePath: ['value'],
+    ignoredFields: ['siblings', 'dependencies'],
     answers: { 200: { description: 'The version after the write.', schema: keyWritten } },
     problems: [
       'lattice-mismatch',

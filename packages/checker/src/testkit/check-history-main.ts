@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { decodeJsonFile } from '@stormglass/core';
 import { levels } from '../history.ts';
 import { HistoryFormatError } from '../json-shape.ts';
 import { parseHistory } from '../parse-history.ts';
@@ -21,10 +22,14 @@ function report(path: string): number {
   // npm runs scripts in the root of the repository, wherever they were called.
   const from = process.env['INIT_CWD'] ?? process.cwd();
   try {
-    const { lines, isBroken } = reportHistory(
-      parseHistory(readFileSync(resolve(from, path), 'utf8')),
-      as,
-    );
+    const decoded = decodeJsonFile(readFileSync(resolve(from, path)), TextDecoder);
+    if (!decoded.ok) {
+      process.stderr.write(
+        `${path} ${decoded.reason}\nSee docs/checkers.md: a record is one JSON document.\n`,
+      );
+      return 2;
+    }
+    const { lines, isBroken } = reportHistory(parseHistory(decoded.text), as);
     process.stdout.write(`${lines.join('\n')}\n`);
     return isBroken ? 1 : 0;
   } catch (thrown) {

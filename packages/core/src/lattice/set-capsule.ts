@@ -1,5 +1,5 @@
 /**
- * The set: joined by union. Elements are the same when their JSON texts are.
+ * The set: JSON texts, joined by union. distinct-elements.ts says which of them a reader gets.
  */
 import type { SetCapsule } from './capsule.ts';
 import { type Lattice, orderOf } from './lattice.ts';

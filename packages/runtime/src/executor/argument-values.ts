@@ -2,7 +2,7 @@
  * The arguments of a call by parameter name: an upstream result, a literal, or a key that is read
  * first (api.md).
  */
-import type { EncodedValue, Key, NodeId, Parameter } from '@stormglass/core';
+import type { EncodedValue, Failure, Key, NodeId, Parameter } from '@stormglass/core';
 import type { Run } from './run.ts';
 import type { Trigger } from './trigger-inbox.ts';
 
@@ -27,3 +27,23 @@ export const argumentSources = (
       : { parameter, value: argument.value };
   });
 };
+
+/** A key without a value leaves a parameter to its default, so the parameter needs one. */
+export function absentReference(
+  run: Run,
+  node: NodeId,
+  sources: readonly ArgumentSource[],
+  values: readonly (EncodedValue | undefined)[],
+): Failure | undefined {
+  const { parameters } = run.definitionOf(node);
+  for (const [index, source] of sources.entries()) {
+    if (!('ref' in source) || values[index] !== undefined || parameters[index]?.required !== true)
+      continue;
+    const { parameter, ref: key } = source;
+    const detail =
+      `${parameter} of ${node} refers to the key ${JSON.stringify(key)}, which has no value. ` +
+      'Write the key first, or give the parameter a default.';
+    return { type: 'missing-argument', detail, node, parameter, key };
+  }
+  return undefined;
+}

@@ -25,7 +25,7 @@ import { CALLS_PER_EXECUTOR_MAX } from '../limits.ts';
 import type { FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Address } from '../ports/transport.ts';
-import { argumentSources, type ArgumentSource } from './argument-values.ts';
+import { absentReference, argumentSources, type ArgumentSource } from './argument-values.ts';
 import type { CacheLink } from './cache-link.ts';
 import { Library } from './library.ts';
 import { Mailbox } from './mailbox.ts';
@@ -150,7 +150,9 @@ export class Caller {
           ? valueFor(got.session, source.ref, found.next().value ?? 'absent')
           : source.value,
       );
-      this.#call(run, node, got.session, values);
+      const absent = absentReference(run, node, sources, values);
+      if (absent === undefined) this.#call(run, node, got.session, values);
+      else this.#fail(run, node, got.session, absent);
     });
   }
 

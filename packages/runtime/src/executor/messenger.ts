@@ -227,7 +227,7 @@ export class Messenger {
 const gone = (to: string): LibraryReply => ({
   status: 'refused',
   failure: {
-    type: 'unavailable',
+    type: 'receiver-gone',
     detail: `No function runs at ${to}: it has finished, or never started.`,
   },
 });

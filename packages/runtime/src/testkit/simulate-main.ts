@@ -10,7 +10,7 @@ import { ProgressLine } from './simulate/progress-line.ts';
 import { sweepOptionsFrom, type SweepOptions } from './simulate/sweep-options.ts';
 import { brokenSeedText, levelSummary, SHOWN_SEEDS_MAX } from './simulate/sweep-summary.ts';
 import { SweepThreads } from './simulate/sweep-threads.ts';
-import { printTrace, replaySchedule, tellShrunk } from './tell-shrunk.ts';
+import { printTrace, readSchedule, replaySchedule, tellShrunk } from './tell-shrunk.ts';
 
 /** Whether no seed broke a rule. */
 async function sweepLevel(
@@ -58,8 +58,7 @@ async function sweep(options: SweepOptions): Promise<boolean> {
 
 /** Whether no rule was broken. */
 function run(options: SweepOptions): Promise<boolean> {
-  const { replay, tracedSeed: seed, levels } = options;
-  if (replay !== undefined) return replaySchedule(replay);
+  const { tracedSeed: seed, levels } = options;
   if (seed === undefined) return sweep(options);
   const level = must(levels[0], 'there is a level');
   return printTrace({ seed, scenario: drawScenario(seed, level) });
@@ -67,6 +66,9 @@ function run(options: SweepOptions): Promise<boolean> {
 
 const options = sweepOptionsFrom(process.argv.slice(2));
 if (options === undefined) process.exitCode = 2;
+else if (options.replay === undefined) process.exitCode = (await run(options)) ? 0 : 1;
 else {
-  process.exitCode = (await run(options)) ? 0 : 1;
+  const schedule = readSchedule(options.replay);
+  if (schedule === undefined) process.exitCode = 2;
+  else process.exitCode = (await replaySchedule(schedule)) ? 0 : 1;
 }

@@ -2,8 +2,9 @@
  * What `npm run simulate` does with a schedule that breaks a rule: shrinks it, prints it and what
  * happens in it, and keeps it in a file that `--replay` runs again.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { decodeJsonFile } from '@stormglass/core';
 import { runSchedule, violationsOf } from '../adapters/sim/run-schedule.ts';
 import { parseSchedule, scheduleText } from '../adapters/sim/schedule-text.ts';
 import { shrinkSchedule, type Schedule } from '../adapters/sim/shrink/shrink-schedule.ts';
@@ -65,9 +66,22 @@ async function traceOf(schedule: Schedule): Promise<readonly string[]> {
 
 const textOf = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 
-/** Runs a file that {@link tellShrunk} has written; true when it breaks no rule. */
-export async function replaySchedule(path: string): Promise<boolean> {
-  const schedule = parseSchedule(readFileSync(path, 'utf8'), workloadFunctions);
+/** A file that {@link tellShrunk} has written; `undefined`, with a message, where it is none. */
+export function readSchedule(path: string): Schedule | undefined {
+  // npm runs scripts in the root of the repository, wherever they were called.
+  const called = resolve(process.env['INIT_CWD'] ?? '', path);
+  try {
+    const decoded = decodeJsonFile(readFileSync(existsSync(called) ? called : path), TextDecoder);
+    if (decoded.ok) return parseSchedule(decoded.text, workloadFunctions);
+    process.stderr.write(`${path} ${decoded.reason}\n`);
+  } catch (error) {
+    process.stderr.write(`${path}: ${error instanceof Error ? error.message : String(error)}\n`);
+  }
+  return undefined;
+}
+
+/** True when it breaks no rule. */
+export async function replaySchedule(schedule: Schedule): Promise<boolean> {
   const violations = await violationsOf(schedule);
   const told = violations.map(({ kind, sentence }) => `  ${kind}: ${sentence}`);
   const verdict = violations.length === 0 ? ['  breaks no rule'] : told;

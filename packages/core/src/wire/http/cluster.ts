@@ -88,6 +88,14 @@ export const clusterStatus = z.object({
   /** Absent when the newest start of a worker process went well. */
   failedStarts: failedStarts.optional(),
   storage: z.array(storageStatus),
-  schedulers: z.array(z.object({ id: z.string(), running: z.number(), completed: z.number() })),
+  schedulers: z.array(
+    z.object({
+      id: z.string(),
+      running: z.number(),
+      /** Those of `running` that wait for a worker. */
+      waiting: z.number().optional(),
+      completed: z.number(),
+    }),
+  ),
 });
 export type ClusterStatus = z.infer<typeof clusterStatus>;

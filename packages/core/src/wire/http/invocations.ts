@@ -134,11 +134,17 @@ export const invocationList = z.object({
   cursor: z.string().optional(),
 });
 
-export const invocationTrace = z.object({
-  invocation: z.string(),
-  dag: z.string().optional(),
-  status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
-  consistency: z.enum(consistencyLevels),
+const traceHead = invocationStatus.pick({
+  invocation: true,
+  dag: true,
+  function: true,
+  status: true,
+  consistency: true,
+  dagVersion: true,
+  functionVersions: true,
+});
+
+export const invocationTrace = traceHead.extend({
   /** The DAG as it was when it ran: its nodes and edges. */
   nodes: z.array(z.object({ id: z.string(), function: z.string() })),
   edges: z.array(z.object({ from: z.string(), to: z.string(), parameter: z.string() })),
@@ -150,7 +156,6 @@ export const invocationTrace = z.object({
   othersOmitted: z.boolean().optional(),
   /** The moment at which `at` of its events is 0 (ISO 8601). */
   clusterStartedAt: z.string().optional(),
-  function: z.string().optional(),
   /** One sentence: why events are missing. Absent when all are there. */
   missing: z.string().optional(),
 });

@@ -47,6 +47,7 @@ export const problemTypes = {
   },
   'invocation-not-found': { status: 404, title: 'There is no such invocation' },
   'function-failed': { status: 422, title: 'The function threw' },
+  'receiver-gone': { status: 422, title: 'No function runs at the address of the message' },
   'memory-limit': { status: 422, title: 'The function used more memory than it may' },
   'too-many-dependencies': {
     status: 422,

@@ -161,7 +161,7 @@ test('X7 mail for a call that is over is refused, and does not reach the next on
   ]);
   for (const seed of seeds) {
     const results = await resultsOf(scenario, seed);
-    expect(results.get('late')).toBe('unavailable');
+    expect(results.get('late')).toBe('receiver-gone');
     expect(results.get('first')).toEqual([]);
     expect(results.get('second')).toEqual([]);
   }
@@ -187,7 +187,7 @@ test('X7 mail arrives through storage where the workers do not reach each other'
       1000;
     expect(results.get('speaker')).toBe('all delivered');
     expect(heardFrom(results, 'speaker')).toEqual(inOrder);
-    expect(results.get('late')).toBe('unavailable');
+    expect(results.get('late')).toBe('receiver-gone');
     // By a receipt, not because there was none.
     const lateMs = answeredMs('late') - answeredMs('speaker') - 1_500;
     expect(lateMs).toBeLessThan(RECEIPT_TIMEOUT_MS / 2);

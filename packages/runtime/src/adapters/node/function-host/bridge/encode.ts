@@ -141,9 +141,12 @@ function problemOfKind(value: object): Problem | undefined {
   switch (kind) {
     case '[object Object]':
     case '[object Boolean]':
-    case '[object Number]':
     case '[object String]':
       return undefined;
+    case '[object Number]':
+      return isFinite(value.valueOf())
+        ? undefined
+        : problem('is a Number that JSON would write as null');
     case '[object RegExp]':
       return problem('is a RegExp, which JSON would write as {}: use its source');
     default: {

@@ -1,0 +1,117 @@
+/**
+ * What `/metrics` answers: invocations and events are counted as they come, the rest is looked up.
+ */
+import type { ClusterStatus, ToldEvent } from '@stormglass/core';
+import { LRUCache } from 'lru-cache';
+import type { DefinitionKind } from '../catalog/program.ts';
+import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
+import { clusterMetrics } from './cluster-metrics.ts';
+import { counter, Counts, Durations, histogram } from './exposition.ts';
+import { processMetrics } from './process-metrics.ts';
+
+export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
+
+/** Of the functions, and of the DAGs, that ran last. Each is two dozen series for Prometheus to keep. */
+const NAMES_MAX = 250;
+
+class Invocations {
+  readonly ended = new Counts('status', ['succeeded', 'failed', 'cancelled']);
+  readonly durations = new Durations();
+
+  add(status: string, seconds: number): void {
+    this.ended.add(status);
+    this.durations.add(seconds);
+  }
+}
+
+const byName = (): LRUCache<string, Invocations> =>
+  new LRUCache({ max: NAMES_MAX, memoMethod: () => new Invocations() });
+
+export class Metrics {
+  readonly #all = new Invocations();
+  readonly #of = { dag: byName(), function: byName() };
+  readonly #failures = new Counts('type', [
+    'function-failed',
+    'timeout',
+    'overloaded',
+    'unavailable',
+  ]);
+  readonly #reads = new Counts('outcome', ['hit', 'miss', 'upstream']);
+  #attempts = 0;
+  #crashes = 0;
+
+  countInvocation(record: InvocationRecord): void {
+    const { outcome, program } = record;
+    if (outcome === undefined) return;
+    const status = statusOf(record);
+    const seconds = outcome.durationUs / 1e6;
+    this.#all.add(status, seconds);
+    this.#attempts += outcome.attempts;
+    if (!outcome.ok) this.#failures.add(outcome.failure.type);
+    if (program.kind === 'dag') this.#of.dag.memo(program.name).add(status, seconds);
+    const culprit = outcome.ok ? undefined : outcome.failure.function;
+    for (const { name } of program.functions) {
+      // The others of its DAG were stopped, or their writes dropped.
+      this.#of.function.memo(name).add((culprit ?? name) === name ? status : 'cancelled', seconds);
+    }
+  }
+
+  countEvent(told: ToldEvent): void {
+    const { read } = told;
+    if (read !== undefined) this.#reads.add(read.outcome);
+    if (told.kind !== 'cluster.changed') return;
+    const event = told.event();
+    if (event.kind === 'cluster.changed' && event.change === 'worker-crashed') this.#crashes += 1;
+  }
+
+  async read(status: ClusterStatus, acceptedWaiting: number): Promise<string> {
+    const { ended, durations } = this.#all;
+    return [
+      await processMetrics(),
+      counter(
+        'stormglass_invocations_total',
+        'Invocations that ended, by status.',
+        ended.samples(),
+      ),
+      histogram(
+        'stormglass_invocation_duration_seconds',
+        'From acceptance to the end, over all attempts.',
+        durations.samples(),
+      ),
+      counter(
+        'stormglass_invocation_attempts_total',
+        'Attempts of the invocations that ended.',
+        this.#attempts,
+      ),
+      counter('stormglass_invocation_failures_total', 'By problem type.', this.#failures.samples()),
+      this.#named('dag', 'Invocations of a DAG'),
+      this.#named('function', 'Invocations of a function, and of DAGs that use it'),
+      counter(
+        'stormglass_cache_reads_total',
+        'Reads of traced invocations, by where the value came from.',
+        this.#reads.samples(),
+      ),
+      counter(
+        'stormglass_worker_crashes_total',
+        'Workers that ended unasked, or were killed.',
+        this.#crashes,
+      ),
+      clusterMetrics(status, acceptedWaiting),
+    ].join('');
+  }
+
+  #named(kind: DefinitionKind, what: string): string {
+    const samplesOf = (part: 'ended' | 'durations') =>
+      [...this.#of[kind]].flatMap(([name, invocations]) =>
+        invocations[part].samples({ [kind]: name }),
+      );
+    return (
+      counter(`stormglass_${kind}_invocations_total`, `${what}, by status.`, samplesOf('ended')) +
+      histogram(
+        `stormglass_${kind}_invocation_duration_seconds`,
+        `${what}, start to end.`,
+        samplesOf('durations'),
+      )
+    );
+  }
+}

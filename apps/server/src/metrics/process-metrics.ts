@@ -1,0 +1,30 @@
+/**
+ * The usual metrics of a Node process.
+ */
+import type { Registry } from 'prom-client';
+import { counter } from './exposition.ts';
+
+let registry: Promise<Registry> | undefined;
+
+/** Loaded at the first request for metrics, so that no start waits for it. */
+async function makeRegistry(): Promise<Registry> {
+  const client = await import('prom-client');
+  const register = new client.Registry();
+  client.collectDefaultMetrics({ register });
+  // The client would count them from now, not from the start of the process.
+  for (const { name } of register.getMetricsAsArray()) {
+    if (name.startsWith('process_cpu_')) register.removeSingleMetric(name);
+  }
+  return register;
+}
+
+export async function processMetrics(): Promise<string> {
+  registry ??= makeRegistry();
+  const { user, system } = process.cpuUsage();
+  return [
+    counter('process_cpu_user_seconds_total', 'CPU time in user mode.', user / 1e6),
+    counter('process_cpu_system_seconds_total', 'CPU time in the kernel.', system / 1e6),
+    counter('process_cpu_seconds_total', 'CPU time in all.', (user + system) / 1e6),
+    await (await registry).metrics(),
+  ].join('');
+}

@@ -1,0 +1,18 @@
+/**
+ * A short part of `npm run fuzz`. It also holds every operation's answers against the OpenAPI document.
+ */
+import { expect, test } from '../contract-fixture.ts';
+import { fuzz } from '../fuzz/fuzz.ts';
+
+test('odd requests get answers that fit their schemas, and hurt nobody', async ({ ownServer }) => {
+  test.slow();
+  const findings: string[] = [];
+  const report = await fuzz(ownServer, {
+    seed: 1,
+    requests: 400,
+    onFinding: (one) => findings.push(one),
+  });
+  expect(findings).toEqual([]);
+  expect([...report.unreached]).toEqual(['GET /api/v1/events']);
+  expect([...report.statuses.keys()]).toEqual(expect.arrayContaining([200, 400, 404, 413]));
+});

@@ -1,0 +1,131 @@
+/**
+ * `ETag`, `If-Match` and `If-None-Match`: of two who save the same version, one is told.
+ */
+import { ApiClient, keyPath } from '../api-client.ts';
+import { expect, test } from '../contract-fixture.ts';
+
+const bodies = {
+  functions: (n: number) => ({ source: `export default () => ${n}` }),
+  dags: (n: number) => ({ nodes: [{ id: `n${n}`, function: 'tagged' }] }),
+  keys: (n: number) => ({ value: n }),
+};
+const ifMatch = ({ headers }: { headers: Headers }) => ({ 'if-match': headers.get('etag') ?? '' });
+const IF_NEW = { 'if-none-match': '*' };
+
+test.beforeEach(({ api }) => api.putFunction('tagged', 'export default () => 1'));
+
+for (const [collection, bodyOf] of Object.entries(bodies)) {
+  test(`${collection}: of twenty who save at once one wins, and the others get that version`, async ({
+    api,
+    unique,
+  }) => {
+    const path = `/api/v1/${collection}/${unique('raced')}`;
+    const race = async (headers: Record<string, string>) => {
+      const answers = await Promise.all(
+        Array.from({ length: 20 }, (_, n) => api.send('PUT', path, bodyOf(n), headers)),
+      );
+      const now = await api.get(path);
+      const winner = answers.findIndex(({ status }) => status < 300);
+      expect(now.body).toMatchObject(bodyOf(winner));
+      expect(ifMatch(answers[winner]!)).toEqual(ifMatch(now));
+      for (const { status, headers: told, body } of answers.toSpliced(winner, 1)) {
+        expect([status, body.type, body['current']]).toEqual([412, 'version-conflict', now.body]);
+        expect(told.get('content-type')).toContain('application/problem+json');
+      }
+      return now;
+    };
+    await race(ifMatch(await race(IF_NEW)));
+  });
+
+  test(`${collection}: an old tag neither deletes, nor fits what was made anew`, async ({
+    api,
+    unique,
+  }) => {
+    const path = `/api/v1/${collection}/${unique('anew')}`;
+    const first = await api.send('PUT', path, bodyOf(1));
+    const second = await api.send('PUT', path, (await api.get(path)).body, ifMatch(first));
+    expect(second.status).toBe(200);
+    expect((await api.send('DELETE', path, undefined, ifMatch(first))).status).toBe(412);
+    expect((await api.send('DELETE', path, undefined, ifMatch(second))).status).toBeLessThan(300);
+    expect((await api.send('PUT', path, bodyOf(2), { 'if-match': '*' })).body).toMatchObject({
+      status: 412,
+      current: null,
+    });
+    const tag = ifMatch(await api.send('PUT', path, bodyOf(1), IF_NEW))['if-match'];
+    expect((await api.send('PUT', path, bodyOf(2), ifMatch(first))).status).toBe(412);
+    expect((await api.send('PUT', path, bodyOf(2), { 'if-match': `W/${tag}` })).status).toBe(412);
+    expect((await api.send('PUT', path, bodyOf(2), { 'if-match': `"other", ${tag}` })).status).toBe(
+      200,
+    );
+  });
+}
+
+test('tags outlast a restart, and a named write is answered the same', async ({ ownServer }) => {
+  const api = new ApiClient(ownServer.url);
+  const named = () =>
+    api.send('PUT', keyPath('named'), { value: 1 }, { ...IF_NEW, 'idempotency-key': 'k' });
+  const first = await named();
+  const saved = [];
+  for (const [collection, bodyOf] of Object.entries(bodies)) {
+    const path = `/api/v1/${collection}/tagged`;
+    saved.push({ path, next: bodyOf(2), answer: await api.send('PUT', path, bodyOf(1)) });
+  }
+  await ownServer.killEverything();
+  await ownServer.start();
+  for (const { path, next, answer } of saved) {
+    expect((await api.send('PUT', path, next, ifMatch(answer))).status).toBe(200);
+  }
+  expect((await named()).body).toEqual(first.body);
+  expect(ifMatch(await api.get(keyPath('named')))).toEqual(ifMatch(first));
+});
+
+test('what a function writes changes the tag, and a wide value is taken back as it came', async ({
+  api,
+  unique,
+}) => {
+  const key = unique('written');
+  const before = await api.putKey(key, 1);
+  await api.putFunction(key, 'export default (key, cloud) => cloud.put(key, Array(20000).fill(0))');
+  await api.invokeFunction(key, { key }, { consistency: 'causal' });
+  const refused = await api.send('PUT', keyPath(key), { value: 2 }, ifMatch(before));
+  expect(refused.status).toBe(412);
+  expect(
+    (await api.send('PUT', keyPath(key), refused.body['current'], ifMatch(refused))).status,
+  ).toBe(200);
+});
+
+test('a save follows a rename that its author has not seen', async ({ api, unique }) => {
+  const [path, name] = [`/api/v1/functions/${unique('old')}`, unique('new')];
+  const read = await api.send('PUT', path, bodies.functions(1));
+  expect((await api.send('PATCH', path, { name }, { 'if-match': '"other"' })).status).toBe(412);
+  await api.send('PATCH', path, { name });
+  expect((await api.send('PUT', path, bodies.functions(2), ifMatch(read))).body).toMatchObject({
+    name,
+  });
+  expect((await api.invokeFunction(name)).body.result).toBe(2);
+});
+
+test('replacing a function names the DAGs that break', async ({ api, unique }) => {
+  const [name, dag] = [unique('changing'), unique('user')];
+  const breaks = async (parameters: string, query = '?dryRun=true') =>
+    (
+      await api.send('PUT', `/api/v1/functions/${name}${query}`, {
+        source: `export default (${parameters}) => 1`,
+      })
+    ).body['breaks'];
+  expect(await breaks('x', '')).toEqual([]);
+  await api.putDag(dag, {
+    nodes: [
+      { id: 'a', function: 'tagged' },
+      { id: 'b', function: name },
+    ],
+    edges: [{ from: 'a', to: 'b', parameter: 'x' }],
+  });
+  expect(await breaks('cloud, x, more = 1')).toEqual([]);
+  expect(await breaks('x, needed')).toEqual([dag]);
+  expect(await breaks('y')).toEqual([dag]);
+  expect((await api.invokeDag(dag)).status).toBe(200);
+  expect(await breaks('y', '')).toEqual([dag]);
+  expect((await api.invokeDag(dag)).status).toBe(400);
+  expect(await breaks('x', '')).toEqual([]);
+});

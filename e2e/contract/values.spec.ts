@@ -1,0 +1,129 @@
+/**
+ * Values mean what was sent, in whatever form a file was saved; or the answer says why they would not.
+ */
+import { keyPath, type KeyDetail } from '../api-client.ts';
+import { expect, test } from '../contract-fixture.ts';
+
+const as = (type: string, body: string | Buffer) => ({
+  headers: { 'content-type': type },
+  body: new Uint8Array(Buffer.from(body)),
+});
+
+test('an integer that would lose digits is refused, as a value and as an argument', async ({
+  api,
+  unique,
+}) => {
+  const name = unique('digits');
+  await api.putFunction(name, 'export default (x) => x');
+  const answers = [
+    await api.request(
+      'PUT',
+      keyPath(name),
+      as('application/json', '{"value":{"id":7615917337495251231}}'),
+    ),
+    await api.request(
+      'POST',
+      `/api/v1/functions/${name}/invocations`,
+      as('application/json', '{"arguments":{"x":-9007199254740993}}'),
+    ),
+  ];
+  for (const { body } of answers)
+    expect(body).toMatchObject({ status: 400, detail: expect.stringContaining('send it as text') });
+});
+
+test('slashes at the end, and other marks of an address, are part of a key', async ({
+  api,
+  unique,
+}) => {
+  const name = unique('users');
+  const paths = ['', '/', '//', '//a', ';a', '%252F', '%3F/', '+/', '/history/'].map(
+    (end) => name + end,
+  );
+  for (const path of [...paths, `/${name}`, '/']) {
+    expect(
+      (await api.send<KeyDetail>('PUT', `/api/v1/keys/${path}?a=/`, { value: path })).body.key,
+    ).toBe(decodeURIComponent(path));
+  }
+  for (const path of paths.toReversed()) {
+    expect((await api.get<KeyDetail>(`/api/v1/keys/${path}`)).body.value).toBe(path);
+    await api.send('DELETE', `/api/v1/keys/${path}`);
+    expect((await api.get(keyPath(decodeURIComponent(path)))).status).toBe(404);
+  }
+});
+
+test('a reference to a key without a value names it, unless there is a default', async ({
+  api,
+  unique,
+}) => {
+  const name = unique('absent');
+  await api.putFunction(name, 'export default (x, y = 5) => [x, y]');
+  expect((await api.invokeFunction(name, { x: { $ref: name } })).body).toMatchObject({
+    status: 400,
+    type: 'missing-argument',
+    key: name,
+    parameter: 'x',
+  });
+  expect((await api.invokeFunction(name, { x: 1, y: { $ref: name } })).body.result).toEqual([1, 5]);
+  await api.putKey(name, null);
+  expect((await api.invokeFunction(name, { x: { $ref: name } })).body.result).toEqual([null, 5]);
+});
+
+test('a message to a function that has finished is not worth repeating', async ({
+  api,
+  unique,
+}) => {
+  const name = unique('late');
+  await api.putFunction(
+    name,
+    'export default (cloud, to = null) => to ? cloud.send(to, 1) : cloud.id',
+  );
+  const { headers, body } = await api.invokeFunction(name, {
+    to: (await api.invokeFunction(name)).body.result,
+  });
+  expect(body).toMatchObject({ status: 422, type: 'receiver-gone' });
+  expect(headers.has('retry-after')).toBe(false);
+});
+
+test('the order of fields means nothing in a set, that of items does', async ({ api, unique }) => {
+  const name = unique('seats');
+  await api.putFunction(
+    name,
+    `export default async (x, cloud) => { await cloud.merge('${name}', cloud.lattice.set([x])); return cloud.get('${name}') }`,
+  );
+  const add = async (x: unknown) => (await api.invokeFunction(name, { x })).body.result;
+  await add({ name: 'Kim', seat: { row: 1, of: [1, 2, 3, 4] } });
+  expect(await add({ seat: { of: [1, 2, 3, 4], row: 1 }, name: 'Kim' })).toHaveLength(1);
+  await add({ name: 'Kim', seat: { row: 1, of: [1, 3, 2, 4] } });
+  expect((await api.key(name)).value).toHaveLength(2);
+});
+
+test('a body is read with a byte order mark and as UTF-16; other forms are named', async ({
+  api,
+  unique,
+}) => {
+  const key = unique('saved');
+  const put = async (body: string | Buffer) =>
+    (await api.request('PUT', keyPath(key), as('application/json', body))).body;
+  for (const encoding of ['utf8', 'utf16le'] as const) {
+    await put(Buffer.from(`\uFEFF{"value":"Köln ${encoding}"}\r\n`, encoding));
+    expect((await api.key(key)).value).toBe(`Köln ${encoding}`);
+  }
+  expect((await put(Buffer.from('{"value":"Köln"}', 'latin1'))).detail).toContain(
+    'not UTF-8: line 1, column 12',
+  );
+  for (const empty of ['', '\uFEFF\r\n'])
+    expect((await put(empty)).detail).toContain('value is missing: the body is empty');
+});
+
+test('a source file is taken as it is, and only for a function', async ({ api, unique }) => {
+  const name = unique('file');
+  const files = [
+    as('text/javascript; charset=utf-8', '\uFEFFexport default (x) =>\r\n x + "ö"'),
+    as('text/typescript', 'export default (x: string) => x + "ö"'),
+  ];
+  for (const file of files) {
+    expect((await api.request('PUT', `/api/v1/functions/${name}`, file)).status).toBeLessThan(300);
+    expect((await api.invokeFunction(name, { x: 'a' })).body.result).toBe('aö');
+    expect((await api.request('PUT', keyPath(name), file)).status).toBe(415);
+  }
+});

@@ -1,0 +1,176 @@
+/**
+ * Sends odd requests to every published operation. Findings: an answer with 5xx or none, an answer that does
+ * not fit the OpenAPI document, a stall that a second client sees, a process that ends.
+ */
+import { once } from 'node:events';
+import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import { Worker } from 'node:worker_threads';
+import { ApiClient } from '../api-client.ts';
+import { unpack } from '../contract/msgpack.ts';
+import { publishedOperations, type Operation } from '../published-api.ts';
+import { isAlive, type ServerProcess } from '../server-process.ts';
+import { Dice } from './dice.ts';
+import { drawRequest, validRequest, type DrawnRequest } from './draw-request.ts';
+import { ValidRequests } from './valid-requests.ts';
+
+const STALL_MS = 200;
+const ANSWER_TIMEOUT_MS = 70_000;
+/** A refusal that repeats what it was sent is no sentence any more. */
+const DETAIL_LENGTH_MAX = 20_000;
+
+export interface FuzzOptions {
+  /** Request number n has the seed `seed + n`. */
+  readonly seed: number;
+  readonly requests: number;
+  readonly onFinding: (sentence: string) => void;
+}
+
+export interface FuzzReport {
+  readonly statuses: Map<number, number>;
+  /** Operations that never answered with success. */
+  readonly unreached: Set<string>;
+  longestWaitMs: number;
+}
+
+interface Answer {
+  readonly status: number;
+  readonly mediaType: string;
+  readonly body: unknown;
+}
+
+/** Not `fetch`, which would mend the address and refuse the headers. */
+async function send(
+  url: string,
+  method: string,
+  { path, headers, body }: DrawnRequest,
+): Promise<Answer> {
+  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+    const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS);
+    httpRequest(url, { method, path, headers, signal }, resolve).on('error', reject).end(body);
+  });
+  const bytes = await buffer(answer);
+  const [mediaType = ''] = answer.headers['content-type']?.split(';') ?? [];
+  const status = answer.statusCode ?? 0;
+  if (mediaType.endsWith('msgpack')) return { status, mediaType, body: unpack(bytes) };
+  return {
+    status,
+    mediaType,
+    body: mediaType.endsWith('json') ? JSON.parse(bytes.toString()) : undefined,
+  };
+}
+
+function faultOf(
+  operation: Operation,
+  { what }: DrawnRequest,
+  { status, mediaType, body }: Answer,
+): string | undefined {
+  const { detail = '' } = (body ?? {}) as { detail?: string };
+  const isAskedFor = status === 504 && /timeoutMs|changed at/u.test(what);
+  if (status >= 500 && !isAskedFor) return `${status} ${detail}`;
+  if (detail.length > DETAIL_LENGTH_MAX)
+    return `${status} with a detail of ${detail.length} characters`;
+  // An odd name may lead to another operation.
+  if (body === undefined || (what === 'path' && status < 400)) return undefined;
+  return operation.misfit(status, mediaType, body);
+}
+
+const nameOf = ({ method, path }: Operation): string => `${method} ${path}`;
+
+/** Bodies and parameters have the most ways to be odd; changing the cluster starts a process. */
+const weightOf = ({ path, requestBody, parameters = [] }: Operation): number =>
+  path.includes('/workers')
+    ? 1
+    : 5 * (1 + parameters.length + (requestBody === undefined ? 0 : 15));
+
+class FuzzRun {
+  readonly report: FuzzReport = { statuses: new Map(), unreached: new Set(), longestWaitMs: 0 };
+  readonly #server: ServerProcess;
+  readonly #api: ApiClient;
+  readonly #valid: ValidRequests;
+  readonly #onFinding: FuzzOptions['onFinding'];
+  /** The last two: what a request leaves behind may come to light during the next. */
+  #recent: readonly string[] = [];
+  #explainedCrashes = 0;
+
+  constructor(server: ServerProcess, onFinding: FuzzOptions['onFinding']) {
+    this.#server = server;
+    this.#api = new ApiClient(server.url);
+    this.#valid = new ValidRequests(this.#api);
+    this.#onFinding = onFinding;
+  }
+
+  onWait(waitMs: number): void {
+    this.report.longestWaitMs = Math.max(this.report.longestWaitMs, waitMs);
+    if (waitMs > STALL_MS)
+      this.#onFinding(`a stall of ${waitMs.toFixed(0)} ms at ${this.#recent.join(', or ')}`);
+  }
+
+  async run({ seed, requests }: FuzzOptions): Promise<void> {
+    const operations = await publishedOperations(this.#server.url);
+    await this.#valid.prepare();
+    for (const operation of operations) {
+      this.report.unreached.add(nameOf(operation));
+      await this.#try(
+        'at first',
+        operation,
+        validRequest(operation, await this.#valid.of(operation, false), 'json'),
+      );
+    }
+    const weighted = operations.flatMap((one) => Array.from({ length: weightOf(one) }, () => one));
+    for (let next = seed; next < seed + requests && isAlive(this.#server.pid); next += 1) {
+      const dice = new Dice(String(next));
+      const operation = dice.oneOf(weighted);
+      const valid = await this.#valid.of(operation, dice.chance(25));
+      await this.#try(`seed ${next}`, operation, drawRequest(dice, operation, valid));
+    }
+  }
+
+  async #try(label: string, operation: Operation, request: DrawnRequest): Promise<void> {
+    const told = `${label}: ${operation.method} ${request.path.slice(0, 100)} (${request.what})`;
+    this.#recent = [told, ...this.#recent.slice(0, 1)];
+    try {
+      const answer = await send(this.#server.url, operation.method, request);
+      const { status } = answer;
+      this.report.statuses.set(status, (this.report.statuses.get(status) ?? 0) + 1);
+      if (status < 300) this.report.unreached.delete(nameOf(operation));
+      if (status < 300 && operation.path.endsWith('/kill')) this.#explainedCrashes += 1;
+      const fault = faultOf(operation, request, answer);
+      if (fault !== undefined) this.#onFinding(`${told}: ${fault}`);
+      await this.#valid.tidy(operation);
+      if (operation.method === 'POST') await this.#countCrashes(told);
+    } catch (error) {
+      const ended = isAlive(this.#server.pid)
+        ? ''
+        : `; the server has ended:\n${this.#server.output}`;
+      this.#onFinding(`${told}: ${String(error)}${ended}`);
+    }
+  }
+
+  async #countCrashes(told: string): Promise<void> {
+    const { body } = await this.#api.get<string>('/metrics');
+    const crashes = Number(
+      /^stormglass_worker_crashes_total (?<count>\d+)/mu.exec(body)?.groups?.['count'],
+    );
+    if (crashes <= this.#explainedCrashes) return;
+    this.#explainedCrashes = crashes;
+    this.#onFinding(`a worker has ended by ${told}`);
+  }
+}
+
+export async function fuzz(server: ServerProcess, options: FuzzOptions): Promise<FuzzReport> {
+  const run = new FuzzRun(server, options.onFinding);
+  const workerData = { url: server.url, pid: server.pid };
+  const watch = new Worker(new URL('stall-watch-main.ts', import.meta.url), {
+    workerData,
+    execArgv: [],
+  });
+  try {
+    await once(watch, 'message');
+    watch.on('message', (waitMs: number) => run.onWait(waitMs));
+    await run.run(options);
+    return run.report;
+  } finally {
+    await watch.terminate();
+  }
+}

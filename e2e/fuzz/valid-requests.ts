@@ -1,0 +1,121 @@
+/**
+ * What the fuzzer begins with: for each operation a request that succeeds, and what has to exist for it.
+ */
+import type { ApiClient } from '../api-client.ts';
+import type { Operation } from '../published-api.ts';
+
+const source = `export default async (x, cloud) => {
+  console.log(x);
+  await cloud.put('kept', x ?? null);
+  if (x === 'throw') throw new Error('outer', { cause: new AggregateError([new Error('inner')]) });
+  return cloud.get('kept');
+}`;
+
+const dag = {
+  nodes: [
+    { id: 'a', function: 'used' },
+    { id: 'b', function: 'used' },
+  ],
+  edges: [{ from: 'a', to: 'b', parameter: 'x' }],
+  consistency: 'causal',
+  timeoutMs: 60_000,
+  layout: { a: { x: 0, y: 0 } },
+} as const;
+
+export interface ValidRequest {
+  readonly params: Readonly<Record<string, string>>;
+  readonly body?: object | undefined;
+}
+
+export class ValidRequests {
+  readonly #api: ApiClient;
+  #count = 0;
+
+  constructor(api: ApiClient) {
+    this.#api = api;
+  }
+
+  async prepare(): Promise<void> {
+    await this.#api.putFunction('used', source, { memoryMb: 256 });
+    await this.#api.putDag('used', dag);
+  }
+
+  /** Throws for an operation that takes a body and is not known here, so that no new route is left out. */
+  async of(operation: Operation, isFailing: boolean): Promise<ValidRequest> {
+    this.#count += 1;
+    const params = await this.#paramsOf(operation, isFailing);
+    if (operation.requestBody === undefined) return { params };
+    const body =
+      this.#bodies(isFailing)[`${operation.method} ${operation.path.replace('/api/v1', '')}`];
+    if (body === undefined)
+      throw new Error(`No valid body for ${operation.method} ${operation.path}`);
+    return { params, body };
+  }
+
+  /** Keeps the cluster as large as it began. */
+  async tidy({ method, path }: Operation): Promise<void> {
+    if (method === 'GET' || !path.includes('/workers')) return;
+    const { workers } = await this.#api.cluster();
+    const surplus = workers.filter(({ state }) => state !== 'draining').slice(2);
+    for (const { id } of surplus) await this.#api.send('DELETE', `/api/v1/cluster/workers/${id}`);
+  }
+
+  #bodies(isFailing: boolean): Readonly<Record<string, object>> {
+    const x = isFailing ? 'throw' : [1];
+    const options = {
+      consistency: 'causal',
+      session: '',
+      store: 'stored',
+      trace: 'full',
+      timeoutMs: 60_000,
+    };
+    return {
+      'PUT /functions/{name}': {
+        source,
+        language: 'typescript',
+        timeoutMs: 1_000,
+        memoryMb: 64,
+        parameters: ['x'],
+      },
+      'PUT /dags/{name}': dag,
+      'PATCH /functions/{name}': { name: `renamed${this.#count}` },
+      'PATCH /dags/{name}': { name: `renamed${this.#count}` },
+      'POST /functions/{name}/invocations': { arguments: { x }, ...options },
+      'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
+      'PATCH /invocations/{id}': { pinned: isFailing },
+      'PUT /keys/{key}': { value: { list: [1] } },
+      'POST /sign-in': { secret: 'secret' },
+    };
+  }
+
+  async #paramsOf(
+    { method, path }: Operation,
+    isFailing: boolean,
+  ): Promise<Record<string, string>> {
+    const api = this.#api;
+    const [collection] = path.split('/').slice(3);
+    if (!path.includes('{')) return {};
+    switch (collection) {
+      case 'keys':
+        if (method !== 'GET' || isFailing || (await api.get('/api/v1/keys/kept')).status !== 200)
+          await api.putKey('kept', 1);
+        return { key: 'kept' };
+      case 'invocations': {
+        const run = isFailing
+          ? api.invokeFunction('used', { x: 'throw' })
+          : api.invokeDag('used', { a: { x: 1 } });
+        return { id: (await run).body.invocation };
+      }
+      case 'cluster':
+        return { id: (await api.send<{ id: string }>('POST', '/api/v1/cluster/workers')).body.id };
+      case 'examples':
+        return { id: 'composition' };
+      default:
+        if (method === 'GET' || method === 'POST') return { name: 'used', version: '1' };
+        await (collection === 'dags'
+          ? api.putDag('changed', dag)
+          : api.putFunction('changed', source));
+        return { name: 'changed' };
+    }
+  }
+}
