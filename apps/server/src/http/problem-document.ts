@@ -28,7 +28,9 @@ export function shown(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (Array.isArray(value)) return 'an array';
   if (typeof value === 'object' && value !== null) return 'an object';
-  const text = JSON.stringify(value) ?? typeof value;
+  const text =
+    JSON.stringify(typeof value === 'string' ? value.slice(0, VALUE_SHOWN_MAX) : value) ??
+    typeof value;
   return text.length <= VALUE_SHOWN_MAX ? text : `${text.slice(0, VALUE_SHOWN_MAX)}…`;
 }
 

@@ -179,3 +179,17 @@ test('a long answer arrives whole, its length and its characters of two units in
   expect(answer.json().value).toBe(value);
   expect(Number(answer.headers['content-length'])).toBe(answer.rawPayload.length);
 });
+
+test.each([
+  ['a name', { arguments: { ['x'.repeat(50_000)]: 1 } }, 'where a name belongs'],
+  [
+    'a reference',
+    { arguments: { x: { $ref: Array.from({ length: 10_001 }, () => 0) } } },
+    'in one object or array',
+  ],
+])('%s far beyond its size is refused in one sentence', async (_what, body, reason) => {
+  await using server = await makeTestApp();
+  await server.registerComposition();
+  const answer = await server.send('POST', '/api/v1/functions/square/invocations', body);
+  expect(answer.json()).toMatchObject({ status: 400, detail: expect.stringContaining(reason) });
+});

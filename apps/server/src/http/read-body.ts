@@ -22,6 +22,8 @@ const VALUE_LENGTH_MAX = 22.5 * 1024 * 1024;
 const MEMBERS_MAX = 100_000;
 /** And in one object or array of these: a schema looks at each on the server's thread. */
 const WIDTH_MAX = 10_000;
+/** Far beyond any name or key. Refusals repeat names. */
+const NAME_LENGTH_MAX = 4_096;
 
 /** The way to the values of users in a body, `*` for any name: `['arguments', '*']`. */
 export type ValuePath = readonly string[];
@@ -40,7 +42,7 @@ export type BodyRead =
   | {
       readonly ok: true;
       /**
-       * At the value path there is JSON text, or `{"$ref": …}` as it came; `undefined` for an empty
+       * At the value path there is JSON text, or an argument `{"$ref": …}` as it came; `undefined` for an empty
        * body.
        */
       readonly body: unknown;
@@ -102,8 +104,19 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
 export const isReference = (value: unknown): value is { readonly $ref: unknown } =>
   isRecord(value) && Object.hasOwn(value, '$ref') && Object.keys(value).length === 1;
 
+function checkName(text: unknown): void {
+  if (typeof text !== 'string' || text.length <= NAME_LENGTH_MAX) return;
+  const detail = `The body has ${text.length.toLocaleString('en')} characters where a name belongs. Use a shorter one.`;
+  throw new Refusal('invalid-request', detail);
+}
+
 /** How many more members there may be behind this part; refuses when there are too many. */
-function countMembers(part: unknown, path: ValuePath | undefined, left: number): number {
+function countMembers(
+  part: unknown,
+  path: ValuePath | undefined,
+  left: number,
+  isInner = false,
+): number {
   const [name, ...rest] = path ?? [];
   // What stands here is a value of a user.
   if (path !== undefined && name === undefined) return left;
@@ -118,7 +131,11 @@ function countMembers(part: unknown, path: ValuePath | undefined, left: number):
   }
   for (const [key, member] of members) {
     const isOnPath = name === '*' || name === key;
-    remaining = countMembers(member, isOnPath ? rest : undefined, remaining);
+    checkName(key);
+    // Long texts, a source or a session, stand at the top.
+    if (isInner && !isOnPath) checkName(member);
+    const leadsToValue = isOnPath && !(name === '*' && isReference(member));
+    remaining = countMembers(member, leadsToValue ? rest : undefined, remaining, true);
   }
   return remaining;
 }
@@ -136,7 +153,8 @@ function encodeValue(value: unknown): string | undefined {
 /** The body with the values at the path written as JSON. */
 function encodeValues(part: unknown, path: ValuePath, depth = 0): unknown {
   const name = path[depth];
-  if (name === undefined) return isReference(part) ? part : encodeValue(part);
+  if (name === undefined)
+    return path.at(-1) === '*' && isReference(part) ? part : encodeValue(part);
   if (!isRecord(part)) return part;
   const encoded: Record<string, unknown> = {};
   for (const key of Object.keys(part)) {
