@@ -10,8 +10,12 @@ import { App } from './app/App.tsx';
 import { keepPresenting } from './app/keep-presenting.ts';
 import { applyTheme } from './design/theme.ts';
 import { openStream } from './live/stream.ts';
+import { guardComposition } from './app/guard-composition.ts';
+import { guardDrafts } from './storage/draft-storage.ts';
 
 applyTheme();
+guardComposition();
+guardDrafts();
 openStream();
 
 const root = document.getElementById('root');

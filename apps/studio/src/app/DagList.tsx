@@ -37,7 +37,7 @@ function DeleteDag({ name, isOnServer, onClose, onDeleted }: DeleteDagProps) {
         return;
       }
     }
-    removeStored(localStorage, name);
+    removeStored(name);
     onClose();
     onDeleted();
   }
@@ -78,14 +78,10 @@ const AGE_INTERVAL_MS = 10_000;
 
 /** What only this browser has, as far as it can be read. */
 function storedDag(name: DagName) {
-  try {
-    const stored = readStored(localStorage, name);
-    return stored === undefined
-      ? NOTHING_DRAWN
-      : toDagDetail(currentDocument(stored.history), name, 0);
-  } catch {
-    return NOTHING_DRAWN;
-  }
+  const stored = readStored(name);
+  return stored === undefined
+    ? NOTHING_DRAWN
+    : toDagDetail(currentDocument(stored.history), name, 0);
 }
 
 function LastRun({ run }: { readonly run: InvocationStatus }) {

@@ -9,6 +9,7 @@ import type { PanelImperativeHandle } from 'react-resizable-panels';
 import { IconButton } from '../design/primitives/Button.tsx';
 import { Region } from './Region.tsx';
 import { commands, useCommandKeys } from './commands.ts';
+import { browserStorage } from '../storage/safe-storage.ts';
 import styles from './EditorScreen.module.css';
 
 export async function loadEventsPanel() {
@@ -28,7 +29,7 @@ export function Dock({ children }: { readonly children: ReactNode }) {
   const [isOpen, setOpen] = useState(window.innerHeight >= ROOMY_HEIGHT);
   const remembered = useDefaultLayout({
     id: 'stormglass.rows',
-    storage: localStorage,
+    storage: browserStorage,
     onlySaveAfterUserInteractions: true,
   });
   function toggle() {

@@ -38,6 +38,7 @@ const pointer: readonly (readonly [string, string])[] = [
   ['Select several', 'Drag, or Shift + click'],
   ['Add a function', 'Double click'],
   ['Add, connected', 'Drag a port into the void'],
+  ['Move a connection', 'Drag its end'],
   ['Rename', 'Double click on a name'],
 ];
 

@@ -1,6 +1,7 @@
 /**
  * Why the DAG is not saved, and what to do about it. Stays until the next edit or save.
  */
+import { useStore } from 'zustand';
 import type { ApiProblem } from '../api/request.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { Notice } from '../design/primitives/Notice.tsx';
@@ -13,6 +14,7 @@ import {
 } from '../document/document-store.ts';
 import { useFunctions } from '../library/function-store.ts';
 import { selectFunction, selectNode } from '../document/selection-store.ts';
+import { draftStorage } from '../storage/draft-storage.ts';
 import styles from './EditorScreen.module.css';
 
 const textOf = (value: unknown): string | undefined =>
@@ -92,9 +94,16 @@ function NewerOnServer() {
 export function SaveNotices() {
   const problem = useSaveProblem();
   const isNewer = useOpenDocument((open) => open.newer !== undefined);
-  if (problem === undefined && !isNewer) return null;
+  const isAtRisk = useStore(draftStorage.atRisk, (keys) => keys.length > 0);
+  if (problem === undefined && !isNewer && !isAtRisk) return null;
   return (
     <div className={styles['notices']}>
+      {isAtRisk && (
+        <Notice tone="danger" data-testid="storage-problem">
+          <strong>Your changes are not kept in this browser.</strong> Its storage is full or
+          forbidden. Save before you close or reload this tab.
+        </Notice>
+      )}
       <NewerOnServer />
       {problem === undefined ? null : <SaveProblem problem={problem} />}
     </div>

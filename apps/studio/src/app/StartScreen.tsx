@@ -1,7 +1,7 @@
 /**
  * The first screen: three examples that run at once, an empty canvas, and the DAGs on the server.
  */
-import type { DagDetail, DagName, Example, InvocationStatus } from '@stormglass/core';
+import type { DagDetail, Example, InvocationStatus } from '@stormglass/core';
 import { Plus } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useLocation } from 'wouter';
@@ -63,14 +63,6 @@ function useOffer() {
   const load = () => void askForOffer().then(setOffer);
   useEffect(() => void askForOffer().then(setOffer), []);
   return { offer, load };
-}
-
-function localNames(): readonly DagName[] {
-  try {
-    return storedNames(localStorage);
-  } catch {
-    return [];
-  }
 }
 
 /** `onIdle` is called once there is nothing left to do here. */
@@ -138,7 +130,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
           <h2 id="dags-title" className={styles['section']}>
             Your DAGs
           </h2>
-          <DagList dags={dags} runs={runs} localNames={localNames()} onChanged={load} />
+          <DagList dags={dags} runs={runs} localNames={storedNames()} onChanged={load} />
         </section>
       </main>
     </div>

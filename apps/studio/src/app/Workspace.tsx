@@ -15,6 +15,7 @@ import { Region } from './Region.tsx';
 import { useCommandKeys } from './commands.ts';
 import { useLibraryPanel } from './use-library-panel.ts';
 import { useSidePanel } from './use-side-panel.ts';
+import { browserStorage } from '../storage/safe-storage.ts';
 import styles from './EditorScreen.module.css';
 
 const Library = lazy(async () => {
@@ -37,7 +38,7 @@ const wideInspector = (): number => Math.min(INSPECTOR_MAX, Math.round(window.in
 export function Workspace({ dag }: { readonly dag: DagName }) {
   const remembered = useDefaultLayout({
     id: 'stormglass.columns',
-    storage: localStorage,
+    storage: browserStorage,
     onlySaveAfterUserInteractions: true,
   });
   const { next } = usePlaceInView();

@@ -88,7 +88,7 @@ export const commandIds = Object.keys(commands).filter((id): id is CommandId => 
 
 export type CommandRuns = Partial<Readonly<Record<CommandId, () => void>>>;
 
-const isTyping = (target: EventTarget | null): boolean =>
+export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof Element &&
   target.closest('input, textarea, select, [contenteditable]') !== null;
 
@@ -146,9 +146,14 @@ const signCodes: Readonly<Partial<Record<string, string>>> = {
 
 /** `Shift+p` becomes `Shift+KeyP`: the key in that place, whatever it writes. */
 const byCode = (key: string): string =>
-  key.replace(/(?<=^|\+)[a-z,.[\]]$/u, (last) => signCodes[last] ?? `Key${last.toUpperCase()}`);
+  key
+    .replace(/^\d$/u, 'Digit$&')
+    .replace(/(?<=^|\+)[a-z,.[\]]$/u, (last) => signCodes[last] ?? `Key${last.toUpperCase()}`);
 
-const isOfOtherScript = ({ key }: KeyboardEvent): boolean => /[^\p{ASCII}\p{sc=Latin}]/u.test(key);
+/** Hebrew has signs on some letter keys, and French has letters on its digit keys. */
+const goesByCode = ({ key, code }: KeyboardEvent): boolean =>
+  code.startsWith('Digit') ||
+  (code.startsWith('Key') ? !/^\p{sc=Latin}$/u.test(key) : /[^\p{ASCII}\p{sc=Latin}]/u.test(key));
 
 function bindingsOf(runs: () => CommandRuns, within: Within) {
   const bindings: Record<string, (event: KeyboardEvent) => void> = {};
@@ -165,7 +170,7 @@ function bindingsOf(runs: () => CommandRuns, within: Within) {
   // These come last because the first match wins, and a Latin layout may have its letters elsewhere.
   for (const [key, run] of Object.entries(bindings)) {
     bindings[byCode(key)] ??= (event) => {
-      if (isOfOtherScript(event)) run(event);
+      if (goesByCode(event)) run(event);
     };
   }
   return bindings;

@@ -6,13 +6,14 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { getDocument } from '../document/document-store.ts';
 import { useRun } from '../run/run-store.ts';
 import { useSidePanel } from './use-side-panel.ts';
+import { browserStorage } from '../storage/safe-storage.ts';
 
 const STORAGE_KEY = 'stormglass.library';
 /** From here on there is room for both. */
 const ROOMY_WIDTH = 1_600;
 
 function chosen(): boolean | undefined {
-  const text = localStorage.getItem(STORAGE_KEY);
+  const text = browserStorage.getItem(STORAGE_KEY);
   return text === null ? undefined : text === 'open';
 }
 
@@ -25,7 +26,7 @@ export function useLibraryPanel(width: number) {
   const library = useSidePanel({
     isOpenAtStart,
     width,
-    onToggle: (isOpen) => localStorage.setItem(STORAGE_KEY, isOpen ? 'open' : 'folded'),
+    onToggle: (isOpen) => browserStorage.setItem(STORAGE_KEY, isOpen ? 'open' : 'folded'),
   });
   const makeRoom = useEffectEvent(() => {
     if (makesRoom()) library.fold();

@@ -28,6 +28,8 @@ import { usePaneClick } from './interactions/use-pane-click.ts';
 import { FunctionNode } from './nodes/FunctionNode.tsx';
 import { useCanvasFlow } from './use-canvas-flow.ts';
 import { useFitWhenKnown, useStartViewport, useSteadyView } from './use-fit.ts';
+import { useNoPageZoom } from '../page/use-no-page-zoom.ts';
+import { useRenamedSelection } from '../document/use-renamed-selection.ts';
 import styles from './Canvas.module.css';
 
 export const nodeTypes = { function: FunctionNode };
@@ -79,7 +81,9 @@ export function Canvas() {
   const start = useStartViewport(region, flow.nodes);
   const detail = useDetail(region, start);
   useSteadyView(region);
+  useNoPageZoom(region);
   useFitWhenKnown();
+  useRenamedSelection();
   return (
     <div
       ref={region}

@@ -34,6 +34,7 @@ import { useFit } from './use-fit.ts';
 import { useTidy } from './use-tidy.ts';
 import { walk } from './walk.ts';
 import type { WalkDirection } from './walk.ts';
+import { useNoMiddlePaste } from './interactions/use-no-middle-paste.ts';
 
 type Region = RefObject<HTMLDivElement | null>;
 
@@ -135,6 +136,7 @@ export function CanvasKeys({ region }: { readonly region: Region }) {
   useFocusReturn(region);
   usePickingKeys(region);
   useClipboard(region);
+  useNoMiddlePaste();
   useCommandKeys(
     {
       downstream: () => go('downstream'),

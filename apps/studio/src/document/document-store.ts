@@ -6,7 +6,7 @@ import type { DagDetail, DagName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { ApiProblem } from '../api/request.ts';
 import type { Command } from './command.ts';
-import { EMPTY_DOCUMENT, fromDagBody, sameDocument } from './document.ts';
+import { EMPTY_DOCUMENT, fromDagBody } from './document.ts';
 import type { DagDocument } from './document.ts';
 import {
   currentDocument,
@@ -18,8 +18,9 @@ import {
   undoLabel,
 } from './history.ts';
 import type { History } from './history.ts';
-import { writeStored } from './stored-document.ts';
+import { writeStored, hasChanges } from './stored-document.ts';
 import type { SavedRevision } from './stored-document.ts';
+import { followNodeRenames } from './node-renames.ts';
 
 export type DocumentPhase =
   | { readonly is: 'closed' }
@@ -67,21 +68,15 @@ export const getDocument = (): DagDocument => documentOf(documentStore.getState(
 
 /** Whether there is something that the server does not have. */
 export function hasUnsavedChanges(open: OpenDocument): boolean {
-  if (open.phase.is !== 'open') return false;
-  return open.saved === undefined || !sameDocument(documentOf(open), open.saved.document);
+  return open.phase.is === 'open' && hasChanges(open);
 }
 
 export const undoLabelOf = (open: OpenDocument): string | undefined => undoLabel(open.history);
 export const redoLabelOf = (open: OpenDocument): string | undefined => redoLabel(open.history);
 
-/** Called after every change: a browser that forbids storage still edits, it just does not keep. */
+/** Called after every change. */
 export function keepDocument(open: OpenDocument): void {
-  if (open.phase.is !== 'open') return;
-  try {
-    writeStored(localStorage, open.name, { history: open.history, saved: open.saved });
-  } catch {
-    // Storage is full or forbidden: Save still works, so editing goes on.
-  }
+  if (open.phase.is === 'open') writeStored(open.name, open);
 }
 
 function change(step: (history: History) => History): void {
@@ -89,6 +84,7 @@ function change(step: (history: History) => History): void {
   if (open.phase.is !== 'open') return;
   const history = step(open.history);
   if (history === open.history) return;
+  followNodeRenames(open.name, documentOf(open), currentDocument(history));
   documentStore.setState({ history, saveProblem: undefined });
   keepDocument(documentStore.getState());
 }
@@ -109,6 +105,7 @@ export function takeNewer(): void {
   const { newer } = documentStore.getState();
   if (newer === undefined) return;
   const document = fromDagBody(newer);
+  followNodeRenames(documentStore.getState().name, getDocument(), document);
   const saved = { document, version: newer.version };
   documentStore.setState({ history: startHistory(document), saved, newer: undefined });
   keepDocument(documentStore.getState());

@@ -11,8 +11,8 @@ export function followFunctionRename(from: FunctionName, to: FunctionName): void
     ...document,
     nodes: document.nodes.map(renamed),
   });
-  for (const name of storedNames(localStorage)) {
-    const stored = readStored(localStorage, name);
+  for (const name of storedNames()) {
+    const stored = readStored(name);
     if (stored === undefined) continue;
     const { history, saved } = stored;
     const gestures = history.gestures.map(({ label, commands }) => ({
@@ -21,7 +21,7 @@ export function followFunctionRename(from: FunctionName, to: FunctionName): void
         command.type === 'add-node' ? renamed(command) : command,
       ),
     }));
-    writeStored(localStorage, name, {
+    writeStored(name, {
       history: restoreHistory(inDocument(history.base), gestures, history.done),
       saved: saved && { ...saved, document: inDocument(saved.document) },
     });

@@ -13,21 +13,7 @@ import {
 import { createDocument, openDocument } from './open-document.ts';
 import { renameDocument } from './rename-document.ts';
 import { saveDocument } from './save-document.ts';
-
-/** What `localStorage` does, in memory. */
-function memoryStorage(): Storage {
-  const entries = new Map<string, string>();
-  return {
-    get length() {
-      return entries.size;
-    },
-    key: (index) => [...entries.keys()][index] ?? null,
-    getItem: (key) => entries.get(key) ?? null,
-    setItem: (key, value) => void entries.set(key, value),
-    removeItem: (key) => void entries.delete(key),
-    clear: () => entries.clear(),
-  };
-}
+import { memoryStorage } from '../storage/testkit/memory-storage.ts';
 
 /** The DAG resource of a server, as api.md says it behaves. */
 function dagServer() {
@@ -83,6 +69,7 @@ beforeEach(() => {
   server = dagServer();
   vi.stubGlobal('fetch', server.fetch);
   vi.stubGlobal('localStorage', memoryStorage());
+  vi.stubGlobal('sessionStorage', memoryStorage());
 });
 
 describe('opening', () => {

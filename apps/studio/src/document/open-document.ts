@@ -9,36 +9,35 @@ import type { DagDocument } from './document.ts';
 import { closedDocument, documentStore, keepDocument } from './document-store.ts';
 import type { OpenDocument } from './document-store.ts';
 import { currentDocument, startHistory } from './history.ts';
-import { readStored, removeStored, storedNames, writeStored } from './stored-document.ts';
+import {
+  readStored,
+  removeStored,
+  storedNames,
+  writeStored,
+  hasChanges,
+  openStored,
+} from './stored-document.ts';
 import type { SavedRevision, StoredDocument } from './stored-document.ts';
 import { clearSelection } from './selection-store.ts';
+import { copyForm } from '../run/run-form-store.ts';
+import { followNodeRenames } from './node-renames.ts';
 
 /** Finds places for a document that came without them. */
 export type PlaceNodes = (document: DagDocument) => Promise<ReadonlyMap<NodeId, NodePlace>>;
 
-function readKept(name: DagName): StoredDocument | undefined {
-  try {
-    return readStored(localStorage, name);
-  } catch {
-    return undefined;
-  }
-}
-
-const hasChanges = (kept: StoredDocument): boolean =>
-  kept.saved === undefined || !sameDocument(currentDocument(kept.history), kept.saved.document);
-
 /** Whether this browser has changes to the DAG that are not saved. */
 export function hasDraft(name: DagName): boolean {
-  const kept = readKept(name);
+  const kept = readStored(name);
   return kept !== undefined && hasChanges(kept);
 }
 
 /** The DAG was renamed elsewhere: what this browser kept goes along, unless it would replace a draft. */
 function followRename(from: DagName, to: DagName): Partial<OpenDocument> {
-  const kept = readKept(from);
+  const kept = readStored(from);
   if (kept !== undefined && !hasDraft(to)) {
-    writeStored(localStorage, to, kept);
-    removeStored(localStorage, from);
+    writeStored(to, kept);
+    removeStored(from);
+    copyForm(from, to);
   }
   return { phase: { is: 'moved', from, to } };
 }
@@ -87,6 +86,7 @@ async function combine(
       return { ...open, ...kept, saved: { ...kept.saved, version: detail.version } };
     }
     if (kept !== undefined && hasChanges(kept)) return { ...open, ...kept, newer: detail };
+    if (kept !== undefined) followNodeRenames(detail.name, currentDocument(kept.history), detail);
     return { ...open, ...(await fromServer(detail, placeNodes)) };
   }
   if (kept !== undefined) {
@@ -100,7 +100,7 @@ async function combine(
 export async function openDocument(name: DagName, placeNodes: PlaceNodes): Promise<void> {
   clearSelection();
   documentStore.setState({ ...closedDocument, name, phase: { is: 'loading' } }, true);
-  const kept = readKept(name);
+  const kept = openStored(name);
   const answer = await askFor(name, kept);
   const next =
     answer.ok && answer.value.name !== name
@@ -115,9 +115,9 @@ export async function openDocument(name: DagName, placeNodes: PlaceNodes): Promi
 
 /** Makes an empty document that only this browser knows, and answers with its name. */
 export function createDocument(taken: ReadonlySet<DagName>, wanted = 'untitled'): DagName {
-  const names = new Set([...taken, ...storedNames(localStorage)]);
+  const names = new Set([...taken, ...storedNames()]);
   let name = wanted;
   for (let count = 2; names.has(name); count++) name = `${wanted}-${count}`;
-  writeStored(localStorage, name, { history: closedDocument.history, saved: undefined });
+  writeStored(name, { history: closedDocument.history, saved: undefined });
   return name;
 }

@@ -14,7 +14,7 @@ export async function renameDocument(name: DagName): Promise<string | undefined>
   if (!NAME_PATTERN.test(name)) return 'Letters, digits, - and _; a letter or _ first; 64 at most.';
   const existing = await findDag(name);
   if (!existing.ok) return existing.problem.detail;
-  if (existing.value !== undefined || readStored(localStorage, name) !== undefined) {
+  if (existing.value !== undefined || readStored(name) !== undefined) {
     return `There is already a DAG called ${name}.`;
   }
   if (saved !== undefined) {
@@ -22,7 +22,7 @@ export async function renameDocument(name: DagName): Promise<string | undefined>
     if (!renamed.ok) return renamed.problem.detail;
   }
   documentStore.setState({ name });
-  removeStored(localStorage, before);
+  removeStored(before);
   keepDocument(documentStore.getState());
   return undefined;
 }

@@ -5,10 +5,11 @@
 import { dagBody } from '@stormglass/core';
 import type { DagName } from '@stormglass/core';
 import type { Command, Gesture } from './command.ts';
-import { fromDagBody, toDagBody } from './document.ts';
+import { fromDagBody, toDagBody, sameDocument } from './document.ts';
 import type { DagDocument } from './document.ts';
-import { restoreHistory } from './history.ts';
+import { restoreHistory, currentDocument } from './history.ts';
 import type { History } from './history.ts';
+import { draftStorage } from '../storage/draft-storage.ts';
 
 const PREFIX = 'stormglass.document.';
 
@@ -21,13 +22,6 @@ export interface StoredDocument {
 export interface SavedRevision {
   readonly document: DagDocument;
   readonly version: number;
-}
-
-/** The part of `Storage` that is used; reads and writes may throw when the browser forbids them. */
-export interface KeyValueStorage {
-  getItem(key: string): string | null;
-  setItem(key: string, value: string): void;
-  removeItem(key: string): void;
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -104,22 +98,26 @@ export function printStored({ history, saved }: StoredDocument): string {
   });
 }
 
-export function readStored(storage: KeyValueStorage, name: DagName): StoredDocument | undefined {
-  const text = storage.getItem(PREFIX + name);
-  return text === null ? undefined : parseStored(text);
+export const hasChanges = ({ history, saved }: StoredDocument): boolean =>
+  saved === undefined || !sameDocument(currentDocument(history), saved.document);
+
+export const readStored = (name: DagName): StoredDocument | undefined =>
+  parseStored(draftStorage.peek(PREFIX + name) ?? '');
+
+/** Reads it in order to edit it in this tab. */
+export const openStored = (name: DagName): StoredDocument | undefined =>
+  parseStored(draftStorage.open(PREFIX + name) ?? '');
+
+export function writeStored(name: DagName, stored: StoredDocument): void {
+  if (hasChanges(stored)) draftStorage.writeUnsaved(PREFIX + name, printStored(stored));
+  else draftStorage.write(PREFIX + name, printStored(stored));
 }
 
-export const writeStored = (
-  storage: KeyValueStorage,
-  name: DagName,
-  stored: StoredDocument,
-): void => storage.setItem(PREFIX + name, printStored(stored));
-
-export const removeStored = (storage: KeyValueStorage, name: DagName): void =>
-  storage.removeItem(PREFIX + name);
+export function removeStored(name: DagName): void {
+  // What the list of DAGs shows may be the draft of a closed tab.
+  draftStorage.open(PREFIX + name);
+  draftStorage.remove(PREFIX + name);
+}
 
 /** Names of the documents kept here. */
-export function storedNames(storage: Storage): readonly DagName[] {
-  const keys = Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '');
-  return keys.filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length));
-}
+export const storedNames = (): readonly DagName[] => draftStorage.names(PREFIX);

@@ -7,12 +7,18 @@ import {
   closeBracketsKeymap,
   completionKeymap,
 } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  indentWithTab,
+  isolateHistory,
+} from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
 import type { Diagnostic } from '@codemirror/lint';
-import { Compartment, EditorState } from '@codemirror/state';
+import { Compartment, EditorState, Transaction } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import {
   EditorView,
@@ -22,7 +28,7 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
-import { useEffect, useRef } from 'react';
+import { useEffect, useId, useLayoutEffect, useRef } from 'react';
 import {
   completeCloud,
   completeLanguage,
@@ -34,12 +40,13 @@ import { hangingIndent } from './hanging-indent.ts';
 import { hoverTypes } from './hover.ts';
 import type { SourceProblem } from './source-problem.ts';
 import { offsetOf } from './source-position.ts';
+import styles from './CodeEditor.module.css';
 
 export interface CodeEditorProps {
   /** Names the text for screen readers. */
   readonly label: string;
-  /** The text to begin with; later changes come from the editor itself, or with another `key`. */
-  readonly initialSource: string;
+  /** A text other than the one last reported replaces it; undo brings that one back. */
+  readonly source: string;
   readonly language: 'javascript' | 'typescript';
   readonly problem: SourceProblem | undefined;
   /** Without it the text is read-only. */
@@ -48,6 +55,9 @@ export interface CodeEditorProps {
 
 const languageOf = (language: CodeEditorProps['language']): Extension =>
   javascript({ typescript: language === 'typescript' });
+
+/** How long after Esc, unless another key is pressed first. */
+const TAB_LEAVES_MS = 10_000;
 
 const behaviour: Extension = [
   EditorView.lineWrapping,
@@ -66,6 +76,12 @@ const behaviour: Extension = [
     icons: false,
   }),
   hoverTypes,
+  // Also where Esc has closed a list or dropped a selection, which CodeMirror does not count.
+  EditorView.domEventObservers({
+    keydown: ({ key }, editor) => {
+      if (key === 'Escape') editor.setTabFocusMode(TAB_LEAVES_MS);
+    },
+  }),
   keymap.of([
     ...closeBracketsKeymap,
     ...completionKeymap,
@@ -84,12 +100,13 @@ function diagnosticOf(state: EditorState, problem: SourceProblem): Diagnostic {
   return { from: Math.min(from, to), to, severity: 'error', message: problem.message };
 }
 
-export function CodeEditor({ label, initialSource, language, problem, onChange }: CodeEditorProps) {
+export function CodeEditor({ label, source, language, problem, onChange }: CodeEditorProps) {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
   const languageSlot = useRef(new Compartment());
   const report = useRef(onChange);
-  const start = useRef({ label, initialSource, language });
+  const hintId = useId();
+  const start = useRef({ label, source, language, hintId });
   useEffect(() => {
     report.current = onChange;
   });
@@ -100,15 +117,20 @@ export function CodeEditor({ label, initialSource, language, problem, onChange }
     const editor = new EditorView({
       parent,
       state: EditorState.create({
-        doc: start.current.initialSource,
+        doc: start.current.source,
         extensions: [
           behaviour,
           EditorState.readOnly.of(report.current === undefined),
           languageSlot.current.of(languageOf(start.current.language)),
           // The tab stop is said, so that the scrolled text counts as reachable by keyboard.
-          EditorView.contentAttributes.of({ 'aria-label': start.current.label, tabindex: '0' }),
+          EditorView.contentAttributes.of({
+            'aria-label': start.current.label,
+            'aria-describedby': start.current.hintId,
+            tabindex: '0',
+          }),
           EditorView.updateListener.of((update) => {
-            if (update.docChanged) report.current?.(update.state.doc.toString());
+            const isRemote = update.transactions.some((one) => one.annotation(Transaction.remote));
+            if (update.docChanged && !isRemote) report.current?.(update.state.doc.toString());
           }),
         ],
       }),
@@ -116,6 +138,15 @@ export function CodeEditor({ label, initialSource, language, problem, onChange }
     view.current = editor;
     return () => editor.destroy();
   }, []);
+
+  useLayoutEffect(() => {
+    const { current: editor } = view;
+    if (editor === undefined || editor.state.toText(source).eq(editor.state.doc)) return;
+    editor.dispatch({
+      changes: { from: 0, to: editor.state.doc.length, insert: source },
+      annotations: [Transaction.remote.of(true), isolateHistory.of('full')],
+    });
+  }, [source]);
 
   useEffect(() => {
     view.current?.dispatch({ effects: languageSlot.current.reconfigure(languageOf(language)) });
@@ -132,5 +163,12 @@ export function CodeEditor({ label, initialSource, language, problem, onChange }
     }
   }, [problem]);
 
-  return <div ref={host} style={{ height: '100%' }} />;
+  return (
+    <div className={styles['frame']}>
+      <div ref={host} />
+      <p id={hintId} className={styles['hint']}>
+        {onChange === undefined ? 'Read-only.' : 'Tab indents. Esc, then Tab leaves the editor.'}
+      </p>
+    </div>
+  );
 }

@@ -121,7 +121,7 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
           <CodeEditor
             key={name}
             label={`Source of ${name}`}
-            initialSource={source.source}
+            source={source.source}
             language={source.language}
             problem={inSource}
             onChange={(text) => editFunction(name, { source: text, language: source.language })}

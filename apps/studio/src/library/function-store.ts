@@ -12,6 +12,7 @@ import {
   renameFunction,
 } from '../api/functions.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';
+import { draftStorage } from '../storage/draft-storage.ts';
 
 export type Language = FunctionSummary['language'];
 
@@ -53,7 +54,7 @@ const without = <V>(map: ReadonlyMap<string, V>, key: string): ReadonlyMap<strin
 const withEntry = <V>(map: ReadonlyMap<string, V>, key: string, value: V): ReadonlyMap<string, V> =>
   new Map(map).set(key, value);
 
-function parseDraft(text: string | null): FunctionDraft | undefined {
+function parseDraft(text: string | undefined): FunctionDraft | undefined {
   try {
     const parsed = functionBody.safeParse(JSON.parse(text ?? ''));
     if (!parsed.success) return undefined;
@@ -65,25 +66,16 @@ function parseDraft(text: string | null): FunctionDraft | undefined {
 
 function readDrafts(): ReadonlyMap<FunctionName, FunctionDraft> {
   const drafts = new Map<FunctionName, FunctionDraft>();
-  try {
-    for (const key of Object.keys(localStorage)) {
-      if (!key.startsWith(DRAFT_PREFIX)) continue;
-      const draft = parseDraft(localStorage.getItem(key));
-      if (draft !== undefined) drafts.set(key.slice(DRAFT_PREFIX.length), draft);
-    }
-  } catch {
-    // A browser without storage starts without drafts.
+  for (const name of draftStorage.names(DRAFT_PREFIX)) {
+    const draft = parseDraft(draftStorage.open(DRAFT_PREFIX + name));
+    if (draft !== undefined) drafts.set(name, draft);
   }
   return drafts;
 }
 
 function keepDraft(name: FunctionName, draft: FunctionDraft | undefined): void {
-  try {
-    if (draft === undefined) localStorage.removeItem(DRAFT_PREFIX + name);
-    else localStorage.setItem(DRAFT_PREFIX + name, JSON.stringify(draft));
-  } catch {
-    // Storage is full or forbidden: the draft lives as long as the page.
-  }
+  if (draft === undefined) draftStorage.remove(DRAFT_PREFIX + name);
+  else draftStorage.writeUnsaved(DRAFT_PREFIX + name, JSON.stringify(draft));
 }
 
 export async function loadFunctions(): Promise<void> {

@@ -11,6 +11,7 @@ import { useStartViewport, useSteadyView } from '../canvas/use-fit.ts';
 import { useTheme } from '../design/theme.ts';
 import type { DagDocument } from '../document/document.ts';
 import { useSelectedNode } from '../document/selection-store.ts';
+import { useNoPageZoom } from '../page/use-no-page-zoom.ts';
 import canvasStyles from '../canvas/Canvas.module.css';
 
 interface PastCanvasProps {
@@ -51,6 +52,7 @@ export function PastCanvas({ document, functions }: PastCanvasProps) {
   const start = useStartViewport(region, flow.nodes);
   const detail = useDetail(region, start);
   useSteadyView(region);
+  useNoPageZoom(region);
   return (
     <div
       ref={region}

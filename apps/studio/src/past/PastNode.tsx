@@ -29,7 +29,7 @@ export function PastNode({
         <CodeEditor
           key={`${name} ${version}`}
           label={`Source of ${name}`}
-          initialSource={source}
+          source={source}
           language={language}
           problem={thrown}
         />

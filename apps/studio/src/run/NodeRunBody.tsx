@@ -39,7 +39,7 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
     >
       <StateLine run={run} />
       <Counts run={run} />
-      <AccessStripView run={run} />
+      <AccessStripView node={node} run={run} />
       {isSink && run.result !== undefined && (
         <output
           className={styles['result']}
@@ -121,8 +121,8 @@ function StateLine({ run }: { readonly run: NodeRun }) {
   );
 }
 
-function AccessStripView({ run }: { readonly run: NodeRun }) {
-  const isSelected = useSelectedNode() === run.node;
+function AccessStripView({ node, run }: { readonly node: NodeId; readonly run: NodeRun }) {
+  const isSelected = useSelectedNode() === node;
   const strip = accessStripOf(run);
   if (strip.shown.length === 0) return null;
   const hidden = hiddenWords(strip.hiddenReads, strip.hiddenWrites);

@@ -20,6 +20,12 @@ export interface ArgumentField {
 
 export const fieldId = (node: NodeId, parameter: string): string => `${node}-${parameter}`;
 
+/** A node's name may have hyphens, a parameter's has none. */
+export function splitFieldId(id: string): readonly [node: NodeId, parameter: string] {
+  const hyphen = id.lastIndexOf('-');
+  return [id.slice(0, hyphen), id.slice(hyphen + 1)];
+}
+
 /** One field for each parameter that no edge binds, in the order of the nodes and of the signature. */
 export function argumentFieldsOf(
   dag: Pick<DagDetail, 'nodes' | 'edges'>,

@@ -1,9 +1,11 @@
 /**
  * What was typed and chosen for the next run, kept per DAG across reloads; never part of the document.
  */
-import type { ConsistencyLevel, DagName } from '@stormglass/core';
+import type { ConsistencyLevel, DagName, NodeId } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 import { isConsistencyLevel } from './levels.ts';
+import { draftStorage } from '../storage/draft-storage.ts';
+import { splitFieldId } from './invocation-form.ts';
 
 export interface RunForm {
   /** Field id → what was typed. */
@@ -39,13 +41,29 @@ export function openForm(dag: DagName): void {
 export function changeForm(dag: DagName, change: Partial<RunForm>): void {
   const form = { ...formOf(dag), ...change };
   put(dag, form);
-  try {
-    const { texts, ...rest } = form;
-    localStorage.setItem(STORAGE_PREFIX + dag, JSON.stringify({ ...rest, texts: [...texts] }));
-  } catch {
-    // Storage is full or forbidden: the form lives as long as the page.
-  }
+  draftStorage.write(STORAGE_PREFIX + dag, JSON.stringify({ ...form, texts: [...form.texts] }));
 }
+
+export function copyForm(from: DagName, to: DagName): void {
+  openForm(from);
+  changeForm(to, formOf(from));
+}
+
+/** Moves what was typed to the fields that `rename` names. */
+export function renameFields(
+  dag: DagName,
+  rename: (node: NodeId, parameter: string) => string,
+): void {
+  openForm(dag);
+  const texts = [...formOf(dag).texts].map(
+    ([id, text]) => [rename(...splitFieldId(id)), text] as const,
+  );
+  if (texts.length > 0) changeForm(dag, { texts: new Map(texts) });
+}
+
+/** Exchanges old and new names, so that a rename and its undo lose nothing typed under either. */
+export const swapName = (renames: ReadonlyMap<string, string>, name: string): string =>
+  renames.get(name) ?? [...renames].find(([, to]) => to === name)?.[0] ?? name;
 
 function put(dag: DagName, form: RunForm): void {
   runFormStore.setState(new Map(runFormStore.getState()).set(dag, form), true);
@@ -53,7 +71,7 @@ function put(dag: DagName, form: RunForm): void {
 
 function readKept(dag: DagName): RunForm {
   try {
-    return parseForm(JSON.parse(localStorage.getItem(STORAGE_PREFIX + dag) ?? ''));
+    return parseForm(JSON.parse(draftStorage.open(STORAGE_PREFIX + dag) ?? ''));
   } catch {
     return EMPTY_FORM;
   }

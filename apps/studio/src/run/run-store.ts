@@ -22,6 +22,8 @@ import type { LiveState } from '../live/live-store.ts';
 import { liveStore } from '../live/stream.ts';
 import { mergeRecords } from './merge-records.ts';
 import { paced, pagePace, type PaceSurroundings } from '../live/pace.ts';
+import { documentStore } from '../document/document-store.ts';
+import { idsOverTime } from '../document/node-renames.ts';
 
 export interface RunState {
   readonly dag: DagName | undefined;
@@ -264,5 +266,13 @@ export const runStore = new RunStore(liveStore, {
 export const useRun = <T>(selector: (state: RunState) => T): T =>
   useStore(runStore.state, selector);
 
+/** The node may have been renamed in the editor since it ran. */
+export function runOfNode({ nodes }: RunState, node: NodeId): NodeRun | undefined {
+  if (nodes.size === 0 || nodes.has(node)) return nodes.get(node);
+  return nodes.get(
+    idsOverTime(documentStore.getState().history, node).find((id) => nodes.has(id)) ?? node,
+  );
+}
+
 export const useNodeRun = (node: NodeId | undefined): NodeRun | undefined =>
-  useStore(runStore.state, (state) => (node === undefined ? undefined : state.nodes.get(node)));
+  useRun((state) => (node === undefined ? undefined : runOfNode(state, node)));

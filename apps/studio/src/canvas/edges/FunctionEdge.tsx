@@ -10,7 +10,7 @@ import { useStore } from 'zustand';
 import { performGesture } from '../../document/document-store.ts';
 import { selectionStore } from '../../document/selection-store.ts';
 import type { FlowEdge } from '../flow-model.ts';
-import { useRun } from '../../run/run-store.ts';
+import { useRun, runOfNode } from '../../run/run-store.ts';
 import { useInteraction } from '../interactions/interaction-store.ts';
 import styles from './FunctionEdge.module.css';
 
@@ -35,8 +35,8 @@ function FunctionEdgeView({
     ({ refusal }) => refusal !== undefined && liesOn(refusal.path, source, target),
   );
   const isAlone = useStore(selectionStore, ({ nodes, edges }) => nodes.size + edges.size === 1);
-  const isDelivered = useRun(({ nodes }) =>
-    nodes.get(target)?.triggeredBy.some(({ from }) => from === source),
+  const isDelivered = useRun((run) =>
+    runOfNode(run, target)?.triggeredBy.some(({ from }) => from === runOfNode(run, source)?.node),
   );
   const [path, labelX, labelY] = getBezierPath({
     sourceX,

@@ -5,7 +5,6 @@ import { useConnection } from '@xyflow/react';
 import { Ban } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
-import { getDocument } from '../../document/document-store.ts';
 import { functionStore } from '../../library/function-store.ts';
 import { refusalOf } from '../connection-rule.ts';
 import {
@@ -14,6 +13,7 @@ import {
   showRefusal,
   useInteraction,
 } from './interaction-store.ts';
+import { documentForLink } from './moved-link.ts';
 import styles from './ConnectionHint.module.css';
 
 interface Point {
@@ -66,7 +66,7 @@ export function ConnectionHint({ region }: { readonly region: RefObject<HTMLDivE
     }
     const [from = '', to = '', parameter = ''] = refused.split(SEPARATOR);
     const { functions } = functionStore.getState();
-    const found = refusalOf(getDocument(), functions, { from, to, parameter });
+    const found = refusalOf(documentForLink(), functions, { from, to, parameter });
     if (found !== undefined) showRefusal({ ...found, ...pointer.current });
   }, [refused, pointer]);
 

@@ -3,6 +3,7 @@
  */
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
+import type { EdgeKey } from '../../document/edge-key.ts';
 import type { Refusal } from '../connection-rule.ts';
 
 /** Where a link that is being drawn begins. */
@@ -43,6 +44,8 @@ export interface ShownRefusal extends Refusal {
 
 interface CanvasState {
   readonly interaction: Interaction;
+  /** The connection that the dragged link will replace. */
+  readonly movedEdge: EdgeKey | undefined;
   readonly refusal: ShownRefusal | undefined;
   /** The last thing said to screen readers. */
   readonly announcement: string;
@@ -52,6 +55,7 @@ interface CanvasState {
 
 export const interactionStore = createStore<CanvasState>(() => ({
   interaction: { is: 'idle' },
+  movedEdge: undefined,
   refusal: undefined,
   announcement: '',
   note: undefined,

@@ -2,14 +2,12 @@
  * Drawing a link with the pointer: where it may end, what happens when it ends elsewhere.
  */
 import { useReactFlow } from '@xyflow/react';
-import type { FinalConnectionState, HandleType } from '@xyflow/react';
+import type { Edge, FinalConnectionState, HandleType } from '@xyflow/react';
 import { useMemo } from 'react';
 import type { RefObject } from 'react';
-import { getDocument } from '../../document/document-store.ts';
 import { functionStore } from '../../library/function-store.ts';
 import { refusalOf } from '../connection-rule.ts';
 import type { Refusal } from '../connection-rule.ts';
-import { connectPorts } from '../gestures.ts';
 import { NODE_WIDTH, portMiddle } from '../node-geometry.ts';
 import {
   clearRefusal,
@@ -30,6 +28,7 @@ import {
   portUnder,
 } from './pointer-targets.ts';
 import type { PointerLike } from './pointer-targets.ts';
+import { documentForLink, finishLink } from './moved-link.ts';
 
 type Region = RefObject<HTMLDivElement | null>;
 
@@ -73,8 +72,8 @@ function refuse(region: Region, event: PointerLike, refusal: Refusal): void {
 
 /** A link dropped on a node takes its first free place. */
 function finishOnNode(region: Region, event: PointerLike, from: LinkEnd, node: string): void {
-  const edge = edgeToNode(getDocument(), functionsNow() ?? new Map(), from, node);
-  if (edge !== undefined) connectPorts(edge);
+  const edge = edgeToNode(documentForLink(), functionsNow() ?? new Map(), from, node);
+  if (edge !== undefined) finishLink(edge);
   else if (from.node !== node) {
     refuse(region, event, { reason: `Nothing of ${node} can take this link.`, path: [] });
   }
@@ -87,8 +86,8 @@ function finishClick(region: Region, event: PointerLike): void {
   stopInteraction();
   if (interaction.is !== 'dragging-link' || to === undefined) return;
   const edge = edgeBetween(interaction.from, to);
-  if (edge === undefined || getDocument().edges.some((other) => isSame(other, edge))) return;
-  const refusal = refusalOf(getDocument(), functionsNow(), edge);
+  if (edge === undefined || documentForLink().edges.some((other) => isSame(other, edge))) return;
+  const refusal = refusalOf(documentForLink(), functionsNow(), edge);
   if (refusal !== undefined) refuse(region, event, refusal);
 }
 
@@ -110,19 +109,24 @@ export function useConnecting(region: Region) {
 
     return {
       isValidConnection: (ends: Ends) =>
-        refusalOf(getDocument(), functionsNow(), edgeOf(ends)) === undefined,
+        refusalOf(documentForLink(), functionsNow(), edgeOf(ends)) === undefined,
       onConnectStart: start,
       onClickConnectStart: start,
       onClickConnectEnd: (event: PointerLike) => finishClick(region, event),
-      onConnect: (ends: Ends) => connectPorts(edgeOf(ends)),
+      onConnect: (ends: Ends) => finishLink(edgeOf(ends)),
+      onReconnectStart: (_event: unknown, { id }: Edge) =>
+        interactionStore.setState({ movedEdge: id }),
+      onReconnect: (_edge: Edge, ends: Ends) => finishLink(edgeOf(ends)),
+      onReconnectEnd: () => interactionStore.setState({ movedEdge: undefined }),
       onConnectEnd: (event: PointerLike, { isValid }: FinalConnectionState) => {
-        const { interaction } = interactionStore.getState();
+        const { interaction, movedEdge } = interactionStore.getState();
         stopInteraction();
         letRefusalFade();
         if (isValid !== null || interaction.is !== 'dragging-link') return;
         const node = nodeUnder(event);
         if (node !== undefined) finishOnNode(region, event, interaction.from, node);
-        else if (isOverPane(event)) finishInVoid(event, interaction.from);
+        else if (movedEdge === undefined && isOverPane(event))
+          finishInVoid(event, interaction.from);
       },
     };
   }, [region, screenToFlowPosition]);

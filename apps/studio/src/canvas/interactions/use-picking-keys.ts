@@ -41,7 +41,9 @@ export function usePickingKeys(region: RefObject<HTMLDivElement | null>): void {
     if (element === null) return undefined;
     const onKeyDown = (event: KeyboardEvent) => {
       const { interaction } = interactionStore.getState();
-      if (interaction.is !== 'picking-target' || !press(interaction, event.key)) return;
+      // A French keyboard writes digits only with Shift.
+      const key = event.code.startsWith('Digit') ? event.code.slice(-1) : event.key;
+      if (interaction.is !== 'picking-target' || !press(interaction, key)) return;
       event.preventDefault();
       event.stopPropagation();
     };

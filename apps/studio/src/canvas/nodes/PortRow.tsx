@@ -3,13 +3,14 @@
  */
 import { Handle, Position } from '@xyflow/react';
 import { memo } from 'react';
-import { getDocument } from '../../document/document-store.ts';
 import { functionStore } from '../../library/function-store.ts';
 import { refusalOf } from '../connection-rule.ts';
 import type { PortModel } from '../flow-model.ts';
 import { useInteraction } from '../interactions/interaction-store.ts';
 import type { Interaction } from '../interactions/interaction-store.ts';
 import { portMiddle } from '../node-geometry.ts';
+import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
+import { edgeKey } from '../../document/edge-key.ts';
 import styles from './FunctionNode.module.css';
 
 type Fit = 'fits' | 'refused' | undefined;
@@ -18,7 +19,7 @@ function fitOf(interaction: Interaction, node: string, parameter: string): Fit {
   if (interaction.is === 'dragging-link' && interaction.from.at === 'result') {
     const edge = { from: interaction.from.node, to: node, parameter };
     const { functions } = functionStore.getState();
-    return refusalOf(getDocument(), functions, edge) === undefined ? 'fits' : 'refused';
+    return refusalOf(documentForLink(), functions, edge) === undefined ? 'fits' : 'refused';
   }
   if (interaction.is === 'picking-target') {
     const isTarget = interaction.targets.some(
@@ -59,6 +60,9 @@ function PortRowView({ node, port, row }: PortRowProps) {
         position={Position.Left}
         className={styles['handle']}
         style={{ top: portMiddle(row) }}
+        onMouseDownCapture={(event) =>
+          grabEdgeEnd(event, edgeKey({ to: node, parameter: port.name }))
+        }
         data-bound={port.from !== undefined}
         data-fit={fit}
         data-gone={port.isGone}

@@ -1,0 +1,42 @@
+/** A connection whose end is being dragged to another port. */
+import type { DagEdge } from '@stormglass/core';
+import type { MouseEvent as ReactMouseEvent } from 'react';
+import { remove } from '../../document/commands/remove.ts';
+import { getDocument, performGesture } from '../../document/document-store.ts';
+import type { DagDocument } from '../../document/document.ts';
+import { edgeKey, type EdgeKey } from '../../document/edge-key.ts';
+import { connectPorts } from '../gestures.ts';
+import { announce, interactionStore } from './interaction-store.ts';
+
+/** What a new link is checked against: one that is being moved is not in its own way. */
+export function documentForLink(): DagDocument {
+  const { movedEdge } = interactionStore.getState();
+  return movedEdge === undefined
+    ? getDocument()
+    : remove(getDocument(), { type: 'remove', nodes: [], edges: [movedEdge] });
+}
+
+/** Connects, in place of the moved connection if there is one. */
+export function finishLink(edge: DagEdge): void {
+  const { movedEdge } = interactionStore.getState();
+  const before = getDocument().edges.find((other) => edgeKey(other) === movedEdge);
+  if (before === undefined) connectPorts(edge);
+  else if (before.from !== edge.from || movedEdge !== edgeKey(edge)) {
+    performGesture(
+      'Move a connection',
+      { type: 'remove', nodes: [], edges: [edgeKey(before)] },
+      { type: 'connect', edge },
+    );
+    announce(`Now ${edge.from} feeds ${edge.parameter} of ${edge.to}.`);
+  }
+}
+
+/** React Flow's grip for the end of an edge lies beside the port, but people take hold of the port. */
+export function grabEdgeEnd(event: ReactMouseEvent, edge: EdgeKey): void {
+  const grip = document.querySelector(
+    `.react-flow__edge[data-id="${CSS.escape(edge)}"] .react-flow__edgeupdater-target`,
+  );
+  if (grip === null || event.button !== 0) return;
+  event.stopPropagation();
+  grip.dispatchEvent(new MouseEvent('mousedown', event.nativeEvent));
+}

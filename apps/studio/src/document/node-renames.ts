@@ -1,0 +1,40 @@
+/** What lets typed arguments and the shown run follow a renamed node. */
+import type { DagName, NodeId } from '@stormglass/core';
+import { fieldId } from '../run/invocation-form.ts';
+import { renameFields, swapName } from '../run/run-form-store.ts';
+import type { DagDocument } from './document.ts';
+import type { History } from './history.ts';
+import { renamedNames } from './renamed-names.ts';
+
+type Nodes = Pick<DagDocument, 'nodes'>;
+
+const idsOf = ({ nodes }: Nodes) => nodes.map(({ id }) => id);
+const functionOf = ({ nodes }: Nodes, node: NodeId) =>
+  nodes.find(({ id }) => id === node)?.function;
+
+/** Compares documents, so it also covers undo and a version that somebody else has saved. */
+export function followNodeRenames(dag: DagName, before: Nodes, after: Nodes): void {
+  const renames = new Map(
+    [...renamedNames(idsOf(before), idsOf(after))].filter(
+      ([from, to]) => functionOf(before, from) === functionOf(after, to),
+    ),
+  );
+  if (renames.size > 0)
+    renameFields(dag, (node, parameter) => fieldId(swapName(renames, node), parameter));
+}
+
+/** A node's id, then those it had before, then those that redo would give it. */
+export function idsOverTime({ gestures, done }: History, node: NodeId): readonly NodeId[] {
+  const [earlier, later] = [[node], [node]];
+  for (const command of gestures
+    .slice(0, done)
+    .flatMap(({ commands }) => commands)
+    .toReversed()) {
+    if (command.type === 'add-node' && command.id === earlier.at(-1)) break;
+    if (command.type === 'rename-node' && command.to === earlier.at(-1)) earlier.push(command.from);
+  }
+  for (const command of gestures.slice(done).flatMap(({ commands }) => commands)) {
+    if (command.type === 'rename-node' && command.from === later.at(-1)) later.push(command.to);
+  }
+  return [...earlier, ...later.slice(1)];
+}

@@ -1,0 +1,17 @@
+/** Selects a node under its id of now, where a run or an undone rename has selected it under another. */
+import { useLayoutEffect } from 'react';
+import { useOpenDocument } from './document-store.ts';
+import { currentDocument } from './history.ts';
+import { idsOverTime } from './node-renames.ts';
+import { selectNode, useSelectedNode } from './selection-store.ts';
+
+export function useRenamedSelection(): void {
+  const selected = useSelectedNode();
+  const history = useOpenDocument((open) => open.history);
+  useLayoutEffect(() => {
+    const { nodes, places } = currentDocument(history);
+    if (selected === undefined || places.has(selected)) return;
+    const renamed = nodes.find(({ id }) => idsOverTime(history, id).includes(selected));
+    if (renamed !== undefined) selectNode(renamed.id);
+  }, [selected, history]);
+}

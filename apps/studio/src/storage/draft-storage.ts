@@ -1,0 +1,119 @@
+/**
+ * Drafts, per tab. A tab reads its own copy, which a reload keeps. Unsaved work also has a backup
+ * that outlives the tab, under a key of its own; a tab without a copy starts from the newest backup.
+ */
+import { createStore } from 'zustand/vanilla';
+import { browserStorage, tabStorage, type SafeStorage } from './safe-storage.ts';
+
+/** In the tab's storage: the key of a draft's backup. */
+const BACKUP_OF = 'backup-of.';
+/** In the tab's storage: marks unsaved work that was done in this tab. */
+const EDITED = 'edited.';
+/** The copy of a tab that is done with a draft, and must not pick up another tab's. */
+const REMOVED = '';
+
+export class DraftStorage {
+  /** The keys of unsaved work that would be lost with the tab. */
+  readonly atRisk = createStore<readonly string[]>(() => []);
+  readonly #tab: SafeStorage;
+  readonly #browser: SafeStorage;
+
+  constructor(tab: SafeStorage, browser: SafeStorage) {
+    this.#tab = tab;
+    this.#browser = browser;
+  }
+
+  /** Looks without making it this tab's. */
+  peek(key: string): string | undefined {
+    const text = this.#tab.getItem(key) ?? this.#browser.getItem(this.#newestBackup(key));
+    return text === null || text === REMOVED ? undefined : text;
+  }
+
+  /** From here on, what other tabs do with this key does not show in this one. */
+  open(key: string): string | undefined {
+    const text = this.peek(key);
+    if (text !== undefined && this.#tab.getItem(key) === null) {
+      this.#tab.setItem(BACKUP_OF + key, this.#newestBackup(key));
+      this.#tab.setItem(key, text);
+    }
+    return text;
+  }
+
+  /** For work that exists nowhere else. */
+  writeUnsaved(key: string, text: string): void {
+    if (this.#tab.getItem(key) === text) return;
+    this.#tab.setItem(EDITED + key, '');
+    this.#backUp(key, text);
+    this.#tab.setItem(key, text);
+  }
+
+  /** For what is merely convenient to find again: the last tab to write decides what a new tab gets. */
+  write(key: string, text: string): void {
+    this.remove(key);
+    this.#tab.setItem(key, text);
+    this.#browser.setItem(key, text);
+  }
+
+  remove(key: string): void {
+    this.#dropBackup(key);
+    this.#browser.removeItem(key);
+    this.#tab.removeItem(EDITED + key);
+    this.#tab.setItem(key, REMOVED);
+    this.#setAtRisk(key, false);
+  }
+
+  /** What follows the prefix, for every key that has a text. */
+  names(prefix: string): readonly string[] {
+    const keys = [...this.#tab.keys(prefix), ...this.#browser.keys(prefix)];
+    return [...new Set(keys.map((key) => key.replace(/#.*/u, '')))]
+      .filter((key) => this.peek(key) !== undefined)
+      .map((key) => key.slice(prefix.length));
+  }
+
+  /** A backup is missing where it was refused, or where another tab has carried on from it. */
+  renewBackups(): void {
+    for (const marker of this.#tab.keys(EDITED)) {
+      const key = marker.slice(EDITED.length);
+      const text = this.#tab.getItem(key);
+      const backup = this.#browser.getItem(this.#tab.getItem(BACKUP_OF + key) ?? key);
+      if (text !== null && text !== backup) this.#backUp(key, text);
+    }
+  }
+
+  #newestBackup(key: string): string {
+    return this.#browser.keys(`${key}#`).toSorted().at(-1) ?? key;
+  }
+
+  #backUp(key: string, text: string): void {
+    const backup = `${key}#${Date.now()}-${Math.random().toString(36).slice(2)}`;
+    const isStored = this.#browser.setItem(backup, text);
+    if (isStored) {
+      this.#dropBackup(key);
+      this.#tab.setItem(BACKUP_OF + key, backup);
+    } else this.#browser.removeItem(backup);
+    this.#setAtRisk(key, !isStored);
+  }
+
+  #dropBackup(key: string): void {
+    const backup = this.#tab.getItem(BACKUP_OF + key);
+    if (backup !== null) this.#browser.removeItem(backup);
+    this.#tab.removeItem(BACKUP_OF + key);
+  }
+
+  #setAtRisk(key: string, isAtRisk: boolean): void {
+    const others = this.atRisk.getState().filter((other) => other !== key);
+    this.atRisk.setState(isAtRisk ? [...others, key] : others, true);
+  }
+}
+
+export const draftStorage = new DraftStorage(tabStorage, browserStorage);
+
+/** Lets the browser ask before a page goes whose unsaved work has no backup. */
+export function guardDrafts(): void {
+  draftStorage.renewBackups();
+  window.addEventListener('pagehide', () => draftStorage.renewBackups());
+  window.addEventListener('beforeunload', (event) => {
+    draftStorage.renewBackups();
+    if (draftStorage.atRisk.getState().length > 0) event.preventDefault();
+  });
+}

@@ -1,0 +1,52 @@
+/** Web Storage that never throws: what a full or forbidden storage refuses lives as long as the page. */
+
+export class SafeStorage {
+  readonly #open: () => Storage;
+  readonly #refused = new Map<string, string>();
+
+  /** A function, because merely naming `localStorage` throws where it is forbidden. */
+  constructor(open: () => Storage) {
+    this.#open = open;
+  }
+
+  getItem(key: string): string | null {
+    return this.#refused.get(key) ?? this.#try((storage) => storage.getItem(key)) ?? null;
+  }
+
+  /** Whether the browser has taken it. */
+  setItem(key: string, text: string): boolean {
+    try {
+      this.#open().setItem(key, text);
+      this.#refused.delete(key);
+      return true;
+    } catch {
+      // A reload must not take the older text for the newest.
+      this.removeItem(key);
+      this.#refused.set(key, text);
+      return false;
+    }
+  }
+
+  removeItem(key: string): void {
+    this.#refused.delete(key);
+    this.#try((storage) => storage.removeItem(key));
+  }
+
+  keys(prefix: string): readonly string[] {
+    const stored = this.#try((storage) =>
+      Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? ''),
+    );
+    return [...(stored ?? []), ...this.#refused.keys()].filter((key) => key.startsWith(prefix));
+  }
+
+  #try<T>(action: (storage: Storage) => T): T | undefined {
+    try {
+      return action(this.#open());
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+export const browserStorage = new SafeStorage(() => localStorage);
+export const tabStorage = new SafeStorage(() => sessionStorage);
