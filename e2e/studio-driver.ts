@@ -147,6 +147,25 @@ export class StudioDriver {
     await this.page.keyboard.press('Delete');
   }
 
+  async renameNode(node: string, name: string): Promise<void> {
+    await this.selectNode(node);
+    await this.press('F2');
+    await this.page.getByLabel(`New name of ${node}`).fill(name);
+    await this.press('Enter');
+  }
+
+  /** Presses a button of the open dialog. */
+  async answer(name: string): Promise<void> {
+    await this.page.getByRole('dialog').getByRole('button', { name }).press('Enter');
+  }
+
+  async expectSideBySide(theirs: string, mine: string): Promise<void> {
+    await expect(this.page.getByTestId('side-by-side').getByRole('group')).toContainText([
+      theirs,
+      mine,
+    ]);
+  }
+
   async save(): Promise<void> {
     await this.page.getByTestId('save').click();
   }
@@ -200,6 +219,10 @@ export class StudioDriver {
     await this.#code().click();
     await this.page.keyboard.press('ControlOrMeta+a');
     await this.page.keyboard.insertText(source);
+  }
+
+  async expectSource(source: string): Promise<void> {
+    await expect(this.#code()).toHaveText(source);
   }
 
   async saveFunction(): Promise<void> {

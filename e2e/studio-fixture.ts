@@ -6,7 +6,7 @@ import { ApiClient } from './api-client.ts';
 import { test as contract } from './contract-fixture.ts';
 import { StudioDriver } from './studio-driver.ts';
 
-interface PerStory {
+export interface PerStory {
   readonly studio: StudioDriver;
   /** Errors that the page has thrown or logged so far; a story ends with none. */
   readonly pageErrors: string[];

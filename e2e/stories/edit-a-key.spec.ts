@@ -22,6 +22,10 @@ test('whatever characters it has', async ({ api, page, studio }) => {
   await page.getByLabel('Key', { exact: true }).fill(KEY);
   await save('small');
   await expect(page.getByRole('alert')).toContainText('not JSON');
+  await save('[7615917337495251231]');
+  await expect(page.getByRole('alert')).toContainText('as text');
+  await save('1e400');
+  await expect(page.getByRole('alert')).toContainText('beyond');
   await expectAccessible(page, 'new key');
   await save('"small"');
   await expect(now).toContainText('"small"');
@@ -39,17 +43,23 @@ test('whatever characters it has', async ({ api, page, studio }) => {
   await api.putKey(KEY, 'medium');
   await save('"large"');
   await expect(page.getByRole('alert')).toContainText('while you were editing');
-  await save('"large"');
+  await studio.expectSideBySide('medium', 'large');
+  await expectAccessible(page, 'key conflict');
+  await studio.answer('Save anyway');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   expect((await api.key(KEY)).value).toBe('large');
 
   await studio.tabTo('delete-key');
   await studio.press('Enter');
-  await page.getByRole('button', { name: 'Delete key' }).press('Enter');
+  await api.putKey(KEY, 'huge');
+  await studio.answer('Delete key');
+  await studio.expectSideBySide('huge', 'large');
+  await studio.answer('Delete key anyway');
   await expect(now).toContainText('absent');
   expect((await api.get(keyPath(KEY))).body).not.toHaveProperty('value');
   await expect(page.getByTestId('key-version')).toHaveText([
     /deleted/u,
+    /huge/u,
     /large/u,
     /medium/u,
     /small/u,

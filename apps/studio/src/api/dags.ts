@@ -7,6 +7,7 @@ import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
 import { queryText } from './query.ts';
+import { orAbsent, precondition, type Seen } from './precondition.ts';
 
 const path = (name: DagName) => `/dags/${encodeURIComponent(name)}`;
 
@@ -25,15 +26,19 @@ export async function findDag(name: DagName): Promise<Answer<DagDetail | undefin
   return { ok: true, value: answer.value.find((dag) => dag.name === name) };
 }
 
-export const putDag = (name: DagName, body: DagBody): Promise<Answer<DagDetail>> =>
-  request('PUT', path(name), { schema: dagDetail, body });
+export const putDag = (name: DagName, body: DagBody, seen: Seen): Promise<Answer<DagDetail>> =>
+  request('PUT', path(name), { schema: dagDetail, body, headers: precondition(seen) });
 
-export const deleteDag = (name: DagName): Promise<Answer<undefined>> =>
-  request('DELETE', path(name), { schema: nothing });
+export const deleteDag = (name: DagName, seen: Seen): Promise<Answer<undefined>> =>
+  request('DELETE', path(name), { schema: nothing, headers: precondition(seen) }).then(orAbsent);
 
 /** Versions and runs go along. Problem `name-taken`. */
-export const renameDag = (name: DagName, to: DagName): Promise<Answer<DagDetail>> =>
-  request('PATCH', path(name), { schema: dagDetail, body: { name: to } });
+export const renameDag = (name: DagName, to: DagName, seen: Seen): Promise<Answer<DagDetail>> =>
+  request('PATCH', path(name), {
+    schema: dagDetail,
+    body: { name: to },
+    headers: precondition(seen),
+  });
 
 export const listDagVersions = (name: DagName, cursor?: string): Promise<Answer<VersionList>> =>
   request('GET', `${path(name)}/versions${queryText({ cursor })}`, { schema: versionList });

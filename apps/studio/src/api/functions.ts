@@ -1,7 +1,13 @@
 /**
  * `/api/v1/functions` (api.md, "Functions").
  */
-import { functionDetail, functionList, functionSummary, versionList } from '@stormglass/core';
+import {
+  functionDetail,
+  functionList,
+  functionSummary,
+  versionList,
+  functionSaved,
+} from '@stormglass/core';
 import type {
   VersionList,
   FunctionBody,
@@ -13,6 +19,7 @@ import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
 import { queryText } from './query.ts';
+import { orAbsent, precondition, type Seen } from './precondition.ts';
 
 const path = (name: FunctionName) => `/functions/${encodeURIComponent(name)}`;
 
@@ -28,19 +35,29 @@ export const getFunction = (name: FunctionName): Promise<Answer<FunctionDetail>>
 export const putFunction = (
   name: FunctionName,
   body: FunctionBody,
+  seen: Seen,
 ): Promise<Answer<FunctionSummary>> =>
-  request('PUT', path(name), { schema: functionSummary, body });
+  request('PUT', path(name), { schema: functionSummary, body, headers: precondition(seen) });
+
+/** What `putFunction` would answer, with the DAGs that it would break. Saves nothing. */
+export const previewFunction = (name: FunctionName, body: FunctionBody) =>
+  request('PUT', `${path(name)}?dryRun=true`, { schema: functionSaved, body });
 
 /** Problem `function-in-use` while a DAG uses it. */
-export const deleteFunction = (name: FunctionName): Promise<Answer<undefined>> =>
-  request('DELETE', path(name), { schema: nothing });
+export const deleteFunction = (name: FunctionName, seen: Seen): Promise<Answer<undefined>> =>
+  request('DELETE', path(name), { schema: nothing, headers: precondition(seen) }).then(orAbsent);
 
 /** Versions and runs go along. Problem `name-taken`. */
 export const renameFunction = (
   name: FunctionName,
   to: FunctionName,
+  seen: Seen,
 ): Promise<Answer<FunctionSummary>> =>
-  request('PATCH', path(name), { schema: functionSummary, body: { name: to } });
+  request('PATCH', path(name), {
+    schema: functionSummary,
+    body: { name: to },
+    headers: precondition(seen),
+  });
 
 export const listFunctionVersions = (
   name: FunctionName,

@@ -7,6 +7,7 @@ import { request } from './request.ts';
 import type { Answer } from './request.ts';
 import { nothing } from './nothing.ts';
 import { queryText, type Query } from './query.ts';
+import { orAbsent, precondition, type Seen } from './precondition.ts';
 
 const HISTORY_PAGE_LENGTH = 50;
 
@@ -27,11 +28,11 @@ export const getKeyHistory = (key: Key, cursor?: string): Promise<Answer<KeyHist
     schema: keyHistory,
   });
 
-export const putKey = (key: Key, value: unknown): Promise<Answer<undefined>> =>
-  request('PUT', path(key), { schema: nothing, body: { value } });
+export const putKey = (key: Key, value: unknown, seen: Seen): Promise<Answer<undefined>> =>
+  request('PUT', path(key), { schema: nothing, body: { value }, headers: precondition(seen) });
 
-export const deleteKey = (key: Key): Promise<Answer<undefined>> =>
-  request('DELETE', path(key), { schema: nothing });
+export const deleteKey = (key: Key, seen: Seen): Promise<Answer<undefined>> =>
+  request('DELETE', path(key), { schema: nothing, headers: precondition(seen) }).then(orAbsent);
 
 /** As `getKey`, where an absent key is an answer and no problem. */
 export async function findKey(key: Key): Promise<Answer<{ readonly detail?: KeyDetail }>> {

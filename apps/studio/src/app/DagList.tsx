@@ -5,65 +5,18 @@ import type { DagDetail, DagName, InvocationStatus } from '@stormglass/core';
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { deleteDag } from '../api/dags.ts';
-import { Button, IconButton } from '../design/primitives/Button.tsx';
-import { Dialog } from '../design/primitives/Dialog.tsx';
-import { Notice } from '../design/primitives/Notice.tsx';
+import { IconButton } from '../design/primitives/Button.tsx';
 import { toDagDetail } from '../document/document.ts';
 import { currentDocument } from '../document/history.ts';
-import { readStored, removeStored } from '../document/stored-document.ts';
+import { readStored } from '../document/stored-document.ts';
 import { useNowMs } from '../live/use-now-ms.ts';
 import { ageText, countText, durationText } from '../run/format-amount.ts';
 import { StateMark } from '../run/marks/StateMark.tsx';
 import { dagAddress } from '../run/run-address.ts';
 import { statusWords } from '../run/status-words.ts';
 import { DagThumbnail } from './DagThumbnail.tsx';
+import { DeleteDag } from './DeleteDag.tsx';
 import styles from './StartScreen.module.css';
-
-interface DeleteDagProps {
-  readonly name: DagName;
-  readonly isOnServer: boolean;
-  readonly onClose: () => void;
-  readonly onDeleted: () => void;
-}
-
-function DeleteDag({ name, isOnServer, onClose, onDeleted }: DeleteDagProps) {
-  const [problem, setProblem] = useState<string>();
-  async function confirm() {
-    if (isOnServer) {
-      const answer = await deleteDag(name);
-      if (!answer.ok && answer.problem.status !== 404) {
-        setProblem(answer.problem.detail);
-        return;
-      }
-    }
-    removeStored(name);
-    onClose();
-    onDeleted();
-  }
-  return (
-    <Dialog
-      title={`Delete ${name}?`}
-      isOpen
-      onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Keep it</Button>
-          <Button variant="danger" onPress={() => void confirm()}>
-            Delete DAG
-          </Button>
-        </>
-      }
-    >
-      <p>
-        {isOnServer
-          ? 'The DAG is deleted from the server. Its functions and keys stay.'
-          : 'It was never saved to the server: only this browser has it.'}
-      </p>
-      {problem === undefined ? null : <Notice tone="danger">{problem}</Notice>}
-    </Dialog>
-  );
-}
 
 interface Row {
   readonly name: DagName;
@@ -169,7 +122,7 @@ export function DagList({ dags, runs, localNames, onChanged }: DagListProps) {
       {deleting === undefined ? null : (
         <DeleteDag
           name={deleting}
-          isOnServer={onServer.has(deleting)}
+          dag={dags.find(({ name }) => name === deleting)}
           onClose={() => setDeleting(undefined)}
           onDeleted={onChanged}
         />

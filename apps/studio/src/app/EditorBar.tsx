@@ -77,7 +77,8 @@ function SaveButton() {
   const hasDrafts = useHasDrafts();
   return (
     <Button
-      isDisabled={isSaving || (!isUnsaved && !hasDrafts)}
+      isDisabled={!isUnsaved && !hasDrafts}
+      isPending={isSaving}
       data-testid="save"
       onPress={() => void saveEverything()}
     >

@@ -20,12 +20,11 @@ import { loadEventsPanel } from './Dock.tsx';
 import { loadSelectionInspector } from './InspectorRegion.tsx';
 import { Region } from './Region.tsx';
 import { RunSection } from './RunSection.tsx';
-import { SaveNotices } from './SaveNotices.tsx';
 import { EditorBar } from './EditorBar.tsx';
 import { loadCommandPalette } from './Tools.tsx';
 import { Workspace } from './Workspace.tsx';
 import { useCommandKeys } from './commands.ts';
-import { saveEverything } from './save-everything.ts';
+import { saveEverything, loadSaving } from './save-everything.ts';
 import { redoShown, undoShown } from './shown-history.ts';
 import { useExampleArguments } from './use-example-arguments.ts';
 import { usePageTitle } from './use-page-title.ts';
@@ -33,6 +32,7 @@ import { usePastRun } from '../past/use-past-run.ts';
 import { dagAddress } from '../run/run-address.ts';
 import { listedRunAddress } from '../runs/runs-address.ts';
 import { usePresenting } from '../page/use-presenting.ts';
+import { loadPaste } from '../canvas/interactions/PasteTarget.tsx';
 import messageStyles from './Message.module.css';
 import styles from './EditorScreen.module.css';
 
@@ -53,6 +53,11 @@ const ClusterStrip = lazy(async () => {
   return { default: component };
 });
 
+const Saving = lazy(async () => {
+  const [{ Saving: component }] = await Promise.all([import('./Saving.tsx'), loadSaving()]);
+  return { default: component };
+});
+
 const PastRunScreen = lazy(async () => {
   const { PastRunScreen: component } = await import('../past/PastRunScreen.tsx');
   return { default: component };
@@ -66,6 +71,7 @@ const panelLoaders = [
   loadDialogWindow,
   loadCommandPalette,
   loadRenameField,
+  loadPaste,
 ];
 
 /** Large and soon wanted: loaded once the screen has been there for a moment. */
@@ -152,7 +158,9 @@ function Editor({ name }: { readonly name: string }) {
             <Region>
               <RunSection />
             </Region>
-            <SaveNotices />
+            <Region>
+              <Saving />
+            </Region>
             <Region>
               <Workspace dag={name} />
             </Region>
@@ -173,10 +181,16 @@ function Editor({ name }: { readonly name: string }) {
 /** The editor, unless the address has a run that ran something else than the editor would show. */
 export function EditorScreen({ name }: { readonly name: string }) {
   const invocation = useRoute('/d/:dag/r/:run')[1]?.run;
-  const decision = usePastRun(invocation);
+  const decision = usePastRun(invocation, name);
   if (decision === undefined) return <NotOpen name={name} phase={{ is: 'loading' }} />;
   const { run, isPast } = decision;
-  if (run !== undefined && run.record.invocation === invocation && run.record.dag !== name) {
+  // An open DAG may have been renamed since the run was asked for.
+  if (
+    decision.askedAs === name &&
+    run !== undefined &&
+    run.record.invocation === invocation &&
+    run.record.dag !== name
+  ) {
     return <Redirect replace to={listedRunAddress(run.record) + location.search} />;
   }
   return isPast && run !== undefined ? <PastRunScreen run={run} /> : <Editor name={name} />;

@@ -2,11 +2,10 @@
  * The name of the DAG while it is being changed; loaded when that is asked for.
  */
 import { useState } from 'react';
-import { useLocation } from 'wouter';
 import { Field } from '../design/primitives/Field.tsx';
 import { renameDocument } from '../document/rename-document.ts';
-import { dagAddress } from '../run/run-address.ts';
-import { changeForm, formOf } from '../run/run-form-store.ts';
+import { followInAddress } from '../saving/catch-up.ts';
+import { inTurn } from '../saving/in-turn.ts';
 import styles from './TopBar.module.css';
 
 export function RenameField({
@@ -18,17 +17,14 @@ export function RenameField({
 }) {
   const [text, setText] = useState(name);
   const [error, setError] = useState<string>();
-  const [, navigate] = useLocation();
 
   async function keep() {
     const wanted = text.trim();
-    const problem = await renameDocument(wanted);
+    const problem = wanted === name ? undefined : await inTurn(() => renameDocument(wanted));
     setError(problem);
     if (problem !== undefined) return;
     onDone();
-    if (wanted === name) return;
-    changeForm(wanted, formOf(name));
-    navigate(dagAddress(wanted), { replace: true });
+    followInAddress(name, wanted);
   }
 
   return (

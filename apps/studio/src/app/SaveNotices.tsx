@@ -11,10 +11,12 @@ import {
   takeNewer,
   useDocument,
   useOpenDocument,
+  hasUnsavedChanges,
 } from '../document/document-store.ts';
 import { useFunctions } from '../library/function-store.ts';
 import { selectFunction, selectNode } from '../document/selection-store.ts';
 import { draftStorage } from '../storage/draft-storage.ts';
+import { compareWithNewer } from '../saving/save.ts';
 import styles from './EditorScreen.module.css';
 
 const textOf = (value: unknown): string | undefined =>
@@ -69,6 +71,7 @@ function SaveProblem({ problem }: { readonly problem: ApiProblem }) {
 
 function NewerOnServer() {
   const newer = useOpenDocument((open) => open.newer);
+  const isUnsaved = useOpenDocument(hasUnsavedChanges);
   if (newer === undefined) return null;
   return (
     <Notice
@@ -76,6 +79,9 @@ function NewerOnServer() {
       data-testid="newer-on-server"
       actions={
         <>
+          <Button size="small" onPress={() => void compareWithNewer()}>
+            Compare
+          </Button>
           <Button size="small" onPress={keepMine}>
             Keep mine
           </Button>
@@ -86,7 +92,7 @@ function NewerOnServer() {
       }
     >
       <strong>Changed elsewhere.</strong> The server has version {newer.version}, saved after you
-      began. Your changes are still here.
+      began.{isUnsaved && ' Your changes are still here.'}
     </Notice>
   );
 }

@@ -30,6 +30,7 @@ import { useCanvasFlow } from './use-canvas-flow.ts';
 import { useFitWhenKnown, useStartViewport, useSteadyView } from './use-fit.ts';
 import { useNoPageZoom } from '../page/use-no-page-zoom.ts';
 import { useRenamedSelection } from '../document/use-renamed-selection.ts';
+import { PasteTarget } from './interactions/PasteTarget.tsx';
 import styles from './Canvas.module.css';
 
 export const nodeTypes = { function: FunctionNode };
@@ -156,6 +157,7 @@ export function Canvas() {
         </ReactFlow>
       )}
       {isEmpty ? <EmptyCanvas /> : null}
+      <PasteTarget region={region} />
       <p className="visually-hidden" aria-live="polite">
         {announcement}
       </p>

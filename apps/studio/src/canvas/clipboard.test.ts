@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
-import type { DagDocument } from '../document/document.ts';
+import { fromDagBody, type DagDocument } from '../document/document.ts';
 import { applyGesture } from '../document/command.ts';
-import { copiedText, partOf, pasteOf, readCopied } from './clipboard.ts';
+import { copiedText, partOf, pasteOf } from './clipboard.ts';
+import { readPasted } from './read-pasted.ts';
+
+function readCopied(text: string) {
+  const read = readPasted(text);
+  return read.is === 'dag' ? fromDagBody(read.body) : undefined;
+}
 
 const functions = new Map(
   ['f', 'g'].map((name) => [

@@ -2,11 +2,10 @@
  * Nodes as text: a copy is a DAG as `PUT /dags/<name>` takes it, so it can go into a chat, a file, another
  * studio, and back. Pure.
  */
-import { dagBody } from '@stormglass/core';
 import type { FunctionSummary, NodeId, NodePlace } from '@stormglass/core';
 import { applyGesture } from '../document/command.ts';
 import type { Command } from '../document/command.ts';
-import { EMPTY_DOCUMENT, fromDagBody, toDagBody } from '../document/document.ts';
+import { EMPTY_DOCUMENT, toDagBody } from '../document/document.ts';
 import type { DagDocument } from '../document/document.ts';
 import { unusedNodeId } from '../document/unused-node-id.ts';
 import { refusalOf } from './connection-rule.ts';
@@ -24,16 +23,6 @@ export function partOf(document: DagDocument, ids: ReadonlySet<NodeId>): DagDocu
 
 export const copiedText = (part: DagDocument): string =>
   JSON.stringify(toDagBody(part), undefined, 2);
-
-/** `undefined` for text that is no DAG. */
-export function readCopied(text: string): DagDocument | undefined {
-  try {
-    const parsed = dagBody.safeParse(JSON.parse(text));
-    return parsed.success ? fromDagBody(parsed.data) : undefined;
-  } catch {
-    return undefined;
-  }
-}
 
 export interface Paste {
   /** Empty where there is nothing to paste. */
@@ -91,5 +80,9 @@ export function pasteOf(
     const edge = { from: names.get(from) ?? from, to: names.get(to) ?? to, parameter };
     if (refusalOf(after, functions, edge) === undefined) perform({ type: 'connect', edge });
   }
+  const { consistency, timeoutMs } = part;
+  // On an empty canvas the paste is the whole DAG.
+  if (document.nodes.length === 0 && names.size > 0)
+    perform({ type: 'configure', consistency, timeoutMs });
   return { commands, ids: [...names.values()] };
 }

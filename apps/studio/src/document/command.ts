@@ -12,8 +12,9 @@ import type { Remove } from './commands/remove.ts';
 import { renameNode } from './commands/rename-node.ts';
 import type { RenameNode } from './commands/rename-node.ts';
 import type { DagDocument } from './document.ts';
+import { configure, type Configure } from './commands/configure.ts';
 
-export type Command = AddNode | Connect | MoveNodes | Remove | RenameNode;
+export type Command = AddNode | Configure | Connect | MoveNodes | Remove | RenameNode;
 
 /** What one gesture did: a name for the history and its commands in order. */
 export interface Gesture {
@@ -25,6 +26,8 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
   switch (command.type) {
     case 'add-node':
       return addNode(document, command);
+    case 'configure':
+      return configure(document, command);
     case 'connect':
       return connect(document, command);
     case 'move-nodes':

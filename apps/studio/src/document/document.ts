@@ -43,7 +43,7 @@ export function fromDagBody(body: DagBody | DagDetail): DagDocument {
 }
 
 /** True when some node came without a place, so the first thing to do is to tidy. */
-export function lacksPlaces(detail: DagDetail): boolean {
+export function lacksPlaces(detail: DagBody): boolean {
   const layout = new Set(Object.keys(detail.layout ?? {}));
   return detail.nodes.some((node) => !layout.has(node.id));
 }

@@ -1,8 +1,18 @@
-/** A renamed function in the documents that this browser keeps, in unsaved changes and undo too. */
+/** A renamed function in all that this tab keeps: its draft, unsaved documents, and their undo. */
 import type { FunctionName } from '@stormglass/core';
+import { forgetFunction, functionStore, setDraft } from '../library/function-store.ts';
+import { documentStore } from './document-store.ts';
 import type { DagDocument } from './document.ts';
-import { restoreHistory } from './history.ts';
-import { readStored, storedNames, writeStored } from './stored-document.ts';
+import { rewriteHistory } from './history.ts';
+import { selectFunction, selectionStore } from './selection-store.ts';
+import {
+  openStored,
+  printStored,
+  readStored,
+  storedNames,
+  writeStored,
+  type StoredDocument,
+} from './stored-document.ts';
 
 export function followFunctionRename(from: FunctionName, to: FunctionName): void {
   const renamed = <T extends { readonly function: FunctionName }>(node: T): T =>
@@ -11,19 +21,23 @@ export function followFunctionRename(from: FunctionName, to: FunctionName): void
     ...document,
     nodes: document.nodes.map(renamed),
   });
+  const inStored = ({ history, saved }: StoredDocument): StoredDocument => ({
+    history: rewriteHistory(history, inDocument(history.base), (command) =>
+      command.type === 'add-node' ? renamed(command) : command,
+    ),
+    saved: saved && { ...saved, document: inDocument(saved.document) },
+  });
   for (const name of storedNames()) {
     const stored = readStored(name);
-    if (stored === undefined) continue;
-    const { history, saved } = stored;
-    const gestures = history.gestures.map(({ label, commands }) => ({
-      label,
-      commands: commands.map((command) =>
-        command.type === 'add-node' ? renamed(command) : command,
-      ),
-    }));
-    writeStored(name, {
-      history: restoreHistory(inDocument(history.base), gestures, history.done),
-      saved: saved && { ...saved, document: inDocument(saved.document) },
-    });
+    if (stored === undefined || printStored(inStored(stored)) === printStored(stored)) continue;
+    writeStored(name, inStored(openStored(name) ?? stored));
   }
+  documentStore.setState(inStored);
+
+  const { drafts } = functionStore.getState();
+  if (!drafts.has(to)) {
+    setDraft(to, drafts.get(from));
+    forgetFunction(from);
+  }
+  if (selectionStore.getState().openFunction === from) selectFunction(to);
 }

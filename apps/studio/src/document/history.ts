@@ -3,7 +3,7 @@
  * back.
  */
 import { applyGesture } from './command.ts';
-import type { Gesture } from './command.ts';
+import type { Command, Gesture } from './command.ts';
 import type { DagDocument } from './document.ts';
 
 export const GESTURES_MAX = 1_000;
@@ -41,6 +41,24 @@ export function restoreHistory(
     documents.push(document);
   }
   return { base, gestures, done: Math.max(0, Math.min(done, gestures.length)), documents };
+}
+
+/** The same log as if it had always had other names. `inCommand` gets the document that the command met. */
+export function rewriteHistory(
+  history: History,
+  base: DagDocument,
+  inCommand: (command: Command, document: DagDocument) => Command,
+): History {
+  let document = history.base;
+  const gestures = history.gestures.map(({ label, commands }) => ({
+    label,
+    commands: commands.map((command) => {
+      const rewritten = inCommand(command, document);
+      document = applyGesture(document, { label, commands: [command] });
+      return rewritten;
+    }),
+  }));
+  return restoreHistory(base, gestures, history.done);
 }
 
 /** Records a gesture; what was undone is dropped. A gesture that changes nothing is not recorded. */

@@ -146,8 +146,7 @@ describe('when someone else saved meanwhile', () => {
   });
 
   test('saving is refused, and nothing is overwritten', async () => {
-    const answer = await saveDocument();
-    expect(answer.ok).toBe(false);
+    expect(await saveDocument()).toBe('changed-elsewhere');
     expect(server.dags.get('d')?.nodes.map(({ id }) => id)).toStrictEqual(['a', 'theirs']);
     expect([nodeIds(), open().newer?.version]).toStrictEqual([['a', 'mine'], 2]);
   });
@@ -155,7 +154,7 @@ describe('when someone else saved meanwhile', () => {
   test('keeping mine saves mine', async () => {
     await openDocument('d', placeNodes);
     keepMine();
-    expect((await saveDocument()).ok).toBe(true);
+    expect(await saveDocument()).toBe('saved');
     expect(server.dags.get('d')?.nodes.map(({ id }) => id)).toStrictEqual(['a', 'mine']);
     expect(hasUnsavedChanges(open())).toBe(false);
   });

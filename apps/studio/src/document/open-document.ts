@@ -1,7 +1,7 @@
 /**
  * Opening: what the server has and what this browser kept, put together without losing either.
  */
-import type { DagDetail, DagName, NodeId, NodePlace } from '@stormglass/core';
+import type { DagBody, DagDetail, DagName, NodeId, NodePlace } from '@stormglass/core';
 import { findDag, getDag } from '../api/dags.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';
 import { fromDagBody, lacksPlaces, sameDocument } from './document.ts';
@@ -16,6 +16,7 @@ import {
   writeStored,
   hasChanges,
   openStored,
+  hasOwnDraft,
 } from './stored-document.ts';
 import type { SavedRevision, StoredDocument } from './stored-document.ts';
 import { clearSelection } from './selection-store.ts';
@@ -34,7 +35,7 @@ export function hasDraft(name: DagName): boolean {
 /** The DAG was renamed elsewhere: what this browser kept goes along, unless it would replace a draft. */
 function followRename(from: DagName, to: DagName): Partial<OpenDocument> {
   const kept = readStored(from);
-  if (kept !== undefined && !hasDraft(to)) {
+  if (kept !== undefined && !hasOwnDraft(to)) {
     writeStored(to, kept);
     removeStored(from);
     copyForm(from, to);
@@ -43,18 +44,22 @@ function followRename(from: DagName, to: DagName): Partial<OpenDocument> {
 }
 
 /** By content: version numbers begin anew on another cluster, and go up when a function is renamed. */
-function isOf(saved: SavedRevision, detail: DagDetail): boolean {
+export function isOf(saved: SavedRevision, detail: DagDetail): boolean {
   const there = fromDagBody(detail);
   const places = lacksPlaces(detail) ? saved.document.places : there.places;
   return sameDocument({ ...there, places }, saved.document);
+}
+
+export async function placedDocument(body: DagBody, placeNodes: PlaceNodes): Promise<DagDocument> {
+  const plain = fromDagBody(body);
+  return lacksPlaces(body) ? { ...plain, places: await placeNodes(plain) } : plain;
 }
 
 async function fromServer(
   detail: DagDetail,
   placeNodes: PlaceNodes,
 ): Promise<Partial<OpenDocument>> {
-  const plain = fromDagBody(detail);
-  const document = lacksPlaces(detail) ? { ...plain, places: await placeNodes(plain) } : plain;
+  const document = await placedDocument(detail, placeNodes);
   return { history: startHistory(document), saved: { document, version: detail.version } };
 }
 
@@ -66,7 +71,10 @@ const nobodyHas = (name: DagName): ApiProblem => ({
 });
 
 /** A document that was never saved is most likely not on the server, so it is looked for, not asked for. */
-async function askFor(name: DagName, kept: StoredDocument | undefined): Promise<Answer<DagDetail>> {
+export async function askFor(
+  name: DagName,
+  kept: StoredDocument | undefined,
+): Promise<Answer<DagDetail>> {
   if (kept === undefined || kept.saved !== undefined) return getDag(name);
   const found = await findDag(name);
   if (!found.ok) return found;

@@ -3,9 +3,11 @@
  */
 import { NAME_PATTERN } from '@stormglass/core';
 import type { DagName } from '@stormglass/core';
-import { findDag, renameDag } from '../api/dags.ts';
+import { findDag, renameDag, getDag } from '../api/dags.ts';
 import { documentStore, keepDocument } from './document-store.ts';
 import { readStored, removeStored } from './stored-document.ts';
+import { isConflict } from '../api/precondition.ts';
+import { copyForm } from '../run/run-form-store.ts';
 
 /** Answers with what is wrong, or `undefined` when the document has its new name. */
 export async function renameDocument(name: DagName): Promise<string | undefined> {
@@ -18,11 +20,20 @@ export async function renameDocument(name: DagName): Promise<string | undefined>
     return `There is already a DAG called ${name}.`;
   }
   if (saved !== undefined) {
-    const renamed = await renameDag(before, name);
+    const current = await getDag(before);
+    const renamed = current.ok ? await renameDag(current.value.name, name, current.value) : current;
+    if (isConflict(renamed)) return `Somebody else has just changed ${before}. Try again.`;
     if (!renamed.ok) return renamed.problem.detail;
   }
+  if (documentStore.getState().name === before) moveDocument(name);
+  return undefined;
+}
+
+/** Gives the open document, its draft and its typed arguments another name. */
+export function moveDocument(name: DagName): void {
+  const before = documentStore.getState().name;
+  copyForm(before, name);
   documentStore.setState({ name });
   removeStored(before);
   keepDocument(documentStore.getState());
-  return undefined;
 }

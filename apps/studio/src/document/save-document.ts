@@ -1,47 +1,63 @@
 /**
  * Saving: refuses to overwrite what someone else saved meanwhile, and says why when the server refuses.
  */
-import { findDag, getDag, putDag } from '../api/dags.ts';
-import type { Answer, ApiProblem } from '../api/request.ts';
-import type { DagName } from '@stormglass/core';
-import { toDagBody } from './document.ts';
-import { documentOf, documentStore, hasUnsavedChanges, keepDocument } from './document-store.ts';
+import type { DagDetail } from '@stormglass/core';
+import { putDag } from '../api/dags.ts';
+import { isConflict, orAbsent } from '../api/precondition.ts';
+import type { ApiProblem } from '../api/request.ts';
+import { fromDagBody, sameDocument, toDagBody } from './document.ts';
+import {
+  documentOf,
+  documentStore,
+  getDocument,
+  hasUnsavedChanges,
+  keepDocument,
+} from './document-store.ts';
+import { askFor, isOf } from './open-document.ts';
 
-const changedElsewhere: ApiProblem = {
-  type: 'changed-elsewhere',
-  title: 'Someone else saved this DAG',
-  status: 409,
-  detail: 'The server has a newer version. Choose which one to keep, then save again.',
-};
+type SaveOutcome = 'saved' | 'refused' | 'changed-elsewhere' | 'deleted-elsewhere';
 
-function refuse(problem: ApiProblem): Answer<DagName> {
-  documentStore.setState({ isSaving: false, saveProblem: problem });
-  return { ok: false, problem };
+/** Sets `newer` if the server has neither what the editing began with nor what is on the screen. */
+export function compareWithServer(current: DagDetail): void {
+  const { saved } = documentStore.getState();
+  const isShown = sameDocument(fromDagBody(current), getDocument());
+  const document = isShown
+    ? getDocument()
+    : saved !== undefined && isOf(saved, current)
+      ? saved.document
+      : undefined;
+  if (document === undefined) documentStore.setState({ newer: current });
+  else documentStore.setState({ newer: undefined, saved: { document, version: current.version } });
+  keepDocument(documentStore.getState());
 }
 
-/** Answers with the name under which the DAG is on the server. Nothing to save is a success. */
-export async function saveDocument(): Promise<Answer<DagName>> {
+function refuse(saveProblem: ApiProblem): SaveOutcome {
+  documentStore.setState({ saveProblem });
+  return 'refused';
+}
+
+/** Nothing to save is a success. */
+export async function saveDocument(): Promise<SaveOutcome> {
   const open = documentStore.getState();
   const { name, saved } = open;
-  if (!hasUnsavedChanges(open)) return { ok: true, value: name };
-  documentStore.setState({ isSaving: true, saveProblem: undefined });
+  if (!hasUnsavedChanges(open)) return 'saved';
+  const isLeft = () => documentStore.getState().name !== name;
 
-  const before = await findDag(name);
-  if (!before.ok) return refuse(before.problem);
-  // Where someone else has renamed it, its old name leads there.
-  const renamed =
-    before.value === undefined && saved !== undefined ? await getDag(name) : undefined;
-  const current = renamed?.ok === true ? renamed.value : before.value;
-  if (current !== undefined && current.version !== saved?.version) {
-    documentStore.setState({ newer: current });
-    return refuse(changedElsewhere);
-  }
-  // Edits made while the answer was on its way belong to the next save.
+  const found = orAbsent(await askFor(name, open));
+  if (isLeft()) return 'refused';
+  if (!found.ok) return refuse(found.problem);
+  const current = found.value;
+  if (current !== undefined) {
+    compareWithServer(current);
+    if (documentStore.getState().newer !== undefined) return 'changed-elsewhere';
+  } else if (saved !== undefined) return 'deleted-elsewhere';
+
+  // Edits made while the answer is on its way belong to the next save.
   const document = documentOf(documentStore.getState());
-  const answer = await putDag(current?.name ?? name, toDagBody(document));
-  if (!answer.ok) return refuse(answer.problem);
-  if (documentStore.getState().name !== name) return { ok: true, value: name };
-  documentStore.setState({ isSaving: false, saved: { document, version: answer.value.version } });
+  const answer = await putDag(current?.name ?? name, toDagBody(document), current);
+  if (isLeft()) return 'refused';
+  if (!answer.ok) return isConflict(answer) ? saveDocument() : refuse(answer.problem);
+  documentStore.setState({ saved: { document, version: answer.value.version }, newer: undefined });
   keepDocument(documentStore.getState());
-  return { ok: true, value: name };
+  return 'saved';
 }

@@ -24,7 +24,7 @@ export interface SavedRevision {
   readonly version: number;
 }
 
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
@@ -38,6 +38,8 @@ const commandChecks: {
 } = {
   'add-node': (value) =>
     isText(value['id']) && isText(value['function']) && isPlace(value['place']),
+  configure: ({ consistency, timeoutMs }) =>
+    dagBody.safeParse({ nodes: [], consistency, timeoutMs }).success,
   connect: ({ edge }) =>
     isRecord(edge) && isText(edge['from']) && isText(edge['to']) && isText(edge['parameter']),
   remove: (value) => isTexts(value['nodes']) && isTexts(value['edges']),
@@ -121,3 +123,6 @@ export function removeStored(name: DagName): void {
 
 /** Names of the documents kept here. */
 export const storedNames = (): readonly DagName[] => draftStorage.names(PREFIX);
+
+/** Whether writing under this name would replace unsaved work of this tab. */
+export const hasOwnDraft = (name: DagName): boolean => draftStorage.isEdited(PREFIX + name);

@@ -40,6 +40,7 @@ import { hangingIndent } from './hanging-indent.ts';
 import { hoverTypes } from './hover.ts';
 import type { SourceProblem } from './source-problem.ts';
 import { offsetOf } from './source-position.ts';
+import { dropFile } from './drop-file.ts';
 import styles from './CodeEditor.module.css';
 
 export interface CodeEditorProps {
@@ -76,6 +77,7 @@ const behaviour: Extension = [
     icons: false,
   }),
   hoverTypes,
+  dropFile,
   // Also where Esc has closed a list or dropped a selection, which CodeMirror does not count.
   EditorView.domEventObservers({
     keydown: ({ key }, editor) => {

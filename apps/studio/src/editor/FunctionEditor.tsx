@@ -8,12 +8,19 @@ import type { ApiProblem } from '../api/request.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { Notice } from '../design/primitives/Notice.tsx';
 import { Select } from '../design/primitives/Select.tsx';
-import { editFunction, loadSource, saveFunction, useFunctions } from '../library/function-store.ts';
+import {
+  editFunction,
+  loadSource,
+  sameCode,
+  useFunctions,
+  functionStore,
+} from '../library/function-store.ts';
 import type { FunctionDraft, Language } from '../library/function-store.ts';
 import { loadCodeEditor } from './load-code-editor.ts';
 import { sourceProblemOf } from './source-problem.ts';
 import type { SourceProblem } from './source-problem.ts';
 import { FunctionMenu } from '../library/FunctionMenu.tsx';
+import { saveFunction } from '../saving/save.ts';
 import styles from './FunctionEditor.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);
@@ -39,25 +46,52 @@ function useSource(name: FunctionName): {
   const [problem, setProblem] = useState<ApiProblem>();
   const isLoaded = detail !== undefined;
   useEffect(() => {
-    if (isLoaded) return;
+    const { functions, details } = functionStore.getState();
+    if (isLoaded && functions?.get(name)?.etag === details.get(name)?.etag) return;
     void loadSource(name).then((answer) => setProblem(answer.ok ? undefined : answer.problem));
   }, [name, isLoaded]);
   return { source: draft ?? detail, problem };
 }
 
-function SaveState({
-  name,
-  source,
-}: {
-  readonly name: FunctionName;
-  readonly source: FunctionDraft;
-}) {
+/** Code never changes under somebody's eyes: a newer version is offered. */
+function NewerCode({ name }: { readonly name: FunctionName }) {
+  const summary = useFunctions((state) => state.functions?.get(name));
+  const detail = useFunctions((state) => state.details.get(name));
+  const draft = useFunctions((state) => state.drafts.get(name));
+  const isStale = summary?.etag !== detail?.etag;
+  const isDirty = draft !== undefined;
+  useEffect(() => {
+    if (isStale && isDirty) void loadSource(name);
+  }, [name, isStale, isDirty]);
+  if (summary === undefined || detail === undefined) return null;
+  if (isDirty ? sameCode(draft.base, detail) : !isStale) return null;
+  return (
+    <div className={styles['notice']}>
+      <Notice
+        tone="warning"
+        data-testid="newer-code"
+        actions={
+          <Button
+            size="small"
+            onPress={() => void (isDirty ? saveFunction(name) : loadSource(name))}
+          >
+            {isDirty ? 'Compare' : 'Show it'}
+          </Button>
+        }
+      >
+        <strong>Changed elsewhere.</strong> The server has version {summary.version}.
+      </Notice>
+    </div>
+  );
+}
+
+function SaveState({ name }: { readonly name: FunctionName }) {
   const isDirty = useFunctions((state) => state.drafts.has(name));
-  const version = useFunctions((state) => state.functions?.get(name)?.version);
+  const version = useFunctions((state) => state.details.get(name)?.version);
   const [isSaving, setSaving] = useState(false);
   async function save() {
     setSaving(true);
-    await saveFunction(name, source);
+    await saveFunction(name);
     setSaving(false);
   }
   const saved = version === undefined ? 'Saved' : `Saved, v${version}`;
@@ -65,7 +99,8 @@ function SaveState({
     <Button
       size="small"
       variant={isDirty ? 'outline' : 'plain'}
-      isDisabled={!isDirty || isSaving}
+      isDisabled={!isDirty}
+      isPending={isSaving}
       data-testid="save-function"
       onPress={() => void save()}
     >
@@ -104,9 +139,10 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
           value={source.language}
           onChange={(language) => editFunction(name, { ...source, language })}
         />
-        <SaveState name={name} source={source} />
+        <SaveState name={name} />
         <FunctionMenu name={name} />
       </div>
+      <NewerCode name={name} />
       {inSource === undefined && refused === undefined ? null : (
         <div className={styles['notice']} data-testid="code-problem">
           <Notice tone="danger">

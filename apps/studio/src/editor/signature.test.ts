@@ -7,7 +7,12 @@ import { parametersOf } from './signature.ts';
 function parametersIn(doc: string) {
   const state = EditorState.create({ doc, extensions: javascript({ typescript: true }) });
   ensureSyntaxTree(state, doc.length, 5_000);
-  return parametersOf(state).map(({ name, type, defaultText }) => [name, type, defaultText]);
+  // A state keeps the tree of its first milliseconds; only the next one has the finished tree.
+  return parametersOf(state.update().state).map(({ name, type, defaultText }) => [
+    name,
+    type,
+    defaultText,
+  ]);
 }
 
 test('the parameters of the exported function, with types and defaults', () => {

@@ -1,11 +1,13 @@
 /** Editing and deleting a key. */
-import type { Key, KeyDetail } from '@stormglass/core';
+import { keyDetail, type Key, type KeyDetail } from '@stormglass/core';
 import { useState } from 'react';
 import { deleteKey } from '../api/keys.ts';
 import { askAgain } from '../api/use-answer.ts';
-import { ActionDialog } from '../design/primitives/ActionDialog.tsx';
 import { Button } from '../design/primitives/Button.tsx';
 import { WriteKey } from './WriteKey.tsx';
+import { type Seen } from '../api/precondition.ts';
+import { GuardedDialog } from '../saving/GuardedDialog.tsx';
+import { valueText } from './value-text.ts';
 
 export function KeyActions({
   name,
@@ -14,40 +16,44 @@ export function KeyActions({
   readonly name: Key;
   readonly detail: KeyDetail | undefined;
 }) {
-  const [dialog, setDialog] = useState<'write' | 'delete'>();
-  const close = () => setDialog(undefined);
-  async function remove() {
-    const answer = await deleteKey(name);
+  const [isWriting, setWriting] = useState(false);
+  const [deleting, setDeleting] = useState<KeyDetail>();
+  async function remove(seen: Seen) {
+    const answer = await deleteKey(name, seen);
     await askAgain();
-    return answer.ok ? undefined : answer.problem.detail;
+    return answer;
   }
   return (
     <>
       <Button
         data-testid="edit-key"
         isDisabled={detail !== undefined && detail.kind !== 'register'}
-        onPress={() => setDialog('write')}
+        onPress={() => setWriting(true)}
       >
         {detail === undefined ? 'Write a value' : 'Edit'}
       </Button>
       {detail !== undefined && (
-        <Button variant="danger" data-testid="delete-key" onPress={() => setDialog('delete')}>
+        <Button variant="danger" data-testid="delete-key" onPress={() => setDeleting(detail)}>
           Delete
         </Button>
       )}
-      {dialog === 'write' && <WriteKey name={name} detail={detail} onClose={close} />}
-      {dialog === 'delete' && (
-        <ActionDialog
+      {isWriting && <WriteKey name={name} detail={detail} onClose={() => setWriting(false)} />}
+      {deleting !== undefined && (
+        <GuardedDialog
           title={`Delete ${name}?`}
           action="Delete key"
           variant="danger"
+          seen={deleting}
+          schema={keyDetail}
+          textOf={valueText}
+          mine={{ title: 'As you saw it', text: valueText(deleting) }}
           perform={remove}
-          onClose={close}
+          onClose={() => setDeleting(undefined)}
         >
           <p>
             Functions will find it absent. Its past stays on this page, long values only in part.
           </p>
-        </ActionDialog>
+        </GuardedDialog>
       )}
     </>
   );

@@ -1,12 +1,21 @@
 /** Writes a value: of a new key, or in place of the one that is there. */
-import { KEY_LENGTH_MAX, isKey, type Key, type KeyDetail } from '@stormglass/core';
+import {
+  KEY_LENGTH_MAX,
+  isKey,
+  type Key,
+  type KeyDetail,
+  keyDetail,
+  parseJsonText,
+} from '@stormglass/core';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
-import { getKey, putKey } from '../api/keys.ts';
+import { putKey } from '../api/keys.ts';
 import { askAgain } from '../api/use-answer.ts';
-import { ActionDialog } from '../design/primitives/ActionDialog.tsx';
 import { Field } from '../design/primitives/Field.tsx';
 import { keyAddress } from './key-address.ts';
+import { isConflict, type Seen } from '../api/precondition.ts';
+import { GuardedDialog } from '../saving/GuardedDialog.tsx';
+import { valueText } from './value-text.ts';
 
 interface WriteKeyProps {
   /** Absent for a new key. */
@@ -19,34 +28,32 @@ export function WriteKey({ name, detail, onClose }: WriteKeyProps) {
   const isNew = name === undefined;
   const [key, setKey] = useState(name ?? '');
   const [text, setText] = useState(() => JSON.stringify(detail?.value, undefined, 2) ?? '');
-  const [seenEtag, setSeenEtag] = useState(detail?.etag);
   const siblings = detail?.siblings.length ?? 0;
 
-  async function write(): Promise<string | undefined> {
+  async function write(seen: Seen) {
     if (!isKey(key)) return `A key has 1 to ${KEY_LENGTH_MAX} characters.`;
-    let value: unknown;
-    try {
-      value = JSON.parse(text);
-    } catch {
-      return 'The value is not JSON. Text needs quotes, as in "hello".';
+    const parsed = parseJsonText(text);
+    if (!parsed.ok) {
+      const hint =
+        parsed.cause === 'syntax' ? ' Text without quotes is not JSON: write "hello".' : '';
+      return `The value ${parsed.reason}${hint}`;
     }
-    const stored = await getKey(key);
-    if (stored.ok && isNew) return `There is already a key ${key}.`;
-    if (stored.ok && stored.value.etag !== seenEtag) {
-      setSeenEtag(stored.value.etag);
-      return 'This key was written while you were editing. Save again to replace that value too.';
-    }
-    const answer = await putKey(key, value);
-    if (!answer.ok) return answer.problem.detail;
+    const answer = await putKey(key, parsed.value, seen);
+    if (isNew && isConflict(answer)) return `There is already a key ${key}.`;
+    if (!answer.ok) return answer;
     if (isNew) navigate(keyAddress(key));
     else await askAgain();
-    return undefined;
+    return answer;
   }
 
   return (
-    <ActionDialog
+    <GuardedDialog
       title={isNew ? 'New key' : `Edit ${name}`}
       action="Save"
+      seen={detail}
+      schema={keyDetail}
+      textOf={valueText}
+      mine={{ title: 'Yours', text }}
       perform={write}
       onClose={onClose}
     >
@@ -60,6 +67,6 @@ export function WriteKey({ name, detail, onClose }: WriteKeyProps) {
         onChange={setText}
         hint={siblings > 1 ? `It replaces all ${siblings} concurrent values.` : undefined}
       />
-    </ActionDialog>
+    </GuardedDialog>
   );
 }

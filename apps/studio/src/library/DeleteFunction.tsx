@@ -2,59 +2,44 @@
  * Asks before a function is deleted for everyone; a function that a DAG uses stays, and the reason is
  * shown here.
  */
-import { useState } from 'react';
-import type { FunctionName } from '@stormglass/core';
-import { Button } from '../design/primitives/Button.tsx';
-import { Dialog } from '../design/primitives/Dialog.tsx';
-import { Notice } from '../design/primitives/Notice.tsx';
+import { functionDetail, type FunctionSummary } from '@stormglass/core';
+import { deleteFunction } from '../api/functions.ts';
+import type { Seen } from '../api/precondition.ts';
 import { clearSelection, selectionStore } from '../document/selection-store.ts';
-import { removeFunction } from './function-store.ts';
-import styles from './Library.module.css';
+import { GuardedDialog } from '../saving/GuardedDialog.tsx';
+import { forgetFunction, useFunctions } from './function-store.ts';
 
 interface DeleteFunctionProps {
-  readonly name: FunctionName;
-  readonly isOpen: boolean;
+  readonly summary: FunctionSummary;
   readonly onClose: () => void;
 }
 
-export function DeleteFunction({ name, isOpen, onClose }: DeleteFunctionProps) {
-  const [problem, setProblem] = useState<string>();
+export function DeleteFunction({ summary, onClose }: DeleteFunctionProps) {
+  const { name } = summary;
+  const detail = useFunctions((state) => state.details.get(name));
 
-  function close() {
-    setProblem(undefined);
-    onClose();
-  }
-
-  async function confirm() {
-    const answer = await removeFunction(name);
-    if (!answer.ok) {
-      setProblem(answer.problem.detail);
-      return;
-    }
+  async function remove(seen: Seen) {
+    const answer = await deleteFunction(name, seen);
+    if (!answer.ok) return answer;
     if (selectionStore.getState().openFunction === name) clearSelection();
-    close();
+    forgetFunction(name);
+    return answer;
   }
 
   return (
-    <Dialog
+    <GuardedDialog
       title={`Delete ${name}?`}
-      isOpen={isOpen}
-      onClose={close}
-      actions={
-        <>
-          <Button onPress={close}>Keep it</Button>
-          <Button variant="danger" onPress={() => void confirm()}>
-            Delete function
-          </Button>
-        </>
-      }
+      action="Delete function"
+      cancel="Keep it"
+      variant="danger"
+      seen={detail ?? summary}
+      schema={functionDetail}
+      textOf={({ source }) => source}
+      mine={detail && { title: 'As you saw it', text: detail.source }}
+      perform={remove}
+      onClose={onClose}
     >
       <p>Its source is deleted from the server. This cannot be undone.</p>
-      {problem === undefined ? null : (
-        <div className={styles['dialogNotice']}>
-          <Notice tone="danger">{problem}</Notice>
-        </div>
-      )}
-    </Dialog>
+    </GuardedDialog>
   );
 }

@@ -3,34 +3,39 @@ import type { FunctionName } from '@stormglass/core';
 import { Ellipsis } from 'lucide-react';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
-import { placeNodes } from '../canvas/tidy.ts';
 import { ActionDialog } from '../design/primitives/ActionDialog.tsx';
 import { IconButton } from '../design/primitives/Button.tsx';
 import { Field } from '../design/primitives/Field.tsx';
 import { Menu } from '../design/primitives/Menu.tsx';
 import { documentStore } from '../document/document-store.ts';
-import { followFunctionRename } from '../document/follow-function-rename.ts';
-import { openDocument } from '../document/open-document.ts';
-import { selectFunction } from '../document/selection-store.ts';
 import { versionsAddress } from '../versions/versions-address.ts';
-import { moveFunction } from './function-store.ts';
+import { useFunctions } from './function-store.ts';
+import { renameFunction } from '../api/functions.ts';
+import { isConflict, type Seen } from '../api/precondition.ts';
+import { catchUp } from '../saving/catch-up.ts';
+import { followFunctionRename } from '../document/follow-function-rename.ts';
+import { inTurn } from '../saving/in-turn.ts';
 
 const items = [
   { id: 'versions', title: 'Versions' },
   { id: 'rename', title: 'Rename the function…' },
 ] as const;
 
-async function rename(from: FunctionName, to: FunctionName): Promise<string | undefined> {
+async function rename(
+  from: FunctionName,
+  to: FunctionName,
+  seen: Seen,
+): Promise<string | undefined> {
   if (to === from) return undefined;
-  const answer = await moveFunction(from, to);
-  if (!answer.ok) return answer.problem.detail;
-  followFunctionRename(from, to);
-  await openDocument(documentStore.getState().name, placeNodes);
-  selectFunction(to);
-  return undefined;
+  const answer = await renameFunction(from, to, seen);
+  if (answer.ok) followFunctionRename(from, to);
+  await catchUp();
+  if (isConflict(answer)) return `Somebody else has just changed ${from}. Rename it all the same?`;
+  return answer.ok ? undefined : answer.problem.detail;
 }
 
 export function FunctionMenu({ name }: { readonly name: FunctionName }) {
+  const summary = useFunctions((state) => state.functions?.get(name));
   const [wanted, setWanted] = useState<string>();
   return (
     <>
@@ -50,7 +55,7 @@ export function FunctionMenu({ name }: { readonly name: FunctionName }) {
         <ActionDialog
           title={`Rename ${name}`}
           action="Rename"
-          perform={() => rename(name, wanted.trim())}
+          perform={() => inTurn(() => rename(name, wanted.trim(), summary))}
           onClose={() => setWanted(undefined)}
         >
           <Field

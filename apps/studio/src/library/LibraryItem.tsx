@@ -23,7 +23,7 @@ function LibraryItemView({ summary, onAdd, onOpen }: LibraryItemProps) {
   const [isDeleting, setDeleting] = useState(false);
   const isOpen = useStore(selectionStore, (selection) => selection.openFunction === name);
   const hasDraft = useFunctions((state) => state.drafts.has(name));
-  const hasProblem = useFunctions((state) => state.problems.has(name));
+  const hasProblem = useFunctions((state) => state.problems.get(name)?.['line'] !== undefined);
   const state = hasProblem ? 'does not parse' : hasDraft ? 'not saved' : undefined;
   return (
     <li className={styles['item']} data-open={isOpen}>
@@ -74,7 +74,7 @@ function LibraryItemView({ summary, onAdd, onOpen }: LibraryItemProps) {
           <Plus size={16} aria-hidden />
         </IconButton>
       </span>
-      <DeleteFunction name={name} isOpen={isDeleting} onClose={() => setDeleting(false)} />
+      {isDeleting && <DeleteFunction summary={summary} onClose={() => setDeleting(false)} />}
     </li>
   );
 }

@@ -1,25 +1,27 @@
 /**
  * The functions on the server, and the source that this browser has changed but not saved yet.
  */
-import { functionBody } from '@stormglass/core';
 import type { FunctionDetail, FunctionName, FunctionSummary } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
-import {
-  deleteFunction,
-  getFunction,
-  listFunctions,
-  putFunction,
-  renameFunction,
-} from '../api/functions.ts';
+import { getFunction, listFunctions } from '../api/functions.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';
 import { draftStorage } from '../storage/draft-storage.ts';
+import { isRecord } from '../document/stored-document.ts';
 
 export type Language = FunctionSummary['language'];
 
-export interface FunctionDraft {
+export interface FunctionCode {
   readonly source: string;
   readonly language: Language;
 }
+
+export interface FunctionDraft extends FunctionCode {
+  /** What the server had when the editing began; absent where that is not known. */
+  readonly base?: FunctionCode | undefined;
+}
+
+export const sameCode = (a: FunctionCode | undefined, b: FunctionCode | undefined): boolean =>
+  a?.source === b?.source && a?.language === b?.language;
 
 export interface FunctionState {
   /** `undefined` until the first answer. */
@@ -54,11 +56,15 @@ const without = <V>(map: ReadonlyMap<string, V>, key: string): ReadonlyMap<strin
 const withEntry = <V>(map: ReadonlyMap<string, V>, key: string, value: V): ReadonlyMap<string, V> =>
   new Map(map).set(key, value);
 
+function parseCode(value: unknown): FunctionDraft | undefined {
+  if (!isRecord(value) || typeof value['source'] !== 'string') return undefined;
+  const language = value['language'] === 'typescript' ? 'typescript' : 'javascript';
+  return { source: value['source'], language, base: parseCode(value['base']) };
+}
+
 function parseDraft(text: string | undefined): FunctionDraft | undefined {
   try {
-    const parsed = functionBody.safeParse(JSON.parse(text ?? ''));
-    if (!parsed.success) return undefined;
-    return { source: parsed.data.source, language: parsed.data.language ?? 'javascript' };
+    return parseCode(JSON.parse(text ?? ''));
   } catch {
     return undefined;
   }
@@ -73,112 +79,80 @@ function readDrafts(): ReadonlyMap<FunctionName, FunctionDraft> {
   return drafts;
 }
 
-function keepDraft(name: FunctionName, draft: FunctionDraft | undefined): void {
+/** A refusal was of the text before, so it goes. */
+export function setDraft(name: FunctionName, draft: FunctionDraft | undefined): void {
   if (draft === undefined) draftStorage.remove(DRAFT_PREFIX + name);
-  else draftStorage.writeUnsaved(DRAFT_PREFIX + name, JSON.stringify(draft));
+  else
+    draftStorage.writeUnsaved(
+      DRAFT_PREFIX + name,
+      JSON.stringify(draft, ['source', 'language', 'base']),
+    );
+  functionStore.setState(({ drafts, problems }) => ({
+    drafts: draft === undefined ? without(drafts, name) : withEntry(drafts, name, draft),
+    problems: problems.has(name) ? without(problems, name) : problems,
+  }));
 }
 
-export async function loadFunctions(): Promise<void> {
+/** Leaves the code that is on the screen as it is. */
+export async function loadFunctionList(): Promise<void> {
   const answer = await listFunctions();
   if (!answer.ok) {
     functionStore.setState({ listProblem: answer.problem });
     return;
   }
-  const functions = new Map(answer.value.map((summary) => [summary.name, summary]));
-  // A newer version makes the source that was read before stale.
-  const details = new Map(
-    [...functionStore.getState().details].filter(
-      ([name, detail]) => functions.get(name)?.version === detail.version,
+  // Unchanged entries keep their identity, so that their nodes are not drawn again.
+  const entries = answer.value.map((summary) => {
+    const known = functionStore.getState().functions?.get(summary.name);
+    return [
+      summary.name,
+      known !== undefined && known.etag === summary.etag ? known : summary,
+    ] as const;
+  });
+  functionStore.setState({ functions: new Map(entries), listProblem: undefined });
+}
+
+/** Also forgets the sources of which there is a newer version. */
+export async function loadFunctions(): Promise<void> {
+  await loadFunctionList();
+  functionStore.setState(({ functions, details }) => ({
+    details: new Map(
+      [...details].filter(([name, { etag }]) => functions?.get(name)?.etag === etag),
     ),
-  );
-  functionStore.setState({ functions, listProblem: undefined, details });
+  }));
+}
+
+/** Notes what the server has. */
+export function rememberFunction(detail: FunctionDetail): void {
+  const { name } = detail;
+  const { functions, details, drafts } = functionStore.getState();
+  functionStore.setState({
+    functions: functions && withEntry(functions, name, detail),
+    details: withEntry(details, name, detail),
+  });
+  if (sameCode(drafts.get(name), detail)) setDraft(name, undefined);
+}
+
+export function forgetFunction(name: FunctionName): void {
+  setDraft(name, undefined);
+  functionStore.setState(({ functions, details }) => ({
+    functions: functions && without(functions, name),
+    details: without(details, name),
+  }));
 }
 
 export async function loadSource(name: FunctionName): Promise<Answer<FunctionDetail>> {
   const answer = await getFunction(name);
-  if (answer.ok) {
-    const { details } = functionStore.getState();
-    functionStore.setState({ details: withEntry(details, name, answer.value) });
-  }
+  if (answer.ok) rememberFunction(answer.value);
   return answer;
 }
 
-/** Remembers what was typed; text equal to the saved source is no draft. A refusal was of the text before. */
-export function editFunction(name: FunctionName, draft: FunctionDraft): void {
-  const { details, drafts, problems } = functionStore.getState();
+/** Remembers what was typed; text equal to the saved source is no draft. */
+export function editFunction(name: FunctionName, { source, language }: FunctionCode): void {
+  const { details, drafts } = functionStore.getState();
   const saved = details.get(name);
-  const isSame = saved?.source === draft.source && saved.language === draft.language;
-  keepDraft(name, isSame ? undefined : draft);
-  functionStore.setState({
-    drafts: isSame ? without(drafts, name) : withEntry(drafts, name, draft),
-    problems: problems.has(name) ? without(problems, name) : problems,
-  });
+  const draft = { source, language, base: drafts.has(name) ? drafts.get(name)?.base : saved };
+  setDraft(name, sameCode(saved, draft) ? undefined : draft);
 }
 
-/** Registers a source under a name, new or not; the draft is done with when the server took it. */
-export async function saveFunction(
-  name: FunctionName,
-  draft: FunctionDraft,
-): Promise<Answer<FunctionSummary>> {
-  const before = functionStore.getState().functions?.get(name);
-  const limits =
-    before === undefined ? {} : { timeoutMs: before.timeoutMs, memoryMb: before.memoryMb };
-  const answer = await putFunction(name, { ...draft, ...limits });
-  const { functions, details, drafts, problems } = functionStore.getState();
-  if (!answer.ok) {
-    functionStore.setState({ problems: withEntry(problems, name, answer.problem) });
-    return answer;
-  }
-  const typedSince = drafts.get(name)?.source !== draft.source && drafts.has(name);
-  if (!typedSince) keepDraft(name, undefined);
-  functionStore.setState({
-    functions: withEntry(functions ?? new Map(), name, answer.value),
-    details: withEntry(details, name, { ...answer.value, source: draft.source }),
-    drafts: typedSince ? drafts : without(drafts, name),
-    problems: without(problems, name),
-  });
-  return answer;
-}
-
-/** Saves what was changed among the named functions; the first refusal ends it. */
-export async function saveDrafts(names: ReadonlySet<FunctionName>): Promise<Answer<undefined>> {
-  for (const [name, draft] of functionStore.getState().drafts) {
-    if (!names.has(name)) continue;
-    const answer = await saveFunction(name, draft);
-    if (!answer.ok) {
-      const where = { function: name };
-      return { ok: false, problem: { ...answer.problem, ...where } };
-    }
-  }
-  return { ok: true, value: undefined };
-}
-
-export async function removeFunction(name: FunctionName): Promise<Answer<undefined>> {
-  const answer = await deleteFunction(name);
-  if (!answer.ok && answer.problem.status !== 404) return answer;
-  keepDraft(name, undefined);
-  const { functions, details, drafts, problems } = functionStore.getState();
-  functionStore.setState({
-    functions: without(functions ?? new Map(), name),
-    details: without(details, name),
-    drafts: without(drafts, name),
-    problems: without(problems, name),
-  });
-  return { ok: true, value: undefined };
-}
-
-/** Renames it on the server; code that is not saved goes along. */
-export async function moveFunction(
-  from: FunctionName,
-  to: FunctionName,
-): Promise<Answer<FunctionSummary>> {
-  const answer = await renameFunction(from, to);
-  if (!answer.ok) return answer;
-  const { drafts, problems } = functionStore.getState();
-  const draft = drafts.get(from);
-  keepDraft(from, undefined);
-  functionStore.setState({ drafts: without(drafts, from), problems: without(problems, from) });
-  if (draft !== undefined) editFunction(to, draft);
-  await loadFunctions();
-  return answer;
-}
+export const noteRefusal = (name: FunctionName, problem: ApiProblem): void =>
+  functionStore.setState(({ problems }) => ({ problems: withEntry(problems, name, problem) }));

@@ -3,7 +3,7 @@
  * arrival only, so that editing and saving under a run never takes the editor away.
  */
 import type { InvocationId } from '@stormglass/core';
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { useSearchParams } from 'wouter';
 import { placeNodes } from '../canvas/tidy.ts';
 import { documentStore } from '../document/document-store.ts';
@@ -35,15 +35,21 @@ interface Decision {
   /** Absent where the address has no run, or the server does not know it. */
   readonly run?: PastRun;
   readonly isPast: boolean;
+  /** The name that the address gave the DAG then. */
+  readonly askedAs?: string;
 }
 
 const EDITOR: Decision = { isPast: false };
 
 /** `undefined` until the first decision; a later one replaces its predecessor when it is made. */
-export function usePastRun(invocation: InvocationId | undefined): Decision | undefined {
+export function usePastRun(
+  invocation: InvocationId | undefined,
+  dag: string,
+): Decision | undefined {
   const [decision, setDecision] = useState<Decision>();
   const wantsChanges = useSearchParams()[0].has('changes');
   if (invocation === undefined && decision !== EDITOR) setDecision(EDITOR);
+  const decide = useEffectEvent((next: Decision) => setDecision({ ...next, askedAs: dag }));
   useEffect(() => {
     if (invocation === undefined) return undefined;
     let isCurrent = true;
@@ -53,7 +59,7 @@ export function usePastRun(invocation: InvocationId | undefined): Decision | und
         ? { run: answer.value, isPast: differsFromEditor(answer.value) }
         : EDITOR;
       if (answer.ok && !next.isPast) catchUpWith(answer.value);
-      setDecision(next);
+      decide(next);
     });
     return () => {
       isCurrent = false;

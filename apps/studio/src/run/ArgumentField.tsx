@@ -48,7 +48,7 @@ export function ArgumentField({ field, text, error, onChange }: ArgumentFieldPro
             required
           </span>
         )}
-        {typed.is !== 'empty' && (
+        {typedHint(typed) !== '' && (
           <span className={styles['hint']}>
             <span className="visually-hidden">taken for </span>
             {typedHint(typed)}

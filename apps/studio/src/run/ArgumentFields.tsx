@@ -64,7 +64,8 @@ export function ArgumentFields({ fields, texts, errors, isEmpty, onChange }: Arg
   // What is missing may stand where the line is cut: all of it is shown.
   if (errors !== shownErrors) {
     setShownErrors(errors);
-    if (errors.size > 0 && isOver) setIsOpen(true);
+    const hasSentence = [...errors.keys()].some((id) => (texts.get(id) ?? '').trim() !== '');
+    if (hasSentence || (errors.size > 0 && isOver)) setIsOpen(true);
   }
   const foldOnLeave = ({ currentTarget, relatedTarget }: FocusEvent) => {
     if (!currentTarget.contains(relatedTarget)) setIsOpen(false);

@@ -2,13 +2,13 @@
  * Everything about the next run in one bar: arguments, level, options, Run (⌘↵), and Cancel for the one
  * that runs.
  */
-import type { ConsistencyLevel, DagDetail, DagName, FunctionSummary } from '@stormglass/core';
+import type { ConsistencyLevel, DagDetail, FunctionSummary } from '@stormglass/core';
 import { Play } from 'lucide-react';
 import { Suspense, lazy, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
-import type { Answer, ApiProblem } from '../api/request.ts';
+import type { ApiProblem } from '../api/request.ts';
 import { useOfferedCommands } from '../app/commands.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { Shortcut } from '../design/primitives/Shortcut.tsx';
@@ -19,14 +19,13 @@ import { ProblemNote } from './ProblemNote.tsx';
 import { runAddress } from './run-address.ts';
 import { changeForm, formOf, openForm, runFormStore } from './run-form-store.ts';
 import { useRun } from './run-store.ts';
-import { startRun } from './start-run.ts';
+import { startRun, type RunRequest } from './start-run.ts';
 import styles from './RunBar.module.css';
 
 interface RunBarProps {
   readonly dag: DagDetail;
   readonly functions: ReadonlyMap<string, FunctionSummary>;
-  /** Saves what has to be saved before a run; answers with the DAG's name on the server. */
-  readonly prepare: () => Promise<Answer<DagName>>;
+  readonly prepare: RunRequest['prepare'];
 }
 
 const LevelPicker = lazy(async () => {
@@ -81,9 +80,6 @@ function RunForm({ dag, functions, prepare }: RunBarProps) {
     setProblem(undefined);
     setErrors(NO_ERRORS);
     const start = await startRun({
-      dag,
-      fields,
-      form,
       level,
       session: form.continuesSession ? session : undefined,
       prepare,
@@ -93,7 +89,7 @@ function RunForm({ dag, functions, prepare }: RunBarProps) {
     else if (start.is === 'refused') setProblem(start.problem);
     else if (start.is === 'incomplete') {
       setErrors(start.errors);
-      focusFirst(fields.find((field) => start.errors.has(field.id)));
+      focusFirst(start.errors);
     }
   };
 
@@ -206,9 +202,9 @@ function ControlsComing({ level }: { readonly level: ConsistencyLevel }) {
   );
 }
 
-function focusFirst(field: { readonly node: string; readonly parameter: string } | undefined) {
-  if (field === undefined) return;
-  const id = `argument-${field.node}-${field.parameter}`;
+function focusFirst(errors: FieldErrors) {
+  const [field] = errors.keys();
+  const id = `argument-${field}`;
   const input = document.querySelector(`[data-testid="${CSS.escape(id)}"]`);
   if (input instanceof HTMLElement) input.focus();
 }

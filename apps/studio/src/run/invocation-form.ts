@@ -2,6 +2,7 @@
  * The form before a run: which parameters have to be given, what the typed text means, and the body to
  * send. Pure.
  */
+import { parseJsonText } from '@stormglass/core';
 import type {
   DagDetail,
   DagInvocationBody,
@@ -47,6 +48,8 @@ export function argumentFieldsOf(
 
 export type Typed =
   | { readonly is: 'empty' }
+  /** JSON with a number that would not arrive as it was typed. */
+  | { readonly is: 'refused'; readonly reason: string }
   | { readonly is: 'reference'; readonly key: string }
   | { readonly is: 'json'; readonly value: unknown; readonly kind: string }
   | { readonly is: 'text'; readonly value: string };
@@ -55,12 +58,13 @@ export type Typed =
 export function readTyped(text: string): Typed {
   const trimmed = text.trim();
   if (trimmed === '') return { is: 'empty' };
-  let value: unknown;
-  try {
-    value = JSON.parse(trimmed);
-  } catch {
-    return { is: 'text', value: text };
+  const parsed = parseJsonText(trimmed);
+  if (!parsed.ok) {
+    return parsed.cause === 'syntax'
+      ? { is: 'text', value: text }
+      : { is: 'refused', reason: `It ${parsed.reason}` };
   }
+  const { value } = parsed;
   const key = referenceKey(value);
   return key === undefined ? { is: 'json', value, kind: kindOf(value) } : { is: 'reference', key };
 }
@@ -89,6 +93,7 @@ function kindOf(value: unknown): string {
 export function typedHint(typed: Typed): string {
   switch (typed.is) {
     case 'empty':
+    case 'refused':
       return '';
     case 'reference':
       return 'key';
@@ -122,6 +127,10 @@ export function argumentsOf(
         errors.set(field.id, `${field.parameter} of ${field.node} is required.`);
       continue;
     }
+    if (typed.is === 'refused') {
+      errors.set(field.id, typed.reason);
+      continue;
+    }
     const given = nodes.get(field.node) ?? new Map<string, unknown>();
     given.set(field.parameter, typed.is === 'reference' ? { $ref: typed.key } : typed.value);
     nodes.set(field.node, given);
@@ -144,11 +153,8 @@ export function textsOfRun(
     fields.flatMap(({ id, node, parameter }): readonly [string, string][] => {
       const given = new Map(Object.entries(nodes.get(node)?.arguments ?? {})).get(parameter);
       if (given === undefined) return [];
-      try {
-        return [[id, typedText(JSON.parse(given))]];
-      } catch {
-        return [];
-      }
+      const parsed = parseJsonText(given);
+      return parsed.ok ? [[id, typedText(parsed.value)]] : [];
     }),
   );
 }

@@ -1,28 +1,31 @@
 /**
- * From the form to a running invocation: what is missing is said at its field, then the document is
- * saved, then the invocation starts. Nothing starts when any step refuses.
+ * From the form to a running invocation: what is open is saved, then what is missing is said at
+ * its field, then the invocation starts. Nothing starts when any step refuses.
  */
-import type { ConsistencyLevel, DagDetail, DagName, InvocationId } from '@stormglass/core';
+import type { ConsistencyLevel, DagName, InvocationId } from '@stormglass/core';
 import { startInvocation } from '../api/invocations.ts';
-import type { Answer, ApiProblem } from '../api/request.ts';
+import type { ApiProblem } from '../api/request.ts';
 import {
   argumentsOf,
   fieldErrorsOf,
   type ArgumentField,
   type FieldErrors,
 } from './invocation-form.ts';
-import type { RunForm } from './run-form-store.ts';
+import { formOf } from './run-form-store.ts';
 import { rememberOwnRun } from './own-run.ts';
 
-export interface RunRequest {
-  readonly dag: DagDetail;
+/** The DAG after saving, which may have renamed parameters, or found the DAG renamed. */
+export interface PreparedDag {
+  readonly name: DagName;
   readonly fields: readonly ArgumentField[];
-  readonly form: RunForm;
+}
+
+export interface RunRequest {
   readonly level: ConsistencyLevel;
   /** The token of the session to continue, when there is one. */
   readonly session: string | undefined;
-  /** Saves functions and document; answers with the name under which the server has the DAG. */
-  readonly prepare: () => Promise<Answer<DagName>>;
+  /** Saves functions and document; `undefined` where that was refused. */
+  readonly prepare: () => Promise<PreparedDag | undefined>;
 }
 
 export type RunStart =
@@ -33,14 +36,16 @@ export type RunStart =
   | { readonly is: 'refused'; readonly problem: ApiProblem };
 
 export async function startRun(request: RunRequest): Promise<RunStart> {
-  const { fields, form, level, session } = request;
+  const { level, session } = request;
+  const prepared = await request.prepare();
+  if (prepared === undefined) return { is: 'unsaved' };
+
+  const { name, fields } = prepared;
+  const form = formOf(name);
   const given = argumentsOf(fields, form.texts);
   if (!given.ok) return { is: 'incomplete', errors: given.errors };
 
-  const prepared = await request.prepare();
-  if (!prepared.ok) return { is: 'unsaved' };
-
-  const answer = await startInvocation(prepared.value, {
+  const answer = await startInvocation(name, {
     arguments: given.arguments,
     consistency: level,
     trace: form.traces ? 'full' : 'off',
@@ -48,7 +53,7 @@ export async function startRun(request: RunRequest): Promise<RunStart> {
   });
   if (answer.ok) {
     rememberOwnRun(answer.value.invocation);
-    return { is: 'started', invocation: answer.value.invocation, dag: prepared.value };
+    return { is: 'started', invocation: answer.value.invocation, dag: name };
   }
   const errors = fieldErrorsOf(answer.problem, fields);
   if (errors.size > 0) return { is: 'incomplete', errors };

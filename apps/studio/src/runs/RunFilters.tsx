@@ -65,7 +65,10 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
   });
   const number = (name: string) => ({
     value: filters[name],
-    parse: (typed: string) => (Number(typed) >= 0 ? { [name]: typed.trim() } : 'Type a number.'),
+    parse: (typed: string) =>
+      Number(typed) >= 0 && Number(typed) <= Number.MAX_SAFE_INTEGER
+        ? { [name]: typed.trim() }
+        : 'Type a number.',
   });
   return (
     <div role="search" aria-label="Runs" className={styles['filters']}>

@@ -62,6 +62,10 @@ export class DraftStorage {
     this.#setAtRisk(key, false);
   }
 
+  isEdited(key: string): boolean {
+    return this.#tab.getItem(EDITED + key) !== null;
+  }
+
   /** What follows the prefix, for every key that has a text. */
   names(prefix: string): readonly string[] {
     const keys = [...this.#tab.keys(prefix), ...this.#browser.keys(prefix)];

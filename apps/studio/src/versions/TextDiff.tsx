@@ -16,7 +16,7 @@ interface Line {
 
 const split = (text: string) => text.replace(/\n$/u, '').split('\n');
 
-function stretchesOf(before: string, after: string): readonly (readonly Line[])[] {
+export function stretchesOf(before: string, after: string): readonly (readonly Line[])[] {
   const parts = diffArrays(split(before), split(after), { timeout: DIFF_TIMEOUT_MS }) ?? [
     { value: split(before), added: false, removed: true },
     { value: split(after), added: true, removed: false },

@@ -2,17 +2,17 @@
 import { useState } from 'react';
 import { Redirect } from 'wouter';
 import { listInvocations } from '../api/invocations.ts';
-import { askAgain, useAnswer, usePages } from '../api/use-answer.ts';
-import { ActionDialog } from '../design/primitives/ActionDialog.tsx';
+import { useAnswer, usePages } from '../api/use-answer.ts';
 import { ListEnd } from '../page/ListEnd.tsx';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
-import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
+import { useAddressQuery } from '../page/use-address-query.ts';
 import { dagAddress } from '../run/run-address.ts';
 import { listedRunAddress, runsAddress } from '../runs/runs-address.ts';
 import { VersionTable } from './VersionTable.tsx';
-import { versionedDag, versionedFunction, type Versioned } from './versioned.ts';
+import { versionedDag, versionedFunction, type Versioned, type Definition } from './versioned.ts';
 import { versionsAddress } from './versions-address.ts';
+import { RestoreVersion } from './RestoreVersion.tsx';
 import page from '../page/Page.module.css';
 import styles from './Versions.module.css';
 
@@ -42,7 +42,7 @@ function Comparison<T>({
   );
 }
 
-function Versions<T>({ of, name }: VersionsProps<T>) {
+function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
   const query = useAddressQuery();
   const [restoring, setRestoring] = useState<number>();
   const current = useAnswer([of.kind, name], () => of.current(name)).value;
@@ -75,15 +75,6 @@ function Versions<T>({ of, name }: VersionsProps<T>) {
     { title: 'Versions', href: versionsAddress(of.kind, name, query), isCurrent: true },
   ];
 
-  async function restore(version: number) {
-    const old = await of.get(name, version);
-    const answer = old.ok ? await of.restore(name, old.value) : old;
-    if (!answer.ok) return answer.problem.detail;
-    await askAgain();
-    changeQuery({ from: undefined, to: undefined });
-    return undefined;
-  }
-
   const end = (
     <ListEnd paging={paging} more="Older versions" isEmpty={versions.length === 0}>
       No version is saved yet.
@@ -111,17 +102,13 @@ function Versions<T>({ of, name }: VersionsProps<T>) {
           <Comparison of={of} name={name} from={from} to={to} />
         </div>
       )}
-      {restoring !== undefined && (
-        <ActionDialog
-          title={`Restore version ${restoring} of ${name}?`}
-          action="Restore"
-          perform={() => restore(restoring)}
+      {restoring !== undefined && current !== undefined && (
+        <RestoreVersion
+          of={of}
+          current={current}
+          version={restoring}
           onClose={() => setRestoring(undefined)}
-        >
-          <p>
-            It is saved as a new version; the others, and your unsaved changes, stay. {of.caution}
-          </p>
-        </ActionDialog>
+        />
       )}
     </Page>
   );

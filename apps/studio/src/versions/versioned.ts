@@ -1,4 +1,5 @@
 /** What has versions, DAGs and functions, behind one shape. */
+import { dagDetail, functionDetail } from '@stormglass/core';
 import type { DagDetail, FunctionDetail, VersionList } from '@stormglass/core';
 import type { ComponentType } from 'react';
 import { getDag, getDagVersion, listDagVersions, putDag } from '../api/dags.ts';
@@ -7,20 +8,30 @@ import {
   getFunctionVersion,
   listFunctionVersions,
   putFunction,
+  previewFunction,
 } from '../api/functions.ts';
 import type { Answer } from '../api/request.ts';
 import { closeDocument } from '../document/document-store.ts';
 import { loadFunctions } from '../library/function-store.ts';
 import { DagDiff, FunctionDiff, type Pair } from './Diffs.tsx';
+import { type Seen } from '../api/precondition.ts';
+import { dagText } from './dag-changes.ts';
+
+export type Definition = DagDetail | FunctionDetail;
 
 export interface Versioned<T> {
   readonly kind: 'dag' | 'function';
-  readonly current: (
-    name: string,
-  ) => Promise<Answer<{ readonly name: string; readonly version: number }>>;
+  readonly current: (name: string) => Promise<Answer<T>>;
   readonly list: (name: string, cursor?: string) => Promise<Answer<VersionList>>;
   readonly get: (name: string, version: number) => Promise<Answer<T>>;
-  readonly restore: (name: string, old: T) => Promise<Answer<unknown>>;
+  readonly restore: (name: string, old: T, seen: Seen) => Promise<Answer<unknown>>;
+  /** The DAGs that restoring would break. */
+  readonly preview?: (
+    name: string,
+    old: T,
+  ) => Promise<Answer<{ readonly breaks: readonly string[] }>>;
+  readonly schema: { safeParse(current: unknown): { readonly data?: T } };
+  readonly textOf: (definition: T) => string;
   /** What to know before restoring. */
   readonly caution: string;
   readonly Diff: ComponentType<Pair<T>>;
@@ -31,8 +42,10 @@ export const versionedDag: Versioned<DagDetail> = {
   current: getDag,
   list: listDagVersions,
   get: getDagVersion,
-  restore: (name, old) => putDag(name, old).finally(closeDocument),
+  restore: (name, old, seen) => putDag(name, old, seen).finally(closeDocument),
   caution: 'Its functions keep today’s code: they have versions of their own.',
+  schema: dagDetail,
+  textOf: dagText,
   Diff: DagDiff,
 };
 
@@ -41,11 +54,14 @@ export const versionedFunction: Versioned<FunctionDetail> = {
   current: getFunction,
   list: listFunctionVersions,
   get: getFunctionVersion,
-  restore: async (name, old) => {
-    const answer = await putFunction(name, old);
+  restore: async (name, old, seen) => {
+    const answer = await putFunction(name, old, seen);
     await loadFunctions();
     return answer;
   },
   caution: 'Every DAG that calls this function runs that code from now on.',
+  preview: previewFunction,
+  schema: functionDetail,
+  textOf: ({ source }) => source,
   Diff: FunctionDiff,
 };

@@ -7,9 +7,11 @@ import { Dialog } from './Dialog.tsx';
 import { Notice } from './Notice.tsx';
 import styles from './Dialog.module.css';
 
-interface ActionDialogProps {
+export interface ActionDialogProps {
   readonly title: string;
   readonly action: string;
+  readonly cancel?: string;
+  readonly isWide?: boolean;
   readonly variant?: 'primary' | 'danger';
   /** Answers with what is wrong, or `undefined` when it is done. */
   readonly perform: () => Promise<string | undefined>;
@@ -33,10 +35,11 @@ export function ActionDialog(props: ActionDialogProps) {
     <Dialog
       title={title}
       isOpen
+      isWide={props.isWide}
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button onPress={onClose}>{props.cancel ?? 'Cancel'}</Button>
           <Button type="submit" form={form} variant={variant}>
             {action}
           </Button>

@@ -1,0 +1,69 @@
+/** Puts pasted or dropped text and files on the canvas. Loaded after the first script. */
+import type { DagBody, FunctionBody, FunctionName } from '@stormglass/core';
+import { getDocument } from '../../document/document-store.ts';
+import { placedDocument } from '../../document/open-document.ts';
+import { readTextFile } from '../../editor/read-text-file.ts';
+import { createFunction } from '../../library/create-function.ts';
+import { functionStore, loadSource, sameCode, setDraft } from '../../library/function-store.ts';
+import { countText } from '../../run/format-amount.ts';
+import { addFunctionNode, nextPlace } from '../gestures.ts';
+import { readPasted } from '../read-pasted.ts';
+import { placeNodes } from '../tidy.ts';
+import { tell } from './interaction-store.ts';
+import { nodesText, putIn } from './put-in.ts';
+
+export interface PasteRefusal {
+  readonly headline: string;
+  readonly reason: string;
+  readonly showsShape: boolean;
+}
+
+async function pasteDag(body: DagBody): Promise<undefined> {
+  const part = await placedDocument(body, placeNodes);
+  const edgesExpected = getDocument().edges.length + part.edges.length;
+  const ids = putIn(part, 'Paste');
+  const leftOut = edgesExpected - getDocument().edges.length;
+  tell(
+    `Pasted ${nodesText(ids)}${leftOut === 0 ? '' : `, without ${countText(leftOut, 'connection')} that did not fit`}.`,
+  );
+}
+
+/** Answers with what went wrong. A function that exists is never replaced by a paste. */
+async function takeFunction(name: FunctionName, body: FunctionBody): Promise<string | undefined> {
+  const { functions, drafts } = functionStore.getState();
+  if (functions?.has(name) !== true) return createFunction(name, body);
+  const current = await loadSource(name);
+  if (!current.ok) return current.problem.detail;
+  const code = { source: body.source, language: body.language ?? 'javascript' };
+  if (sameCode(code, current.value) || sameCode(code, drafts.get(name))) return undefined;
+  if (drafts.has(name)) return 'You have unsaved changes to it. Save them first.';
+  // Without a base, saving shows both versions.
+  setDraft(name, code);
+  return undefined;
+}
+
+async function pasteOne(item: string | File): Promise<PasteRefusal | undefined> {
+  const isText = typeof item === 'string';
+  const refuse = (reason: string) => ({
+    headline: `${isText ? 'This text' : item.name} is not a DAG.`,
+    reason,
+    showsShape: true,
+  });
+  const read = isText ? ({ ok: true, text: item } as const) : await readTextFile(item);
+  if (!read.ok) return refuse(`It ${read.reason}`);
+  const pasted = readPasted(read.text);
+  if (pasted.is === 'refused') return refuse(pasted.reason);
+  if (pasted.is === 'dag') return pasteDag(pasted.body);
+  const reason = await takeFunction(pasted.name, pasted.body);
+  if (reason !== undefined)
+    return { headline: `The function ${pasted.name} was not pasted.`, reason, showsShape: false };
+  tell(`Pasted ${addFunctionNode(pasted.name, nextPlace())}.`);
+  return undefined;
+}
+
+/** Takes all that it can, and answers with the first refusal. */
+export async function paste(items: readonly (string | File)[]): Promise<PasteRefusal | undefined> {
+  const refusals = [];
+  for (const item of items) refusals.push(await pasteOne(item));
+  return refusals.find((refusal) => refusal !== undefined);
+}

@@ -1,0 +1,15 @@
+/**
+ * Setting the DAG's own level and time-out.
+ */
+import type { DagDocument } from '../document.ts';
+
+export interface Configure extends Pick<DagDocument, 'consistency' | 'timeoutMs'> {
+  readonly type: 'configure';
+}
+
+/** What the command leaves out stays. */
+export function configure(document: DagDocument, command: Configure): DagDocument {
+  const { consistency = document.consistency, timeoutMs = document.timeoutMs } = command;
+  if (consistency === document.consistency && timeoutMs === document.timeoutMs) return document;
+  return { ...document, consistency, timeoutMs };
+}

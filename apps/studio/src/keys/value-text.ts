@@ -1,0 +1,7 @@
+/** What a key holds, as text to compare: concurrent values one below the other. */
+import type { KeyDetail } from '@stormglass/core';
+
+export const valueText = (detail: KeyDetail): string =>
+  (detail.siblings.length > 1 ? detail.siblings : [detail])
+    .map(({ value }) => JSON.stringify(value, undefined, 2))
+    .join('\n');

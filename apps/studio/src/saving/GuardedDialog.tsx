@@ -1,0 +1,54 @@
+/** A dialog that writes or deletes under a precondition, and shows what is there when somebody else was faster. */
+import { useState } from 'react';
+import { ANY_VERSION, isConflict, type Seen } from '../api/precondition.ts';
+import type { Answer } from '../api/request.ts';
+import { ActionDialog, type ActionDialogProps } from '../design/primitives/ActionDialog.tsx';
+import { SideBySide, type Side } from '../versions/SideBySide.tsx';
+
+interface GuardedDialogProps<T> extends Omit<ActionDialogProps, 'perform'> {
+  /** Counts as it is when the dialog opens. */
+  readonly seen: Seen;
+  readonly schema: { safeParse(current: unknown): { readonly data?: T } };
+  readonly textOf: (current: T) => string;
+  readonly mine: Side | undefined;
+  /** Answers with a sentence where it refuses by itself. */
+  readonly perform: (seen: Seen) => Promise<Answer<unknown> | string>;
+}
+
+/** A key that functions write all the time could otherwise never be edited or deleted. */
+const CONFLICTS_MAX = 3;
+
+export function GuardedDialog<T extends NonNullable<Seen>>(props: GuardedDialogProps<T>) {
+  const { seen, schema, textOf, mine, perform, action, children, ...dialog } = props;
+  const [expected, setExpected] = useState(seen);
+  const [theirs, setTheirs] = useState<Side>();
+  const [conflicts, setConflicts] = useState(0);
+
+  async function attempt(): Promise<string | undefined> {
+    const answer = await perform(expected);
+    if (typeof answer === 'string') return answer;
+    if (answer.ok) return undefined;
+    if (!isConflict(answer)) return answer.problem.detail;
+    const current = schema.safeParse(answer.problem['current']).data;
+    const isBusy = current !== undefined && conflicts + 1 >= CONFLICTS_MAX;
+    setConflicts(conflicts + 1);
+    setExpected(isBusy ? ANY_VERSION : current);
+    setTheirs(current && { title: 'On the server now', text: textOf(current) });
+    if (isBusy) return 'It keeps changing. If you go on, whatever it holds by then is lost.';
+    return `Somebody else ${current === undefined ? 'deleted' : 'changed'} it while you were ${dialog.variant === 'danger' ? 'deciding' : 'editing'}. Nothing was overwritten.`;
+  }
+
+  return (
+    <ActionDialog
+      {...dialog}
+      action={conflicts === 0 ? action : `${action} anyway`}
+      isWide={theirs !== undefined}
+      perform={attempt}
+    >
+      {children}
+      {theirs !== undefined && (
+        <SideBySide sides={mine === undefined ? [theirs] : [theirs, mine]} />
+      )}
+    </ActionDialog>
+  );
+}

@@ -1,0 +1,93 @@
+/** Renamed parameters of a function, in connections and in typed arguments. */
+import type { DagEdge, DagName, FunctionName, NodeId } from '@stormglass/core';
+import { listDags, putDag } from '../api/dags.ts';
+import type { Answer } from '../api/request.ts';
+import { documentStore, getDocument, keepDocument } from '../document/document-store.ts';
+import type { DagDocument } from '../document/document.ts';
+import { edgeKey } from '../document/edge-key.ts';
+import { rewriteHistory } from '../document/history.ts';
+import { fieldId } from '../run/invocation-form.ts';
+import { renameFields, swapName } from '../run/run-form-store.ts';
+
+export interface ParameterRenames {
+  readonly function: FunctionName;
+  readonly names: ReadonlyMap<string, string>;
+}
+
+type Graph = Pick<DagDocument, 'nodes' | 'edges'>;
+
+export const calls = ({ nodes }: Graph, node: NodeId, name: FunctionName): boolean =>
+  nodes.some((one) => one.id === node && one.function === name);
+
+function inEdge(graph: Graph, edge: DagEdge, renames: ParameterRenames): DagEdge {
+  const parameter = renames.names.get(edge.parameter);
+  if (parameter === undefined || !calls(graph, edge.to, renames.function)) return edge;
+  const isTaken = graph.edges.some(
+    (other) => other.to === edge.to && other.parameter === parameter,
+  );
+  return isTaken ? edge : { ...edge, parameter };
+}
+
+const inGraph = <T extends Graph>(graph: T, renames: ParameterRenames): T => ({
+  ...graph,
+  edges: graph.edges.map((edge) => inEdge(graph, edge, renames)),
+});
+
+export function followInFields(dag: DagName, graph: Graph, renames: ParameterRenames): void {
+  if (renames.names.size === 0 || graph.nodes.every((node) => node.function !== renames.function))
+    return;
+  renameFields(dag, (node, parameter) =>
+    fieldId(
+      node,
+      calls(graph, node, renames.function) ? swapName(renames.names, parameter) : parameter,
+    ),
+  );
+}
+
+/** The whole log is rewritten: undo must not bring back a connection to a name that is gone. */
+function followInOpenDocument(renames: ParameterRenames): void {
+  const { name, history } = documentStore.getState();
+  followInFields(name, getDocument(), renames);
+  documentStore.setState({
+    history: rewriteHistory(history, inGraph(history.base, renames), (command, document) => {
+      if (command.type === 'connect')
+        return { ...command, edge: inEdge(document, command.edge, renames) };
+      if (command.type !== 'remove') return command;
+      const removed = document.edges.filter((edge) => command.edges.includes(edgeKey(edge)));
+      return { ...command, edges: removed.map((edge) => edgeKey(inEdge(document, edge, renames))) };
+    }),
+  });
+  keepDocument(documentStore.getState());
+}
+
+/** Follows in this tab, and on the server in the open DAG and the `others`. Unsaved changes stay unsaved. */
+export async function followParameters(
+  renames: ParameterRenames,
+  others: readonly DagName[],
+): Promise<Answer<unknown>> {
+  const { name } = documentStore.getState();
+  followInOpenDocument(renames);
+  const dags = await listDags();
+  let outcome: Answer<unknown> = dags;
+  for (const dag of dags.ok ? dags.value : []) {
+    const isOpen = dag.name === name;
+    if (!isOpen) followInFields(dag.name, dag, renames);
+    if (!isOpen && !others.includes(dag.name)) continue;
+    if (dag.edges.every((edge) => inEdge(dag, edge, renames) === edge)) continue;
+    const answer = await putDag(dag.name, inGraph(dag, renames), dag);
+    const open = documentStore.getState();
+    if (answer.ok && open.name === dag.name && open.saved !== undefined) {
+      documentStore.setState({
+        saved: { document: inGraph(open.saved.document, renames), version: answer.value.version },
+      });
+      keepDocument(documentStore.getState());
+    } else if (!answer.ok && !isOpen) {
+      const detail = `The DAG ${dag.name} could not follow the saved ${renames.function}. ${answer.problem.detail}`;
+      outcome = {
+        ok: false,
+        problem: { ...answer.problem, detail, function: undefined, node: undefined },
+      };
+    }
+  }
+  return outcome;
+}

@@ -1,0 +1,216 @@
+/** Two people, or two tabs, edit the same thing, and nobody's work is overwritten. */
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../accessibility.ts';
+import { PAIR_SOURCE, expect, graphOf, test } from '../editing-fixture.ts';
+import { StudioDriver } from '../studio-driver.ts';
+
+const returning = (text: string) => `export default () => '${text}'`;
+
+/** Lets somebody else be faster at the last moment, when the page's write is already on its way. */
+async function beforeNextPut(page: Page, name: string, interfere: () => Promise<unknown>) {
+  let done: Promise<unknown> | undefined;
+  await page.route(`**/api/v1/*/${name}`, async (route) => {
+    if (route.request().method() === 'PUT') await (done ??= interfere());
+    await route.continue();
+  });
+}
+
+test('the second to save a function sees both, also on Run after a reload', async ({
+  api,
+  other,
+  page,
+  saved,
+  studio,
+}) => {
+  for (const person of [studio, other]) {
+    await person.openDag(saved.dag);
+    await person.selectNode('a');
+    await person.expectSource('export default () => 1');
+  }
+  await other.typeSource(returning('theirs'));
+  await other.saveFunction();
+  await expect(page.getByTestId('newer-code')).toBeVisible();
+  await studio.typeSource(returning('mine'));
+  await studio.saveFunction();
+  await studio.expectSideBySide('theirs', 'mine');
+  await expectAccessible(page, 'function conflict');
+  await studio.press('Escape');
+  await studio.expectKeyboardAt('save-function');
+  await expectAccessible(page, 'newer code');
+  await studio.reload();
+  await studio.pressRun();
+  await studio.expectSideBySide('theirs', 'mine');
+  expect((await api.get(`/api/v1/functions/${saved.one}`)).body).toMatchObject({
+    source: returning('theirs'),
+  });
+  await other.typeSource(returning('late'));
+  await studio.answer('Keep mine');
+  await studio.expectResult(['mine', 0]);
+
+  await other.press('ControlOrMeta+s');
+  await other.answer('Take the server’s');
+  await other.expectSource(returning('mine'));
+  await other.expectFunctionSaved();
+  await other.expectKeyboardAt('code-editor');
+  await other.press('ControlOrMeta+z');
+  await other.expectSource(returning('late'));
+});
+
+test('of two saves of a DAG at the same moment, one is asked', async ({
+  other,
+  page,
+  saved,
+  studio,
+}) => {
+  await studio.openDag(saved.dag);
+  await other.openDag(saved.dag);
+  await studio.renameNode('a', 'mine');
+  await other.renameNode('a', 'theirs');
+  await beforeNextPut(page, saved.dag, async () => {
+    await other.save();
+    await other.expectSaved();
+  });
+  await studio.save();
+  await studio.expectSideBySide('node theirs', 'node mine');
+  await expectAccessible(page, 'DAG conflict');
+  await studio.answer('Keep mine');
+  await studio.expectSaved();
+  await other.page.getByRole('button', { name: 'Take the server’s' }).click();
+  await other.expectNodes('mine', 'b');
+});
+
+test('a function saved or created at the last moment is not replaced', async ({
+  api,
+  page,
+  saved,
+  studio,
+  unique,
+}) => {
+  const fresh = unique('fresh');
+  for (const name of [fresh, saved.one])
+    await beforeNextPut(page, name, () => api.putFunction(name, returning('theirs')));
+  await studio.openDag(saved.dag);
+  await studio.press('n');
+  await page.getByTestId('quick-add').fill(fresh);
+  await studio.press('Enter');
+  await expect(page.getByRole('alert')).toHaveText(`There is already a ${fresh}.`);
+  await studio.openFunction(saved.one);
+  await studio.typeSource(returning('mine'));
+  await studio.saveFunction();
+  await studio.expectSideBySide('theirs', 'mine');
+});
+
+test('restoring and deleting show what was saved meanwhile', async ({
+  api,
+  page,
+  saved,
+  studio,
+}) => {
+  await api.putFunction(saved.one, returning('second'));
+  await page.goto(`/f/${saved.one}/versions`);
+  await page.getByTestId('restore-1').click();
+  await beforeNextPut(page, saved.one, () => api.putFunction(saved.one, returning('third')));
+  await studio.answer('Restore');
+  await studio.expectSideBySide('third', '=> 1');
+  await studio.answer('Restore anyway');
+  await expect(page.getByRole('row', { name: 'current' })).toContainText('v4');
+
+  await studio.open();
+  await page.getByRole('button', { name: `Delete ${saved.dag}`, exact: true }).click();
+  await api.putDag(saved.dag, { ...graphOf(saved), consistency: 'causal' });
+  await studio.answer('Delete DAG');
+  await studio.expectSideBySide('level causal', 'node a');
+  await studio.answer('Delete DAG anyway');
+  await expect(page.getByTestId(`dag-${saved.dag}`)).toHaveCount(0);
+
+  await studio.startEmpty();
+  await studio.openFunction(saved.pair);
+  await page.getByRole('button', { name: `Delete ${saved.pair}`, exact: true }).click();
+  await api.putFunction(saved.pair, returning('new'));
+  await studio.answer('Delete function');
+  await studio.expectSideBySide('new', PAIR_SOURCE);
+  await studio.answer('Delete function anyway');
+  await expect(page.getByTestId(`library-item-${saved.pair}`)).toHaveCount(0);
+});
+
+test('a DAG that was deleted elsewhere comes back only when asked to', async ({
+  api,
+  page,
+  saved,
+  studio,
+}) => {
+  await studio.openDag(saved.dag);
+  await studio.renameNode('a', 'mine');
+  await api.send('DELETE', `/api/v1/dags/${saved.dag}`);
+  await studio.pressRun();
+  await expect(page.getByRole('dialog')).toContainText('has deleted');
+  await studio.answer('Keep mine');
+  await studio.expectResult([1, 0]);
+});
+
+test('each tab keeps its own drafts and arguments', async ({ context, saved, studio }) => {
+  const tabs = Object.entries({ first: studio, second: new StudioDriver(await context.newPage()) });
+  for (const [, tab] of tabs) await tab.openDag(saved.dag);
+  for (const [name, tab] of tabs) {
+    await tab.renameNode('a', name);
+    await tab.typeSource(returning(name));
+    await tab.setArgument('b', 'y', name);
+  }
+  for (const [name, tab] of tabs) {
+    await tab.reload();
+    await tab.selectNode(name);
+    await tab.expectSource(returning(name));
+    await expect(tab.page.getByTestId('argument-b-y')).toHaveValue(name);
+    await tab.page.close();
+  }
+  const later = new StudioDriver(await context.newPage());
+  await later.openDag(saved.dag);
+  await later.expectNodes('second', 'b');
+});
+
+const storageFaults = {
+  full: () => {
+    for (let length = 2 ** 22; length >= 1; length /= 2) {
+      try {
+        localStorage.setItem(String(length), 'x'.repeat(length));
+      } catch {
+        // A shorter text may still fit.
+      }
+    }
+  },
+  forbidden: () => {
+    for (const name of ['localStorage', 'sessionStorage']) {
+      Object.defineProperty(window, name, {
+        get: () => {
+          throw new DOMException('Access is denied.', 'SecurityError');
+        },
+      });
+    }
+  },
+};
+
+for (const [fault, cause] of Object.entries(storageFaults)) {
+  test(`storage that is ${fault} is said, and leaving asks until all is saved`, async ({
+    page,
+    saved,
+    studio,
+    unique,
+  }) => {
+    await page.addInitScript(cause);
+    await studio.open();
+    await studio.startEmpty();
+    await studio.renameDag(unique('unkept'));
+    await studio.dragToCanvas(saved.one, 0, 0);
+    await expect(page.getByTestId('storage-problem')).toBeVisible();
+    await expectAccessible(page, `storage ${fault}`);
+    const asked = page.waitForEvent('dialog');
+    await page.close({ runBeforeUnload: true });
+    await (await asked).dismiss();
+    await studio.save();
+    await expect(page.getByTestId('storage-problem')).toHaveCount(0);
+    const closed = page.waitForEvent('close');
+    page.on('dialog', (dialog) => void dialog.dismiss());
+    await page.close({ runBeforeUnload: true });
+    await closed;
+  });
+}

@@ -1,0 +1,163 @@
+/** Other keyboards, pointers and files. */
+import { writeFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../accessibility.ts';
+import { PAIR_SOURCE, expect, graphOf, test } from '../editing-fixture.ts';
+
+const paste = (page: Page, text: string) =>
+  page.evaluate((pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', pasted);
+    document.body.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+    );
+  }, text);
+
+/** As the desktop does it: the browser decides whether the page takes the file. */
+async function drop(page: Page, testId: string, bytes: Buffer) {
+  const file = test.info().outputPath('flow.json');
+  await writeFile(file, bytes);
+  const { x, y } = (await page.getByTestId(testId).boundingBox())!;
+  const browser = await page.context().newCDPSession(page);
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
+    await browser.send('Input.dispatchDragEvent', {
+      type,
+      x: x + 200,
+      y: y + 200,
+      data: { items: [], files: [file], dragOperationsMask: 1 },
+    });
+  }
+}
+
+test.beforeEach(({ saved, studio }) => studio.openDag(saved.dag));
+
+test('where a key writes no Latin letter, its place decides', async ({ page, studio }) => {
+  const press = (key: string, code: string, ctrlKey = true) =>
+    page.locator('body').dispatchEvent('keydown', { key, code, ctrlKey });
+  await studio.deleteNode('a');
+  await press('я', 'KeyZ');
+  await studio.expectNodes('a', 'b');
+  // German: this is redo, not undo.
+  await press('y', 'KeyZ');
+  await studio.expectNodes('b');
+  await press('ы', 'KeyS');
+  await studio.expectSaved();
+  await press('Dead', 'KeyN', false);
+  await expect(page.getByTestId('quick-add')).toBeFocused();
+  await press('л', 'KeyK');
+  await expect(page.getByTestId('palette-input')).toBeFocused();
+});
+
+test('Enter and Esc of an input method only concern its text', async ({
+  context,
+  page,
+  studio,
+}) => {
+  const browser = await context.newCDPSession(page);
+  for (const key of ['n', 'ControlOrMeta+k', 'F2']) {
+    await studio.selectNode('a');
+    await studio.press(key);
+    const field = page.locator('input:focus');
+    await expect(field).toBeVisible();
+    await browser.send('Input.imeSetComposition', {
+      text: 'run',
+      selectionStart: 3,
+      selectionEnd: 3,
+    });
+    await studio.press('Enter', 'Escape');
+    await browser.send('Input.insertText', { text: 'run' });
+    await field.dispatchEvent('keydown', { key: 'Enter', code: 'Enter', keyCode: 229 });
+    await expect(field).toHaveValue('run');
+    await studio.press('Escape');
+  }
+  await studio.expectNodes('a', 'b');
+});
+
+test('the line under the code says how to leave it', async ({ page, studio }) => {
+  await studio.selectNode('b');
+  const code = page.getByRole('textbox', { name: 'Source of' });
+  await expect(code).toHaveAccessibleDescription(/Esc, then Tab/u);
+  await code.press('ControlOrMeta+a');
+  await studio.press('Escape', 'Tab');
+  await expect(code).not.toBeFocused();
+  await studio.expectFunctionSaved();
+});
+
+test('a move with the middle button does not paste, a pinch does not zoom the page', async ({
+  page,
+  saved,
+  studio,
+}) => {
+  const { x, y } = await studio.placeOf('a');
+  await page.mouse.move(x, y + 200);
+  await page.mouse.down({ button: 'middle' });
+  await page.mouse.move(x + 50, y + 200);
+  await paste(page, JSON.stringify(graphOf(saved)));
+  await page.mouse.up({ button: 'middle' });
+  await studio.press('Control');
+  await paste(page, JSON.stringify({ nodes: [{ id: 'meant', function: saved.one }] }));
+  await studio.expectNodes('a', 'b', 'meant');
+
+  await studio.press('n');
+  const isLeftToBrowser = (ctrlKey: boolean) =>
+    page
+      .getByRole('listbox')
+      .evaluate((list, init) => list.dispatchEvent(new WheelEvent('wheel', init)), {
+        ctrlKey,
+        deltaY: -5,
+        bubbles: true,
+        cancelable: true,
+      });
+  expect([await isLeftToBrowser(true), await isLeftToBrowser(false)]).toEqual([false, true]);
+});
+
+test('what GET answered is taken back as it is', async ({ api, page, saved, studio, unique }) => {
+  const { body: dag } = await api.putDag(saved.dag, { ...graphOf(saved), consistency: 'causal' });
+  const { body: pair } = await api.get(`/api/v1/functions/${saved.pair}`);
+  const name = unique('copy');
+  await studio.open();
+  await studio.startEmpty();
+  await paste(page, `\uFEFF${JSON.stringify(dag)}`);
+  await studio.expectLinks(1);
+  await studio.reload();
+  await expect(page.getByTestId('level')).toHaveAttribute('data-level', 'causal');
+  await paste(page, JSON.stringify({ ...pair, name }));
+  await studio.expectSource(PAIR_SOURCE);
+  await paste(page, JSON.stringify({ ...pair, name, source: 'export default () => 7' }));
+  await studio.expectSource('export default () => 7');
+  await studio.saveFunction();
+  await studio.expectSideBySide(PAIR_SOURCE, '=> 7');
+});
+
+test('a drop is a paste, and what is no DAG is told so', async ({ page, saved, studio }) => {
+  const problem = page.getByTestId('paste-problem');
+  await drop(page, 'canvas', Buffer.from('{"Köln": 1}', 'latin1'));
+  await expect(problem).toContainText(/flow.json is not a DAG.*UTF-8/u);
+  await paste(page, '{\n"nodes": [],}');
+  await expect(problem).toContainText(/line 2.*"edges"/isu);
+  await expectAccessible(page, 'no DAG');
+  await drop(page, 'canvas', Buffer.from(`\uFEFF${JSON.stringify(graphOf(saved))}`, 'utf16le'));
+  await studio.expectNodes('a', 'b', 'a2', 'b2');
+  await expect(problem).toHaveCount(0);
+
+  await studio.openFunction(saved.pair);
+  await drop(page, 'code-editor', Buffer.from('// Köln', 'latin1'));
+  await studio.expectNote(/UTF-8/u);
+  await drop(page, 'code-editor', Buffer.from('\uFEFF// Köln'));
+  await studio.expectSource(`${PAIR_SOURCE}// Köln`);
+});
+
+test('a number that would not arrive as typed is refused at its field', async ({
+  page,
+  studio,
+}) => {
+  for (const text of ['1e400', '{"a": [-1e400]}', '7615917337495251231']) {
+    await studio.setArgument('b', 'y', text);
+    await studio.pressRun();
+    await studio.expectArgumentError('b', 'y', /as text/u);
+  }
+  await expectAccessible(page, 'refused number');
+  await studio.setArgument('b', 'y', '"7615917337495251231"');
+  await studio.run();
+  await studio.expectResult([1, '7615917337495251231']);
+});
