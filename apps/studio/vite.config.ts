@@ -34,6 +34,16 @@ const withoutNeverCalled: Plugin = {
   },
 };
 
+/** Small, and shared by the editor and most other screens. What they import goes with them. */
+const commonModules = [
+  /\/src\/api\/(?:dags|examples|functions|invocations)\.ts$/u,
+  /\/(?:open-document|function-store|run-store|question-store|fill-form)\.ts$/u,
+  /\/(?:runs-address|versions-address|use-address-query|use-presenting)\.ts$/u,
+  /\/(?:read-outcome|short-id|status-words)\.ts$/u,
+  /\/(?:ClockInline|ClockTable|Dialog|Mark|StateMark|TopBar)\.tsx$/u,
+  /\/icons\/(?:chevron-down|play|plus|trash)\.m?js$/u,
+];
+
 export default defineConfig({
   plugins: [react(), englishOnly, withoutNeverCalled],
   server: { proxy },
@@ -48,7 +58,14 @@ export default defineConfig({
         moduleSideEffects: (id) => (id.includes('/packages/core/') ? false : undefined),
       },
       // What every screen needs compresses better as one file than as many.
-      output: { codeSplitting: { groups: [{ name: 'shell', tags: ['$initial'] }] } },
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'shell', tags: ['$initial'] },
+            { name: 'common', test: (id) => commonModules.some((pattern) => pattern.test(id)) },
+          ],
+        },
+      },
     },
   },
 });

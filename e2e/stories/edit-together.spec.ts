@@ -33,6 +33,7 @@ test('the second to save a function sees both, also on Run after a reload', asyn
   await studio.typeSource(returning('mine'));
   await studio.saveFunction();
   await studio.expectSideBySide('theirs', 'mine');
+  await expect(page.getByTestId('save-state')).toHaveText('Unsaved changes');
   await expectAccessible(page, 'function conflict');
   await studio.press('Escape');
   await studio.expectKeyboardAt('save-function');

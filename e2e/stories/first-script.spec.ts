@@ -32,7 +32,7 @@ test('the first script of a direct link is within its budget', () => {
     /^EditorScreen-.*\.js$/u.test(name),
   );
   const chunks = closureOf([...entries, editor!]);
-  expect(chunks.size).toBeGreaterThan(5);
+  expect(chunks.size, 'imports are followed').toBeGreaterThan(entries.length + 1);
   const bytes = [...chunks].map((chunk) => gzipSync(textOf(chunk)).length);
   expect(bytes.reduce((sum, size) => sum + size, 0)).toBeLessThanOrEqual(FIRST_SCRIPT_MAX_BYTES);
 });

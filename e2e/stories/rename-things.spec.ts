@@ -44,6 +44,14 @@ test('a DAG and a function, elsewhere, under unsaved changes', async ({
   await studio.run();
   await studio.expectResult([42, 1]);
   expect((await api.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({ name: pair });
+
+  // The former name is free for a new DAG.
+  await studio.open();
+  await studio.startEmpty();
+  await studio.renameDag(saved.dag);
+  await studio.dragToCanvas(saved.one, 0, 0);
+  await studio.run();
+  await studio.expectResult(1);
 });
 
 test('parameters, on Run, and undo does not bring the old names back', async ({ page, studio }) => {

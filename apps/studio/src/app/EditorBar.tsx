@@ -1,6 +1,7 @@
 /**
  * The bar at the top of a DAG: its name, its places, undo and saving.
  */
+import { useStore } from 'zustand';
 import { Redo2, Undo2 } from 'lucide-react';
 import { Button, IconButton } from '../design/primitives/Button.tsx';
 import {
@@ -19,6 +20,7 @@ import { useRun } from '../run/run-store.ts';
 import { TopBar } from './TopBar.tsx';
 import { useEditorEntries } from './palette/use-editor-entries.ts';
 import { versionsAddress } from '../versions/versions-address.ts';
+import { questionStore } from '../saving/question-store.ts';
 import styles from './TopBar.module.css';
 
 function History() {
@@ -49,8 +51,10 @@ function History() {
 }
 
 function SaveState() {
-  const isSaving = useOpenDocument((open) => open.isSaving);
-  const isUnsaved = useOpenDocument(hasUnsavedChanges);
+  const isAsking = useStore(questionStore, (pending) => pending !== undefined);
+  const isSaving = useOpenDocument((open) => open.isSaving) && !isAsking;
+  const hasDrafts = useHasDrafts();
+  const isUnsaved = useOpenDocument(hasUnsavedChanges) || hasDrafts;
   const isOnServer = useOpenDocument((open) => open.saved !== undefined);
   const text = isSaving
     ? 'Saving…'

@@ -1,7 +1,7 @@
 /** What lets typed arguments and the shown run follow a renamed node. */
 import type { DagName, NodeId } from '@stormglass/core';
 import { fieldId } from '../run/invocation-form.ts';
-import { renameFields, swapName } from '../run/run-form-store.ts';
+import { renameFields } from '../run/run-form-store.ts';
 import type { DagDocument } from './document.ts';
 import type { History } from './history.ts';
 import { renamedNames } from './renamed-names.ts';
@@ -11,6 +11,10 @@ type Nodes = Pick<DagDocument, 'nodes'>;
 const idsOf = ({ nodes }: Nodes) => nodes.map(({ id }) => id);
 const functionOf = ({ nodes }: Nodes, node: NodeId) =>
   nodes.find(({ id }) => id === node)?.function;
+
+/** Exchanges old and new ids, so that a rename and its undo lose nothing typed under either. */
+const swapName = (renames: ReadonlyMap<NodeId, NodeId>, node: NodeId): NodeId =>
+  renames.get(node) ?? [...renames].find(([, to]) => to === node)?.[0] ?? node;
 
 /** Compares documents, so it also covers undo and a version that somebody else has saved. */
 export function followNodeRenames(dag: DagName, before: Nodes, after: Nodes): void {

@@ -55,15 +55,16 @@ export function renameFields(
   rename: (node: NodeId, parameter: string) => string,
 ): void {
   openForm(dag);
-  const texts = [...formOf(dag).texts].map(
-    ([id, text]) => [rename(...splitFieldId(id)), text] as const,
-  );
-  if (texts.length > 0) changeForm(dag, { texts: new Map(texts) });
+  const before = formOf(dag).texts;
+  const moves = [...before]
+    .map(([from, text]) => ({ from, to: rename(...splitFieldId(from)), text }))
+    .filter(({ from, to }) => from !== to);
+  if (moves.length === 0) return;
+  const texts = new Map(before);
+  for (const { from } of moves) texts.delete(from);
+  for (const { to, text } of moves) texts.set(to, text);
+  changeForm(dag, { texts });
 }
-
-/** Exchanges old and new names, so that a rename and its undo lose nothing typed under either. */
-export const swapName = (renames: ReadonlyMap<string, string>, name: string): string =>
-  renames.get(name) ?? [...renames].find(([, to]) => to === name)?.[0] ?? name;
 
 function put(dag: DagName, form: RunForm): void {
   runFormStore.setState(new Map(runFormStore.getState()).set(dag, form), true);

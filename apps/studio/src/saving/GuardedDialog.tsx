@@ -1,4 +1,4 @@
-/** A dialog that writes or deletes under a precondition, and shows what is there when somebody else was faster. */
+/** A dialog that writes under a precondition, and shows what is there when somebody else was faster. */
 import { useState } from 'react';
 import { ANY_VERSION, isConflict, type Seen } from '../api/precondition.ts';
 import type { Answer } from '../api/request.ts';

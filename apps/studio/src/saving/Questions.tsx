@@ -22,7 +22,11 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
   const isDeleted = theirs === undefined;
   return (
     <Dialog
-      title={`Somebody else has ${isDeleted ? 'deleted' : 'saved'} ${name}`}
+      title={
+        isDeleted
+          ? `Somebody else has deleted ${name}`
+          : `The server has another version of ${name}`
+      }
       isOpen
       isWide={!isDeleted}
       onClose={() => choose('cancel')}
@@ -41,8 +45,8 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
       ) : (
         <div className={styles['form']}>
           <p>
-            Yours is not saved. If you keep it, theirs stays under Versions. To combine the two,
-            copy what you need and cancel.
+            Yours is not saved. If you keep it, the other stays under Versions. To combine the two,
+            cancel and edit yours.
           </p>
           <SideBySide
             sides={[

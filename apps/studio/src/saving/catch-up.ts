@@ -29,22 +29,28 @@ export function followInAddress(from: DagName, to: DagName): void {
 }
 
 async function catchUpWithFunctions(): Promise<void> {
-  const before = functionStore.getState().functions;
   await loadFunctionList();
   const { functions, drafts, listProblem } = functionStore.getState();
   if (listProblem !== undefined) return;
   for (const name of new Set([...shownFunctions(), ...drafts.keys()])) {
-    const summary = functions?.get(name);
-    if (summary === undefined) {
-      // A former name leads to the function.
-      const found = await getFunction(name);
-      if (found.ok && found.value.name !== name) followFunctionRename(name, found.value.name);
-    } else {
-      const names = renamedNames(before?.get(name)?.parameters ?? [], summary.parameters);
-      followInFields(documentStore.getState().name, getDocument(), { function: name, names });
-    }
+    if (functions?.has(name) === true) continue;
+    // A former name leads to the function.
+    const found = await getFunction(name);
+    if (found.ok && found.value.name !== name) followFunctionRename(name, found.value.name);
   }
 }
+
+// Typed arguments follow renamed parameters, whichever answer brings the new signature.
+functionStore.subscribe(({ functions }, before) => {
+  if (functions === before.functions) return;
+  for (const name of shownFunctions()) {
+    const names = renamedNames(
+      before.functions?.get(name)?.parameters ?? [],
+      functions?.get(name)?.parameters ?? [],
+    );
+    followInFields(documentStore.getState().name, getDocument(), { function: name, names });
+  }
+});
 
 export async function catchUp(): Promise<void> {
   await catchUpWithFunctions();

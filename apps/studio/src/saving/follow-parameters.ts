@@ -2,12 +2,12 @@
 import type { DagEdge, DagName, FunctionName, NodeId } from '@stormglass/core';
 import { listDags, putDag } from '../api/dags.ts';
 import type { Answer } from '../api/request.ts';
-import { documentStore, getDocument, keepDocument } from '../document/document-store.ts';
+import { documentStore, keepDocument } from '../document/document-store.ts';
 import type { DagDocument } from '../document/document.ts';
 import { edgeKey } from '../document/edge-key.ts';
 import { rewriteHistory } from '../document/history.ts';
 import { fieldId } from '../run/invocation-form.ts';
-import { renameFields, swapName } from '../run/run-form-store.ts';
+import { renameFields } from '../run/run-form-store.ts';
 
 export interface ParameterRenames {
   readonly function: FunctionName;
@@ -39,15 +39,16 @@ export function followInFields(dag: DagName, graph: Graph, renames: ParameterRen
   renameFields(dag, (node, parameter) =>
     fieldId(
       node,
-      calls(graph, node, renames.function) ? swapName(renames.names, parameter) : parameter,
+      calls(graph, node, renames.function)
+        ? (renames.names.get(parameter) ?? parameter)
+        : parameter,
     ),
   );
 }
 
 /** The whole log is rewritten: undo must not bring back a connection to a name that is gone. */
 function followInOpenDocument(renames: ParameterRenames): void {
-  const { name, history } = documentStore.getState();
-  followInFields(name, getDocument(), renames);
+  const { history } = documentStore.getState();
   documentStore.setState({
     history: rewriteHistory(history, inGraph(history.base, renames), (command, document) => {
       if (command.type === 'connect')

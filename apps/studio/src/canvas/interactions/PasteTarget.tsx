@@ -11,11 +11,11 @@ import styles from './PasteTarget.module.css';
 
 export const loadPaste = () => import('./paste.ts');
 
-const SHAPE = `{
-  "nodes": [{"id": "a", "function": "increment"},
-            {"id": "b", "function": "square"}],
-  "edges": [{"from": "a", "to": "b", "parameter": "x"}]
-}`;
+const SHAPE = `{"nodes": [
+   {"id": "a", "function": "f"},
+   {"id": "b", "function": "g"}],
+ "edges": [{"from": "a",
+   "to": "b", "parameter": "x"}]}`;
 
 export function PasteTarget({ region }: { readonly region: RefObject<HTMLElement | null> }) {
   const [refusal, setRefusal] = useState<PasteRefusal>();
