@@ -63,6 +63,8 @@ catalog:
   '@tanstack/react-query': 5.108.9
   diff: 9.0.0
   chrono-node: 2.10.3
+  cookie: 2.0.2
+  strip-ansi: ^8.0.0
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

@@ -1,10 +1,14 @@
 // The studio's build. In development the API comes from the server at port 4600.
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { brotliCompress, constants, gzip } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
 
 const server = { target: 'http://127.0.0.1:4600', ws: true };
-const proxy = { '/api': server, '/healthz': server };
+const proxy = { '/api': server };
 
 // The studio speaks English; the accessible words of its components come in thirty languages.
 const englishOnly: Plugin = {
@@ -44,14 +48,31 @@ const commonModules = [
   /\/icons\/(?:chevron-down|play|plus|trash)\.m?js$/u,
 ];
 
+/** The two levels above it take seconds, and the first start waits for this build. */
+const BROTLI_OPTIONS = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
+
+/** The server sends these as they are. Over plain HTTP browsers accept gzip only. */
+const precompressed: Plugin = {
+  name: 'precompressed',
+  async writeBundle({ dir = '' }, bundle) {
+    const compress = async (path: string) => {
+      const bytes = await readFile(path);
+      await writeFile(`${path}.gz`, await promisify(gzip)(bytes, { level: 9 }));
+      await writeFile(`${path}.br`, await promisify(brotliCompress)(bytes, BROTLI_OPTIONS));
+    };
+    await Promise.all(Object.keys(bundle).map((name) => compress(join(dir, name))));
+  },
+};
+
 export default defineConfig({
-  plugins: [react(), englishOnly, withoutNeverCalled],
+  plugins: [react(), englishOnly, withoutNeverCalled, precompressed],
   server: { proxy },
   preview: { proxy },
   // Small files inlined as data: would need a wider content security policy.
   build: {
     target: 'es2024',
     assetsInlineLimit: 0,
+    reportCompressedSize: false,
     rolldownOptions: {
       // Core only defines things, so the schemas that only the server uses can be left out.
       treeshake: {

@@ -13,6 +13,7 @@ import fastify, {
   type FastifyInstance,
 } from 'fastify';
 import type { Logger } from 'pino';
+import { SignIns } from './access/sign-ins.ts';
 import { Catalog } from './catalog/catalog.ts';
 import type { Cluster } from './cluster-port.ts';
 import { makeExampleCatalog } from './examples/example-catalog.ts';
@@ -26,6 +27,7 @@ import { resumeAccepted } from './invocations/resume-accepted.ts';
 import { Runs } from './invocations/runs.ts';
 import { ClusterImage } from './live/cluster-image.ts';
 import { EventLog } from './live/event-log.ts';
+import type { LiveSurroundings } from './live/live-connection.ts';
 import { addLiveStream } from './live/socket.ts';
 import { addBodies } from './plugins/bodies.ts';
 import { Metrics } from './metrics/metrics.ts';
@@ -47,6 +49,7 @@ import { invocationRoutes } from './routes/invocations.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { addOpenApi } from './routes/openapi.ts';
+import { signInRoutes } from './routes/sign-in.ts';
 import { addStudio } from './routes/studio.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -150,6 +153,19 @@ function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDep
   return { context, image, close: stopListening };
 }
 
+function liveSurroundingsOf({ log, book, cluster }: ServerContext, images: ClusterImage): LiveSurroundings {
+  // Events are timed by a monotonic clock, whatever is done to the time of day.
+  const startMs = performance.now() - (nowMs() - cluster.startedAtMs);
+  return {
+    log,
+    images,
+    cluster: randomUUID(),
+    soon: setImmediate,
+    whenSettled: book.whenSettled,
+    readClock: () => ({ nowMs: nowMs(), at: Math.round((performance.now() - startMs) * 1_000) }),
+  };
+}
+
 function makeFastify({ logger, server }: AppDependencies): FastifyInstance {
   const loggerInstance: FastifyBaseLogger = logger;
   const options: FastifyHttpOptions<Server> = {
@@ -185,7 +201,14 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   addProblems(app);
   const codec = new BodyCodec();
   addBodies(app, codec);
-  const guard = addSecurity(app, dependencies.security);
+  const signIns = new SignIns({
+    token: dependencies.security.token,
+    store: context.cluster.ownStore,
+    nowMs,
+    warn: (err, message) => app.log.warn({ err }, message),
+  });
+  await signIns.load();
+  const guard = addSecurity(app, dependencies.security, signIns);
 
   const endpoints: readonly Endpoint[] = [
     ...functionRoutes(context),
@@ -196,15 +219,12 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     ...clusterRoutes(context),
     ...exampleRoutes(context),
     ...eventRoutes(),
+    ...signInRoutes(signIns),
     ...healthRoutes(context),
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);
   addOpenApi(app, endpoints);
-  addLiveStream(
-    app,
-    { log: context.log, images: image, cluster: randomUUID(), soon: setImmediate },
-    guard,
-  );
+  addLiveStream(app, liveSurroundingsOf(context, image), { guard, onSignOut: signIns.onSignOut });
   const apiPaths = new Map(methodsByPath);
   await addStudio(app, dependencies.studioFolder);
   refuseOtherMethods(app, apiPaths);

@@ -76,7 +76,7 @@ const environment = z.object({
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
   /** `off` leaves the previews of stored values out of events. Default `on`. */
   PREVIEWS: z.enum(['on', 'off']).default('on'),
-  /** When set, every API request needs `Authorization: Bearer <token>`. */
+  /** When set, every API request needs `Authorization: Bearer <token>` or the cookie of a sign-in. */
   STORMGLASS_TOKEN: z.string().min(TOKEN_LENGTH_MIN).max(TOKEN_LENGTH_MAX).optional(),
   /** Further names that the server may be called by, separated by commas. */
   ALLOWED_HOSTS: listText,

@@ -6,24 +6,27 @@ import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
 import './design/tokens.css';
 import './design/base.css';
+import { refreshPerson } from './api/sign-in.ts';
 import { App } from './app/App.tsx';
+import { SignInGate } from './app/SignInGate.tsx';
 import { keepPresenting } from './app/keep-presenting.ts';
 import { applyTheme } from './design/theme.ts';
-import { openStream } from './live/stream.ts';
+import { superviseStream } from './live/stream.ts';
 import { guardComposition } from './app/guard-composition.ts';
 import { guardDrafts } from './storage/draft-storage.ts';
 
 applyTheme();
 guardComposition();
 guardDrafts();
-openStream();
+superviseStream();
+void refreshPerson();
 
 const root = document.getElementById('root');
 if (root !== null) {
   createRoot(root).render(
     <StrictMode>
       <Router aroundNav={keepPresenting}>
-        <App />
+        <SignInGate><App /></SignInGate>
       </Router>
     </StrictMode>,
   );

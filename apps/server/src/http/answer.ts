@@ -23,7 +23,7 @@ export type Answer =
     }
   | { readonly kind: 'text'; readonly status: number; readonly text: string; readonly type: string }
   | { readonly kind: 'problem'; readonly problem: Problem }
-  | { readonly kind: 'empty' };
+  | { readonly kind: 'empty'; readonly headers?: Readonly<Record<string, string>> };
 
 export const NO_CONTENT: Answer = { kind: 'empty' };
 
@@ -48,6 +48,8 @@ const PROBLEM_TYPE = 'application/problem+json; charset=utf-8';
 
 export function sendProblem(reply: FastifyReply, problem: Problem): void {
   if (problem.status === 503) reply.header('retry-after', RETRY_AFTER_SECONDS);
+  if ('retryAfterSeconds' in problem) reply.header('retry-after', problem['retryAfterSeconds']);
+  if (problem.status === 401) reply.header('www-authenticate', 'Bearer');
   reply
     .code(problem.status)
     .header('content-type', PROBLEM_TYPE)
@@ -92,7 +94,7 @@ export function sendAnswer(
       sendProblem(reply, answer.problem);
       return undefined;
     case 'empty':
-      reply.code(204).send();
+      reply.code(204).headers(answer.headers ?? {}).send();
       return undefined;
     case 'text':
       reply.code(answer.status).header('content-type', answer.type).send(answer.text);

@@ -24,6 +24,7 @@ export interface EndpointInput {
   /** Of each field of the body, when the client has named its request. */
   readonly bodyDigests: ReadonlyMap<string, string>;
   readonly header: (name: string) => string | undefined;
+  readonly headers: FastifyRequest['headers'];
   /** Calls back when the client has gone away. Returns the way to stop listening. */
   readonly onClose: (listener: () => void) => () => void;
 }
@@ -86,6 +87,7 @@ function inputOf(request: FastifyRequest): EndpointInput {
     rawQuery: request.query,
     bodyDigests: request.bodyDigests ?? NO_DIGESTS,
     header: (name) => headerOf(request, name),
+    headers: request.headers,
     onClose: (listener) => {
       const { socket } = request.raw;
       socket.once('close', listener);

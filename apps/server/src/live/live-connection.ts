@@ -3,13 +3,14 @@
  * queued here beyond what the socket has accepted; the rest stays in the log until the socket has
  * room again.
  */
-import { PROTOCOL_VERSION, up, type Problem } from '@stormglass/core';
+import { PROTOCOL_VERSION, up, type Down, type InvocationId, type Problem, type Up } from '@stormglass/core';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { EventLog } from './event-log.ts';
 import { Subscription, type ImageSource } from './subscription.ts';
 
 /** Bytes accepted by the socket and not yet on the wire; above it nothing more is handed over. */
 const BUFFERED_BYTES_MAX = 1024 * 1024;
+const UNREAD_BYTES_MAX = 16 * BUFFERED_BYTES_MAX;
 /** Frames sent in one turn, so that one viewer catching up does not hold up the others. */
 const FRAMES_IN_TURN_MAX = 4;
 
@@ -17,7 +18,8 @@ export interface ViewerSocket {
   /** `sent` is called when the frame has left the process. */
   readonly send: (text: string, sent: () => void) => void;
   readonly bufferedBytes: () => number;
-  /** Ends this connection. */
+  readonly end: () => void;
+  /** Ends this connection, and logs why. */
   readonly fail: (error: unknown) => void;
 }
 
@@ -33,6 +35,9 @@ export interface LiveSurroundings {
   readonly cluster: string;
   /** Runs `wake` in a later turn. */
   readonly soon: (wake: () => void) => void;
+  /** `undefined` for an invocation that does not run. */
+  readonly whenSettled: (invocation: InvocationId) => Promise<unknown> | undefined;
+  readonly readClock: () => Omit<Extract<Down, { type: 'pong' }>, 'type'>;
 }
 
 function parse(text: string): unknown {
@@ -47,6 +52,7 @@ export class LiveConnection {
   readonly #world: LiveSurroundings;
   readonly #socket: ViewerSocket;
   #state: State = { name: 'greeted' };
+  readonly #watched = new Set<InvocationId>();
   #isTurnPlanned = false;
 
   constructor(world: LiveSurroundings, socket: ViewerSocket) {
@@ -100,10 +106,44 @@ export class LiveConnection {
       this.#refuse(schemaProblem(message.error, json, 'frame'));
       return;
     }
-    const { log, images } = this.#world;
-    const subscription = new Subscription(log, images, message.data, this.pump);
-    this.#state = { name: 'streaming', subscription };
-    this.#pump();
+    this.#accept(message.data);
+  }
+
+  #accept(message: Up): void {
+    const { log, images, readClock } = this.#world;
+    switch (message.type) {
+      case 'subscribe': {
+        const subscription = new Subscription(log, images, message, this.pump);
+        this.#state = { name: 'streaming', subscription };
+        this.#pump();
+        break;
+      }
+      case 'ping':
+        this.#answer({ type: 'pong', ...readClock() });
+        break;
+      case 'watch':
+        void this.#watch(message.invocation);
+        break;
+    }
+  }
+
+  async #watch(invocation: InvocationId): Promise<void> {
+    if (this.#watched.has(invocation)) return;
+    this.#watched.add(invocation);
+    await this.#world.whenSettled(invocation);
+    this.#watched.delete(invocation);
+    this.#alone(() => this.#answer({ type: 'ended', invocation }));
+  }
+
+  /** Answers cannot wait in the log, so a viewer that asks and never reads has to go. */
+  #answer(message: Down): void {
+    if (this.#state.name === 'closed') return;
+    if (this.#socket.bufferedBytes() < UNREAD_BYTES_MAX) {
+      this.#send(JSON.stringify(message));
+      return;
+    }
+    this.close();
+    this.#socket.end();
   }
 
   readonly #pump = (): void => {
@@ -135,6 +175,6 @@ export class LiveConnection {
   }
 
   #refuse(problem: Problem): void {
-    this.#send(JSON.stringify({ type: 'problem', problem }));
+    this.#answer({ type: 'problem', problem });
   }
 }

@@ -16,10 +16,17 @@ const FRAME_INTERVAL_MS = 16;
 const UP_BYTES_MAX = 64 * 1024;
 /** A viewer that did not answer a ping in this time is gone. */
 const PING_INTERVAL_MS = 30_000;
+const POLICY_VIOLATION = 1008;
+
+interface Admission {
+  readonly guard: Guard;
+  readonly onSignOut: (listener: () => void) => void;
+}
 
 class Viewers {
   readonly #connections = new Map<WebSocket, LiveConnection>();
   readonly #silent = new WeakSet<WebSocket>();
+  readonly #mayStay = new WeakMap<WebSocket, () => boolean>();
   readonly #onBug: (error: unknown) => void;
   #lastBeatMs = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -28,7 +35,8 @@ class Viewers {
     this.#onBug = onBug;
   }
 
-  readonly add = (socket: WebSocket, world: LiveSurroundings): void => {
+  readonly add = (socket: WebSocket, world: LiveSurroundings, mayStay: () => boolean): void => {
+    this.#mayStay.set(socket, mayStay);
     const connection = new LiveConnection(world, {
       send: (text, sent) => {
         socket.send(text, (error) => {
@@ -36,6 +44,7 @@ class Viewers {
         });
       },
       bufferedBytes: () => socket.bufferedAmount,
+      end: () => socket.terminate(),
       fail: (error) => {
         this.#onBug(error);
         socket.terminate();
@@ -62,7 +71,17 @@ class Viewers {
     this.#timer = setTimeout(this.#beat, Math.max(0, FRAME_INTERVAL_MS - sinceBeatMs));
   };
 
+  /** A stream lasts no longer than the sign-in that opened it. */
+  readonly dismissSignedOut = (): void => {
+    for (const [socket, connection] of this.#connections) {
+      if (this.#mayStay.get(socket)?.() === true) continue;
+      connection.close();
+      socket.close(POLICY_VIOLATION, 'Signed out.');
+    }
+  };
+
   readonly ping = (): void => {
+    this.dismissSignedOut();
     for (const socket of this.#connections.keys()) {
       if (this.#silent.has(socket)) socket.terminate();
       else {
@@ -102,7 +121,7 @@ const isEventsPath = (url: string | undefined): boolean => url?.split('?')[0] ==
  * Takes the upgrades of `app`'s server; they never reach the router, so its routes carry nothing
  * for them.
  */
-export function addLiveStream(app: FastifyInstance, world: LiveSurroundings, guard: Guard): void {
+export function addLiveStream(app: FastifyInstance, world: LiveSurroundings, { guard, onSignOut }: Admission): void {
   const viewers = new Viewers((error) => {
     app.log.error({ err: error }, 'bug');
   });
@@ -122,10 +141,11 @@ export function addLiveStream(app: FastifyInstance, world: LiveSurroundings, gua
       return;
     }
     upgrader.handleUpgrade(request, socket, head, (webSocket) => {
-      viewers.add(webSocket, world);
+      viewers.add(webSocket, world, () => guard(request) === undefined);
     });
   };
   app.server.on('upgrade', onUpgrade);
+  onSignOut(viewers.dismissSignedOut);
   const stop = world.log.onAppend(viewers.onNews);
   const pinging = setInterval(viewers.ping, PING_INTERVAL_MS);
   pinging.unref();

@@ -1,14 +1,18 @@
 /**
  * Who may ask: the Host header against an allow-list (DNS rebinding), the Origin of pages against
- * an allow-list (cross-site requests and sockets), and a bearer token where one is configured. One
+ * an allow-list (cross-site requests and sockets), and token or cookie where there is a token. One
  * check before every route and before every WebSocket upgrade (correctness.md section 9).
  */
-import { createHash, timingSafeEqual } from 'node:crypto';
 import type { Problem } from '@stormglass/core';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyInstance } from 'fastify';
+import { readCookie } from '../access/sign-in-cookie.ts';
+import { bearerOf, type SignIns } from '../access/sign-ins.ts';
 import { sendProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { addCors } from './cors.ts';
+
+export const SIGN_IN_PATH = '/api/v1/sign-in';
 
 export interface SecurityConfig {
   /** Names this server may be called by, without port; `undefined` when the token alone decides. */
@@ -19,10 +23,10 @@ export interface SecurityConfig {
 }
 
 /**
- * Routes that tell nothing about what runs: health, and the files of the studio. Every other route
- * needs the token.
+ * Routes that tell nothing about what runs: health, signing in, and the files of the studio. Every other
+ * route needs the token.
  */
-const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set(['/healthz', '/readyz', '/', '/*']);
+const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set(['/healthz', '/readyz', SIGN_IN_PATH, '/', '/*']);
 
 interface Asker {
   readonly headers: IncomingHttpHeaders;
@@ -46,10 +50,14 @@ function hostProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem 
   return problemFor('forbidden-host', detail);
 }
 
-/** A page's own origin is the host it was loaded from; other clients send none. */
+/** A page's own origin is the host it was loaded from. */
+const isOwn = (origin: string, host: string | undefined): boolean =>
+  origin === `http://${host}` || origin === `https://${host}`;
+
+/** Clients other than pages send no origin. */
 function originProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem | undefined {
   const { origin, host } = headers;
-  if (origin === undefined || origin === `http://${host}` || origin === `https://${host}`)
+  if (origin === undefined || isOwn(origin, host))
     return undefined;
   if (allowed.has(origin)) return undefined;
   const detail =
@@ -69,11 +77,16 @@ const originOf = (address: string | undefined): string | undefined =>
  * Browsers send no `Origin` with a GET for an image, a script or a link; whether it comes from a
  * page of another site they say in `Sec-Fetch-Site`, and mostly of which in `Referer`.
  */
-function siteProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem | undefined {
+function isFromOtherPage(headers: IncomingHttpHeaders): boolean {
   const site = headers['sec-fetch-site'];
-  if (headers.origin !== undefined || (site !== 'cross-site' && site !== 'same-site')) {
-    return undefined;
-  }
+  if (site !== undefined) return site === 'cross-site' || site === 'same-site';
+  // Over plain HTTP that header is missing, and a page at another port of this host has the cookie sent.
+  const origin = originOf(headers.referer);
+  return origin !== undefined && !isOwn(origin, headers.host) && readCookie(headers) !== undefined;
+}
+
+function siteProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem | undefined {
+  if (headers.origin !== undefined || !isFromOtherPage(headers)) return undefined;
   const origin = originOf(headers.referer);
   if (origin !== undefined && allowed.has(origin)) return undefined;
   const detail =
@@ -82,15 +95,22 @@ function siteProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem 
   return problemFor('forbidden-origin', detail);
 }
 
-const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
-
-function tokenProblem({ headers }: Asker, expected: Buffer): Problem | undefined {
-  const given = /^Bearer (?<token>.+)$/iu.exec(headers.authorization ?? '')?.groups?.['token'];
-  // Digests have one length, so the comparison tells nothing about the token's.
-  if (given !== undefined && timingSafeEqual(digest(given), expected)) return undefined;
-  const what = given === undefined ? 'has none' : 'has another';
-  const detail = `This server needs the header "Authorization: Bearer <token>"; the request ${what}.`;
+export function strangerProblem(headers: IncomingHttpHeaders): Problem {
+  const what = bearerOf(headers) === undefined ? 'has none' : 'has another';
+  const detail =
+    `This server needs the header "Authorization: Bearer <token>"; the request ${what}. ` +
+    'In a browser, open the studio and sign in.';
   return problemFor('unauthorized', detail);
+}
+
+/** As browsers send them: lower case, without a last slash or the default port. */
+function allowedOriginsOf(app: FastifyInstance, config: SecurityConfig): ReadonlySet<string> {
+  const origins = config.allowedOrigins.map((text) => {
+    if (!text.includes('://') || text.includes('*'))
+      app.log.warn(`ALLOWED_ORIGINS has ${text}. Name each origin in full, such as http://localhost:5173.`);
+    return /^https?:/iu.test(text) ? (originOf(text) ?? text) : text;
+  });
+  return new Set(origins);
 }
 
 interface Guards {
@@ -101,21 +121,20 @@ interface Guards {
   readonly site: Guard;
 }
 
-function makeGuards(config: SecurityConfig): Guards {
+function makeGuards(config: SecurityConfig, origins: ReadonlySet<string>, signIns: SignIns): Guards {
   const hosts =
     config.allowedHosts && new Set(config.allowedHosts.map((name) => name.toLowerCase()));
-  const origins = new Set(config.allowedOrigins);
-  const token = config.token === undefined ? undefined : digest(config.token);
   const open: Guard = (request) =>
     (hosts && hostProblem(request, hosts)) ?? originProblem(request, origins);
-  const full: Guard =
-    token === undefined ? open : (request) => open(request) ?? tokenProblem(request, token);
+  const full: Guard = (request) => open(request) ?? (signIns.personOf(request.headers) === undefined ? strangerProblem(request.headers) : undefined);
   return { open, full, site: (request) => siteProblem(request, origins) };
 }
 
 /** Guards every route of the app. @returns the guard for what does not go through the router */
-export function addSecurity(app: FastifyInstance, config: SecurityConfig): Guard {
-  const { open, full, site } = makeGuards(config);
+export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIns: SignIns): Guard {
+  const origins = allowedOriginsOf(app, config);
+  addCors(app, origins);
+  const { open, full, site } = makeGuards(config, origins, signIns);
   app.addHook('onRequest', (request, reply, done) => {
     // The route, not the address as it was spelled: `/%61pi` is `/api` to the router.
     const { url } = request.routeOptions;
@@ -126,7 +145,6 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig): Guard
       done();
       return;
     }
-    if (problem.status === 401) reply.header('www-authenticate', 'Bearer');
     sendProblem(reply, problem);
   });
   return full;

@@ -17,7 +17,8 @@ export function eventRoutes(): readonly Endpoint[] {
       summary: 'The live stream (WebSocket)',
       description:
         'Connect with a WebSocket. The server says `hello`; send a `subscribe` frame, again to change it. ' +
-        'Each frame is one JSON text.',
+        '`watch` is answered with `ended` once that invocation no longer runs, `ping` with `pong`. ' +
+'Each frame is one JSON text.',
       frames: { up, down },
       answers: { 101: { description: 'Switched to WebSocket.' } },
       problems: ['invalid-request', 'forbidden-origin', 'forbidden-host'],

@@ -48,6 +48,7 @@ export async function addStudio(app: FastifyInstance, folder: string): Promise<v
     redirect: false,
     dotfiles: 'ignore',
     cacheControl: false,
+    preCompressed: true,
     setHeaders: (reply, path) => {
       for (const [name, value] of Object.entries(PAGE_HEADERS)) reply.header(name, value);
       const isHashed = path.startsWith(join(folder, 'assets'));

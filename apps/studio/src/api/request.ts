@@ -3,6 +3,7 @@
  */
 import { problem as problemSchema } from '@stormglass/core';
 import type { Problem } from '@stormglass/core';
+import { personStore } from './person-store.ts';
 
 /** A problem document, or `unreachable` (status 0) when no answer came. */
 export type ApiProblem = Problem;
@@ -57,6 +58,7 @@ export async function request<T>(
   }
   if (options.signal !== undefined) init.signal = options.signal;
 
+  const askedAs = personStore.getState().person;
   let response: Response;
   let body: unknown;
   try {
@@ -68,6 +70,9 @@ export async function request<T>(
   }
   if (!response.ok) {
     const parsed = problemSchema.safeParse(body);
+    // A refusal that was on its way during a sign-in says nothing about the new cookie.
+    if (parsed.data?.type === 'unauthorized' && personStore.getState().person === askedAs)
+      personStore.setState({ status: 'stranger' });
     if (parsed.success) return { ok: false, problem: parsed.data };
     // A proxy in front of a server that is down answers without a problem document.
     if (response.status >= 502 && response.status <= 504) {

@@ -4,6 +4,7 @@
 import { Keyboard, Search } from 'lucide-react';
 import { Suspense, lazy, useState } from 'react';
 import { IconButton } from '../design/primitives/Button.tsx';
+import { SignOutButton } from './SignOutButton.tsx';
 import { ThemeSwitch } from './ThemeSwitch.tsx';
 import { commands, useCommandKeys } from './commands.ts';
 import type { ScreenEntries } from './palette/palette-entries.ts';
@@ -47,6 +48,7 @@ export function Tools({ entries }: { readonly entries?: ScreenEntries | undefine
         <Keyboard size={16} aria-hidden />
       </IconButton>
       <ThemeSwitch />
+<SignOutButton />
       <Suspense>
         {isFinding ? <CommandPalette entries={entries} onClose={() => setFinding(false)} /> : null}
         {isShowingKeys ? <KeysDialog isOpen onClose={() => setShowingKeys(false)} /> : null}

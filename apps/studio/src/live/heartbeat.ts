@@ -1,46 +1,39 @@
 /**
- * Measures the round trip to the server, and notices a connection that is open but dead: a socket alone
- * can stay silent for minutes after a cable was pulled.
+ * Measures the round trip, reads the server's clock, and notices a connection that is open but dead: a
+ * socket can stay silent for minutes after a cable was pulled. It beats over the stream itself, because a
+ * request may wait for one of the six connections that all tabs share.
  */
 import { isCurrent } from './connection.ts';
+import { setServerClock } from './server-clock.ts';
 import type { ServerSource } from './server-source.ts';
 
 const BEAT_INTERVAL_MS = 2_000;
-const BEAT_TIMEOUT_MS = 2_000;
-const MISSES_MAX = 2;
+const SILENT_BEATS_MAX = 3;
 
-/** Returns the way to stop. Hidden pages do not beat. */
-export function createHeartbeat(source: ServerSource): () => void {
-  let misses = 0;
-  let isBeating = false;
+/** Hidden pages do not beat. */
+export function createHeartbeat(source: ServerSource): void {
+  let silentBeats = 0;
+  /** Of the ping that is not answered yet. */
+  let sentAtMs: number | undefined;
 
-  const beat = async () => {
-    const isOpen = source.connection.getState().status !== 'reconnecting';
-    if (isBeating || !isOpen || document.visibilityState === 'hidden') return;
-    isBeating = true;
-    const sentAtMs = performance.now();
-    try {
-      const response = await fetch('/healthz', {
-        cache: 'no-store',
-        signal: AbortSignal.timeout(BEAT_TIMEOUT_MS),
-      });
-      await response.arrayBuffer();
-      misses = 0;
-      source.measured(performance.now() - sentAtMs);
-    } catch {
-      misses += 1;
-      if (misses >= MISSES_MAX && isCurrent(source.connection.getState())) {
-        misses = 0;
-        source.abandon('The server no longer answers.');
-      }
-    } finally {
-      isBeating = false;
-    }
+  const ping = () => {
+    sentAtMs = performance.now();
+    source.send({ type: 'ping' });
   };
 
-  const timer = setInterval(() => void beat(), BEAT_INTERVAL_MS);
-  void beat();
-  return () => {
-    clearInterval(timer);
-  };
+  source.subscribe((message) => {
+    silentBeats = 0;
+    if (message.type === 'hello') ping();
+    if (message.type !== 'pong' || sentAtMs === undefined) return;
+    setServerClock(message, sentAtMs);
+    source.measured(performance.now() - sentAtMs);
+    sentAtMs = undefined;
+  });
+
+  setInterval(() => {
+    if (!isCurrent(source.connection.getState()) || document.visibilityState === 'hidden') return;
+    silentBeats += 1;
+    if (silentBeats >= SILENT_BEATS_MAX) source.abandon('The server no longer answers.');
+    else if (sentAtMs === undefined) ping();
+  }, BEAT_INTERVAL_MS);
 }

@@ -107,25 +107,18 @@ test('after a gap the newest run of a DAG is the one that the image shows', () =
 
 test('another cluster starts over, the same one goes on', () => {
   const before = apply(hello('c1'), events(started(1, 'i1')));
-  expect(applyMessages(before, [hello('c1')], 0).invocations.size).toBe(1);
-  expect(applyMessages(before, [hello('c2')], 0)).toEqual({ ...INITIAL_LIVE_STATE, cluster: 'c2' });
+  expect(applyMessages(before, [hello('c1')]).invocations.size).toBe(1);
+  expect(applyMessages(before, [hello('c2')])).toEqual({ ...INITIAL_LIVE_STATE, cluster: 'c2' });
 });
 
 test('only recent invocations are kept', () => {
   let state = apply(hello('c1'));
   for (let seq = 1; seq <= INVOCATIONS_KEPT_MAX + 5; seq += 1) {
-    state = applyMessages(state, [events(started(seq, `i${seq}`))], 0);
+    state = applyMessages(state, [events(started(seq, `i${seq}`))]);
   }
   expect(state.invocations.size).toBe(INVOCATIONS_KEPT_MAX);
   expect(state.invocations.has('i5')).toBe(false);
   expect(state.invocations.has('i6')).toBe(true);
-});
-
-test('the clock offset is that of the record that arrived fastest', () => {
-  let state = applyMessages(INITIAL_LIVE_STATE, [events(joined(1))], 51_000);
-  state = applyMessages(state, [events(joined(2))], 42_000);
-  state = applyMessages(state, [events(joined(3))], 99_000);
-  expect(state.clockOffsetUs).toBe(40_000);
 });
 
 test('however many messages come, there is one commit per frame', () => {
@@ -139,7 +132,7 @@ test('however many messages come, there is one commit per frame', () => {
         return () => {};
       },
     },
-    { nextFrame: (draw) => frames.push(draw), nowUs: () => 0 },
+    { nextFrame: (draw) => frames.push(draw) },
   );
   let commits = 0;
   store.subscribe(() => {

@@ -35,11 +35,6 @@ export interface LiveState {
   readonly skipped: number;
   /** Counts `cluster.changed` events: a reason to ask for the cluster again. */
   readonly clusterChanges: number;
-  /**
-   * Page clock minus cluster clock, microseconds, of the record that took the least time to arrive:
-   * what turns "now" into a running clock.
-   */
-  readonly clockOffsetUs: number | undefined;
 }
 
 export const INVOCATIONS_KEPT_MAX = 60;
@@ -53,14 +48,11 @@ export const INITIAL_LIVE_STATE: LiveState = {
   newestOf: new Map(),
   skipped: 0,
   clusterChanges: 0,
-  clockOffsetUs: undefined,
 };
 
 export interface LiveStoreSurroundings {
   /** Calls back once, at the next frame (or soon, when the page is hidden). */
   readonly nextFrame: (draw: () => void) => void;
-  /** The page's clock, microseconds. */
-  readonly nowUs: () => number;
 }
 
 const HIDDEN_INTERVAL_MS = 1_000;
@@ -79,14 +71,12 @@ const pageFrames: LiveStoreSurroundings = {
     const frame = requestAnimationFrame(once);
     const timer = setTimeout(once, HIDDEN_INTERVAL_MS);
   },
-  nowUs: () => performance.now() * 1_000,
 };
 
-/** Pure: everything that came since the last frame, in one step. `receivedAtUs` is the page's clock. */
+/** Pure: everything that came since the last frame, in one step. */
 export function applyMessages(
   state: LiveState,
   messages: readonly Down[],
-  receivedAtUs: number,
 ): LiveState {
   let next = state;
   for (const message of messages) {
@@ -97,7 +87,7 @@ export function applyMessages(
         }
         break;
       case 'events':
-        next = applyRecords(next, message.events, receivedAtUs);
+        next = applyRecords(next, message.events);
         break;
       case 'gap':
         next = {
@@ -115,6 +105,8 @@ export function applyMessages(
         };
         break;
       case 'problem':
+      case 'ended':
+      case 'pong':
         break;
     }
   }
@@ -124,14 +116,11 @@ export function applyMessages(
 function applyRecords(
   state: LiveState,
   records: readonly EventRecord[],
-  receivedAtUs: number,
 ): LiveState {
   let { seq, clusterChanges, newestOf } = state;
-  let offsetUs = state.clockOffsetUs ?? Number.POSITIVE_INFINITY;
   const arrived = new Map<string, EventRecord[]>();
   for (const record of records) {
     seq = record.seq;
-    offsetUs = Math.min(offsetUs, receivedAtUs - record.at);
     if (record.kind === 'cluster.changed') clusterChanges += 1;
     if (record.kind === 'invocation.started') {
       newestOf = new Map(newestOf).set(record.dag, record.invocation);
@@ -148,7 +137,6 @@ function applyRecords(
     seq,
     clusterChanges,
     newestOf,
-    clockOffsetUs: Number.isFinite(offsetUs) ? offsetUs : undefined,
     invocations: arrived.size === 0 ? state.invocations : keep(state.invocations, arrived),
   };
 }
@@ -214,7 +202,7 @@ export function createLiveStore(
     surroundings.nextFrame(() => {
       const messages = waiting;
       waiting = [];
-      store.setState(applyMessages(store.getState(), messages, surroundings.nowUs()), true);
+      store.setState(applyMessages(store.getState(), messages), true);
     });
   });
   return store;

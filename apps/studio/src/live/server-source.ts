@@ -13,6 +13,7 @@ import {
   type ConnectionInput,
 } from './connection.ts';
 import type { LiveSource } from './live-source.ts';
+import { serverNowMs } from './server-clock.ts';
 
 export interface StreamSocket {
   readonly send: (text: string) => void;
@@ -45,14 +46,14 @@ const pageSurroundings: SourceSurroundings = {
     });
     return {
       send: (text) => {
-        socket.send(text);
+        if (socket.readyState === WebSocket.OPEN) socket.send(text);
       },
       close: () => {
         socket.close();
       },
     };
   },
-  nowMs: () => Date.now(),
+  nowMs: serverNowMs,
   after: (delayMs, wake) => {
     const timer = setTimeout(wake, delayMs);
     return () => {
@@ -179,6 +180,8 @@ export class ServerSource implements LiveSource {
         this.#tell(message);
         break;
       case 'problem':
+      case 'ended':
+      case 'pong':
         this.#tell(message);
         return;
     }

@@ -1,12 +1,13 @@
-/** The wall time, drawn again every `intervalMs` while `isTicking`; it stands still otherwise. */
+/** The server's time, drawn again every `intervalMs` while `isTicking`; it stands still otherwise. */
 import { useEffect, useState } from 'react';
+import { serverNowMs } from './server-clock.ts';
 
 export function useNowMs(isTicking: boolean, intervalMs: number): number {
-  const [nowMs, setNowMs] = useState(() => Date.now());
+  const [nowMs, setNowMs] = useState(serverNowMs);
   useEffect(() => {
     if (!isTicking) return undefined;
     const tick = () => {
-      setNowMs(Date.now());
+      setNowMs(serverNowMs());
     };
     const first = setTimeout(tick, 0);
     const timer = setInterval(tick, intervalMs);

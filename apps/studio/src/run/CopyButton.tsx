@@ -4,6 +4,7 @@
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Button, IconButton } from '../design/primitives/Button.tsx';
+import { writeClipboard } from './write-clipboard.ts';
 
 const SAID_MS = 2_000;
 
@@ -21,11 +22,9 @@ export function CopyButton({ text, label, isLabelShown = false }: CopyButtonProp
     return () => clearTimeout(timer);
   }, [isCopied]);
   const copy = async () => {
-    await navigator.clipboard.writeText(typeof text === 'string' ? text : text());
+    await writeClipboard(typeof text === 'string' ? text : text());
     setCopied(true);
   };
-  // A page that came neither from this computer nor over TLS has no clipboard.
-  if (!isSecureContext) return null;
   const onPress = () => void copy().catch(() => undefined);
   const icon = isCopied ? <Check size={14} aria-hidden /> : <Copy size={14} aria-hidden />;
   if (isLabelShown) {

@@ -2,10 +2,12 @@
 import type { DagName, InvocationStatus } from '@stormglass/core';
 import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
+import { useStore } from 'zustand';
 import { listInvocations, type InvocationPage } from '../api/invocations.ts';
 import type { ApiProblem } from '../api/request.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { paced } from '../live/pace.ts';
+import { serverClock } from '../live/server-clock.ts';
 import { liveStore } from '../live/stream.ts';
 import { useLive } from '../live/use-live.ts';
 import { earlierInvocationsOf, type EarlierInvocation } from './earlier-invocations.ts';
@@ -19,7 +21,7 @@ import { runAddress } from './run-address.ts';
 import { useRun } from './run-store.ts';
 import { statusWords } from './status-words.ts';
 import { inputText, outputText } from '../runs/run-texts.ts';
-import { timeText } from '../runs/time-text.ts';
+import { dateTimeText } from '../runs/time-text.ts';
 import { shortId } from './short-id.ts';
 import styles from './InvocationsPanel.module.css';
 
@@ -33,17 +35,15 @@ export function InvocationsPanel({ dag }: InvocationsPanelProps) {
   const { listed, askedAtMs, loadOlder } = useListed(dag);
   const { problem } = listed;
   const view = useLive((state) => state.view);
-  const clockOffsetUs = useLive((state) => state.clockOffsetUs);
   const shown = useRun((run) => run.invocation);
-  const clusterStartMs =
-    clockOffsetUs === undefined ? undefined : performance.timeOrigin + clockOffsetUs / 1_000;
+  const { epochMs: clusterStartMs, offsetMs } = useStore(serverClock);
   const invocations = useMemo(
     () =>
       earlierInvocationsOf(dag, listed.invocations, view, clusterStartMs).filter(
         // The stream knows only names: an earlier run that is not listed may be of another DAG of this name.
-        ({ record, startedAtMs = 0 }) => record !== undefined || startedAtMs > askedAtMs,
+        ({ record, startedAtMs = 0 }) => record !== undefined || startedAtMs > askedAtMs + offsetMs,
       ),
-    [dag, listed.invocations, view, clusterStartMs, askedAtMs],
+    [dag, listed.invocations, view, clusterStartMs, askedAtMs, offsetMs],
   );
   // That nobody answers is said at the top of the page already, beside the age of what is shown.
   const isTold = problem?.type === 'unreachable' && invocations.length > 0;
@@ -99,10 +99,10 @@ function useListed(dag: DagName) {
   useEffect(() => {
     let isMounted = true;
     const ask = async () => {
-      const nowMs = performance.timeOrigin + performance.now();
+      const sentAtMs = performance.now();
       const answer = await listInvocations({ dag });
       if (!isMounted) return;
-      if (answer.ok) setAskedAtMs(nowMs);
+      if (answer.ok) setAskedAtMs(sentAtMs);
       // Its result comes with a later answer.
       if (answer.ok && answer.value.invocations.some(({ status }) => status === 'running'))
         askSoon();
@@ -160,7 +160,7 @@ function InvocationLink({ dag, entry, isShown }: InvocationLinkProps) {
           {durationUs !== undefined && <span>{durationText(durationUs)}</span>}
           {attempts > 1 && <span>↻ {attempts}</span>}
           <span className={styles['age']}>
-            {startedAtMs === undefined ? '' : timeText(startedAtMs)}
+            {startedAtMs === undefined ? '' : dateTimeText(startedAtMs)}
           </span>
         </span>
         <span className={styles['second']}>

@@ -1,5 +1,5 @@
 import type {
-  EventRecord,
+  Down, EventRecord,
   InvocationStatus,
   InvocationTrace,
   RuntimeEvent,
@@ -61,7 +61,15 @@ function start() {
       result: 25,
     },
   });
+  const listeners = new Set<(message: Down) => void>();
   const run = new RunStore(live, {
+    source: {
+      send: ({ type }) => asked.push(type),
+      subscribe: (listener) => {
+        listeners.add(listener);
+        return () => listeners.delete(listener);
+      },
+    },
     nowMs: () => nowMs,
     after: (delayMs, wake) => timers.push({ atMs: nowMs + delayMs, wake }),
     loadTrace: async (id) => {
@@ -69,8 +77,8 @@ function start() {
       const trace = traces.get(id);
       return trace === undefined ? gone : { ok: true, value: trace };
     },
-    loadOutcome: async (id, waitMs) => {
-      asked.push(waitMs === undefined ? `outcome ${id}` : `end of ${id}`);
+    loadOutcome: async (id) => {
+      asked.push(`outcome ${id}`);
       return outcome(id);
     },
   });
@@ -78,11 +86,12 @@ function start() {
     run,
     asked,
     traces,
+    tell: (message: Down) => listeners.forEach((listener) => listener(message)),
     hear: (...events: EventRecord[]) => {
-      live.setState(applyMessages(live.getState(), [{ type: 'events', events }], 0), true);
+      live.setState(applyMessages(live.getState(), [{ type: 'events', events }]), true);
     },
     skip: (from: number, to: number) => {
-      live.setState(applyMessages(live.getState(), [{ type: 'gap', from, to }], 0), true);
+      live.setState(applyMessages(live.getState(), [{ type: 'gap', from, to }]), true);
     },
     restart: () => {
       live.setState({ ...INITIAL_LIVE_STATE, cluster: 'c2' }, true);
@@ -183,12 +192,16 @@ test('an invocation that the stream joined in the middle is completed by its tra
   expect(run.state.getState().records.map(({ seq }) => seq)).toEqual([1, 2, 3]);
 });
 
-test('a run without a trace is waited for, because the stream never tells of its end', async () => {
-  const { run, traces, asked, settle } = start();
+test('the end of a run without a trace is asked of the stream, on every connection', async () => {
+  const { run, tell, traces, asked, settle } = start();
   traces.set('quiet', { ...trace('quiet'), status: 'running' });
   run.show('d', 'quiet');
   await settle();
-  expect(asked).toEqual(['trace quiet', 'end of quiet']);
+  tell({ type: 'hello', seq: 0, oldest: 0, protocol: 1, cluster: 'c1' });
+  expect(shownStatus(run.state.getState())).toBe('running');
+  tell({ type: 'ended', invocation: 'quiet' });
+  await settle();
+  expect(asked).toEqual(['trace quiet', 'watch', 'watch', 'outcome quiet']);
   expect(shownStatus(run.state.getState())).toBe('succeeded');
   expect(run.state.getState().outcome?.result).toBe(25);
 });

@@ -18,8 +18,9 @@ import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { getInvocation, getTrace } from '../api/invocations.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';
+import type { LiveSource } from '../live/live-source.ts';
 import type { LiveState } from '../live/live-store.ts';
-import { liveStore } from '../live/stream.ts';
+import { liveStore, serverSource } from '../live/stream.ts';
 import { mergeRecords } from './merge-records.ts';
 import { paced, pagePace, type PaceSurroundings } from '../live/pace.ts';
 import { documentStore } from '../document/document-store.ts';
@@ -72,7 +73,6 @@ export const VIEW_INTERVAL_MS = 100;
 /** Another run redraws every node, so a large DAG that is followed stays with each run for a while. */
 const DWELL_PER_NODE_MS = 10;
 const DWELL_MAX_MS = 2_000;
-const OUTCOME_WAIT_MS = 20_000;
 
 type Known = Pick<RunState, 'summary' | 'outcome' | 'trace'>;
 
@@ -90,8 +90,8 @@ export function shownStatus({ summary, outcome, trace }: Known): RunStatus | und
 
 export interface RunSurroundings extends PaceSurroundings {
   readonly loadTrace: (id: InvocationId) => Promise<Answer<InvocationTrace>>;
-  /** With `waitMs` the answer comes when the invocation has ended, or after that time. */
-  readonly loadOutcome: (id: InvocationId, waitMs?: number) => Promise<Answer<InvocationStatus>>;
+  readonly loadOutcome: (id: InvocationId) => Promise<Answer<InvocationStatus>>;
+  readonly source: LiveSource;
 }
 
 /** What was asked for already, so that a failure is not asked again ten times a second. */
@@ -122,6 +122,10 @@ export class RunStore {
     this.#refreshSoon = paced(VIEW_INTERVAL_MS, () => this.#refresh(true), world);
     live.subscribe((now, before) => {
       if (this.#isNews(now, before)) this.#refreshSoon();
+    });
+    world.source.subscribe((message) => {
+      if (message.type === 'hello') this.#watchEnd();
+      if (message.type === 'ended') void this.#loadOutcome(message.invocation);
     });
   }
 
@@ -231,26 +235,20 @@ export class RunStore {
         : { isLoading: false, problem: answer.problem },
     );
     this.#refresh();
-    // Without a trace the stream never tells of the end.
-    if (answer.ok && answer.value.status === 'running' && answer.value.events.length === 0) {
-      await this.#awaitOutcome(invocation);
-    }
+    this.#watchEnd();
   }
 
-  async #awaitOutcome(invocation: InvocationId): Promise<void> {
-    this.#asked = { ...this.#asked, outcome: true };
-    const isShown = () => this.state.getState().invocation === invocation;
-    while (isShown()) {
-      const answer = await this.#world.loadOutcome(invocation, OUTCOME_WAIT_MS);
-      if (!isShown() || !answer.ok) return;
-      this.state.setState({ outcome: answer.value });
-      if (answer.value.status !== 'running') return;
-    }
+  /** No event tells of the end of a run without a trace. Each connection is asked anew. */
+  #watchEnd(): void {
+    const state = this.state.getState();
+    if (state.trace?.events.length === 0 && shownStatus(state) === 'running')
+      this.#world.source.send({ type: 'watch', invocation: state.trace.invocation });
   }
 
   async #loadOutcome(invocation: InvocationId): Promise<void> {
     const answer = await this.#world.loadOutcome(invocation);
     if (this.state.getState().invocation === invocation && answer.ok) {
+      this.#asked = { ...this.#asked, outcome: true };
       this.state.setState({ outcome: answer.value });
       this.#refresh(true);
     }
@@ -261,6 +259,7 @@ export const runStore = new RunStore(liveStore, {
   ...pagePace,
   loadTrace: getTrace,
   loadOutcome: getInvocation,
+  source: serverSource,
 });
 
 export const useRun = <T>(selector: (state: RunState) => T): T =>

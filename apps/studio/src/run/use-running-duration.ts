@@ -5,7 +5,8 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { isCurrent } from '../live/connection.ts';
-import { connectionStore, liveStore } from '../live/stream.ts';
+import { serverClock, serverNowMs } from '../live/server-clock.ts';
+import { connectionStore } from '../live/stream.ts';
 
 const TICK_MS = 100;
 
@@ -16,8 +17,8 @@ export function useRunningDuration(startedAt: number | undefined): number | unde
   useEffect(() => {
     if (!isTicking) return undefined;
     const tick = () => {
-      const { clockOffsetUs } = liveStore.getState();
-      if (clockOffsetUs !== undefined) setNowUs(performance.now() * 1_000 - clockOffsetUs);
+      const { epochMs } = serverClock.getState();
+      if (epochMs !== undefined) setNowUs((serverNowMs() - epochMs) * 1_000);
     };
     tick();
     const timer = setInterval(tick, TICK_MS);

@@ -10,7 +10,7 @@ import { statusWords } from '../run/status-words.ts';
 import { PinButton } from './PinButton.tsx';
 import { inputText, outputText } from './run-texts.ts';
 import { listedRunAddress } from './runs-address.ts';
-import { timeText } from './time-text.ts';
+import { dateTimeText } from './time-text.ts';
 import page from '../page/Page.module.css';
 import styles from './Runs.module.css';
 
@@ -24,7 +24,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
     <LinkedRow href={href}>
       <td>
         <Link href={href} data-testid={`run-${run.invocation}`}>
-          {timeText(run.startedAt)}
+          {dateTimeText(run.startedAt)}
         </Link>
       </td>
       <td title={run.ranAs === undefined ? name : `${name}, then called ${run.ranAs}`}>
@@ -76,7 +76,7 @@ export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] 
       <table className={styles['runs']} aria-label="Runs, newest first">
         <thead>
           <tr>
-            <th style={{ width: `${timeText(oldest.startedAt).length + 4}ch` }}>Started</th>
+            <th style={{ width: `${dateTimeText(oldest.startedAt).length + 4}ch` }}>Started</th>
             <th style={{ width: '16%' }}>DAG</th>
             <th style={{ width: 100 }}>Status</th>
             <th>Input</th>

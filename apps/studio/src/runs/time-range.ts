@@ -1,6 +1,7 @@
 /** Times as people type them, to the filters `from` and `to` and back. */
 import { parse } from 'chrono-node/en';
 import { timeText } from './time-text.ts';
+import { serverNowMs } from '../live/server-clock.ts';
 
 type ParsedComponents = ReturnType<typeof parse>[number]['start'];
 
@@ -25,7 +26,7 @@ function spanOf(moment: ParsedComponents, daysBack: number): TimeRange {
 }
 
 /** `undefined` where the text is no time. */
-export function parseTimeRange(typed: string, now = new Date()): TimeRange | undefined {
+export function parseTimeRange(typed: string, now = new Date(serverNowMs())): TimeRange | undefined {
   const text = typed.trim().toLowerCase();
   if (text === '') return { from: undefined, to: undefined };
   const [found] = parse(text, now);
@@ -44,7 +45,7 @@ export function parseTimeRange(typed: string, now = new Date()): TimeRange | und
   };
 }
 
-export function timeRangeText({ from, to }: TimeRange, now = new Date()): string {
+export function timeRangeText({ from, to }: TimeRange, now = new Date(serverNowMs())): string {
   const first = from === undefined ? undefined : timeText(from, { now }).replace(/:00$/u, '');
   const last = to === undefined ? undefined : timeText(to, { now }).replace(/:59$/u, '');
   if (first === undefined) return last === undefined ? '' : `until ${last}`;

@@ -1,15 +1,20 @@
 /** Moments in the reader's own time zone. */
+import { serverNowMs } from '../live/server-clock.ts';
+
 const clock = { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' } as const;
 const seconds = new Intl.DateTimeFormat('en', clock);
 const milliseconds = new Intl.DateTimeFormat('en', { ...clock, fractionalSecondDigits: 3 });
 const day = new Intl.DateTimeFormat('en', { month: 'short', day: 'numeric' });
 
 /** `10:42:07`; the day before it where that is not today, and the year where that is another. */
-export function timeText(at: string | number, { withMs = false, now = new Date() } = {}): string {
+export function timeText(at: string | number, { withMs = false, withDay = false, now = new Date(serverNowMs()) } = {}): string {
   const date = new Date(at);
   if (Number.isNaN(date.getTime())) return String(at);
   const time = (withMs ? milliseconds : seconds).format(date);
-  if (date.toDateString() === now.toDateString()) return time;
+  if (!withDay && date.toDateString() === now.toDateString()) return time;
   const year = date.getFullYear() === now.getFullYear() ? '' : ` ${date.getFullYear()}`;
   return `${day.format(date)}${year}, ${time}`;
 }
+
+/** `Mar 3, 10:42:07`, also today: when a run started. */
+export const dateTimeText = (at: string | number): string => timeText(at, { withDay: true });

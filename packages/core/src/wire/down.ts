@@ -24,6 +24,15 @@ export const gap = z.object({ type: z.literal('gap'), from: z.number(), to: z.nu
 export const image = z.object({ type: z.literal('image'), seq: z.number(), view: clusterView });
 /** What the viewer sent was refused; the subscription stays as it was. */
 export const refused = z.object({ type: z.literal('problem'), problem });
+/** The watched invocation has ended, or is not known. */
+const ended = z.object({ type: z.literal('ended'), invocation: z.string() });
+const pong = z.object({
+  type: z.literal('pong'),
+  /** The server's time, in milliseconds since 1970. */
+  nowMs: z.number(),
+  /** The same moment as events tell it: microseconds since the cluster started. */
+  at: z.number(),
+});
 
-export const down = z.discriminatedUnion('type', [hello, events, gap, image, refused]);
+export const down = z.discriminatedUnion('type', [hello, events, gap, image, refused, ended, pong]);
 export type Down = z.infer<typeof down>;

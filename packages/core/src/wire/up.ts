@@ -14,5 +14,10 @@ export const subscribe = z.strictObject({
   since: z.number().int().min(0).optional(),
 });
 
-export const up = z.discriminatedUnion('type', [subscribe]);
+/** Asks for `ended`. An invocation without a trace has no event that would say so. */
+const watch = z.strictObject({ type: z.literal('watch'), invocation: z.string() });
+/** Asks for `pong`. A page cannot send the ping of the WebSocket protocol. */
+const ping = z.strictObject({ type: z.literal('ping') });
+
+export const up = z.discriminatedUnion('type', [subscribe, watch, ping]);
 export type Up = z.infer<typeof up>;

@@ -12,6 +12,8 @@ export const problemTypes = {
   'request-timeout': { status: 408, title: 'The request did not arrive in time' },
   'body-too-large': { status: 413, title: 'The body is too large' },
   unauthorized: { status: 401, title: 'The request needs a valid token' },
+  'wrong-secret': { status: 401, title: 'The secret is wrong' },
+  'too-many-tries': { status: 429, title: 'Too many wrong secrets were tried' },
   'forbidden-origin': {
     status: 403,
     title: 'The request comes from a page that is not allowed here',

@@ -1,0 +1,32 @@
+/**
+ * The cookie of a sign-in, as headers carry it.
+ */
+import type { IncomingHttpHeaders } from 'node:http';
+import { parseCookie, stringifySetCookie } from 'cookie';
+
+/** Browsers share cookies between the ports of a host, so each server has a name of its own. */
+function cookieName({ host = '' }: IncomingHttpHeaders): string {
+  const port = /:(?<port>\d{1,5})$/u.exec(host)?.groups?.['port'];
+  return port === undefined ? 'stormglass' : `stormglass-${port}`;
+}
+
+export const readCookie = (headers: IncomingHttpHeaders): string | undefined =>
+  parseCookie(headers.cookie ?? '')[cookieName(headers)];
+
+/** TLS ends at a proxy; the proxy says so, or the address of the page does. */
+const isBehindTls = (headers: IncomingHttpHeaders): boolean =>
+  String(headers['x-forwarded-proto']).startsWith('https') ||
+  headers.origin === `https://${headers.host}`;
+
+/** A lifetime and no date: the browser's clock may be wrong. */
+export const cookieHeader = (request: IncomingHttpHeaders, value: string, lifetimeMs: number) => ({
+  'set-cookie': stringifySetCookie({
+    name: cookieName(request),
+    value,
+    maxAge: lifetimeMs / 1_000,
+    path: '/',
+    httpOnly: true,
+    sameSite: 'strict',
+    secure: isBehindTls(request),
+  }),
+});

@@ -1,0 +1,114 @@
+/**
+ * Who a request is from: the token, or a cookie that was issued for it. Cookies are stored as hashes keyed
+ * with the token, so the data folder opens nothing, and a new token signs everybody out.
+ */
+import { createHash, createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
+import type { IncomingHttpHeaders } from 'node:http';
+import { personDetail, type PersonDetail } from '@stormglass/core';
+import { storedCodec } from '@stormglass/runtime/node';
+import type { Cluster } from '../cluster-port.ts';
+import { readCookie } from './sign-in-cookie.ts';
+
+export const SIGN_IN_LIFETIME_MS = 30 * 24 * 60 * 60 * 1_000;
+const SIGN_INS_MAX = 10_000;
+const COOKIE_BYTES = 32;
+const PREFIX = 'sign-in/';
+
+export const OWNER: PersonDetail = { person: 'owner', name: 'Owner', role: 'owner', space: 'main', until: null };
+
+const codec = storedCodec((stored) => personDetail.parse(stored));
+const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+const expiryMs = ({ until }: PersonDetail): number => Date.parse(until ?? '');
+
+export const bearerOf = ({ authorization = '' }: IncomingHttpHeaders): string | undefined =>
+  /^Bearer (?<token>.+)$/iu.exec(authorization)?.groups?.['token'];
+
+interface SignInSurroundings {
+  readonly token: string | undefined;
+  readonly store: Cluster['ownStore'];
+  readonly nowMs: () => number;
+  readonly warn: (error: unknown, message: string) => void;
+}
+
+export class SignIns {
+  readonly hasToken: boolean;
+  readonly #world: SignInSurroundings;
+  readonly #tokenDigest: Buffer;
+  /** By their key in the store, oldest first. */
+  #people = new Map<string, PersonDetail>();
+  readonly #signOutListeners = new Set<() => void>();
+
+  constructor(world: SignInSurroundings) {
+    this.#world = world;
+    this.hasToken = world.token !== undefined;
+    this.#tokenDigest = digest(world.token ?? '');
+  }
+
+  async load(): Promise<void> {
+    const { store, warn } = this.#world;
+    const people: [string, PersonDetail][] = [];
+    for (const { key, bytes } of await store.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER })) {
+      try {
+        people.push([key, codec.decode(bytes)]);
+      } catch (error) {
+        warn(error, 'a stored sign-in is damaged: that person has to sign in again');
+      }
+    }
+    this.#people = new Map(people.toSorted(([, a], [, b]) => expiryMs(a) - expiryMs(b)));
+  }
+
+  /** Digests have one length, so the comparison tells nothing about the token's. */
+  isToken(secret: string): boolean {
+    return timingSafeEqual(digest(secret), this.#tokenDigest);
+  }
+
+  /** `undefined` for a stranger. */
+  personOf(headers: IncomingHttpHeaders): PersonDetail | undefined {
+    if (!this.hasToken) return OWNER;
+    const bearer = bearerOf(headers);
+    if (bearer !== undefined) return this.isToken(bearer) ? OWNER : undefined;
+    const person = this.#people.get(this.#keyOf(readCookie(headers)));
+    return person !== undefined && expiryMs(person) > this.#world.nowMs() ? person : undefined;
+  }
+
+  async signIn(name = OWNER.name): Promise<{ person: PersonDetail; cookie: string }> {
+    const { store, nowMs, warn } = this.#world;
+    const cookie = randomBytes(COOKIE_BYTES).toString('base64url');
+    const until = new Date(nowMs() + SIGN_IN_LIFETIME_MS).toISOString();
+    const person = { ...OWNER, person: randomUUID(), name, until };
+    const key = this.#keyOf(cookie);
+    this.#people.set(key, person);
+    try {
+      await store.save([{ key, bytes: codec.encode(person) }], this.#dropOldest());
+    } catch (error) {
+      // A full disk must not lock out the person who comes to look at it.
+      warn(error, 'a sign-in cannot be stored: it lasts until the server stops');
+    }
+    return { person, cookie };
+  }
+
+  async signOut(headers: IncomingHttpHeaders): Promise<void> {
+    const key = this.#keyOf(readCookie(headers));
+    if (!this.#people.delete(key)) return;
+    for (const listener of this.#signOutListeners) listener();
+    await this.#world.store.remove([key]);
+  }
+
+  readonly onSignOut = (listener: () => void): void => {
+    this.#signOutListeners.add(listener);
+  };
+
+  #keyOf(cookie = ''): string {
+    return `${PREFIX}${createHmac('sha256', this.#tokenDigest).update(cookie).digest('base64url')}`;
+  }
+
+  #dropOldest(): readonly string[] {
+    const dropped: string[] = [];
+    for (const [key, person] of this.#people) {
+      if (this.#people.size <= SIGN_INS_MAX && expiryMs(person) > this.#world.nowMs()) break;
+      this.#people.delete(key);
+      dropped.push(key);
+    }
+    return dropped;
+  }
+}

@@ -1,0 +1,18 @@
+/** Puts a text into the clipboard, also over plain HTTP, where a page has no `navigator.clipboard`. */
+export async function writeClipboard(text: string): Promise<void> {
+  if (isSecureContext) {
+    await navigator.clipboard.writeText(text);
+    return;
+  }
+  const fill = (event: ClipboardEvent) => {
+    event.clipboardData?.setData('text/plain', text);
+    event.preventDefault();
+    // The canvas would copy its selected nodes.
+    event.stopImmediatePropagation();
+  };
+  window.addEventListener('copy', fill, true);
+  // oxlint-disable-next-line typescript/no-deprecated -- nothing replaces it outside secure contexts
+  const isCopied = document.execCommand('copy');
+  window.removeEventListener('copy', fill, true);
+  if (!isCopied) throw new Error('The browser refused to copy.');
+}
