@@ -2,7 +2,7 @@
  * `/api/v1/examples`: the DAGs that come with the server, and how to install one.
  */
 import { exampleInstalled, exampleList } from '@stormglass/core';
-import type { DagName, Example } from '@stormglass/core';
+import type { Example, ExampleInstalled } from '@stormglass/core';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
 
@@ -12,8 +12,8 @@ export async function listExamples(): Promise<Answer<readonly Example[]>> {
 }
 
 /** Registers the example's functions, DAG and data; answers with the DAG's name. */
-export const installExample = (id: string): Promise<Answer<{ readonly dag: DagName }>> =>
+export const installExample = (id: string, restoreKeys: boolean): Promise<Answer<ExampleInstalled>> =>
   request('POST', `/examples/${encodeURIComponent(id)}/install`, {
     schema: exampleInstalled,
-    body: {},
+    body: { restoreKeys },
   });

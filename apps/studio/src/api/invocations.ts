@@ -49,14 +49,6 @@ export interface InvocationPage {
 export const listInvocations = (filters: Query): Promise<Answer<InvocationPage>> =>
   request('GET', `/invocations${queryText(filters)}`, { schema: invocationList });
 
-/** Of all DAGs; as far back as the server remembers, `limit` at most. */
-export async function newestInvocations(
-  limit: number,
-): Promise<Answer<readonly InvocationStatus[]>> {
-  const answer = await request('GET', `/invocations?limit=${limit}`, { schema: invocationList });
-  return answer.ok ? { ok: true, value: answer.value.invocations } : answer;
-}
-
 export const getTrace = (id: InvocationId): Promise<Answer<InvocationTrace>> =>
   request('GET', `${path(id)}/trace`, { schema: invocationTrace });
 

@@ -9,25 +9,25 @@ import { IconButton } from '../design/primitives/Button.tsx';
 import { toDagDetail } from '../document/document.ts';
 import { currentDocument } from '../document/history.ts';
 import { readStored } from '../document/stored-document.ts';
-import { useNowMs } from '../live/use-now-ms.ts';
-import { ageText, countText, durationText } from '../run/format-amount.ts';
+import { countText, durationText } from '../run/format-amount.ts';
 import { StateMark } from '../run/marks/StateMark.tsx';
 import { dagAddress } from '../run/run-address.ts';
 import { statusWords } from '../run/status-words.ts';
+import { dateTimeText } from '../runs/time-text.ts';
 import { DagThumbnail } from './DagThumbnail.tsx';
 import { DeleteDag } from './DeleteDag.tsx';
+import { useLastRuns, type LastRun } from './use-last-runs.ts';
 import styles from './StartScreen.module.css';
 
 interface Row {
   readonly name: DagName;
   /** `undefined` where only this browser has it. */
   readonly dag: DagDetail | undefined;
-  readonly run: InvocationStatus | undefined;
+  readonly last: LastRun | undefined;
 }
 
 const EPOCH = '1970-01-01T00:00:00Z';
 const NOTHING_DRAWN = { nodes: [], edges: [] };
-const AGE_INTERVAL_MS = 10_000;
 
 /** What only this browser has, as far as it can be read. */
 function storedDag(name: DagName) {
@@ -37,10 +37,8 @@ function storedDag(name: DagName) {
     : toDagDetail(currentDocument(stored.history), name, 0);
 }
 
-function LastRun({ run }: { readonly run: InvocationStatus }) {
-  const nowMs = useNowMs(true, AGE_INTERVAL_MS);
+function RunSummary({ run }: { readonly run: InvocationStatus }) {
   const { status, durationMs, startedAt } = run;
-  const age = ageText(Math.max(0, nowMs - Date.parse(startedAt)));
   return (
     <span className={styles['dagRun']}>
       <StateMark status={status} size={13} />
@@ -48,12 +46,12 @@ function LastRun({ run }: { readonly run: InvocationStatus }) {
         {statusWords[status]}
         {durationMs === undefined ? '' : ` in ${durationText(durationMs * 1_000)}`}
       </span>
-      <span className={styles['dagAge']}>{age === 'now' ? 'just now' : `${age} ago`}</span>
+<time className={styles['dagAge']} dateTime={startedAt}>{dateTimeText(startedAt)}</time>
     </span>
   );
 }
 
-function DagRow({ name, dag, run }: Row) {
+function DagRow({ name, dag, last }: Row) {
   return (
     <Link href={dagAddress(name)} className={styles['dagLink'] ?? ''} data-testid={`dag-${name}`}>
       <span className={styles['dagPicture']}>
@@ -67,10 +65,10 @@ function DagRow({ name, dag, run }: Row) {
             : `${countText(dag.nodes.length, 'node')}, ${countText(dag.edges.length, 'connection')}`}
         </span>
       </span>
-      {run === undefined ? (
-        <span className={styles['dagRun']}>{dag === undefined ? '' : 'no run yet'}</span>
+      {last?.run === undefined ? (
+        <span className={styles['dagRun']}>{last && (last.mayBeForgotten ? 'no run in the history' : 'no run yet')}</span>
       ) : (
-        <LastRun run={run} />
+        <RunSummary run={last.run} />
       )}
     </Link>
   );
@@ -79,13 +77,13 @@ function DagRow({ name, dag, run }: Row) {
 interface DagListProps {
   /** `undefined` until they are known. */
   readonly dags: readonly DagDetail[] | undefined;
-  /** The newest runs of all of them, newest first. */
-  readonly runs: readonly InvocationStatus[];
   readonly localNames: readonly DagName[];
   readonly onChanged: () => void;
 }
 
-export function DagList({ dags, runs, localNames, onChanged }: DagListProps) {
+export function DagList({ dags, localNames, onChanged }: DagListProps) {
+  const runs = useLastRuns(dags);
+  const startMs = ({ name }: Row) => Date.parse(runs?.first.get(name)?.run?.startedAt ?? EPOCH);
   const [deleting, setDeleting] = useState<DagName>();
   const onServer = new Set((dags ?? []).map(({ name }) => name));
   const onlyHere = dags === undefined ? [] : localNames.filter((name) => !onServer.has(name));
@@ -93,16 +91,16 @@ export function DagList({ dags, runs, localNames, onChanged }: DagListProps) {
     ...(dags ?? []).map((dag) => ({
       name: dag.name,
       dag,
-      run: runs.find((run) => run.dag === dag.name),
+      last: runs?.now.get(dag.name),
     })),
-    ...onlyHere.map((name) => ({ name, dag: undefined, run: undefined })),
+    ...onlyHere.map((name) => ({ name, dag: undefined, last: undefined })),
   ].toSorted(
     (a, b) =>
-      Date.parse(b.run?.startedAt ?? EPOCH) - Date.parse(a.run?.startedAt ?? EPOCH) ||
+startMs(b) - startMs(a) ||
       a.name.localeCompare(b.name),
   );
 
-  if (dags === undefined)
+  if (dags === undefined || runs === undefined)
     return <p className={styles['quiet']}>They appear when the server answers.</p>;
   if (rows.length === 0) {
     return <p className={styles['quiet']}>None yet. Open an example, or start empty.</p>;

@@ -1,12 +1,16 @@
 /**
  * The examples that come with the server. Pressing one installs it and opens it.
  */
-import type { Example } from '@stormglass/core';
+import type { Example, ExampleInstalled } from '@stormglass/core';
 import { ArrowRight } from 'lucide-react';
 import { useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { useLocation } from 'wouter';
 import { installExample } from '../api/examples.ts';
+import { tell } from '../canvas/interactions/interaction-store.ts';
+import { Button } from '../design/primitives/Button.tsx';
+import { Dialog } from '../design/primitives/Dialog.tsx';
+import { namesText } from '../run/event-sentence.ts';
 import { dagAddress } from '../run/run-address.ts';
 import { ExampleThumbnail } from './ExampleThumbnail.tsx';
 import { fillForm } from './fill-form.ts';
@@ -16,18 +20,26 @@ function ExampleCard({ example }: { readonly example: Example }) {
   const [, navigate] = useLocation();
   const [isOpening, setOpening] = useState(false);
   const [error, setError] = useState<string>();
+  const [changed, setChanged] = useState<ExampleInstalled>();
 
-  async function open() {
+  function show({ dag }: ExampleInstalled) {
+    fillForm(dag, example);
+    navigate(dagAddress(dag));
+    if (dag !== example.dag) tell(`${example.dag} was changed. This is a copy of the example as delivered.`);
+  }
+
+  async function open(restoreKeys = false) {
+    setChanged(undefined);
     setOpening(true);
     setError(undefined);
-    const answer = await installExample(example.id);
+    const answer = await installExample(example.id, restoreKeys);
     setOpening(false);
     if (!answer.ok) {
       setError(answer.problem.detail);
       return;
     }
-    fillForm(answer.value.dag, example);
-    navigate(dagAddress(answer.value.dag));
+    if (answer.value.changedKeys === undefined) show(answer.value);
+    else setChanged(answer.value);
   }
 
   return (
@@ -49,6 +61,19 @@ function ExampleCard({ example }: { readonly example: Example }) {
         <p role="alert" className={styles['cardError']}>
           {error}
         </p>
+      )}
+      {changed?.changedKeys !== undefined && (
+        <Dialog
+          title="The data of this example was changed"
+          isOpen
+          onClose={() => setChanged(undefined)}
+          actions={<>
+            <Button onPress={() => show(changed)}>Open with the changes</Button>
+            <Button variant="primary" onPress={() => void open(true)}>Restore</Button>
+          </>}
+        >
+          Restore writes the delivered data over {namesText(changed.changedKeys)}, for everybody on this server.
+        </Dialog>
       )}
     </li>
   );

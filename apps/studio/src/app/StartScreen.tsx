@@ -1,13 +1,12 @@
 /**
  * The first screen: three examples that run at once, an empty canvas, and the DAGs on the server.
  */
-import type { DagDetail, Example, InvocationStatus } from '@stormglass/core';
+import type { DagDetail, Example } from '@stormglass/core';
 import { Plus } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useLocation } from 'wouter';
 import { listDags } from '../api/dags.ts';
 import { listExamples } from '../api/examples.ts';
-import { newestInvocations } from '../api/invocations.ts';
 import type { ApiProblem } from '../api/request.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { Notice } from '../design/primitives/Notice.tsx';
@@ -30,28 +29,22 @@ const IDLE_AFTER_MS = 600;
 interface Offer {
   readonly examples: readonly Example[] | undefined;
   readonly dags: readonly DagDetail[] | undefined;
-  /** Newest first; empty until they are known. */
-  readonly runs: readonly InvocationStatus[];
   readonly problem: ApiProblem | undefined;
 }
 
-const RUNS_MAX = 50;
 
 const NOTHING_YET: Offer = {
   examples: undefined,
   dags: undefined,
-  runs: [],
   problem: undefined,
 };
 
 async function askForOffer(): Promise<Offer> {
-  const [examples, dags, runs] = await Promise.all([
+  const [examples, dags] = await Promise.all([
     listExamples(),
     listDags(),
-    newestInvocations(RUNS_MAX),
   ]);
   return {
-    runs: runs.ok ? runs.value : [],
     examples: examples.ok ? examples.value : undefined,
     dags: dags.ok ? dags.value : undefined,
     problem: dags.ok ? (examples.ok ? undefined : examples.problem) : dags.problem,
@@ -75,7 +68,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
   }, []);
   const { offer, load } = useOffer();
   const [, navigate] = useLocation();
-  const { dags, examples, runs, problem } = offer;
+  const { dags, examples, problem } = offer;
 
   function startEmpty() {
     const taken = new Set((dags ?? []).map(({ name }) => name));
@@ -130,7 +123,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
           <h2 id="dags-title" className={styles['section']}>
             Your DAGs
           </h2>
-          <DagList dags={dags} runs={runs} localNames={storedNames()} onChanged={load} />
+          <DagList dags={dags} localNames={storedNames()} onChanged={load} />
         </section>
       </main>
     </div>

@@ -13,8 +13,9 @@ export function useExampleArguments(dag: DagName): void {
     openForm(dag);
     if (formOf(dag).texts.size > 0) return;
     void listExamples().then((answer) => {
-      // An example is installed under its own name.
-      const example = answer.ok ? answer.value.find(({ id }) => id === dag) : undefined;
+      // An example is installed under its own name, a copy with a number after it.
+      const name = dag.replace(/-\d+$/u, '');
+      const example = answer.ok ? answer.value.find(({ id }) => id === name) : undefined;
       if (example !== undefined) fillForm(dag, example);
     });
   }, [dag]);

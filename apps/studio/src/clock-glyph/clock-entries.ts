@@ -25,11 +25,13 @@ export interface ClockEntry {
 /** A hybrid timestamp is wall milliseconds × 4096 plus a logical part. */
 const TICKS_PER_MS = 4_096;
 
+export const wallMsOf = (timestamp: number): number => Math.floor(timestamp / TICKS_PER_MS);
+
 const twoDigits = (value: number) => String(value).padStart(2, '0');
 
 /** `10:42:07.123` in this computer's time zone, with `+n` for the n-th write within one millisecond. */
 export function hybridTimeText(timestamp: number): string {
-  const time = new Date(Math.floor(timestamp / TICKS_PER_MS));
+  const time = new Date(wallMsOf(timestamp));
   const logical = timestamp % TICKS_PER_MS;
   const milliseconds = String(time.getMilliseconds()).padStart(3, '0');
   const seconds = `${twoDigits(time.getSeconds())}.${milliseconds}`;

@@ -1,5 +1,6 @@
 /** What went into the node, where each argument came from, what came out, and who it was sent to. */
 import type { DagEdge, NodeId, LogRecord, NodeRun, TriggerRecord } from '@stormglass/core';
+import stripAnsi from 'strip-ansi';
 import { Button } from '../design/primitives/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';
 import { bytesText, countText } from '../run/format-amount.ts';
@@ -58,7 +59,7 @@ function ArgumentView({ row }: { readonly row: ArgumentRow }) {
               selectNode(from);
             }}
           >
-            {row.source}
+<span className="ellipsis">{row.source}</span>
           </Button>
         )}
       </figcaption>
@@ -73,7 +74,7 @@ function ResultView({ run }: { readonly run: NodeRun }) {
   if (run.error !== undefined) {
     return (
       <p className={styles['error']}>
-        {run.error.name}: {run.error.message}
+        {run.error.name}: {stripAnsi(run.error.message)}
         {run.error.line !== undefined && ` (line ${run.error.line})`}
       </p>
     );
@@ -108,7 +109,7 @@ function LogView({ logs }: { readonly logs: readonly LogRecord[] }) {
     <ol className={styles['log']} tabIndex={0} aria-label="Log lines">
       {logs.map((line) => (
         <li key={line.seq} data-level={line.level}>
-          <span className={styles['quiet']}>{line.level}</span> {line.text}
+          <span className={styles['quiet']}>{line.level}</span> {stripAnsi(line.text)}
         </li>
       ))}
     </ol>

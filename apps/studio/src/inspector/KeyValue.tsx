@@ -8,6 +8,7 @@ import { getKey } from '../api/keys.ts';
 import type { Answer } from '../api/request.ts';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { compareVersions, orderingWords } from '../clock-glyph/clock-entries.ts';
+import { writtenText } from '../run/written-text.ts';
 import styles from './Inspector.module.css';
 
 interface KeyValueProps {
@@ -36,13 +37,13 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
       </p>
     );
   }
-  const { value } = answer.value;
+  const { value, siblings } = answer.value;
   const ordering = compareVersions(answer.value.version, version);
   return (
     <figure className={styles['value']}>
       <figcaption className={styles['caption']}>
         {ordering === 'same' ? (
-          <span className={styles['quiet']}>the value of this version</span>
+          <span className={styles['quiet']}>the {siblings.length > 1 ? 'values' : 'value'} of this version</span>
         ) : (
           <>
             <span className={styles['quiet']}>the store now, {orderingWords[ordering].words}:</span>
@@ -54,9 +55,16 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
           </>
         )}
       </figcaption>
-      <pre className={styles['json']} tabIndex={0}>
-        {JSON.stringify(value, undefined, 2) ?? 'nothing'}
-      </pre>
+      {siblings.length > 1 ? siblings.map((sibling) => (
+        <div key={`${sibling.writer} ${sibling.timestamp}`} data-testid="sibling">
+          <p className={styles['quiet']}>{writtenText(sibling)}</p>
+          <Json value={sibling.value} />
+        </div>
+      )) : <Json value={value} />}
     </figure>
   );
+}
+
+function Json({ value }: { readonly value: unknown }) {
+  return <pre className={styles['json']} tabIndex={0}>{JSON.stringify(value, undefined, 2) ?? 'nothing'}</pre>;
 }

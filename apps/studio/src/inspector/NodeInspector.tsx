@@ -2,6 +2,7 @@
 import type { DagEdge, NodeId } from '@stormglass/core';
 import type { ReactNode } from 'react';
 import { Tabs } from '../design/primitives/Tabs.tsx';
+import { accessCountsOf } from '../run/access-chips.ts';
 import { useNodeRun } from '../run/run-store.ts';
 import { InputsTab } from './InputsTab.tsx';
 import { openTab, useInspectorTab } from './inspector-tab-store.ts';
@@ -17,7 +18,7 @@ interface NodeInspectorProps {
 export function NodeInspector({ node, edges, codeTab }: NodeInspectorProps) {
   const tab = useInspectorTab();
   const run = useNodeRun(node);
-  const accesses = run === undefined ? 0 : run.reads.length + run.writes.length;
+  const reads = run === undefined ? 0 : accessCountsOf(run).reads;
   return (
     <Tabs
       label={`About ${node}`}
@@ -33,7 +34,7 @@ export function NodeInspector({ node, edges, codeTab }: NodeInspectorProps) {
         {
           id: 'reads',
           title: 'Reads',
-          badge: accesses === 0 ? undefined : accesses,
+          badge: reads === 0 ? undefined : reads,
           content: <ReadsTab node={node} run={run} />,
         },
         { id: 'why', title: 'Why', content: <WhyTab node={node} run={run} /> },

@@ -3,7 +3,7 @@ import type { NodeId, NodeRun } from '@stormglass/core';
 import { useState } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
-import { versionBefore, type Access } from '../run/access-chips.ts';
+import { accessCountsOf, versionBefore, type Access } from '../run/access-chips.ts';
 import { AccessPreview } from '../run/AccessPreview.tsx';
 import { omittedWords } from '../run/event-sentence.ts';
 import { bytesText, countText, durationText } from '../run/format-amount.ts';
@@ -36,7 +36,8 @@ export function ReadsTab({ node, run }: ReadsTabProps) {
   const accesses: readonly Access[] = [...run.reads, ...run.writes].toSorted(
     (a, b) => a.seq - b.seq,
   );
-  if (accesses.length === 0) {
+  const { reads, writes } = accessCountsOf(run);
+  if (reads + writes === 0) {
     return (
       <p className={styles['empty']}>
         {node} touched no keys. Caches matter once a function calls <code>cloud.get</code>.
@@ -45,6 +46,7 @@ export function ReadsTab({ node, run }: ReadsTabProps) {
   }
   return (
     <div className={styles['tab']}>
+<p className={styles['quiet']}>{countText(reads, 'read')}, {countText(writes, 'write')}</p>
       <ol className={styles['accesses']} aria-label={`Reads and writes of ${node}`}>
         {accesses.slice(0, ROWS_MAX).map((access) => (
           <AccessRow

@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { compareVersions, orderingWords } from '../clock-glyph/clock-entries.ts';
 import { CopyButton } from '../run/CopyButton.tsx';
+import { writtenText } from '../run/written-text.ts';
 import { keyAddress } from './key-address.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
@@ -37,7 +38,7 @@ export function ValueNow({ detail }: { readonly detail: KeyDetail | undefined })
         <p className={page['quiet']}>The key is absent from the store.</p>
       ) : siblings.length > 1 ? (
         siblings.map(({ value, writer, timestamp }) => (
-          <Value key={`${writer} ${timestamp}`} value={value} caption={`by ${writer}`} />
+          <Value key={`${writer} ${timestamp}`} value={value} caption={writtenText({ writer, timestamp })} />
         ))
       ) : (
         <Value

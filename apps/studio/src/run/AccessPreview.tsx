@@ -1,5 +1,6 @@
 /** The value that a read returned or a write wrote, as its event recorded it; siblings one by one. */
 import type { Access } from './access-chips.ts';
+import { writtenText } from './written-text.ts';
 import styles from './AccessPreview.module.css';
 
 interface AccessPreviewProps {
@@ -17,7 +18,7 @@ export function AccessPreview({ access, isCompact = false }: AccessPreviewProps)
     <ul className={styles['siblings']} aria-label={`Concurrent values of ${key}`}>
       {values.map((value) => (
         <li key={`${value.writer} ${value.timestamp}`}>
-          written by {value.writer}
+          {writtenText(value)}
           <Preview value={value} isCompact={isCompact} />
         </li>
       ))}

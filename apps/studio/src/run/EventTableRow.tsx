@@ -1,5 +1,6 @@
-/** One event in the table. Arrow keys go from row to row, Enter selects. */
+/** One event in the table. Arrow keys go from row to row, Enter selects, and again opens a long text. */
 import type { EventRecord } from '@stormglass/core';
+import { Maximize2 } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { memo } from 'react';
 import { ClockInline } from '../clock-glyph/ClockInline.tsx';
@@ -19,11 +20,18 @@ interface EventTableRowProps {
   readonly isTabStop: boolean;
   readonly relation: string | undefined;
   readonly onSelect: (record: EventRecord, withShift: boolean) => void;
+  readonly onOpen: (record: EventRecord) => void;
 }
+
+/** Characters that fit into the narrowest table. */
+const UNCUT_LENGTH_MAX = 32;
 
 function EventTableRowView(props: EventTableRowProps) {
   const { record, rowIndex, afterUs, isSelected, isUncommitted, isTabStop, onSelect } = props;
   const row = eventRowOf(record, isUncommitted);
+  const isUsersText = record.kind === 'log' || row.state === 'failed';
+  const opens = isUsersText && (row.sentence.length > UNCUT_LENGTH_MAX || row.sentence.includes('\n'));
+  const words = <>{row.sentence} <span className={styles['detail']}>{row.detail}</span></>;
   return (
     <tr
       aria-rowindex={rowIndex}
@@ -39,7 +47,8 @@ function EventTableRowView(props: EventTableRowProps) {
       onKeyDown={(event) => {
         if (event.key === 'Enter' || event.key === ' ') {
           event.preventDefault();
-          onSelect(record, event.shiftKey);
+          if (opens && !event.shiftKey && (isSelected || event.target !== event.currentTarget)) props.onOpen(record);
+ else onSelect(record, event.shiftKey);
         } else {
           moveFocus(event);
         }
@@ -56,7 +65,13 @@ function EventTableRowView(props: EventTableRowProps) {
           {row.mark !== undefined && <Mark kind={row.mark} />}
           {row.state !== undefined && <StateMark status={row.state} size={12} />}
         </span>
-        {row.sentence} <span className={styles['detail']}>{row.detail}</span>
+{opens ? (
+          <button type="button" className={styles['opener']} tabIndex={isTabStop ? 0 : -1} aria-haspopup="dialog"
+            onClick={(event) => { if (!event.shiftKey) props.onOpen(record); }}>
+            <span className="ellipsis">{words}</span>
+            <Maximize2 size={12} aria-hidden />
+          </button>
+        ) : words}
       </td>
       <td className={styles['key']} title={row.key}>
         {row.key}

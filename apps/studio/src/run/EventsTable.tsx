@@ -4,9 +4,11 @@
  * said.
  */
 import type { EventRecord, NodeId, NodeRun } from '@stormglass/core';
-import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { useDeferredValue, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
+import { Field } from '../design/primitives/Field.tsx';
 import { Select, type Choice } from '../design/primitives/Select.tsx';
+import { EventDialog } from './EventDialog.tsx';
 import { EventTableRow } from './EventTableRow.tsx';
 import {
   eventRowOf,
@@ -15,6 +17,7 @@ import {
   isInGroup,
   type EventGroup,
 } from './event-row.ts';
+import { searchEvents } from './event-search.ts';
 import { countText } from './format-amount.ts';
 import { EVENT_ROW_HEIGHT, useRowWindow } from './use-row-window.ts';
 import styles from './EventsPanel.module.css';
@@ -53,13 +56,17 @@ export function EventsTable(props: EventsTableProps) {
   const [group, setGroup] = useState<Filter>('telling');
   const [isOnlyNode, setIsOnlyNode] = useState(false);
   const node = isOnlyNode ? selectedNode : undefined;
-  const shown = useMemo(() => filtered(records, group, node), [records, group, node]);
+  const [typed, setTyped] = useState('');
+  const query = useDeferredValue(typed);
+  const [opened, setOpened] = useState<EventRecord>();
+  const found = useMemo(() => searchEvents(records, query), [records, query]);
+  const shown = useMemo(() => filtered(found, group, node), [found, group, node]);
   const leftOut = useMemo(
-    () => (group === 'telling' ? housekeepingWords(records) : ''),
-    [records, group],
+    () => (group === 'telling' ? housekeepingWords(found) : ''),
+    [found, group],
   );
   const { first, last, scrollRef, onScroll, reveal } = useRowWindow(
-    `${invocation ?? ''} ${group}`,
+    `${invocation ?? ''} ${group} ${query}`,
     shown.length,
     isRunning,
   );
@@ -87,6 +94,9 @@ export function EventsTable(props: EventsTableProps) {
           onChange={setGroup}
           data-testid="events-kind"
         />
+        <div className={styles['search']}>
+          <Field label="Search the events" isLabelHidden type="search" placeholder="Search" value={typed} onChange={setTyped} />
+        </div>
         {selectedNode !== undefined && (
           <Button
             size="small"
@@ -96,7 +106,7 @@ export function EventsTable(props: EventsTableProps) {
               setIsOnlyNode(!isOnlyNode);
             }}
           >
-            Only {selectedNode}
+            <span className="ellipsis">Only {selectedNode}</span>
           </Button>
         )}
         <span className={styles['count']} role="status">
@@ -113,7 +123,7 @@ export function EventsTable(props: EventsTableProps) {
               setGroup('all');
             }}
           >
-            {leftOut} hidden: show
+            <span className="ellipsis">{leftOut} hidden: show</span>
           </Button>
         )}
       </div>
@@ -126,21 +136,7 @@ export function EventsTable(props: EventsTableProps) {
       ) : (
         <div ref={scrollRef} className={styles['scroll']} onScroll={onScroll} tabIndex={-1}>
           <table className={styles['table']} aria-rowcount={shown.length + 1}>
-            <thead>
-              <tr aria-rowindex={1}>
-                <th scope="col">#</th>
-                <th scope="col">after</th>
-                <th scope="col">node</th>
-                <th scope="col">event</th>
-                <th scope="col">key</th>
-                <th scope="col">version</th>
-                {relationOf !== undefined && (
-                  <th scope="col" aria-label="before, after or beside A">
-                    to A
-                  </th>
-                )}
-              </tr>
-            </thead>
+<Head hasRelation={relationOf !== undefined} />
             <tbody>
               <Spacer height={first * EVENT_ROW_HEIGHT} />
               {rows.map((record, index) => (
@@ -153,7 +149,7 @@ export function EventsTable(props: EventsTableProps) {
                   isUncommitted={isUncommitted(record, nodes)}
                   isTabStop={record === tabStop}
                   relation={relationOf?.(record)}
-                  onSelect={props.onSelect}
+                  onSelect={props.onSelect} onOpen={setOpened}
                 />
               ))}
               <Spacer height={(shown.length - last) * EVENT_ROW_HEIGHT} />
@@ -167,6 +163,7 @@ export function EventsTable(props: EventsTableProps) {
                 onPress={() => {
                   setGroup('all');
                   setIsOnlyNode(false);
+setTyped('');
                 }}
               >
                 Clear filters
@@ -175,7 +172,24 @@ export function EventsTable(props: EventsTableProps) {
           )}
         </div>
       )}
+{opened !== undefined && <EventDialog record={opened} onClose={() => setOpened(undefined)} />}
     </section>
+  );
+}
+
+function Head({ hasRelation }: { readonly hasRelation: boolean }) {
+  return (
+    <thead>
+      <tr aria-rowindex={1}>
+        <th scope="col">#</th>
+        <th scope="col">after</th>
+        <th scope="col">node</th>
+        <th scope="col">event</th>
+        <th scope="col">key</th>
+        <th scope="col">version</th>
+        {hasRelation && <th scope="col" aria-label="before, after or beside A">to A</th>}
+      </tr>
+    </thead>
   );
 }
 

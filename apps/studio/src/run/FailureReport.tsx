@@ -1,8 +1,9 @@
 /** Why a run failed: the problem in words, the line of the user's source, and the way to the code. */
+import stripAnsi from 'strip-ansi';
 import { Button } from '../design/primitives/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';
 import { openTab } from '../inspector/inspector-tab-store.ts';
-import type { RunFailure } from './run-failure.ts';
+import { failureHeadline, type RunFailure } from './run-failure.ts';
 import { getProgram } from '../api/invocations.ts';
 import { useAnswer } from '../api/use-answer.ts';
 import { useRun } from './run-store.ts';
@@ -15,16 +16,14 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
   return (
     <div className={styles['failure']} role="alert" data-testid="problem" data-type={failure.type}>
       <p className={styles['headline']}>
-        {thrown === undefined
-          ? failure.type.replaceAll('-', ' ')
-          : `${thrown.name}: ${thrown.message}`}
+{failureHeadline(failure)}
       </p>
       <p>{placeWords(failure)}</p>
       {name !== undefined && line !== undefined && <SourceLines name={name} line={line} />}
       {thrown?.stack !== undefined && (
         <details className={styles['stack']}>
           <summary>Stack</summary>
-          <pre>{thrown.stack}</pre>
+          <pre>{stripAnsi(thrown.stack)}</pre>
         </details>
       )}
       {node !== undefined && (
@@ -35,7 +34,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
             openTab('code');
           }}
         >
-          Open the code of {node}
+          <span className="ellipsis">Open the code of {node}</span>
         </Button>
       )}
     </div>

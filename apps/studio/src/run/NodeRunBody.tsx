@@ -9,6 +9,7 @@ import {
   type NodeRun,
   type NodeStatus,
 } from '@stormglass/core';
+import stripAnsi from 'strip-ansi';
 import { selectNode, useSelectedNode } from '../document/selection-store.ts';
 import { explainAccess, openTab } from '../inspector/inspector-tab-store.ts';
 import { AccessChip } from './AccessChip.tsx';
@@ -51,8 +52,8 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
         </output>
       )}
       {run.error !== undefined && (
-        <p className={styles['error']} title={run.error.message}>
-          {run.error.message}
+        <p className={styles['error']} title={stripAnsi(run.error.message)}>
+          {stripAnsi(run.error.message)}
         </p>
       )}
     </div>

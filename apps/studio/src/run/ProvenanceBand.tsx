@@ -16,8 +16,10 @@ import { countText, durationText } from './format-amount.ts';
 import { shortId } from './short-id.ts';
 import { levelWords } from './levels.ts';
 import { Mark } from './marks/Mark.tsx';
+import { StateMark } from './marks/StateMark.tsx';
 import { dagAddress } from './run-address.ts';
-import { runStore, shownStatus, useRun, type RunState } from './run-store.ts';
+import { failureHeadline, runFailureOf, type RunFailure } from './run-failure.ts';
+import { runStore, shownDurationUs, shownStatus, useRun, type RunState } from './run-store.ts';
 import { statusWords } from './status-words.ts';
 import { useRunningDuration } from './use-running-duration.ts';
 import styles from './ProvenanceBand.module.css';
@@ -27,6 +29,7 @@ export function ProvenanceBand() {
   const isLive = useStore(connectionStore, isCurrent);
   const [, navigate] = useLocation();
   const kind = provenanceOf(run, isLive);
+  const failure = runFailureOf(run.summary, run.outcome, run.nodes);
   return (
     <div
       className={styles['band']}
@@ -34,6 +37,7 @@ export function ProvenanceBand() {
       aria-live="off"
       data-testid="provenance"
       data-kind={kind}
+ data-status={shownStatus(run)}
     >
       <span className={styles['kind']}>{kind}</span>
       {run.invocation === undefined ? (
@@ -42,6 +46,7 @@ export function ProvenanceBand() {
         </span>
       ) : (
         <span className={styles['words']}>
+{failure !== undefined && <FailureHeadline failure={failure} />}
           <RunWords run={run} />
         </span>
       )}
@@ -93,12 +98,23 @@ function provenanceOf(run: RunState, isLive: boolean): Provenance {
   return 'RECORDED';
 }
 
+function FailureHeadline({ failure }: { readonly failure: RunFailure }) {
+  const text = `${failure.node ?? 'The run'} failed: ${failureHeadline(failure)}`;
+  return (
+    <strong className={styles['failure']} title={text}>
+      <StateMark status="failed" size={14} />
+      <span className="ellipsis">Run failed: {failureHeadline(failure)}</span>
+    </strong>
+  );
+}
+
 function RunWords({ run }: { readonly run: RunState }) {
   const { summary, invocation, records, nodes, problem } = run;
   const runningUs = useRunningDuration(
     summary?.status === 'running' ? summary.startedAt : undefined,
   );
-  const durationUs = summary?.durationUs ?? runningUs;
+  const durationUs = shownDurationUs(run) ?? runningUs;
+  const status = shownStatus(run);
   const counts = useMemo(() => outcomeCountsOf(nodes.values()), [nodes]);
   return (
     <>
@@ -106,9 +122,9 @@ function RunWords({ run }: { readonly run: RunState }) {
         run <code title={invocation}>{invocation === undefined ? '' : shortId(invocation)}</code>
       </span>
       {summary !== undefined && <span>{levelWords(summary.consistency)}</span>}
-      {summary !== undefined && (
+      {status !== undefined && (
         <span>
-          {statusWords[summary.status]}
+          {status !== 'failed' && statusWords[status]}
           {durationUs === undefined ? '' : ` ${durationText(durationUs)}`}
         </span>
       )}

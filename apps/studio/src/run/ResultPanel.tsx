@@ -1,5 +1,5 @@
 /** What the shown run answered, or how it failed with the user's own source line. */
-import { shownStatus, useRun } from './run-store.ts';
+import { shownDurationUs, shownStatus, useRun } from './run-store.ts';
 import { CopyButton } from './CopyButton.tsx';
 import { FailureReport } from './FailureReport.tsx';
 import { durationText } from './format-amount.ts';
@@ -9,7 +9,7 @@ import { ProblemNote } from './ProblemNote.tsx';
 import { runFailureOf } from './run-failure.ts';
 import { sinkResultsOf, type SinkResult } from './sink-results.ts';
 import { statusWords } from './status-words.ts';
-import { timeText } from '../runs/time-text.ts';
+import { dateTimeText } from '../runs/time-text.ts';
 import styles from './ResultPanel.module.css';
 
 export function ResultPanel() {
@@ -24,9 +24,7 @@ export function ResultPanel() {
   const failure = runFailureOf(run.summary, run.outcome, run.nodes);
   const status = shownStatus(run);
   const results = sinkResultsOf(run.outcome, run.nodes);
-  const durationUs =
-    run.summary?.durationUs ??
-    (run.outcome?.durationMs === undefined ? undefined : run.outcome.durationMs * 1_000);
+  const durationUs = shownDurationUs(run);
   return (
     <section aria-label="Result" className={styles['panel']}>
       {status !== undefined && (
@@ -38,7 +36,7 @@ export function ResultPanel() {
           {run.summary !== undefined && run.summary.attempt > 1 && (
             <span>{run.summary.attempt} attempts</span>
           )}
-          {run.outcome !== undefined && <span>at {timeText(run.outcome.startedAt)}</span>}
+          {run.outcome !== undefined && <span>{dateTimeText(run.outcome.startedAt)}</span>}
         </p>
       )}
       {run.problem !== undefined && run.records.length === 0 && (
@@ -62,7 +60,7 @@ function Result({ result }: { readonly result: SinkResult }) {
   return (
     <figure className={styles['result']}>
       <figcaption className={styles['node']}>
-        {node === undefined ? 'Returned' : `${node} returned`}
+        <span>{node === undefined ? 'Returned' : `${node} returned`}</span>
         {text !== undefined && !isPreview && <CopyButton text={text} label="Copy the result" />}
       </figcaption>
       <pre data-testid="result-value" data-node={node} tabIndex={0} className={styles['value']}>

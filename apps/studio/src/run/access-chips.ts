@@ -49,3 +49,9 @@ function lastBefore(accesses: readonly Access[], { key, seq }: Access): Access |
   }
   return found;
 }
+
+/** With those that the trace only counted. */
+export const accessCountsOf = ({ reads, writes, omitted }: NodeRun) => ({
+  reads: reads.length + (omitted?.reads ?? 0),
+  writes: writes.length + (omitted?.writes ?? 0),
+});

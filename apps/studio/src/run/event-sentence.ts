@@ -4,6 +4,7 @@
  */
 import { parseCallAddress } from '@stormglass/core';
 import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/core';
+import stripAnsi from 'strip-ansi';
 import { countText, durationText } from './format-amount.ts';
 
 /** Keys stand apart, to be set in another type. */
@@ -45,12 +46,12 @@ const tellers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: boolean
     const after = `after ${durationText(durationUs)}`;
     if (status === 'succeeded') return [`The client has the answer ${after}`];
     if (status === 'cancelled') return [`The run is cancelled ${after}`];
-    return [`The run fails ${after}${error === undefined ? '' : `: ${error.detail}`}`];
+    return [`The run fails ${after}${error === undefined ? '' : `: ${stripAnsi(error.detail)}`}`];
   },
   'function.started': ({ node, worker }) => [`${node} starts on ${worker}`],
   'function.finished': ({ node, status, error }) => {
     if (status === 'failed')
-      return [`${node} fails${error === undefined ? '' : `: ${error.message}`}`];
+      return [`${node} fails${error === undefined ? '' : `: ${stripAnsi(error.message)}`}`];
     return [`${node} is ${status === 'succeeded' ? 'done' : 'cancelled'}`];
   },
   'function.triggered': ({ from, to }) => [`${from} hands its result to ${to}`],
@@ -72,7 +73,7 @@ const tellers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: boolean
   ],
   'message.sent': ({ node, to }) => [`${node} sends a message to ${nodeAt(to)}`],
   'message.received': ({ node, from }) => [`${node} gets a message from ${nodeAt(from)}`],
-  log: ({ level, text }) => [`${level}: ${text}`],
+  log: ({ level, text }) => [`${level}: ${stripAnsi(text)}`],
   'events.omitted': (record) => [omittedWords(record)],
   'cluster.changed': ({ change, id }) => [
     change === 'worker-crashed'

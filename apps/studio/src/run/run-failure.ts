@@ -8,6 +8,7 @@ import type {
   NodeError,
   NodeRun,
 } from '@stormglass/core';
+import stripAnsi from 'strip-ansi';
 
 export interface RunFailure {
   /** The slug of the problem. */
@@ -47,6 +48,9 @@ export function runFailureOf(
     column: error?.column,
   };
 }
+
+export const failureHeadline = ({ type, thrown }: RunFailure): string =>
+  thrown === undefined ? type.replaceAll('-', ' ') : stripAnsi(`${thrown.name}: ${thrown.message}`);
 
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? value : undefined;

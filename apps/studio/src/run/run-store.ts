@@ -88,6 +88,10 @@ export function shownStatus({ summary, outcome, trace }: Known): RunStatus | und
   );
 }
 
+/** The record comes first: in runs that earlier releases kept, the event has a duration of its own. */
+export const shownDurationUs = ({ summary, outcome }: Omit<Known, 'trace'>): number | undefined =>
+  outcome?.durationMs === undefined ? summary?.durationUs : Math.round(outcome.durationMs * 1_000);
+
 export interface RunSurroundings extends PaceSurroundings {
   readonly loadTrace: (id: InvocationId) => Promise<Answer<InvocationTrace>>;
   readonly loadOutcome: (id: InvocationId) => Promise<Answer<InvocationStatus>>;

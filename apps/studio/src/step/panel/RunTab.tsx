@@ -4,6 +4,7 @@ import { memo } from 'react';
 import { countText, durationText } from '../../run/format-amount.ts';
 import { StateMark } from '../../run/marks/StateMark.tsx';
 import { runFailureOf } from '../../run/run-failure.ts';
+import { shownDurationUs } from '../../run/run-store.ts';
 import { sinkResultsOf } from '../../run/sink-results.ts';
 import { statusWords } from '../../run/status-words.ts';
 import type { SteppedRun } from '../use-stepped-run.ts';
@@ -19,6 +20,7 @@ function RunTabView({
 }) {
   const { summary, nodes } = new RunCursor().seek(timeline.ownRecords);
   const failure = runFailureOf(summary, status, nodes);
+  const durationUs = shownDurationUs({ summary, outcome: status });
   const behind = status?.behind ?? 0;
   const facts = [
     status && new Date(status.startedAt).toLocaleString('en-GB'),
@@ -30,7 +32,7 @@ function RunTabView({
       <section>
         <p className={styles['why']}>
           <StateMark status={trace.status} /> <b>{statusWords[trace.status]}</b>{' '}
-          {summary?.durationUs !== undefined && durationText(summary.durationUs)}
+          {durationUs !== undefined && durationText(durationUs)}
         </p>
         <p className={styles['rule']}>{facts.filter(Boolean).join(' · ')}</p>
       </section>

@@ -19,4 +19,15 @@ export type Example = z.infer<typeof example>;
 
 export const exampleList = z.object({ examples: z.array(example) });
 
-export const exampleInstalled = z.object({ dag: z.string() });
+export const exampleInstallBody = z.object({
+  /** Writes the keys that the example reads also where they hold something else. */
+  restoreKeys: z.boolean().optional(),
+});
+
+export const exampleInstalled = z.object({
+  /** The example's own DAG, or a copy where that or one of its functions was changed. */
+  dag: z.string(),
+  /** Keys that the example reads, and that hold something else than was delivered. */
+  changedKeys: z.array(z.string()).optional(),
+});
+export type ExampleInstalled = z.infer<typeof exampleInstalled>;

@@ -1,0 +1,28 @@
+/** Finds events by what their row says, and by the values that they carry. */
+import type { EventRecord } from '@stormglass/core';
+import { eventRowOf } from './event-row.ts';
+
+/** Every key that is typed searches all records again. */
+const texts = new WeakMap<EventRecord, string>();
+
+const comparable = (text: string): string => text.normalize().toLowerCase();
+
+function textOf(record: EventRecord): string {
+  const known = texts.get(record);
+  if (known !== undefined) return known;
+  const { node, sentence, detail } = eventRowOf(record);
+  const values = [
+    'preview' in record ? record.preview : '',
+    'result' in record ? record.result : '',
+    ...('values' in record ? (record.values ?? []).map(({ preview }) => preview) : []),
+  ];
+  const text = comparable([record.kind, node, sentence, detail, ...values].join(' '));
+  texts.set(record, text);
+  return text;
+}
+
+/** Those that have every word of `query`, in any case. */
+export function searchEvents(records: readonly EventRecord[], query: string): readonly EventRecord[] {
+  const words = comparable(query).match(/\S+/gu);
+  return words === null ? records : records.filter((record) => words.every((word) => textOf(record).includes(word)));
+}
