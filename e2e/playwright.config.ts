@@ -38,6 +38,9 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        // To the browser this name is another machine, so its pages are no secure context.
+        '--host-resolver-rules=MAP classroom.test 127.0.0.1',
+        '--no-proxy-server',
       ],
     },
   },

@@ -31,6 +31,7 @@ import type { LiveSurroundings } from './live/live-connection.ts';
 import { addLiveStream } from './live/socket.ts';
 import { addBodies } from './plugins/bodies.ts';
 import { Metrics } from './metrics/metrics.ts';
+import { addCompression } from './plugins/compression.ts';
 import {
   addProblems,
   BODY_BYTES_MAX,
@@ -153,7 +154,10 @@ function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDep
   return { context, image, close: stopListening };
 }
 
-function liveSurroundingsOf({ log, book, cluster }: ServerContext, images: ClusterImage): LiveSurroundings {
+function liveSurroundingsOf(
+  { log, book, cluster }: ServerContext,
+  images: ClusterImage,
+): LiveSurroundings {
   // Events are timed by a monotonic clock, whatever is done to the time of day.
   const startMs = performance.now() - (nowMs() - cluster.startedAtMs);
   return {
@@ -199,6 +203,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     methodsByPath.set(url, methods);
   });
   addProblems(app);
+  addCompression(app);
   const codec = new BodyCodec();
   addBodies(app, codec);
   const signIns = new SignIns({

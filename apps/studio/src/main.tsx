@@ -26,7 +26,9 @@ if (root !== null) {
   createRoot(root).render(
     <StrictMode>
       <Router aroundNav={keepPresenting}>
-        <SignInGate><App /></SignInGate>
+        <SignInGate>
+          <App />
+        </SignInGate>
       </Router>
     </StrictMode>,
   );

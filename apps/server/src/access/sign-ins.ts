@@ -14,7 +14,13 @@ const SIGN_INS_MAX = 10_000;
 const COOKIE_BYTES = 32;
 const PREFIX = 'sign-in/';
 
-export const OWNER: PersonDetail = { person: 'owner', name: 'Owner', role: 'owner', space: 'main', until: null };
+export const OWNER: PersonDetail = {
+  person: 'owner',
+  name: 'Owner',
+  role: 'owner',
+  space: 'main',
+  until: null,
+};
 
 const codec = storedCodec((stored) => personDetail.parse(stored));
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
@@ -47,7 +53,10 @@ export class SignIns {
   async load(): Promise<void> {
     const { store, warn } = this.#world;
     const people: [string, PersonDetail][] = [];
-    for (const { key, bytes } of await store.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER })) {
+    for (const { key, bytes } of await store.scan({
+      prefix: PREFIX,
+      limit: Number.MAX_SAFE_INTEGER,
+    })) {
       try {
         people.push([key, codec.decode(bytes)]);
       } catch (error) {

@@ -89,26 +89,46 @@ test('timeline: posts, a reply to one of them, and two readers', async () => {
   await run();
 });
 
-test('installing again changes nothing that a person has changed', async () => {
+const install = async (server: TestApp, id: string, body?: object) =>
+  (await server.send('POST', `/api/v1/examples/${id}/install`, body)).json();
+
+test.each([
+  ['functions/increment', { source: 'export default (x) => x + 100' }],
+  ['functions/square', { source: 'export default (side) => side' }],
+  ['dags/composition', { nodes: [{ id: 'square', function: 'square' }] }],
+])('a changed %s stays, and everybody gets one copy as delivered', async (path, body) => {
   await using server = await makeTestApp();
   await open(server, 'composition');
-  const source = 'export default (x) => x + 100';
-  await server.send('PUT', '/api/v1/functions/increment', { source });
-  const run = await open(server, 'composition');
-  expect((await run()).result).toBe(104 ** 2);
+  await server.send('PUT', `/api/v1/${path}`, body);
+  const answers = await Promise.all([1, 2].map(() => install(server, 'composition')));
+  expect(answers).toEqual([{ dag: 'composition-2' }, { dag: 'composition-2' }]);
+  const run = await server.send('POST', '/api/v1/dags/composition-2/invocations', {
+    arguments: { increment: { x: 4 } },
+  });
+  expect(run.json().result).toBe(25);
+  expect((await server.send('GET', `/api/v1/${path}`)).json()).toMatchObject(body);
 });
 
-test('a function in the way is named, and the DAG is not registered', async () => {
+test('running an example and moving its nodes do not change it', async () => {
   await using server = await makeTestApp();
-  await server.send('PUT', '/api/v1/functions/square', { source: 'export default (side) => side' });
-  const answer = await server.send('POST', '/api/v1/examples/composition/install');
-  expect(answer.statusCode).toBe(400);
-  expect(answer.json()).toMatchObject({
-    type: 'unknown-parameter',
-    node: 'square',
-    parameter: 'x',
-  });
-  expect((await server.send('GET', '/api/v1/dags/composition')).statusCode).toBe(404);
+  await (
+    await open(server, 'timeline')
+  )();
+  const { nodes, edges } = (await server.send('GET', '/api/v1/dags/timeline')).json();
+  await server.send('PUT', '/api/v1/dags/timeline', { nodes: nodes.toReversed(), edges });
+  expect(await install(server, 'timeline')).toEqual({ dag: 'timeline' });
+});
+
+test('changed keys are named, and restored only on request', async () => {
+  await using server = await makeTestApp();
+  await open(server, 'timeline');
+  const ann = async () => (await server.send('GET', '/api/v1/keys/user:ann')).json().value;
+  await server.send('PUT', '/api/v1/keys/user:ann', { value: 'mine' });
+  await server.send('DELETE', '/api/v1/keys/user:ben');
+  expect(await install(server, 'timeline')).toEqual({ dag: 'timeline', changedKeys: ['user:ann'] });
+  expect(await ann()).toBe('mine');
+  expect(await install(server, 'timeline', { restoreKeys: true })).toEqual({ dag: 'timeline' });
+  expect(await ann()).toEqual({ name: 'Ann' });
 });
 
 test('an example that is not there', async () => {

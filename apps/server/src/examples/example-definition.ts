@@ -9,6 +9,8 @@ export interface ExampleDefinition extends Example {
   readonly body: DagBody;
   /** Keys that the DAG reads. */
   readonly entries: () => Promise<readonly (readonly [Key, unknown])[]>;
+  /** Those that begin so are changed by its own runs. */
+  readonly writtenPrefix?: string;
 }
 
 /** A column of the canvas: nodes are 208 wide, and what a run shows on them has to stay legible. */

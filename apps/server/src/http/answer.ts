@@ -94,7 +94,10 @@ export function sendAnswer(
       sendProblem(reply, answer.problem);
       return undefined;
     case 'empty':
-      reply.code(204).headers(answer.headers ?? {}).send();
+      reply
+        .code(204)
+        .headers(answer.headers ?? {})
+        .send();
       return undefined;
     case 'text':
       reply.code(answer.status).header('content-type', answer.type).send(answer.text);

@@ -3,7 +3,14 @@
  * queued here beyond what the socket has accepted; the rest stays in the log until the socket has
  * room again.
  */
-import { PROTOCOL_VERSION, up, type Down, type InvocationId, type Problem, type Up } from '@stormglass/core';
+import {
+  PROTOCOL_VERSION,
+  up,
+  type Down,
+  type InvocationId,
+  type Problem,
+  type Up,
+} from '@stormglass/core';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { EventLog } from './event-log.ts';
 import { Subscription, type ImageSource } from './subscription.ts';

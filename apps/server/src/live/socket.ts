@@ -10,6 +10,7 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import { problemFor } from '../http/problem-document.ts';
 import type { Guard } from '../plugins/security.ts';
 import { LiveConnection, type LiveSurroundings } from './live-connection.ts';
+import { isImageFrame } from './subscription.ts';
 
 export const EVENTS_PATH = '/api/v1/events';
 const FRAME_INTERVAL_MS = 16;
@@ -39,7 +40,8 @@ class Viewers {
     this.#mayStay.set(socket, mayStay);
     const connection = new LiveConnection(world, {
       send: (text, sent) => {
-        socket.send(text, (error) => {
+        // An image is large and rare; to compress events would cost time for every viewer.
+        socket.send(text, { compress: isImageFrame(text) }, (error) => {
           if (error === undefined || error === null) sent();
         });
       },
@@ -121,14 +123,18 @@ const isEventsPath = (url: string | undefined): boolean => url?.split('?')[0] ==
  * Takes the upgrades of `app`'s server; they never reach the router, so its routes carry nothing
  * for them.
  */
-export function addLiveStream(app: FastifyInstance, world: LiveSurroundings, { guard, onSignOut }: Admission): void {
+export function addLiveStream(
+  app: FastifyInstance,
+  world: LiveSurroundings,
+  { guard, onSignOut }: Admission,
+): void {
   const viewers = new Viewers((error) => {
     app.log.error({ err: error }, 'bug');
   });
   const upgrader = new WebSocketServer({
     noServer: true,
     maxPayload: UP_BYTES_MAX,
-    perMessageDeflate: false,
+    perMessageDeflate: true,
   });
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     const problem =

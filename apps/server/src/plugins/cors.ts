@@ -2,9 +2,11 @@
  * CORS for the origins of `ALLOWED_ORIGINS`. All others are refused in `security.ts`.
  */
 import type { FastifyInstance } from 'fastify';
+import { addVary } from '../http/vary.ts';
 
 const PREFLIGHT_LIFETIME_SECONDS = 600;
-const EXPOSED_HEADERS = 'Allow, ETag, Idempotent-Replayed, Location, Preference-Applied, Retry-After, WWW-Authenticate';
+const EXPOSED_HEADERS =
+  'Allow, ETag, Idempotent-Replayed, Location, Preference-Applied, Retry-After, WWW-Authenticate';
 
 /** Before the guard: a preflight carries no credentials. */
 export function addCors(app: FastifyInstance, origins: ReadonlySet<string>): void {
@@ -15,16 +17,19 @@ export function addCors(app: FastifyInstance, origins: ReadonlySet<string>): voi
       done();
       return;
     }
-    reply.code(204).headers({
-      'access-control-allow-methods': 'GET, HEAD, PUT, POST, PATCH, DELETE',
-      'access-control-allow-headers': headers['access-control-request-headers'] ?? '',
-      'access-control-allow-private-network': 'true',
-      'access-control-max-age': PREFLIGHT_LIFETIME_SECONDS,
-      vary: 'Access-Control-Request-Headers',
-    }).send();
+    reply
+      .code(204)
+      .headers({
+        'access-control-allow-methods': 'GET, HEAD, PUT, POST, PATCH, DELETE',
+        'access-control-allow-headers': headers['access-control-request-headers'] ?? '',
+        'access-control-allow-private-network': 'true',
+        'access-control-max-age': PREFLIGHT_LIFETIME_SECONDS,
+        vary: 'Access-Control-Request-Headers',
+      })
+      .send();
   });
   app.addHook('onSend', ({ headers: { origin = '' } }, reply, _payload, done) => {
-    reply.header('vary', [reply.getHeader('vary') ?? [], 'Origin'].flat().join(', '));
+    addVary(reply, 'Origin');
     if (origins.has(origin)) {
       reply.headers({
         'access-control-allow-origin': origin,

@@ -26,7 +26,13 @@ export interface SecurityConfig {
  * Routes that tell nothing about what runs: health, signing in, and the files of the studio. Every other
  * route needs the token.
  */
-const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set(['/healthz', '/readyz', SIGN_IN_PATH, '/', '/*']);
+const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set([
+  '/healthz',
+  '/readyz',
+  SIGN_IN_PATH,
+  '/',
+  '/*',
+]);
 
 interface Asker {
   readonly headers: IncomingHttpHeaders;
@@ -57,8 +63,7 @@ const isOwn = (origin: string, host: string | undefined): boolean =>
 /** Clients other than pages send no origin. */
 function originProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem | undefined {
   const { origin, host } = headers;
-  if (origin === undefined || isOwn(origin, host))
-    return undefined;
+  if (origin === undefined || isOwn(origin, host)) return undefined;
   if (allowed.has(origin)) return undefined;
   const detail =
     `A page at ${origin} may not use this server. Open the studio at the server's own address, ` +
@@ -107,7 +112,9 @@ export function strangerProblem(headers: IncomingHttpHeaders): Problem {
 function allowedOriginsOf(app: FastifyInstance, config: SecurityConfig): ReadonlySet<string> {
   const origins = config.allowedOrigins.map((text) => {
     if (!text.includes('://') || text.includes('*'))
-      app.log.warn(`ALLOWED_ORIGINS has ${text}. Name each origin in full, such as http://localhost:5173.`);
+      app.log.warn(
+        `ALLOWED_ORIGINS has ${text}. Name each origin in full, such as http://localhost:5173.`,
+      );
     return /^https?:/iu.test(text) ? (originOf(text) ?? text) : text;
   });
   return new Set(origins);
@@ -121,12 +128,20 @@ interface Guards {
   readonly site: Guard;
 }
 
-function makeGuards(config: SecurityConfig, origins: ReadonlySet<string>, signIns: SignIns): Guards {
+function makeGuards(
+  config: SecurityConfig,
+  origins: ReadonlySet<string>,
+  signIns: SignIns,
+): Guards {
   const hosts =
     config.allowedHosts && new Set(config.allowedHosts.map((name) => name.toLowerCase()));
   const open: Guard = (request) =>
     (hosts && hostProblem(request, hosts)) ?? originProblem(request, origins);
-  const full: Guard = (request) => open(request) ?? (signIns.personOf(request.headers) === undefined ? strangerProblem(request.headers) : undefined);
+  const full: Guard = (request) =>
+    open(request) ??
+    (signIns.personOf(request.headers) === undefined
+      ? strangerProblem(request.headers)
+      : undefined);
   return { open, full, site: (request) => siteProblem(request, origins) };
 }
 
@@ -150,6 +165,12 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
   return full;
 }
 
+/** For scripts and style sheets. */
+export const PART_HEADERS = {
+  'x-content-type-options': 'nosniff',
+  'cross-origin-resource-policy': 'same-origin',
+};
+
 /**
  * For pages. Styles may be inline because the code editor and the canvas write style elements and
  * attributes; scripts may not.
@@ -168,8 +189,7 @@ export const PAGE_HEADERS: Readonly<Record<string, string>> = {
     "form-action 'none'",
     "frame-ancestors 'none'",
   ].join('; '),
-  'x-content-type-options': 'nosniff',
+  ...PART_HEADERS,
   'referrer-policy': 'no-referrer',
   'cross-origin-opener-policy': 'same-origin',
-  'cross-origin-resource-policy': 'same-origin',
 };

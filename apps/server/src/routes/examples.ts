@@ -1,9 +1,9 @@
 /**
  * `/api/v1/examples`: the DAGs that come with the server, and how to install one.
  */
-import { exampleInstalled, exampleList } from '@stormglass/core';
+import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/core';
 import { answerResult, json, refuse } from '../http/answer.ts';
-import { endpoint, type Endpoint } from '../http/endpoint.ts';
+import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { ServerContext } from '../server-context.ts';
 
@@ -20,19 +20,21 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       problems: [],
       handle: () => json(200, { examples: examples.list }),
     }),
-    endpoint({
+    bodyEndpoint({
       method: 'POST',
       path: '/api/v1/examples/{id}/install',
       tag,
       summary: 'Install an example',
       description:
         'Registers its functions and its DAG, and writes the keys it reads. ' +
-        'What is there already stays as it is.',
+        'What is there already stays as it is: where the DAG or a function differs, `dag` names a copy. ' +
+        'Keys that differ are listed in `changedKeys`, unless `restoreKeys` has them written again.',
+      body: exampleInstallBody,
       answers: { 200: { description: 'Installed.', schema: exampleInstalled } },
       problems: ['not-found', 'unavailable'],
-      handle: async ({ param }) => {
+      handle: async ({ param }, { restoreKeys = false }) => {
         const id = param('id');
-        const installed = await examples.install(id);
+        const installed = await examples.install(id, restoreKeys);
         if (installed !== undefined) return answerResult(installed, (value) => json(200, value));
         const known = examples.list.map((example) => example.id).join(', ');
         return refuse(problemFor('not-found', `No example is called ${id}; there are ${known}.`));

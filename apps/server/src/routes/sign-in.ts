@@ -21,7 +21,8 @@ function signInRoute(signIns: SignIns): Endpoint {
     path: SIGN_IN_PATH,
     tag,
     summary: 'Sign in with the token',
-    description: 'Sets a cookie that HTTP and WebSocket accept for 30 days. A server without a token sets none.',
+    description:
+      'Sets a cookie that HTTP and WebSocket accept for 30 days. A server without a token sets none.',
     body: signInBody,
     answers: { 201: { description: 'Signed in.', schema: personDetail } },
     problems: ['wrong-secret', 'too-many-tries'],
@@ -37,7 +38,10 @@ function signInRoute(signIns: SignIns): Endpoint {
         return refuse(problemFor('wrong-secret', 'That is not the token of this server.'));
       }
       const { person, cookie } = await signIns.signIn(name);
-      return jsonText(201, JSON.stringify(person), { ...NO_STORE, ...cookieHeader(headers, cookie, SIGN_IN_LIFETIME_MS) });
+      return jsonText(201, JSON.stringify(person), {
+        ...NO_STORE,
+        ...cookieHeader(headers, cookie, SIGN_IN_LIFETIME_MS),
+      });
     },
   });
 }
@@ -54,7 +58,9 @@ export function signInRoutes(signIns: SignIns): readonly Endpoint[] {
       problems: ['unauthorized'],
       handle: ({ headers }) => {
         const person = signIns.personOf(headers);
-        return person === undefined ? refuse(strangerProblem(headers)) : jsonText(200, JSON.stringify(person), NO_STORE);
+        return person === undefined
+          ? refuse(strangerProblem(headers))
+          : jsonText(200, JSON.stringify(person), NO_STORE);
       },
     }),
     endpoint({

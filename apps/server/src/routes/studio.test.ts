@@ -17,6 +17,8 @@ beforeAll(async () => {
   await mkdir(join(studioFolder, 'assets'), { recursive: true });
   await writeFile(join(studioFolder, 'index.html'), '<title>studio</title>');
   await writeFile(join(studioFolder, 'assets', 'index-abc.js'), 'export {}');
+  for (const ending of ['gz', 'br'])
+    await writeFile(join(studioFolder, 'assets', `index-abc.js.${ending}`), ending);
   await writeFile(join(studioFolder, '.secret'), 'canary');
   await writeFile(join(folder, 'outside.txt'), 'canary');
 });
@@ -43,6 +45,21 @@ test('hashed files are kept for ever; files that are not there are no page', asy
   expect(missing.json().type).toBe('not-found');
   const api = await server.send('GET', '/api/v1/nothing', undefined, HTML);
   expect(api.json().type).toBe('not-found');
+});
+
+test.each([
+  ['gzip, deflate', 'gzip', 'gz'],
+  ['gzip, deflate, br, zstd', 'br', 'br'],
+  ['gzip;q=0', undefined, 'export {}'],
+])('who accepts %s gets the encoding %s', async (accepted, encoding, body) => {
+  await using server = await makeTestApp({ studioFolder });
+  const headers = { 'accept-encoding': accepted };
+  const script = await server.send('GET', '/assets/index-abc.js', undefined, headers);
+  expect([script.headers['content-encoding'], script.body]).toEqual([encoding, body]);
+  expect(script.headers.vary).toMatch(/accept-encoding/iu);
+  expect(script.headers['content-type']).toContain('javascript');
+  const missing = await server.send('GET', '/assets/old.js', undefined, headers);
+  expect([missing.statusCode, missing.headers['content-encoding']]).toEqual([404, undefined]);
 });
 
 test.each([

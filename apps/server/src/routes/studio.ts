@@ -8,9 +8,11 @@ import fastifyStatic from '@fastify/static';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { sendProblem } from '../http/answer.ts';
 import { addressProblem } from '../plugins/problems.ts';
-import { PAGE_HEADERS } from '../plugins/security.ts';
+import { PAGE_HEADERS, PART_HEADERS } from '../plugins/security.ts';
 
 const FOREVER = 'public, max-age=31536000, immutable';
+/** A page has a hundred of these, and its own policy holds for them. A worker needs one of its own. */
+const PART_OF_PAGE = /(?<!\.worker-[\w-]+)\.(?:js|css)(?:\.br|\.gz)?$/u;
 
 const NOT_BUILT = `<!doctype html><html lang="en"><head><meta charset="utf-8">
 <title>Stormglass</title><style>
@@ -50,7 +52,7 @@ export async function addStudio(app: FastifyInstance, folder: string): Promise<v
     cacheControl: false,
     preCompressed: true,
     setHeaders: (reply, path) => {
-      for (const [name, value] of Object.entries(PAGE_HEADERS)) reply.header(name, value);
+      reply.headers(PART_OF_PAGE.test(path) ? PART_HEADERS : PAGE_HEADERS);
       const isHashed = path.startsWith(join(folder, 'assets'));
       reply.header('cache-control', isHashed ? FOREVER : 'no-cache');
     },

@@ -12,7 +12,10 @@ export async function listExamples(): Promise<Answer<readonly Example[]>> {
 }
 
 /** Registers the example's functions, DAG and data; answers with the DAG's name. */
-export const installExample = (id: string, restoreKeys: boolean): Promise<Answer<ExampleInstalled>> =>
+export const installExample = (
+  id: string,
+  restoreKeys: boolean,
+): Promise<Answer<ExampleInstalled>> =>
   request('POST', `/examples/${encodeURIComponent(id)}/install`, {
     schema: exampleInstalled,
     body: { restoreKeys },

@@ -12,7 +12,8 @@ export async function refreshPerson(): Promise<Answer<unknown>> {
   const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
   const answer = await request('GET', '/me', { schema: personDetail, signal });
   if (answer.ok) personStore.setState({ status: 'admitted', person: answer.value });
-  else if (personStore.getState().status === 'unknown') personStore.setState({ status: 'admitted' });
+  else if (personStore.getState().status === 'unknown')
+    personStore.setState({ status: 'admitted' });
   return answer;
 }
 

@@ -46,7 +46,9 @@ function RunSummary({ run }: { readonly run: InvocationStatus }) {
         {statusWords[status]}
         {durationMs === undefined ? '' : ` in ${durationText(durationMs * 1_000)}`}
       </span>
-<time className={styles['dagAge']} dateTime={startedAt}>{dateTimeText(startedAt)}</time>
+      <time className={styles['dagAge']} dateTime={startedAt}>
+        {dateTimeText(startedAt)}
+      </time>
     </span>
   );
 }
@@ -66,7 +68,9 @@ function DagRow({ name, dag, last }: Row) {
         </span>
       </span>
       {last?.run === undefined ? (
-        <span className={styles['dagRun']}>{last && (last.mayBeForgotten ? 'no run in the history' : 'no run yet')}</span>
+        <span className={styles['dagRun']}>
+          {last && (last.mayBeForgotten ? 'no run in the history' : 'no run yet')}
+        </span>
       ) : (
         <RunSummary run={last.run} />
       )}
@@ -94,11 +98,7 @@ export function DagList({ dags, localNames, onChanged }: DagListProps) {
       last: runs?.now.get(dag.name),
     })),
     ...onlyHere.map((name) => ({ name, dag: undefined, last: undefined })),
-  ].toSorted(
-    (a, b) =>
-startMs(b) - startMs(a) ||
-      a.name.localeCompare(b.name),
-  );
+  ].toSorted((a, b) => startMs(b) - startMs(a) || a.name.localeCompare(b.name));
 
   if (dags === undefined || runs === undefined)
     return <p className={styles['quiet']}>They appear when the server answers.</p>;

@@ -66,7 +66,6 @@ const PastRunScreen = lazy(async () => {
 const IDLE_AFTER_MS = 1_000;
 const panelLoaders = [
   loadSelectionInspector,
-  loadCodeEditor,
   loadEventsPanel,
   loadDialogWindow,
   loadCommandPalette,
@@ -80,8 +79,20 @@ function usePrefetchedEditor(): void {
     // When the server is away just then, nothing is lost: it is loaded when it is first shown.
     const load = () => void Promise.allSettled(panelLoaders.map((loadPanel) => loadPanel()));
     const timer = setTimeout(load, IDLE_AFTER_MS);
-    return () => clearTimeout(timer);
+    const left = new AbortController();
+    for (const type of ['pointerover', 'focusin'])
+      document.addEventListener(type, prefetchCodeEditor, { signal: left.signal });
+    return () => {
+      clearTimeout(timer);
+      left.abort();
+    };
   }, []);
+}
+
+/** A third of all bytes, which somebody who only watches never needs. */
+function prefetchCodeEditor({ target }: Event): void {
+  if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
+    loadCodeEditor().catch(() => undefined);
 }
 
 interface NotOpenProps {

@@ -25,7 +25,8 @@ function ExampleCard({ example }: { readonly example: Example }) {
   function show({ dag }: ExampleInstalled) {
     fillForm(dag, example);
     navigate(dagAddress(dag));
-    if (dag !== example.dag) tell(`${example.dag} was changed. This is a copy of the example as delivered.`);
+    if (dag !== example.dag)
+      tell(`${example.dag} was changed. This is a copy of the example as delivered.`);
   }
 
   async function open(restoreKeys = false) {
@@ -67,12 +68,17 @@ function ExampleCard({ example }: { readonly example: Example }) {
           title="The data of this example was changed"
           isOpen
           onClose={() => setChanged(undefined)}
-          actions={<>
-            <Button onPress={() => show(changed)}>Open with the changes</Button>
-            <Button variant="primary" onPress={() => void open(true)}>Restore</Button>
-          </>}
+          actions={
+            <>
+              <Button onPress={() => show(changed)}>Open with the changes</Button>
+              <Button variant="primary" onPress={() => void open(true)}>
+                Restore
+              </Button>
+            </>
+          }
         >
-          Restore writes the delivered data over {namesText(changed.changedKeys)}, for everybody on this server.
+          Restore writes the delivered data over {namesText(changed.changedKeys)}, for everybody on
+          this server.
         </Dialog>
       )}
     </li>

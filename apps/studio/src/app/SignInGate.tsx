@@ -16,8 +16,14 @@ export function SignInGate({ children }: { readonly children: ReactNode }) {
   return (
     <>
       {/* Only hidden, so that a cookie that expires takes nothing away that was typed. */}
-      {wasAdmitted && <Activity mode={status === 'admitted' ? 'visible' : 'hidden'}>{children}</Activity>}
-      {status === 'stranger' && <Region><SignInScreen /></Region>}
+      {wasAdmitted && (
+        <Activity mode={status === 'admitted' ? 'visible' : 'hidden'}>{children}</Activity>
+      )}
+      {status === 'stranger' && (
+        <Region>
+          <SignInScreen />
+        </Region>
+      )}
     </>
   );
 }

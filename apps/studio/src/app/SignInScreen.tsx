@@ -10,7 +10,8 @@ import { usePageTitle } from './use-page-title.ts';
 import styles from './SignInScreen.module.css';
 
 function refusalText(problem: ApiProblem | undefined, waitSeconds: number): string | undefined {
-  if (waitSeconds > 0) return `Too many wrong codes just now. Try again in ${countText(waitSeconds, 'second')}.`;
+  if (waitSeconds > 0)
+    return `Too many wrong codes just now. Try again in ${countText(waitSeconds, 'second')}.`;
   if (problem?.type === 'unauthorized')
     return 'The token is right, but this browser did not keep the cookie. Allow cookies for this address.';
   return problem?.type === 'too-many-tries' ? undefined : problem?.detail;
@@ -52,7 +53,9 @@ export function SignInScreen() {
 
   return (
     <div className={styles['screen']}>
-      <header className={styles['top']}><Wordmark /></header>
+      <header className={styles['top']}>
+        <Wordmark />
+      </header>
       <main className={styles['main']}>
         <h1>Who is there?</h1>
         <p>This Stormglass is open to a network, so it asks. Type the token of this server.</p>
@@ -77,8 +80,12 @@ export function SignInScreen() {
               }}
             />
           </div>
-          <Button type="submit" variant="primary" isDisabled={waitSeconds > 0}>Come in</Button>
-          <span role="status" className="visually-hidden">{waitSeconds > 0 && problem?.title}</span>
+          <Button type="submit" variant="primary" isDisabled={waitSeconds > 0}>
+            Come in
+          </Button>
+          <span role="status" className="visually-hidden">
+            {waitSeconds > 0 && problem?.title}
+          </span>
         </form>
       </main>
     </div>

@@ -21,7 +21,12 @@ export function SignOutButton() {
       <IconButton label="Sign out" onPress={() => void leave()}>
         <LogOut size={16} aria-hidden />
       </IconButton>
-      <Dialog title="You are still signed in" isOpen={refusal !== undefined} onClose={close} actions={<Button onPress={close}>Close</Button>}>
+      <Dialog
+        title="You are still signed in"
+        isOpen={refusal !== undefined}
+        onClose={close}
+        actions={<Button onPress={close}>Close</Button>}
+      >
         {refusal}
       </Dialog>
     </>

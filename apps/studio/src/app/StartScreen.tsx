@@ -32,7 +32,6 @@ interface Offer {
   readonly problem: ApiProblem | undefined;
 }
 
-
 const NOTHING_YET: Offer = {
   examples: undefined,
   dags: undefined,
@@ -40,10 +39,7 @@ const NOTHING_YET: Offer = {
 };
 
 async function askForOffer(): Promise<Offer> {
-  const [examples, dags] = await Promise.all([
-    listExamples(),
-    listDags(),
-  ]);
+  const [examples, dags] = await Promise.all([listExamples(), listDags()]);
   return {
     examples: examples.ok ? examples.value : undefined,
     dags: dags.ok ? dags.value : undefined,

@@ -48,7 +48,7 @@ export function Tools({ entries }: { readonly entries?: ScreenEntries | undefine
         <Keyboard size={16} aria-hidden />
       </IconButton>
       <ThemeSwitch />
-<SignOutButton />
+      <SignOutButton />
       <Suspense>
         {isFinding ? <CommandPalette entries={entries} onClose={() => setFinding(false)} /> : null}
         {isShowingKeys ? <KeysDialog isOpen onClose={() => setShowingKeys(false)} /> : null}

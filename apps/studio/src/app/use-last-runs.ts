@@ -19,7 +19,11 @@ type LastRuns = ReadonlyMap<DagName, LastRun>;
 async function findLastRun(dag: DagName, cursor?: string): Promise<LastRun | undefined> {
   const answer = await listInvocations({ dag, limit: 1, cursor });
   if (!answer.ok) return undefined;
-  const { invocations: [run], history, cursor: next } = answer.value;
+  const {
+    invocations: [run],
+    history,
+    cursor: next,
+  } = answer.value;
   // A long search answers with empty pages on its way.
   if (run === undefined && next !== undefined) return findLastRun(dag, next);
   return { run, mayBeForgotten: history?.forgottenUntil !== undefined || history?.bytesMax === 0 };
@@ -60,7 +64,8 @@ function followLastRuns(dags: readonly DagName[], show: (found: LastRuns) => voi
   askSoon();
   const unsubscribe = liveStore.subscribe((now, before) => {
     const isRestart = before.cluster !== undefined && now.cluster !== before.cluster;
-    for (const dag of dags) if (isRestart || now.newestOf.get(dag) !== before.newestOf.get(dag)) outdated.add(dag);
+    for (const dag of dags)
+      if (isRestart || now.newestOf.get(dag) !== before.newestOf.get(dag)) outdated.add(dag);
     if (outdated.size > 0) askSoon();
   });
   return () => {
@@ -73,8 +78,16 @@ function followLastRuns(dags: readonly DagName[], show: (found: LastRuns) => voi
 export function useLastRuns(dags: readonly DagDetail[] | undefined) {
   const [known, setKnown] = useState<{ readonly first: LastRuns; readonly now: LastRuns }>();
   useEffect(
-    () => dags && followLastRuns(dags.map(({ name }) => name), (found) =>
-      setKnown((before) => ({ first: before?.first ?? found, now: new Map([...(before?.now ?? []), ...found]) }))),
+    () =>
+      dags &&
+      followLastRuns(
+        dags.map(({ name }) => name),
+        (found) =>
+          setKnown((before) => ({
+            first: before?.first ?? found,
+            now: new Map([...(before?.now ?? []), ...found]),
+          })),
+      ),
     [dags],
   );
   return known;

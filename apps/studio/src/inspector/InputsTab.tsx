@@ -59,7 +59,7 @@ function ArgumentView({ row }: { readonly row: ArgumentRow }) {
               selectNode(from);
             }}
           >
-<span className="ellipsis">{row.source}</span>
+            <span className="ellipsis">{row.source}</span>
           </Button>
         )}
       </figcaption>

@@ -43,7 +43,9 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
     <figure className={styles['value']}>
       <figcaption className={styles['caption']}>
         {ordering === 'same' ? (
-          <span className={styles['quiet']}>the {siblings.length > 1 ? 'values' : 'value'} of this version</span>
+          <span className={styles['quiet']}>
+            the {siblings.length > 1 ? 'values' : 'value'} of this version
+          </span>
         ) : (
           <>
             <span className={styles['quiet']}>the store now, {orderingWords[ordering].words}:</span>
@@ -55,16 +57,24 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
           </>
         )}
       </figcaption>
-      {siblings.length > 1 ? siblings.map((sibling) => (
-        <div key={`${sibling.writer} ${sibling.timestamp}`} data-testid="sibling">
-          <p className={styles['quiet']}>{writtenText(sibling)}</p>
-          <Json value={sibling.value} />
-        </div>
-      )) : <Json value={value} />}
+      {siblings.length > 1 ? (
+        siblings.map((sibling) => (
+          <div key={`${sibling.writer} ${sibling.timestamp}`} data-testid="sibling">
+            <p className={styles['quiet']}>{writtenText(sibling)}</p>
+            <Json value={sibling.value} />
+          </div>
+        ))
+      ) : (
+        <Json value={value} />
+      )}
     </figure>
   );
 }
 
 function Json({ value }: { readonly value: unknown }) {
-  return <pre className={styles['json']} tabIndex={0}>{JSON.stringify(value, undefined, 2) ?? 'nothing'}</pre>;
+  return (
+    <pre className={styles['json']} tabIndex={0}>
+      {JSON.stringify(value, undefined, 2) ?? 'nothing'}
+    </pre>
+  );
 }

@@ -46,7 +46,9 @@ export function ReadsTab({ node, run }: ReadsTabProps) {
   }
   return (
     <div className={styles['tab']}>
-<p className={styles['quiet']}>{countText(reads, 'read')}, {countText(writes, 'write')}</p>
+      <p className={styles['quiet']}>
+        {countText(reads, 'read')}, {countText(writes, 'write')}
+      </p>
       <ol className={styles['accesses']} aria-label={`Reads and writes of ${node}`}>
         {accesses.slice(0, ROWS_MAX).map((access) => (
           <AccessRow

@@ -42,7 +42,8 @@ export function WhyTab({ node, run }: WhyTabProps) {
     <div className={styles['tab']} data-testid="why">
       <div className={styles['line']}>
         <span className={styles['quiet']}>
-          read {chosen + 1} of {reads.length}{(run.omitted?.reads ?? 0) > 0 && ' in the trace'}
+          read {chosen + 1} of {reads.length}
+          {(run.omitted?.reads ?? 0) > 0 && ' in the trace'}
         </span>
         <span className={styles['actions']}>
           <IconButton

@@ -38,7 +38,11 @@ export function ValueNow({ detail }: { readonly detail: KeyDetail | undefined })
         <p className={page['quiet']}>The key is absent from the store.</p>
       ) : siblings.length > 1 ? (
         siblings.map(({ value, writer, timestamp }) => (
-          <Value key={`${writer} ${timestamp}`} value={value} caption={writtenText({ writer, timestamp })} />
+          <Value
+            key={`${writer} ${timestamp}`}
+            value={value}
+            caption={writtenText({ writer, timestamp })}
+          />
         ))
       ) : (
         <Value

@@ -49,7 +49,7 @@ const finished = (seq: number, invocation: string): EventRecord =>
 const joined = (seq: number): EventRecord =>
   record(seq, { kind: 'cluster.changed', change: 'worker-joined', id: 'w1' });
 
-const apply = (...messages: Down[]) => applyMessages(INITIAL_LIVE_STATE, messages, 9_000_000);
+const apply = (...messages: Down[]) => applyMessages(INITIAL_LIVE_STATE, messages);
 
 test('the view is the reducer of the core over all records', () => {
   const records = [joined(1), started(2, 'i1'), finished(3, 'i1')];

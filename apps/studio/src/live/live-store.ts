@@ -74,10 +74,7 @@ const pageFrames: LiveStoreSurroundings = {
 };
 
 /** Pure: everything that came since the last frame, in one step. */
-export function applyMessages(
-  state: LiveState,
-  messages: readonly Down[],
-): LiveState {
+export function applyMessages(state: LiveState, messages: readonly Down[]): LiveState {
   let next = state;
   for (const message of messages) {
     switch (message.type) {
@@ -113,10 +110,7 @@ export function applyMessages(
   return next;
 }
 
-function applyRecords(
-  state: LiveState,
-  records: readonly EventRecord[],
-): LiveState {
+function applyRecords(state: LiveState, records: readonly EventRecord[]): LiveState {
   let { seq, clusterChanges, newestOf } = state;
   const arrived = new Map<string, EventRecord[]>();
   for (const record of records) {

@@ -15,7 +15,10 @@ export const serverClock = createStore<ServerClock>(() => ({
 }));
 
 /** The server read its clock between `sentAtMs` and now. An offset that fits stays, so clocks do not jitter. */
-export function setServerClock({ nowMs, at }: Extract<Down, { type: 'pong' }>, sentAtMs: number): void {
+export function setServerClock(
+  { nowMs, at }: Extract<Down, { type: 'pong' }>,
+  sentAtMs: number,
+): void {
   serverClock.setState(({ offsetMs }) => ({
     offsetMs: Math.min(Math.max(offsetMs, nowMs - performance.now()), nowMs - sentAtMs),
     epochMs: Math.round(nowMs - at / 1_000),

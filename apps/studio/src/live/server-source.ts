@@ -65,6 +65,8 @@ const pageSurroundings: SourceSurroundings = {
 
 /** A server that accepts the socket and then says nothing is as good as gone after this time. */
 const GREETING_TIMEOUT_MS = 5_000;
+/** A new page does not load a longer past: the server keeps up to 16 MB of it. */
+const FIRST_REPLAY_EVENTS_MAX = 100;
 
 export class ServerSource implements LiveSource {
   readonly connection: StoreApi<Connection> = createStore(() => INITIAL_CONNECTION);
@@ -203,7 +205,8 @@ export class ServerSource implements LiveSource {
     this.#target = hello.seq;
     this.#step({ type: 'greeted' });
     this.#tell(hello);
-    this.send({ type: 'subscribe', since: this.#seq });
+    const wantsImage = this.#seq === 0 && hello.seq > FIRST_REPLAY_EVENTS_MAX;
+    this.send({ type: 'subscribe', since: this.#seq, ...(wantsImage && { image: true }) });
     if (this.#seq >= this.#target) this.#step({ type: 'caught-up' });
   }
 

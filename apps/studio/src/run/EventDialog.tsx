@@ -22,9 +22,16 @@ export function EventDialog({ record, onClose }: EventDialogProps) {
       isOpen
       isWide
       onClose={onClose}
-      actions={<><CopyButton text={text} label="Copy the text" /><Button onPress={onClose}>Close</Button></>}
+      actions={
+        <>
+          <CopyButton text={text} label="Copy the text" />
+          <Button onPress={onClose}>Close</Button>
+        </>
+      }
     >
-      <pre className={styles['whole']} tabIndex={0}>{text}</pre>
+      <pre className={styles['whole']} tabIndex={0}>
+        {text}
+      </pre>
     </Dialog>
   );
 }

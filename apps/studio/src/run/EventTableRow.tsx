@@ -30,8 +30,13 @@ function EventTableRowView(props: EventTableRowProps) {
   const { record, rowIndex, afterUs, isSelected, isUncommitted, isTabStop, onSelect } = props;
   const row = eventRowOf(record, isUncommitted);
   const isUsersText = record.kind === 'log' || row.state === 'failed';
-  const opens = isUsersText && (row.sentence.length > UNCUT_LENGTH_MAX || row.sentence.includes('\n'));
-  const words = <>{row.sentence} <span className={styles['detail']}>{row.detail}</span></>;
+  const opens =
+    isUsersText && (row.sentence.length > UNCUT_LENGTH_MAX || row.sentence.includes('\n'));
+  const words = (
+    <>
+      {row.sentence} <span className={styles['detail']}>{row.detail}</span>
+    </>
+  );
   return (
     <tr
       aria-rowindex={rowIndex}
@@ -47,8 +52,9 @@ function EventTableRowView(props: EventTableRowProps) {
       onKeyDown={(event) => {
         if (event.key === 'Enter' || event.key === ' ') {
           event.preventDefault();
-          if (opens && !event.shiftKey && (isSelected || event.target !== event.currentTarget)) props.onOpen(record);
- else onSelect(record, event.shiftKey);
+          if (opens && !event.shiftKey && (isSelected || event.target !== event.currentTarget))
+            props.onOpen(record);
+          else onSelect(record, event.shiftKey);
         } else {
           moveFocus(event);
         }
@@ -65,13 +71,22 @@ function EventTableRowView(props: EventTableRowProps) {
           {row.mark !== undefined && <Mark kind={row.mark} />}
           {row.state !== undefined && <StateMark status={row.state} size={12} />}
         </span>
-{opens ? (
-          <button type="button" className={styles['opener']} tabIndex={isTabStop ? 0 : -1} aria-haspopup="dialog"
-            onClick={(event) => { if (!event.shiftKey) props.onOpen(record); }}>
+        {opens ? (
+          <button
+            type="button"
+            className={styles['opener']}
+            tabIndex={isTabStop ? 0 : -1}
+            aria-haspopup="dialog"
+            onClick={(event) => {
+              if (!event.shiftKey) props.onOpen(record);
+            }}
+          >
             <span className="ellipsis">{words}</span>
             <Maximize2 size={12} aria-hidden />
           </button>
-        ) : words}
+        ) : (
+          words
+        )}
       </td>
       <td className={styles['key']} title={row.key}>
         {row.key}

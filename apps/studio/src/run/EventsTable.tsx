@@ -95,7 +95,14 @@ export function EventsTable(props: EventsTableProps) {
           data-testid="events-kind"
         />
         <div className={styles['search']}>
-          <Field label="Search the events" isLabelHidden type="search" placeholder="Search" value={typed} onChange={setTyped} />
+          <Field
+            label="Search the events"
+            isLabelHidden
+            type="search"
+            placeholder="Search"
+            value={typed}
+            onChange={setTyped}
+          />
         </div>
         {selectedNode !== undefined && (
           <Button
@@ -136,7 +143,7 @@ export function EventsTable(props: EventsTableProps) {
       ) : (
         <div ref={scrollRef} className={styles['scroll']} onScroll={onScroll} tabIndex={-1}>
           <table className={styles['table']} aria-rowcount={shown.length + 1}>
-<Head hasRelation={relationOf !== undefined} />
+            <Head hasRelation={relationOf !== undefined} />
             <tbody>
               <Spacer height={first * EVENT_ROW_HEIGHT} />
               {rows.map((record, index) => (
@@ -149,7 +156,8 @@ export function EventsTable(props: EventsTableProps) {
                   isUncommitted={isUncommitted(record, nodes)}
                   isTabStop={record === tabStop}
                   relation={relationOf?.(record)}
-                  onSelect={props.onSelect} onOpen={setOpened}
+                  onSelect={props.onSelect}
+                  onOpen={setOpened}
                 />
               ))}
               <Spacer height={(shown.length - last) * EVENT_ROW_HEIGHT} />
@@ -163,7 +171,7 @@ export function EventsTable(props: EventsTableProps) {
                 onPress={() => {
                   setGroup('all');
                   setIsOnlyNode(false);
-setTyped('');
+                  setTyped('');
                 }}
               >
                 Clear filters
@@ -172,7 +180,7 @@ setTyped('');
           )}
         </div>
       )}
-{opened !== undefined && <EventDialog record={opened} onClose={() => setOpened(undefined)} />}
+      {opened !== undefined && <EventDialog record={opened} onClose={() => setOpened(undefined)} />}
     </section>
   );
 }
@@ -187,7 +195,11 @@ function Head({ hasRelation }: { readonly hasRelation: boolean }) {
         <th scope="col">event</th>
         <th scope="col">key</th>
         <th scope="col">version</th>
-        {hasRelation && <th scope="col" aria-label="before, after or beside A">to A</th>}
+        {hasRelation && (
+          <th scope="col" aria-label="before, after or beside A">
+            to A
+          </th>
+        )}
       </tr>
     </thead>
   );

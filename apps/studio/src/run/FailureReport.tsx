@@ -15,9 +15,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
   const { node, function: name, thrown, line } = failure;
   return (
     <div className={styles['failure']} role="alert" data-testid="problem" data-type={failure.type}>
-      <p className={styles['headline']}>
-{failureHeadline(failure)}
-      </p>
+      <p className={styles['headline']}>{failureHeadline(failure)}</p>
       <p>{placeWords(failure)}</p>
       {name !== undefined && line !== undefined && <SourceLines name={name} line={line} />}
       {thrown?.stack !== undefined && (

@@ -37,7 +37,7 @@ export function ProvenanceBand() {
       aria-live="off"
       data-testid="provenance"
       data-kind={kind}
- data-status={shownStatus(run)}
+      data-status={shownStatus(run)}
     >
       <span className={styles['kind']}>{kind}</span>
       {run.invocation === undefined ? (
@@ -46,7 +46,7 @@ export function ProvenanceBand() {
         </span>
       ) : (
         <span className={styles['words']}>
-{failure !== undefined && <FailureHeadline failure={failure} />}
+          {failure !== undefined && <FailureHeadline failure={failure} />}
           <RunWords run={run} />
         </span>
       )}

@@ -7,6 +7,8 @@ export const CHIPS_MAX = 4;
 
 export type Access = ReadRecord | WriteRecord;
 
+type Accesses = Pick<NodeRun, 'reads' | 'writes' | 'omitted'>;
+
 export interface AccessStrip {
   readonly shown: readonly Access[];
   readonly hiddenReads: number;
@@ -17,15 +19,16 @@ export interface AccessStrip {
  * The first reads and, where there are writes, at least one of them; in the order they happened. What
  * is shown stays shown while more arrives, except that a first write may take the last read's place.
  */
-export function accessStripOf(run: Pick<NodeRun, 'reads' | 'writes'>): AccessStrip {
+export function accessStripOf(run: Accesses): AccessStrip {
   const { reads, writes } = run;
   const writeCount = Math.min(writes.length, Math.max(1, CHIPS_MAX - reads.length));
   const readCount = Math.min(reads.length, CHIPS_MAX - Math.min(writes.length, writeCount));
   const shown: Access[] = [...reads.slice(0, readCount), ...writes.slice(0, writeCount)];
+  const counts = accessCountsOf(run);
   return {
     shown: shown.toSorted((a, b) => a.seq - b.seq),
-    hiddenReads: reads.length - readCount,
-    hiddenWrites: writes.length - writeCount,
+    hiddenReads: counts.reads - readCount,
+    hiddenWrites: counts.writes - writeCount,
   };
 }
 
@@ -51,7 +54,7 @@ function lastBefore(accesses: readonly Access[], { key, seq }: Access): Access |
 }
 
 /** With those that the trace only counted. */
-export const accessCountsOf = ({ reads, writes, omitted }: NodeRun) => ({
+export const accessCountsOf = ({ reads, writes, omitted }: Accesses) => ({
   reads: reads.length + (omitted?.reads ?? 0),
   writes: writes.length + (omitted?.writes ?? 0),
 });

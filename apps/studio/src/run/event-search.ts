@@ -22,7 +22,12 @@ function textOf(record: EventRecord): string {
 }
 
 /** Those that have every word of `query`, in any case. */
-export function searchEvents(records: readonly EventRecord[], query: string): readonly EventRecord[] {
+export function searchEvents(
+  records: readonly EventRecord[],
+  query: string,
+): readonly EventRecord[] {
   const words = comparable(query).match(/\S+/gu);
-  return words === null ? records : records.filter((record) => words.every((word) => textOf(record).includes(word)));
+  return words === null
+    ? records
+    : records.filter((record) => words.every((word) => textOf(record).includes(word)));
 }

@@ -1,5 +1,6 @@
 import type {
-  Down, EventRecord,
+  Down,
+  EventRecord,
   InvocationStatus,
   InvocationTrace,
   RuntimeEvent,

@@ -2,5 +2,8 @@
 import { wallMsOf } from '../clock-glyph/clock-entries.ts';
 import { timeText } from '../runs/time-text.ts';
 
-export const writtenText = (sibling: { readonly writer: string; readonly timestamp: number }): string =>
+export const writtenText = (sibling: {
+  readonly writer: string;
+  readonly timestamp: number;
+}): string =>
   `written by ${sibling.writer} at ${timeText(wallMsOf(sibling.timestamp), { withMs: true })}`;

@@ -1,6 +1,6 @@
 /** What came into a run and what came out, each on one line. Pure. */
 import type { InvocationStatus } from '@stormglass/core';
-import { runFailureOf } from '../run/run-failure.ts';
+import { failureHeadline, runFailureOf } from '../run/run-failure.ts';
 
 const LINE_LENGTH_MAX = 300;
 
@@ -18,8 +18,8 @@ export function inputText(run: InvocationStatus): string {
 }
 
 export function outputText(run: InvocationStatus): string {
-  const thrown = runFailureOf(undefined, run, new Map())?.thrown;
-  if (thrown !== undefined) return cut(`${thrown.name}: ${thrown.message}`);
+  const failure = runFailureOf(undefined, run, new Map());
+  if (failure?.thrown !== undefined) return cut(failureHeadline(failure));
   if (run.error !== undefined) return cut(run.error.detail);
   if (run.resultPreview !== undefined) return `${run.resultPreview}…`;
   return cut(JSON.stringify(run.results ?? run.result) ?? '');

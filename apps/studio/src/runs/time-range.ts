@@ -26,7 +26,10 @@ function spanOf(moment: ParsedComponents, daysBack: number): TimeRange {
 }
 
 /** `undefined` where the text is no time. */
-export function parseTimeRange(typed: string, now = new Date(serverNowMs())): TimeRange | undefined {
+export function parseTimeRange(
+  typed: string,
+  now = new Date(serverNowMs()),
+): TimeRange | undefined {
   const text = typed.trim().toLowerCase();
   if (text === '') return { from: undefined, to: undefined };
   const [found] = parse(text, now);

@@ -7,7 +7,10 @@ const milliseconds = new Intl.DateTimeFormat('en', { ...clock, fractionalSecondD
 const day = new Intl.DateTimeFormat('en', { month: 'short', day: 'numeric' });
 
 /** `10:42:07`; the day before it where that is not today, and the year where that is another. */
-export function timeText(at: string | number, { withMs = false, withDay = false, now = new Date(serverNowMs()) } = {}): string {
+export function timeText(
+  at: string | number,
+  { withMs = false, withDay = false, now = new Date(serverNowMs()) } = {},
+): string {
   const date = new Date(at);
   if (Number.isNaN(date.getTime())) return String(at);
   const time = (withMs ? milliseconds : seconds).format(date);

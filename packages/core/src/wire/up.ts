@@ -12,6 +12,8 @@ export const subscribe = z.strictObject({
   kinds: z.array(z.enum(eventKinds)).optional(),
   /** Replay from after this sequence number; without it only what comes is sent. */
   since: z.number().int().min(0).optional(),
+  /** Begin with an `image` of the present state in place of a replay. Not with `invocation`. */
+  image: z.boolean().optional(),
 });
 
 /** Asks for `ended`. An invocation without a trace has no event that would say so. */

@@ -68,4 +68,5 @@ export const timeline: ExampleDefinition = {
     },
   },
   entries,
+  writtenPrefix: 'posts:',
 };

@@ -1,0 +1,126 @@
+/**
+ * Installs an example as it is delivered, and overwrites nothing: where a function or the DAG of its name
+ * is another one, a copy gets the next name, `increment-2`. A copy that is still unchanged is used again.
+ */
+import { readFile } from 'node:fs/promises';
+import {
+  dagBody,
+  succeed,
+  valueOf,
+  type ExampleInstalled,
+  type Key,
+  type Result,
+} from '@stormglass/core';
+import type { FunctionAnalyzer } from '@stormglass/runtime/node';
+import type { Catalog } from '../catalog/catalog.ts';
+import type { Cluster, DagDraft, FunctionDraft } from '../cluster-port.ts';
+import { draftOf } from '../routes/dag-body.ts';
+import type { ExampleDefinition } from './example-definition.ts';
+
+export type Destination = Pick<Cluster, 'findDag' | 'findFunction' | 'getKey' | 'writeKey'> &
+  Pick<Catalog, 'putDag' | 'putFunction'>;
+
+interface Registry<Draft> {
+  readonly find: (name: string) => Draft | undefined;
+  readonly put: (draft: Draft) => Promise<Result<unknown>>;
+  /** The same for two that do the same. */
+  readonly fingerprint: (draft: Draft) => string;
+}
+
+const functionsIn = (cluster: Destination): Registry<FunctionDraft> => ({
+  find: cluster.findFunction,
+  put: cluster.putFunction,
+  fingerprint: ({ source, timeoutMs, memoryMb }) => JSON.stringify([source, timeoutMs, memoryMb]),
+});
+
+/** To move a node is no change. */
+const dagsIn = (cluster: Destination): Registry<DagDraft> => ({
+  find: cluster.findDag,
+  put: cluster.putDag,
+  fingerprint: ({ nodes, edges, consistency = 'lww', timeoutMs }) =>
+    JSON.stringify([
+      nodes.map((node) => `${node.id} ${node.function}`).toSorted(),
+      edges.map(({ from, to, parameter }) => `${from} ${to} ${parameter}`).toSorted(),
+      consistency,
+      timeoutMs,
+    ]),
+});
+
+/** Answers with the name under which the draft is registered. */
+async function register<Draft extends { readonly name: string }>(
+  { find, put, fingerprint }: Registry<Draft>,
+  draft: Draft,
+): Promise<Result<string>> {
+  for (let number = 1; ; number += 1) {
+    const name = number === 1 ? draft.name : `${draft.name}-${number}`;
+    const present = find(name);
+    if (present === undefined) {
+      const saved = await put({ ...draft, name });
+      return saved.ok ? succeed(name) : saved;
+    }
+    if (fingerprint(present) === fingerprint(draft)) return succeed(name);
+  }
+}
+
+/** `load-weather.js` → `loadWeather`. */
+const functionName = (file: string): string =>
+  file
+    .replace(/\.js$/u, '')
+    .replaceAll(/-(?<letter>[a-z])/gu, (_, letter: string) => letter.toUpperCase());
+
+/** Keys cannot be copied, for the functions name them. Answers with those that stay changed. */
+async function installKeys(
+  cluster: Destination,
+  { entries, writtenPrefix }: ExampleDefinition,
+  restores: boolean,
+): Promise<Result<Key[]>> {
+  const changed: Key[] = [];
+  for (const [key, value] of await entries()) {
+    const held = await cluster.getKey(key);
+    if (!held.ok) return held;
+    const present = held.value && valueOf(held.value);
+    const delivered = JSON.stringify(value);
+    if (present !== undefined) {
+      if (present === delivered || (writtenPrefix !== undefined && key.startsWith(writtenPrefix)))
+        continue;
+      if (!restores) {
+        changed.push(key);
+        continue;
+      }
+    }
+    const written = await cluster.writeKey({ key, value: delivered });
+    if (!written.ok) return written;
+  }
+  return succeed(changed);
+}
+
+export async function installExample(
+  cluster: Destination,
+  analyze: FunctionAnalyzer,
+  definition: ExampleDefinition,
+  restoresKeys: boolean,
+): Promise<Result<ExampleInstalled>> {
+  const names = new Map<string, string>();
+  for (const file of definition.functionFiles) {
+    const source = await readFile(new URL(`${definition.id}/${file}`, import.meta.url), 'utf8');
+    const analyzed = await analyze({ name: functionName(file), source, version: 0 });
+    if (!analyzed.ok) return analyzed;
+    const { version: _unversioned, ...draft } = analyzed.value;
+    const name = await register(functionsIn(cluster), draft);
+    if (!name.ok) return name;
+    names.set(draft.name, name.value);
+  }
+  const changed = await installKeys(cluster, definition, restoresKeys);
+  if (!changed.ok) return changed;
+  const body = dagBody.parse(definition.body);
+  const nodes = body.nodes.map(({ id, function: name }) => ({
+    id,
+    function: names.get(name) ?? name,
+  }));
+  const dag = await register(dagsIn(cluster), draftOf(definition.dag, { ...body, nodes }));
+  if (!dag.ok) return dag;
+  return succeed({
+    dag: dag.value,
+    changedKeys: changed.value.length > 0 ? changed.value : undefined,
+  });
+}

@@ -1,0 +1,34 @@
+/**
+ * gzip for the lists and traces that a page loads. Other routes get no hook, so invocations pay nothing.
+ */
+import { gzip } from 'node:zlib';
+import type { FastifyInstance, onSendHookHandler } from 'fastify';
+import { addVary } from '../http/vary.ts';
+
+const COMPRESSED_ROUTES = /^\/api\/v1\/(?:dags|functions|invocations(?:\/:id\/\w+)?)$/u;
+/** Characters. Less fits into a few packets anyway. */
+const LENGTH_MIN = 4_096;
+const ACCEPTS_GZIP = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/iu;
+
+const compress: onSendHookHandler = ({ headers }, reply, payload, done) => {
+  addVary(reply, 'Accept-Encoding');
+  if (
+    typeof payload !== 'string' ||
+    payload.length < LENGTH_MIN ||
+    !ACCEPTS_GZIP.test(headers['accept-encoding'] ?? '')
+  ) {
+    done();
+    return;
+  }
+  gzip(payload, (error, bytes) => {
+    if (error === null) reply.header('content-encoding', 'gzip');
+    done(null, error === null ? bytes : payload);
+  });
+};
+
+/** Call it before the routes. */
+export function addCompression(app: FastifyInstance): void {
+  app.addHook('onRoute', (route) => {
+    if (route.method === 'GET' && COMPRESSED_ROUTES.test(route.url)) route.onSend = compress;
+  });
+}

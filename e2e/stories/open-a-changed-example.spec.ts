@@ -1,0 +1,24 @@
+/**
+ * The card of an example opens it as delivered, whatever somebody else has made of it.
+ */
+import { expectAccessible } from '../accessibility.ts';
+import { coldTest as test, expect } from '../studio-fixture.ts';
+
+test('a changed DAG is copied, and changed data can be restored', async ({ page, studio, api }) => {
+  await api.send('POST', '/api/v1/examples/composition/install');
+  await api.putDag('composition', { nodes: [{ id: 'square', function: 'square' }], edges: [] });
+  await studio.open();
+  await studio.openExample('composition');
+  await studio.expectNote(/composition was changed. This is a copy/u);
+  await studio.run();
+  await studio.expectResult(25);
+
+  await api.putKey('user:ann', 'mine');
+  await studio.open();
+  await page.getByTestId('example-timeline').click();
+  await expect(page.getByRole('dialog')).toContainText('user:ann');
+  await expectAccessible(page, 'restore');
+  await page.getByRole('button', { name: 'Restore' }).click();
+  await expect(page).toHaveURL('/d/timeline');
+  expect((await api.key('user:ann')).value).toEqual({ name: 'Ann' });
+});

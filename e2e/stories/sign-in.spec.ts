@@ -1,0 +1,153 @@
+/**
+ * A second person comes in over plain HTTP, and a page of another origin uses the API.
+ */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { connect, createServer as createTcpServer, type AddressInfo } from 'node:net';
+import { pipeline } from 'node:stream';
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../accessibility.ts';
+import { ServerProcess } from '../server-process.ts';
+import { coldTest, expect } from '../studio-fixture.ts';
+
+const TOKEN = 'correct-horse-battery';
+const BEARER = { authorization: `Bearer ${TOKEN}` };
+const DAG_PAGE_BYTES_MAX = 500_000;
+
+const test = coldTest.extend<{ readonly otherPort: number }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
+  otherPort: async ({}, use) => {
+    const site = createServer((_request, response) => response.end('<!doctype html>'));
+    await once(site.listen(0, '127.0.0.1'), 'listening');
+    await use((site.address() as AddressInfo).port);
+    site.close().closeAllConnections();
+  },
+  ownServer: async ({ otherPort }, use) => {
+    const server = await ServerProcess.start({
+      env: {
+        STORMGLASS_TOKEN: TOKEN,
+        ALLOWED_HOSTS: 'classroom.test',
+        ALLOWED_ORIGINS: `http://127.0.0.1:${otherPort}/`,
+      },
+    });
+    await use(server);
+    await server.dispose();
+  },
+  baseURL: async ({ ownServer }, use) => {
+    await use(`http://classroom.test:${ownServer.port}`);
+  },
+});
+
+async function signIn(page: Page, secret = TOKEN): Promise<void> {
+  await expect(page.getByRole('heading', { name: 'Who is there?' })).toBeVisible();
+  await expect(page.getByLabel('Token')).toBeFocused();
+  await page.getByLabel('Token').fill(secret);
+  await page.keyboard.press('Enter');
+}
+
+test('a link asks who is there, and then leads where it pointed', async ({ page, studio, api }) => {
+  await api.send('POST', '/api/v1/examples/composition/install', {}, BEARER);
+  await page.goto('/d/composition');
+  expect(await page.evaluate(() => isSecureContext)).toBe(false);
+  await signIn(page, 'wrong');
+  await expect(page.getByLabel('Token')).toHaveAccessibleDescription(
+    'That is not the token of this server.',
+  );
+  await expect(page.getByLabel('Token')).toHaveValue('wrong');
+  await expectAccessible(page, 'sign-in');
+  await signIn(page);
+  await studio.expectConnection('live');
+  const argument = page.getByTestId('argument-increment-x');
+  await expect(argument).toHaveValue('4');
+  await studio.run();
+  await studio.expectResult(25);
+
+  await page.getByRole('button', { name: 'Copy the result' }).click();
+  await argument.fill('');
+  await studio.press('ControlOrMeta+v');
+  await expect(argument).toHaveValue('25');
+
+  await page.getByRole('button', { name: 'Sign out' }).click();
+  await expect(page.getByLabel('Token')).toBeVisible();
+  await page.reload();
+  await Promise.all(
+    Array.from({ length: 200 }, () => api.send('POST', '/api/v1/sign-in', { secret: '' })),
+  );
+  await signIn(page);
+  const refusal = page.getByText(/Too many wrong codes just now. Try again in \d+ seconds/u);
+  await expect(refusal).not.toHaveText(await refusal.innerText());
+});
+
+test('a sign-in that ends in the middle of work loses none of it', async ({ page, studio }) => {
+  await page.goto('/');
+  await signIn(page);
+  await studio.openExample('composition');
+  await studio.deleteNode('increment');
+  await studio.openFunction('square');
+  await studio.typeSource('export default (x) => x ** 3');
+  await page.getByTestId('new-function').click();
+  await page.getByTestId('new-function-name').fill('halfway');
+  await page.evaluate(() => fetch('/api/v1/me', { method: 'DELETE' }));
+  await signIn(page);
+  await expect(page.getByTestId('new-function')).toBeVisible();
+  await studio.press('Escape');
+  await studio.expectNodes('square');
+  await studio.setArgument('square', 'x', '3');
+  await studio.run();
+  await studio.expectResult(27);
+});
+
+test('a DAG page of a server in use costs at most 500 KB', async ({
+  page,
+  studio,
+  api,
+  ownServer,
+}) => {
+  await api.send('POST', '/api/v1/examples/weather/install', {}, BEARER);
+  const body = { arguments: { load: { city: 'seattle' } } };
+  for (let runs = 0; runs < 100; runs += 1)
+    await api.send('POST', '/api/v1/dags/weather/invocations', body, BEARER);
+  let bytes = 0;
+  const meter = createTcpServer((browser) => {
+    const server = connect(ownServer.port, '127.0.0.1').on(
+      'data',
+      (chunk) => (bytes += chunk.length),
+    );
+    pipeline(browser, server, browser, () => server.destroy());
+  });
+  await once(meter.listen(0, '127.0.0.1').unref(), 'listening');
+  const loading = new Set<unknown>();
+  page.on('request', (request) => loading.add(request));
+  page.on('requestfinished', (request) => loading.delete(request));
+  const prefetched = page.waitForResponse(/CommandPalette.*\.js/u, { timeout: 0 });
+  await page.goto(`http://classroom.test:${(meter.address() as AddressInfo).port}/d/weather`);
+  await signIn(page);
+  await studio.expectSucceeded('rank');
+  await prefetched;
+  await expect.poll(() => loading.size).toBe(0);
+  meter.close();
+  console.log(bytes); //DBG
+  expect(bytes).toBeGreaterThan(DAG_PAGE_BYTES_MAX / 2);
+  expect(bytes).toBeLessThanOrEqual(DAG_PAGE_BYTES_MAX);
+});
+
+test('exactly the origins named can use the API from a page', async ({ page, api, otherPort }) => {
+  const put = (headers: Record<string, string>) =>
+    page.evaluate(
+      async ([url, given]) => {
+        const init = {
+          method: 'PUT',
+          headers: { ...given, 'content-type': 'application/json' },
+          body: '{"value":1}',
+        };
+        const answer = await fetch(`${url}/api/v1/keys/k`, init);
+        return { status: answer.status, ...Object.fromEntries(answer.headers) };
+      },
+      [api.url, headers] as const,
+    );
+  await page.goto(`http://localhost:${otherPort}`);
+  await expect(put(BEARER)).rejects.toThrow('Failed to fetch');
+  await page.goto(`http://127.0.0.1:${otherPort}`);
+  expect(await put({})).toMatchObject({ status: 401, 'www-authenticate': 'Bearer' });
+  expect(await put({ ...BEARER, 'if-none-match': '*' })).toMatchObject({ status: 200 });
+});

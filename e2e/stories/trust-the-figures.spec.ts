@@ -1,0 +1,140 @@
+/**
+ * Times, durations and counts in the studio are those of the server, wherever they stand.
+ */
+import { expectAccessible } from '../accessibility.ts';
+import { StudioDriver } from '../studio-driver.ts';
+import { coldTest, expect, test } from '../studio-fixture.ts';
+
+const DATE_AND_TIME = /[A-Z][a-z]{2} \d+, \d\d:\d\d:\d\d/u;
+const WAITS = 'export default () => new Promise((done) => setTimeout(done, 500_000))';
+const alone = (name: string) => ({ nodes: [{ id: 'a', function: name }], edges: [] });
+
+test('many runs keep their order and hide no other DAG, whatever the clock of the browser says', async ({
+  page,
+  studio,
+  api,
+  unique,
+}) => {
+  const [quiet, busy] = [unique('quiet'), unique('busy')];
+  await api.putFunction(busy, 'export default () => 1');
+  for (const name of [quiet, busy]) await api.putDag(name, alone(busy));
+  await api.invokeDag(quiet);
+  const ids: string[] = [];
+  while (ids.length < 60) ids.unshift((await api.invokeDag(busy)).body.invocation);
+  await page.clock.setSystemTime('2001-01-01');
+  await studio.open();
+  await expect(page.getByTestId(`dag-${quiet}`)).toContainText(DATE_AND_TIME);
+  await api.putFunction(busy, 'export default () => { throw 1 }');
+  await api.invokeDag(quiet);
+  await expect(page.getByTestId(`dag-${quiet}`)).toContainText('failed');
+  await studio.openDag(busy);
+  const rows = page.getByRole('region', { name: 'Runs of this DAG' }).getByRole('link');
+  await expect
+    .poll(() => rows.evaluateAll((all) => all.map((row) => row.dataset['testid'])))
+    .toEqual(ids.slice(0, 50).map((id) => `invocation-${id}`));
+  await expect(rows.first()).toContainText(DATE_AND_TIME);
+});
+
+test('a run has one duration, and a badge counts what it names', async ({
+  page,
+  studio,
+  api,
+  unique,
+}) => {
+  const name = unique('count');
+  await api.putFunction(
+    name,
+    `export default async (cloud) => { await cloud.get('${name}'); await cloud.put('${name}', 1) }`,
+  );
+  await api.putDag(name, alone(name));
+  await studio.openDag(name);
+  const id = await studio.run();
+  const { durationMs } = await api.awaitInvocation(id);
+  const finished = (await api.trace(id)).find(({ kind }) => kind === 'invocation.finished');
+  expect(Number(finished?.['durationUs']) / 1_000).toBe(durationMs);
+  await studio.selectNode('a');
+  await page.getByTestId('tab-reads').click();
+  await expect(page.getByTestId('tab-reads')).toHaveText('Reads1');
+  await expect(page.getByRole('tabpanel')).toContainText('1 read, 1 write');
+});
+
+coldTest('concurrent values are all shown, with writer and time', async ({ page, studio }) => {
+  await studio.open();
+  await studio.openExample('timeline');
+  await studio.chooseLevel('causal');
+  await studio.run();
+  await studio.expectSucceeded('compare');
+  await studio.selectNode('compare');
+  await page.getByTestId('tab-reads').click();
+  const read = page.getByTestId('access').filter({ hasText: '2 concurrent values' }).first();
+  await read.getByRole('button', { name: 'Value' }).click();
+  const sibling = /^written by w\S+ at .*\d\d:\d\d:\d\d\.\d{3}\[/u;
+  await expect(read.getByTestId('sibling')).toHaveText([sibling, sibling]);
+  await expectAccessible(page, 'siblings');
+});
+
+test('a pinned read is explained by its pin throughout', async ({ page, studio, api, unique }) => {
+  const name = unique('pinned');
+  await api.putKey(name, 'old');
+  await api.putFunction(
+    name,
+    `export default async (cloud) => {
+    await cloud.get('${name}');
+    for (let n = 0; !(await cloud.get('${name}:' + n)); n += 1) await new Promise((done) => setTimeout(done, 50));
+    return cloud.get('${name}');
+  }`,
+  );
+  await api.putDag(name, alone(name));
+  const id = await api.startDag(name, {}, { consistency: 'repeatable-read' });
+  const reads = async () => (await api.trace(id)).filter(({ kind }) => kind === 'cache.read');
+  await expect.poll(reads).not.toEqual([]);
+  await api.putKey(name, 'new');
+  // A key that was read as absent stays so for this run: the signal is one that it has not reached.
+  while ((await api.awaitInvocation(id, 300)).status === 'running')
+    await api.putKey(`${name}:${(await reads()).length + 2}`, true);
+  await studio.openDag(`${name}/r/${id}`);
+  await studio.selectNode('a');
+  await page.getByTestId('tab-reads').click();
+  await page.getByRole('button', { name: 'Why?' }).last().click();
+  await studio.expectWhy(['repeatable-read/pinned', '"old"']);
+  await expect(page.locator('[data-taken="true"]')).toHaveText([/pin/u]);
+});
+
+test('seven tabs wait for a run without a trace, and hold no request for it', async ({
+  context,
+  api,
+  unique,
+}) => {
+  test.slow();
+  const name = unique('waits');
+  await api.putFunction(name, WAITS, { timeoutMs: 300_000 });
+  await api.putDag(name, alone(name));
+  const id = await api.startDag(name, {}, { trace: 'off', timeoutMs: 300_000 });
+  const held: string[] = [];
+  context.on('request', (request) => request.url().includes('wait=') && held.push(request.url()));
+  const tabs: StudioDriver[] = [];
+  while (tabs.length < 7) {
+    const tab = new StudioDriver(await context.newPage());
+    await tab.openDag(`${name}/r/${id}`);
+    await tab.expectProvenance(/LIVE/u);
+    tabs.push(tab);
+  }
+  await api.send('DELETE', `/api/v1/invocations/${id}`);
+  for (const { page } of tabs)
+    await expect(page.getByTestId('provenance')).toContainText('cancelled');
+  expect(held).toEqual([]);
+});
+
+coldTest(
+  'a server that stands still is noticed, though its socket stays open',
+  async ({ studio, ownServer }) => {
+    await studio.open();
+    ownServer.signal('SIGSTOP');
+    try {
+      await studio.expectConnection('reconnecting');
+    } finally {
+      ownServer.signal('SIGCONT');
+    }
+    await studio.expectConnection('live');
+  },
+);
