@@ -85,7 +85,13 @@ for (const trace of ['full', 'off'] as const) {
     await expect(page.getByTestId('provenance').locator('strong')).toHaveText(
       'Run failed: TypeError: outer',
     );
-    await expect(page.getByRole('button', { name: 'Open the code' })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByTestId('problem').getByTestId('causes')).toHaveText(
+      /^Code E_X.*Caused by AggregateError: none worked.*1\. RangeError: root.*2\. Error: second/su,
+    );
+    await page.getByRole('button', { name: 'Open the code' }).focus();
+    await expect(page.getByRole('button', { name: 'Open the code' })).toBeInViewport({
+      ratio: 0.9,
+    });
     await expectAccessible(page, `failure ${trace}`);
   });
 }

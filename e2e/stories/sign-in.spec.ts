@@ -126,7 +126,6 @@ test('a DAG page of a server in use costs at most 500 KB', async ({
   await prefetched;
   await expect.poll(() => loading.size).toBe(0);
   meter.close();
-  console.log(bytes); //DBG
   expect(bytes).toBeGreaterThan(DAG_PAGE_BYTES_MAX / 2);
   expect(bytes).toBeLessThanOrEqual(DAG_PAGE_BYTES_MAX);
 });
@@ -149,5 +148,8 @@ test('exactly the origins named can use the API from a page', async ({ page, api
   await expect(put(BEARER)).rejects.toThrow('Failed to fetch');
   await page.goto(`http://127.0.0.1:${otherPort}`);
   expect(await put({})).toMatchObject({ status: 401, 'www-authenticate': 'Bearer' });
-  expect(await put({ ...BEARER, 'if-none-match': '*' })).toMatchObject({ status: 200 });
+  expect(await put({ ...BEARER, 'if-none-match': '*' })).toMatchObject({
+    etag: expect.any(String),
+  });
+  expect(await put({ ...BEARER, 'if-match': '"other"' })).toMatchObject({ status: 412 });
 });

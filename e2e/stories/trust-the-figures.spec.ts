@@ -35,6 +35,27 @@ test('many runs keep their order and hide no other DAG, whatever the clock of th
   await expect(rows.first()).toContainText(DATE_AND_TIME);
 });
 
+test('a page that comes late shows how long a run has run', async ({
+  page,
+  studio,
+  api,
+  unique,
+}) => {
+  const name = unique('late');
+  await api.putFunction(name, WAITS, { timeoutMs: 300_000 });
+  await api.putDag(name, alone(name));
+  const id = await api.startDag(name, {}, { timeoutMs: 300_000 });
+  await api.awaitInvocation(id, 3_000);
+  await page.clock.setSystemTime('2001-01-01');
+  await studio.openDag(name);
+  const text = await page
+    .getByTestId('provenance')
+    .getByText(/running \d/u)
+    .innerText();
+  expect(text).toMatch(/running (?:[3-9]|\d\d)\.\d+ s/u);
+  await api.send('DELETE', `/api/v1/invocations/${id}`);
+});
+
 test('a run has one duration, and a badge counts what it names', async ({
   page,
   studio,

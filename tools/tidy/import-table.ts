@@ -117,6 +117,7 @@ const serverPackages = [
   'prom-client',
   'msgpackr',
   'birpc',
+  'cookie',
   'lru-cache',
 ];
 const studioPackages = [
@@ -136,6 +137,7 @@ const studioPackages = [
   '@dagrejs/dagre',
   'react-aria-components',
   'react-resizable-panels',
+  'strip-ansi',
   'tinykeys',
   '@tanstack/react-query',
   'chrono-node/',

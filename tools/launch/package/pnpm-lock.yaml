@@ -81,6 +81,9 @@ catalogs:
     chrono-node:
       specifier: 2.10.3
       version: 2.10.3
+    cookie:
+      specifier: 2.0.2
+      version: 2.0.2
     diff:
       specifier: 9.0.0
       version: 9.0.0
@@ -147,6 +150,9 @@ catalogs:
     react-resizable-panels:
       specifier: 4.24.0
       version: 4.24.0
+    strip-ansi:
+      specifier: ^8.0.0
+      version: 8.0.0
     tinykeys:
       specifier: 4.0.0
       version: 4.0.0
@@ -245,6 +251,9 @@ importers:
       birpc:
         specifier: 'catalog:'
         version: 4.2.0
+      cookie:
+        specifier: 'catalog:'
+        version: 2.0.2
       fastify:
         specifier: 'catalog:'
         version: 5.12.8
@@ -342,6 +351,9 @@ importers:
       react-resizable-panels:
         specifier: 'catalog:'
         version: 4.24.0(@types/react@19.3.0)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
+      strip-ansi:
+        specifier: 'catalog:'
+        version: 8.0.0
       tinykeys:
         specifier: 'catalog:'
         version: 4.0.0
@@ -1441,6 +1453,10 @@ packages:
   ajv@8.20.0:
     resolution: {integrity: sha512-Thbli+OlOj+iMPYFBVBfJ3OmCAnaSyNn4M1vz9T6Gka5Jt9ba/HIR56joy65tY6kx/FCF5VXNB819Y7/GUrBGA==}
 
+  ansi-regex@6.6.0:
+    resolution: {integrity: sha512-XZ5apbzreCbXSKwPjJstu8R0zOi247w3XYwWxtwBXgpZrCyc1Ka7p9/xY0A9/diMewmHbEKz+FIraWaEWjlN5g==}
+    engines: {node: '>=12'}
+
   aria-hidden@1.2.6:
     resolution: {integrity: sha512-ik3ZgC9dY/lYVVM++OISsaYDeg1tb0VtP5uL3ouh1koGOaUMDPpbFIei4JkFimWUFPn90sbMNMXQAIVOlnYKJA==}
     engines: {node: '>=10'}
@@ -2126,6 +2142,10 @@ packages:
 
   std-env@4.3.0:
     resolution: {integrity: sha512-OtU/EgQ1kIm5KwqQpBC6ZEMXrZRui11w8zgfTWp8cdO9B8OaPsbA8bTHO2P+HNo1VlUTGMVBwPhydu6poeXiag==}
+
+  strip-ansi@8.0.0:
+    resolution: {integrity: sha512-HL8cqzg8I2iYft531b/tX01rPHMOyugY6ho03UonjC60n/muvilCNmjAFurGHNuXRHec/ZTWA1Dxh/1hSs6LVQ==}
+    engines: {node: '>=22'}
 
   strip-json-comments@5.0.3:
     resolution: {integrity: sha512-1tB5mhVo7U+ETBKNf92xT4hrQa3pm0MZ0PQvuDnWgAAGHDsfp4lPSpiS6psrSiet87wyGPh9ft6wmhOMQ0hDiw==}
@@ -3094,6 +3114,8 @@ snapshots:
       json-schema-traverse: 1.0.0
       require-from-string: 2.0.2
 
+  ansi-regex@6.6.0: {}
+
   aria-hidden@1.2.6:
     dependencies:
       tslib: 2.9.1
@@ -3777,6 +3799,10 @@ snapshots:
   statuses@2.0.2: {}
 
   std-env@4.3.0: {}
+
+  strip-ansi@8.0.0:
+    dependencies:
+      ansi-regex: 6.6.0
 
   strip-json-comments@5.0.3: {}
 

@@ -9,6 +9,7 @@ import {
   valueOf,
   type ExampleInstalled,
   type Key,
+  type Precondition,
   type Result,
 } from '@stormglass/core';
 import type { FunctionAnalyzer } from '@stormglass/runtime/node';
@@ -22,7 +23,7 @@ export type Destination = Pick<Cluster, 'findDag' | 'findFunction' | 'getKey' | 
 
 interface Registry<Draft> {
   readonly find: (name: string) => Draft | undefined;
-  readonly put: (draft: Draft) => Promise<Result<unknown>>;
+  readonly put: (draft: Draft, precondition: Precondition) => Promise<Result<unknown>>;
   /** The same for two that do the same. */
   readonly fingerprint: (draft: Draft) => string;
 }
@@ -55,10 +56,10 @@ async function register<Draft extends { readonly name: string }>(
     const name = number === 1 ? draft.name : `${draft.name}-${number}`;
     const present = find(name);
     if (present === undefined) {
-      const saved = await put({ ...draft, name });
-      return saved.ok ? succeed(name) : saved;
-    }
-    if (fingerprint(present) === fingerprint(draft)) return succeed(name);
+      const saved = await put({ ...draft, name }, { ifNoneMatch: '*' });
+      if (saved.ok) return succeed(name);
+      if (saved.failure.type !== 'version-conflict') return saved;
+    } else if (fingerprint(present) === fingerprint(draft)) return succeed(name);
   }
 }
 

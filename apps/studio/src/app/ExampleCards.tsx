@@ -7,7 +7,6 @@ import { useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { useLocation } from 'wouter';
 import { installExample } from '../api/examples.ts';
-import { tell } from '../canvas/interactions/interaction-store.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { Dialog } from '../design/primitives/Dialog.tsx';
 import { namesText } from '../run/event-sentence.ts';
@@ -24,9 +23,8 @@ function ExampleCard({ example }: { readonly example: Example }) {
 
   function show({ dag }: ExampleInstalled) {
     fillForm(dag, example);
-    navigate(dagAddress(dag));
-    if (dag !== example.dag)
-      tell(`${example.dag} was changed. This is a copy of the example as delivered.`);
+    const note = `${example.dag} was changed. This is a copy of the example as delivered.`;
+    navigate(dagAddress(dag), { state: dag === example.dag ? null : note });
   }
 
   async function open(restoreKeys = false) {

@@ -13,6 +13,7 @@ import { Dock } from './Dock.tsx';
 import { InspectorRegion } from './InspectorRegion.tsx';
 import { Region } from './Region.tsx';
 import { useCommandKeys } from './commands.ts';
+import { useArrivalNote } from './use-arrival-note.ts';
 import { useLibraryPanel } from './use-library-panel.ts';
 import { useSidePanel } from './use-side-panel.ts';
 import { browserStorage } from '../storage/safe-storage.ts';
@@ -41,6 +42,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
     storage: browserStorage,
     onlySaveAfterUserInteractions: true,
   });
+  useArrivalNote();
   const { next } = usePlaceInView();
   const reveal = useReveal();
   function add(name: string) {

@@ -1,8 +1,11 @@
 /** What went into the node, where each argument came from, what came out, and who it was sent to. */
+import { thrownError } from '@stormglass/core';
 import type { DagEdge, NodeId, LogRecord, NodeRun, TriggerRecord } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { Button } from '../design/primitives/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';
+import { causesText } from '../run/causes-text.ts';
+import { useRun } from '../run/run-store.ts';
 import { bytesText, countText } from '../run/format-amount.ts';
 import { prettyJson } from '../run/sink-results.ts';
 import { argumentRowsOf, type ArgumentRow } from './argument-source.ts';
@@ -71,11 +74,16 @@ function ArgumentView({ row }: { readonly row: ArgumentRow }) {
 }
 
 function ResultView({ run }: { readonly run: NodeRun }) {
+  const problem = useRun(({ outcome }) => outcome?.error);
   if (run.error !== undefined) {
+    const thrown =
+      problem?.['node'] === run.node ? thrownError.safeParse(problem['error']).data : undefined;
+    const causes = causesText(thrown ?? run.error);
     return (
       <p className={styles['error']}>
         {run.error.name}: {stripAnsi(run.error.message)}
         {run.error.line !== undefined && ` (line ${run.error.line})`}
+        {causes !== undefined && `\n${causes}`}
       </p>
     );
   }

@@ -26,7 +26,9 @@ export function ArgumentField({ field, text, error, onChange }: ArgumentFieldPro
       validationBehavior="aria"
     >
       <Label className={styles['label'] ?? ''}>
-        <span className={styles['node']}>{field.node}.</span>
+        <span className={styles['node']} title={field.node}>
+          {field.node}.
+        </span>
         {field.parameter}
         {field.isRequired && (
           <span aria-hidden className={styles['required']}>

@@ -7,15 +7,22 @@ import { failureHeadline, type RunFailure } from './run-failure.ts';
 import { getProgram } from '../api/invocations.ts';
 import { useAnswer } from '../api/use-answer.ts';
 import { useRun } from './run-store.ts';
+import { causesText } from './causes-text.ts';
 import styles from './ResultPanel.module.css';
 
 const CONTEXT_LINES = 2;
 
 export function FailureReport({ failure }: { readonly failure: RunFailure }) {
   const { node, function: name, thrown, line } = failure;
+  const causes = causesText(thrown);
   return (
     <div className={styles['failure']} role="alert" data-testid="problem" data-type={failure.type}>
       <p className={styles['headline']}>{failureHeadline(failure)}</p>
+      {causes !== undefined && (
+        <p className={styles['causes']} data-testid="causes">
+          {causes}
+        </p>
+      )}
       <p>{placeWords(failure)}</p>
       {name !== undefined && line !== undefined && <SourceLines name={name} line={line} />}
       {thrown?.stack !== undefined && (

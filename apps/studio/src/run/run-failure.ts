@@ -1,11 +1,12 @@
 /**
  * How a run failed: the problem, the node, and the place in the user's own source. Pure.
  */
+import { thrownError } from '@stormglass/core';
 import type {
   InvocationStatus,
   NodeId,
   InvocationSummary,
-  NodeError,
+  ThrownError,
   NodeRun,
 } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
@@ -18,7 +19,7 @@ export interface RunFailure {
   readonly function?: string | undefined;
   /** What the user's code threw. */
   readonly thrown?:
-    | { readonly name: string; readonly message: string; readonly stack?: string | undefined }
+    | (Omit<ThrownError, 'stack'> & { readonly stack?: string | undefined })
     | undefined;
   /** 1-based position in the user's source. */
   readonly line?: number | undefined;
@@ -34,18 +35,22 @@ export function runFailureOf(
   // Somebody wanted it to end.
   if (problem?.type === 'cancelled') return undefined;
   if (summary?.status !== 'failed' && problem === undefined) return undefined;
-  const failed = [...nodes.values()].find((run) => run.status === 'failed');
-  // A run without a trace has no nodes to look at, but its problem says the same.
-  const error = failed?.error ?? thrownOf(problem);
-  const type = problem?.type ?? summary?.error?.type ?? error?.type ?? 'failed';
+  // Of several nodes that failed, the one that ended the run.
+  const node = textOf(problem?.['node']) ?? summary?.error?.node;
+  const failed = [...nodes.values()].find(
+    (run) => run.status === 'failed' && run.node === (node ?? run.node),
+  );
+  // The problem comes later than the event, but also without a trace.
+  const error = thrownError.safeParse(problem?.['error']).data ?? failed?.error;
+  const type = problem?.type ?? summary?.error?.type ?? failed?.error?.type ?? 'failed';
   return {
     type,
     detail: problem?.detail ?? summary?.error?.detail ?? error?.message ?? 'The run failed.',
-    node: failed?.node ?? summary?.error?.node ?? textOf(problem?.['node']),
+    node: node ?? failed?.node,
     function: failed?.function ?? textOf(problem?.['function']),
     thrown: type === 'function-failed' && error !== undefined ? error : undefined,
-    line: error?.line,
-    column: error?.column,
+    line: error?.line ?? numberOf(problem?.['line']),
+    column: error?.column ?? numberOf(problem?.['column']),
   };
 }
 
@@ -57,17 +62,3 @@ const textOf = (value: unknown): string | undefined =>
 
 const numberOf = (value: unknown): number | undefined =>
   typeof value === 'number' ? value : undefined;
-
-function thrownOf(problem: InvocationStatus['error']): NodeError | undefined {
-  const error = problem?.['error'];
-  if (typeof error !== 'object' || error === null) return undefined;
-  const fields = new Map<string, unknown>(Object.entries(error));
-  return {
-    type: 'function-failed',
-    name: textOf(fields.get('name')) ?? 'Error',
-    message: textOf(fields.get('message')) ?? '',
-    stack: textOf(fields.get('stack')),
-    line: numberOf(fields.get('line')) ?? numberOf(problem?.['line']),
-    column: numberOf(fields.get('column')) ?? numberOf(problem?.['column']),
-  };
-}

@@ -11,7 +11,6 @@ export async function writeClipboard(text: string): Promise<void> {
     event.stopImmediatePropagation();
   };
   window.addEventListener('copy', fill, true);
-  // oxlint-disable-next-line typescript/no-deprecated -- nothing replaces it outside secure contexts
   const isCopied = document.execCommand('copy');
   window.removeEventListener('copy', fill, true);
   if (!isCopied) throw new Error('The browser refused to copy.');

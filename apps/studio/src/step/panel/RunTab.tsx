@@ -1,6 +1,7 @@
 /** The run as a whole: how it ended, what came out and what came in. */
 import { RunCursor, type Timeline } from '@stormglass/core';
 import { memo } from 'react';
+import { causesText } from '../../run/causes-text.ts';
 import { countText, durationText } from '../../run/format-amount.ts';
 import { StateMark } from '../../run/marks/StateMark.tsx';
 import { runFailureOf } from '../../run/run-failure.ts';
@@ -49,6 +50,7 @@ function RunTabView({
           title="Failure"
           texts={[
             ['', failure.detail],
+            ['Details', causesText(failure.thrown)],
             ['Stack', failure.thrown?.stack],
           ]}
         />

@@ -1,5 +1,6 @@
 /** The parts that the panel is made of. */
 import type { ReactNode } from 'react';
+import stripAnsi from 'strip-ansi';
 import styles from './Panel.module.css';
 
 export function Section({
@@ -22,12 +23,12 @@ interface TextsProps {
   readonly texts: readonly (readonly [name: string, text: string | undefined])[];
 }
 
-/** Messages, and values that were cut, are no JSON and stay as they are. */
+/** Messages, and values that were cut, are no JSON and only lose their colour codes. */
 function indented(text = ''): string {
   try {
     return JSON.stringify(JSON.parse(text), undefined, 2);
   } catch {
-    return text;
+    return stripAnsi(text);
   }
 }
 

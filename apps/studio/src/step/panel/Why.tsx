@@ -14,6 +14,7 @@ import { Holders } from './Holders.tsx';
 import { Section, Texts } from './Section.tsx';
 import { shownValuesOf, type ShownValue } from './shown-values.ts';
 import { ValueCards, Values } from './Values.tsx';
+import { causesText } from '../../run/causes-text.ts';
 import styles from './Panel.module.css';
 
 const LISTED_MAX = 12;
@@ -218,7 +219,10 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
       ) : (
         <Texts
           title={`Why ${record.node} fails`}
-          texts={[['', record.error.stack ?? record.error.message]]}
+          texts={[
+            ['', record.error.stack ?? record.error.message],
+            ['Details', causesText(record.error)],
+          ]}
         />
       );
     case 'invocation.started': {
@@ -247,6 +251,8 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
       ) : (
         <Texts title="Why it ends" texts={[['', record.error.detail]]} />
       );
+    case 'log':
+      return <Texts title={`What ${record.node} logs`} texts={[['', record.text]]} />;
     case 'cluster.changed':
       return <Texts title={`How ${record.id} ended`} texts={[['', record.detail]]} />;
     default:

@@ -9,7 +9,7 @@ import { nested } from './compiled-schema.ts';
 const isProblemType = (text: unknown): text is ProblemType =>
   typeof text === 'string' && Object.hasOwn(problemTypes, text);
 
-const thrownError: z.ZodType<ThrownError> = z.object({
+export const thrownError: z.ZodType<ThrownError> = z.object({
   name: z.string(),
   message: z.string(),
   stack: z.string(),

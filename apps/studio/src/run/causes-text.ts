@@ -1,0 +1,25 @@
+/** What a thrown error carries beside its message: `code`, `cause` and `errors`, a line each. Pure. */
+import type { ThrownError } from '@stormglass/core';
+import stripAnsi from 'strip-ansi';
+
+type Thrown = Omit<ThrownError, 'stack'>;
+
+function nestedLines(label: string, error: Thrown): readonly string[] {
+  const place = error.line === undefined ? '' : ` (line ${error.line})`;
+  return [
+    `${label} ${error.name}: ${error.message}${place}`,
+    ...linesOf(error).map((line) => `  ${line}`),
+  ];
+}
+
+const linesOf = ({ code, errors = [], cause }: Thrown): readonly string[] => [
+  ...(code === undefined ? [] : [`Code ${code}`]),
+  ...errors.flatMap((error, index) => nestedLines(`${index + 1}.`, error)),
+  ...(cause === undefined ? [] : nestedLines('Caused by', cause)),
+];
+
+/** `undefined` where it has none of them. */
+export function causesText(error: Thrown | undefined): string | undefined {
+  const lines = error === undefined ? [] : linesOf(error);
+  return lines.length === 0 ? undefined : stripAnsi(lines.join('\n'));
+}
