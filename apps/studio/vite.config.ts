@@ -43,7 +43,7 @@ const commonModules = [
   /\/src\/api\/(?:dags|examples|functions|invocations)\.ts$/u,
   /\/(?:open-document|function-store|run-store|question-store|fill-form)\.ts$/u,
   /\/(?:runs-address|versions-address|use-address-query|use-presenting)\.ts$/u,
-  /\/(?:read-outcome|short-id|status-words)\.ts$/u,
+  /\/(?:read-outcome|run-failure|short-id|status-words|written-text)\.ts$/u,
   /\/(?:ClockInline|ClockTable|Dialog|Mark|StateMark|TopBar)\.tsx$/u,
   /\/icons\/(?:chevron-down|play|plus|trash)\.m?js$/u,
 ];

@@ -3,13 +3,19 @@
  */
 import { Keyboard, Search } from 'lucide-react';
 import { Suspense, lazy, useState } from 'react';
+import { useStore } from 'zustand';
+import { personStore } from '../api/person-store.ts';
 import { IconButton } from '../design/primitives/Button.tsx';
-import { SignOutButton } from './SignOutButton.tsx';
 import { ThemeSwitch } from './ThemeSwitch.tsx';
 import { commands, useCommandKeys } from './commands.ts';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { walkRegions } from './walk-regions.ts';
 import styles from './TopBar.module.css';
+
+const SignOutButton = lazy(async () => {
+  const { SignOutButton: component } = await import('./SignOutButton.tsx');
+  return { default: component };
+});
 
 const KeysDialog = lazy(async () => {
   const { KeysDialog: component } = await import('./KeysDialog.tsx');
@@ -24,6 +30,7 @@ export async function loadCommandPalette() {
 const CommandPalette = lazy(loadCommandPalette);
 
 export function Tools({ entries }: { readonly entries?: ScreenEntries | undefined }) {
+  const hasCookie = useStore(personStore, ({ person }) => typeof person?.until === 'string');
   const [isShowingKeys, setShowingKeys] = useState(false);
   const [isFinding, setFinding] = useState(false);
   const onFind = () => setFinding(true);
@@ -48,7 +55,9 @@ export function Tools({ entries }: { readonly entries?: ScreenEntries | undefine
         <Keyboard size={16} aria-hidden />
       </IconButton>
       <ThemeSwitch />
-      <SignOutButton />
+      <Suspense fallback={<span className={styles['toolComing']} />}>
+        {hasCookie && <SignOutButton />}
+      </Suspense>
       <Suspense>
         {isFinding ? <CommandPalette entries={entries} onClose={() => setFinding(false)} /> : null}
         {isShowingKeys ? <KeysDialog isOpen onClose={() => setShowingKeys(false)} /> : null}

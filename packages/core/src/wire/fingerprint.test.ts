@@ -18,7 +18,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   6: 'c59535b3',
   7: 'edc79797',
   8: 'e13ad04b',
-  9: '204a2905',
+  9: '8d8b5bbf',
 };
 
 /** FNV-1a over UTF-16 code units. */

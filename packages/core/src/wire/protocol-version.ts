@@ -8,6 +8,6 @@
  * 6: a read tells after whom it commits.
  * 7: events show values, siblings, what a cache considered, and the order of requests.
  * 8: a new attempt and a failure name the nodes that the scheduler had heard from.
- * 9: a viewer can ask for the server's time, and for the end of an invocation.
+ * 9: a viewer can ask for an image, the server's time and an invocation's end; a problem has `help`.
  */
 export const PROTOCOL_VERSION = 9;
