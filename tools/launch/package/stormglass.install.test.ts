@@ -10,7 +10,7 @@ import { projectRoot } from '../toolchain.mjs';
 import { manifest } from './package-files.mjs';
 
 const FIRST_START_MS_MAX = 600_000;
-vi.setConfig({ testTimeout: FIRST_START_MS_MAX });
+vi.setConfig({ testTimeout: FIRST_START_MS_MAX, hookTimeout: FIRST_START_MS_MAX });
 
 const home = mkdtempSync(join(tmpdir(), 'stormglass für alle '));
 const folder = join(home, 'my project');
@@ -126,4 +126,10 @@ test('a port in use is answered with the option, not with npm start', async () =
   const refused = run(command, ['--port', port, '--data-dir', 'second']);
   const stderr = expect.stringContaining(`another port: --port ${Number(port) + 1}\n`);
   await expect(refused).rejects.toMatchObject({ code: 1, stderr });
+});
+
+test('the files that the server reads beside its build are there', async () => {
+  const url = await start().url();
+  expect((await fetch(`${url}/docs/errors/dag-cycle`)).status).toBe(200);
+  expect(await call(url, 'POST', 'examples/weather/install', {})).toMatchObject({ dag: 'weather' });
 });
