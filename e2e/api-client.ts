@@ -138,6 +138,8 @@ export interface ClusterState {
     readonly cache: { readonly keys: number; readonly hits: number; readonly misses: number };
   }[];
   readonly spares: readonly { readonly pid: number; readonly state: string }[];
+  readonly conditions?: readonly { readonly type: string; readonly detail: string }[];
+  readonly damagedRecords?: number;
   readonly failedStarts?: { readonly count: number; readonly reason: string };
   readonly storage: readonly {
     readonly id: string;

@@ -105,6 +105,13 @@ interface ServerOptions {
   readonly dataArchive?: string | undefined;
 }
 
+/** For one start. */
+interface StartOptions {
+  readonly env?: ServerOptions['env'];
+  /** A command that becomes the server, such as `prlimit` with its options. */
+  readonly wrapper?: readonly string[];
+}
+
 export class ServerProcess {
   readonly port: number;
   readonly #dataDir: string;
@@ -140,6 +147,10 @@ export class ServerProcess {
     return pid;
   }
 
+  get dataDir(): string {
+    return this.#dataDir;
+  }
+
   /** What it has printed so far. */
   get output(): string {
     return this.#output;
@@ -151,8 +162,8 @@ export class ServerProcess {
   }
 
   /** Starts it (again) on the same port and data, and waits until it takes work. */
-  async start(): Promise<void> {
-    const [command = '', ...rest] = this.#command;
+  async start({ env, wrapper = [] }: StartOptions = {}): Promise<void> {
+    const [command = '', ...rest] = [...wrapper, ...this.#command];
     const child = spawn(command, rest, {
       cwd: PROJECT,
       env: {
@@ -162,6 +173,7 @@ export class ServerProcess {
         DATA_DIR: this.#dataDir,
         LOG_LEVEL: 'warn',
         ...this.#env,
+        ...env,
       },
       // The channel ends the server when this process is gone, however it ended.
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],

@@ -112,6 +112,11 @@ test('where no worker can be started, the cluster says why and tries again', asy
     await expect
       .poll(failedStarts, { timeout: 15_000 })
       .toMatchObject({ reason: 'The system refused: too many open files' });
+    expect(await api.get('/readyz')).toMatchObject({
+      status: 503,
+      body: { conditions: [{ type: 'worker-start-failed' }] },
+    });
+    expect(server.output).toContain('ulimit -n');
     for (const socket of idle) socket.destroy();
     await expect.poll(failedStarts, { timeout: 30_000 }).toBeUndefined();
     expect((await api.invokeFunction('id', { x: 7 })).body.result).toBe(7);

@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { ApiClient } from '../api-client.ts';
 import { expect, test } from '../contract-fixture.ts';
+import { flipBit } from '../data-files.ts';
 import { ServerProcess } from '../server-process.ts';
 import { findRuns, read } from './history-requests.ts';
 
@@ -64,4 +65,21 @@ test('format 3: a pinned run has its trace, its source of then and its read', ()
     expect((await read(api, 'keys/greeting/history')).versions).toMatchObject([
       { value: 'grüß dich', reads: [{ invocation }] },
     ]);
+  }));
+
+test('format 2: a record without a checksum that cannot be read fails alone', () =>
+  withFolder(2, async (api, server) => {
+    await server.stop();
+    flipBit(server.dataDir, '{"greeting"');
+    await server.start();
+    expect((await api.get('/api/v1/keys/text')).body.type).toBe('damaged-record');
+    expect((await read(api, 'keys?prefix=t')).keys).toMatchObject([{ key: 'tags' }]);
+  }));
+
+test('format 4: records with checksums, also under a long key', () =>
+  withFolder(4, async (api) => {
+    expect((await api.key('€'.repeat(1_000))).value).toBe('long');
+    expect((await api.invokeFunction('greet')).body.result).toBe('grüß dich');
+    expect((await read(api, 'functions/greet/versions/1')).source).toContain('first');
+    expect((await api.get('/readyz')).body).toEqual({ status: 'ok' });
   }));

@@ -1,5 +1,6 @@
 // Keeps the server running: one that ended although nobody asked it to is started again. Everything
 // that it has acknowledged is on the disk, and the pages that were open come back by themselves.
+import { constants } from 'node:os';
 import { endingSignal, exitCode } from './child-process.mjs';
 
 /** What the server ends with after it has said, in one line, what a person has to change. */
@@ -12,8 +13,16 @@ const longLifeMs = 60_000;
 /** @param {number} delayMs */
 const pause = (delayMs) => new Promise((resolve) => setTimeout(resolve, delayMs));
 
+/** A process that a signal ends has no time to say why. */
+const causes = new Map([
+  [constants.signals.SIGKILL, 'somebody killed it, or the system ran out of memory'],
+  [constants.signals.SIGBUS, 'a file in DATA_DIR was cut short, or its disk failed'],
+  [constants.signals.SIGSEGV, 'it crashed, which a damaged file in DATA_DIR can cause'],
+]);
+
 /** @param {number} code */
-const describe = (code) => (code > 128 ? `signal ${code - 128}` : `exit code ${code}`);
+const describe = (code) =>
+  `${code > 128 ? `signal ${code - 128}` : `exit code ${code}`}; ${causes.get(code - 128) ?? 'the lines above say why'}`;
 
 /**
  * Resolves with the exit code for the launcher when the server was told to end, or can't start.
@@ -44,7 +53,7 @@ export async function keepRunning(start, pace = { firstDelayMs }) {
       delayMs = pace.firstDelayMs;
     }
     console.error(
-      `The server ended by itself with ${describe(code)}; the lines above say why. ` +
+      `The server ended by itself with ${describe(code)}. ` +
         `It starts again in ${delayMs / 1_000} s.`,
     );
     await pause(delayMs);

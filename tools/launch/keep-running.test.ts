@@ -49,7 +49,7 @@ test('a server that was killed, or ended with a bug, is started again; Ctrl-C en
   await expect.poll(pids, { timeout: 10_000 }).toHaveLength(1);
   process.kill(pids()[0]!, 'SIGKILL');
   await expect.poll(pids, { timeout: 10_000 }).toHaveLength(2);
-  expect(lines.filter((line) => line.includes('signal 9'))).toHaveLength(1);
+  expect(lines.filter((line) => line.includes('signal 9; somebody killed it'))).toHaveLength(1);
   child.kill('SIGINT');
   expect(await ended).toBe(0);
 });

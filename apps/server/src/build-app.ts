@@ -100,7 +100,7 @@ function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDep
   const history: History = new History({
     epochMs,
     onKept: (ids) => book.release(ids),
-    onFailure: (err) => logger.error({ err }, 'the history cannot be written'),
+    onCondition: (detail) => cluster.conditions?.set('history-unavailable', detail),
   });
   const book: InvocationBook = new InvocationBook({
     cluster: accepted,

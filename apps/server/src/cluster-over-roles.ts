@@ -17,16 +17,27 @@ import {
   type ToldEvent,
   type WorkerId,
 } from '@stormglass/core';
-import type { Claim, RegistryChange, ServerRoles, Store } from '@stormglass/runtime';
+import {
+  failureOfRefusal,
+  StoreRefusal,
+  USER_PREFIX,
+  type Claim,
+  type RegistryChange,
+  type ServerRoles,
+  type Store,
+} from '@stormglass/runtime';
 import type { Supervisor } from '@stormglass/runtime/node';
 import type {
   Cluster,
+  Disk,
   InvocationOutcome,
   InvokeRequest,
   KeyPage,
   KeyPlaces,
   Registration,
 } from './cluster-port.ts';
+import type { Conditions } from './conditions.ts';
+import type { DataFolder } from './data/data-folder.ts';
 import { outcomeOfAnswer } from './invocations/outcome-of-answer.ts';
 import type { SessionSeal } from './session-seal.ts';
 
@@ -42,12 +53,14 @@ export interface ClusterOverRolesOptions {
   readonly listeners: Set<EventListener>;
   readonly whenWhole: () => Promise<void>;
   readonly whenLogged: () => Promise<void>;
-  readonly closeStores: () => Promise<void>;
+  readonly folder: DataFolder;
+  readonly conditions: Conditions;
 }
 
 export class ClusterOverRoles implements Cluster {
   readonly startedAtMs: number;
   readonly ownStore: Store;
+  readonly conditions: Conditions;
   readonly #options: ClusterOverRolesOptions;
   readonly #roles: ServerRoles;
   readonly #supervisor: Supervisor;
@@ -55,10 +68,25 @@ export class ClusterOverRoles implements Cluster {
   constructor(options: ClusterOverRolesOptions) {
     this.startedAtMs = options.startedAtMs;
     this.ownStore = options.ownStore;
+    this.conditions = options.conditions;
     this.#options = options;
     this.#roles = options.roles;
     this.#supervisor = options.supervisor;
   }
+
+  readonly disk: Disk = {
+    reserve: (bytes) => this.#options.folder.reserve(bytes),
+    damaged: () => this.#options.folder.damaged(),
+    drop: async (storeKeys) => {
+      // Storage nodes count the keys of users, and caches have to hear of them.
+      for (const storeKey of storeKeys.filter((one) => one.startsWith(USER_PREFIX))) {
+        if (!this.disk.damaged().includes(storeKey)) continue;
+        const deleted = await this.#roles.client.delete(storeKey.slice(USER_PREFIX.length));
+        if (!deleted.ok) throw new StoreRefusal(deleted.failure);
+      }
+      await this.#options.folder.drop(new Set(storeKeys));
+    },
+  };
 
   readonly whenWhole = (): Promise<void> => this.#options.whenWhole();
 
@@ -114,8 +142,8 @@ export class ClusterOverRoles implements Cluster {
     this.#roles.client.cancel(invocation);
   };
 
-  readonly getKey = async (key: Key): Promise<Result<Capsule | undefined>> =>
-    succeed(await this.#roles.client.get(key));
+  readonly getKey = (key: Key): Promise<Result<Capsule | undefined>> =>
+    this.#roles.client.get(key).then(succeed, (error: unknown) => fail(failureOfRefusal(error)));
 
   readonly locateKey = async (key: Key): Promise<KeyPlaces> => {
     const { client, ring } = this.#roles;
@@ -145,12 +173,17 @@ export class ClusterOverRoles implements Cluster {
   readonly status = async (): Promise<ClusterStatus> => {
     await this.#supervisor.refresh();
     const { storages, ring, scheduler } = this.#roles;
+    this.#options.folder.look();
+    const conditions = this.conditions.all();
+    const damagedRecords = this.disk.damaged().length;
     const failedStarts = this.#supervisor.failedStarts();
     return {
       startedAt: new Date(this.startedAtMs).toISOString(),
       workers: [...this.#supervisor.workers()],
       spares: [...this.#supervisor.spares()],
       ...(failedStarts === undefined ? {} : { failedStarts }),
+      ...(conditions.length > 0 && { conditions }),
+      ...(damagedRecords > 0 && { damagedRecords }),
       storage: storages.map(({ id, keys, bytes }) => ({
         id,
         ringShare: ring.shareOf(id),
@@ -188,7 +221,7 @@ export class ClusterOverRoles implements Cluster {
   readonly close = async (): Promise<void> => {
     await this.#supervisor.close();
     for (const role of this.#roles.all) role.close();
-    await this.#options.closeStores();
+    await this.#options.folder.close();
   };
 
   #sealed(answer: InvocationAnswer): InvocationAnswer {

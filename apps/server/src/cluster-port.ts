@@ -25,6 +25,7 @@ import type {
   WorkerId,
 } from '@stormglass/core';
 import type { Claim, KeyWrite, WrittenKey, Store } from '@stormglass/runtime';
+import type { Conditions } from './conditions.ts';
 
 /** A function as its author gives it; the cluster counts the versions. */
 export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
@@ -93,8 +94,18 @@ export interface KeyPage {
   readonly complete: boolean;
 }
 
+/** What can be wrong with stored data. Records are named by their keys in the stores. */
+export interface Disk {
+  /** Why not every store has room for so many bytes. */
+  readonly reserve: (bytes: number) => Failure | undefined;
+  readonly damaged: () => readonly string[];
+  /** Gives up what these damaged records held. */
+  readonly drop: (storeKeys: readonly string[]) => Promise<void>;
+}
+
 /**
- * Promises never reject: what can go wrong is a `Failure`. A promise that resolved with `ok` is
+ * What can go wrong is a `Failure`, as a result or in a rejection with a `StoreRefusal`.
+ * A promise that resolved with `ok` is
  * durable. The registry (functions and DAGs) is kept in memory, so reading it costs nothing; it
  * holds what was last acknowledged. Definitions and DAGs are immutable: an unchanged one is the
  * same object at every call.
@@ -104,6 +115,9 @@ export interface Cluster {
   readonly startedAtMs: number;
   /** What the server itself has to know after a restart; no key of a user. */
   readonly ownStore: Store;
+  /** Absent where nothing is on a disk. */
+  readonly disk?: Disk;
+  readonly conditions?: Conditions;
 
   readonly functions: () => readonly FunctionDefinition[];
   readonly findFunction: (name: FunctionName) => FunctionDefinition | undefined;

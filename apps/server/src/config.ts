@@ -74,6 +74,8 @@ const environment = z.object({
    * How much the structured log on standard error says. Default `warn` on a terminal, else `info`.
    */
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
+  /** `yes` starts although a data file is missing or damaged, without what it held. Default `no`. */
+  ACCEPT_DATA_LOSS: z.enum(['yes', 'no']).default('no'),
   /** `off` leaves the previews of stored values out of events. Default `on`. */
   PREVIEWS: z.enum(['on', 'off']).default('on'),
   /** When set, every API request needs `Authorization: Bearer <token>` or the cookie of a sign-in. */
@@ -93,6 +95,7 @@ export interface Config {
   readonly host: string;
   readonly port: number;
   readonly dataDir: string;
+  readonly acceptsDataLoss: boolean;
   readonly workers: number;
   readonly workersMax: number;
   readonly executors: number;
@@ -154,6 +157,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     host,
     port: values.PORT,
     dataDir: values.DATA_DIR,
+    acceptsDataLoss: values.ACCEPT_DATA_LOSS === 'yes',
     workers,
     workersMax,
     executors: values.EXECUTORS,

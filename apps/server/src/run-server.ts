@@ -4,10 +4,12 @@
  * It ends with Ctrl-C or SIGTERM, and by itself when the launcher that started it is gone, so that
  * nothing is left running that nobody sees.
  */
+import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '@stormglass/runtime/node';
 import { pino, type Logger } from 'pino';
 import { CannotStart } from './cannot-start.ts';
 import { readConfig, type Config } from './config.ts';
+import { StoreFailed } from './data/store-failed.ts';
 import { startEmbeddedCluster } from './embedded-cluster.ts';
 import { serve, type RunningServer } from './serve.ts';
 
@@ -21,11 +23,23 @@ const EXIT_CANNOT_START = 1;
 const EXIT_BUG = 70;
 
 const STANDARD_ERROR = 2;
+/** Of the log, what waits while it cannot be written; further lines are dropped. */
+const LOG_BACKLOG_BYTES_MAX = 1024 * 1024;
+/** Files are made 0600, folders 0700. */
+const OWNER_ONLY_UMASK = 0o077;
 
 function makeLogger({ logLevel }: Config): Logger {
   // A person at a terminal reads what is printed below; lines of JSON are for what goes wrong.
   const level = logLevel ?? (process.stderr.isTTY ? 'warn' : 'info');
-  return pino({ name: 'stormglass', level }, pino.destination({ fd: STANDARD_ERROR, sync: true }));
+  const destination = pino.destination({
+    fd: STANDARD_ERROR,
+    sync: true,
+    maxLength: LOG_BACKLOG_BYTES_MAX,
+  });
+  // The log may lie on the disk that is full.
+  destination.on('error', () => undefined);
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+  return pino({ name: 'stormglass', level }, destination);
 }
 
 const say = (text: string): void => {
@@ -84,8 +98,9 @@ function endWhenTold(logger: Logger, running: () => RunningServer | undefined): 
   });
   process.on('uncaughtException', (error) => {
     // What else goes wrong while it closes is a consequence.
-    if (!isEnding) logger.fatal({ err: error }, 'a bug ends the server');
-    end('a bug', EXIT_BUG);
+    const isDisk = error instanceof StoreFailed;
+    if (!isEnding) logger.fatal({ err: error }, isDisk ? error.message : 'a bug ends the server');
+    end(isDisk ? 'a store failed' : 'a bug', EXIT_BUG);
   });
 }
 
@@ -94,6 +109,7 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   const read = readConfig(variables);
   if (!read.ok) fail(read.message);
   const { config } = read;
+  process.umask(OWNER_ONLY_UMASK);
   const logger = makeLogger(config);
   let server: RunningServer | undefined;
   endWhenTold(logger, () => server);
@@ -106,6 +122,9 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
     });
   } catch (error) {
     if (error instanceof CannotStart) fail(error.message);
+    if (error instanceof StoreRefusal && error.failure.type === 'storage-full') {
+      fail(`The disk of ${config.dataDir} is too full to start. Free 2 MB on it and start again.`);
+    }
     logger.fatal({ err: error }, 'could not start');
     fail(`Stormglass could not start: ${error instanceof Error ? error.message : String(error)}`);
   }

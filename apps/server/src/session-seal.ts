@@ -10,7 +10,7 @@ import {
   timingSafeEqual,
   type KeyObject,
 } from 'node:crypto';
-import type { Store } from '@stormglass/runtime';
+import { ignoreRefusal, type Store } from '@stormglass/runtime';
 
 const SECRET_KEY = 'session-secret';
 const SECRET_BYTES = 32;
@@ -30,8 +30,11 @@ export class SessionSeal {
   }
 
   /** Tokens outlive the server: its secret is made once and is durable before it is used. */
-  static async open(store: Store): Promise<SessionSeal> {
-    const kept = await store.load(SECRET_KEY);
+  static async open(store: Store, onDamaged?: () => void): Promise<SessionSeal> {
+    const kept = await store.load(SECRET_KEY).catch((error: unknown) => {
+      ignoreRefusal(error);
+      onDamaged?.();
+    });
     if (kept !== undefined) return new SessionSeal(kept);
     const secret = new Uint8Array(randomBytes(SECRET_BYTES));
     await store.save([{ key: SECRET_KEY, bytes: secret }]);

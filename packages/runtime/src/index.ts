@@ -13,7 +13,13 @@ export type {
 } from './ports/function-host.ts';
 export type { Ports } from './ports/ports.ts';
 export type { Random } from './ports/random.ts';
-export type { Store, StoreEntry } from './ports/store.ts';
+export {
+  failureOfRefusal,
+  ignoreRefusal,
+  StoreRefusal,
+  type Store,
+  type StoreEntry,
+} from './ports/store.ts';
 export type { Cancel, Timers } from './ports/timers.ts';
 export type { Address, Role, Transport } from './ports/transport.ts';
 export { Cache, type CacheOptions, type CacheStatistics } from './cache/cache.ts';
@@ -34,10 +40,13 @@ export {
   type SchedulerStatistics,
 } from './scheduler/scheduler.ts';
 export { INVOCATIONS_MAX } from './limits.ts';
+export { readStart } from './storage/last-start.ts';
+export { describeStoreKey, storeKeyOf, USER_PREFIX } from './storage/store-key.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { StorageNode, type StorageNodeOptions } from './storage/storage-node.ts';
 export {
   createServerRoles,
+  recordCheckOf,
   startServerRoles,
   type ServerRoles,
   type ServerRolesOptions,

@@ -16,6 +16,7 @@ import {
   type FunctionDefinition,
   type Result,
 } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
 import { storedCodec } from '@stormglass/runtime/node';
 import * as z from 'zod';
 import type { Cluster, DagDraft, FunctionDraft, Registration } from '../cluster-port.ts';
@@ -32,6 +33,7 @@ import {
 import { makeProgram, type DefinitionKind, type Program } from './program.ts';
 
 const RENAME_KEY = 'rename';
+const RENAME_BYTES_MIN = 64 * 1024;
 const renameIntent = z.object({
   kind: z.enum(['dag', 'function']),
   from: z.string(),
@@ -79,7 +81,7 @@ export class Catalog {
         remove: cluster.deleteDag,
         parse: (stored) => dagSchema.parse(stored),
       },
-      cluster.ownStore,
+      cluster,
     );
     this.functions = new Definitions(
       'function',
@@ -90,14 +92,14 @@ export class Catalog {
         remove: cluster.deleteFunction,
         parse: (stored) => functionDefinition.parse(stored),
       },
-      cluster.ownStore,
+      cluster,
     );
   }
 
   async load(): Promise<void> {
     await Promise.all([this.dags.load(), this.functions.load()]);
-    const intent = await this.#cluster.ownStore.load(RENAME_KEY);
-    if (intent !== undefined) await this.#finish(renameCodec.decode(intent));
+    const intent = await this.#cluster.ownStore.load(RENAME_KEY).catch(ignoreRefusal);
+    if (intent !== undefined) await this.#finish(renameCodec.decode(intent)).catch(ignoreRefusal);
   }
 
   of(kind: DefinitionKind): Definitions<Dag> | Definitions<FunctionDefinition> {
@@ -167,9 +169,20 @@ export class Catalog {
         return fail({ type: 'name-taken', detail, [kind]: to });
       }
       const intent = { kind, from, to };
+      const refused = this.#cluster.disk?.reserve(this.#bytesOf(intent));
+      if (refused !== undefined) return fail(refused);
       await this.#cluster.ownStore.save([{ key: RENAME_KEY, bytes: renameCodec.encode(intent) }]);
       await this.#finish(intent);
       return succeed(undefined);
+    });
+  }
+
+  /** Of any kind, but between changes, so that none is dropped while it is saved anew. */
+  dropDamaged(): Promise<readonly string[]> {
+    return this.#change(async () => {
+      const damaged = this.#cluster.disk?.damaged() ?? [];
+      await this.#cluster.disk?.drop(damaged);
+      return damaged;
     });
   }
 
@@ -236,8 +249,19 @@ export class Catalog {
     return {
       id: before === undefined ? newId() : idOf(before),
       version: 0,
-      savedAtMs: this.#nowMs(),
+      savedAtMs: Math.max(this.#nowMs(), before?.savedAtMs ?? 0),
     };
+  }
+
+  /** About what its steps write: they must not be refused half way. */
+  #bytesOf({ kind, from }: Rename): number {
+    const users =
+      kind === 'dag'
+        ? []
+        : this.#cluster.dags().filter(({ nodes }) => nodes.some((node) => node.function === from));
+    return (
+      RENAME_BYTES_MIN + 2 * Buffer.byteLength(JSON.stringify([this.of(kind).named(from), users]))
+    );
   }
 
   /** Each step is left out where it was done before a crash. */

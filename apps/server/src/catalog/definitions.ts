@@ -3,10 +3,11 @@
  * earlier versions and former names are in the server's own store. Changes must come one at a time.
  */
 import { randomBytes } from 'node:crypto';
-import type { Dag, FunctionDefinition, Result } from '@stormglass/core';
-import type { Store } from '@stormglass/runtime';
+import type { Dag, Failure, FunctionDefinition, Result } from '@stormglass/core';
+import { ignoreRefusal, storeKeyOf, StoreRefusal, type Store } from '@stormglass/runtime';
 import { storedCodec } from '@stormglass/runtime/node';
-import type { Registration } from '../cluster-port.ts';
+import type { Cluster, Disk, Registration } from '../cluster-port.ts';
+import { describeDamage } from '../data/open-stores.ts';
 import type { DefinitionKind, VersionReference } from './program.ts';
 
 export type Definition = Dag | FunctionDefinition;
@@ -44,14 +45,16 @@ export class Definitions<T extends Definition> {
   readonly kind: DefinitionKind;
   readonly #registry: Registry<T>;
   readonly #store: Store;
+  readonly #disk: Disk | undefined;
   readonly #codec: ReturnType<typeof storedCodec<T>>;
   /** Former name → id. */
   readonly #aliases = new Map<string, string>();
 
-  constructor(kind: DefinitionKind, registry: Registry<T>, store: Store) {
+  constructor(kind: DefinitionKind, registry: Registry<T>, { ownStore, disk }: Cluster) {
     this.kind = kind;
     this.#registry = registry;
-    this.#store = store;
+    this.#store = ownStore;
+    this.#disk = disk;
     this.#codec = storedCodec(registry.parse);
   }
 
@@ -76,6 +79,13 @@ export class Definitions<T extends Definition> {
     if (named !== undefined) return named;
     const id = this.#aliases.get(name);
     return id === undefined ? undefined : this.newest({ id, name });
+  }
+
+  /** Why one that was saved under this name is not found. */
+  damageOf(name: string): Failure | undefined {
+    const storeKey = this.#registryKey(name);
+    if (this.#disk?.damaged().includes(storeKey) !== true) return undefined;
+    return { type: 'damaged-record', detail: describeDamage(storeKey), [this.kind]: name };
   }
 
   /** `undefined` where it has been deleted. */
@@ -111,12 +121,16 @@ export class Definitions<T extends Definition> {
     await this.archive(this.named(name));
     const registered = await this.#registry.put(definition);
     if (registered.ok && this.#aliases.delete(name))
-      await this.#store.remove([this.#aliasKey(name)]);
+      await this.#store.remove([this.#aliasKey(name)]).catch(ignoreRefusal);
     return registered;
   }
 
   /** Its versions stay, for the runs that ran them. */
   async remove(name: string): Promise<Result<undefined>> {
+    if (this.named(name) === undefined && this.damageOf(name) !== undefined) {
+      await this.#disk?.drop([this.#registryKey(name)]);
+      return { ok: true, value: undefined };
+    }
     await this.archive(this.named(name));
     return this.#registry.remove(name);
   }
@@ -137,6 +151,10 @@ export class Definitions<T extends Definition> {
     await this.#store.save([{ key, bytes: this.#codec.encode(definition) }]);
   }
 
+  #registryKey(name: string): string {
+    return storeKeyOf(`${this.kind}s`, name);
+  }
+
   #aliasKey(name: string): string {
     return `alias/${this.kind}/${name}`;
   }
@@ -152,5 +170,7 @@ export class Definitions<T extends Definition> {
 
 /** For the steps of a rename, which was checked before it began. */
 export function mustSucceed(result: Result<unknown>): void {
-  if (!result.ok) throw new Error(`A step of a rename was refused: ${result.failure.detail}`);
+  if (result.ok) return;
+  const detail = `The rename has begun, and the next start finishes it. ${result.failure.detail}`;
+  throw new StoreRefusal({ ...result.failure, detail });
 }

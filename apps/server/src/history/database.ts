@@ -36,7 +36,9 @@ const TABLES = `
   PRAGMA user_version = ${FORMAT};
 `;
 
-const FAST = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
+const FAST = {
+  params: { [constants.ZSTD_c_compressionLevel]: 1, [constants.ZSTD_c_checksumFlag]: 1 },
+};
 
 export const compress = (text: string | Uint8Array): Uint8Array | null =>
   text.length === 0 ? null : zstdCompressSync(text, FAST);

@@ -33,7 +33,7 @@ export function makeHistoryService({ path, bytesMax }: HistorySettings) {
     return done;
   };
   return {
-    newestBlock: () => store.newest,
+    newest: () => ({ block: store.newest, ordinal: store.lastOrdinalAt(store.newest) }),
     /** What the start does not wait for. The budget may have been lowered. */
     prepare: async () => {
       database.transaction(false, () => store.makeRoom());

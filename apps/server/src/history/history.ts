@@ -6,8 +6,10 @@ import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { HistoryStatus, InvocationId, ToldEvent } from '@stormglass/core';
+import { StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import { OpenBlock } from './block.ts';
+import { HistoryHealth } from './history-health.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
 import type { RunRecord } from './run-record.ts';
 
@@ -25,11 +27,14 @@ export interface HistorySurroundings {
   /** When `at` of events was 0, in milliseconds since 1970. */
   readonly epochMs: number;
   readonly onKept: (ids: readonly InvocationId[]) => void;
-  readonly onFailure: (error: unknown) => void;
+  /** What is wrong and what to do; `undefined` when nothing is. */
+  readonly onCondition: (detail: string | undefined) => void;
 }
 
 /** Less is jitter between the two clocks, which must not reorder events. */
 const DRIFT_MS_MIN = 250;
+
+const REOPEN_MS = 5_000;
 
 export class History {
   readonly #world: HistorySurroundings;
@@ -46,6 +51,8 @@ export class History {
   #backlogLength = 0;
   #lost = 0;
   #isFailing = false;
+  #health: HistoryHealth | undefined;
+  #reopen: NodeJS.Timeout | undefined;
 
   constructor(world: HistorySurroundings) {
     this.#world = world;
@@ -53,6 +60,23 @@ export class History {
 
   /** Where the file cannot be opened, the failure is reported and the server runs without a history. */
   async open(settings: HistorySettings): Promise<void> {
+    const health = (this.#health ??= new HistoryHealth(settings.path, this.#world.onCondition));
+    try {
+      await this.#startThread(settings, health);
+      health.onOpened();
+    } catch (error) {
+      health.onError(error);
+      if (health.failureOf(error)?.type !== 'storage-full') return;
+      this.#reopen = setTimeout(() => void this.open(settings), REOPEN_MS);
+    }
+  }
+
+  /** No run so far has a larger one, however the clock was set. */
+  get lastOrdinal(): number {
+    return this.#lastOrdinal;
+  }
+
+  async #startThread(settings: HistorySettings, health: HistoryHealth): Promise<void> {
     await mkdir(dirname(settings.path), { recursive: true });
     const worker = new Worker(new URL('history-main.ts', import.meta.url), {
       workerData: settings,
@@ -64,19 +88,27 @@ export class History {
         post: (message) => worker.postMessage(message),
         on: (receive) => worker.on('message', receive),
         timeout: -1,
+        onRequest: (request, send) =>
+          send(request).catch((error: unknown) => {
+            const failure = health.failureOf(error);
+            throw failure === undefined ? error : new StoreRefusal(failure);
+          }),
       },
     );
     worker.on('error', (error) => {
       this.#thread = undefined;
-      service.$close();
-      this.#world.onFailure(error);
+      health.onError(error);
+      service.$close(new Error(error instanceof Error ? error.message : String(error)));
     });
-    const newest = await service.newestBlock().catch(() => undefined);
-    if (newest === undefined) return;
-    this.#block = new OpenBlock(newest + 1);
+    const newest = await service.newest().catch(async (error: unknown) => {
+      await worker.terminate();
+      throw error;
+    });
+    this.#block = new OpenBlock(newest.block + 1);
+    this.#lastOrdinal = Math.max(this.#lastOrdinal, newest.ordinal);
     this.#bytesMax = settings.bytesMax;
     this.#thread = { worker, service };
-    service.prepare().catch(this.#world.onFailure);
+    service.prepare().catch((error: unknown) => health.onError(error));
   }
 
   /** @returns the run's first block */
@@ -125,6 +157,8 @@ export class History {
   }
 
   async close(): Promise<void> {
+    clearTimeout(this.#reopen);
+    this.#health?.close();
     this.#write();
     const thread = this.#thread;
     this.#thread = undefined;
@@ -177,13 +211,14 @@ export class History {
   };
 
   #onKept(ids: readonly InvocationId[]): void {
+    if (this.#isFailing) this.#health?.onWritten();
     this.#isFailing = false;
     this.#world.onKept(ids);
   }
 
   #onLost(ids: readonly InvocationId[], error: unknown): void {
     this.#lost += ids.length;
-    if (!this.#isFailing) this.#world.onFailure(error);
+    if (!this.#isFailing) this.#health?.onError(error);
     this.#isFailing = true;
   }
 }

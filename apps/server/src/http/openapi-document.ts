@@ -79,7 +79,7 @@ function problemAnswers(slugs: readonly ProblemType[]): JsonObject {
 
 /** What any request can be answered with: the answer of a status that its operation does not list. */
 const EVERYWHERE =
-  'malformed-json, invalid-request, unsupported-media-type, body-too-large, internal';
+  'malformed-json, invalid-request, unsupported-media-type, body-too-large, storage-full, damaged-record, internal';
 
 const SOURCE_CONTENT = {
   'text/javascript': { schema: { type: 'string' } },

@@ -14,7 +14,7 @@ import {
   type InvocationId,
   type RequestIdentity,
 } from '@stormglass/core';
-import { INVOCATIONS_MAX, type Store } from '@stormglass/runtime';
+import { ignoreRefusal, INVOCATIONS_MAX, StoreRefusal, type Store } from '@stormglass/runtime';
 import { storedCodec } from '@stormglass/runtime/node';
 import * as z from 'zod';
 import type { Program } from '../catalog/program.ts';
@@ -146,7 +146,11 @@ export class AcceptedInvocations {
   /** Resolves when it is durable that one that was accepted has ended so. */
   async ended(answer: InvocationAnswer, args: ArgumentMap): Promise<void> {
     const known = this.#accepted.get(answer.invocation);
-    if (known !== undefined) await this.#save({ ...known.accepted, answer, arguments: args });
+    if (known === undefined) return;
+    // A full disk does not change how it has ended. Without the arguments the record fits into the reserve.
+    await this.#save({ ...known.accepted, answer, arguments: args })
+      .catch((error: unknown) => ignoreRefusal(error) ?? this.#save({ ...known.accepted, answer }))
+      .catch(ignoreRefusal);
   }
 
   has(id: InvocationId): boolean {
@@ -155,7 +159,8 @@ export class AcceptedInvocations {
 
   /** The history has it, or nobody can ask for it any more. */
   async forget(id: InvocationId): Promise<void> {
-    if (this.#accepted.delete(id)) await this.#store.remove([`${PREFIX}${id}`]);
+    if (this.#accepted.delete(id))
+      await this.#store.remove([`${PREFIX}${id}`]).catch(ignoreRefusal);
   }
 
   #invokeNow(request: InvokeRequest): Promise<InvocationOutcome> {
@@ -209,6 +214,9 @@ export class AcceptedInvocations {
   }
 
   #save(accepted: AcceptedInvocation): Promise<void> {
-    return this.#store.save([{ key: `${PREFIX}${accepted.id}`, bytes: codec.encode(accepted) }]);
+    const bytes = codec.encode(accepted);
+    const refused = accepted.request && this.#store.reserve?.(bytes.length);
+    if (refused !== undefined) return Promise.reject(new StoreRefusal(refused));
+    return this.#store.save([{ key: `${PREFIX}${accepted.id}`, bytes }]);
   }
 }

@@ -19,7 +19,7 @@ function makeBook(invoke: (request: InvokeRequest) => Promise<InvocationOutcome>
   const book = new InvocationBook({
     cluster: { invoke },
     catalog: { programOf: unversionedProgram, targetOf: () => undefined },
-    history: { addStart: () => 1 },
+    history: { addStart: () => 1, lastOrdinal: 0 },
     nowMs: () => 1,
     random: () => Math.random(),
     onBug: (error) => {

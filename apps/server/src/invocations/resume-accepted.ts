@@ -2,6 +2,7 @@
  * After a restart: what earlier servers have accepted is known again, and what had not ended is run.
  */
 import type { InvocationAnswer } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
 import { unversionedProgram } from '../catalog/catalog.ts';
 import { parseProgram, type Program } from '../catalog/program.ts';
 import type { ServerContext } from '../server-context.ts';
@@ -16,10 +17,16 @@ export async function resumeAccepted(surroundings: Surroundings): Promise<void> 
   const { accepted, history } = surroundings;
   const all = await accepted.load();
   const kept = new Set(
-    all.length === 0 ? [] : await history.reader()?.known(all.map(({ id }) => id)),
+    all.length === 0
+      ? []
+      : await history
+          .reader()
+          ?.known(all.map(({ id }) => id))
+          .catch(ignoreRefusal),
   );
   await Promise.all(Array.from(kept, (id) => accepted.forget(id)));
-  for (const one of all) if (!kept.has(one.id)) await resume(surroundings, one);
+  for (const one of all)
+    if (!kept.has(one.id)) await resume(surroundings, one).catch(ignoreRefusal);
 }
 
 /** An earlier release kept the DAG of then with each invocation, and nowhere else. */

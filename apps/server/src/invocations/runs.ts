@@ -2,6 +2,7 @@
  * All runs as one collection: those in the book, which run or have just ended, and those in the history.
  */
 import type { InvocationId } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
 import type { Cluster } from '../cluster-port.ts';
 import type { RunPage } from '../history/find-runs.ts';
 import type { History } from '../history/history.ts';
@@ -41,7 +42,7 @@ export class Runs {
     for (const { key } of await this.#world.store.scan(range)) {
       const id = key.slice(EARLY_PIN_PREFIX.length);
       this.#pinnedEarly.add(id);
-      await this.pin(id, true);
+      await this.pin(id, true).catch(ignoreRefusal);
     }
   }
 
@@ -53,7 +54,7 @@ export class Runs {
     history.addRun(runOf(record, isAccepted));
     // An accepted one stays in the book until its block is on the disk; while writing fails, all do.
     if (!isAccepted && !history.isFailing) book.release([id]);
-    if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(onBug);
+    if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(ignoreRefusal).catch(onBug);
   }
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {

@@ -3,11 +3,12 @@
  * addresses that do not exist, methods that an address does not take, and bugs.
  */
 import type { Problem, ProblemType } from '@stormglass/core';
+import { StoreRefusal } from '@stormglass/runtime';
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import { sendProblem } from '../http/answer.ts';
-import { problemFor } from '../http/problem-document.ts';
+import { problemOf, problemFor } from '../http/problem-document.ts';
 
 export const BODY_BYTES_MAX = 16 * 1024 * 1024;
 const MEGABYTE = 1024 * 1024;
@@ -36,6 +37,7 @@ export function mediaTypeDetail({ headers, routeOptions }: FastifyRequest): stri
 
 function problemOfError(error: FastifyError | UnreadableBody, request: FastifyRequest): Problem {
   if (error instanceof UnreadableBody) return error.problem;
+  if (error instanceof StoreRefusal) return problemOf(error.failure);
   switch (error.code) {
     case 'FST_ERR_CTP_BODY_TOO_LARGE': {
       const bytes = Number(request.headers['content-length']);

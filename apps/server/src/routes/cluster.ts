@@ -2,6 +2,7 @@
  * `/api/v1/cluster` (api.md, "Cluster").
  */
 import { clusterStatus } from '@stormglass/core';
+import { describeStoreKey } from '@stormglass/runtime';
 import * as z from 'zod';
 import { answerResult, json } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
@@ -15,7 +16,21 @@ const workerChanged = z.object({
   state: z.enum(['starting', 'draining', 'killed']),
 });
 
-export function clusterRoutes({ cluster }: ServerContext): readonly Endpoint[] {
+const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
+  endpoint({
+    method: 'DELETE',
+    path: '/api/v1/cluster/damaged-records',
+    tag,
+    summary: 'Drop the damaged records, and give up what they held',
+    answers: {
+      200: { description: 'What they were.', schema: z.object({ dropped: z.array(z.string()) }) },
+    },
+    problems: ['unavailable'],
+    handle: async () => json(200, { dropped: (await catalog.dropDamaged()).map(describeStoreKey) }),
+  });
+
+export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
+  const { cluster } = context;
   return [
     endpoint({
       method: 'GET',
@@ -62,5 +77,6 @@ export function clusterRoutes({ cluster }: ServerContext): readonly Endpoint[] {
         return answerResult(cluster.killWorker(id), () => json(202, { id, state: 'killed' }));
       },
     }),
+    dropDamaged(context),
   ];
 }

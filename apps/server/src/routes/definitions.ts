@@ -40,7 +40,7 @@ export interface Resource<T extends Definition> {
 function read<T extends Definition>({ definitions, detailOf }: Resource<T>, name: string): Answer {
   const newest = definitions.find(name);
   return newest === undefined
-    ? refuseFailure(notFound(definitions.kind, name))
+    ? refuseFailure(definitions.damageOf(name) ?? notFound(definitions.kind, name))
     : tagged(200, detailOf(newest));
 }
 
@@ -130,7 +130,9 @@ function versionRoutes<T extends Definition>(
     then: (newest: T) => Promise<Answer>,
   ): Answer | Promise<Answer> => {
     const newest = definitions.find(name);
-    return newest === undefined ? refuseFailure(notFound(kind, name)) : then(newest);
+    return newest === undefined
+      ? refuseFailure(definitions.damageOf(name) ?? notFound(kind, name))
+      : then(newest);
   };
   return [
     queryEndpoint({

@@ -1,6 +1,7 @@
 /**
  * `/healthz`: the process answers. `/readyz`: it can run functions. `/metrics`: Prometheus.
  */
+import { clusterStatus } from '@stormglass/core';
 import * as z from 'zod';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
@@ -9,7 +10,10 @@ import { METRICS_TYPE } from '../metrics/metrics.ts';
 import type { ServerContext } from '../server-context.ts';
 
 const tag = 'Health';
-const ready = z.object({ status: z.literal('ok') });
+const alive = z.object({ status: z.literal('ok') });
+const ready = clusterStatus
+  .pick({ conditions: true, damagedRecords: true })
+  .extend({ status: z.enum(['ok', 'degraded']) });
 
 export function healthRoutes({ accepted, cluster, metrics }: ServerContext): readonly Endpoint[] {
   return [
@@ -18,7 +22,7 @@ export function healthRoutes({ accepted, cluster, metrics }: ServerContext): rea
       path: '/healthz',
       tag,
       summary: 'The process answers',
-      answers: { 200: { description: 'Alive.', schema: ready } },
+      answers: { 200: { description: 'Alive.', schema: alive } },
       problems: [],
       handle: () => json(200, { status: 'ok' }),
     }),
@@ -26,14 +30,26 @@ export function healthRoutes({ accepted, cluster, metrics }: ServerContext): rea
       method: 'GET',
       path: '/readyz',
       tag,
-      summary: 'At least one worker takes work',
-      answers: { 200: { description: 'Ready.', schema: ready } },
+      summary: 'At least one worker takes work, and the data folder is in place',
+      answers: {
+        200: {
+          description: 'Ready; `degraded` with the `conditions` that need attention.',
+          schema: ready,
+        },
+      },
       problems: ['unavailable'],
       handle: async () => {
-        const { workers } = await cluster.status();
-        if (workers.some(({ state }) => state === 'running')) return json(200, { status: 'ok' });
-        const detail = `None of ${workers.length} workers is running yet. Try again in a moment.`;
-        return refuse(problemFor('unavailable', detail));
+        const { workers, conditions, damagedRecords } = await cluster.status();
+        const told = conditions && { conditions, damagedRecords };
+        const missing = conditions?.find(({ type }) => type === 'data-missing');
+        if (missing === undefined && workers.some(({ state }) => state === 'running')) {
+          return json(200, { status: told === undefined ? 'ok' : 'degraded', ...told });
+        }
+        const cause = missing ?? conditions?.find(({ type }) => type === 'worker-start-failed');
+        const detail =
+          cause?.detail ??
+          `None of ${workers.length} workers is running yet. Try again in a moment.`;
+        return refuse(problemFor('unavailable', detail, told));
       },
     }),
     endpoint({

@@ -247,7 +247,7 @@ function bindDag({ catalog, cluster }: ServerContext, name: string, rawBody: unk
   const dag = catalog.dags.find(name);
   if (dag === undefined) {
     const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
-    return fail({ type: 'dag-not-found', detail, dag: name });
+    return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
   }
   const bound = bindDagArguments(dag, rawArguments(rawBody), cluster.findFunction);
   return bound.ok ? succeed({ target: { kind: 'dag', dag }, arguments: bound.value }) : bound;
@@ -257,7 +257,9 @@ function bindFunction({ catalog }: ServerContext, name: string, rawBody: unknown
   const definition = catalog.functions.find(name);
   if (definition === undefined) {
     const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
-    return fail({ type: 'function-not-found', detail, function: name });
+    return fail(
+      catalog.functions.damageOf(name) ?? { type: 'function-not-found', detail, function: name },
+    );
   }
   const bound = bindFunctionArguments(definition, rawArguments(rawBody));
   return bound.ok

@@ -25,63 +25,74 @@ export function ClusterStrip() {
   const workers = workerRowsOf(status, view);
   const spares = status?.spares ?? [];
   const failed = status?.failedStarts;
+  // The strip itself tells of failed starts.
+  const conditions = status?.conditions?.filter(({ type }) => type !== 'worker-start-failed') ?? [];
   return (
-    <section
-      aria-label="Cluster"
-      className={styles['strip']}
-      data-testid="cluster-strip"
-      data-crowded={workers.length > ROOMY_WORKERS_MAX || undefined}
-      data-stale={!isLive || undefined}
-    >
-      <ul className={styles['group']} aria-label="Workers">
-        {workers.map((worker) => (
-          <li key={worker.id}>
-            <WorkerCard worker={worker} canKill={isLive} />
-          </li>
-        ))}
-        {spares.length > 0 && (
-          <li
-            className={styles['quiet']}
-            data-testid="spares"
-            title={spares.map(({ pid, state }) => `process ${pid}, ${state}`).join('; ')}
-          >
-            {countText(spares.length, 'spare')}
-          </li>
-        )}
-        {failed !== undefined && (
-          <li
-            className={styles['state']}
-            data-testid="failed-starts"
-            title={`Tried ${countText(failed.count, 'time')}, and tried again until it works`}
-          >
-            No new worker starts. {failed.reason}
-          </li>
-        )}
-      </ul>
-      <ul className={styles['group']} aria-label="Storage nodes">
-        {(status?.storage ?? []).map((node) => (
-          <li key={node.id} className={styles['storage']} data-testid={`storage-${node.id}`}>
-            <span className={styles['name']}>{node.id}</span>
-            <span
-              className={styles['share']}
-              role="img"
-              aria-label={`owns ${percent(node.ringShare)} of the ring`}
-              title={`Owns ${percent(node.ringShare)} of the ring`}
-            >
-              <span style={{ width: `${node.ringShare * 100}%` }} />
-            </span>
-            <span className={styles['quiet']} title={`${bytesText(node.bytes)} on ${node.tier}`}>
-              {countText(node.keys, 'key')}
-            </span>
-          </li>
-        ))}
-      </ul>
-      {workers.length === 0 && (
-        <p className={styles['quiet']}>
-          {problem === undefined ? 'Waiting for the cluster…' : problem.detail}
-        </p>
+    <>
+      {conditions.length > 0 && (
+        <div role="alert" className={styles['conditions']} data-testid="cluster-conditions">
+          {conditions.map(({ type, detail }) => (
+            <p key={type}>{detail}</p>
+          ))}
+        </div>
       )}
-    </section>
+      <section
+        aria-label="Cluster"
+        className={styles['strip']}
+        data-testid="cluster-strip"
+        data-crowded={workers.length > ROOMY_WORKERS_MAX || undefined}
+        data-stale={!isLive || undefined}
+      >
+        <ul className={styles['group']} aria-label="Workers">
+          {workers.map((worker) => (
+            <li key={worker.id}>
+              <WorkerCard worker={worker} canKill={isLive} />
+            </li>
+          ))}
+          {spares.length > 0 && (
+            <li
+              className={styles['quiet']}
+              data-testid="spares"
+              title={spares.map(({ pid, state }) => `process ${pid}, ${state}`).join('; ')}
+            >
+              {countText(spares.length, 'spare')}
+            </li>
+          )}
+          {failed !== undefined && (
+            <li
+              className={styles['state']}
+              data-testid="failed-starts"
+              title={`Tried ${countText(failed.count, 'time')}, and tried again until it works`}
+            >
+              No new worker starts. {failed.reason}
+            </li>
+          )}
+        </ul>
+        <ul className={styles['group']} aria-label="Storage nodes">
+          {(status?.storage ?? []).map((node) => (
+            <li key={node.id} className={styles['storage']} data-testid={`storage-${node.id}`}>
+              <span className={styles['name']}>{node.id}</span>
+              <span
+                className={styles['share']}
+                role="img"
+                aria-label={`owns ${percent(node.ringShare)} of the ring`}
+                title={`Owns ${percent(node.ringShare)} of the ring`}
+              >
+                <span style={{ width: `${node.ringShare * 100}%` }} />
+              </span>
+              <span className={styles['quiet']} title={`${bytesText(node.bytes)} on ${node.tier}`}>
+                {countText(node.keys, 'key')}
+              </span>
+            </li>
+          ))}
+        </ul>
+        {workers.length === 0 && (
+          <p className={styles['quiet']}>
+            {problem === undefined ? 'Waiting for the cluster…' : problem.detail}
+          </p>
+        )}
+      </section>
+    </>
   );
 }
 

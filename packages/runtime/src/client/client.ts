@@ -29,6 +29,7 @@ import {
 import { firstRequest, REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import type { Ports } from '../ports/ports.ts';
+import { StoreRefusal } from '../ports/store.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address, Role } from '../ports/transport.ts';
 import { KeyWriter, type KeyWrite, type WrittenKey } from './key-writer.ts';
@@ -186,7 +187,7 @@ export class Client implements Role {
     this.#ports.transport.send(SCHEDULER, { type: 'scheduler.cancel', invocation });
   }
 
-  /** What storage holds, tombstones included. */
+  /** What storage holds, tombstones included. Rejects with a {@link StoreRefusal} where that is damaged. */
   async get(key: Key): Promise<Capsule | undefined> {
     const got = await this.#ask('got', this.#ownerOf(key), {
       type: 'storage.get',
@@ -195,6 +196,7 @@ export class Client implements Role {
       key,
       subscribe: false,
     });
+    if (got.failure !== undefined) throw new StoreRefusal(got.failure);
     return got.found === 'absent' ? undefined : got.found;
   }
 
@@ -261,6 +263,7 @@ export class Client implements Role {
       ...this.#next(),
       key,
     });
+    if (recalled.failure !== undefined) throw new StoreRefusal(recalled.failure);
     return recalled.found;
   }
 

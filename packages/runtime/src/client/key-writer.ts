@@ -4,9 +4,7 @@
  */
 import {
   must,
-  joinCapsules,
   isDeleted,
-  isMismatch,
   deletion,
   etagOf,
   versionConflict,
@@ -37,8 +35,10 @@ import {
   type WriterId,
 } from '@stormglass/core';
 import type { Clock } from '../ports/clock.ts';
+import { failureOfRefusal } from '../ports/store.ts';
 import { KeyLocks } from './key-locks.ts';
 import { keyReused, type RequestClaims } from './request-claims.ts';
+import { UnansweredWrites } from './unanswered-writes.ts';
 
 /** `null` deletes. */
 export interface KeyWrite {
@@ -74,8 +74,7 @@ export interface KeyWriterOptions {
 
 export class KeyWriter {
   readonly #options: KeyWriterOptions;
-  /** By key, the writes that storage has not answered, joined. */
-  readonly #unanswered = new Map<Key, { readonly capsule: Capsule; readonly writes: number }>();
+  readonly #unanswered = new UnansweredWrites();
   readonly #locks = new KeyLocks();
   #lastCounter = 0;
   #lastNamed = 0;
@@ -143,7 +142,11 @@ export class KeyWriter {
 
   /** `undefined` where there is nothing to delete. */
   async #make({ key, value, precondition }: KeyWrite): Promise<Result<Capsule | undefined>> {
-    const held = await this.#options.get(key);
+    const found = await this.#options.get(key).catch(failureOfRefusal);
+    const isDamaged = found !== undefined && 'detail' in found;
+    // What is damaged can be replaced, but not compared.
+    if (isDamaged && precondition !== undefined) return fail(found);
+    const held = isDamaged ? undefined : found;
     const conflict =
       precondition &&
       versionConflict(precondition, etagOfValue(held), `The key ${JSON.stringify(key)}`);
@@ -156,7 +159,7 @@ export class KeyWriter {
         detail: `${JSON.stringify(key)} holds a ${held.kind}; a put writes a register. Delete it first.`,
       });
     }
-    if (value === null && held === undefined) return succeed(undefined);
+    if (value === null && found === undefined) return succeed(undefined);
     this.#lastCounter += 1;
     const by = {
       writer: this.#options.writer,
@@ -164,7 +167,7 @@ export class KeyWriter {
       timestamp: this.#tick(held),
       key,
     };
-    if (value === null && held !== undefined) {
+    if (value === null) {
       return succeed(deletion(held, { ...by, dependencies: NO_DEPENDENCIES }));
     }
     const write = { level: 'lww', value, seen: held, past: NO_DEPENDENCIES, ...by } as const;
@@ -177,61 +180,45 @@ export class KeyWriter {
     invocation: InvocationId,
     { key, capsule }: { readonly key: Key; readonly capsule: Capsule | undefined },
   ): Promise<Result<InvocationAnswer>> {
-    const sent = capsule && this.#withUnanswered(key, capsule);
-    const clock = sent === undefined ? EMPTY_CLOCK : versionOf(sent);
+    const results = new Map([[ETAG_RESULT, etagOfValue(capsule)]]);
     const answer: InvocationAnswer = {
       invocation,
       consistency: 'lww',
       attempts: 1,
       durationUs: 0,
-      results: new Map([
-        [key, JSON.stringify(toVersionVector(clock))],
-        [ETAG_RESULT, etagOfValue(capsule)],
-      ]),
+      results,
       sessionToken: '',
     };
-    const stored = await this.#options.store(identity.key, {
-      type: 'storage.commit',
-      invocation,
-      attempt: 1,
-      ordinal: 1,
-      writes: sent === undefined ? [] : [[key, sent]],
-      kept: { identity, answer },
-      trace: true,
-    });
-    if (sent !== undefined) this.#forgetAnswered(key);
+    const store = (sent?: Capsule): Promise<MessageOf<'stored'>> => {
+      const clock = sent === undefined ? EMPTY_CLOCK : versionOf(sent);
+      results.set(key, JSON.stringify(toVersionVector(clock)));
+      return this.#options.store(identity.key, {
+        type: 'storage.commit',
+        invocation,
+        attempt: 1,
+        ordinal: 1,
+        writes: sent === undefined ? [] : [[key, sent]],
+        kept: { identity, answer },
+        trace: true,
+      });
+    };
+    const stored = await (capsule === undefined
+      ? store()
+      : this.#unanswered.send(key, capsule, store));
     return stored.failure === undefined ? succeed(stored.earlier ?? answer) : fail(stored.failure);
   }
 
   async #merge(key: Key, capsule: Capsule): Promise<Result<VectorClock>> {
-    const sent = this.#withUnanswered(key, capsule);
-    const stored = await this.#options.store(key, {
-      type: 'storage.merge',
-      space: 'user',
-      writes: [[key, sent]],
-      trace: true,
-    });
-    this.#forgetAnswered(key);
+    const stored = await this.#unanswered.send(key, capsule, (sent) =>
+      this.#options.store(key, {
+        type: 'storage.merge',
+        space: 'user',
+        writes: [[key, sent]],
+        trace: true,
+      }),
+    );
     if (stored.failure !== undefined) return fail(stored.failure);
     return succeed(stored.versions[0]?.[1] ?? versionOf(capsule));
-  }
-
-  /**
-   * One may be lost and sent again after the next one: nobody may know a dot of this writer without
-   * the earlier ones (a_latest, protocols.md 2.4).
-   */
-  #withUnanswered(key: Key, capsule: Capsule): Capsule {
-    const before = this.#unanswered.get(key);
-    const joined = before === undefined ? capsule : joinCapsules(before.capsule, capsule);
-    const sent = isMismatch(joined) ? capsule : joined;
-    this.#unanswered.set(key, { capsule: sent, writes: (before?.writes ?? 0) + 1 });
-    return sent;
-  }
-
-  #forgetAnswered(key: Key): void {
-    const { capsule, writes } = must(this.#unanswered.get(key), 'what was sent is known');
-    if (writes === 1) this.#unanswered.delete(key);
-    else this.#unanswered.set(key, { capsule, writes: writes - 1 });
   }
 
   #tick(held: Capsule | undefined): HybridTimestamp {

@@ -48,6 +48,7 @@ export class RequestClaims {
     const answer = Promise.withResolvers<InvocationAnswer | undefined>();
     const kept = this.#recall(key);
     this.#holders.set(key, { identity, invocation, kept, answer });
+    kept.catch(() => this.settle(key, undefined));
     const found = await kept;
     if (found === undefined) return { state: 'new' };
     this.settle(key, found.answer);

@@ -59,8 +59,11 @@ const codecOf = <T>(parse: (value: unknown) => T): Codec<T> => ({
 async function startOn(
   disks: ReadonlyMap<string, Map<string, Uint8Array>>,
   incarnation: number,
+  laterMs = 0,
 ): Promise<ServerRoles> {
-  const { ports } = new RoleStage();
+  const stage = new RoleStage();
+  stage.advance(laterMs);
+  const { ports } = stage;
   const byAddress = new Map<string, Role>();
   const roles = createServerRoles({
     ports: {
@@ -108,4 +111,16 @@ test('what was registered before is known once the roles have started', async ()
     expect.arrayContaining(['f', 'g', 'h']),
   );
   expect(registry.dag('d')).toMatchObject({ version: 1 });
+});
+
+test('the registry keeps a change that was made with the clock set back', async () => {
+  const disks = new Map([['s1', new Map<string, Uint8Array>()]]);
+  const { client } = await startOn(disks, 1, 86_400_000);
+  for (const name of ['f', 'g'])
+    await client.register({ what: 'put-function', definition: definition(name) });
+  await client.register({ what: 'delete-function', name: 'g' });
+  const behind = (await startOn(disks, 2)).client;
+  await behind.register({ what: 'delete-function', name: 'f' });
+  await behind.register({ what: 'put-function', definition: definition('g') });
+  expect((await startOn(disks, 3)).scheduler.registry.functions()).toMatchObject([{ name: 'g' }]);
 });

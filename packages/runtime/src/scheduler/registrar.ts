@@ -6,6 +6,7 @@ import {
   dag as dagSchema,
   describeDagProblem,
   functionDefinition as functionSchema,
+  newestTimestamp,
   nextTimestamp,
   registerOf,
   SCHEDULER,
@@ -40,6 +41,7 @@ export class Registrar {
   readonly #ports: Ports;
   readonly #registry: Registry;
   readonly #storage: StorageLink;
+  readonly #isFirst: boolean;
   #lastTimestamp: HybridTimestamp = 0;
   /** Changes wait for each other, so a check never runs against a registry that is about to change. */
   readonly #queue: Register[] = [];
@@ -49,10 +51,12 @@ export class Registrar {
     readonly ports: Ports;
     readonly registry: Registry;
     readonly storage: StorageLink;
+    readonly incarnation: number;
   }) {
     this.#ports = options.ports;
     this.#registry = options.registry;
     this.#storage = options.storage;
+    this.#isFirst = options.incarnation === 1;
   }
 
   /** Reads what an earlier run of the cluster registered. */
@@ -91,6 +95,19 @@ export class Registrar {
       return;
     }
     this.#isBusy = true;
+    if (this.#isFirst) {
+      this.#store(message, change);
+      return;
+    }
+    // An earlier scheduler, whose clock was further, may have left a value or a tombstone there.
+    this.#storage.get(change.space, change.name, (found) => {
+      if (found !== 'absent')
+        this.#lastTimestamp = Math.max(this.#lastTimestamp, newestTimestamp(found));
+      this.#store(message, change);
+    });
+  }
+
+  #store(message: Register, change: Change): void {
     this.#lastTimestamp = nextTimestamp(this.#lastTimestamp, this.#ports.clock.wallMs());
     const capsule = registerOf({
       writer: SCHEDULER,

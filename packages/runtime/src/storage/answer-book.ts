@@ -2,11 +2,11 @@
  * The answers that this storage node keeps for requests with a key of the client. Bounded by time,
  * number and bytes; the oldest go first. What is kept is always on the disk, this is its index.
  */
-import type { AnswerRecord, KeptAnswer } from '@stormglass/core';
+import type { AnswerRecord, Failure, KeptAnswer } from '@stormglass/core';
 import { ANSWER_BYTES_MAX, ANSWER_LIFE_MS, ANSWERS_MAX } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
-import type { Store, StoreEntry } from '../ports/store.ts';
+import { StoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
 
 import { ANSWER_PREFIX } from './store-key.ts';
 
@@ -41,8 +41,10 @@ export class AnswerBook {
 
   /** Reads what an earlier run has kept. */
   async load(): Promise<void> {
-    const { store, codec } = this.#options;
-    const range = { prefix: ANSWER_PREFIX, limit: Number.MAX_SAFE_INTEGER };
+    const { store, codec, clock } = this.#options;
+    const damaged: string[] = [];
+    const onDamaged = (key: string): void => void damaged.push(key.slice(ANSWER_PREFIX.length));
+    const range = { prefix: ANSWER_PREFIX, limit: Number.MAX_SAFE_INTEGER, onDamaged };
     const lines = (await store.scan(range)).map(({ key, bytes }) => ({
       key: key.slice(ANSWER_PREFIX.length),
       bytes: bytes.length,
@@ -51,23 +53,29 @@ export class AnswerBook {
     for (const { key, ...line } of lines.toSorted((a, b) => a.keptAtMs - b.keptAtMs)) {
       this.#add(key, line);
     }
+    // Their requests have taken effect, and must not run again.
+    for (const key of damaged) this.#add(key, { keptAtMs: clock.wallMs(), bytes: 0 });
   }
 
   /** `then` may run before this returns. */
-  find(key: string, then: (found: KeptAnswer | undefined) => void): void {
+  find(key: string, then: (found: KeptAnswer | undefined, damage?: Failure) => void): void {
     const line = this.#lines.get(key);
     if (line === undefined || this.#isOver(line)) {
       then(undefined);
       return;
     }
     const { store, codec, failed } = this.#options;
-    store.load(`${ANSWER_PREFIX}${key}`).then((bytes) => {
-      if (bytes === undefined) then(undefined);
-      else {
-        const { identity, answer } = codec.decode(bytes);
-        then({ identity, answer });
-      }
-    }, failed);
+    store.load(`${ANSWER_PREFIX}${key}`).then(
+      (bytes) => {
+        if (bytes === undefined) then(undefined);
+        else {
+          const { identity, answer } = codec.decode(bytes);
+          then({ identity, answer });
+        }
+      },
+      (cause: unknown) =>
+        cause instanceof StoreRefusal ? then(undefined, cause.failure) : failed(cause),
+    );
   }
 
   /** What to save, together with what the invocation wrote. */

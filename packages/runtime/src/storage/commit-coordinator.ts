@@ -18,6 +18,7 @@ import {
   type MessageOf,
   type StorageId,
 } from '@stormglass/core';
+import { REQUEST_RETRY_MS } from '../limits.ts';
 import type { Pieces } from '../turns/pieces.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Address } from '../ports/transport.ts';
@@ -43,6 +44,8 @@ export interface CommitCoordinatorOptions {
     request: KindRequest,
     done: (failure: Failure | undefined) => void,
   ) => void;
+  /** Why there is no room for the record of these writes, beside the writes themselves. */
+  readonly reserveRecord: (writes: CommitRecord['writes']) => Failure | undefined;
   readonly releaseHere: (commit: string) => void;
 }
 
@@ -61,6 +64,7 @@ export class CommitCoordinator {
   /** The last ones; what follows one that is not among them is asked for again without it. */
   readonly #made = new RecentIds(MADE_MAX);
   readonly #turns = new RequestTurns();
+  #isClosed = false;
   #whenIdle: (() => void)[] = [];
 
   constructor(options: CommitCoordinatorOptions) {
@@ -96,7 +100,8 @@ export class CommitCoordinator {
     const goOn = (): void => {
       // What was promised before the crash holds: nobody has been served since.
       for (const part of commit.parts) {
-        if (part.owner === id) promiseHere(kindRequestOf(part), () => undefined);
+        if (part.owner === id)
+          promiseHere({ ...kindRequestOf(part), isRecorded: true }, () => undefined);
       }
       this.#mergeAll(commit);
     };
@@ -109,8 +114,8 @@ export class CommitCoordinator {
     const { answers, address, ports } = this.#options;
     const { key, request, from } = message;
     this.#turns.take(key, () =>
-      answers.find(key, (found) => {
-        ports.transport.send(from, { type: 'recalled', request, from: address, found });
+      answers.find(key, (found, failure) => {
+        ports.transport.send(from, { type: 'recalled', request, from: address, found, failure });
         this.#turns.leave(key);
       }),
     );
@@ -127,6 +132,7 @@ export class CommitCoordinator {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#owners.close();
   }
 
@@ -134,8 +140,9 @@ export class CommitCoordinator {
   #decideOnce(commit: Commit): void {
     const { kept } = commit;
     if (kept === undefined) return;
-    this.#options.answers.find(kept.identity.key, (found) => {
-      if (found === undefined) this.#decide(commit);
+    this.#options.answers.find(kept.identity.key, (found, damage) => {
+      if (damage !== undefined) this.#settle(commit, damage);
+      else if (found === undefined) this.#decide(commit);
       else if (found.answer.invocation === commit.record.invocation) this.#settle(commit);
       else this.#settle(commit, undefined, found.answer);
     });
@@ -156,38 +163,55 @@ export class CommitCoordinator {
       });
       return;
     }
-    this.#promiseAll(commit, () =>
-      this.#options.records.save(commit, kept === undefined ? [] : [kept.entry], () => {
-        if (kept !== undefined) this.#options.answers.kept(kept);
+    const { answers, records, reserveRecord } = this.#options;
+    const onRecorded = (failure?: Failure): void => {
+      if (failure === undefined) {
+        if (kept !== undefined) answers.kept(kept);
         this.#mergeAll(commit);
-      }),
-    );
+      } else {
+        records.remove(commit.id);
+        this.#giveUp(commit, failure);
+      }
+    };
+    this.#promiseAll(commit, () => {
+      const refused = reserveRecord(commit.record.writes);
+      if (refused !== undefined) this.#giveUp(commit, refused);
+      else records.save(commit, kept === undefined ? [] : [kept.entry], onRecorded);
+    });
   }
 
   #promiseAll(commit: Commit, then: () => void): void {
-    const { id, promiseHere, releaseHere } = this.#options;
+    const { id, promiseHere } = this.#options;
     const promise = (part: CommitPart, answered: Answered): void => {
       if (part.owner === id) promiseHere(kindRequestOf(part), answered);
       else this.#owners.prepare(part.owner, kindRequestOf(part), answered);
     };
     this.#askOwners(commit, promise, (refused) => {
-      if (refused === undefined) {
-        then();
-        return;
-      }
-      for (const part of commit.parts) {
-        if (part.owner === id) releaseHere(part.id);
-        else this.#owners.release(part.owner, part.id);
-      }
-      this.#settle(commit, refused);
+      if (refused === undefined) then();
+      else this.#giveUp(commit, refused);
     });
   }
 
+  #giveUp(commit: Commit, failure: Failure): void {
+    const { id, releaseHere } = this.#options;
+    for (const part of commit.parts) {
+      if (part.owner === id) releaseHere(part.id);
+      else this.#owners.release(part.owner, part.id);
+    }
+    this.#settle(commit, failure);
+  }
+
   #mergeAll(commit: Commit): void {
-    const { id, mergeHere, records } = this.#options;
+    const { id, mergeHere, records, ports } = this.#options;
     const merge = (part: CommitPart, answered: Answered): void => {
-      if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => answered(failure));
-      else this.#owners.merge(part.owner, commit.mergeOf(part), answered);
+      if (this.#isClosed) return;
+      // It is recorded, so it cannot be refused any more: a part that finds no room after all waits for it.
+      const onMerged: Answered = (failure) => {
+        if (failure?.type !== 'storage-full') answered(failure);
+        else ports.timers.after(REQUEST_RETRY_MS, () => merge(part, answered));
+      };
+      if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));
+      else this.#owners.merge(part.owner, commit.mergeOf(part), onMerged);
     };
     this.#askOwners(commit, merge, (failure) => {
       records.remove(commit.id);

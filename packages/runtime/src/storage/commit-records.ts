@@ -6,13 +6,14 @@ import { commitIdOf, must, partPacker, partUnpacker, type CommitRecord } from '@
 import type { Codec } from '../ports/codec.ts';
 import type { Store, StoreEntry } from '../ports/store.ts';
 import type { Commit } from './commit.ts';
+import type { Saved } from './group-commit.ts';
 import { RECORD_PART_PREFIX, RECORD_PREFIX } from './store-key.ts';
 
 export interface CommitRecordsOptions {
   readonly store: Store;
   readonly codec: Codec<CommitRecord>;
   /** Saves all entries in one atomic batch. */
-  readonly save: (entries: readonly StoreEntry[], durable: () => void) => void;
+  readonly save: (entries: readonly StoreEntry[], durable: Saved) => void;
   readonly failed: (cause: unknown) => void;
 }
 
@@ -20,6 +21,8 @@ export class CommitRecords {
   readonly #options: CommitRecordsOptions;
   /** Commit → how many parts of it are on the disk. */
   readonly #partCounts = new Map<string, number>();
+  /** What the store refused to remove. */
+  readonly #left: string[] = [];
   #lastRemoval: Promise<void> = Promise.resolve();
 
   constructor(options: CommitRecordsOptions) {
@@ -27,7 +30,7 @@ export class CommitRecords {
   }
 
   /** @param beside entries that become durable at the same moment as the commit */
-  save(commit: Commit, beside: readonly StoreEntry[], durable: () => void): void {
+  save(commit: Commit, beside: readonly StoreEntry[], durable: Saved): void {
     const { codec, save } = this.#options;
     const { id, record, parts } = commit;
     const saveHead = (head: CommitRecord): void =>
@@ -45,7 +48,9 @@ export class CommitRecords {
         return;
       }
       const bytes = codec.encode({ ...record, ...pack(part.writes) });
-      save([{ key: partKeyOf(id, index), bytes }], () => saveFrom(index + 1));
+      save([{ key: partKeyOf(id, index), bytes }], (failure) =>
+        failure === undefined ? saveFrom(index + 1) : durable(failure),
+      );
     };
     saveFrom(0);
   }
@@ -53,13 +58,18 @@ export class CommitRecords {
   remove(id: string): void {
     const { store, failed } = this.#options;
     const partKeys = partKeysOf(id, this.#partCounts.get(id) ?? 0);
-    this.#lastRemoval = store.remove([`${RECORD_PREFIX}${id}`, ...partKeys]).catch(failed);
+    const keys = [`${RECORD_PREFIX}${id}`, ...partKeys, ...this.#left.splice(0)];
+    this.#lastRemoval = store.remove(keys).catch((cause: unknown) => {
+      for (const key of keys) this.#left.push(key);
+      failed(cause);
+    });
     this.#partCounts.delete(id);
   }
 
   /** Resolves when what was removed so far has left the disk; the store removes in order. */
-  whenRemoved(): Promise<void> {
-    return this.#lastRemoval;
+  async whenRemoved(): Promise<void> {
+    await this.#lastRemoval;
+    if (this.#left.length > 0) await this.#options.store.remove(this.#left.splice(0));
   }
 
   /** The commits that an earlier incarnation had decided and not finished, each with all its writes. */
@@ -69,10 +79,15 @@ export class CommitRecords {
     const heads = await store.scan({ prefix: RECORD_PREFIX, limit });
     const partEntries = await store.scan({ prefix: RECORD_PART_PREFIX, limit });
     const unclaimed = new Map(partEntries.map(({ key, bytes }) => [key, bytes]));
-    const records = heads.map((head) => {
+    const records = heads.flatMap((head) => {
       const { parts, ...record } = codec.decode(head.bytes);
       if (parts === undefined) return record;
       const id = commitIdOf(record);
+      if (!partKeysOf(id, parts).every((key) => unclaimed.has(key))) {
+        // A part is damaged, so it cannot be finished. The store goes on reporting that part.
+        unclaimed.set(head.key, head.bytes);
+        return [];
+      }
       this.#partCounts.set(id, parts);
       const unpack = partUnpacker();
       const writes = partKeysOf(id, parts).flatMap((key) => {

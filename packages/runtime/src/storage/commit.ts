@@ -74,11 +74,11 @@ export class Commit {
 }
 
 /** What the owner of a part has to promise. */
-export const kindRequestOf = ({ id, writes }: CommitPart): KindRequest => ({
+export const kindRequestOf = ({ id, writes }: Pick<CommitPart, 'id' | 'writes'>): KindRequest => ({
   commit: id,
   offers: writes.map(([key, capsule]) => {
     const { kind, tombstones } = capsule;
     const deleted = tombstones && wholeOf(tombstones);
-    return { key, kind, version: versionOf(capsule), deleted };
+    return { key, kind, version: versionOf(capsule), deleted, capsule };
   }),
 });

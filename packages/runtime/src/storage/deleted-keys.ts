@@ -5,7 +5,7 @@
  */
 import { isDeleted } from '@stormglass/core';
 import type { Codec } from '../ports/codec.ts';
-import type { Store, StoreEntry } from '../ports/store.ts';
+import { ignoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
 import { DELETED_PREFIX, USER_PREFIX } from './store-key.ts';
 import type { StoredCapsule } from './stored-capsule.ts';
 
@@ -45,7 +45,7 @@ export class DeletedKeys {
   async #removeAll(clusterStart: number, moved: () => void): Promise<void> {
     const { store, save } = this.#options;
     await this.#removeIn(DELETED_PREFIX, clusterStart);
-    if (this.#isClosed || (await store.load(APART_KEY)) !== undefined) return;
+    if (this.#isClosed || (await store.load(APART_KEY).catch(ignoreRefusal)) !== undefined) return;
     await this.#removeIn(USER_PREFIX, clusterStart);
     if (!this.#isClosed) save({ key: APART_KEY, bytes: new Uint8Array() }, moved);
   }
@@ -54,16 +54,26 @@ export class DeletedKeys {
     const { store, codec, isWritten } = this.#options;
     let after: string | undefined;
     while (!this.#isClosed) {
-      const found = await store.scan({ prefix, after, ...STEP });
+      const damaged: string[] = [];
+      const found = await store.scan({
+        prefix,
+        after,
+        ...STEP,
+        onDamaged: (key) => damaged.push(key),
+      });
       const last = found.at(-1);
-      if (last === undefined) return;
-      after = last.key;
       const over = found.filter(({ key, bytes }) => {
         const storeKey = prefix === DELETED_PREFIX ? key.slice(DELETED_PREFIX.length) : key;
         const stored = codec.decode(bytes);
         return stored.start !== clusterStart && isDeleted(stored) && !isWritten(storeKey);
       });
-      if (over.length > 0) await store.remove(over.map(({ key }) => key));
+      const removed = [
+        ...over.map(({ key }) => key),
+        ...(prefix === DELETED_PREFIX ? damaged : []),
+      ];
+      if (removed.length > 0) await store.remove(removed);
+      if (last === undefined) return;
+      after = last.key;
     }
   }
 }

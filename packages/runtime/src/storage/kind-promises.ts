@@ -58,6 +58,10 @@ export class KindPromises {
     return undefined;
   }
 
+  has(commit: string): boolean {
+    return this.#given.has(commit);
+  }
+
   /** Why this must not be merged, if another kind was promised. */
   check(key: Key, incoming: Capsule): Failure | undefined {
     const held = this.#promises.get(key)?.kind;

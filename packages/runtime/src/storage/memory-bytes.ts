@@ -8,7 +8,7 @@ const ENTRY_BYTES = 200;
 /** A part of a value: a write with its clock, a share, an element, a field. */
 const PART_BYTES = 250;
 
-function partsOf(capsule: Capsule): number {
+export function partsOf(capsule: Capsule): number {
   switch (capsule.kind) {
     case 'register':
       return capsule.writes.length;

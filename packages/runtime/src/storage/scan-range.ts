@@ -2,13 +2,14 @@
  * Reads a range of a space from the store, in key order and in short steps. Deleted keys are left out.
  */
 import {
+  compareTexts,
   isDeleted,
   type Capsule,
   type CapsuleOrAbsent,
   type Key,
   type MessageOf,
 } from '@stormglass/core';
-import type { Store, StoreEntry } from '../ports/store.ts';
+import type { Store, StoreEntry, StoreRange } from '../ports/store.ts';
 import { parseStoreKey, storeKeyOf } from './store-key.ts';
 
 export interface ScannedRange {
@@ -24,12 +25,31 @@ export interface ScanRangeOptions {
   readonly store: Store;
   /** What the node has in memory of what is durable. */
   readonly known: (storeKey: string) => CapsuleOrAbsent | undefined;
+  /** Known keys that the store may have dropped before that is durable. */
+  readonly leaving: () => readonly string[];
   readonly decode: (entry: StoreEntry) => CapsuleOrAbsent;
+}
+
+/** With those of the keys that lie in the part of the range which this step has read. */
+function withLeaving(
+  found: readonly StoreEntry[],
+  leaving: readonly string[],
+  { prefix, after = '' }: Pick<StoreRange, 'prefix' | 'after'>,
+): readonly StoreEntry[] {
+  if (leaving.length === 0) return found;
+  const last = found.at(-1)?.key;
+  const listed = new Set(found.map(({ key }) => key));
+  const dropped = leaving.filter(
+    (key) => key.startsWith(prefix) && key > after && key <= (last ?? key) && !listed.has(key),
+  );
+  return [...found, ...dropped.map((key) => ({ key, bytes: new Uint8Array() }))].toSorted((a, b) =>
+    compareTexts(a.key, b.key),
+  );
 }
 
 export const scanRange = async (
   range: Pick<MessageOf<'storage.scan'>, 'space' | 'prefix' | 'after' | 'limit'>,
-  { store, known, decode }: ScanRangeOptions,
+  { store, known, leaving, decode }: ScanRangeOptions,
 ): Promise<ScannedRange> => {
   const { space, limit } = range;
   const prefix = storeKeyOf(space, range.prefix);
@@ -47,7 +67,7 @@ export const scanRange = async (
     const left = limit + 1 - entries.length;
     const limitOfStep = Math.min(left, STEP.limit);
     const found = await store.scan({ prefix, after, ...STEP, limit: limitOfStep, isKnown });
-    for (const entry of found) {
+    for (const entry of withLeaving(found, leaving(), { prefix, after })) {
       const capsule = inMemory.get(entry.key) ?? known(entry.key) ?? decode(entry);
       if (capsule === 'absent' || isDeleted(capsule)) continue;
       if (entries.length === limit) return { entries, complete: false };

@@ -35,5 +35,7 @@ export interface KindRequest {
   readonly commit: string;
   /** Names the message, where one may come twice. */
   readonly asked?: string | undefined;
+  /** The commit is decided already, and is not asked whether it fits. */
+  readonly isRecorded?: boolean | undefined;
   readonly offers: readonly KindOffer[];
 }

@@ -37,3 +37,18 @@ export const parseStoreKey = (storeKey: string): { readonly space: Space; readon
 /** Where the tombstone of a key lies; `undefined` where it lies in the place of the value. */
 export const deletedKeyOf = (storeKey: string): string | undefined =>
   storeKey.startsWith(USER_PREFIX) ? `${DELETED_PREFIX}${storeKey}` : undefined;
+
+const NOUNS = [
+  [USER_PREFIX, 'the key'],
+  [storeKeyOf('functions', ''), 'the function'],
+  [storeKeyOf('dags', ''), 'the DAG'],
+  [ANSWER_PREFIX, 'the answer for the idempotency key'],
+  [RECORD_PREFIX, 'the unfinished commit'],
+  [RECORD_PART_PREFIX, 'the unfinished commit'],
+] as const;
+
+/** What a record holds, for people. */
+export function describeStoreKey(storeKey: string): string {
+  const [prefix, noun] = NOUNS.find(([one]) => storeKey.startsWith(one)) ?? ['', 'the entry'];
+  return `${noun} ${JSON.stringify(storeKey.slice(prefix.length))}`;
+}

@@ -80,6 +80,20 @@ export const storageStatus = z.object({
 });
 export type StorageStatus = z.infer<typeof storageStatus>;
 
+/** Something that does not work while the rest goes on. */
+export const condition = z.object({
+  type: z.enum([
+    'damaged-records',
+    'storage-full',
+    'data-missing',
+    'history-unavailable',
+    'worker-start-failed',
+  ]),
+  /** What is the matter, and what to do. */
+  detail: z.string(),
+});
+export type Condition = z.infer<typeof condition>;
+
 export const clusterStatus = z.object({
   /** ISO 8601. */
   startedAt: z.string(),
@@ -87,6 +101,10 @@ export const clusterStatus = z.object({
   spares: z.array(spareStatus),
   /** Absent when the newest start of a worker process went well. */
   failedStarts: failedStarts.optional(),
+  /** Absent while everything works. */
+  conditions: z.array(condition).optional(),
+  /** How many have been found since the start and are still there; absent where there is none. */
+  damagedRecords: z.number().optional(),
   storage: z.array(storageStatus),
   schedulers: z.array(
     z.object({

@@ -19,6 +19,8 @@ export const got = z.object({
   registration: z.number().optional(),
   /** For the `cache.read` event. */
   arrival: z.number().optional(),
+  /** The value cannot be served; `found` says nothing then. */
+  failure: failure.optional(),
 });
 
 /** Answers `storage.register`. */
@@ -35,7 +37,7 @@ export const cacheRegistered = z.object({
   stable: dependencies,
 });
 
-/** Durable, or refused as a whole: a key holds a lattice of another kind. */
+/** Durable, or refused as a whole. */
 export const stored = z.object({
   type: z.literal('stored'),
   request: z.number(),
@@ -52,6 +54,8 @@ export const recalled = z.object({
   request: z.number(),
   from: z.string(),
   found: keptAnswer.optional(),
+  /** There was an answer, and it cannot be read. */
+  failure: failure.optional(),
 });
 
 export const scanned = z.object({

@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, expect, test } from 'vitest';
 import { describeStoreContract } from '../../testkit/describe-store-contract.ts';
+import { packRecord, unpackRecord } from './lmdb-record.ts';
 import { openLmdbStore } from './lmdb-store.ts';
 
 const directories: string[] = [];
@@ -95,4 +96,40 @@ test('kill -9 loses nothing that was acknowledged, and tears no save apart', asy
   for (const { key, bytes } of left) {
     expect(Buffer.from(bytes).toString()).toBe(key.slice('left/'.length).repeat(100));
   }
+});
+
+test('every flipped bit of a record or its key is noticed', () => {
+  const key = Buffer.from('user/k');
+  const record = packRecord(key, key, Buffer.from('a value'));
+  for (const bytes of [key, record]) {
+    for (let bit = 0; bit < 8 * bytes.length; bit += 1) {
+      bytes[bit >> 3]! ^= 1 << (bit % 8);
+      expect(unpackRecord(key, record, undefined).bytes).toBeUndefined();
+      bytes[bit >> 3]! ^= 1 << (bit % 8);
+    }
+  }
+  expect(unpackRecord(key, record, undefined).bytes).toHaveLength(7);
+});
+
+/** The limit comes when the room has been taken, so it is LMDB's own write that fails. */
+const failingWriter = `
+  import { execFileSync } from 'node:child_process';
+  import { openLmdbStore } from ${JSON.stringify(new URL('lmdb-store.ts', import.meta.url).href)};
+  const store = openLmdbStore({ path: process.argv[1] });
+  const save = (key, bytes) =>
+    store.save([{ key, bytes: new Uint8Array(bytes) }]).then(() => 'saved', (error) => error.failure.type);
+  store.reserve(4e6);
+  execFileSync('prlimit', ['--fsize=1000000', '--pid=' + process.pid]);
+  console.log(await save('a', 2e6), await save('b', 1), await save('c', 2e6), await store.count(''));
+  await store.close();
+`;
+
+test('a commit that fails is refused, and the store goes on and closes', async ({ skip }) => {
+  skip(spawnSync('prlimit').status !== 0);
+  const { stdout, status } = spawnSync(
+    process.execPath,
+    ['--input-type=module', '-e', failingWriter, await newDirectory()],
+    { timeout: 30_000 },
+  );
+  expect([String(stdout), status]).toEqual(['storage-full saved storage-full 1\n', 0]);
 });

@@ -31,6 +31,8 @@ export interface ProcessPoolOptions {
   /** How many processes stand by. */
   readonly spares: number;
   readonly log: Log;
+  /** After every start; with `undefined` when it went well. */
+  readonly onFailedStarts?: ((failed: FailedStarts | undefined) => void) | undefined;
 }
 
 /** A process that said `ready`. Whoever takes it sets the listeners. */
@@ -136,6 +138,7 @@ export class ProcessPool {
     standby.cancelTimer();
     this.#hasJailWorked ||= standby.isJailed;
     this.#failedStarts = undefined;
+    this.#options.onFailedStarts?.(undefined);
     const closed = Promise.withResolvers<void>();
     const { process, listenPath, isJailed } = standby;
     const ready: ReadyProcess = {
@@ -275,6 +278,7 @@ export class ProcessPool {
     } else {
       count += 1;
       this.#failedStarts = { count, reason };
+      this.#options.onFailedStarts?.(this.#failedStarts);
     }
     if (count >= STARTS_MAX) {
       const patient = this.#takers.filter(({ isPatient }) => isPatient);

@@ -1,6 +1,6 @@
 /**
  * Values as they lie on disk: a format byte, then MessagePack with field names, so that a later
- * version can read them. What is read is parsed: a damaged file is an error, never a wrong value.
+ * version can read them. What is read is parsed: what has another shape is an error.
  */
 import { assert } from '@stormglass/core';
 import { Packr } from 'msgpackr';

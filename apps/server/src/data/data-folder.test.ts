@@ -1,0 +1,74 @@
+/**
+ * No server starts on a data folder that has lost something, unless it is told to.
+ */
+import { cpSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { monotonicNs, systemClock } from '@stormglass/runtime/node';
+import { pino } from 'pino';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { Conditions } from '../conditions.ts';
+import { DataFolder } from './data-folder.ts';
+import type { FolderSettings } from './open-stores.ts';
+
+const logger = pino({ level: 'silent' });
+
+async function serve(dataDir: string, settings?: Partial<FolderSettings>): Promise<void> {
+  const folder = await DataFolder.open(
+    { dataDir, storageNodes: 2, acceptsDataLoss: false, ...settings },
+    new Conditions(logger),
+    logger,
+  );
+  const { own, nodes } = folder.stores(systemClock(monotonicNs()));
+  const entries = Array.from({ length: 500 }, (_, index) => ({
+    key: `k${index}`,
+    bytes: new Uint8Array(10 * index),
+  }));
+  await Promise.all([own, ...nodes.values()].map((store) => store.save(entries)));
+  await folder.close();
+}
+
+async function usedFolder(): Promise<string> {
+  const dataDir = mkdtempSync(join(tmpdir(), 'data-folder-'));
+  onTestFinished(() => rmSync(dataDir, { recursive: true }));
+  await serve(dataDir);
+  return dataDir;
+}
+
+const mishaps: Record<string, (file: string, dataDir: string) => void | Promise<void>> = {
+  removed: (file) => rmSync(file),
+  'removed with its folder': (file) => rmSync(dirname(file), { recursive: true }),
+  emptied: (file) => truncateSync(file),
+  'cut in its header': (file) => truncateSync(file, 100),
+  'cut in its records': (file) => truncateSync(file, 500_000),
+  'cut by a byte': (file) => truncateSync(file, readFileSync(file).length - 1),
+  'replaced by text': (file) => writeFileSync(file, 'text'.repeat(9_000)),
+  'zeroed in part': (file) => writeFileSync(file, readFileSync(file).fill(0, 40_000)),
+  'replaced by its neighbour': (file, dataDir) =>
+    cpSync(join(dataDir, 'storage/s1/data.mdb'), file),
+  'replaced from another folder': async (file, dataDir) =>
+    cpSync(file.replace(dataDir, await usedFolder()), file),
+  'replaced by an earlier copy': async (file, dataDir) => {
+    const earlier = readFileSync(file);
+    await serve(dataDir);
+    writeFileSync(file, earlier);
+  },
+};
+
+describe.each(['cluster/data.mdb', 'storage/s2/data.mdb'])('%s', (name) => {
+  test.each(Object.entries(mishaps))('is named when it was %s', async (_what, happen) => {
+    const dataDir = await usedFolder();
+    const file = join(dataDir, name);
+    await happen(file, dataDir);
+    await expect(serve(dataDir)).rejects.toThrow(file);
+    await expect(serve(dataDir)).rejects.toThrow('from a backup');
+    await serve(dataDir, { acceptsDataLoss: true });
+    await serve(dataDir);
+  });
+});
+
+test.each([1, 3])('data of two storage nodes is not served by %i', async (storageNodes) => {
+  const dataDir = await usedFolder();
+  await expect(serve(dataDir, { storageNodes })).rejects.toThrow('Set STORAGE_NODES=2');
+  await serve(dataDir);
+});

@@ -1,0 +1,174 @@
+/**
+ * DATA_DIR while a server has it: locked, private, checked at the start and watched from then on.
+ */
+import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { must, type Failure, type StorageId } from '@stormglass/core';
+import {
+  describeStoreKey,
+  ignoreRefusal,
+  StoreRefusal,
+  type Clock,
+  type Store,
+} from '@stormglass/runtime';
+import type { Logger } from 'pino';
+import { CannotStart } from '../cannot-start.ts';
+import type { Conditions } from '../conditions.ts';
+import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
+import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
+import { DAMAGE_REMEDY, NODES_FOLDER, openStores, type FolderSettings } from './open-stores.ts';
+import { OWN_STORE, renewMarks, type OpenStore } from './store-marks.ts';
+import { latestTime, readTimeFloor, savingTimeFloor } from './time-floor.ts';
+
+const ENTRIES = [OWN_STORE, NODES_FOLDER, 'history', LOCK_FILE, PID_FILE];
+const WATCH_INTERVAL_MS = 500;
+const SCRUB_INTERVAL_MS = 50;
+const DAMAGED_NAMED_MAX = 5;
+
+/** A folder that holds other things as well, such as somebody's home, keeps its own mode. */
+function makeFolderPrivate(folder: string): void {
+  for (const name of ENTRIES) makeTreePrivate(join(folder, name));
+  if (readdirSync(folder).every((name) => ENTRIES.includes(name) || name === 'lost+found'))
+    makePrivate(folder);
+}
+
+export class DataFolder {
+  readonly #opened: readonly OpenStore[];
+  readonly #identities: readonly (string | undefined)[];
+  readonly #lock: DataLock;
+  readonly #conditions: Conditions;
+  readonly #timers: NodeJS.Timeout[] = [];
+  /** No timestamp in the stores is later. */
+  #timeFloorMs = 0;
+  #missing: Failure | undefined;
+
+  private constructor(opened: readonly OpenStore[], lock: DataLock, conditions: Conditions) {
+    this.#opened = opened;
+    this.#identities = opened.map(({ file }) => identityOf(file));
+    this.#lock = lock;
+    this.#conditions = conditions;
+  }
+
+  /** Throws {@link CannotStart} with what to do. */
+  static async open(
+    settings: FolderSettings,
+    conditions: Conditions,
+    logger: Logger,
+  ): Promise<DataFolder> {
+    const { dataDir } = settings;
+    let lock: DataLock | undefined;
+    try {
+      mkdirSync(dataDir, { recursive: true });
+      const hasCrashed = existsSync(join(dataDir, PID_FILE));
+      lock = new DataLock(dataDir);
+      const opened = await openStores(settings, hasCrashed, logger);
+      makeFolderPrivate(dataDir);
+      const folder = new DataFolder(opened, lock, conditions);
+      const floors = opened.map(
+        async ({ store, file }) =>
+          (await readTimeFloor(store)) ?? (store.bytes() === 0 ? 0 : statSync(file).mtimeMs),
+      );
+      folder.#timeFloorMs = latestTime(await Promise.all(floors));
+      await renewMarks(opened);
+      return folder;
+    } catch (error) {
+      lock?.abandon();
+      if (!(error instanceof Error && 'code' in error)) throw error;
+      throw new CannotStart(
+        `The data in ${dataDir} cannot be opened (${error.message}). It has to be a folder whose files this ` +
+          'user may write, on a disk with some room. Change that, or set DATA_DIR to another folder.',
+      );
+    }
+  }
+
+  /** The time that a cluster on this data starts with. */
+  wallMsAt(machineMs: number): number {
+    return latestTime([this.#timeFloorMs, machineMs]);
+  }
+
+  stores(clock: Clock): { readonly own: Store; readonly nodes: ReadonlyMap<StorageId, Store> } {
+    const storeOf = ({ store, name }: OpenStore): Store => {
+      const save = savingTimeFloor(store, clock);
+      return {
+        ...store,
+        reserve: (bytes, isBinding) => this.#missing ?? store.reserve(bytes, isBinding),
+        // Storage nodes ask before they accept a write, and have to finish what they have accepted.
+        save: (entries, removed) =>
+          name === OWN_STORE && this.#missing !== undefined
+            ? Promise.reject(new StoreRefusal(this.#missing))
+            : save(entries, removed),
+      };
+    };
+    const [own, ...nodes] = this.#opened;
+    return {
+      own: storeOf(must(own, 'the own store comes first')),
+      nodes: new Map(nodes.map((node) => [node.name, storeOf(node)])),
+    };
+  }
+
+  /** From now on it checks all records once, a few at a time, and keeps the conditions up to date. */
+  watch(): void {
+    for (const { store } of this.#opened) store.scrub();
+    const scrub = setInterval(() => {
+      if (!this.#opened.some(({ store }) => store.scrub())) clearInterval(scrub);
+    }, SCRUB_INTERVAL_MS);
+    this.#timers.push(
+      scrub,
+      setInterval(() => this.look(), WATCH_INTERVAL_MS),
+    );
+    this.look();
+  }
+
+  /** Brings the conditions up to date. */
+  look(): void {
+    this.#missing = this.#findMissing();
+    this.#conditions.set('data-missing', this.#missing?.detail);
+    const shortages = this.#opened.map(({ store }) => store.shortage());
+    this.#conditions.set('storage-full', shortages.find(Boolean)?.detail);
+    const damaged = this.damaged();
+    const count = damaged.length === 1 ? '1 record is' : `${damaged.length} records are`;
+    const named = damaged.slice(0, DAMAGED_NAMED_MAX).map(describeStoreKey).join(', ');
+    const more = damaged.length > DAMAGED_NAMED_MAX ? ' and more' : '';
+    const detail = `${count} damaged: ${named}${more}. ${DAMAGE_REMEDY}`;
+    this.#conditions.set('damaged-records', damaged.length === 0 ? undefined : detail);
+  }
+
+  /** Why not every store has room for so much. */
+  reserve(bytes: number): Failure | undefined {
+    return (
+      this.#missing ?? this.#opened.map(({ store }) => store.reserve(bytes, true)).find(Boolean)
+    );
+  }
+
+  /** Store keys. */
+  damaged(): readonly string[] {
+    return this.#opened.flatMap(({ store }) => store.damaged());
+  }
+
+  /** Removes those of the records that are damaged. */
+  async drop(storeKeys: ReadonlySet<string>): Promise<void> {
+    for (const { store } of this.#opened) {
+      const keys = store.damaged().filter((key) => storeKeys.has(key));
+      if (keys.length > 0) await store.remove(keys);
+    }
+  }
+
+  async close(): Promise<void> {
+    for (const timer of this.#timers) clearInterval(timer);
+    await renewMarks(this.#opened).catch(ignoreRefusal);
+    await Promise.all(this.#opened.map(({ store }) => store.close()));
+    this.#lock.release();
+  }
+
+  #findMissing(): Failure | undefined {
+    const gone = this.#opened.find(
+      ({ file }, index) => identityOf(file) !== this.#identities[index],
+    );
+    if (gone === undefined && this.#lock.keep()) return undefined;
+    const detail =
+      `${gone?.file ?? this.#lock.path} is missing: it was removed or replaced while the server ran. Writes are ` +
+      'refused, as a restart would lose them. Move it back; or read out what you need, restore DATA_DIR ' +
+      'from a backup and restart.';
+    return { type: 'unavailable', detail };
+  }
+}

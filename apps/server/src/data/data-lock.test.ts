@@ -1,0 +1,58 @@
+/**
+ * The data folder belongs to one running server, and to nobody once that has ended.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { DataLock } from './data-lock.ts';
+
+async function makeFolder(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'data-lock-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  return folder;
+}
+
+const holding = `
+  import { DataLock } from ${JSON.stringify(new URL('data-lock.ts', import.meta.url).href)};
+  globalThis.lock = new DataLock(process.argv[1]);
+  console.log('held');
+  process.stdin.resume();
+`;
+
+test('a folder is refused while its holder lives, whatever the process id says, and free when it is killed', async () => {
+  const folder = await makeFolder();
+  const holder = spawn(process.execPath, ['--input-type=module', '-e', holding, folder]);
+  onTestFinished(() => void holder.kill('SIGKILL'));
+  await once(holder.stdout, 'data');
+  expect(() => new DataLock(folder)).toThrow(`Process ${holder.pid} already serves`);
+  // As in two containers, where both are process 1.
+  await writeFile(join(folder, 'server.pid'), String(process.pid));
+  expect(() => new DataLock(folder)).toThrow('already serves');
+  holder.kill('SIGKILL');
+  await once(holder, 'exit');
+  new DataLock(folder).release();
+  await expect(readFile(join(folder, 'server.pid'))).rejects.toThrow('ENOENT');
+});
+
+test('the id of a running process holds nothing, nor does a lock file with anything in it', async () => {
+  const folder = await makeFolder();
+  await writeFile(join(folder, 'server.pid'), String(process.ppid));
+  await writeFile(join(folder, 'server.lock'), 'anything'.repeat(100));
+  expect(() => new DataLock(folder).release()).not.toThrow();
+});
+
+test('a lock whose file was removed is taken again, unless another server was faster', async () => {
+  const folder = await makeFolder();
+  const first = new DataLock(folder);
+  await rm(first.path);
+  expect(first.keep()).toBe(true);
+  expect(() => new DataLock(folder)).toThrow('already serves');
+  await rm(first.path);
+  const second = new DataLock(folder);
+  expect(first.keep()).toBe(false);
+  first.release();
+  second.release();
+});

@@ -1,0 +1,86 @@
+/**
+ * One server a data folder: two would both believe that they own its keys.
+ *
+ * The lock is the kernel's, on a file: it holds across containers and ends with its process. Node has no call
+ * for that, but SQLite takes one for an exclusive transaction.
+ */
+import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { CannotStart } from '../cannot-start.ts';
+import { identityOf, orUndefined } from './files.ts';
+
+export const LOCK_FILE = 'server.lock';
+/** For people and scripts; nothing rests on it. */
+export const PID_FILE = 'server.pid';
+
+const SQLITE_BUSY = 5;
+const SQLITE_NOTADB = 26;
+/** Of two that start at the same moment, each may be in the other's way for an instant. */
+const START_WAIT_MS = 250;
+
+/** `undefined` while another process holds it. */
+function lock(path: string, timeout: number): DatabaseSync | undefined {
+  const database = new DatabaseSync(path, { timeout });
+  try {
+    // The write fails where SQLite has opened the file read-only, and so holds only a shared lock.
+    database.exec('PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE; PRAGMA user_version = 1');
+    return database;
+  } catch (error) {
+    database.close();
+    const code = error instanceof Error && 'errcode' in error ? error.errcode : undefined;
+    if (code === SQLITE_BUSY) return undefined;
+    if (code !== SQLITE_NOTADB) throw error;
+    truncateSync(path);
+    return lock(path, timeout);
+  }
+}
+
+export class DataLock {
+  readonly path: string;
+  readonly #pidPath: string;
+  #held: DatabaseSync;
+  #identity: string | undefined;
+
+  /** Throws {@link CannotStart} while another process holds the folder. */
+  constructor(folder: string) {
+    this.path = join(folder, LOCK_FILE);
+    this.#pidPath = join(folder, PID_FILE);
+    const held = lock(this.path, START_WAIT_MS);
+    if (held === undefined) {
+      const pid = Number(orUndefined(() => readFileSync(this.#pidPath, 'utf8')));
+      throw new CannotStart(
+        `${pid > 0 ? `Process ${pid}` : 'Another process'} already serves ${folder}, here or in another ` +
+          'container. Stop it, or set DATA_DIR to another folder.',
+      );
+    }
+    this.#held = held;
+    this.#identity = identityOf(this.path);
+    orUndefined(() => writeFileSync(this.#pidPath, String(process.pid)));
+  }
+
+  /** Takes the lock again where somebody has removed its file. False when that fails. */
+  keep(): boolean {
+    if (this.#isInPlace) return true;
+    const held = orUndefined(() => lock(this.path, 0));
+    if (held === undefined) return false;
+    this.#held.close();
+    this.#held = held;
+    this.#identity = identityOf(this.path);
+    return true;
+  }
+
+  /** As a crash does: the process id stays, and tells the next start to look closely. */
+  abandon(): void {
+    this.#held.close();
+  }
+
+  release(): void {
+    if (this.#isInPlace) orUndefined(() => rmSync(this.#pidPath));
+    this.#held.close();
+  }
+
+  get #isInPlace(): boolean {
+    return identityOf(this.path) === this.#identity;
+  }
+}

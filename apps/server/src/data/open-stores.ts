@@ -1,0 +1,160 @@
+/**
+ * Opens the stores of a data folder, unless one is missing, damaged or not the folder's own: a server that
+ * went on without it would answer that its keys do not exist.
+ */
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import type { StorageId } from '@stormglass/core';
+import { describeStoreKey, recordCheckOf } from '@stormglass/runtime';
+import { dataFileOf, faultOfLmdbFile, openLmdbStore, storedCodec } from '@stormglass/runtime/node';
+import type { Logger } from 'pino';
+import { CannotStart } from '../cannot-start.ts';
+import type { Config } from '../config.ts';
+import { orUndefined, sizeOf } from './files.ts';
+import { belongsTo, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
+
+export type FolderSettings = Pick<Config, 'dataDir' | 'storageNodes' | 'acceptsDataLoss'>;
+
+export const NODES_FOLDER = 'storage';
+
+export const DAMAGE_REMEDY =
+  'PUT or DELETE what is named, drop all damaged records with DELETE /api/v1/cluster/damaged-records, ' +
+  'or restore DATA_DIR from a backup.';
+
+export const describeDamage = (storeKey: string): string =>
+  `The record of ${describeStoreKey(storeKey)} is damaged on the disk. ${DAMAGE_REMEDY}`;
+
+const anyValue = storedCodec((value) => value);
+const checkNodeRecord = recordCheckOf(storedCodec);
+
+function checkOwnRecord(key: string, bytes: Uint8Array): void {
+  if (/^(?:version\/|accepted\/|rename$|!mark$)/u.test(key)) anyValue.decode(bytes);
+}
+
+const folderOf = ({ dataDir }: FolderSettings, name: string): string =>
+  name === OWN_STORE ? join(dataDir, name) : join(dataDir, NODES_FOLDER, name);
+
+function open(settings: FolderSettings, name: string): OpenStore {
+  const path = folderOf(settings, name);
+  const check = name === OWN_STORE ? checkOwnRecord : checkNodeRecord;
+  return { name, file: dataFileOf(path), store: openLmdbStore({ path, check, describeDamage }) };
+}
+
+/** What a failed attempt leaves would look like a store that has lost its file. */
+function create(settings: FolderSettings, name: string): OpenStore {
+  const folder = folderOf(settings, name);
+  const isNew = mkdirSync(folder, { recursive: true }) !== undefined;
+  try {
+    return open(settings, name);
+  } catch (error) {
+    if (isNew) rmSync(folder, { recursive: true });
+    throw error;
+  }
+}
+
+function faultOf(folder: string, isThorough: boolean): string | undefined {
+  const files = readdirSync(folder).map((name) => join(folder, name));
+  for (const file of files) accessSync(file, constants.R_OK | constants.W_OK);
+  const file = dataFileOf(folder);
+  return files.includes(file) ? faultOfLmdbFile(file, isThorough) : 'is missing';
+}
+
+/** Keys are found by the number of nodes, so with another number most would seem to be gone. */
+async function checkNodeCount(
+  { dataDir, storageNodes }: FolderSettings,
+  found: readonly OpenStore[],
+): Promise<void> {
+  const marks = await Promise.all(found.map(({ store }) => readMark(store)));
+  const folders = orUndefined(() => readdirSync(join(dataDir, NODES_FOLDER))) ?? [];
+  const written =
+    marks.find((mark) => typeof mark !== 'string')?.storageNodes ??
+    Math.max(storageNodes, folders.filter((name) => /^s\d+$/u.test(name)).length);
+  if (written === storageNodes) return;
+  throw new CannotStart(
+    `${dataDir} was written with STORAGE_NODES=${written}; with ${storageNodes} its keys would not be found. ` +
+      `Set STORAGE_NODES=${written}, or set DATA_DIR to another folder.`,
+  );
+}
+
+/** No record is lost, or the file would not be open; but whatever cut it may have cut others. */
+async function shrinkageOf({ file, store }: OpenStore): Promise<readonly string[]> {
+  const mark = await readMark(store);
+  if (typeof mark === 'string' || sizeOf(file) >= mark.fileBytes) return [];
+  return [
+    `${file} is truncated, behind its last record: it has ${sizeOf(file)} of ${mark.fileBytes} bytes`,
+  ];
+}
+
+async function strangersAmong([own, ...nodes]: readonly OpenStore[]): Promise<readonly string[]> {
+  if (own?.name !== OWN_STORE) return [];
+  const mark = await readMark(own.store);
+  if (typeof mark !== 'string' && mark.name !== OWN_STORE)
+    return [`${own.file} is the file of ${mark.name}`];
+  const faults: string[] = [];
+  for (const { name, file, store } of nodes) {
+    if (belongsTo(mark, name, await readMark(store))) continue;
+    faults.push(`${file} does not go with ${own.file}: one of them is from another place or time`);
+  }
+  return faults;
+}
+
+/**
+ * The server's own store comes first. Throws {@link CannotStart}.
+ * @param isThorough the last server did not stop in order, perhaps because of a damaged page
+ */
+export async function openStores(
+  settings: FolderSettings,
+  isThorough: boolean,
+  logger: Logger,
+): Promise<readonly OpenStore[]> {
+  const ids = Array.from(
+    { length: settings.storageNodes },
+    (_, index): StorageId => `s${index + 1}`,
+  );
+  const names = [OWN_STORE, ...ids];
+  const [found, faults, broken]: [OpenStore[], string[], string[]] = [[], [], []];
+  const absent = names
+    .map((name) => folderOf(settings, name))
+    .filter((folder) => !existsSync(folder));
+  try {
+    for (const name of names) {
+      const folder = folderOf(settings, name);
+      if (absent.includes(folder)) continue;
+      const fault = faultOf(folder, isThorough);
+      if (fault === undefined) found.push(open(settings, name));
+      else {
+        faults.push(`${dataFileOf(folder)} ${fault}`);
+        broken.push(folder);
+      }
+    }
+    await checkNodeCount(settings, found);
+    if (found.some(({ store }) => store.bytes() > 0)) {
+      faults.push(...absent.map((folder) => `${dataFileOf(folder)} is missing`));
+    }
+    faults.push(
+      ...(await strangersAmong(found)),
+      ...(await Promise.all(found.map(shrinkageOf))).flat(),
+    );
+    if (faults.length > 0 && !settings.acceptsDataLoss) {
+      throw new CannotStart(
+        `${faults.join('; ')}. Restore all of ${settings.dataDir} from a backup, or start once with ` +
+          'ACCEPT_DATA_LOSS=yes to go on with what is left.',
+      );
+    }
+  } catch (error) {
+    await Promise.all(found.map(({ store }) => store.close()));
+    throw error;
+  }
+  for (const fault of faults)
+    logger.warn(`${fault}. The server goes on, as ACCEPT_DATA_LOSS is set.`);
+  for (const folder of broken) renameSync(folder, `${folder}.damaged-${Date.now()}`);
+  return names.map((name) => found.find((one) => one.name === name) ?? create(settings, name));
+}

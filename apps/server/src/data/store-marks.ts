@@ -1,0 +1,69 @@
+/**
+ * Each store says to which data folder it belongs, as what, and how many starts and stops it has seen. So a
+ * file from elsewhere, or from an earlier backup, is not taken for the one that it replaced.
+ */
+import { randomUUID } from 'node:crypto';
+import { assert } from '@stormglass/core';
+import { ignoreRefusal, type Store } from '@stormglass/runtime';
+import { storedCodec, type LmdbStore } from '@stormglass/runtime/node';
+import * as z from 'zod';
+import { sizeOf } from './files.ts';
+
+/** The name of the server's own store, and of its folder. */
+export const OWN_STORE = 'cluster';
+
+export interface OpenStore {
+  /** {@link OWN_STORE}, or the id of a storage node. */
+  readonly name: string;
+  readonly file: string;
+  readonly store: LmdbStore;
+}
+
+const MARK_KEY = '!mark';
+const MARK_ROOM_BYTES = 32 * 1024;
+
+const storeMark = z.object({
+  folder: z.string(),
+  name: z.string(),
+  generation: z.number(),
+  storageNodes: z.number(),
+  /** A file never shrinks. */
+  fileBytes: z.number(),
+});
+type StoreMark = z.infer<typeof storeMark>;
+const codec = storedCodec((stored) => storeMark.parse(stored));
+
+/** A new store has none, nor has one of data formats 1 to 3. */
+export type FoundMark = StoreMark | 'none' | 'damaged';
+
+export const readMark = (store: Store): Promise<FoundMark> =>
+  store.load(MARK_KEY).then(
+    (bytes) => (bytes === undefined ? 'none' : codec.decode(bytes)),
+    (error: unknown) => ignoreRefusal(error) ?? 'damaged',
+  );
+
+/** Whether a storage node's store goes with the server's own, which is marked last and may be one behind. */
+export function belongsTo(own: FoundMark, name: string, found: FoundMark): boolean {
+  if (own === 'damaged' || found === 'damaged') return true;
+  if (found === 'none') return own === 'none';
+  if (own === 'none') return found.generation === 1;
+  const ahead = found.generation - own.generation;
+  return found.folder === own.folder && found.name === name && (ahead === 0 || ahead === 1);
+}
+
+/** At every start and stop. */
+export async function renewMarks([own, ...nodes]: readonly OpenStore[]): Promise<void> {
+  assert(own !== undefined, 'the own store comes first');
+  const last = await readMark(own.store);
+  const { folder, generation } =
+    typeof last === 'string' ? { folder: randomUUID(), generation: 0 } : last;
+  const mark = { folder, generation: generation + 1, storageNodes: nodes.length };
+  const save = ({ name, file, store }: OpenStore): Promise<void> =>
+    store.save([
+      { key: MARK_KEY, bytes: codec.encode({ ...mark, name, fileBytes: sizeOf(file) }) },
+    ]);
+  // A file that has to grow for its mark does so before it is measured.
+  for (const { store } of [own, ...nodes]) store.reserve(MARK_ROOM_BYTES);
+  await Promise.all(nodes.map(save));
+  await save(own);
+}

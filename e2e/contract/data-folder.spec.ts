@@ -1,0 +1,245 @@
+/**
+ * What is acknowledged stays, or its loss is said: whatever happens to the clock, the disk and the files.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { globSync, renameSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ApiClient, keyPath, levels } from '../api-client.ts';
+import { expect, test } from '../contract-fixture.ts';
+import { flipBit } from '../data-files.ts';
+import { ServerProcess } from '../server-process.ts';
+import { findRuns, read } from './history-requests.ts';
+
+test.describe.configure({ timeout: 120_000 });
+
+const GET = 'export default (key, cloud) => cloud.get(key)';
+const PUT =
+  'export default async (keys, value, cloud) => { for (const key of keys) await cloud.put(key, value) }';
+const DAMAGED = { status: 500, body: { type: 'damaged-record' } };
+const FULL = { status: 507, body: { type: 'storage-full' } };
+
+const dagOf = (id: string) => ({ nodes: [{ id, function: 'f' }], edges: [] });
+const conditionsOf = async (api: ApiClient) =>
+  (await api.cluster()).conditions?.map(({ type }) => type) ?? [];
+const keysOf = async (api: ApiClient): Promise<string[]> =>
+  (await read(api, 'keys')).keys.map(({ key }: { key: string }) => key);
+
+function clockMovedBy(days: number) {
+  const source = `const now = Date.now, ms = ${days} * 864e5; Date.now = () => now() + ms;
+    Object.defineProperty(performance, 'timeOrigin', { value: performance.timeOrigin + ms });`;
+  return { env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(source)}` } };
+}
+
+test('what is written after the clock was set back wins, and comes later', async ({
+  ownServer: server,
+}) => {
+  const api = new ApiClient(server.url);
+  await server.stop();
+  await server.start(clockMovedBy(1));
+  for (const name of ['f', 'g']) await api.putFunction(name, 'export default () => 1');
+  await api.putFunction('put', PUT);
+  await api.putDag('d', dagOf('before'));
+  await api.putKey('k', 'before');
+  const { session } = (await api.invokeFunction('f')).body;
+  await findRuns(api, {});
+  await server.killEverything();
+  await server.start();
+  await api.putFunction('f', 'export default () => 2');
+  await api.send('DELETE', '/api/v1/functions/g');
+  await api.putDag('d', dagOf('after'));
+  const put = await api.invokeFunction(
+    'put',
+    { keys: ['k'], value: 'after' },
+    { consistency: 'lww', session },
+  );
+  expect((await findRuns(api, {}))[0]).toBe(put.body.invocation);
+  await server.stop();
+  await server.start(clockMovedBy(20_000));
+  expect((await api.invokeDag('d')).body.result).toBe(2);
+  expect(await read(api, 'dags/d')).toMatchObject(dagOf('after'));
+  expect((await api.get('/api/v1/functions/g')).status).toBe(404);
+  expect((await api.key('k')).value).toBe('after');
+  expect((await api.putKey('k', 'beyond the range of timestamps')).status).toBe(200);
+});
+
+test('a damaged record fails alone, is counted, and can be replaced', async ({
+  ownServer: server,
+}) => {
+  const api = new ApiClient(server.url);
+  const once = () =>
+    api.send(
+      'POST',
+      '/api/v1/functions/get/invocations',
+      { arguments: { key: 'a' } },
+      { 'idempotency-key': 'once' },
+    );
+  await api.putFunction('get', GET);
+  await api.putFunction('put', PUT);
+  await api.putFunction(
+    'add',
+    'export default (key, cloud) => cloud.merge(key, cloud.lattice.counter(1))',
+  );
+  for (const name of ['f', 'g']) await api.putFunction(name, 'export default () => "fragile"');
+  for (const key of ['a', 'b', 'c', 'd']) await api.putKey(key, 'fragile');
+  await api.putKey('whole', 1);
+  await once();
+  await server.stop();
+  flipBit(server.dataDir, 'fragile');
+  for (const key of ['session-secret', 'incarnation/api', 'incarnation/w1', '!mark', '!time'])
+    flipBit(server.dataDir, key, key.length);
+  await server.start();
+  expect((await api.get('/readyz')).body).toMatchObject({ status: 'degraded', damagedRecords: 7 });
+  expect(server.output.match(/records are damaged/gu)).toHaveLength(1);
+  expect(await api.get(keyPath('a'))).toMatchObject({
+    status: 500,
+    body: { ...DAMAGED.body, key: 'a' },
+  });
+  for (const consistency of levels) {
+    for (const name of ['get', 'add'])
+      expect(await api.invokeFunction(name, { key: 'a' }, { consistency })).toMatchObject(DAMAGED);
+  }
+  expect(await api.invokeFunction('f')).toMatchObject(DAMAGED);
+  expect(await keysOf(api)).toEqual(['whole']);
+
+  await api.putKey('a', 2);
+  expect(await once()).toMatchObject(DAMAGED);
+  await api.send('DELETE', keyPath('b'));
+  await api.invokeFunction('put', { keys: ['c'], value: 3 }, { consistency: 'causal' });
+  await api.putFunction('f', GET);
+  await api.send('DELETE', '/api/v1/functions/g');
+  expect((await api.invokeFunction('f', { key: 'c' })).body.result).toBe(3);
+  expect((await api.cluster()).damagedRecords).toBe(2);
+  await api.send('DELETE', '/api/v1/cluster/damaged-records');
+  expect((await api.get('/readyz')).body).toEqual({ status: 'ok' });
+  expect((await once()).body).toMatchObject({ result: 2 });
+  expect((await api.cluster()).storage.reduce((sum, { keys }) => sum + keys, 0)).toBe(3);
+});
+
+test('an emptied store keeps the server from starting; a damaged history does not', async ({
+  ownServer: server,
+}) => {
+  const api = new ApiClient(server.url);
+  await api.putKey('k', 1);
+  await server.stop();
+  truncateSync(join(server.dataDir, 'cluster/data.mdb'));
+  await expect(server.start()).rejects.toThrow(/cluster\/data.mdb is empty. Restore/u);
+  writeFileSync(join(server.dataDir, 'history/history.sqlite'), 'no database'.repeat(500));
+  await server.start({ env: { ACCEPT_DATA_LOSS: 'yes' } });
+  expect((await api.key('k')).value).toBe(1);
+  expect((await api.cluster()).conditions?.[0]?.detail).toContain('history.sqlite is damaged');
+  await server.stop();
+  truncateSync(join(server.dataDir, 'history/history.sqlite'));
+  await server.start();
+  expect((await api.cluster()).conditions?.[0]?.detail).toContain('was missing or empty');
+});
+
+test('while the folder or one of its stores is gone, writes are refused and reads go on', async ({
+  ownServer: server,
+}) => {
+  const api = new ApiClient(server.url);
+  await api.putFunction('get', GET);
+  await api.putFunction('put', PUT);
+  await api.putKey('k', 1);
+  for (const path of [server.dataDir, join(server.dataDir, 'storage/s2/data.mdb')]) {
+    renameSync(path, `${path}.away`);
+    await expect.poll(() => server.output).toMatch(new RegExp(`${path}\\S* is missing`, 'u'));
+    const answers = await Promise.all([
+      api.get('/readyz'),
+      api.putKey('k', 2),
+      api.send('DELETE', keyPath('k')),
+      api.putFunction('get', PUT),
+      api.send('PATCH', '/api/v1/functions/get', { name: 'other' }),
+      api.invokeFunction('put', { keys: ['k', 'a', 'b', 'c'], value: 2 }),
+      api.send(
+        'POST',
+        '/api/v1/functions/get/invocations',
+        { arguments: { key: 'k' } },
+        { prefer: 'respond-async' },
+      ),
+    ]);
+    for (const answer of answers)
+      expect(answer).toMatchObject({
+        status: 503,
+        body: { detail: expect.stringContaining('is missing') },
+      });
+    for (const { id } of (await api.cluster()).workers)
+      await api.send('POST', `/api/v1/cluster/workers/${id}/kill`);
+    expect((await api.invokeFunction('get', { key: 'k' })).body.result).toBe(1);
+    renameSync(`${path}.away`, path);
+    await expect.poll(() => conditionsOf(api)).toEqual([]);
+  }
+  expect((await api.putKey('k', 3)).status).toBe(200);
+});
+
+test('without room writes are refused whole; reads, deletes and a start work, and then writes again', async ({
+  ownServer: server,
+}) => {
+  test.skip(spawnSync('prlimit').status !== 0, 'The size of files is limited with prlimit.');
+  const api = new ApiClient(server.url);
+  const limited = { wrapper: ['prlimit', '--fsize=2097152:unlimited'] };
+  const value = 'x'.repeat(200_000);
+  const commit = () =>
+    api.send(
+      'POST',
+      '/api/v1/functions/put/invocations',
+      { arguments: { keys: ['a', 'b', 'c', 'd'], value } },
+      { 'idempotency-key': 'once' },
+    );
+  await api.putFunction('put', PUT);
+  await server.stop();
+  await server.start(limited);
+  const keys = Array.from({ length: 40 }, (_, index) => `k${index + 10}`);
+  const answers = await Promise.all(keys.map((key) => api.putKey(key, value)));
+  expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200, 507]));
+  const kept = keys.filter((_, index) => answers[index]?.status === 200);
+  expect(await commit()).toMatchObject(FULL);
+  expect(await conditionsOf(api)).toContain('storage-full');
+  await server.killEverything();
+  await server.start(limited);
+  expect(await keysOf(api)).toEqual(kept);
+  expect(await commit()).toMatchObject(FULL);
+  for (const key of kept) expect((await api.send('DELETE', keyPath(key))).status).toBe(200);
+  expect((await api.putKey('again', value)).status).toBe(200);
+  expect(await api.putKey('large', value.repeat(20))).toMatchObject(FULL);
+  execFileSync('prlimit', ['--fsize=unlimited', `--pid=${server.pid}`]);
+  expect(await conditionsOf(api)).not.toContain('storage-full');
+  expect((await commit()).status).toBe(200);
+  expect(await keysOf(api)).toEqual(['a', 'again', 'b', 'c', 'd']);
+  expect(server.output).not.toContain('bug');
+});
+
+test('only the owner can read a data folder, also one that an earlier release made', async ({
+  server,
+}) => {
+  const earlier = await ServerProcess.start({
+    dataArchive: join(import.meta.dirname, 'recorded-data/format-3.tar.gz'),
+  });
+  const paths = [server, earlier].flatMap(({ dataDir }) => globSync(join(dataDir, '**')));
+  const modes = new Set(paths.map((path) => statSync(path).mode.toString(8)));
+  await earlier.dispose();
+  expect(modes).toEqual(new Set(['40700', '100600']));
+});
+
+test('merges that would make a key too large to read are refused', async ({
+  ownServer: server,
+}) => {
+  const api = new ApiClient(server.url);
+  await api.putFunction(
+    'grow',
+    `export default (n, cloud) => cloud.merge('k', cloud.lattice.set([n + 'x'.repeat(9e6)]))`,
+  );
+  await api.putFunction('size', `export default async (cloud) => (await cloud.get('k')).length`, {
+    memoryMb: 512,
+  });
+  const statuses: number[] = [];
+  for (let n = 0; n < 8; n += 2) {
+    const answers = await Promise.all(
+      [n, n + 1].map((one) => api.invokeFunction('grow', { n: one })),
+    );
+    statuses.push(...answers.map(({ status }) => status));
+  }
+  expect(statuses).toEqual([200, 200, 200, 200, 200, 200, 413, 413]);
+  await server.stop();
+  await server.start();
+  expect((await api.invokeFunction('size')).body).toMatchObject({ result: 6 });
+});

@@ -1,0 +1,77 @@
+/**
+ * Reads and checks the records of an LMDB database, and remembers those that are damaged.
+ */
+import type { RootDatabase } from 'lmdb';
+import { keyOfStored, unpackRecord, type RecordCheck } from './lmdb-record.ts';
+
+/** What one step of a scrub checks: a few milliseconds of work. */
+const SCRUB_STEP = { records: 500, bytes: 2 * 1024 * 1024 };
+
+type Unpacked = ReturnType<typeof unpackRecord>;
+
+export class LmdbReader {
+  readonly #database: RootDatabase<Buffer, Buffer>;
+  readonly #check: RecordCheck | undefined;
+  /** The stored key as Latin-1 → the key. */
+  readonly #damaged = new Map<string, string>();
+  /** Where the scrub goes on; `undefined` when it is over. */
+  #scrubFrom: Buffer | undefined = Buffer.of(0);
+
+  constructor(database: RootDatabase<Buffer, Buffer>, check: RecordCheck | undefined) {
+    this.#database = database;
+    this.#check = check;
+  }
+
+  get hasDamage(): boolean {
+    return this.#damaged.size > 0;
+  }
+
+  damaged(): readonly string[] {
+    return [...this.#damaged.values()];
+  }
+
+  noteReplaced(storedKey: Buffer): void {
+    this.#damaged.delete(storedKey.toString('latin1'));
+  }
+
+  keysFrom(start: Buffer): Iterable<Buffer> {
+    return this.#database.getKeys({ start });
+  }
+
+  find(storedKey: Buffer): Unpacked | undefined {
+    const record = this.#database.get(storedKey);
+    if (record !== undefined)
+      return this.#noted(storedKey, unpackRecord(storedKey, record, this.#check));
+    const key = this.hasDamage ? this.#damaged.get(storedKey.toString('latin1')) : undefined;
+    return key === undefined ? undefined : { key };
+  }
+
+  /** Of a key from {@link keysFrom}. A search misses it where a damaged key stands out of order. */
+  listed(storedKey: Buffer): Unpacked {
+    return this.find(storedKey) ?? this.#noted(storedKey, { key: keyOfStored(storedKey) });
+  }
+
+  /** False when all records have been checked. */
+  scrub(): boolean {
+    const start = this.#scrubFrom;
+    if (start === undefined) return false;
+    let records = 0;
+    let bytesRead = 0;
+    for (const storedKey of this.keysFrom(start)) {
+      const { bytes } = this.listed(storedKey);
+      records += 1;
+      if (bytes === undefined) continue;
+      bytesRead += bytes.length;
+      if (records < SCRUB_STEP.records && bytesRead < SCRUB_STEP.bytes) continue;
+      this.#scrubFrom = Buffer.concat([storedKey, Buffer.of(0)]);
+      return true;
+    }
+    this.#scrubFrom = undefined;
+    return false;
+  }
+
+  #noted(storedKey: Buffer, found: Unpacked): Unpacked {
+    if (found.bytes === undefined) this.#damaged.set(storedKey.toString('latin1'), found.key);
+    return found;
+  }
+}
