@@ -4,14 +4,21 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { PAIR_SOURCE, expect, graphOf, test } from '../editing-fixture.ts';
 
-const paste = (page: Page, text: string) =>
-  page.evaluate((pasted) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', pasted);
-    document.body.dispatchEvent(
-      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
-    );
-  }, text);
+/** At once, or with the next event of a type, as Firefox pastes when the middle button is released. */
+const paste = (page: Page, text: string, trigger?: string) =>
+  page.evaluate(
+    ([pasted, type]) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', pasted);
+      const send = () =>
+        document.body.dispatchEvent(
+          new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+        );
+      if (type === undefined) send();
+      else document.addEventListener(type, send, { once: true, capture: true });
+    },
+    [text, trigger] as const,
+  );
 
 /** As the desktop does it: the browser decides whether the page takes the file. */
 async function drop(page: Page, testId: string, bytes: Buffer) {
@@ -92,7 +99,7 @@ test('a move with the middle button does not paste, a pinch does not zoom the pa
   await page.mouse.move(x, y + 200);
   await page.mouse.down({ button: 'middle' });
   await page.mouse.move(x + 50, y + 200);
-  await paste(page, JSON.stringify(graphOf(saved)));
+  await paste(page, JSON.stringify(graphOf(saved)), 'pointerup');
   await page.mouse.up({ button: 'middle' });
   await studio.press('Control');
   await paste(page, JSON.stringify({ nodes: [{ id: 'meant', function: saved.one }] }));

@@ -4,7 +4,7 @@ import { isTyping } from '../../app/commands.ts';
 
 const MIDDLE_BUTTON = 1;
 /** The paste follows the release at once; one from the browser's menu takes a person longer. */
-const PASTE_DELAY_MAX_MS = 500;
+const PASTE_DELAY_MAX_MS = 1_000;
 
 export function useNoMiddlePaste(): void {
   useEffect(() => {
