@@ -1,7 +1,7 @@
 /**
  * Values mean what was sent, in whatever form a file was saved; or the answer says why they would not.
  */
-import { keyPath, type KeyDetail } from '../api-client.ts';
+import { keyPath, type ApiClient, type KeyDetail } from '../api-client.ts';
 import { expect, test } from '../contract-fixture.ts';
 
 const as = (type: string, body: string | Buffer) => ({
@@ -126,4 +126,63 @@ test('a source file is taken as it is, and only for a function', async ({ api, u
     expect((await api.invokeFunction(name, { x: 'a' })).body.result).toBe('aö');
     expect((await api.request('PUT', keyPath(name), file)).status).toBe(415);
   }
+});
+
+const operands = {
+  counter: [5, 1],
+  set: [['old'], ['new']],
+  map: [{ old: 1 }, { new: 1 }],
+  max: [5, 1],
+};
+
+/** Merges, also into `others` more counters, and goes on when the key `gate` is there. */
+const gatedMerge = `export default async (kind, key, operand, cloud, gate = key, others = 0, flushes = false) => {
+  if (flushes) { await cloud.merge(key + '/flushed', cloud.lattice.counter(1)); await cloud.flush(); }
+  await cloud.merge(key, cloud.lattice[kind](operand));
+  for (let n = 0; n < others; n += 1) await cloud.merge(key + '/' + n, cloud.lattice.counter(1));
+  while ((await cloud.get(gate)) === undefined) await cloud.sleep(10);
+}`;
+
+async function deleteDuringMerge(
+  api: ApiClient,
+  key: string,
+  kind: keyof typeof operands,
+  options: object,
+) {
+  const [old, operand] = operands[kind];
+  const gate = `${key}/gate`;
+  await api.putFunction(key, gatedMerge, { timeoutMs: 60_000 });
+  await api.invokeFunction(key, { kind, key, operand: old });
+  const id = await api.startFunction(
+    key,
+    { kind, key, operand, gate, ...options },
+    { consistency: 'single-key-causal', timeoutMs: 60_000 },
+  );
+  await expect.poll(async () => (await api.trace(id)).map((event) => event.key)).toContain(gate);
+  await api.send('DELETE', keyPath(key));
+  await api.putKey(gate, true);
+  return api.awaitInvocation(id);
+}
+
+for (const kind of ['counter', 'set', 'map', 'max'] as const) {
+  test(`a delete leaves the merge into a ${kind} that commits after it`, async ({
+    api,
+    unique,
+  }) => {
+    for (const others of [0, 8]) {
+      const key = unique('overtaken');
+      expect((await deleteDuringMerge(api, key, kind, { others })).status).toBe('succeeded');
+      expect((await api.key(key)).value).toEqual(operands[kind][1]);
+      for (let n = 0; n < others; n += 1) expect((await api.key(`${key}/${n}`)).value).toBe(1);
+    }
+  });
+}
+
+test('who has flushed is told of the delete, and does not run again', async ({ api, unique }) => {
+  const key = unique('flushed');
+  expect((await deleteDuringMerge(api, key, 'counter', { flushes: true })).error).toMatchObject({
+    type: 'key-deleted',
+    key,
+  });
+  expect((await api.key(`${key}/flushed`)).value).toBe(1);
 });

@@ -217,6 +217,7 @@ const problems: readonly ProblemType[] = [
   'memory-limit',
   'value-too-large',
   'lattice-mismatch',
+  'key-deleted',
   'timeout',
   'cancelled',
   'overloaded',

@@ -166,6 +166,12 @@ export const nodesAwaited = ({
 export const isUnderWay = ({ state }: Invocation): boolean =>
   state === 'running' || state === 'pinning';
 
+/** Nothing of the attempt has taken effect, and there is time for another as long. */
+export const mayRepeat = ({ flushes, placedUs, deadlineUs }: Invocation, nowUs: number): boolean =>
+  nowUs - placedUs < deadlineUs - nowUs &&
+  (flushes?.values().every((flush) => flush.state === 'over' && flush.failure !== undefined) ??
+    true);
+
 /** Each once, in their order. There are few, so a list is quicker than a Set. */
 function placesOf(schedule: Schedule, kind: 'executor' | 'worker'): readonly string[] {
   const places: string[] = [];

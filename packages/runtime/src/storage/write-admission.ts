@@ -8,6 +8,7 @@ import {
   InFlightMap,
   isDeleted,
   isMismatch,
+  lateMerge,
   joinCapsules,
   NO_DEPENDENCIES,
   versionOf,
@@ -109,7 +110,7 @@ export class WriteAdmission {
       const held = this.#options.heldOf(key);
       if (capsule === undefined || isDeleted(capsule) || hasCome(held, capsule)) continue;
       const after = joined(held, capsule);
-      const refused = this.checkKey(key, after);
+      const refused = lateMerge(key, capsule, after) ?? this.checkKey(key, after);
       if (refused !== undefined) return refused;
       writes.set(key, capsule);
       const estimate = key.length + estimatedBytes(after);

@@ -60,6 +60,7 @@ export const problemTypes = {
   overloaded: { status: 503, title: 'There is no capacity at the moment' },
   unavailable: { status: 503, title: 'A part of the cluster that is needed cannot be reached' },
   'lattice-mismatch': { status: 409, title: 'The key holds a lattice of another kind' },
+  'key-deleted': { status: 409, title: 'The key was deleted during a merge' },
   'value-too-large': { status: 413, title: 'The value is too large' },
   'key-not-found': { status: 404, title: 'There is no such key' },
   'worker-not-found': { status: 404, title: 'There is no such worker' },
