@@ -9,7 +9,7 @@ import type { FastifyInstance } from 'fastify';
 import { readCookie } from '../access/sign-in-cookie.ts';
 import { bearerOf, type SignIns } from '../access/sign-ins.ts';
 import { sendProblem } from '../http/answer.ts';
-import { problemFor } from '../http/problem-document.ts';
+import { HELP_PATH, problemFor } from '../http/problem-document.ts';
 import { addCors } from './cors.ts';
 
 export const SIGN_IN_PATH = '/api/v1/sign-in';
@@ -23,13 +23,14 @@ export interface SecurityConfig {
 }
 
 /**
- * Routes that tell nothing about what runs: health, signing in, and the files of the studio. Every other
- * route needs the token.
+ * Routes that tell nothing about what runs: health, signing in, help, and the files of the studio. Every
+ * other route needs the token.
  */
 const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set([
   '/healthz',
   '/readyz',
   SIGN_IN_PATH,
+  `${HELP_PATH}/:type`,
   '/',
   '/*',
 ]);

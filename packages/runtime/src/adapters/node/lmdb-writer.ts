@@ -74,7 +74,9 @@ export class LmdbWriter {
     const database = this.#database;
     this.#writingBytes += bytes;
     try {
-      // Resolves after the fsync. `flushed` would wait for later transactions too, for ever if one fails.
+      // Resolves after the fsync, although lmdb's manual does not promise it: on an upgrade, delay
+      // fdatasync with strace and see that saves wait.
+      // `flushed` would wait for later transactions too, for ever if one fails.
       await database.batch(() => {
         for (const [key, record] of changes) {
           void (record === undefined ? database.remove(key) : database.put(key, record));
