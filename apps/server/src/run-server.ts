@@ -7,6 +7,7 @@
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '@stormglass/runtime/node';
 import { pino, type Logger } from 'pino';
+import { networkUrls } from './access/network-urls.ts';
 import { CannotStart } from './cannot-start.ts';
 import { readConfig, type Config } from './config.ts';
 import { StoreFailed } from './data/store-failed.ts';
@@ -62,6 +63,7 @@ function announce(url: string, config: Config): void {
   ];
   say('');
   say(`  Stormglass is ready at ${url}`);
+  for (const other of networkUrls(url)) say(`  Others sign in with the token at ${other}`);
   say('');
   say('  Open it in a browser and start with an example: it runs at once.');
   say(`  The API is described at ${url}/docs`);

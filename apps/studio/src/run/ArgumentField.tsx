@@ -29,7 +29,9 @@ export function ArgumentField({ field, text, error, onChange }: ArgumentFieldPro
         <span className={styles['node']} title={field.node}>
           {field.node}.
         </span>
-        {field.parameter}
+        <span className={styles['parameter']} title={field.parameter}>
+          {field.parameter}
+        </span>
         {field.isRequired && (
           <span aria-hidden className={styles['required']}>
             *
