@@ -14,7 +14,6 @@ import { Holders } from './Holders.tsx';
 import { Section, Texts } from './Section.tsx';
 import { shownValuesOf, type ShownValue } from './shown-values.ts';
 import { ValueCards, Values } from './Values.tsx';
-import { causesText } from '../../run/causes-text.ts';
 import styles from './Panel.module.css';
 
 const LISTED_MAX = 12;
@@ -219,10 +218,7 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
       ) : (
         <Texts
           title={`Why ${record.node} fails`}
-          texts={[
-            ['', record.error.stack ?? record.error.message],
-            ['Details', causesText(record.error)],
-          ]}
+          texts={[['', record.error.stack ?? record.error.message]]}
         />
       );
     case 'invocation.started': {
