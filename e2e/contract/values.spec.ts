@@ -136,7 +136,9 @@ const operands = {
 };
 
 /** Merges, also into `others` more counters, and goes on when the key `gate` is there. */
-const gatedMerge = `export default async (kind, key, operand, cloud, gate = key, others = 0, flushes = false) => {
+const gatedMerge = `export default async (
+  kind, key, operand, cloud, gate = key, others = 0, flushes = false,
+) => {
   if (flushes) { await cloud.merge(key + '/flushed', cloud.lattice.counter(1)); await cloud.flush(); }
   await cloud.merge(key, cloud.lattice[kind](operand));
   for (let n = 0; n < others; n += 1) await cloud.merge(key + '/' + n, cloud.lattice.counter(1));

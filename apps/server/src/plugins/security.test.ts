@@ -133,6 +133,7 @@ test('with a token every API route needs it, and the answer tells nothing of it'
   const headers = { host: 'anything.test', authorization: `Bearer ${token}` };
   expect((await server.send('GET', '/api/v1/cluster', undefined, headers)).statusCode).toBe(200);
   expect((await server.send('GET', '/healthz', undefined, { host: 'x' })).statusCode).toBe(200);
+  expect((await server.send('GET', '/docs/errors/unauthorized')).statusCode).toBe(200);
 });
 
 test('spelling a path differently does not get round the token', async () => {
