@@ -1,3 +1,4 @@
+import { expectAccessible } from '../accessibility.ts';
 import { flipBit } from '../data-files.ts';
 import { coldTest as test, expect } from '../studio-fixture.ts';
 
@@ -16,6 +17,7 @@ test('the cluster view names a damaged key until it is written again', async ({
   await studio.openDag('one');
   const conditions = page.getByTestId('cluster-conditions');
   await expect(conditions).toContainText('1 record is damaged: the key "orders/17"');
+  await expectAccessible(page, 'a condition of the cluster');
   await api.putKey('orders/17', 'whole');
   await expect(conditions).toBeHidden({ timeout: 15_000 });
 });

@@ -17,8 +17,18 @@ const pause = (delayMs) => new Promise((resolve) => setTimeout(resolve, delayMs)
 const causes = new Map([
   [constants.signals.SIGKILL, 'somebody killed it, or the system ran out of memory'],
   [constants.signals.SIGBUS, 'a file in DATA_DIR was cut short, or its disk failed'],
-  [constants.signals.SIGSEGV, 'it crashed, which a damaged file in DATA_DIR can cause'],
+  [
+    constants.signals.SIGSEGV,
+    'it crashed, which a damaged file in DATA_DIR can cause (CHECK_DATA=yes names it)',
+  ],
 ]);
+
+/** How LMDB ends a process when it meets a damaged page. */
+const crashSignals = [
+  constants.signals.SIGSEGV,
+  constants.signals.SIGBUS,
+  constants.signals.SIGABRT,
+];
 
 /** @param {number} code */
 const describe = (code) =>
@@ -27,16 +37,17 @@ const describe = (code) =>
 /**
  * Resolves with the exit code for the launcher when the server was told to end, or can't start.
  *
- * @param {() => import('node:child_process').ChildProcess} start a server that sends `ready` once
- * it answers
+ * @param {(settings: NodeJS.ProcessEnv) => import('node:child_process').ChildProcess} start a server,
+ * with these further variables, that sends `ready` once it answers
  * @param {{ firstDelayMs: number }} pace
  * @returns {Promise<number>}
  */
 export async function keepRunning(start, pace = { firstDelayMs }) {
   let delayMs = pace.firstDelayMs;
   let hasEverAnswered = false;
+  let hasCrashed = false;
   for (;;) {
-    const server = start();
+    const server = start(hasCrashed ? { CHECK_DATA: 'yes' } : {});
     /** @type {number | undefined} */
     let readyAtMs;
     server.once('message', () => {
@@ -56,6 +67,7 @@ export async function keepRunning(start, pace = { firstDelayMs }) {
       `The server ended by itself with ${describe(code)}. ` +
         `It starts again in ${delayMs / 1_000} s.`,
     );
+    hasCrashed = crashSignals.includes(code - 128);
     await pause(delayMs);
     delayMs = Math.min(delayMsMax, delayMs * 2);
   }

@@ -13,7 +13,8 @@ const launcher = `
   import { keepRunning } from ${JSON.stringify(moduleUrl('keep-running.mjs'))};
   endTogether();
   const stdio = ['ignore', 'inherit', 'inherit', 'ipc'];
-  const start = () => startProcess(process.execPath, ['-e', process.env.SERVER], { stdio }, 'program');
+  const start = (env) =>
+    startProcess(process.execPath, ['-e', process.env.SERVER], { stdio, env }, 'program');
   process.exit(await keepRunning(start, { firstDelayMs: Number(process.env.DELAY_MS) }));
 `;
 
@@ -52,6 +53,14 @@ test('a server that was killed, or ended with a bug, is started again; Ctrl-C en
   expect(lines.filter((line) => line.includes('signal 9; somebody killed it'))).toHaveLength(1);
   child.kill('SIGINT');
   expect(await ended).toBe(0);
+});
+
+test('after a crash the next server checks its data, and its refusal is the end', async () => {
+  const { ended, lines } = launch(
+    `process.send('ready', () => process.exit(process.env.CHECK_DATA === 'yes' ? 1 : 139))`,
+  );
+  expect(await ended).toBe(1);
+  expect(lines).toEqual([expect.stringContaining('a damaged file in DATA_DIR')]);
 });
 
 test('the pause grows, and Ctrl-C ends it too', async () => {

@@ -76,6 +76,8 @@ const environment = z.object({
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
   /** `yes` starts although a data file is missing or damaged, without what it held. Default `no`. */
   ACCEPT_DATA_LOSS: z.enum(['yes', 'no']).default('no'),
+  /** `yes` checks the whole structure of the data files at the start, not only its top. Default `no`. */
+  CHECK_DATA: z.enum(['yes', 'no']).default('no'),
   /** `off` leaves the previews of stored values out of events. Default `on`. */
   PREVIEWS: z.enum(['on', 'off']).default('on'),
   /** When set, every API request needs `Authorization: Bearer <token>` or the cookie of a sign-in. */
@@ -96,6 +98,7 @@ export interface Config {
   readonly port: number;
   readonly dataDir: string;
   readonly acceptsDataLoss: boolean;
+  readonly checksData: boolean;
   readonly workers: number;
   readonly workersMax: number;
   readonly executors: number;
@@ -157,6 +160,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     host,
     port: values.PORT,
     dataDir: values.DATA_DIR,
+    checksData: values.CHECK_DATA === 'yes',
     acceptsDataLoss: values.ACCEPT_DATA_LOSS === 'yes',
     workers,
     workersMax,

@@ -125,7 +125,9 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   } catch (error) {
     if (error instanceof CannotStart) fail(error.message);
     if (error instanceof StoreRefusal && error.failure.type === 'storage-full') {
-      fail(`The disk of ${config.dataDir} is too full to start. Free 2 MB on it and start again.`);
+      fail(
+        `The disk of ${config.dataDir} is too full to start. Free some MB on it and start again.`,
+      );
     }
     logger.fatal({ err: error }, 'could not start');
     fail(`Stormglass could not start: ${error instanceof Error ? error.message : String(error)}`);

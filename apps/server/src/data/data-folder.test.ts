@@ -15,7 +15,7 @@ const logger = pino({ level: 'silent' });
 
 async function serve(dataDir: string, settings?: Partial<FolderSettings>): Promise<void> {
   const folder = await DataFolder.open(
-    { dataDir, storageNodes: 2, acceptsDataLoss: false, ...settings },
+    { dataDir, storageNodes: 2, acceptsDataLoss: false, checksData: false, ...settings },
     new Conditions(logger),
     logger,
   );

@@ -1,7 +1,7 @@
 /**
  * DATA_DIR while a server has it: locked, private, checked at the start and watched from then on.
  */
-import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { must, type Failure, type StorageId } from '@stormglass/core';
 import {
@@ -22,6 +22,8 @@ import { latestTime, readTimeFloor, savingTimeFloor } from './time-floor.ts';
 
 const ENTRIES = [OWN_STORE, NODES_FOLDER, 'history', LOCK_FILE, PID_FILE];
 const WATCH_INTERVAL_MS = 500;
+/** Beyond its first step the scrub leaves the cores to the start. */
+const SCRUB_DELAY_MS = 2_000;
 const SCRUB_INTERVAL_MS = 50;
 const DAMAGED_NAMED_MAX = 5;
 
@@ -37,7 +39,8 @@ export class DataFolder {
   readonly #identities: readonly (string | undefined)[];
   readonly #lock: DataLock;
   readonly #conditions: Conditions;
-  readonly #timers: NodeJS.Timeout[] = [];
+  #scrubTimer: NodeJS.Timeout | undefined;
+  #watchTimer: NodeJS.Timeout | undefined;
   /** No timestamp in the stores is later. */
   #timeFloorMs = 0;
   #missing: Failure | undefined;
@@ -59,9 +62,8 @@ export class DataFolder {
     let lock: DataLock | undefined;
     try {
       mkdirSync(dataDir, { recursive: true });
-      const hasCrashed = existsSync(join(dataDir, PID_FILE));
       lock = new DataLock(dataDir);
-      const opened = await openStores(settings, hasCrashed, logger);
+      const opened = await openStores(settings, logger);
       makeFolderPrivate(dataDir);
       const folder = new DataFolder(opened, lock, conditions);
       const floors = opened.map(
@@ -72,7 +74,7 @@ export class DataFolder {
       await renewMarks(opened);
       return folder;
     } catch (error) {
-      lock?.abandon();
+      lock?.release();
       if (!(error instanceof Error && 'code' in error)) throw error;
       throw new CannotStart(
         `The data in ${dataDir} cannot be opened (${error.message}). It has to be a folder whose files this ` +
@@ -109,13 +111,12 @@ export class DataFolder {
   /** From now on it checks all records once, a few at a time, and keeps the conditions up to date. */
   watch(): void {
     for (const { store } of this.#opened) store.scrub();
-    const scrub = setInterval(() => {
-      if (!this.#opened.some(({ store }) => store.scrub())) clearInterval(scrub);
-    }, SCRUB_INTERVAL_MS);
-    this.#timers.push(
-      scrub,
-      setInterval(() => this.look(), WATCH_INTERVAL_MS),
-    );
+    const scrub = (): void => {
+      if (this.#opened.some(({ store }) => store.scrub()))
+        this.#scrubTimer = setTimeout(scrub, SCRUB_INTERVAL_MS);
+    };
+    this.#scrubTimer = setTimeout(scrub, SCRUB_DELAY_MS);
+    this.#watchTimer = setInterval(() => this.look(), WATCH_INTERVAL_MS);
     this.look();
   }
 
@@ -154,7 +155,8 @@ export class DataFolder {
   }
 
   async close(): Promise<void> {
-    for (const timer of this.#timers) clearInterval(timer);
+    clearTimeout(this.#scrubTimer);
+    clearInterval(this.#watchTimer);
     await renewMarks(this.#opened).catch(ignoreRefusal);
     await Promise.all(this.#opened.map(({ store }) => store.close()));
     this.#lock.release();

@@ -70,11 +70,6 @@ export class DataLock {
     return true;
   }
 
-  /** As a crash does: the process id stays, and tells the next start to look closely. */
-  abandon(): void {
-    this.#held.close();
-  }
-
   release(): void {
     if (this.#isInPlace) orUndefined(() => rmSync(this.#pidPath));
     this.#held.close();

@@ -21,7 +21,10 @@ import type { Config } from '../config.ts';
 import { orUndefined, sizeOf } from './files.ts';
 import { belongsTo, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
 
-export type FolderSettings = Pick<Config, 'dataDir' | 'storageNodes' | 'acceptsDataLoss'>;
+export type FolderSettings = Pick<
+  Config,
+  'dataDir' | 'storageNodes' | 'acceptsDataLoss' | 'checksData'
+>;
 
 export const NODES_FOLDER = 'storage';
 
@@ -106,13 +109,9 @@ async function strangersAmong([own, ...nodes]: readonly OpenStore[]): Promise<re
   return faults;
 }
 
-/**
- * The server's own store comes first. Throws {@link CannotStart}.
- * @param isThorough the last server did not stop in order, perhaps because of a damaged page
- */
+/** The server's own store comes first. Throws {@link CannotStart}. */
 export async function openStores(
   settings: FolderSettings,
-  isThorough: boolean,
   logger: Logger,
 ): Promise<readonly OpenStore[]> {
   const ids = Array.from(
@@ -128,7 +127,7 @@ export async function openStores(
     for (const name of names) {
       const folder = folderOf(settings, name);
       if (absent.includes(folder)) continue;
-      const fault = faultOf(folder, isThorough);
+      const fault = faultOf(folder, settings.checksData);
       if (fault === undefined) found.push(open(settings, name));
       else {
         faults.push(`${dataFileOf(folder)} ${fault}`);

@@ -24,8 +24,8 @@ const LEAF_PAGE = 2;
 const OVERFLOW_NODE = 1;
 const PAGE_NUMBER_BYTES = 6;
 const PAGE_SIZES = new Set([4_096, 8_192, 16_384, 32_768, 65_536]);
-/** Pages of keys that a start looks at where nothing is suspicious; that takes some ten milliseconds. */
-const QUICK_PAGES_MAX = 2_000;
+/** Pages of keys that a start looks at where nothing is suspicious; that takes a few milliseconds. */
+const QUICK_PAGES_MAX = 500;
 
 export const dataFileOf = (directory: string): string => join(directory, 'data.mdb');
 

@@ -72,8 +72,9 @@ export class LmdbRoom {
     const { endBytes, usedBytes } = this.#measure();
     const { share, bytesMin, bytesMax } = RESERVE;
     this.#tailBytes = fstatSync(this.#fd).size - endBytes;
-    if (this.#tailBytes >= neededBytes) return true;
-    if (this.#growTo(neededBytes + STEP_BYTES)) {
+    // With a step to spare, the next writes need not measure.
+    if (this.#tailBytes >= neededBytes + STEP_BYTES) return true;
+    if (this.#growTo(neededBytes + 2 * STEP_BYTES)) {
       this.#reserveBytes = Math.min(Math.max(share * usedBytes, bytesMin), bytesMax);
       return true;
     }
