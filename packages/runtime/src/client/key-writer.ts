@@ -161,7 +161,7 @@ export class KeyWriter {
     }
     if (value === null && found === undefined) return succeed(undefined);
     // A new epoch would only make those who merge into it now begin again.
-    if (value === null && isFree && held?.kind !== 'register') return succeed(held);
+    if (value === null && !isDamaged && isFree && held?.kind !== 'register') return succeed(held);
     this.#lastCounter += 1;
     const by = {
       writer: this.#options.writer,
