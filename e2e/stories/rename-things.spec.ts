@@ -114,3 +114,16 @@ test('both ends of a connection are dragged to other ports', async ({
   await studio.run();
   await studio.expectResult([1, 42]);
 });
+
+test('the events of a renamed node are found, also in a narrow dock', async ({ page, studio }) => {
+  await studio.run();
+  await studio.expectSucceeded('b');
+  await studio.renameNode('b', 'renamed');
+  await page.setViewportSize({ width: 1024, height: 700 });
+  const library = page.getByTestId('show-library');
+  if (await library.isVisible()) await library.click();
+  const dock = page.getByTestId('dock');
+  await dock.getByRole('button', { name: 'Only' }).click();
+  await expect.soft(page.getByTestId('events-row').first()).toContainText('b starts');
+  await expect(dock.getByRole('status')).toBeInViewport({ ratio: 0.99 });
+});

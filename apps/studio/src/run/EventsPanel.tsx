@@ -3,7 +3,7 @@ import type { EventRecord } from '@stormglass/core';
 import { selectNode, useSelectedNode } from '../document/selection-store.ts';
 import { eventRowOf } from './event-row.ts';
 import { EventsTable } from './EventsTable.tsx';
-import { runStore, shownStatus, useRun } from './run-store.ts';
+import { runStore, shownStatus, useNodeRun, useRun } from './run-store.ts';
 
 function select(record: EventRecord): void {
   const { node } = eventRowOf(record);
@@ -13,7 +13,8 @@ function select(record: EventRecord): void {
 
 export function EventsPanel() {
   const run = useRun((state) => state);
-  const selectedNode = useSelectedNode();
+  // Events name a node as it was called when it ran.
+  const selectedNode = useNodeRun(useSelectedNode())?.node;
   return (
     <EventsTable
       records={run.records}
