@@ -58,7 +58,9 @@ export function SignInScreen() {
       </header>
       <main className={styles['main']}>
         <h1>Who is there?</h1>
-        <p>This Stormglass is open to a network, so it asks. Type the token of this server.</p>
+        <p>
+          Type the token of this server. Whoever started it set it as <code>STORMGLASS_TOKEN</code>.
+        </p>
         <form
           onSubmit={(event) => {
             event.preventDefault();

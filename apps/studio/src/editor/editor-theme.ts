@@ -12,7 +12,15 @@ const frame = EditorView.theme({
     color: 'var(--code-name)',
     fontSize: '12.5px',
   },
-  '&.cm-focused': { outline: '2px solid var(--focus)', outlineOffset: '-2px' },
+  '&.cm-focused': { outline: 'none' },
+  // Firefox paints the gutter over an outline of the editor itself.
+  '&.cm-focused::after': {
+    content: '""',
+    position: 'absolute',
+    inset: '0',
+    border: '2px solid var(--focus)',
+    pointerEvents: 'none',
+  },
   '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '20px' },
   '.cm-content': { padding: '12px 0', caretColor: 'var(--accent-ink)' },
   '.cm-line': { padding: '0 10px 0 6px' },
