@@ -168,3 +168,14 @@ test('a number that would not arrive as typed is refused at its field', async ({
   await studio.run();
   await studio.expectResult([1, '7615917337495251231']);
 });
+
+test('the page tries nothing that its security policy forbids', async ({ page, studio }) => {
+  const blocked: string[] = [];
+  await page.exposeFunction('reportBlocked', (what: string) => blocked.push(what));
+  await page.addInitScript(
+    "addEventListener('securitypolicyviolation', (event) => reportBlocked(event.blockedURI))",
+  );
+  await studio.reload();
+  await studio.run();
+  expect(blocked).toEqual([]);
+});

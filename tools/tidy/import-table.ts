@@ -142,6 +142,7 @@ const studioPackages = [
   '@tanstack/react-query',
   'chrono-node/',
   'diff',
+  'zod',
 ];
 
 const appZones: readonly Zone[] = [

@@ -6,6 +6,8 @@ import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
 import './design/tokens.css';
 import './design/base.css';
+// oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas
+import './api/no-eval.ts';
 import { refreshPerson } from './api/sign-in.ts';
 import { App } from './app/App.tsx';
 import { SignInGate } from './app/SignInGate.tsx';
