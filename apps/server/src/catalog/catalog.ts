@@ -67,6 +67,8 @@ export class Catalog {
   readonly #cluster: Cluster;
   readonly #nowMs: () => number;
   readonly #programs = new WeakMap<Definition, Program>();
+  /** The disk refused a step of it. */
+  #unfinished: Rename | undefined;
   #lastChange: Promise<unknown> = Promise.resolve();
 
   constructor(cluster: Cluster, nowMs: () => number) {
@@ -266,6 +268,7 @@ export class Catalog {
 
   /** Each step is left out where it was done before a crash. */
   async #finish({ kind, from, to }: Rename): Promise<void> {
+    this.#unfinished = { kind, from, to };
     const definitions = this.of(kind);
     await definitions.beginRename(from, to);
     for (const dag of kind === 'function' ? this.#cluster.dags() : []) {
@@ -279,10 +282,15 @@ export class Catalog {
     }
     if (definitions.named(from) !== undefined) mustSucceed(await definitions.remove(from));
     await this.#cluster.ownStore.remove([RENAME_KEY]);
+    this.#unfinished = undefined;
   }
 
   #change<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.#lastChange.then(change);
+    const done = this.#lastChange.then(async () => {
+      // Finished later, it would remove what was saved under the old name meanwhile.
+      if (this.#unfinished !== undefined) await this.#finish(this.#unfinished);
+      return change();
+    });
     this.#lastChange = done.catch(() => undefined);
     return done;
   }

@@ -71,4 +71,6 @@ test.each([1, 3])('data of two storage nodes is not served by %i', async (storag
   const dataDir = await usedFolder();
   await expect(serve(dataDir, { storageNodes })).rejects.toThrow('Set STORAGE_NODES=2');
   await serve(dataDir);
+  await serve(dataDir, { storageNodes, acceptsDataLoss: true });
+  await serve(dataDir, { storageNodes });
 });

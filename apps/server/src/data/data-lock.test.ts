@@ -56,3 +56,15 @@ test('a lock whose file was removed is taken again, unless another server was fa
   first.release();
   second.release();
 });
+
+test.runIf(process.platform === 'linux')(
+  'a running server of an earlier release holds its folder',
+  async () => {
+    const folder = await makeFolder();
+    const start = (await readFile('/proc/self/stat', 'utf8')).split(') ').at(-1)!.split(' ')[19];
+    await writeFile(join(folder, 'server.pid'), `${process.pid} ${start}`);
+    expect(() => new DataLock(folder)).toThrow('already serves');
+    await writeFile(join(folder, 'server.pid'), `${process.pid} 1${start}`);
+    expect(() => new DataLock(folder).release()).not.toThrow();
+  },
+);

@@ -11,7 +11,7 @@ import { CannotStart } from '../cannot-start.ts';
 import { identityOf, orUndefined } from './files.ts';
 
 export const LOCK_FILE = 'server.lock';
-/** For people and scripts; nothing rests on it. */
+/** For people, scripts and earlier releases. */
 export const PID_FILE = 'server.pid';
 
 const SQLITE_BUSY = 5;
@@ -36,6 +36,14 @@ function lock(path: string, timeout: number): DatabaseSync | undefined {
   }
 }
 
+/** Earlier releases take no lock: they write their pid and, on Linux, when that process started. */
+function isEarlierReleaseRunning(pid: number, start: string | undefined): boolean {
+  if (start === undefined) return false;
+  const stat = orUndefined(() => readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? '';
+  const [state, ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return state !== 'Z' && fields[18] === start;
+}
+
 export class DataLock {
   readonly path: string;
   readonly #pidPath: string;
@@ -46,9 +54,10 @@ export class DataLock {
   constructor(folder: string) {
     this.path = join(folder, LOCK_FILE);
     this.#pidPath = join(folder, PID_FILE);
-    const held = lock(this.path, START_WAIT_MS);
+    const [holder, start] = orUndefined(() => readFileSync(this.#pidPath, 'utf8').split(' ')) ?? [];
+    const pid = Number(holder);
+    const held = isEarlierReleaseRunning(pid, start) ? undefined : lock(this.path, START_WAIT_MS);
     if (held === undefined) {
-      const pid = Number(orUndefined(() => readFileSync(this.#pidPath, 'utf8')));
       throw new CannotStart(
         `${pid > 0 ? `Process ${pid}` : 'Another process'} already serves ${folder}, here or in another ` +
           'container. Stop it, or set DATA_DIR to another folder.',

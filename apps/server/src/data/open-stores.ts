@@ -2,15 +2,7 @@
  * Opens the stores of a data folder, unless one is missing, damaged or not the folder's own: a server that
  * went on without it would answer that its keys do not exist.
  */
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-} from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StorageId } from '@stormglass/core';
 import { describeStoreKey, recordCheckOf } from '@stormglass/runtime';
@@ -51,16 +43,14 @@ function open(settings: FolderSettings, name: string): OpenStore {
   return { name, file: dataFileOf(path), store: openLmdbStore({ path, check, describeDamage }) };
 }
 
-/** What a failed attempt leaves would look like a store that has lost its file. */
-function create(settings: FolderSettings, name: string): OpenStore {
+/** Under another name first: what a killed start leaves would look like a store that lost its file. */
+async function create(settings: FolderSettings, name: string): Promise<OpenStore> {
   const folder = folderOf(settings, name);
-  const isNew = mkdirSync(folder, { recursive: true }) !== undefined;
-  try {
-    return open(settings, name);
-  } catch (error) {
-    if (isNew) rmSync(folder, { recursive: true });
-    throw error;
-  }
+  const path = `${folder}.new`;
+  rmSync(path, { recursive: true, force: true });
+  await openLmdbStore({ path }).close();
+  renameSync(path, folder);
+  return open(settings, name);
 }
 
 function faultOf(folder: string, isThorough: boolean): string | undefined {
@@ -72,19 +62,23 @@ function faultOf(folder: string, isThorough: boolean): string | undefined {
 
 /** Keys are found by the number of nodes, so with another number most would seem to be gone. */
 async function checkNodeCount(
-  { dataDir, storageNodes }: FolderSettings,
+  { dataDir, storageNodes, acceptsDataLoss }: FolderSettings,
   found: readonly OpenStore[],
+  logger: Logger,
 ): Promise<void> {
   const marks = await Promise.all(found.map(({ store }) => readMark(store)));
+  const marked = marks.find((mark) => typeof mark !== 'string')?.storageNodes;
   const folders = orUndefined(() => readdirSync(join(dataDir, NODES_FOLDER))) ?? [];
-  const written =
-    marks.find((mark) => typeof mark !== 'string')?.storageNodes ??
-    Math.max(storageNodes, folders.filter((name) => /^s\d+$/u.test(name)).length);
-  if (written === storageNodes) return;
-  throw new CannotStart(
-    `${dataDir} was written with STORAGE_NODES=${written}; with ${storageNodes} its keys would not be found. ` +
-      `Set STORAGE_NODES=${written}, or set DATA_DIR to another folder.`,
-  );
+  const written = marked ?? folders.filter((name) => /^s\d+$/u.test(name)).length;
+  if (written === storageNodes || written === 0) return;
+  const what = `${dataDir} was written with STORAGE_NODES=${written}; with ${storageNodes} keys may be missed.`;
+  // Earlier releases noted no number, and left the folders of every number that was tried.
+  if (marked === undefined || acceptsDataLoss) logger.warn(what);
+  else {
+    throw new CannotStart(
+      `${what} Set STORAGE_NODES=${written}, or start once with ACCEPT_DATA_LOSS=yes.`,
+    );
+  }
 }
 
 /** No record is lost, or the file would not be open; but whatever cut it may have cut others. */
@@ -134,7 +128,7 @@ export async function openStores(
         broken.push(folder);
       }
     }
-    await checkNodeCount(settings, found);
+    await checkNodeCount(settings, found, logger);
     if (found.some(({ store }) => store.bytes() > 0)) {
       faults.push(...absent.map((folder) => `${dataFileOf(folder)} is missing`));
     }
@@ -155,5 +149,8 @@ export async function openStores(
   for (const fault of faults)
     logger.warn(`${fault}. The server goes on, as ACCEPT_DATA_LOSS is set.`);
   for (const folder of broken) renameSync(folder, `${folder}.damaged-${Date.now()}`);
-  return names.map((name) => found.find((one) => one.name === name) ?? create(settings, name));
+  const stores: OpenStore[] = [];
+  for (const name of names)
+    stores.push(found.find((one) => one.name === name) ?? (await create(settings, name)));
+  return stores;
 }
