@@ -209,7 +209,11 @@ test('a key is written once by the same request, and deleted once', async ({ own
   const first = await write('PUT', 'a/b', 'first', { x: 1 });
   expect(first.status).toBe(200);
   expect(first.headers.get('idempotent-replayed')).toBeNull();
-  expect(first.body).toEqual({ key: 'a/b', version: await versionOf('a/b') });
+  expect(first.body).toEqual({
+    key: 'a/b',
+    version: await versionOf('a/b'),
+    etag: expect.any(String),
+  });
   // Somebody else writes in between: the repeated request changes nothing.
   await api.putKey('a/b', 'other');
   const after = await versionOf('a/b');

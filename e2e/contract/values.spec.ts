@@ -188,3 +188,25 @@ test('who has flushed is told of the delete, and does not run again', async ({ a
   });
   expect((await api.key(`${key}/flushed`)).value).toBe(1);
 });
+
+test('who reads a counter and deletes it has seen all that goes', async ({ api, unique }) => {
+  const [key, take, gate] = [unique('taken'), unique('take'), unique('gate')];
+  const source = `export default async (key, gate, cloud) => {
+    const taken = await cloud.get(key);
+    await cloud.delete(key);
+    while ((await cloud.get(gate)) === undefined) await cloud.sleep(10);
+    return taken;
+  }`;
+  await api.putFunction(take, source, { timeoutMs: 60_000 });
+  await api.putFunction(key, gatedMerge);
+  await api.invokeFunction(key, { kind: 'counter', key, operand: 5 });
+  const id = await api.startFunction(
+    take,
+    { key, gate },
+    { consistency: 'single-key-causal', timeoutMs: 60_000 },
+  );
+  await expect.poll(async () => (await api.trace(id)).map((event) => event.key)).toContain(gate);
+  await api.invokeFunction(key, { kind: 'counter', key, operand: 1 });
+  await api.putKey(gate, true);
+  expect((await api.awaitInvocation(id)).result).toBe(6);
+});

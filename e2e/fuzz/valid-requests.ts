@@ -84,7 +84,8 @@ export class ValidRequests {
       'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
       'PATCH /invocations/{id}': { pinned: isFailing },
       'PUT /keys/{key}': { value: { list: [1] } },
-      'POST /sign-in': { secret: 'secret' },
+      'POST /examples/{id}/install': { restoreKeys: true },
+      'POST /sign-in': { secret: 'secret', name: 'Kim' },
     };
   }
 

@@ -2,23 +2,42 @@
  * Elements of a set that differ only in the order of their fields are one. That is settled when the set is
  * read: an element keeps the order in which it was written, and with it its place among the others.
  */
+import { must } from '../assert.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import type { EncodedValue } from '../ids.ts';
 
-/** A comma or a brace: fields move as whole pieces between them. */
-const isSeparator = (code: number): boolean => code === 0x2c || code === 0x7b || code === 0x7d;
+const mix = (hash: number, part: number): number =>
+  Math.imul(hash ^ (hash >>> 15) ^ part, 0x5b_d1_e9_95);
 
-/** The same whatever the order of fields, and much quicker than parsing. */
+/** The same whatever the order of fields, and much quicker than parsing: their hashes are added up. */
 function fingerprintOf(element: EncodedValue): number {
-  let [sum, piece] = [0, 0];
+  const outer: { readonly hash: number; readonly fields: number | undefined }[] = [];
+  let hash = 0;
+  /** The sum so far; `undefined` in an array. */
+  let fields: number | undefined;
+  let [isQuoted, isEscaped] = [false, false];
   for (let at = 0; at < element.length; at += 1) {
-    const code = element.charCodeAt(at);
-    if (isSeparator(code)) {
-      sum = (sum + piece) & 0x3f_ff_ff_ff;
-      piece = 0;
-    } else piece = Math.imul(piece ^ (piece >>> 15) ^ code, 0x5b_d1_e9_95);
+    const character = element[at];
+    if (isQuoted || character === '"') {
+      if (character === '"' && !isEscaped) isQuoted = !isQuoted;
+      isEscaped = !isEscaped && character === '\\';
+    } else if (character === '{' || character === '[') {
+      outer.push({ hash, fields });
+      fields = character === '{' ? 0 : undefined;
+      hash = 0;
+      continue;
+    } else if (character === ',' && fields !== undefined) {
+      fields += mix(hash, 0);
+      hash = 0;
+      continue;
+    } else if (character === '}' || character === ']') {
+      const inner = (fields ?? 0) + mix(hash, 0);
+      ({ hash, fields } = must(outer.pop(), 'an element is JSON'));
+      hash = mix(hash, inner);
+    }
+    hash = mix(hash, element.charCodeAt(at));
   }
-  return sum ^ piece;
+  return hash;
 }
 
 const mayHaveFields = (element: EncodedValue): boolean =>

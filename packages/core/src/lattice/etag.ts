@@ -2,6 +2,7 @@
  * The tag of a key's state. It is made of what is stored with the value and survives a restart, so not of
  * the version vector, which gets shorter then.
  */
+import { isDeleted } from './capsule-view.ts';
 import type { Capsule, CounterCapsule } from './capsule.ts';
 
 /** Larger sets only grow, so their size tells their states at the owner apart. */
@@ -67,3 +68,7 @@ export function etagOf(capsule: Capsule): string {
       : hashOf(`${capsule.kind} ${capsule.epoch} ${stateOf(capsule)}`);
   return digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
 }
+
+/** `undefined` where the key has no value. */
+export const etagOfValue = (capsule: Capsule | undefined): string | undefined =>
+  capsule === undefined || isDeleted(capsule) ? undefined : etagOf(capsule);

@@ -6,7 +6,7 @@ import {
   must,
   isDeleted,
   deletion,
-  etagOf,
+  etagOfValue,
   versionConflict,
   type Precondition,
   nextTimestamp,
@@ -87,7 +87,7 @@ export class KeyWriter {
   write(write: KeyWrite): Promise<Result<WrittenKey>> {
     return this.#makeAndStore(write, async (capsule) => {
       const merged =
-        capsule === undefined ? succeed(EMPTY_CLOCK) : await this.#merge(write.key, capsule);
+        capsule === undefined ? succeed(EMPTY_CLOCK) : await this.#merge(write, capsule);
       if (!merged.ok) return merged;
       return succeed({
         version: toVersionVector(merged.value),
@@ -119,7 +119,7 @@ export class KeyWriter {
       }
       case 'new': {
         const committed = await this.#makeAndStore(write, (capsule) =>
-          this.#commit(identity, invocation, { key, capsule }),
+          this.#commit(identity, invocation, write, capsule),
         );
         claims.settle(identity.key, committed.ok ? committed.value : undefined);
         if (!committed.ok) return committed;
@@ -128,7 +128,7 @@ export class KeyWriter {
     }
   }
 
-  /** No other write of this client comes between the check of a precondition and its write. */
+  /** A conditional write goes alone: sent together with others of this client, it would share their fate. */
   #makeAndStore<T>(
     write: KeyWrite,
     store: (capsule: Capsule | undefined) => Promise<Result<T>>,
@@ -180,8 +180,10 @@ export class KeyWriter {
   async #commit(
     identity: RequestIdentity,
     invocation: InvocationId,
-    { key, capsule }: { readonly key: Key; readonly capsule: Capsule | undefined },
+    write: KeyWrite,
+    capsule: Capsule | undefined,
   ): Promise<Result<InvocationAnswer>> {
+    const { key } = write;
     const results = new Map([[ETAG_RESULT, etagOfValue(capsule)]]);
     const answer: InvocationAnswer = {
       invocation,
@@ -200,6 +202,7 @@ export class KeyWriter {
         attempt: 1,
         ordinal: 1,
         writes: sent === undefined ? [] : [[key, sent]],
+        ...conditionsOf(write),
         kept: { identity, answer },
         trace: true,
       });
@@ -210,12 +213,14 @@ export class KeyWriter {
     return stored.failure === undefined ? succeed(stored.earlier ?? answer) : fail(stored.failure);
   }
 
-  async #merge(key: Key, capsule: Capsule): Promise<Result<VectorClock>> {
+  async #merge(write: KeyWrite, capsule: Capsule): Promise<Result<VectorClock>> {
+    const { key } = write;
     const stored = await this.#unanswered.send(key, capsule, (sent) =>
       this.#options.store(key, {
         type: 'storage.merge',
         space: 'user',
         writes: [[key, sent]],
+        ...conditionsOf(write),
         trace: true,
       }),
     );
@@ -238,8 +243,8 @@ export class KeyWriter {
 /** Where a kept answer has the tag: no key is empty. */
 const ETAG_RESULT = '';
 
-const etagOfValue = (capsule: Capsule | undefined): string | undefined =>
-  capsule === undefined || isDeleted(capsule) ? undefined : etagOf(capsule);
+const conditionsOf = ({ key, precondition }: KeyWrite) =>
+  precondition && { conditions: new Map([[key, precondition]]) };
 
 const writtenOf = ({ results }: InvocationAnswer, key: Key, isReplayed: boolean): WrittenKey => ({
   version: versionVector.parse(

@@ -6,6 +6,7 @@
 import {
   attemptIdOf,
   commitIdOf,
+  hasSeen,
   InFlightMap,
   isCausal,
   RecentIds,
@@ -16,6 +17,7 @@ import {
   type InvocationAnswer,
   type Key,
   type Session,
+  type WriteCondition,
 } from '@stormglass/core';
 import { ENDED_ATTEMPTS_MAX } from '../limits.ts';
 import { nextCommit, type Invocation } from './invocation.ts';
@@ -153,7 +155,9 @@ export class Commits {
     invocation.state = 'committing';
     const answer = this.#options.answerFor(invocation, session);
     const writes = writesToCommit(session);
-    const commit = nextCommit(invocation, writes, answer);
+    const plain = nextCommit(invocation, writes, answer);
+    const conditions = conditionsOf({ invocation, session });
+    const commit = conditions === undefined ? plain : { ...plain, conditions };
     // Others may have read it, or may read it still.
     const id = isCausal(session.level) && writes.size === 1 ? attemptIdOf(session) : undefined;
     const sent: Sent = {
@@ -188,6 +192,24 @@ export class Commits {
   #unanswered(attempts: readonly AttemptId[]): readonly string[] {
     return attempts.flatMap((id) => this.#sent.get(id)?.commit ?? []);
   }
+}
+
+/** After so many a delete takes what is there, or a busy key could never be deleted. */
+const CAREFUL_ATTEMPTS_MAX = 5;
+
+/**
+ * Who reads a merged value and deletes it has to see all that goes. A blind delete would take the same in
+ * another attempt, and one that has flushed gets none.
+ */
+function conditionsOf({ invocation, session }: Complete): Map<Key, WriteCondition> | undefined {
+  if (invocation.attempt > CAREFUL_ATTEMPTS_MAX || invocation.flushes !== undefined)
+    return undefined;
+  let conditions: Map<Key, WriteCondition> | undefined;
+  for (const [key, capsule] of session.writes) {
+    if (capsule.kind === 'register' || capsule.epoch === 0 || !hasSeen(session, key)) continue;
+    (conditions ??= new Map()).set(key, { ifAllSeen: true });
+  }
+  return conditions;
 }
 
 const attemptOf = ({ id, attempt }: Invocation): AttemptId =>

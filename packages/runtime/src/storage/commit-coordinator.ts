@@ -74,12 +74,13 @@ export class CommitCoordinator {
   }
 
   commit(message: MessageOf<'storage.commit'>): void {
-    const { invocation, attempt, ordinal, writes, trace, kept, follows } = message;
+    const { invocation, attempt, ordinal, writes, trace, kept, conditions, follows } = message;
     if (follows?.every((id) => this.#underWay.has(id) || this.#made.has(id)) === false) return;
     const record = { invocation, attempt, ordinal, writes, identityKey: kept?.identity.key };
     const { ownerOf, writesPerPartMax } = this.#options;
     const known = this.#underWay.get(commitIdOf(record));
-    const commit = known ?? new Commit({ record, trace, kept, ownerOf, writesPerPartMax });
+    const commit =
+      known ?? new Commit({ record, trace, kept, conditions, ownerOf, writesPerPartMax });
     commit.askers.set(message.from, message.request);
     if (known !== undefined) return;
     const refused = this.#refused.get(commit.id);
@@ -183,8 +184,9 @@ export class CommitCoordinator {
   #promiseAll(commit: Commit, then: () => void): void {
     const { id, promiseHere } = this.#options;
     const promise = (part: CommitPart, answered: Answered): void => {
-      if (part.owner === id) promiseHere(kindRequestOf(part), answered);
-      else this.#owners.prepare(part.owner, kindRequestOf(part), answered);
+      const request = kindRequestOf(part, commit.conditions);
+      if (part.owner === id) promiseHere(request, answered);
+      else this.#owners.prepare(part.owner, request, answered);
     };
     this.#askOwners(commit, promise, (refused) => {
       if (refused === undefined) then();

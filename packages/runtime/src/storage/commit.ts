@@ -18,6 +18,7 @@ export interface CommitOptions {
   readonly record: CommitRecord;
   readonly trace: boolean;
   readonly kept?: KeptAnswer | undefined;
+  readonly conditions?: MergeRequest['conditions'];
   readonly ownerOf: (key: Key) => StorageId;
   readonly writesPerPartMax: number | undefined;
 }
@@ -34,6 +35,7 @@ export class Commit {
   readonly record: CommitRecord;
   readonly id: string;
   readonly kept: KeptAnswer | undefined;
+  readonly conditions: MergeRequest['conditions'];
   /** One for each owner of a key, and more where that would be too much for a turn. */
   readonly parts: readonly CommitPart[];
   /** Too much for one turn: its parts are taken one after the other. */
@@ -42,10 +44,11 @@ export class Commit {
   readonly askers = new Map<Address, number>();
   readonly #trace: boolean;
 
-  constructor({ record, trace, kept, ownerOf, writesPerPartMax }: CommitOptions) {
+  constructor({ record, trace, kept, conditions, ownerOf, writesPerPartMax }: CommitOptions) {
     this.record = record;
     this.id = commitIdOf(record);
     this.kept = kept;
+    this.conditions = conditions;
     this.isLarge =
       record.writes.length > 1 && partsOfWrites(record.writes, writesPerPartMax).length > 1;
     const parts: CommitPart[] = [];
@@ -68,17 +71,28 @@ export class Commit {
       writes: (part ?? this.record).writes,
       invocation: this.record.invocation,
       commit: part?.id,
+      conditions: part === undefined ? this.conditions : undefined,
       trace: this.#trace,
     };
   }
 }
 
 /** What the owner of a part has to promise. */
-export const kindRequestOf = ({ id, writes }: Pick<CommitPart, 'id' | 'writes'>): KindRequest => ({
+export const kindRequestOf = (
+  { id, writes }: Pick<CommitPart, 'id' | 'writes'>,
+  conditions?: MergeRequest['conditions'],
+): KindRequest => ({
   commit: id,
   offers: writes.map(([key, capsule]) => {
     const { kind, tombstones } = capsule;
     const deleted = tombstones && wholeOf(tombstones);
-    return { key, kind, version: versionOf(capsule), deleted, capsule };
+    return {
+      key,
+      kind,
+      version: versionOf(capsule),
+      deleted,
+      capsule,
+      condition: conditions?.get(key),
+    };
   }),
 });

@@ -9,12 +9,14 @@ import type {
   KindOffer,
   Space,
   VectorClock,
+  WriteCondition,
 } from '@stormglass/core';
 import type { StoreEntry } from '../ports/store.ts';
 
 export interface MergeRequest {
   readonly space: Space;
   readonly writes: readonly (readonly [Key, Capsule])[];
+  readonly conditions?: ReadonlyMap<Key, WriteCondition> | undefined;
   readonly invocation?: InvocationId | undefined;
   /** For which the kinds of the keys were promised. */
   readonly commit?: string | undefined;

@@ -16,12 +16,14 @@ import {
   type Capsule,
   type Failure,
   type Key,
+  type WriteCondition,
 } from '@stormglass/core';
 import { KEY_BYTES_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import { partsOf } from './memory-bytes.ts';
-import type { KindRequest } from './storage-requests.ts';
+import type { KindRequest, MergeRequest } from './storage-requests.ts';
+import { unmetCondition } from './unmet-condition.ts';
 
 const MEGABYTE = 1024 * 1024;
 /** What a record takes beside its key and its value, and a part of a value beside its text, at most. */
@@ -86,6 +88,16 @@ export class WriteAdmission {
     return (isMerge ? this.#options.damageOf(key) : undefined) ?? this.#checkGrowth(key, after);
   }
 
+  checkConditions({ writes, conditions }: MergeRequest): Failure | undefined {
+    if (conditions === undefined) return undefined;
+    for (const [key, incoming] of writes) {
+      const condition = conditions.get(key);
+      const unmet = condition && this.#checkCondition(key, incoming, condition);
+      if (unmet !== undefined) return unmet;
+    }
+    return undefined;
+  }
+
   /** For a value that an earlier release let grow beyond what can be sent. */
   checkStored(key: Key, capsule: Capsule): Failure | undefined {
     return this.#checkBytes(key, encodedBytes(capsule));
@@ -106,7 +118,9 @@ export class WriteAdmission {
     if (this.#byCommit.has(commit)) return undefined;
     const writes = new Map<Key, Capsule>();
     let bytes = 0;
-    for (const { key, capsule } of offers) {
+    for (const { key, capsule, condition } of offers) {
+      const unmet = capsule && condition && this.#checkCondition(key, capsule, condition);
+      if (unmet !== undefined) return unmet;
       const held = this.#options.heldOf(key);
       if (capsule === undefined || isDeleted(capsule) || hasCome(held, capsule)) continue;
       const after = joined(held, capsule);
@@ -140,6 +154,12 @@ export class WriteAdmission {
       commits?.delete(commit);
       if (commits?.size === 0) this.#byKey.delete(key);
     }
+  }
+
+  #checkCondition(key: Key, incoming: Capsule, condition: WriteCondition): Failure | undefined {
+    const held = this.#options.heldOf(key);
+    if (hasCome(held, incoming)) return undefined;
+    return unmetCondition(key, incoming, condition, { held, isPromised: this.#byKey.has(key) });
   }
 
   #checkGrowth(key: Key, after: Capsule): Failure | undefined {
