@@ -30,6 +30,7 @@ export interface ValidRequest {
 export class ValidRequests {
   readonly #api: ApiClient;
   #count = 0;
+  #session = '';
 
   constructor(api: ApiClient) {
     this.#api = api;
@@ -38,6 +39,9 @@ export class ValidRequests {
   async prepare(): Promise<void> {
     await this.#api.putFunction('used', source, { memoryMb: 256 });
     await this.#api.putDag('used', dag);
+    this.#session = (
+      await this.#api.invokeFunction('used', { x: 1 }, { consistency: 'causal' })
+    ).body.session;
   }
 
   /** Throws for an operation that takes a body and is not known here, so that no new route is left out. */
@@ -64,7 +68,7 @@ export class ValidRequests {
     const x = isFailing ? 'throw' : [1];
     const options = {
       consistency: 'causal',
-      session: '',
+      session: this.#session,
       store: 'stored',
       trace: 'full',
       timeoutMs: 60_000,
