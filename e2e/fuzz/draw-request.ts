@@ -75,7 +75,7 @@ const oddHeaders: Readonly<Record<string, readonly string[]>> = {
   origin: ['null', 'http://['],
   cookie: ['=', 'a=%'],
   authorization: ['Bearer'],
-  'accept-encoding': ['gzip, br', 'identity;q=0'],
+  'accept-encoding': ['gzip', 'identity;q=0'],
 };
 const ANY_HEADER = ['', '"', ',;=', 'ä', '"\\'.repeat(4_000), 'x'.repeat(20_000)];
 

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
+import { createGunzip } from 'node:zlib';
 import { ApiClient } from '../api-client.ts';
 import { unpack } from '../contract/msgpack.ts';
 import { publishedOperations, type Operation } from '../published-api.ts';
@@ -49,7 +50,8 @@ async function send(
     const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS);
     httpRequest(url, { method, path, headers, signal }, resolve).on('error', reject).end(body);
   });
-  const bytes = await buffer(answer);
+  const isZipped = answer.headers['content-encoding'] === 'gzip';
+  const bytes = await buffer(isZipped ? answer.pipe(createGunzip()) : answer);
   const [mediaType = ''] = answer.headers['content-type']?.split(';') ?? [];
   const status = answer.statusCode ?? 0;
   if (mediaType.endsWith('msgpack')) return { status, mediaType, body: unpack(bytes) };

@@ -8,6 +8,9 @@ import { get, merge, put, remove, work } from './script.ts';
 
 const count = () => merge('k', { kind: 'counter', add: 1 });
 
+/** By each of its attempts. */
+const readByCount: unknown[] = [];
+
 const scenario: Scenario = {
   ...CALM_SCENARIO,
   functions: [
@@ -18,7 +21,9 @@ const scenario: Scenario = {
         yield* remove('k');
         yield* count();
         yield* work(300);
-        return yield* get('k');
+        const value = yield* get('k');
+        readByCount.push(value);
+        return value;
       },
     },
     {
@@ -89,7 +94,9 @@ test.each(consistencyLevels)(
         { do: 'invoke', invocation: 'j', dag: 'write', level },
       ],
     ]);
-    expect(answer).toMatchObject({ results: [['f', '"new"']] });
+    // The delete has overtaken the count, so that is made again.
+    expect(readByCount.splice(0)).toEqual(['new', 1]);
+    expect(answer).toMatchObject({ attempts: 2, results: [['f', '1']] });
   },
 );
 
