@@ -114,21 +114,22 @@ export class KeyTurns {
   }
 
   #serve(key: Key, line: Line): void {
-    line.cancel?.();
-    line.cancel = undefined;
     let waitUs = this.#waitUs(line);
     while (waitUs === 0) {
       const next = line.waiting.shift();
-      if (next === undefined) {
-        if (line.served.size === 0) this.#lines.delete(key);
-        return;
-      }
+      if (next === undefined) break;
       const { invocation, isOnlyCall, go } = next;
       line.served.set(invocation, { sinceUs: this.#ports.clock.nowUs(), isOnlyCall });
       go();
       waitUs = this.#waitUs(line);
     }
-    if (line.waiting.length === 0) return;
+    // Only now: a call that ended inside `go` has been here meanwhile, and may have set a timer.
+    line.cancel?.();
+    line.cancel = undefined;
+    if (line.waiting.length === 0) {
+      if (line.served.size === 0 && this.#lines.get(key) === line) this.#lines.delete(key);
+      return;
+    }
     const isFull = line.served.size >= this.#togetherMax;
     line.cancel = this.#ports.timers.after(waitUs / 1_000, () => {
       if (isFull) this.#letAllGo(key, line);
