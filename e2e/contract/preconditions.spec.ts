@@ -113,7 +113,7 @@ test('replacing a function names the DAGs that break', async ({ api, unique }) =
         source: `export default (${parameters}) => 1`,
       })
     ).body['breaks'];
-  expect(await breaks('x', '')).toEqual([]);
+  expect(await breaks('x', '')).toBeUndefined();
   await api.putDag(dag, {
     nodes: [
       { id: 'a', function: 'tagged' },
@@ -121,13 +121,13 @@ test('replacing a function names the DAGs that break', async ({ api, unique }) =
     ],
     edges: [{ from: 'a', to: 'b', parameter: 'x' }],
   });
-  expect(await breaks('cloud, x, more = 1')).toEqual([]);
+  expect(await breaks('cloud, x, more = 1')).toBeUndefined();
   expect(await breaks('x, needed')).toEqual([dag]);
   expect(await breaks('y')).toEqual([dag]);
   expect((await api.invokeDag(dag)).status).toBe(200);
   expect(await breaks('y', '')).toEqual([dag]);
   expect((await api.invokeDag(dag)).status).toBe(400);
-  expect(await breaks('x', '')).toEqual([]);
+  expect(await breaks('x', '')).toBeUndefined();
 });
 
 test('a delete with a tag takes no merge that its sender has not read', async ({ api, unique }) => {

@@ -89,10 +89,11 @@ function putFunction(
       if (!analyzed.ok) return refuseFailure(analyzed.failure);
       const draft = analyzed.value;
       const before = catalog.functions.named(name);
-      const breaks = cluster
+      const broken = cluster
         .dags()
         .filter((dag) => before !== undefined && breaksDag(dag, before, draft))
         .map((dag) => dag.name);
+      const breaks = broken.length === 0 ? undefined : broken;
       if (query.data.dryRun === 'true') {
         const conflict = catalog.conflictOf('function', name, precondition);
         if (conflict !== undefined) return refuseWrite(resource, name, conflict);

@@ -73,7 +73,7 @@ export async function saveDraft(name: FunctionName): Promise<boolean> {
   if (!preview.ok) return refuse(name, preview.problem);
   const [before, after] = [current?.parameters ?? [], preview.value.parameters];
   const renames = { function: name, names: renamedNames(before, after) };
-  const dags = worthAsking(preview.value.breaks, renames, after);
+  const dags = worthAsking(preview.value.breaks ?? [], renames, after);
   const choice =
     dags.length === 0 ? 'save' : await ask({ is: 'breaks', name, before, after, dags });
   if (choice === 'cancel') return false;

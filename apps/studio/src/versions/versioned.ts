@@ -29,7 +29,7 @@ export interface Versioned<T> {
   readonly preview?: (
     name: string,
     old: T,
-  ) => Promise<Answer<{ readonly breaks: readonly string[] }>>;
+  ) => Promise<Answer<{ readonly breaks?: readonly string[] | undefined }>>;
   readonly schema: { safeParse(current: unknown): { readonly data?: T } };
   readonly textOf: (definition: T) => string;
   /** What to know before restoring. */
