@@ -243,3 +243,17 @@ test('merges that would make a key too large to read are refused', async ({
   await server.start();
   expect((await api.invokeFunction('size')).body).toMatchObject({ result: 6 });
 });
+
+test('a stranger learns that a record is damaged, and not which', async ({ ownServer: server }) => {
+  const api = new ApiClient(server.url);
+  const token = 'correct-horse-battery-staple-0123456789';
+  await api.putKey('private-name', 'to be damaged');
+  await server.stop();
+  flipBit(server.dataDir, 'to be damaged');
+  await server.start({ env: { STORMGLASS_TOKEN: token } });
+  const ready = async (headers = {}) =>
+    JSON.stringify((await api.send('GET', '/readyz', undefined, headers)).body);
+  await expect.poll(() => ready({ authorization: `Bearer ${token}` })).toContain('private-name');
+  expect(await ready()).toContain('"damagedRecords":1');
+  expect(await ready()).not.toContain('private-name');
+});

@@ -225,7 +225,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     ...exampleRoutes(context),
     ...eventRoutes(),
     ...signInRoutes(signIns),
-    ...healthRoutes(context),
+    ...healthRoutes(context, signIns),
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);
   addOpenApi(app, endpoints);

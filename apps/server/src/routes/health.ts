@@ -3,6 +3,7 @@
  */
 import { clusterStatus } from '@stormglass/core';
 import * as z from 'zod';
+import type { SignIns } from '../access/sign-ins.ts';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
@@ -15,7 +16,10 @@ const ready = clusterStatus
   .pick({ conditions: true, damagedRecords: true })
   .extend({ status: z.enum(['ok', 'degraded']) });
 
-export function healthRoutes({ accepted, cluster, metrics }: ServerContext): readonly Endpoint[] {
+export function healthRoutes(
+  { accepted, cluster, metrics }: ServerContext,
+  signIns: SignIns,
+): readonly Endpoint[] {
   return [
     endpoint({
       method: 'GET',
@@ -38,8 +42,16 @@ export function healthRoutes({ accepted, cluster, metrics }: ServerContext): rea
         },
       },
       problems: ['unavailable'],
-      handle: async () => {
-        const { workers, conditions, damagedRecords } = await cluster.status();
+      handle: async ({ headers }) => {
+        const { workers, conditions: found, damagedRecords } = await cluster.status();
+        // Anybody may ask here, and details name keys and paths.
+        const conditions =
+          signIns.personOf(headers) === undefined
+            ? found?.map(({ type }) => ({
+                type,
+                detail: `${type}: ask with the token, or see the log.`,
+              }))
+            : found;
         const told = conditions && { conditions, damagedRecords };
         const missing = conditions?.find(({ type }) => type === 'data-missing');
         if (missing === undefined && workers.some(({ state }) => state === 'running')) {
