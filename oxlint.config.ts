@@ -53,11 +53,8 @@ const tooStrict = {
   'vitest/prefer-snapshot-hint': 'off',
 } as const;
 
-const purePaths = ['packages/core/src/**', 'packages/checker/src/**', 'packages/runtime/src/**'];
-const impurePaths = [
-  'packages/runtime/src/adapters/node/**',
-  'packages/runtime/src/adapters/browser/**',
-];
+const purePaths = ['packages/{core,checker,runtime,simulator}/src/**'];
+const impurePaths = ['packages/runtime/src/adapters/node/**', 'packages/simulator/src/commands/**'];
 const testFiles = ['**/*.test.ts', '**/*.test.tsx', '**/testkit/**', 'e2e/**', 'tools/tidy/**'];
 
 export default defineConfig({

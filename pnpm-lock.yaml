@@ -434,9 +434,6 @@ importers:
 
   packages/runtime:
     dependencies:
-      '@stormglass/checker':
-        specifier: workspace:*
-        version: link:../checker
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
@@ -452,6 +449,31 @@ importers:
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3
+      murmurhash:
+        specifier: 'catalog:'
+        version: 2.0.1
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/simulator:
+    dependencies:
+      '@stormglass/checker':
+        specifier: workspace:*
+        version: link:../checker
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       murmurhash:
         specifier: 'catalog:'
         version: 2.0.1

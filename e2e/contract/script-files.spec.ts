@@ -29,9 +29,9 @@ test('check-history', () => {
 });
 
 test('simulate --replay', () => {
-  const command = [inPackages('runtime/src/testkit/simulate-main.ts'), '--replay'];
+  const command = [inPackages('simulator/src/commands/simulate-main.ts'), '--replay'];
   const schedule = readFileSync(
-    inPackages('runtime/src/adapters/sim/regressions/told-before-the-key-left.json'),
+    inPackages('simulator/src/regressions/told-before-the-key-left.json'),
     'utf8',
   );
   expect(run(command, `\uFEFF${schedule}`).stdout).toContain('breaks no rule');

@@ -1,10 +1,17 @@
 // The dependencies, and what is built for `npm start`: made only when what they are made from has changed.
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { attempt, step } from './progress.mjs';
 import { pnpmPath, projectRoot, toolchainEnvironment } from './toolchain.mjs';
 import { sourcesBelow, whenChanged } from './when-changed.mjs';
 
 export const BUILT_SERVER = 'apps/server/dist/main.js';
 export const BUILT_STUDIO = 'apps/studio/dist/index.html';
+
+const packageFolders = readdirSync(join(projectRoot, 'packages'))
+  .toSorted()
+  .map((name) => `packages/${name}`)
+  .filter((folder) => existsSync(join(projectRoot, folder, 'package.json')));
 
 export const manifests = [
   'package.json',
@@ -13,9 +20,7 @@ export const manifests = [
   'apps/server/package.json',
   'apps/studio/package.json',
   'e2e/package.json',
-  'packages/core/package.json',
-  'packages/checker/package.json',
-  'packages/runtime/package.json',
+  ...packageFolders.map((folder) => `${folder}/package.json`),
 ];
 
 /** @typedef {[command: string, args: string[], env: NodeJS.ProcessEnv]} Command */
@@ -60,7 +65,7 @@ export async function ensureInstalled() {
  * @param {string} result
  */
 function builtApp(app, result) {
-  const folders = [`apps/${app}`, 'packages/core/src', 'packages/runtime/src'];
+  const folders = [`apps/${app}`, ...packageFolders.map((folder) => `${folder}/src`)];
   return {
     root: projectRoot,
     files: [...manifests, ...folders.flatMap((folder) => sourcesBelow(projectRoot, folder))],

@@ -65,7 +65,7 @@ const limits = /^packages\/runtime\/src\/limits\.ts$/u;
 const turns = /^packages\/runtime\/src\/turns\//u;
 const anyRole = new RegExp(`^packages/runtime/src/(?:${roles.join('|')})/`, 'u');
 const cluster = /^packages\/runtime\/src\/cluster\//u;
-const memory = /^packages\/runtime\/src\/adapters\/memory\//u;
+const memory = /^packages\/runtime\/src\/memory\//u;
 /** Packages of pure functions: no input or output, the same in every host. */
 const purePackages = ['acorn', 'murmurhash'];
 
@@ -87,12 +87,11 @@ const runtimeZones: readonly Zone[] = [
     own: [ports, limits, anyRole],
     outside: ['@stormglass/core', ...purePackages],
   },
-  { name: 'runtime memory', pattern: memory, own: [ports, limits], outside: ['@stormglass/core'] },
   {
-    name: 'runtime sim',
-    pattern: /^packages\/runtime\/src\/adapters\/sim\//u,
-    own: [ports, limits, anyRole, cluster, memory],
-    outside: ['@stormglass/checker', '@stormglass/core', ...purePackages],
+    name: 'runtime memory',
+    pattern: memory,
+    own: [ports, limits, anyRole],
+    outside: ['@stormglass/core'],
   },
   {
     name: 'runtime node',
@@ -103,7 +102,7 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime index',
     pattern: /^packages\/runtime\/src\/index\.ts$/u,
-    own: [ports, limits, anyRole, cluster, memory],
+    own: [ports, limits, turns, anyRole, cluster, memory],
     outside: [],
   },
 ];
@@ -145,6 +144,20 @@ const studioPackages = [
   'zod',
 ];
 
+const simulatorZone: Zone = {
+  name: 'simulator',
+  pattern: /^packages\/simulator\/src\//u,
+  own: [],
+  outside: ['@stormglass/checker', '@stormglass/core', '@stormglass/runtime', ...purePackages],
+};
+
+const simulatorCommandsZone: Zone = {
+  name: 'simulator commands',
+  pattern: /^packages\/simulator\/src\/commands\//u,
+  own: [simulatorZone.pattern],
+  outside: [...simulatorZone.outside, '@stormglass/runtime/node', 'node:'],
+};
+
 const appZones: readonly Zone[] = [
   {
     name: 'server',
@@ -154,7 +167,6 @@ const appZones: readonly Zone[] = [
       '@stormglass/core',
       '@stormglass/runtime',
       '@stormglass/runtime/node',
-      '@stormglass/runtime/sim',
       '@stormglass/runtime/thread',
       'node:',
       'vega-datasets',
@@ -165,7 +177,7 @@ const appZones: readonly Zone[] = [
     name: 'studio',
     pattern: /^apps\/studio\/src\//u,
     own: [],
-    outside: ['@stormglass/core', '@stormglass/runtime/sim', ...studioPackages],
+    outside: ['@stormglass/core', ...studioPackages],
   },
   {
     name: 'builds',
@@ -215,6 +227,8 @@ const zones: readonly Zone[] = [
   ...coreZones,
   checkerZone,
   ...runtimeZones,
+  simulatorCommandsZone,
+  simulatorZone,
   ...appZones,
   ...toolZones,
 ];
@@ -225,9 +239,7 @@ const testkits = ['@stormglass/core/testkit', '@stormglass/runtime/testkit'];
 /** A test may use what its folder may, test tools, and everything its own package is made of. */
 function testZone(path: string): Zone | undefined {
   const folder = zones.find((zone) => zone.pattern.test(path));
-  const owner = /^(?:packages\/(?:core|checker|runtime)|apps\/(?:server|studio)|e2e|tools)\//u.exec(
-    path,
-  );
+  const owner = /^(?:packages\/\w+|apps\/(?:server|studio)|e2e|tools)\//u.exec(path);
   if (owner === null) return undefined;
   const isChecker = owner[0] === 'packages/checker/';
   const isRuntime = owner[0] === 'packages/runtime/';

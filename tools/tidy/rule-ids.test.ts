@@ -2,20 +2,21 @@ import { expect, test } from 'vitest';
 import { isTest, repositoryFiles } from './repository.ts';
 import { quotedRules, ruleProblems, statedRules } from './rule-ids.ts';
 
-const packages = [
-  'packages/core',
-  'packages/checker',
-  'packages/runtime',
-  'apps/server',
-  'apps/studio',
+/** The checker shares nothing with the product, not even rule ids. */
+const scopes = [
+  { name: 'the checker', pattern: /^packages\/checker\//u },
+  { name: 'the product', pattern: /^(?:apps|packages)\/(?!checker\/)/u },
 ];
 
-test.each(packages)('%s: every rule has a test and every quoted rule exists', (name) => {
-  const files = repositoryFiles().filter((file) => file.path.startsWith(`${name}/`));
-  const specs = files.filter((file) => file.path.endsWith('/SPEC.md')).map((file) => file.text);
-  const tests = files.filter((file) => isTest(file.path));
-  expect(ruleProblems({ name, specs, tests })).toEqual([]);
-});
+test.each(scopes)(
+  '$name: every rule has a test and every quoted rule exists',
+  ({ name, pattern }) => {
+    const files = repositoryFiles().filter((file) => pattern.test(file.path));
+    const specs = files.filter((file) => file.path.endsWith('/SPEC.md')).map((file) => file.text);
+    const tests = files.filter((file) => isTest(file.path));
+    expect(ruleProblems({ name, specs, tests })).toEqual([]);
+  },
+);
 
 test('a rule without a test, a quote without a rule and a rule stated twice are found', () => {
   const specs = ['- [CUT1] a\n- **[CUT2]** b, see [CUT1]\n- [CUT1] again'];

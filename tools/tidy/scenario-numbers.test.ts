@@ -4,7 +4,7 @@ import { scenarioHomes, scenarioNumbers, scenarioProblems } from './scenario-num
 
 test('every scenario and every anomaly has a test, in the file that is named for it', () => {
   const tests = repositoryFiles().filter(
-    ({ path }) => isTest(path) && /^packages\/(?:core|runtime)\//u.test(path),
+    ({ path }) => isTest(path) && /^packages\/(?:core|runtime|simulator)\//u.test(path),
   );
   expect(scenarioProblems(tests, scenarioHomes, scenarioNumbers)).toEqual([]);
 });

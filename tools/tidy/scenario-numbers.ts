@@ -2,7 +2,7 @@
 // one file of tests, and the titles of its tests begin with the number.
 import type { RepositoryFile } from './repository.ts';
 
-const scenarios = 'packages/runtime/src/adapters/sim/scenarios';
+const scenarios = 'packages/simulator/src/scenarios';
 
 /** Where the tests of each number are; `S4a` and `S4b` are tests of S4. */
 export const scenarioHomes: ReadonlyMap<string, readonly string[]> = new Map([

@@ -2,11 +2,10 @@
  * The server's `Cluster` over the roles of this process and the supervisor of the workers.
  */
 import {
-  fail,
-  succeed,
   type Capsule,
   type ClusterStatus,
   type Dag,
+  fail,
   type Failure,
   type FunctionDefinition,
   type InvocationAnswer,
@@ -14,17 +13,18 @@ import {
   type Key,
   type RequestIdentity,
   type Result,
+  succeed,
   type ToldEvent,
   type WorkerId,
 } from '@stormglass/core';
 import {
-  failureOfRefusal,
-  StoreRefusal,
-  USER_PREFIX,
   type Claim,
+  failureOfRefusal,
   type RegistryChange,
   type ServerRoles,
   type Store,
+  StoreRefusal,
+  USER_PREFIX,
 } from '@stormglass/runtime';
 import type { Supervisor } from '@stormglass/runtime/node';
 import type {

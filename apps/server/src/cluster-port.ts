@@ -24,7 +24,7 @@ import type {
   VersionVector,
   WorkerId,
 } from '@stormglass/core';
-import type { Claim, KeyWrite, WrittenKey, Store } from '@stormglass/runtime';
+import type { Claim, KeyWrite, Store, WrittenKey } from '@stormglass/runtime';
 import type { Conditions } from './conditions.ts';
 
 /** A function as its author gives it; the cluster counts the versions. */

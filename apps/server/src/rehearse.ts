@@ -5,11 +5,11 @@
  */
 import {
   executorAddress,
+  type FunctionDefinition,
   NO_DEPENDENCIES,
+  type RoleMessage,
   SCHEDULER,
   startSession,
-  type FunctionDefinition,
-  type RoleMessage,
 } from '@stormglass/core';
 import { createWorkerRoles, type Ports } from '@stormglass/runtime';
 import {

@@ -1,5 +1,5 @@
 // Tokens that the server made are opened, by it and by the next one on its data; others are not.
-import { memoryStore } from '@stormglass/runtime/testkit';
+import { memoryStore } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { SessionSeal } from './session-seal.ts';
 

@@ -2,7 +2,7 @@
  * Assertions for programmer errors. An operating failure is a value (see `failure.ts`), never an assertion.
  */
 
-export class AssertionFailure extends Error {
+class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure';
 }
 

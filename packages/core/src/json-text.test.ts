@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseJsonText } from './index.ts';
+import { parseJsonText } from './json-text.ts';
 
 test('whatever JSON.stringify writes is read, and a mistake behind it is found there', () => {
   fc.assert(

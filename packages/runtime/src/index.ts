@@ -1,7 +1,37 @@
 /**
  * The roles and the ports they stand on.
  */
+export { Cache, type CacheStatistics } from './cache/cache.ts';
+export { readsCut } from './cache/local-copy.ts';
+export { Client, type RegistryChange } from './client/client.ts';
+export type { KeyWrite, WrittenKey } from './client/key-writer.ts';
+export { type Claim, keyReused, RequestClaims } from './client/request-claims.ts';
+export {
+  createServerRoles,
+  recordCheckOf,
+  type ServerRoles,
+  startServerRoles,
+} from './cluster/server-roles.ts';
+export { createWorkerRoles } from './cluster/worker-roles.ts';
+export { Executor } from './executor/executor.ts';
+export {
+  ATTEMPT_LEASE_MS,
+  BUSY_BELIEVED_MS,
+  INVOCATION_TIMEOUT_MS_DEFAULT,
+  INVOCATIONS_MAX,
+  LEASE_SWEEP_MS,
+  RECEIPT_TIMEOUT_MS,
+  REGISTRATION_PACE,
+  type RegistrationPace,
+  RUN_SWEEP_MS,
+  UTILISATION_PERIOD_MS,
+} from './limits.ts';
+export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';
+export { memoryStore } from './memory/memory-store.ts';
+export { plainDataCodec } from './memory/plain-data-codec.ts';
+export { canonicalText, isPlainObject } from './memory/plain-data.ts';
 export type { Clock } from './ports/clock.ts';
+export type { Codec } from './ports/codec.ts';
 export type { EventSink } from './ports/event-sink.ts';
 export type {
   CallListener,
@@ -11,48 +41,28 @@ export type {
   LibraryRequest,
   Outcome,
 } from './ports/function-host.ts';
+export type { Ownership } from './ports/ownership.ts';
 export type { Ports } from './ports/ports.ts';
 export type { Random } from './ports/random.ts';
 export {
   failureOfRefusal,
   ignoreRefusal,
-  StoreRefusal,
   type Store,
   type StoreEntry,
+  type StoreRange,
+  StoreRefusal,
 } from './ports/store.ts';
 export type { Cancel, Timers } from './ports/timers.ts';
 export type { Address, Role, Transport } from './ports/transport.ts';
-export { Cache, type CacheOptions, type CacheStatistics } from './cache/cache.ts';
-export {
-  Client,
-  type ClientOptions,
-  type InvocationRequest,
-  type RegistryChange,
-} from './client/client.ts';
-export type { KeyWrite, WrittenKey } from './client/key-writer.ts';
-export { keyReused, RequestClaims, type Claim } from './client/request-claims.ts';
-export { Executor, type ExecutorOptions, type ExecutorStatistics } from './executor/executor.ts';
-export type { Codec } from './ports/codec.ts';
-export type { Ownership } from './ports/ownership.ts';
-export {
-  Scheduler,
-  type SchedulerOptions,
-  type SchedulerStatistics,
-} from './scheduler/scheduler.ts';
-export { INVOCATIONS_MAX } from './limits.ts';
-export { readStart } from './storage/last-start.ts';
-export { describeStoreKey, storeKeyOf, USER_PREFIX } from './storage/store-key.ts';
+export { Scheduler } from './scheduler/scheduler.ts';
 export { HashRing } from './storage/hash-ring.ts';
-export { StorageNode, type StorageNodeOptions } from './storage/storage-node.ts';
+export { readStart, startEntry } from './storage/last-start.ts';
+export { StorageNode } from './storage/storage-node.ts';
 export {
-  createServerRoles,
-  recordCheckOf,
-  startServerRoles,
-  type ServerRoles,
-  type ServerRolesOptions,
-} from './cluster/server-roles.ts';
-export {
-  createWorkerRoles,
-  type WorkerRoles,
-  type WorkerRolesOptions,
-} from './cluster/worker-roles.ts';
+  DELETED_PREFIX,
+  describeStoreKey,
+  parseStoreKey,
+  storeKeyOf,
+  USER_PREFIX,
+} from './storage/store-key.ts';
+export type { StoredCapsule } from './storage/stored-capsule.ts';

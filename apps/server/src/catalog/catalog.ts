@@ -4,17 +4,17 @@
  * A rename takes several durable steps. Its intent is stored first, and a start finishes it.
  */
 import {
+  type Dag,
   dag as dagSchema,
   fail,
+  type Failure,
   functionDefinition,
+  type FunctionDefinition,
   NAME_PATTERN,
+  type Precondition,
+  type Result,
   succeed,
   versionConflict,
-  type Precondition,
-  type Dag,
-  type Failure,
-  type FunctionDefinition,
-  type Result,
 } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import { storedCodec } from '@stormglass/runtime/node';

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { Dag, Failure, FunctionDefinition, Result } from '@stormglass/core';
-import { ignoreRefusal, storeKeyOf, StoreRefusal, type Store } from '@stormglass/runtime';
+import { ignoreRefusal, type Store, storeKeyOf, StoreRefusal } from '@stormglass/runtime';
 import { storedCodec } from '@stormglass/runtime/node';
 import type { Cluster, Disk, Registration } from '../cluster-port.ts';
 import { describeDamage } from '../data/open-stores.ts';

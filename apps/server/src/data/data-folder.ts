@@ -3,13 +3,13 @@
  */
 import { mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { must, type Failure, type StorageId } from '@stormglass/core';
+import { type Failure, must, type StorageId } from '@stormglass/core';
 import {
+  type Clock,
   describeStoreKey,
   ignoreRefusal,
-  StoreRefusal,
-  type Clock,
   type Store,
+  StoreRefusal,
 } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { CannotStart } from '../cannot-start.ts';

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { assert } from '@stormglass/core';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
-import { storedCodec, type LmdbStore } from '@stormglass/runtime/node';
+import { type LmdbStore, storedCodec } from '@stormglass/runtime/node';
 import * as z from 'zod';
 import { sizeOf } from './files.ts';
 

@@ -5,7 +5,7 @@
  * Each store keeps a time that none of its timestamps exceeds, and a start goes on from the latest of them.
  */
 import { HYBRID_TICKS_PER_MS } from '@stormglass/core';
-import { ignoreRefusal, type Clock, type Store } from '@stormglass/runtime';
+import { type Clock, ignoreRefusal, type Store } from '@stormglass/runtime';
 
 const FLOOR_KEY = '!time';
 /** So few saves have to carry it. A restart takes longer, so a clock that is right stays the cluster's. */

@@ -5,12 +5,12 @@
 import { readFile } from 'node:fs/promises';
 import {
   dagBody,
-  succeed,
-  valueOf,
   type ExampleInstalled,
   type Key,
   type Precondition,
   type Result,
+  succeed,
+  valueOf,
 } from '@stormglass/core';
 import type { FunctionAnalyzer } from '@stormglass/runtime/node';
 import type { Catalog } from '../catalog/catalog.ts';

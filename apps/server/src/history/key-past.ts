@@ -3,11 +3,11 @@
  */
 import {
   coversVersion,
-  LWW_WRITER,
   type InvocationId,
   type Key,
   type KeyRead,
   type KeyVersion,
+  LWW_WRITER,
   type SiblingPreview,
   type VersionVector,
 } from '@stormglass/core';

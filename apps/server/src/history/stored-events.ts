@@ -2,10 +2,10 @@
  * Finds events in blocks. Lines are picked by their text, and parsed only when somebody asks.
  */
 import {
-  eventKinds,
-  heardEvent,
   type EventKind,
+  eventKinds,
   type EventRecord,
+  heardEvent,
   type InvocationId,
   type Key,
 } from '@stormglass/core';

@@ -1,7 +1,7 @@
 /**
  * The header `Idempotency-Key`: what a client calls a request by that it may send again.
  */
-import { fail, succeed, type Result } from '@stormglass/core';
+import { fail, type Result, succeed } from '@stormglass/core';
 
 export const idempotencyHeader = {
   name: 'Idempotency-Key',

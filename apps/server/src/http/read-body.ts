@@ -5,7 +5,7 @@
  * Values of users come out as JSON text, the form in which they travel and are stored, so that
  * nobody has to walk through them again.
  */
-import { decodeText, parseJsonText, setOwn, type ProblemType } from '@stormglass/core';
+import { decodeText, parseJsonText, type ProblemType, setOwn } from '@stormglass/core';
 import { digestOf } from '../invocations/request-digests.ts';
 import { unpackToJsonForm } from './msgpack.ts';
 

@@ -5,16 +5,16 @@
  */
 import {
   argumentMap,
+  type ArgumentMap,
   consistencyLevels,
   dag,
   invocationAnswer,
-  requestIdentity,
-  type ArgumentMap,
   type InvocationAnswer,
   type InvocationId,
+  requestIdentity,
   type RequestIdentity,
 } from '@stormglass/core';
-import { ignoreRefusal, INVOCATIONS_MAX, StoreRefusal, type Store } from '@stormglass/runtime';
+import { ignoreRefusal, INVOCATIONS_MAX, type Store, StoreRefusal } from '@stormglass/runtime';
 import { storedCodec } from '@stormglass/runtime/node';
 import * as z from 'zod';
 import type { Program } from '../catalog/program.ts';

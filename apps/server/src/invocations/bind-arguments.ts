@@ -4,18 +4,18 @@
  * "Invocations").
  */
 import {
-  fail,
-  isKey,
-  KEY_LENGTH_MAX,
-  succeed,
   type Argument,
   type ArgumentMap,
   type Dag,
+  fail,
   type Failure,
   type FunctionDefinition,
   type FunctionName,
+  isKey,
+  KEY_LENGTH_MAX,
   type NodeId,
   type Result,
+  succeed,
 } from '@stormglass/core';
 import { shown } from '../http/problem-document.ts';
 import { isReference } from '../http/read-body.ts';

@@ -3,7 +3,6 @@
  * JSON text they came as.
  */
 import {
-  sinksOf,
   type Argument,
   type ArgumentMap,
   type ConsistencyLevel,
@@ -12,6 +11,7 @@ import {
   type InvocationAnswer,
   type InvocationId,
   type NodeId,
+  sinksOf,
 } from '@stormglass/core';
 import type { Program } from '../catalog/program.ts';
 import type { InvocationOutcome } from '../cluster-port.ts';

@@ -4,11 +4,11 @@
  * room again.
  */
 import {
-  PROTOCOL_VERSION,
-  up,
   type Down,
   type InvocationId,
   type Problem,
+  PROTOCOL_VERSION,
+  up,
   type Up,
 } from '@stormglass/core';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';

@@ -2,17 +2,17 @@
  * `/api/v1/dags` (api.md, "DAGs").
  */
 import {
+  type Dag,
   dagBody,
   dagDetail,
+  type DagDetail,
   dagList,
+  type DagProblem,
   describeDagProblem,
   NAME_PATTERN,
   sinksOf,
   sourcesOf,
   validateDag,
-  type Dag,
-  type DagDetail,
-  type DagProblem,
 } from '@stormglass/core';
 import { invalidName } from '../catalog/catalog.ts';
 import { etagOfDefinition } from '../catalog/definitions.ts';

@@ -2,10 +2,10 @@
  * The routes that DAGs and functions have in common: reading, deleting, renaming, and their versions.
  */
 import {
-  renameBody,
-  versionList,
   type Failure,
   type Precondition,
+  renameBody,
+  versionList,
   type VersionList,
 } from '@stormglass/core';
 import type * as z from 'zod';

@@ -4,11 +4,11 @@
 import {
   breaksDag,
   functionBody,
+  type FunctionDefinition,
   functionDetail,
+  type FunctionDetail,
   functionList,
   functionSaved,
-  type FunctionDefinition,
-  type FunctionDetail,
   type FunctionSummary,
 } from '@stormglass/core';
 import * as z from 'zod';

@@ -2,12 +2,12 @@
  * `/api/v1/invocations/{id}`: what became of one (api.md, "Invocations").
  */
 import {
+  type Dag,
   invocationPatch,
   invocationProgram,
+  type InvocationProgram,
   invocationStatus,
   invocationTrace,
-  type Dag,
-  type InvocationProgram,
 } from '@stormglass/core';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';

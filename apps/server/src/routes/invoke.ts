@@ -4,20 +4,20 @@
  * happens on the way. A request with an `Idempotency-Key` first claims its key.
  */
 import {
-  dagInvocationBody,
-  fail,
-  functionInvocationBody,
-  invocationAccepted,
-  invocationResult,
-  succeed,
   type ArgumentMap,
   type ConsistencyLevel,
+  dagInvocationBody,
+  fail,
   type Failure,
+  functionInvocationBody,
+  invocationAccepted,
   type InvocationAnswer,
   type InvocationId,
+  invocationResult,
   type ProblemType,
   type RequestIdentity,
   type Result,
+  succeed,
 } from '@stormglass/core';
 import { keyReused } from '@stormglass/runtime';
 import { jsonText, refuse, refuseFailure, type Answer } from '../http/answer.ts';

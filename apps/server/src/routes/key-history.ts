@@ -2,20 +2,20 @@
  * `GET /api/v1/keys/{key}/history`: the versions of a key, and who holds which now.
  */
 import {
+  type Capsule,
   encodedBytes,
   etagOf,
+  type InvocationId,
   isDeleted,
+  type Key,
+  type KeyHistory,
+  type KeyVersion,
   siblingCountOf,
   siblingPreviewsOf,
   toVersionVector,
   valueOf,
   valuePreviewOf,
   versionOf,
-  type Capsule,
-  type InvocationId,
-  type Key,
-  type KeyHistory,
-  type KeyVersion,
 } from '@stormglass/core';
 import type * as z from 'zod';
 import type { KeyPast } from '../history/key-past.ts';

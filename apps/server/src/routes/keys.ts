@@ -3,10 +3,12 @@
  * or not.
  */
 import {
+  type Capsule,
   dependenciesOf,
   encodedBytes,
   etagOf,
   isKey,
+  type Key,
   KEY_LENGTH_MAX,
   keyBody,
   keyDetail,
@@ -20,8 +22,6 @@ import {
   valueOf,
   valuePreviewOf,
   versionOf,
-  type Capsule,
-  type Key,
 } from '@stormglass/core';
 import type { KeyWrite } from '@stormglass/runtime';
 import * as z from 'zod';

@@ -4,37 +4,36 @@
  * the server can be tested without processes.
  */
 import {
-  dependenciesOf,
-  EMPTY_CLOCK,
-  fail,
-  LWW_WRITER,
-  NO_DEPENDENCIES,
-  sinksOf,
-  succeed,
-  topologicalOrder,
-  toVersionVector,
-  toVersionVectors,
-  valueOf,
-  versionOf,
   type Argument,
   type Capsule,
   type ClusterStatus,
   type Dag,
+  dependenciesOf,
+  EMPTY_CLOCK,
   type EncodedValue,
+  fail,
   type Failure,
   type FunctionDefinition,
   type KeptAnswer,
   type Key,
+  LWW_WRITER,
+  NO_DEPENDENCIES,
   type NodeId,
   type Result,
-  toldEvent,
   type RuntimeEvent,
+  sinksOf,
+  succeed,
+  toldEvent,
   type ToldEvent,
+  topologicalOrder,
+  toVersionVector,
+  toVersionVectors,
+  valueOf,
   type VectorClock,
+  versionOf,
   type VersionVector,
 } from '@stormglass/core';
-import { RequestClaims } from '@stormglass/runtime';
-import { memoryStore } from '@stormglass/runtime/testkit';
+import { memoryStore, RequestClaims } from '@stormglass/runtime';
 import { answerOfOutcome } from '../invocations/outcome-of-answer.ts';
 import type { Cluster, InvocationOutcome, InvokeRequest, Registration } from '../cluster-port.ts';
 

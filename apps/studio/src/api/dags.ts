@@ -2,7 +2,7 @@
  * `/api/v1/dags` (api.md, "DAGs").
  */
 import { dagDetail, dagList, versionList } from '@stormglass/core';
-import type { VersionList, DagBody, DagDetail, DagName } from '@stormglass/core';
+import type { DagBody, DagDetail, DagName, VersionList } from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';

@@ -4,16 +4,16 @@
 import {
   functionDetail,
   functionList,
+  functionSaved,
   functionSummary,
   versionList,
-  functionSaved,
 } from '@stormglass/core';
 import type {
-  VersionList,
   FunctionBody,
   FunctionDetail,
   FunctionName,
   FunctionSummary,
+  VersionList,
 } from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';

@@ -1,10 +1,10 @@
 /** What pasted or dropped text is: a DAG, a function as the API answers it, or why it is neither. Pure. */
 import {
   dagBody,
-  functionBody,
-  parseJsonText,
   type DagBody,
+  functionBody,
   type FunctionBody,
+  parseJsonText,
 } from '@stormglass/core';
 import { isRecord } from '../document/stored-document.ts';
 

@@ -1,6 +1,6 @@
 /** What went into the node, where each argument came from, what came out, and who it was sent to. */
 import { thrownError } from '@stormglass/core';
-import type { DagEdge, NodeId, LogRecord, NodeRun, TriggerRecord } from '@stormglass/core';
+import type { DagEdge, LogRecord, NodeId, NodeRun, TriggerRecord } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { Button } from '../design/primitives/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';

@@ -1,11 +1,11 @@
 /** Editing and deleting a key. */
-import { keyDetail, type Key, type KeyDetail } from '@stormglass/core';
+import { type Key, keyDetail, type KeyDetail } from '@stormglass/core';
 import { useState } from 'react';
 import { deleteKey } from '../api/keys.ts';
 import { askAgain } from '../api/use-answer.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { WriteKey } from './WriteKey.tsx';
-import { type Seen } from '../api/precondition.ts';
+import type { Seen } from '../api/precondition.ts';
 import { GuardedDialog } from '../saving/GuardedDialog.tsx';
 import { valueText } from './value-text.ts';
 

@@ -1,8 +1,8 @@
 /** Writes a value: of a new key, or in place of the one that is there. */
 import {
-  KEY_LENGTH_MAX,
   isKey,
   type Key,
+  KEY_LENGTH_MAX,
   type KeyDetail,
   keyDetail,
   parseJsonText,

@@ -1,9 +1,9 @@
 import {
+  type Down,
   emptyClusterView,
+  type EventRecord,
   PROTOCOL_VERSION,
   reduceClusterView,
-  type Down,
-  type EventRecord,
   type RuntimeEvent,
   type Up,
 } from '@stormglass/core';

@@ -4,11 +4,11 @@
  * (house.md 3.6).
  */
 import {
-  emptyClusterView,
-  foldClusterView,
   type ClusterView,
   type Down,
+  emptyClusterView,
   type EventRecord,
+  foldClusterView,
 } from '@stormglass/core';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { LiveSource } from './live-source.ts';

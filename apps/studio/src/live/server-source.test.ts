@@ -1,4 +1,4 @@
-import { PROTOCOL_VERSION, type Down } from '@stormglass/core';
+import { type Down, PROTOCOL_VERSION } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { ServerSource, type StreamSocketHandlers } from './server-source.ts';
 

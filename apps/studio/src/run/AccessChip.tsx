@@ -3,6 +3,7 @@
  * focus.
  */
 import { Button, Tooltip, TooltipTrigger } from 'react-aria-components';
+import type { VersionVector } from '@stormglass/core';
 import { ClockInline } from '../clock-glyph/ClockInline.tsx';
 import { clockWords } from '../clock-glyph/clock-entries.ts';
 import { AccessDetail } from './AccessDetail.tsx';
@@ -10,7 +11,6 @@ import type { Access } from './access-chips.ts';
 import { Mark } from './marks/Mark.tsx';
 import { markShapes } from './marks/mark-shapes.ts';
 import { keyParts, markOfRead, markOfWrite, operationWord } from './read-outcome.ts';
-import type { VersionVector } from '@stormglass/core';
 import styles from './AccessChip.module.css';
 
 interface AccessChipProps {

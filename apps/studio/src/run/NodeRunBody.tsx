@@ -4,10 +4,10 @@
  */
 import {
   type NodeId,
-  outcomeCountsOf,
-  outcomeKinds,
   type NodeRun,
   type NodeStatus,
+  outcomeCountsOf,
+  outcomeKinds,
 } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { selectNode, useSelectedNode } from '../document/selection-store.ts';

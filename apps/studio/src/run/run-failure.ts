@@ -4,10 +4,10 @@
 import { thrownError } from '@stormglass/core';
 import type {
   InvocationStatus,
-  NodeId,
   InvocationSummary,
-  ThrownError,
+  NodeId,
   NodeRun,
+  ThrownError,
 } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 

@@ -1,8 +1,8 @@
 import {
   type ClusterView,
   type InvocationStatus,
-  type InvocationView,
   type InvocationSummary,
+  type InvocationView,
   RunCursor,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';

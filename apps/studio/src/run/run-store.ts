@@ -7,12 +7,12 @@ import {
   type EventRecord,
   type InvocationId,
   type InvocationStatus,
+  type InvocationSummary,
   type InvocationTrace,
   type NodeId,
-  type InvocationSummary,
+  type NodeRun,
   nodesAfter,
   RunCursor,
-  type NodeRun,
 } from '@stormglass/core';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';

@@ -14,7 +14,7 @@ import type { Answer } from '../api/request.ts';
 import { closeDocument } from '../document/document-store.ts';
 import { loadFunctions } from '../library/function-store.ts';
 import { DagDiff, FunctionDiff, type Pair } from './Diffs.tsx';
-import { type Seen } from '../api/precondition.ts';
+import type { Seen } from '../api/precondition.ts';
 import { dagText } from './dag-changes.ts';
 
 export type Definition = DagDetail | FunctionDetail;

@@ -1,7 +1,7 @@
 // The order of clocks: the cases of T1, then every pair of a small universe.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { clockArbitrary } from '../testkit/index.ts';
+import { clockArbitrary } from '../testkit/capsule-histories.ts';
 import {
   clockOf,
   clocksEqual,

@@ -24,7 +24,7 @@ import {
 } from './other-events.ts';
 import { storageGossip, storageMerged } from './storage-events.ts';
 
-export const runtimeEvents = [
+const runtimeEvents = [
   invocationStarted,
   invocationFinished,
   functionStarted,

@@ -3,12 +3,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dependenciesCover } from '../causality/dependencies.ts';
 import { clocksEqual, covers, joinClocks, type Ordering } from '../clock/vector-clock.ts';
-import {
-  historyArbitrary,
-  type HistoryStep,
-  lawViolations,
-  playHistory,
-} from '../testkit/index.ts';
+import { historyArbitrary, type HistoryStep, playHistory } from '../testkit/capsule-histories.ts';
+import { lawViolations } from './laws.ts';
 import type { Capsule, CapsuleKind } from './capsule.ts';
 import { dependenciesOf, siblingsOf, versionOf } from './capsule-view.ts';
 import { counterLattice } from './counter-capsule.ts';

@@ -2,7 +2,7 @@
 // brings them back.
 import { expect, test } from 'vitest';
 import { compareClocks, joinClocks, type VectorClock } from '../clock/vector-clock.ts';
-import { lawViolations } from '../testkit/index.ts';
+import { lawViolations } from './laws.ts';
 import type { Lattice } from './lattice.ts';
 
 interface Stamped {

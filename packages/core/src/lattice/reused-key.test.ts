@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
 import { clocksEqual, joinClocks } from '../clock/vector-clock.ts';
-import { reuseArbitrary, reuseKey } from '../testkit/index.ts';
+import { reuseArbitrary, reuseKey } from '../testkit/reused-key-histories.ts';
 import { afterRestart } from './after-restart.ts';
 import { applyMerge, type MergeStamp } from './apply-merge.ts';
 import type { Capsule, MergeOperand } from './capsule.ts';

@@ -8,7 +8,7 @@ import {
 } from '../causality/dependencies.ts';
 import { covers, formatClock, joinClocks } from '../clock/vector-clock.ts';
 import { type ConsistencyLevel, consistencyLevels } from '../session/consistency-level.ts';
-import { historyArbitrary, playHistory } from '../testkit/index.ts';
+import { historyArbitrary, playHistory } from '../testkit/capsule-histories.ts';
 import { dependenciesOf, siblingsOf, valueOf, versionOf } from './capsule-view.ts';
 import { deletion } from './delete-capsule.ts';
 import { joinRegisters, registerOf } from './register-capsule.ts';

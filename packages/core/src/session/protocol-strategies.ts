@@ -12,10 +12,9 @@ import {
   type Key,
   type NodeId,
 } from '../ids.ts';
-import type { Capsule } from '../lattice/capsule.ts';
+import type { Capsule, RegisterWrite } from '../lattice/capsule.ts';
 import { dependencySetsOf } from '../lattice/capsule-view.ts';
 import { isMismatch, joinCapsules, type LatticeMismatch } from '../lattice/join-capsules.ts';
-import type { RegisterWrite } from '../lattice/capsule.ts';
 import { registerWrite, type RegisterWriteInput } from '../lattice/write-register.ts';
 import { decideRead } from './decide-read.ts';
 import { type MergedSessions, mergeSessions } from './merge-sessions.ts';

@@ -6,7 +6,7 @@ import { joinDependencies, NO_DEPENDENCIES } from '../causality/dependencies.ts'
 import { versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
-import { clockArbitrary } from '../testkit/index.ts';
+import { clockArbitrary } from '../testkit/capsule-histories.ts';
 import { consistencyLevels } from './consistency-level.ts';
 import { decideRead } from './decide-read.ts';
 import { mergeSessions } from './merge-sessions.ts';

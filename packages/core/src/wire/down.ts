@@ -6,7 +6,7 @@ import { eventRecord } from '../event/runtime-event.ts';
 import { clusterView } from '../view/cluster-view.ts';
 import { problem } from './http/problem.ts';
 
-export const hello = z.object({
+const hello = z.object({
   type: z.literal('hello'),
   /** The newest sequence number in the log. */
   seq: z.number(),
@@ -17,13 +17,13 @@ export const hello = z.object({
   cluster: z.string(),
 });
 
-export const events = z.object({ type: z.literal('events'), events: z.array(eventRecord) });
+const events = z.object({ type: z.literal('events'), events: z.array(eventRecord) });
 /** A slow viewer, or one that asked for records that are gone, was skipped past these. */
-export const gap = z.object({ type: z.literal('gap'), from: z.number(), to: z.number() });
+const gap = z.object({ type: z.literal('gap'), from: z.number(), to: z.number() });
 /** The whole current state; follows a gap for a subscription without an invocation filter. */
-export const image = z.object({ type: z.literal('image'), seq: z.number(), view: clusterView });
+const image = z.object({ type: z.literal('image'), seq: z.number(), view: clusterView });
 /** What the viewer sent was refused; the subscription stays as it was. */
-export const refused = z.object({ type: z.literal('problem'), problem });
+const refused = z.object({ type: z.literal('problem'), problem });
 /** The watched invocation has ended, or is not known. */
 const ended = z.object({ type: z.literal('ended'), invocation: z.string() });
 const pong = z.object({

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { eventKinds } from '../event/runtime-event.ts';
 
-export const subscribe = z.strictObject({
+const subscribe = z.strictObject({
   type: z.literal('subscribe'),
   /** Only events of this invocation. */
   invocation: z.string().optional(),

@@ -7,18 +7,18 @@
  * fits whatever else is read here.
  */
 import {
+  type AttemptId,
   attemptIdOf,
+  type Capsule,
   dependenciesOf,
   isCausal,
   isMismatch,
   joinCapsules,
-  writesToCommit,
-  type AttemptId,
-  type Capsule,
   type Key,
   type NodeId,
   type Session,
   type VectorClock,
+  writesToCommit,
 } from '@stormglass/core';
 
 /** Of one that depends on more nobody learns early. */

@@ -8,8 +8,8 @@
  */
 import {
   hasSeen,
-  isCausal,
   type InvocationId,
+  isCausal,
   type Key,
   type MessageOf,
   type NodeId,

@@ -1,16 +1,16 @@
 // How many names write one key: a clock keeps each of them.
 import {
+  type Capsule,
   isMismatch,
   joinCapsules,
+  type Key,
+  type MessageOf,
   must,
+  type Session,
   siblingsOf,
   startSession,
   valueOf,
   versionOf,
-  type Capsule,
-  type Key,
-  type MessageOf,
-  type Session,
   type WriteOperation,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';

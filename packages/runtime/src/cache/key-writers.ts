@@ -7,19 +7,19 @@
  * two writes of one key that are not committed yet, and do not know of each other, never share a name.
  */
 import {
-  encodedBytes,
-  InFlightMap,
-  isMismatch,
-  joinCapsules,
-  versionOf,
   type Capsule,
   type CapsuleOrAbsent,
   type CounterShare,
-  type HybridTimestamp,
-  type Key,
   COUNTS_PER_INCARNATION,
+  encodedBytes,
+  type HybridTimestamp,
+  InFlightMap,
+  isMismatch,
+  joinCapsules,
+  type Key,
   type NodeId,
   type VectorClock,
+  versionOf,
   type WriterId,
 } from '@stormglass/core';
 import { PUBLISHED_BYTES_MAX } from '../limits.ts';

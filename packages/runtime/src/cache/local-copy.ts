@@ -2,16 +2,16 @@
  * Which copy of a key a cache has for a session, without asking anybody.
  */
 import {
+  type ConsistencyLevel,
   covers,
   EMPTY_CLOCK,
   etagOf,
-  needOf,
-  toVersionVector,
-  versionOf,
-  type ConsistencyLevel,
   type Key,
   type MessageOf,
+  needOf,
   type Session,
+  toVersionVector,
+  versionOf,
 } from '@stormglass/core';
 import type { CacheState } from './cache-state.ts';
 

@@ -4,10 +4,10 @@
  */
 import {
   covers,
+  type Dependencies,
   dependencyBytes,
   EMPTY_CLOCK,
   joinClocks,
-  type Dependencies,
   type Key,
   type VectorClock,
 } from '@stormglass/core';

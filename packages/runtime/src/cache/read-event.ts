@@ -2,16 +2,16 @@
  * The `cache.read` event of a read that was served.
  */
 import {
+  type Capsule,
+  type EmittedEvent,
   etagOf,
   invocationOf,
+  type ReadCandidate,
   siblingCountOf,
   siblingPreviewsOf,
   toVersionVector,
   valueOf,
   valuePreviewOf,
-  type Capsule,
-  type EmittedEvent,
-  type ReadCandidate,
 } from '@stormglass/core';
 import type { CacheState } from './cache-state.ts';
 import { outcomeOf, versionVectorOf, type Read, type Served } from './read-request.ts';

@@ -2,9 +2,6 @@
  * One question to a cache while it is answered, and each read of it.
  */
 import {
-  sessionToGrow,
-  toVersionVector,
-  versionOf,
   type CacheId,
   type CapsuleOrAbsent,
   type Dependencies,
@@ -12,8 +9,11 @@ import {
   type MessageOf,
   type ReadDecision,
   type Session,
+  sessionToGrow,
   type StorageId,
+  toVersionVector,
   type VectorClock,
+  versionOf,
 } from '@stormglass/core';
 import { ACCESSES_TOLD_MAX } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';

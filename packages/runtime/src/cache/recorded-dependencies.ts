@@ -3,10 +3,10 @@
  * session once, not n times.
  */
 import {
-  dependencySetsOf,
-  joinAllDependencies,
   type Capsule,
   type Dependencies,
+  dependencySetsOf,
+  joinAllDependencies,
   type NodeId,
 } from '@stormglass/core';
 import type { Attempt } from './attempts.ts';

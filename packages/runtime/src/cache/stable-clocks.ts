@@ -4,12 +4,12 @@
  */
 import {
   clocksEqual,
+  type Dependencies,
   EMPTY_CLOCK,
   joinClocks,
-  withoutStable,
-  type Dependencies,
   type Key,
   type VectorClock,
+  withoutStable,
 } from '@stormglass/core';
 
 /** A larger set shrinks only by half or more: each change makes all versions that share it anew. */

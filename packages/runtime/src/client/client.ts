@@ -4,17 +4,14 @@
  * It promises that what it answers with success is durable.
  */
 import {
-  cacheAddress,
-  CLIENT,
-  InFlightMap,
-  SCHEDULER,
-  storageAddress,
-  fail,
-  succeed,
   type ArgumentMap,
+  cacheAddress,
   type Capsule,
+  CLIENT,
   type ConsistencyLevel,
   type EncodedValue,
+  fail,
+  InFlightMap,
   type InvocationAnswer,
   type InvocationId,
   type KeptAnswer,
@@ -23,6 +20,9 @@ import {
   type RequestIdentity,
   type Result,
   type RoleMessage,
+  SCHEDULER,
+  storageAddress,
+  succeed,
   type WorkerId,
   type WriterId,
 } from '@stormglass/core';

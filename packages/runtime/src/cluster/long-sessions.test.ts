@@ -1,17 +1,17 @@
 // Sessions that have met very many keys, at the scheduler.
 import {
-  clockOf,
-  encodeSessionToken,
-  startSession,
   type AnswerRecord,
   type Capsule,
+  clockOf,
   type CommitRecord,
+  encodeSessionToken,
   type FunctionDefinition,
   type Session,
+  startSession,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { memoryStore } from '../adapters/memory/memory-store.ts';
-import { plainDataCodec } from '../adapters/sim/plain-data-codec.ts';
+import { memoryStore } from '../memory/memory-store.ts';
+import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import { BULK_AFTERMATH_MS, BULK_NEIGHBOUR_MS, KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Role } from '../ports/transport.ts';
 import { StorageNode } from '../storage/storage-node.ts';

@@ -3,8 +3,8 @@
  */
 import {
   cacheAddress,
-  InFlightMap,
   type Failure,
+  InFlightMap,
   type Key,
   type MessageOf,
   type Session,

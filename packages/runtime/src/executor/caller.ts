@@ -4,21 +4,21 @@
  */
 import {
   callAddress,
-  isCausal,
-  lostReason,
-  PREVIEW_LENGTH_MAX,
-  reasonOf,
-  SCHEDULER,
-  setOwn,
   type EncodedValue,
   type ExecutorId,
   type Failure,
+  isCausal,
+  lostReason,
   type MessageOf,
   type NodeId,
+  PREVIEW_LENGTH_MAX,
   type ProtocolStrategies,
+  reasonOf,
   type RestartReason,
   type RuntimeEvent,
+  SCHEDULER,
   type Session,
+  setOwn,
   type WorkerId,
 } from '@stormglass/core';
 import { CALLS_PER_EXECUTOR_MAX } from '../limits.ts';

@@ -1,16 +1,16 @@
 // What an executor does with what caches answer and the scheduler says of losses.
 import {
+  type Capsule,
   clockOf,
+  type ConsistencyLevel,
+  type Dependencies,
+  type MessageOf,
   NO_DEPENDENCIES,
   recordRead,
   recordWrite,
   registerOf,
-  startSession,
-  type Capsule,
-  type ConsistencyLevel,
-  type Dependencies,
-  type MessageOf,
   type Session,
+  startSession,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { BULK_KEYS_MIN, FETCHES_AT_ONCE_MAX, WAITED_PUTS_MAX } from '../limits.ts';

@@ -3,18 +3,18 @@
  * executor, flush by the scheduler, messages by the messenger. Sessions grow here.
  */
 import {
-  reasonOf,
-  SCHEDULER,
-  siblingsOf,
-  valueOf,
   type CapsuleOrAbsent,
   type EncodedValue,
   type Failure,
   type Key,
   type MessageOf,
   type ProtocolStrategies,
+  reasonOf,
   type RestartReason,
+  SCHEDULER,
   type Session,
+  siblingsOf,
+  valueOf,
   type WriteOperation,
 } from '@stormglass/core';
 import type { LibraryReply, LibraryRequest } from '../ports/function-host.ts';

@@ -1,5 +1,5 @@
 // Direct messages as an executor sends, repeats, takes and answers them.
-import { callAddress, startSession, type MessageOf } from '@stormglass/core';
+import { callAddress, type MessageOf, startSession } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { INBOX_MESSAGES_MAX, MAIL_RETRY_MS, RECEIPT_TIMEOUT_MS } from '../limits.ts';
 import type { CallListener, FunctionHost, LibraryReply } from '../ports/function-host.ts';

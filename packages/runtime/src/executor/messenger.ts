@@ -5,13 +5,13 @@
  * because the workers may not reach each other.
  */
 import {
+  type EncodedValue,
   executorAddress,
+  type ExecutorId,
   InFlightMap,
+  type MessageOf,
   parseCallAddress,
   storageAddress,
-  type EncodedValue,
-  type ExecutorId,
-  type MessageOf,
   type StorageId,
 } from '@stormglass/core';
 import {

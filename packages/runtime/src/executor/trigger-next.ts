@@ -3,21 +3,21 @@
  * scheduler from a sink.
  */
 import {
+  type EncodedValue,
   encodeSessionToken,
   executorAddress,
   freshSession,
   must,
+  type NodeId,
+  type ProtocolStrategies,
   SCHEDULER,
+  type Session,
   sessionAtEnd,
   sessionForKeys,
   tellsAllReads,
   toVersionVector,
   toVersionVectors,
   versionOf,
-  type EncodedValue,
-  type NodeId,
-  type ProtocolStrategies,
-  type Session,
   type VersionVectors,
 } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';

@@ -4,8 +4,8 @@
  * one has to notice (protocols.md 2.10).
  */
 import {
-  executorAddress,
   type ConsistencyLevel,
+  executorAddress,
   type NodeId,
   type Schedule,
   type WorkerId,

@@ -4,20 +4,20 @@
  * both in their order, often with one write to the disk.
  */
 import {
+  type AttemptId,
   attemptIdOf,
+  type Capsule,
   commitIdOf,
+  type Failure,
   hasSeen,
   InFlightMap,
-  isCausal,
-  RecentIds,
-  writesToCommit,
-  type AttemptId,
-  type Capsule,
-  type Failure,
   type InvocationAnswer,
+  isCausal,
   type Key,
+  RecentIds,
   type Session,
   type WriteCondition,
+  writesToCommit,
 } from '@stormglass/core';
 import { ENDED_ATTEMPTS_MAX } from '../limits.ts';
 import { nextCommit, type Invocation } from './invocation.ts';

@@ -2,7 +2,6 @@
  * One invocation under way, over all its attempts. Everything is fenced by (invocation, attempt).
  */
 import {
-  NO_DEPENDENCIES,
   type CacheId,
   type Capsule,
   type ConsistencyLevel,
@@ -13,6 +12,7 @@ import {
   type InvocationId,
   type Key,
   type MessageOf,
+  NO_DEPENDENCIES,
   type NodeId,
   type Schedule,
   type Session,

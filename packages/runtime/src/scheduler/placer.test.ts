@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { must, type FunctionDefinition } from '@stormglass/core';
+import { type FunctionDefinition, must } from '@stormglass/core';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Fleet } from './fleet.ts';
 import { Placer } from './placer.ts';

@@ -3,22 +3,22 @@
  * registry, then answered. Changes of one name are applied in the order they came.
  */
 import {
+  type Capsule,
   dag as dagSchema,
   describeDagProblem,
-  functionDefinition as functionSchema,
-  newestTimestamp,
-  nextTimestamp,
-  registerOf,
-  SCHEDULER,
-  validateDag,
-  valueOf,
   EMPTY_CLOCK,
-  NO_DEPENDENCIES,
-  type Capsule,
   type Failure,
+  functionDefinition as functionSchema,
   type HybridTimestamp,
   type MessageOf,
+  newestTimestamp,
+  nextTimestamp,
+  NO_DEPENDENCIES,
+  registerOf,
+  SCHEDULER,
   type Space,
+  validateDag,
+  valueOf,
 } from '@stormglass/core';
 import type { Ports } from '../ports/ports.ts';
 import type { Registry } from './registry.ts';

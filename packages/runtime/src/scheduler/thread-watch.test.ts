@@ -1,4 +1,4 @@
-import { SCHEDULER, type MessageOf } from '@stormglass/core';
+import { type MessageOf, SCHEDULER } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { OVERTIME_MS } from '../limits.ts';
 import { RoleStage } from '../testkit/role-stage.ts';

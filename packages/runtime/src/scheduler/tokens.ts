@@ -1,7 +1,7 @@
 /**
  * Session tokens for answers. That of a session which knows of very many keys takes several turns.
  */
-import { encodeSessionToken, sessionTokenSteps, type Session } from '@stormglass/core';
+import { encodeSessionToken, type Session, sessionTokenSteps } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Pieces } from '../turns/pieces.ts';
 

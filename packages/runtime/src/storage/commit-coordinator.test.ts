@@ -1,19 +1,19 @@
 // Commits at their coordinator, one message at a time.
 import {
+  type Capsule,
+  type CapsuleKind,
   clockOf,
   deletion,
   EMPTY_CLOCK,
-  NO_DEPENDENCIES,
-  registerOf,
-  type Capsule,
-  type CapsuleKind,
   type KeptAnswer,
   type MessageOf,
+  NO_DEPENDENCIES,
+  registerOf,
   type RoleMessage,
 } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
-import { memoryStore } from '../adapters/memory/memory-store.ts';
-import { plainDataCodec } from '../adapters/sim/plain-data-codec.ts';
+import { memoryStore } from '../memory/memory-store.ts';
+import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import { ANSWER_LIFE_MS } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';

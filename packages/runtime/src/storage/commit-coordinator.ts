@@ -9,13 +9,13 @@
  */
 import {
   commitIdOf,
-  InFlightMap,
-  RecentIds,
   type CommitRecord,
   type Failure,
+  InFlightMap,
   type InvocationAnswer,
   type Key,
   type MessageOf,
+  RecentIds,
   type StorageId,
 } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../limits.ts';

@@ -3,12 +3,12 @@
  */
 import {
   commitIdOf,
-  versionOf,
-  wholeOf,
   type CommitRecord,
   type KeptAnswer,
   type Key,
   type StorageId,
+  versionOf,
+  wholeOf,
 } from '@stormglass/core';
 import type { Address } from '../ports/transport.ts';
 import { partsOfWrites, type Writes } from '../turns/write-parts.ts';

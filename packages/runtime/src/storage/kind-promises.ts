@@ -4,18 +4,18 @@
  * them needs a promise, whatever it holds.
  */
 import {
+  type Capsule,
+  type CapsuleKind,
   covers,
+  type Failure,
   isDeleted,
   isMismatch,
   joinCapsules,
+  type Key,
+  type KindOffer,
   mismatchFailure,
   RecentIds,
   versionOf,
-  type Capsule,
-  type CapsuleKind,
-  type Failure,
-  type Key,
-  type KindOffer,
 } from '@stormglass/core';
 import type { KindRequest } from './storage-requests.ts';
 

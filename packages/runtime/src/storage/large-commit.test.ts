@@ -1,16 +1,16 @@
 // A commit that is too large for one turn, on a node that takes two writes a part.
 import {
+  type Capsule,
   clockOf,
+  type Dependencies,
   dependenciesOf,
   EMPTY_CLOCK,
   registerOf,
-  type Capsule,
-  type Dependencies,
 } from '@stormglass/core';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { memoryStore } from '../adapters/memory/memory-store.ts';
-import { diskCodecs } from '../adapters/sim/disk-codecs.ts';
+import { memoryStore } from '../memory/memory-store.ts';
+import { diskCodecs } from '../memory/disk-codecs.ts';
 import type { Store } from '../ports/store.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { HashRing } from './hash-ring.ts';

@@ -1,7 +1,7 @@
 /**
  * About what a value takes in the memory of a storage node.
  */
-import { encodedBytes, type Capsule, type CapsuleOrAbsent } from '@stormglass/core';
+import { type Capsule, type CapsuleOrAbsent, encodedBytes } from '@stormglass/core';
 
 /** An entry of the node, its key and its capsule, without what the value holds. */
 const ENTRY_BYTES = 200;

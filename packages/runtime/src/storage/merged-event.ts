@@ -2,18 +2,18 @@
  * What a storage node tells of a merge.
  */
 import {
-  etagOf,
-  relationOf,
-  siblingCountOf,
-  siblingPreviewsOf,
-  valuePreviewOf,
-  toVersionVector,
-  versionOf,
   type Capsule,
+  etagOf,
   type InvocationId,
   type Key,
+  relationOf,
   type RuntimeEvent,
+  siblingCountOf,
+  siblingPreviewsOf,
   type StorageId,
+  toVersionVector,
+  valuePreviewOf,
+  versionOf,
 } from '@stormglass/core';
 import type { EventSink } from '../ports/event-sink.ts';
 

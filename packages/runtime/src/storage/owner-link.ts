@@ -3,10 +3,10 @@
  * again: all of them are idempotent.
  */
 import {
-  InFlightMap,
-  storageAddress,
   type Failure,
+  InFlightMap,
   type MessageOf,
+  storageAddress,
   type StorageId,
 } from '@stormglass/core';
 import { firstRequest, REQUEST_RETRY_MS } from '../limits.ts';

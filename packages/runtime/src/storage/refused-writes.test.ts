@@ -1,14 +1,14 @@
 // Two storage nodes and a client, on disks that refuse.
 import {
+  type Capsule,
   clockOf,
   EMPTY_CLOCK,
   NO_DEPENDENCIES,
   registerOf,
   siblingsOf,
-  type Capsule,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { memoryStore } from '../adapters/memory/memory-store.ts';
+import { memoryStore } from '../memory/memory-store.ts';
 import { storedCodec } from '../adapters/node/stored-codec.ts';
 import { Client } from '../client/client.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';

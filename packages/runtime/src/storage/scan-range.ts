@@ -2,10 +2,10 @@
  * Reads a range of a space from the store, in key order and in short steps. Deleted keys are left out.
  */
 import {
-  compareTexts,
-  isDeleted,
   type Capsule,
   type CapsuleOrAbsent,
+  compareTexts,
+  isDeleted,
   type Key,
   type MessageOf,
 } from '@stormglass/core';

@@ -1,18 +1,18 @@
 // X1: when a dependency is forgotten, and when not.
 import {
+  type AnswerRecord,
+  type Capsule,
   clockOf,
+  type CommitRecord,
+  type Dependencies,
   dependenciesOf,
   EMPTY_CLOCK,
   registerOf,
-  type AnswerRecord,
-  type Capsule,
-  type CommitRecord,
-  type Dependencies,
   type VectorClock,
 } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
-import { memoryStore } from '../adapters/memory/memory-store.ts';
-import { plainDataCodec } from '../adapters/sim/plain-data-codec.ts';
+import { memoryStore } from '../memory/memory-store.ts';
+import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import { ATTEMPT_TIMEOUT_MS_DEFAULT, SILENT_ATTEMPT_TIMEOUTS } from '../limits.ts';
 import type { Store } from '../ports/store.ts';
 import { RoleStage } from '../testkit/role-stage.ts';

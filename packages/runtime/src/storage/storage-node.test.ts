@@ -1,26 +1,26 @@
 import {
+  type Capsule,
   clockOf,
   deletion,
   dependenciesOf,
   EMPTY_CLOCK,
+  type Failure,
+  type MessageOf,
   must,
   NO_DEPENDENCIES,
   registerOf,
+  type RoleMessage,
   siblingsOf,
   valueOf,
-  versionOf,
-  type Capsule,
-  type Failure,
-  type MessageOf,
-  type RoleMessage,
   type VectorClock,
+  versionOf,
 } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
-import { memoryStore } from '../adapters/memory/memory-store.ts';
-import { plainDataCodec } from '../adapters/sim/plain-data-codec.ts';
+import { memoryStore } from '../memory/memory-store.ts';
+import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import { HashRing } from './hash-ring.ts';
 import { StorageNode } from './storage-node.ts';
 

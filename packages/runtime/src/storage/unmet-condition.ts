@@ -2,14 +2,14 @@
  * Whether a conditional write fits the key at its owner, who alone knows what is not durable yet.
  */
 import {
+  type Capsule,
   covers,
   etagOfValue,
+  type Failure,
   isDeleted,
+  type Key,
   partOf,
   versionConflict,
-  type Capsule,
-  type Failure,
-  type Key,
   type WriteCondition,
 } from '@stormglass/core';
 

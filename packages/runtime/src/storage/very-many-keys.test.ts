@@ -1,15 +1,15 @@
 // What concerns very many keys is done in pieces: nobody else waits for it, and in the end it is done.
 import {
-  EMPTY_CLOCK,
-  registerOf,
-  versionOf,
   type AnswerRecord,
   type Capsule,
   type CommitRecord,
+  EMPTY_CLOCK,
+  registerOf,
+  versionOf,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { memoryStore } from '../adapters/memory/memory-store.ts';
-import { plainDataCodec } from '../adapters/sim/plain-data-codec.ts';
+import { memoryStore } from '../memory/memory-store.ts';
+import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import { KEYS_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
 import type { Store } from '../ports/store.ts';
 import { RoleStage } from '../testkit/role-stage.ts';

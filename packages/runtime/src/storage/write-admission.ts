@@ -3,19 +3,19 @@
  * room. What was promised to commits over several nodes counts as written, as it cannot be refused later.
  */
 import {
+  type Capsule,
   covers,
   encodedBytes,
+  type Failure,
   InFlightMap,
   isDeleted,
   isMismatch,
-  lateMerge,
   joinCapsules,
+  type Key,
+  lateMerge,
   NO_DEPENDENCIES,
   versionOf,
   withDependencies,
-  type Capsule,
-  type Failure,
-  type Key,
   type WriteCondition,
 } from '@stormglass/core';
 import { KEY_BYTES_MAX } from '../limits.ts';

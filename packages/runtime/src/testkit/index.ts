@@ -1,5 +1,5 @@
 /**
  * What tests of roles and adapters stand on.
  */
-export { memoryStore } from '../adapters/memory/memory-store.ts';
-export { RoleStage } from './role-stage.ts';
+export { describeStoreContract } from './describe-store-contract.ts';
+export { describeTransportContract } from './describe-transport-contract.ts';

@@ -2,8 +2,8 @@
  * A stage for one role: what it sends and tells is recorded, time moves when the test says so.
  */
 import {
-  publicEventOf,
   type MessageOf,
+  publicEventOf,
   type RoleMessage,
   type RuntimeEvent,
 } from '@stormglass/core';

@@ -5,9 +5,9 @@
  */
 import {
   cacheAddress,
-  SCHEDULER,
   type FunctionDefinition,
   type RoleMessage,
+  SCHEDULER,
 } from '@stormglass/core';
 import { readdirSync, writeSync } from 'node:fs';
 import { connect } from 'node:net';

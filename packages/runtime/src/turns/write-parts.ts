@@ -1,7 +1,7 @@
 /**
  * Cuts the writes of a large commit into parts, each of which a role or a link handles in one turn.
  */
-import { encodedBytes, type Capsule, type Key } from '@stormglass/core';
+import { type Capsule, encodedBytes, type Key } from '@stormglass/core';
 import { BYTES_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
 
 export type Writes = [Key, Capsule][];

@@ -70,7 +70,7 @@ export const failedStarts = z.object({
 });
 export type FailedStarts = z.infer<typeof failedStarts>;
 
-export const storageStatus = z.object({
+const storageStatus = z.object({
   id: z.string(),
   /** Share of the hash ring that this node owns, 0 to 1. */
   ringShare: z.number(),
@@ -78,7 +78,6 @@ export const storageStatus = z.object({
   bytes: z.number(),
   tier: z.enum(['memory', 'disk']),
 });
-export type StorageStatus = z.infer<typeof storageStatus>;
 
 /** Something that does not work while the rest goes on. */
 export const condition = z.object({

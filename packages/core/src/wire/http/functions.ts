@@ -4,11 +4,11 @@
 import * as z from 'zod';
 
 export const FUNCTION_TIMEOUT_MS_DEFAULT = 10_000;
-export const FUNCTION_TIMEOUT_MS_MAX = 300_000;
+const FUNCTION_TIMEOUT_MS_MAX = 300_000;
 export const FUNCTION_MEMORY_MB_DEFAULT = 64;
-export const FUNCTION_MEMORY_MB_MIN = 8;
-export const FUNCTION_MEMORY_MB_MAX = 512;
-export const SOURCE_LENGTH_MAX = 512 * 1024;
+const FUNCTION_MEMORY_MB_MIN = 8;
+const FUNCTION_MEMORY_MB_MAX = 512;
+const SOURCE_LENGTH_MAX = 512 * 1024;
 
 export const functionBody = z.strictObject({
   source: z.string().min(1).max(SOURCE_LENGTH_MAX),

@@ -34,8 +34,6 @@ export const functionInvocationBody = z.strictObject({
   ...options,
 });
 
-export const reference = z.strictObject({ $ref: keyText });
-
 export const invocationResult = z.object({
   invocation: z.string(),
   /** With one sink. Absent when the sink returned nothing. */
@@ -47,7 +45,6 @@ export const invocationResult = z.object({
   attempts: z.number(),
   session: z.string(),
 });
-export type InvocationResult = z.infer<typeof invocationResult>;
 
 /** The 202 of `Prefer: respond-async`. */
 export const invocationAccepted = z.object({ invocation: z.string() });

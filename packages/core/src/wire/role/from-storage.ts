@@ -8,7 +8,7 @@ import { invocationAnswer, keptAnswer } from '../value/request-identity.ts';
 import { keyedCapsule } from '../value/packed-writes.ts';
 import { space } from './to-storage.ts';
 
-export const got = z.object({
+const got = z.object({
   type: z.literal('got'),
   request: z.number(),
   from: z.string(),
@@ -24,7 +24,7 @@ export const got = z.object({
 });
 
 /** Answers `storage.register`. */
-export const cacheRegistered = z.object({
+const cacheRegistered = z.object({
   type: z.literal('cache.registered'),
   from: z.string(),
   registration: z.number(),
@@ -38,7 +38,7 @@ export const cacheRegistered = z.object({
 });
 
 /** Durable, or refused as a whole. */
-export const stored = z.object({
+const stored = z.object({
   type: z.literal('stored'),
   request: z.number(),
   from: z.string(),
@@ -49,7 +49,7 @@ export const stored = z.object({
   earlier: invocationAnswer.optional(),
 });
 
-export const recalled = z.object({
+const recalled = z.object({
   type: z.literal('recalled'),
   request: z.number(),
   from: z.string(),
@@ -58,7 +58,7 @@ export const recalled = z.object({
   failure: failure.optional(),
 });
 
-export const scanned = z.object({
+const scanned = z.object({
   type: z.literal('scanned'),
   request: z.number(),
   from: z.string(),

@@ -7,7 +7,7 @@ import { failure } from '../value/failure.ts';
 import { invocationAnswer } from '../value/request-identity.ts';
 import { versionVector } from '../value/version-vector.ts';
 
-export const registered = z.object({
+const registered = z.object({
   type: z.literal('registered'),
   request: z.number(),
   /** The version that is now registered, and whether the name is new. */
@@ -16,7 +16,7 @@ export const registered = z.object({
   failure: failure.optional(),
 });
 
-export const invoked = z.object({
+const invoked = z.object({
   type: z.literal('invoked'),
   request: z.number(),
   ...invocationAnswer.shape,

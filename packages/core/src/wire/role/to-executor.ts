@@ -20,7 +20,7 @@ export type ArgumentMap = z.infer<typeof argumentMap>;
  * One attempt, sent once to every executor that takes part: the whole schedule, so functions
  * trigger each other without asking anybody. Source nodes placed on the addressee start at once.
  */
-export const executorStart = z.object({
+const executorStart = z.object({
   type: z.literal('executor.start'),
   /** Goes into session tokens. Without it the scheduler makes all of them. */
   clusterStart: z.number().optional(),
@@ -56,7 +56,7 @@ export const executorStart = z.object({
  * An upstream result. May arrive before `executor.start`, and more than once. Its session may leave
  * out what nothing downstream can need: see `scheduler.session`.
  */
-export const executorTrigger = z.object({
+const executorTrigger = z.object({
   type: z.literal('executor.trigger'),
   invocation: z.string(),
   attempt: z.number(),
@@ -68,7 +68,7 @@ export const executorTrigger = z.object({
 });
 
 /** The attempt is over: stop what still runs, forget the rest. */
-export const executorCancel = z.object({
+const executorCancel = z.object({
   type: z.literal('executor.cancel'),
   invocation: z.string(),
   attempt: z.number(),
@@ -78,7 +78,7 @@ export const executorCancel = z.object({
  * A worker that ran these nodes of the attempt is lost. Who waits for something that they have not
  * handed on sends `scheduler.restart`; to everybody else nothing has happened.
  */
-export const executorLost = z.object({
+const executorLost = z.object({
   type: z.literal('executor.lost'),
   invocation: z.string(),
   attempt: z.number(),
@@ -87,7 +87,7 @@ export const executorLost = z.object({
 });
 
 /** The cache's answer to `cache.get` and `cache.pin`, in the order of the keys. */
-export const cacheGot = z.object({
+const cacheGot = z.object({
   type: z.literal('cache.got'),
   request: z.number(),
   found: z.array(capsuleOrAbsent),
@@ -98,7 +98,7 @@ export const cacheGot = z.object({
 });
 
 /** The cache's answer to `cache.write` and `cache.end`. */
-export const cacheWrote = z.object({
+const cacheWrote = z.object({
   type: z.literal('cache.wrote'),
   request: z.number(),
   session,
@@ -136,7 +136,7 @@ export const executorReceipt = z.object({
 });
 
 /** The scheduler's answer to `scheduler.flush`. */
-export const executorFlushed = z.object({
+const executorFlushed = z.object({
   type: z.literal('executor.flushed'),
   invocation: z.string(),
   attempt: z.number(),
@@ -146,7 +146,7 @@ export const executorFlushed = z.object({
 });
 
 /** What runs of this attempt? Answered with `scheduler.progress`. */
-export const executorProbe = z.object({
+const executorProbe = z.object({
   type: z.literal('executor.probe'),
   invocation: z.string(),
   attempt: z.number(),

@@ -13,7 +13,7 @@ import { argumentMap } from './to-executor.ts';
 const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string() };
 
 /** A sink finished. */
-export const schedulerSink = z.object({
+const schedulerSink = z.object({
   type: z.literal('scheduler.sink'),
   /** Of an attempt that has only read. Then `session` is without the keys, which nothing else needs. */
   sessionToken: z.string().optional(),
@@ -26,7 +26,7 @@ export const schedulerSink = z.object({
  * A function finished whose triggers leave out part of its session (`handedIn`): the whole of it,
  * for the commit and the token. May arrive after the sinks are done, and more than once.
  */
-export const schedulerSession = z.object({
+const schedulerSession = z.object({
   type: z.literal('scheduler.session'),
   ...ofAttempt,
   session,
@@ -40,7 +40,7 @@ const schedulerBulk = z.object({
 });
 
 /** A function failed: the invocation fails. `touched` are the caches that hold pins for the attempt. */
-export const schedulerFailed = z.object({
+const schedulerFailed = z.object({
   type: z.literal('scheduler.failed'),
   ...ofAttempt,
   failure,
@@ -50,7 +50,7 @@ export const schedulerFailed = z.object({
 });
 
 /** The attempt cannot be completed consistently: run the DAG again. */
-export const schedulerRestart = z.object({
+const schedulerRestart = z.object({
   type: z.literal('scheduler.restart'),
   ...ofAttempt,
   reason: restartReason,
@@ -62,7 +62,7 @@ export const schedulerRestart = z.object({
 });
 
 /** `cloud.flush()`: commit what the session has written so far. Answered with `executor.flushed`. */
-export const schedulerFlush = z.object({
+const schedulerFlush = z.object({
   type: z.literal('scheduler.flush'),
   ...ofAttempt,
   from: z.string(),
@@ -72,7 +72,7 @@ export const schedulerFlush = z.object({
 });
 
 /** Answers `executor.probe`. */
-export const schedulerProgress = z.object({
+const schedulerProgress = z.object({
   type: z.literal('scheduler.progress'),
   invocation: z.string(),
   attempt: z.number(),
@@ -84,7 +84,7 @@ export const schedulerProgress = z.object({
 });
 
 /** A cache tells what it gained and lost since its last report. A hint, never a promise. */
-export const schedulerReport = z.object({
+const schedulerReport = z.object({
   type: z.literal('scheduler.report'),
   worker: z.string(),
   added: z.array(z.string()),
@@ -119,7 +119,7 @@ export const workerStatusMessage = z.object({
 });
 
 /** Register, replace or delete; answered with `registered`. */
-export const schedulerRegister = z.object({
+const schedulerRegister = z.object({
   type: z.literal('scheduler.register'),
   request: z.number(),
   from: z.string(),
@@ -131,7 +131,7 @@ export const schedulerRegister = z.object({
   ]),
 });
 
-export const invokeOptions = {
+const invokeOptions = {
   consistency: z.enum(consistencyLevels).optional(),
   /** The client's token of an earlier session. */
   sessionToken: z.string().optional(),
@@ -141,7 +141,7 @@ export const invokeOptions = {
 };
 
 /** Run a DAG or a function; answered with `invoked`. */
-export const schedulerInvoke = z.object({
+const schedulerInvoke = z.object({
   type: z.literal('scheduler.invoke'),
   request: z.number(),
   from: z.string(),
@@ -153,7 +153,7 @@ export const schedulerInvoke = z.object({
   ...invokeOptions,
 });
 
-export const schedulerCancel = z.object({
+const schedulerCancel = z.object({
   type: z.literal('scheduler.cancel'),
   invocation: z.string(),
 });
@@ -162,7 +162,7 @@ export const schedulerCancel = z.object({
  * A cache has kept something for these attempts for long. Answered with `cache.finish` for each that
  * is over, and `cache.renew` for the others.
  */
-export const schedulerAttempts = z.object({
+const schedulerAttempts = z.object({
   type: z.literal('scheduler.attempts'),
   from: z.string(),
   attempts: z.array(z.object({ invocation: z.string(), attempt: z.number() })),

@@ -1,4 +1,4 @@
-import { toldEvent, type RuntimeEvent, type ToldEvent } from '@stormglass/core';
+import { type RuntimeEvent, toldEvent, type ToldEvent } from '@stormglass/core';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CausalKnowledge, ToldCauses, type Causes } from './causal-knowledge.ts';

@@ -6,9 +6,9 @@
  * came before it. They leave earlier when the worker learns of events of others, so that what it
  * emitted before does not wait for them.
  */
+import type { EmittedEvent, EventKind, TimedEvent } from '@stormglass/core';
 import type { Clock } from '../../ports/clock.ts';
 import type { EventSink } from '../../ports/event-sink.ts';
-import type { EmittedEvent, EventKind, TimedEvent } from '@stormglass/core';
 import type { CausalKnowledge, Causes } from './causal-knowledge.ts';
 
 export interface EventOutboxOptions {

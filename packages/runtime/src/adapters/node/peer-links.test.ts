@@ -1,4 +1,4 @@
-import { PROTOCOL_VERSION, type MessageOf, type Peer } from '@stormglass/core';
+import { type MessageOf, type Peer, PROTOCOL_VERSION } from '@stormglass/core';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { CausalKnowledge, workerSource } from './causal-knowledge.ts';

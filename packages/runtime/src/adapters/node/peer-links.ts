@@ -4,10 +4,10 @@
  * the same moment are both read.
  */
 import {
-  PROTOCOL_VERSION,
   type LinkFrame,
   type LinkFrameOf,
   type Peer,
+  PROTOCOL_VERSION,
   type WorkerId,
 } from '@stormglass/core';
 import { createConnection, type Socket } from 'node:net';

@@ -1,4 +1,4 @@
-import { startSession, type LinkFrame, type RoleMessage } from '@stormglass/core';
+import { type LinkFrame, type RoleMessage, startSession } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';
 import { failureOfRefused } from './refused-message.ts';

@@ -3,9 +3,9 @@
  * live in the server, and the merge of everybody's events into one causal order.
  */
 import {
-  toldEvent,
   type LinkFrameOf,
   type RoleMessage,
+  toldEvent,
   type ToldEvent,
   type WorkerId,
 } from '@stormglass/core';

@@ -3,9 +3,9 @@ import {
   clockOf,
   EMPTY_CLOCK,
   freshSession,
+  type LinkFrame,
   registerOf,
   SCHEDULER,
-  type LinkFrame,
 } from '@stormglass/core';
 import { expect, onTestFinished, test } from 'vitest';
 import { FrameDecoder, FrameTooLarge } from './frame-codec.ts';

@@ -5,9 +5,9 @@
 import {
   encodedBytes,
   freshSession,
+  type LinkFrameOf,
   partPacker,
   partUnpacker,
-  type LinkFrameOf,
   type Session,
 } from '@stormglass/core';
 import { BYTES_PER_TURN_MAX, KEYS_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../../limits.ts';

@@ -1,5 +1,5 @@
 // Which frames keep a link awake for the next one.
-import { freshSession, SCHEDULER, type LinkFrame } from '@stormglass/core';
+import { freshSession, type LinkFrame, SCHEDULER } from '@stormglass/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { BusyWait } from './busy-wait.ts';
 import { FrameEncoder } from './frame-codec.ts';

@@ -1,4 +1,4 @@
-import { capsule, joinCapsules, versionOf, type Capsule } from '@stormglass/core';
+import { capsule, type Capsule, joinCapsules, versionOf } from '@stormglass/core';
 import { historyArbitrary, playHistory } from '@stormglass/core/testkit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

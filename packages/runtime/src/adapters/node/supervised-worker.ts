@@ -3,9 +3,9 @@
  * not.
  */
 import {
-  parseCallAddress,
   type CallPlace,
   type ExecutorId,
+  parseCallAddress,
   type Peer,
   type WorkerId,
   type WorkerStats,

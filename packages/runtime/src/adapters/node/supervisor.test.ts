@@ -1,9 +1,9 @@
 import {
   cacheAddress,
   callAddress,
-  SCHEDULER,
   type MessageOf,
   type RuntimeEvent,
+  SCHEDULER,
 } from '@stormglass/core';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,10 +1,10 @@
 import {
   clockOf,
+  type Dependencies,
   EMPTY_CLOCK,
+  type MessageOf,
   must,
   registerOf,
-  type Dependencies,
-  type MessageOf,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { DependencyHearer, DependencyTeller } from './told-dependencies.ts';

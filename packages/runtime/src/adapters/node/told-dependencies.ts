@@ -5,13 +5,13 @@
  * The number stands among the dependencies, under the empty key, which no user can have.
  */
 import {
-  must,
-  withDependencies,
   type Capsule,
   type CapsuleOrAbsent,
   type Dependencies,
   type Key,
+  must,
   type RoleMessage,
+  withDependencies,
 } from '@stormglass/core';
 
 const MARK: Key = '';

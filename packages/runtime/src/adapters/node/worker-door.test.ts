@@ -1,4 +1,4 @@
-import { PROTOCOL_VERSION, type LinkFrame } from '@stormglass/core';
+import { type LinkFrame, PROTOCOL_VERSION } from '@stormglass/core';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SILENT_LOG, type Log } from './log.ts';

@@ -1,7 +1,7 @@
 /**
  * How a worker process ended, and whose fault it was.
  */
-import { parseCallAddress, workerStatusMessage, type MessageOf } from '@stormglass/core';
+import { type MessageOf, parseCallAddress, workerStatusMessage } from '@stormglass/core';
 import { getSystemErrorMessage } from 'node:util';
 
 export interface WorkerExit {

@@ -3,10 +3,10 @@
  * the signature. Nothing of the source runs here.
  */
 import {
+  fail,
   FUNCTION_MEMORY_MB_DEFAULT,
   FUNCTION_TIMEOUT_MS_DEFAULT,
   NAME_PATTERN,
-  fail,
   succeed,
 } from '@stormglass/core';
 import type { Failure, FunctionDefinition, Result } from '@stormglass/core';

@@ -1,7 +1,0 @@
-import { describeStoreContract } from '../../testkit/describe-store-contract.ts';
-import { memoryStore } from './memory-store.ts';
-
-describeStoreContract('in memory', async () => {
-  const store = memoryStore();
-  return { store, dispose: () => store.close() };
-});

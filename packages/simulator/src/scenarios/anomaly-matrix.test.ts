@@ -1,0 +1,77 @@
+// The anomaly schedules S1 to S17: what must come of each at every level, and the page that is
+// written from them.
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { consistencyLevels } from '@stormglass/core';
+import { describe, expect, test } from 'vitest';
+import { anomalies } from './anomalies.ts';
+import type { Verdict } from './anomaly.ts';
+import { anomalyMatrix, differences, playAnomaly } from './anomaly-matrix.ts';
+import { playSchedule } from './play-schedule.ts';
+
+const page = fileURLToPath(new URL('../../../../docs/anomaly-matrix.md', import.meta.url));
+
+const everywhere = (verdict: Verdict): readonly Verdict[] => consistencyLevels.map(() => verdict);
+
+/** In the order of the levels: lww, repeatable-read, single-key-, multi-key-causal, causal, cut. */
+const expected: Readonly<Record<string, readonly Verdict[]>> = {
+  'S1 lost update': ['x', 'x', 'both kept', 'both kept', 'both kept', 'both kept'],
+  'S2 non-repeatable read': ['x', 'ok', 'x', 'x', 'x', 'ok'],
+  'S3 going backwards': ['x', 'ok', 'x', 'x', 'ok', 'ok'],
+  'S4a photo first': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
+  'S4b ACL first': ['x', 'x', 'x', 'x', 'x', 'ok (restart)'],
+  'S5 reply without its comment': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
+  'S6a fractured read, second key first': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
+  'S6b fractured read, first key first': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
+  'S7 write skew': everywhere('x'),
+  'S8 own write on the next executor': everywhere('ok'),
+  'S9a stale after fail-over': ['x', 'ok', 'x', 'x', 'ok', 'ok'],
+  'S9b fail-over, the session goes on': ['x', 'x', 'UNAV', 'UNAV', 'UNAV', 'UNAV'],
+  'S9c fail-over, another session': everywhere('x'),
+  'S9d fail-over, the upstream cache died too': [
+    'x',
+    'ok (restart)',
+    'x',
+    'x',
+    'ok (restart)',
+    'ok (restart)',
+  ],
+  'S10 concurrent writes': ['x', 'x', 'both kept', 'both kept', 'both kept', 'both kept'],
+  'S11 clock skew': everywhere('ok'),
+  'S12 long fork': everywhere('x'),
+  'S13 transitive': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
+  'S14 diamond': ['x', 'ok (restart)', 'x', 'x', 'ok', 'ok (restart)'],
+  'S15 retried function': everywhere('ok (restart)'),
+  'S16 missed push': everywhere('ok'),
+  'S17 swap': everywhere('ok'),
+};
+
+describe('anomalies', () => {
+  test.each(Object.entries(expected))('%s', async (title, verdicts) => {
+    const [number] = title.split(' ');
+    const row = await playAnomaly(anomalies.find((anomaly) => anomaly.number === number)!);
+    expect([...row.verdicts.values()]).toEqual(verdicts);
+    // A result that the published table does not have is explained, and nothing else is.
+    expect(row.anomaly.differs !== undefined).toBe(differences(row).length > 0);
+  });
+
+  test('no level breaks its own promise in any of them', async () => {
+    for (const { number, schedule, clocks } of anomalies) {
+      // A disk that goes back in time loses what was acknowledged: no promise survives that.
+      if (schedule.includes('restore')) continue;
+      for (const level of consistencyLevels) {
+        const outcome = await playSchedule(schedule, { level, clocks });
+        expect(outcome.violations(), `${number} at ${level}`).toEqual([]);
+      }
+    }
+  });
+
+  test('every schedule is tested', () => {
+    const numbers = Object.keys(expected).map((title) => title.split(' ')[0]);
+    expect(numbers).toEqual(anomalies.map(({ number }) => number));
+  });
+
+  test('the page is what playing the schedules gives: otherwise `npm run matrix`', async () => {
+    expect(readFileSync(page, 'utf8')).toBe(await anomalyMatrix());
+  });
+});

@@ -1,0 +1,87 @@
+// What waits behind a call that keeps the thread of its worker goes on elsewhere, and takes effect
+// once. The watchdog of a simulated worker tells nothing by itself; the test does.
+import { type InvocationAnswer, must, SCHEDULER, valueOf } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { runSimulation, type Helm } from '../run-simulation.ts';
+import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../scenario.ts';
+import { flush, merge, work } from '../workload/script.ts';
+
+const COUNT = { kind: 'counter', add: 1 } as const;
+
+const calls: Scenario = {
+  ...CALM_SCENARIO,
+  functions: [
+    {
+      name: 'slow',
+      parameters: [],
+      *script() {
+        yield* work(1_500);
+      },
+    },
+    {
+      name: 'count',
+      parameters: [],
+      *script() {
+        yield* merge('n', COUNT);
+        yield* work(100);
+      },
+    },
+    {
+      name: 'flushes',
+      parameters: [],
+      *script() {
+        yield* merge('n', COUNT);
+        yield* flush();
+        yield* work(100);
+      },
+    },
+  ],
+  dags: ['slow', 'count', 'flushes'].map((name) => ({
+    name,
+    nodes: [{ id: name, function: name }],
+    edges: [],
+  })),
+};
+
+const call = ({ cluster }: Helm, dag: string, invocation = dag): Promise<InvocationAnswer> =>
+  cluster.client.invoke({
+    invocation,
+    target: { dag },
+    arguments: new Map(),
+    consistency: 'causal',
+    trace: true,
+  });
+
+/** Three calls beside the slow one, of which one is on its worker, when that is said to compute. */
+async function attemptsBehindSlow(dag: string): Promise<{ attempts: number[]; total: unknown }> {
+  let attempts: number[] = [];
+  let total: unknown;
+  await runSimulation('1', calls, {
+    steer: async (helm) => {
+      const { cluster, wait } = helm;
+      const slow = call(helm, 'slow');
+      await wait(1);
+      const others = ['a', 'b', 'c'].map((name) => call(helm, dag, name));
+      await wait(20);
+      cluster.network.transportOf('supervisor', cluster.lifeOf(CONTROL_MACHINE)).send(SCHEDULER, {
+        type: 'scheduler.busy',
+        worker: 'w1',
+        computing: { invocation: 'slow', attempt: 1, node: 'slow', function: 'slow', forMs: 20 },
+      });
+      attempts = (await Promise.all([...others, slow])).map((answer) => answer.attempts);
+      total = valueOf(must(await cluster.client.get('n'), 'all have counted'));
+    },
+  });
+  return { attempts, total };
+}
+
+test('[POOL3] what has not begun behind a call that computes goes on elsewhere, with one effect', async () => {
+  const { attempts, total } = await attemptsBehindSlow('count');
+  expect(attempts.toSorted((a, b) => a - b)).toEqual([1, 1, 1, 2]);
+  expect(attempts.at(-1)).toBe(1);
+  expect(total).toBe('3');
+});
+
+test('[POOL3] what has flushed stays where it is', async () => {
+  expect((await attemptsBehindSlow('flushes')).attempts).toEqual([1, 1, 1, 1]);
+});

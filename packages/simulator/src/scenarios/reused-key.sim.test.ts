@@ -1,0 +1,123 @@
+// A function takes a key for a counter while somebody else takes it for text: it is given what the key holds.
+import { consistencyLevels } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { checkHistory } from '../history/check-history.ts';
+import { runSimulation } from '../run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
+import { get, merge, put, remove, work } from '../workload/script.ts';
+
+const count = () => merge('k', { kind: 'counter', add: 1 });
+
+/** By each of its attempts. */
+const readByCount: unknown[] = [];
+
+const scenario: Scenario = {
+  ...CALM_SCENARIO,
+  functions: [
+    {
+      name: 'count',
+      parameters: [],
+      *script() {
+        yield* remove('k');
+        yield* count();
+        yield* work(300);
+        const value = yield* get('k');
+        readByCount.push(value);
+        return value;
+      },
+    },
+    {
+      name: 'write',
+      parameters: [],
+      *script() {
+        yield* remove('k');
+        yield* count();
+        yield* remove('k');
+        yield* put('k', 'new');
+        return 1;
+      },
+    },
+    {
+      name: 'clear',
+      parameters: [],
+      *script() {
+        yield* remove('k');
+        return 1;
+      },
+    },
+    {
+      name: 'count and clear',
+      parameters: [],
+      *script() {
+        yield* count();
+        yield* remove('k');
+        yield* work(400);
+        return yield* get('k');
+      },
+    },
+    {
+      name: 'write late',
+      parameters: [],
+      *script() {
+        yield* count();
+        yield* work(200);
+        yield* remove('k');
+        yield* put('k', 'new');
+        return 1;
+      },
+    },
+  ],
+  dags: ['count', 'write', 'clear', 'count and clear', 'write late'].map((name) => ({
+    name,
+    nodes: [{ id: 'f', function: name }],
+    edges: [],
+  })),
+};
+
+async function answerTo(invocation: string, clients: Scenario['clients']) {
+  const whole = { ...scenario, clients };
+  const { history } = await runSimulation('1', whole);
+  expect(checkHistory(history, whole)).toEqual([]);
+  return history.find((entry) => entry.kind === 'answer' && entry.invocation === invocation);
+}
+
+test.each(consistencyLevels)(
+  '%s: a count that others have deleted hides no text',
+  async (level) => {
+    const answer = await answerTo('i', [
+      [
+        { do: 'put', key: 'k', value: 'old' },
+        { do: 'invoke', invocation: 'i', dag: 'count', level },
+      ],
+      [
+        { do: 'wait', durationMs: 100 },
+        { do: 'invoke', invocation: 'j', dag: 'write', level },
+      ],
+    ]);
+    // The delete has overtaken the count, so that is made again.
+    expect(readByCount.splice(0)).toEqual(['new', 1]);
+    expect(answer).toMatchObject({ attempts: 2, results: [['f', '1']] });
+  },
+);
+
+test('nor does what others had deleted before the count', async () => {
+  const level = 'causal';
+  const links = ['s1', 's2'].map((from) => ({ from, to: 'w1' }));
+  const answer = await answerTo('i', [
+    [
+      { do: 'wait', durationMs: 50 },
+      { do: 'invoke', invocation: 'h', dag: 'clear', level },
+      { do: 'invoke', invocation: 'i', dag: 'count and clear', level },
+    ],
+    [{ do: 'invoke', invocation: 'j', dag: 'write late', level }],
+    // Whoever writes the text does not hear of the first delete.
+    [
+      { do: 'wait', durationMs: 30 },
+      ...links.map((link) => ({ do: 'hold', ...link }) as const),
+      { do: 'wait', durationMs: 700 },
+      ...links.map((link) => ({ do: 'heal', ...link }) as const),
+    ],
+  ]);
+  // It has deleted a count where there is text by now.
+  expect(answer).toMatchObject({ results: [['f', '"new"']], failure: 'lattice-mismatch' });
+});
