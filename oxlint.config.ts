@@ -54,7 +54,7 @@ const tooStrict = {
 } as const;
 
 const purePaths = ['packages/{core,checker,runtime,simulator}/src/**'];
-const impurePaths = ['packages/runtime/src/adapters/node/**', 'packages/simulator/src/commands/**'];
+const impurePaths = ['packages/simulator/src/commands/**'];
 const testFiles = ['**/*.test.ts', '**/*.test.tsx', '**/testkit/**', 'e2e/**', 'tools/tidy/**'];
 
 export default defineConfig({
@@ -140,7 +140,7 @@ export default defineConfig({
     },
     {
       // Runs inside the isolate, on values of any shape a user makes, and has no schema library there.
-      files: ['packages/runtime/src/adapters/node/function-host/bridge/**'],
+      files: ['packages/functions/src/javascript/host/bridge/**'],
       rules: { 'typescript/no-unsafe-type-assertion': 'off' },
     },
     {

@@ -245,6 +245,12 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../../packages/core
+      '@stormglass/functions':
+        specifier: workspace:*
+        version: link:../../packages/functions
+      '@stormglass/node':
+        specifier: workspace:*
+        version: link:../../packages/node
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../../packages/runtime
@@ -432,23 +438,61 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
 
-  packages/runtime:
+  packages/functions:
     dependencies:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       acorn:
         specifier: 'catalog:'
         version: 8.19.0
       isolated-vm:
         specifier: 'catalog:'
         version: 7.0.1
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/node:
+    dependencies:
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       lmdb:
         specifier: 'catalog:'
         version: 3.5.6
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3
+    devDependencies:
+      '@stormglass/functions':
+        specifier: workspace:*
+        version: link:../functions
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/runtime:
+    dependencies:
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
       murmurhash:
         specifier: 'catalog:'
         version: 2.0.1
@@ -471,6 +515,9 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
+      '@stormglass/node':
+        specifier: workspace:*
+        version: link:../node
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../runtime

@@ -62,6 +62,8 @@ export default defineConfig({
       project('checker', 'packages/checker', ['src/**/*.test.ts'], false),
       project('runtime', 'packages/runtime', ['src/**/*.test.ts']),
       project('simulator', 'packages/simulator', ['src/**/*.test.ts']),
+      project('functions', 'packages/functions', ['src/**/*.test.ts']),
+      project('node', 'packages/node', ['src/**/*.test.ts']),
       project('server', 'apps/server', ['src/**/*.test.ts']),
       project('studio', 'apps/studio', ['src/**/*.test.ts', 'src/**/*.test.tsx']),
       inChromium('core-in-chromium', 'packages/core', ['src/**/*.test.ts']),

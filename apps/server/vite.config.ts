@@ -49,7 +49,7 @@ const bridgeIsReady: Plugin = {
   name: 'bridge-is-ready',
   enforce: 'pre',
   async load(id) {
-    if (!id.endsWith('/function-host/bridge-source.ts')) return null;
+    if (!id.endsWith('/host/bridge-source.ts')) return null;
     const { BRIDGE_ENTRY, loadBridge }: BridgeModule = await import(id);
     return [
       `const bridge = new Map(${JSON.stringify([...loadBridge()])});`,

@@ -115,6 +115,8 @@ const stages = [
     'checker',
     'runtime',
     'simulator',
+    'functions',
+    'node',
     'server',
     'studio',
   ]),

@@ -63,6 +63,7 @@ const roles = ['storage', 'cache', 'executor', 'scheduler', 'monitor', 'client']
 const ports = /^packages\/runtime\/src\/ports\//u;
 const limits = /^packages\/runtime\/src\/limits\.ts$/u;
 const turns = /^packages\/runtime\/src\/turns\//u;
+const messaging = /^packages\/runtime\/src\/messaging\//u;
 const anyRole = new RegExp(`^packages/runtime/src/(?:${roles.join('|')})/`, 'u');
 const cluster = /^packages\/runtime\/src\/cluster\//u;
 const memory = /^packages\/runtime\/src\/memory\//u;
@@ -72,7 +73,7 @@ const purePackages = ['acorn', 'murmurhash'];
 const roleZones: readonly Zone[] = roles.map((role) => ({
   name: `runtime ${role}`,
   pattern: new RegExp(`^packages/runtime/src/${role}/`, 'u'),
-  own: [ports, limits, turns],
+  own: [ports, limits, turns, messaging],
   outside: ['@stormglass/core', ...purePackages],
 }));
 
@@ -94,15 +95,15 @@ const runtimeZones: readonly Zone[] = [
     outside: ['@stormglass/core'],
   },
   {
-    name: 'runtime node',
-    pattern: /^packages\/runtime\/src\/adapters\/node\//u,
-    own: [ports, limits, turns],
-    outside: ['@stormglass/core', ...purePackages, 'node:', 'isolated-vm', 'lmdb', 'msgpackr'],
+    name: 'runtime messaging',
+    pattern: messaging,
+    own: [ports, limits],
+    outside: ['@stormglass/core'],
   },
   {
     name: 'runtime index',
     pattern: /^packages\/runtime\/src\/index\.ts$/u,
-    own: [ports, limits, turns, anyRole, cluster, memory],
+    own: [ports, limits, turns, messaging, anyRole, cluster, memory],
     outside: [],
   },
 ];
@@ -155,7 +156,21 @@ const simulatorCommandsZone: Zone = {
   name: 'simulator commands',
   pattern: /^packages\/simulator\/src\/commands\//u,
   own: [simulatorZone.pattern],
-  outside: [...simulatorZone.outside, '@stormglass/runtime/node', 'node:'],
+  outside: [...simulatorZone.outside, '@stormglass/node', 'node:'],
+};
+
+const functionsZone: Zone = {
+  name: 'functions',
+  pattern: /^packages\/functions\/src\//u,
+  own: [],
+  outside: ['@stormglass/core', '@stormglass/runtime', 'node:', 'acorn', 'isolated-vm'],
+};
+
+const nodeZone: Zone = {
+  name: 'node',
+  pattern: /^packages\/node\/src\//u,
+  own: [],
+  outside: ['@stormglass/core', '@stormglass/runtime', 'node:', 'lmdb', 'msgpackr'],
 };
 
 const appZones: readonly Zone[] = [
@@ -166,8 +181,10 @@ const appZones: readonly Zone[] = [
     outside: [
       '@stormglass/core',
       '@stormglass/runtime',
-      '@stormglass/runtime/node',
-      '@stormglass/runtime/thread',
+      '@stormglass/node',
+      '@stormglass/node/thread',
+      '@stormglass/functions',
+      '@stormglass/functions/source',
       'node:',
       'vega-datasets',
       ...serverPackages,
@@ -229,6 +246,8 @@ const zones: readonly Zone[] = [
   ...runtimeZones,
   simulatorCommandsZone,
   simulatorZone,
+  functionsZone,
+  nodeZone,
   ...appZones,
   ...toolZones,
 ];
@@ -255,6 +274,7 @@ function testZone(path: string): Zone | undefined {
       ...(folder?.outside ?? []),
       ...(owner[0] === 'packages/core/' ? ['zod'] : ['node:']),
       ...(isRuntime ? ['@stormglass/core', ...purePackages] : []),
+      ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/server/' ? ['undici'] : []),
     ],
   };

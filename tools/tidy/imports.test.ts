@@ -26,7 +26,7 @@ describe('the table refuses', () => {
     ['packages/runtime/src/cache/read.ts', '../memory/memory-store.ts'],
     ['packages/runtime/src/executor/executor.ts', 'node:worker_threads'],
     ['packages/runtime/src/ports/store.ts', '../storage/storage-node.ts'],
-    ['packages/runtime/src/adapters/node/system-clock.ts', '../../cache/cache.ts'],
+    ['packages/node/src/system-clock.ts', '../../runtime/src/cache/cache.ts'],
     ['packages/runtime/src/cache/cache.ts', '@stormglass/core/src/ids.ts'],
     ['packages/runtime/src/cache/cache.ts', '../../../core/src/ids.ts'],
     ['apps/server/src/main.ts', '../../studio/src/main.tsx'],
@@ -34,7 +34,7 @@ describe('the table refuses', () => {
     ['apps/server/src/main.ts', '@stormglass/runtime/src/cache/cache.ts'],
     ['apps/studio/src/main.tsx', '@stormglass/server'],
     ['apps/studio/src/main.tsx', '../../server/src/main.ts'],
-    ['apps/studio/src/main.tsx', '@stormglass/runtime/node'],
+    ['apps/studio/src/main.tsx', '@stormglass/node'],
     ['apps/studio/src/main.tsx', 'node:path'],
     ['e2e/stories/run-a-dag.spec.ts', '../../apps/studio/src/main.tsx'],
     ['tools/launch/start.mjs', 'undici'],
@@ -52,8 +52,8 @@ describe('the table allows', () => {
     ['packages/runtime/src/cache/read.ts', './admit.ts'],
     ['packages/runtime/src/cache/read.ts', '../ports/store.ts'],
     ['packages/runtime/src/cache/read.test.ts', '../memory/memory-store.ts'],
-    ['packages/runtime/src/adapters/node/file-store.ts', 'node:fs'],
-    ['apps/server/src/main.ts', '@stormglass/runtime/node'],
+    ['packages/node/src/file-store.ts', 'node:fs'],
+    ['apps/server/src/main.ts', '@stormglass/node'],
     ['apps/studio/src/canvas/Canvas.tsx', '@xyflow/react'],
   ];
   test.each(allowed)('%s importing %s', (path, specifier) => {

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/core';
-import type { FunctionAnalyzer } from '@stormglass/runtime/node';
+import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
 import fastify, {
   LogController,
   type FastifyBaseLogger,

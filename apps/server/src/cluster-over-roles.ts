@@ -17,6 +17,7 @@ import {
   type ToldEvent,
   type WorkerId,
 } from '@stormglass/core';
+import type { Supervisor } from '@stormglass/node';
 import {
   type Claim,
   failureOfRefusal,
@@ -26,7 +27,6 @@ import {
   StoreRefusal,
   USER_PREFIX,
 } from '@stormglass/runtime';
-import type { Supervisor } from '@stormglass/runtime/node';
 import type {
   Cluster,
   Disk,

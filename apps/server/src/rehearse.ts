@@ -11,14 +11,9 @@ import {
   SCHEDULER,
   startSession,
 } from '@stormglass/core';
+import { createIsolateHost } from '@stormglass/functions';
+import { monotonicNs, nodeTimers, systemClock, systemRandom } from '@stormglass/node';
 import { createWorkerRoles, type Ports } from '@stormglass/runtime';
-import {
-  createIsolateHost,
-  monotonicNs,
-  nodeTimers,
-  systemClock,
-  systemRandom,
-} from '@stormglass/runtime/node';
 
 const NAME = 'rehearsal';
 const EXECUTOR = `${NAME}/e1`;

@@ -5,7 +5,7 @@
  * nothing is left running that nobody sees.
  */
 import { StoreRefusal } from '@stormglass/runtime';
-import { makeFunctionAnalyzer } from '@stormglass/runtime/node';
+import { makeFunctionAnalyzer } from './catalog/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
 import { networkUrls } from './access/network-urls.ts';
 import { CannotStart } from './cannot-start.ts';

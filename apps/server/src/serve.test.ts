@@ -2,7 +2,7 @@
  * Starting and stopping on a real port.
  */
 import { connect } from 'node:net';
-import { makeFunctionAnalyzer } from '@stormglass/runtime/node';
+import { makeFunctionAnalyzer } from './catalog/function-analyzer.ts';
 import { pino } from 'pino';
 import { expect, test } from 'vitest';
 import { readConfig, type Config } from './config.ts';

@@ -7,7 +7,7 @@ import { isIPv6, type AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { FunctionAnalyzer } from '@stormglass/runtime/node';
+import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
 import { CannotStart } from './cannot-start.ts';
 import type { Cluster } from './cluster-port.ts';

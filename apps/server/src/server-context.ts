@@ -2,7 +2,7 @@
  * What the routes share: the cluster, what the server remembers of it, and the surroundings they
  * may use.
  */
-import type { FunctionAnalyzer } from '@stormglass/runtime/node';
+import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
 import type { Catalog } from './catalog/catalog.ts';
 import type { Cluster } from './cluster-port.ts';
 import type { ExampleCatalog } from './examples/example-catalog.ts';

@@ -2,15 +2,9 @@
  * What a worker process runs: a cache and executors whose functions run in isolates on this thread,
  * and a watchdog beside it that ends the process when nothing else can end a function.
  */
+import { createIsolateHost, startWatchdog } from '@stormglass/functions';
+import { lineLog, readWorkerStart, runWorker, WATCHDOG_FD } from '@stormglass/node';
 import { createWorkerRoles } from '@stormglass/runtime';
-import {
-  createIsolateHost,
-  lineLog,
-  readWorkerStart,
-  runWorker,
-  startWatchdog,
-  WATCHDOG_FD,
-} from '@stormglass/runtime/node';
 import { rehearse } from './rehearse.ts';
 
 /** Resolves when the process is ready to become a worker. */

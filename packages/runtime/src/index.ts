@@ -17,19 +17,31 @@ export { Executor } from './executor/executor.ts';
 export {
   ATTEMPT_LEASE_MS,
   BUSY_BELIEVED_MS,
+  BYTES_PER_TURN_MAX,
   INVOCATION_TIMEOUT_MS_DEFAULT,
   INVOCATIONS_MAX,
+  KEYS_PER_TURN_MAX,
   LEASE_SWEEP_MS,
   RECEIPT_TIMEOUT_MS,
   REGISTRATION_PACE,
   type RegistrationPace,
   RUN_SWEEP_MS,
   UTILISATION_PERIOD_MS,
+  WRITES_PER_TURN_MAX,
 } from './limits.ts';
 export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';
 export { memoryStore } from './memory/memory-store.ts';
 export { plainDataCodec } from './memory/plain-data-codec.ts';
 export { canonicalText, isPlainObject } from './memory/plain-data.ts';
+export {
+  CausalKnowledge,
+  type Causes,
+  SERVER_SOURCE,
+  type Source,
+  ToldCauses,
+  workerSource,
+} from './messaging/causal-knowledge.ts';
+export { CausalMerge } from './messaging/causal-merge.ts';
 export type { Clock } from './ports/clock.ts';
 export type { Codec } from './ports/codec.ts';
 export type { EventSink } from './ports/event-sink.ts';
@@ -66,3 +78,5 @@ export {
   USER_PREFIX,
 } from './storage/store-key.ts';
 export type { StoredCapsule } from './storage/stored-capsule.ts';
+export { chunksOf } from './turns/pieces.ts';
+export { partsOfWrites } from './turns/write-parts.ts';

@@ -44,7 +44,7 @@ function exchange(socket: Socket, receive: (message: Message) => void): (message
 }
 
 function work(path: string): void {
-  const runtime = join(import.meta.dirname, '../../../packages/runtime/package.json');
+  const runtime = join(import.meta.dirname, '../../../packages/functions/package.json');
   const ivm: IsolatedVm = createRequire(runtime)('isolated-vm');
   const load = (source: string): ((text: string) => string) => {
     const context = new ivm.Isolate({ memoryLimit: 64 }).createContextSync();

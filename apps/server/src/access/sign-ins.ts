@@ -5,7 +5,7 @@
 import { createHash, createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { personDetail, type PersonDetail } from '@stormglass/core';
-import { storedCodec } from '@stormglass/runtime/node';
+import { storedCodec } from '@stormglass/node';
 import type { Cluster } from '../cluster-port.ts';
 import { readCookie } from './sign-in-cookie.ts';
 

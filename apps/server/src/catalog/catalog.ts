@@ -16,8 +16,8 @@ import {
   succeed,
   versionConflict,
 } from '@stormglass/core';
+import { storedCodec } from '@stormglass/node';
 import { ignoreRefusal } from '@stormglass/runtime';
-import { storedCodec } from '@stormglass/runtime/node';
 import * as z from 'zod';
 import type { Cluster, DagDraft, FunctionDraft, Registration } from '../cluster-port.ts';
 import type { InvocationTarget } from '../invocations/invocation-record.ts';

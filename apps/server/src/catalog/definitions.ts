@@ -4,8 +4,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { Dag, Failure, FunctionDefinition, Result } from '@stormglass/core';
+import { storedCodec } from '@stormglass/node';
 import { ignoreRefusal, type Store, storeKeyOf, StoreRefusal } from '@stormglass/runtime';
-import { storedCodec } from '@stormglass/runtime/node';
 import type { Cluster, Disk, Registration } from '../cluster-port.ts';
 import { describeDamage } from '../data/open-stores.ts';
 import type { DefinitionKind, VersionReference } from './program.ts';

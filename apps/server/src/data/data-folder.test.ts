@@ -4,7 +4,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { monotonicNs, systemClock } from '@stormglass/runtime/node';
+import { monotonicNs, systemClock } from '@stormglass/node';
 import { pino } from 'pino';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Conditions } from '../conditions.ts';

@@ -5,8 +5,8 @@
 import { accessSync, constants, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StorageId } from '@stormglass/core';
+import { dataFileOf, faultOfLmdbFile, openLmdbStore, storedCodec } from '@stormglass/node';
 import { describeStoreKey, recordCheckOf } from '@stormglass/runtime';
-import { dataFileOf, faultOfLmdbFile, openLmdbStore, storedCodec } from '@stormglass/runtime/node';
 import type { Logger } from 'pino';
 import { CannotStart } from '../cannot-start.ts';
 import type { Config } from '../config.ts';

@@ -4,8 +4,8 @@
  */
 import { randomUUID } from 'node:crypto';
 import { assert } from '@stormglass/core';
+import { type LmdbStore, storedCodec } from '@stormglass/node';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
-import { type LmdbStore, storedCodec } from '@stormglass/runtime/node';
 import * as z from 'zod';
 import { sizeOf } from './files.ts';
 

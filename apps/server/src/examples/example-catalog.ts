@@ -2,7 +2,7 @@
  * The examples that come with the server.
  */
 import type { Example, ExampleInstalled, Result } from '@stormglass/core';
-import type { FunctionAnalyzer } from '@stormglass/runtime/node';
+import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { composition } from './composition/composition.ts';
 import type { ExampleDefinition } from './example-definition.ts';
 import { installExample, type Destination } from './install-example.ts';

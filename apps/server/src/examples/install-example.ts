@@ -12,7 +12,7 @@ import {
   succeed,
   valueOf,
 } from '@stormglass/core';
-import type { FunctionAnalyzer } from '@stormglass/runtime/node';
+import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Cluster, DagDraft, FunctionDraft } from '../cluster-port.ts';
 import { draftOf } from '../routes/dag-body.ts';

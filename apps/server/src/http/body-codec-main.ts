@@ -1,7 +1,7 @@
 /**
  * The thread behind `BodyCodec`.
  */
-import { answerTasks } from '@stormglass/runtime/thread';
+import { answerTasks } from '@stormglass/node/thread';
 import { packJsonText } from './msgpack.ts';
 import { readBody, type BodyRead, type BodyToRead } from './read-body.ts';
 

@@ -2,7 +2,7 @@
  * Reads bodies, and packs answers as MessagePack. What is small is done at once; what is large is
  * done on a thread of its own, so that no other request waits for it.
  */
-import { type TaskOutcome, ThreadPool } from '@stormglass/runtime/node';
+import { type TaskOutcome, ThreadPool } from '@stormglass/node';
 import type { CodecAnswer, CodecTask } from './body-codec-main.ts';
 import { packJsonText } from './msgpack.ts';
 import { readBody, type BodyRead, type BodyToRead } from './read-body.ts';

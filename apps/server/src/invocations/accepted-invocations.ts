@@ -14,8 +14,8 @@ import {
   requestIdentity,
   type RequestIdentity,
 } from '@stormglass/core';
+import { storedCodec } from '@stormglass/node';
 import { ignoreRefusal, INVOCATIONS_MAX, type Store, StoreRefusal } from '@stormglass/runtime';
-import { storedCodec } from '@stormglass/runtime/node';
 import * as z from 'zod';
 import type { Program } from '../catalog/program.ts';
 import type { Cluster, InvocationOutcome, InvokeRequest } from '../cluster-port.ts';

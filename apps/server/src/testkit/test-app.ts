@@ -1,7 +1,7 @@
 /**
  * The app over the in-memory cluster, and requests to it.
  */
-import { makeFunctionAnalyzer } from '@stormglass/runtime/node';
+import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
 import { buildApp, type AppDependencies } from '../build-app.ts';

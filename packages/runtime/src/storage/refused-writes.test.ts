@@ -8,8 +8,8 @@ import {
   siblingsOf,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';
+import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import { memoryStore } from '../memory/memory-store.ts';
-import { storedCodec } from '../adapters/node/stored-codec.ts';
 import { Client } from '../client/client.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -19,7 +19,7 @@ import { RoleStage } from '../testkit/role-stage.ts';
 import { StorageNode } from './storage-node.ts';
 
 const FULL = { type: 'storage-full', detail: 'No room.' } as const;
-const codec = <T>() => storedCodec((value) => value as T);
+const codec = <T>() => plainDataCodec((value) => value as T);
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
 function makeDisk() {

@@ -3,7 +3,7 @@
  * the server.
  */
 import { type Capsule, dependenciesOf, versionOf } from '@stormglass/core';
-import { FrameEncoder } from '@stormglass/runtime/node';
+import { FrameEncoder } from '@stormglass/node';
 
 export interface MetadataSize {
   readonly bytes: number;

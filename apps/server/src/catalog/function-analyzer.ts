@@ -1,0 +1,33 @@
+/**
+ * Analyses sources beside everything else: a short source can keep a parser busy for minutes, or
+ * break it for good.
+ */
+import { fail, type FunctionDefinition, type Result } from '@stormglass/core';
+import type { FunctionSource } from '@stormglass/functions/source';
+import { ThreadPool } from '@stormglass/node';
+
+/** The largest source takes a tenth of it. */
+const TIME_LIMIT_MS = 2_000;
+/** More than cores, so that a few sources without an end do not keep the next author waiting. */
+const THREADS_MAX = 4;
+
+/** Fails like `analyzeFunction`, and with `syntax-error` for what no parser gets through in time. */
+export type FunctionAnalyzer = (input: FunctionSource) => Promise<Result<FunctionDefinition>>;
+
+export function makeFunctionAnalyzer(): FunctionAnalyzer {
+  const threads = new ThreadPool<FunctionSource, Result<FunctionDefinition>>({
+    entry: new URL('analyze-function-main.ts', import.meta.url),
+    threadsMax: THREADS_MAX,
+    timeLimitMs: TIME_LIMIT_MS,
+    resourceLimits: { maxOldGenerationSizeMb: 256 },
+  });
+  return async (input) => {
+    const outcome = await threads.run(input);
+    if (outcome.ok) return outcome.answer;
+    const detail =
+      outcome.reason === 'time-limit'
+        ? `Parsing the source takes longer than ${TIME_LIMIT_MS / 1_000} s. Nest it less, or split it into several functions.`
+        : 'The source is nested too deeply to be parsed. Nest it less, or split it into several functions.';
+    return fail({ type: 'syntax-error', detail, function: input.name });
+  };
+}

@@ -1,0 +1,5 @@
+/**
+ * Runs users' functions in V8 isolates, behind the `FunctionHost` port.
+ */
+export { createIsolateHost } from './javascript/host/isolate-host.ts';
+export { startWatchdog } from './javascript/host/start-watchdog.ts';

@@ -1,0 +1,184 @@
+import { afterEach, describe, expect, test } from 'vitest';
+import {
+  describeFunctionHostContract,
+  HeldReplies,
+  HostStage,
+} from './testkit/describe-function-host-contract.ts';
+import { defineFunction } from './testkit/define-function.ts';
+import { createIsolateHost, type IsolateHostOptions } from './isolate-host.ts';
+
+describeFunctionHostContract('isolated-vm', {
+  makeHost: () => createIsolateHost({ executor: 'w1/e1' }),
+  define: defineFunction,
+});
+
+test('a function whose requests are all answered at once leaves the event loop its turns', async () => {
+  const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+  let turns = 0;
+  const turn = (): void => {
+    turns += 1;
+    if (stage.outcomes.size === 0) setImmediate(turn);
+  };
+  setImmediate(turn);
+  const asks = defineFunction(`export default async (cloud) => {
+    const end = Date.now() + 400
+    while (Date.now() < end) await cloud.put('k', 1)
+    return 'done'
+  }`);
+  expect(await stage.result(asks)).toBe('done');
+  expect(turns).toBeGreaterThan(2);
+  stage.host.close();
+});
+
+/** Opening an instance takes milliseconds, many more on a busy machine. */
+const LATER = { timeout: 15_000 };
+
+describe('instances', () => {
+  const stages: HostStage[] = [];
+  const openStage = (options: Partial<IsolateHostOptions> = {}): HostStage => {
+    const stage = new HostStage(createIsolateHost({ executor: 'w1/e1', ...options }));
+    stages.push(stage);
+    return stage;
+  };
+  afterEach(() => {
+    for (const { host } of stages.splice(0)) host.close();
+  });
+
+  const remembers = `let user
+    export default async (name, cloud) => { user = name; await cloud.get('x'); return user }`;
+
+  test('[HOST1] forty callers at once get their own names', async () => {
+    const stage = openStage();
+    const replies = new HeldReplies();
+    const definition = defineFunction(remembers);
+    const results = Array.from({ length: 40 }, (_, n) =>
+      stage.result(definition, { arguments: [String(n)], answer: replies.answer }),
+    );
+    await expect.poll(() => replies.held.length, LATER).toBe(40);
+    while (replies.held.length > 0) replies.next({ status: 'values', values: ['1'] });
+    expect(await Promise.all(results)).toEqual(Array.from({ length: 40 }, (_, n) => n));
+  });
+
+  test('[HOST2] calls one after the other share an instance', async () => {
+    const stage = openStage();
+    const counts = defineFunction(
+      'let n = 0; export default async (cloud) => { await cloud.get("k"); return ++n }',
+    );
+    for (const expected of [1, 2, 3]) expect(await stage.result(counts)).toBe(expected);
+  });
+
+  test('[HOST2] one that was interrupted while it waited serves nobody else', async () => {
+    const stage = openStage();
+    const replies = new HeldReplies();
+    const locks = defineFunction(
+      `let isLocked = false
+      export default async (cloud) => {
+        if (isLocked) return 'locked for ever'
+        isLocked = true
+        await cloud.get('k')
+        isLocked = false
+      }`,
+    );
+    void stage.run(locks, { id: 'gone', answer: replies.answer });
+    stage.host.cancel('gone');
+    expect(await stage.result(locks)).toBeUndefined();
+  });
+
+  test('[HOST3] beyond what there is room for a call waits its turn, for a while', async () => {
+    const stage = openStage({ instanceWaitMs: 1_500 });
+    const replies = new HeldReplies();
+    // The memory of the executor has room for sixteen, all in one isolate.
+    const definition = defineFunction(remembers, { memoryMb: 512 });
+    const first = Array.from({ length: 16 }, () =>
+      stage.run(definition, { arguments: ['1'], answer: replies.answer }),
+    );
+    await expect.poll(() => replies.held.length, LATER).toBe(16);
+    expect(await stage.failure(definition, { arguments: ['2'] })).toEqual({
+      type: 'overloaded',
+      detail:
+        'All 16 instances of the function f that an executor has room for stayed busy. ' +
+        'Call it again later, or with fewer callers at once.',
+      function: 'f',
+    });
+    const next = stage.result(definition, { arguments: ['3'] });
+    replies.next({ status: 'none' });
+    expect(await next).toBe(3);
+    while (replies.held.length > 0) replies.next({ status: 'none' });
+    await Promise.all(first);
+  });
+
+  test('[HOST4] memory that other calls took ends nobody, and then each has its own', async () => {
+    const stage = openStage();
+    const replies = new HeldReplies();
+    const takes = defineFunction(
+      'export default async (mb, cloud) => { const a = Array.from({ length: mb }, () => new Array(131072).fill(1.5)); await cloud.get("k"); return a.length }',
+      { memoryMb: 32, timeoutMs: 20_000 },
+    );
+    const hold = (mb: string, calls: number) =>
+      Array.from({ length: calls }, () =>
+        stage.run(takes, { arguments: [mb], answer: replies.answer }),
+      );
+    // Five instances, which are opened in one isolate as long as that is nearly empty.
+    const first = hold('0', 5);
+    await expect.poll(() => replies.held.length, LATER).toBe(5);
+    while (replies.held.length > 0) replies.next({ status: 'none' });
+    await Promise.all(first);
+    const small = hold('5', 4);
+    await expect.poll(() => replies.held.length, LATER).toBe(4);
+    const large = { arguments: ['28'], answer: replies.answer };
+    const again = { status: 'failed', failure: { type: 'unavailable' } };
+    const outcome = await stage.run(takes, large);
+    expect(outcome).toMatchObject(again);
+    for (const lost of await Promise.all(small)) expect(lost).toMatchObject(again);
+    replies.held.length = 0;
+    const alone = [stage.result(takes, large), stage.result(takes, large)];
+    await expect.poll(() => replies.held.length, LATER).toBe(2);
+    while (replies.held.length > 0) replies.next({ status: 'none' });
+    expect(await Promise.all(alone)).toEqual([28, 28]);
+    expect(await stage.failure(takes, { arguments: ['64'] })).toMatchObject({
+      type: 'memory-limit',
+    });
+  });
+});
+
+test('[POOL4] a call is cut off when it computes for longer than its time slice, not when it waits', async () => {
+  const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+  const outcomeOf = (source: string): Promise<string> =>
+    new Promise((resolve) => {
+      const definition = defineFunction(source);
+      const call = { id: source, definition, arguments: [], sliceMs: 50 };
+      stage.host.start(call, {
+        request: (_request, reply) => void setTimeout(() => reply({ status: 'none' }), 200),
+        log: () => undefined,
+        finished: ({ status }) => resolve(status),
+      });
+    });
+  expect(await outcomeOf('export default () => { for (;;); }')).toBe('cut-off');
+  expect(await outcomeOf('export default async (cloud) => { await cloud.recv() }')).toBe(
+    'returned',
+  );
+  stage.host.close();
+});
+
+test('[POOL4] the watchdog gives a call with a time slice as long as its function may take', async () => {
+  const budgetsMs: number[] = [];
+  const watch = {
+    enter: (_call: string, budgetMs: number) => void budgetsMs.push(budgetMs),
+    leave: () => undefined,
+  };
+  const host = createIsolateHost({ executor: 'w1/e1', watch });
+  const definition = defineFunction('export default () => { for (;;); }', { timeoutMs: 5_000 });
+  const status = await new Promise((resolve) => {
+    host.start(
+      { id: 'loop', definition, arguments: [], sliceMs: 50 },
+      {
+        request: () => undefined,
+        log: () => undefined,
+        finished: (outcome) => resolve(outcome.status),
+      },
+    );
+  });
+  expect(status).toBe('cut-off');
+  expect(Math.min(...budgetsMs)).toBeGreaterThan(1_000);
+  host.close();
+});

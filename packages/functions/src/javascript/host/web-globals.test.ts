@@ -1,0 +1,187 @@
+import { afterEach, describe, expect, test } from 'vitest';
+import { HeldReplies, HostStage } from './testkit/describe-function-host-contract.ts';
+import { createIsolateHost } from './isolate-host.ts';
+import { defineFunction } from './testkit/define-function.ts';
+
+const stages: HostStage[] = [];
+const openStage = (): HostStage => {
+  const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+  stages.push(stage);
+  return stage;
+};
+afterEach(() => {
+  for (const { host } of stages.splice(0)) host.close();
+});
+
+/** Sleeps as the executor answers them. */
+const run = (stage: HostStage, body: string): Promise<unknown> =>
+  stage.result(defineFunction(`export default async (cloud) => { ${body} }`), {
+    answer: (request, reply) => {
+      if (request.operation !== 'sleep') reply({ status: 'done' });
+      else setTimeout(() => reply({ status: 'done' }), request.delayMs);
+    },
+  });
+
+/** What this Node says itself. */
+const here = (body: string): Promise<unknown> => {
+  // oxlint-disable-next-line typescript/no-implied-eval -- the same text runs here and in the isolate
+  const action = new Function(`return (async () => { ${body} })()`) as () => Promise<unknown>;
+  return action();
+};
+
+describe('[HOST5] the web’s globals do what those of Node do', () => {
+  test.each([
+    `const u = new URL('../b?x=1&y=ü#z', 'https://exämple.org:8443/a/c'); u.searchParams.set('x', '2 3'); u.hash = ''; return [u.href, u.origin, u.searchParams.get('y'), String(u), JSON.stringify({ u })]`,
+    `const u = new URL('http://u:p@h/p?a=1'); const q = u.searchParams; u.search = '?b=2&b=3'; q.append('c', 'ä&='); return [u.href, q.getAll('b'), q.size, [...q], q.has('b', '3'), u.username, u.port]`,
+    `const u = new URL('http://h/'); u.port = 'no'; u.protocol = 'https'; u.host = 'x:81'; return u.href`,
+    `return [URL.canParse('x'), URL.parse('x'), URL.parse('a:b').href]`,
+    `try { new URL('nonsense') } catch (e) { return [e.name, e.code, e.input] }`,
+    `const q = new URLSearchParams({ b: 1, a: 'x y' }); q.append('b', 2); q.sort(); q.delete('b', '1'); return [String(q), [...q.keys()], [...new URLSearchParams([['k', 'v']]).values()], String(new URLSearchParams('?a=%zz&b+c=%20'))]`,
+    `return [...new TextEncoder().encode('grüße 🌦 \\ud800')]`,
+    `const into = new Uint8Array(6); const told = new TextEncoder().encodeInto('aü🌦b', into); return [told, [...into]]`,
+    `const d = new TextDecoder(); const bytes = new TextEncoder().encode('\\ufeffgrüße 🌦'); let text = ''; for (const byte of bytes) text += d.decode(new Uint8Array([byte]), { stream: true }); return text + d.decode()`,
+    `const d = new TextDecoder('shift_jis'); return [d.encoding, d.decode(new Uint8Array([0x82]), { stream: true }) + d.decode(new Uint8Array([0xa0]))]`,
+    `return [new TextDecoder('latin1').encoding, new TextDecoder('utf-16le').decode(new Uint16Array([104, 105]))]`,
+    `try { new TextDecoder('utf-8', { fatal: true }).decode(new Uint8Array([255])) } catch (e) { return [e.name, e.code] }`,
+    `try { new TextDecoder('nonsense') } catch (e) { return e.name }`,
+    `return [btoa('héllo'), atob(' aGk= '), await (async () => atob('a'))().catch((e) => [e.name, e.code, e instanceof DOMException])]`,
+    `const d = await crypto.subtle.digest({ name: 'sha-256' }, new TextEncoder().encode('abc')); return [d instanceof ArrayBuffer, [...new Uint8Array(d)]]`,
+    `return [crypto.randomUUID().length, crypto.getRandomValues(new Uint32Array(4)).length]`,
+    `try { crypto.getRandomValues(new Float32Array(1)) } catch (e) { return [e.name, e.code] }`,
+    `const a = { m: new Map([[1, new Set([2])]]), d: new Date(5), r: /x/g, n: null }; a.self = a; const c = structuredClone(a); return [c !== a, c.self === c, c.m.get(1).has(2), c.d.getTime(), String(c.r)]`,
+    `try { structuredClone({ f() {} }) } catch (e) { return [e.name, e.code, e instanceof DOMException] }`,
+    `const b = new ArrayBuffer(8); const c = structuredClone(b, { transfer: [b] }); return [b.byteLength, c.byteLength]`,
+    `const seen = []; const last = new Promise((resolve) => setTimeout((x) => { seen.push(x); resolve() }, 20, 'late')); const off = setTimeout(() => seen.push('never'), 5); clearTimeout(off); setTimeout(() => seen.push('early'), 1); queueMicrotask(() => seen.push('first')); await last; return seen`,
+    `let n = 0; await new Promise((resolve) => { const every = setInterval(() => { n += 1; if (n === 3) { clearInterval(every); resolve() } }, 1) }); await new Promise(setImmediate); return n`,
+    `const c = new AbortController(); const seen = []; c.signal.onabort = (e) => seen.push(e.type); c.signal.addEventListener('abort', { handleEvent(e) { seen.push(e.target === c.signal) } }, { once: true }); c.abort(); c.abort(); try { c.signal.throwIfAborted() } catch (e) { return [seen, e.name, e.code, e.message, c.signal.aborted] }`,
+    `const s = AbortSignal.any([AbortSignal.timeout(5), new AbortController().signal]); await new Promise((resolve) => s.addEventListener('abort', resolve)); return [s.reason.name, s.reason.code]`,
+    `const t = new EventTarget(); const seen = []; const f = (e) => { seen.push(e.type); e.preventDefault() }; t.addEventListener('x', f); t.addEventListener('x', f); const kept = t.dispatchEvent(new Event('x', { cancelable: true })); t.removeEventListener('x', f); t.dispatchEvent(new Event('x')); return [seen, kept]`,
+    `const before = performance.now(); return [typeof before, performance.now() >= before, performance.timeOrigin > 1e12]`,
+    `return [URL, URLSearchParams, Event, AbortSignal, TextDecoder].map((c) => [c.name, Object.prototype.toString.call(c.prototype)])`,
+  ])('%s', async (body) => {
+    const expected: unknown = JSON.parse(JSON.stringify(await here(body)));
+    expect(await run(openStage(), body)).toEqual(expected);
+  });
+});
+
+test('[HOST5] what the module names is there before it runs, and in no other function', async () => {
+  const stage = openStage();
+  const names = defineFunction(
+    'const home = new URL("a:b"); export default () => [home.href, typeof globalThis["set" + "Timeout"]]',
+  );
+  expect(await stage.result(names)).toEqual(['a:b', 'undefined']);
+});
+
+test('[HOST6] timers that are left when the function returns are dropped', async () => {
+  const stage = openStage();
+  const replies = new HeldReplies();
+  const leaves = defineFunction(
+    `let fired = 0
+    const fire = () => { fired += 1 }
+    setTimeout(fire, 1)
+    export default async (isLast) => {
+      if (isLast) await new Promise((resolve) => setTimeout(resolve, 1))
+      else setTimeout(fire, 1)
+      return fired
+    }`,
+  );
+  const first = stage.result(leaves, { arguments: ['false'], answer: replies.answer });
+  expect(await first).toBe(0);
+  // The time of the dropped one has come.
+  replies.next({ status: 'done' });
+  const answer = (_request: unknown, reply: (given: { status: 'done' }) => void) => {
+    setTimeout(() => reply({ status: 'done' }), 2);
+  };
+  expect(await stage.result(leaves, { arguments: ['true'], answer })).toBe(0);
+});
+
+test('an error that a timer throws ends the call', async () => {
+  const stage = openStage();
+  const throws = defineFunction(
+    'export default () => new Promise(() => { setTimeout(() => { throw new RangeError("late") }, 1) })',
+  );
+  const answer = (_request: unknown, reply: (given: { status: 'done' }) => void) => {
+    setTimeout(() => reply({ status: 'done' }), 1);
+  };
+  expect(await stage.failure(throws, { answer })).toMatchObject({
+    type: 'function-failed',
+    error: { name: 'RangeError', message: 'late' },
+  });
+});
+
+describe('the console shows what browsers show', () => {
+  test.each([
+    [
+      `console.log('%s is %d of %o%%', 'x', '4', { a: 1 }, 'more')`,
+      'info: x is 4 of {"a":1}% more',
+    ],
+    [`console.log('100% sure', 1)`, 'info: 100% sure 1'],
+    [
+      `console.log(new Map([['a', 1]]), new Set([1]), [undefined, -0, 1n], /x/g, new Date(NaN))`,
+      'info: Map(1) {"a" => 1} Set(1) {1} [undefined,-0,1n] /x/g Invalid Date',
+    ],
+    [
+      `const a = { n: 1 }; a.self = a; class P { x = 1 }; console.log(a, new P(), new Uint8Array(2))`,
+      'info: {"n":1,"self":[Circular]} P {"x":1} Uint8Array(2) [0,0]',
+    ],
+    [
+      `console.error('x', { error: Object.assign(new TypeError('why', { cause: new Error('root') }), { code: 'E' }) })`,
+      /^error: x \{"error":TypeError: why\n {4}at .*f\.js:1.* \{"code":"E"\}\nCaused by Error: root\n {4}at .*\}$/u,
+    ],
+    [
+      `console.table([{ a: 1, b: 'x' }, { a: 22 }])`,
+      'info: (index) │ a  │ b\n────────┼────┼──\n0       │ 1  │ x\n1       │ 22 │  ',
+    ],
+    [
+      `console.group('g'); console.log('a\\nb'); console.groupEnd(); console.log('c')`,
+      'info:   a\n  b',
+    ],
+    [`console.count(); console.count('x'); console.count()`, 'info: default: 2'],
+    [
+      `console.assert(true, 'no'); console.assert(false, 'because', 1)`,
+      'error: Assertion failed: because 1',
+    ],
+    [`console.time('t'); console.timeEnd('t')`, /^info: t: \d+ ms$/u],
+    [`console.trace('here')`, /^info: Trace: here\n {4}at .*f\.js:1/u],
+    [`console.dir({ a: 1 }, {})`, 'info: {"a":1}'],
+  ])('%s', async (body, expected) => {
+    const stage = openStage();
+    await run(stage, body);
+    if (typeof expected === 'string') expect(stage.logs).toContain(expected);
+    else expect(stage.logs[0]).toMatch(expected);
+  });
+});
+
+test.each([
+  ['process.env.X', 'process is not defined. There is no process here. Keep settings in a key'],
+  ['fetch("http://x")', 'fetch is not defined. Functions cannot ask other servers yet'],
+  ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],
+  ['new Blob([])', 'Blob is not defined. Use Uint8Array'],
+  ['((cloud) => cloud.set())({})', 'cloud.set is not a function. cloud has get, siblings, put'],
+  ['nonsense', 'threw ReferenceError: nonsense is not defined.'],
+])('[HOST7] %s says what to do instead', async (expression, words) => {
+  const failure = await openStage().failure(defineFunction(`export default () => ${expression}`));
+  expect(failure.detail).toContain(words);
+});
+
+test('what was thrown keeps its cause, its errors and its code', async () => {
+  const stage = openStage();
+  const failure = await stage.failure(
+    defineFunction(
+      `export default () => Promise
+        .any([Promise.reject(Object.assign(new Error('a'), { code: 'E_A' })), Promise.reject('b')])
+        .catch((e) => { throw new TypeError('outer', { cause: e }) })`,
+    ),
+  );
+  expect(failure.error).toMatchObject({
+    name: 'TypeError',
+    cause: {
+      name: 'AggregateError',
+      errors: [
+        { message: 'a', code: 'E_A' },
+        { name: 'Error', message: 'b' },
+      ],
+    },
+  });
+  expect(failure.error?.stack).toContain('Caused by AggregateError: All promises were rejected');
+});

@@ -1,0 +1,16 @@
+/**
+ * Adapters for one machine: links between processes, the worker processes, stores on disk.
+ */
+export { FrameEncoder } from './links/frame-codec.ts';
+export { ServerHub } from './links/server-hub.ts';
+export { lineLog } from './log.ts';
+export { nodeTimers } from './node-timers.ts';
+export { Supervisor } from './processes/supervisor.ts';
+export { type TaskOutcome, ThreadPool } from './processes/thread-pool.ts';
+export { readWorkerStart, WATCHDOG_FD } from './processes/worker-start.ts';
+export { runWorker } from './processes/worker.ts';
+export { dataFileOf, faultOfLmdbFile } from './stores/lmdb-file.ts';
+export { type LmdbStore, openLmdbStore } from './stores/lmdb-store.ts';
+export { storedCodec } from './stores/stored-codec.ts';
+export { monotonicNs, systemClock } from './system-clock.ts';
+export { systemRandom } from './system-random.ts';

@@ -1,0 +1,98 @@
+/**
+ * A large session crosses a link in parts, ahead of its message, so that the receiver decodes and checks it
+ * over many turns instead of one.
+ */
+import {
+  encodedBytes,
+  freshSession,
+  type LinkFrameOf,
+  partPacker,
+  partUnpacker,
+  type Session,
+} from '@stormglass/core';
+import {
+  BYTES_PER_TURN_MAX,
+  chunksOf,
+  KEYS_PER_TURN_MAX,
+  partsOfWrites,
+  WRITES_PER_TURN_MAX,
+} from '@stormglass/runtime';
+import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';
+
+const METADATA_FIELDS = ['reads', 'bounds', 'past', 'carried'] as const;
+
+const metadataEntries = ({ reads, bounds, past, carried }: Session): number =>
+  reads.size + bounds.size + past.size + carried.size;
+
+function writtenBytes({ writes }: Session): number {
+  let bytes = 0;
+  for (const capsule of writes.values()) bytes += encodedBytes(capsule);
+  return bytes;
+}
+
+export const isLargeSession = (session: Session): boolean =>
+  metadataEntries(session) > KEYS_PER_TURN_MAX ||
+  session.writes.size > WRITES_PER_TURN_MAX ||
+  (session.writes.size > 1 && writtenBytes(session) > BYTES_PER_TURN_MAX);
+
+/**
+ * The frames with the entries of the session, and the session without them.
+ * @throws FrameTooLarge where its values alone are over the limit, before anything is encoded
+ */
+export function splitSession(session: Session): {
+  readonly frames: readonly object[];
+  readonly rest: Session;
+} {
+  const bytes = writtenBytes(session);
+  if (bytes > FRAME_BYTES_MAX) throw new FrameTooLarge(bytes, FRAME_BYTES_MAX);
+  const empty = freshSession(session.invocation, session.attempt, session.level);
+  const pack = partPacker();
+  const type = 'session-part';
+  return {
+    frames: [
+      ...partsOfWrites(session.writes).map((writes) => ({
+        type,
+        session: empty,
+        writes: pack(writes),
+      })),
+      ...METADATA_FIELDS.flatMap((field) =>
+        chunksOf<[string, unknown]>(session[field], KEYS_PER_TURN_MAX).map((entries) => ({
+          type,
+          session: { ...empty, [field]: new Map(entries) },
+        })),
+      ),
+    ],
+    rest: { ...session, ...empty, touched: session.touched },
+  };
+}
+
+type Growing<Entries> = Entries extends ReadonlyMap<infer K, infer V> ? Map<K, V> : never;
+type SessionMaps = {
+  readonly [Field in (typeof METADATA_FIELDS)[number] | 'writes']: Growing<Session[Field]>;
+};
+
+/** Collects the parts of one session at the receiver. */
+export class SessionAssembly {
+  readonly #unpack = partUnpacker();
+  readonly #maps: SessionMaps = {
+    reads: new Map(),
+    bounds: new Map(),
+    past: new Map(),
+    carried: new Map(),
+    writes: new Map(),
+  };
+
+  add(part: LinkFrameOf<'session-part'>): void {
+    const { reads, bounds, past, carried } = part.session;
+    const writes = part.writes === undefined ? [] : this.#unpack(part.writes);
+    for (const [key, read] of reads) this.#maps.reads.set(key, read);
+    for (const [key, bound] of bounds) this.#maps.bounds.set(key, bound);
+    for (const [key, clock] of past) this.#maps.past.set(key, clock);
+    for (const [key, clock] of carried) this.#maps.carried.set(key, clock);
+    for (const [key, capsule] of writes) this.#maps.writes.set(key, capsule);
+  }
+
+  complete(rest: Session): Session {
+    return { ...rest, ...this.#maps };
+  }
+}

@@ -1,0 +1,419 @@
+/**
+ * Makes workers of the processes that stand by, watches them, replaces those that crash, and ends all
+ * of them.
+ *
+ * It tells the scheduler who is there (`report`) and everybody who else is there, so that workers
+ * open links among themselves. It never looks into messages.
+ */
+import type {
+  FailedStarts,
+  LinkFrame,
+  MessageOf,
+  RuntimeEvent,
+  SpareStatus,
+  StorageId,
+  ThreadReport,
+  WorkerId,
+  WorkerStatus,
+} from '@stormglass/core';
+import { randomUUID } from 'node:crypto';
+import { workerSource } from '@stormglass/runtime';
+import { Heartbeat } from './heartbeat.ts';
+import { openJail } from './jail.ts';
+import type { Log } from '../log.ts';
+import { nodeTimers } from '../node-timers.ts';
+import { ProcessPool, type ProcessPoolOptions, type ReadyProcess } from './process-pool.ts';
+import { LONG_LIFE_MS, restartDelayMs } from './restart-delay.ts';
+import type { ServerHub } from '../links/server-hub.ts';
+import {
+  makeSocketDirectory,
+  SERVER_SOCKET,
+  type SocketDirectory,
+} from '../links/socket-directory.ts';
+import {
+  computingCallOf,
+  newWorker,
+  statusOf,
+  type Connection,
+  type SupervisedWorker,
+} from './supervised-worker.ts';
+import { WorkerDoor } from './worker-door.ts';
+import { culpritOf, describeExit, type WorkerExit } from './worker-exit.ts';
+
+const EXECUTORS_PER_WORKER_DEFAULT = 2;
+const STOP_TIMEOUT_MS = 1_000;
+/** A call that has computed for so long leaves the cores to shorter ones. */
+const YIELD_MS = 200;
+
+type SupervisorReport = 'scheduler.worker' | 'scheduler.utilisation' | 'scheduler.busy';
+
+export interface SupervisorOptions {
+  readonly hub: ServerHub;
+  /**
+   * Path of the module that a worker process runs; it gets its {@link WorkerStart} from
+   * `readWorkerStart`.
+   */
+  readonly entry: string;
+  readonly storageNodes: readonly StorageId[];
+  /** When the cluster started, on the machine's monotonic clock. */
+  readonly startedAtNs: bigint;
+  /** The cluster's wall time then; default each worker reads the machine's. */
+  readonly startedAtWallMs?: number | undefined;
+  /** In the names of its writers; default the incarnation. */
+  readonly takeFamily?: ((worker: WorkerId) => number) | undefined;
+  /** Durable before it resolves; never the same number twice for one worker. */
+  readonly nextIncarnation: (worker: WorkerId) => Promise<number>;
+  /** For the scheduler. Of a worker's status called after the other workers were told. */
+  readonly report: (message: MessageOf<SupervisorReport>) => void;
+  readonly log: Log;
+  readonly onFailedStarts?: ProcessPoolOptions['onFailedStarts'];
+  /** Default {@link EXECUTORS_PER_WORKER_DEFAULT}. */
+  readonly executorsPerWorker?: number | undefined;
+  /** So many workers are going to be added next: their processes start at once, and spares later. */
+  readonly expected?: number | undefined;
+  /** Processes that stand by, beside those of the workers. Default none. */
+  readonly spares?: number | undefined;
+  /**
+   * A worker whose watchdog says nothing for this long is killed, whatever its functions do. In
+   * milliseconds, default 15,000.
+   */
+  readonly silenceMs?: number | undefined;
+  /** False: never start workers in a jail. Default: where bubblewrap works. */
+  readonly jail?: boolean | undefined;
+}
+
+export class Supervisor {
+  readonly #options: SupervisorOptions;
+  readonly #directory: SocketDirectory;
+  readonly #workers = new Map<WorkerId, SupervisedWorker>();
+  /** One for every process under way: resolves when its end was dealt with. */
+  readonly #lives = new Set<Promise<void>>();
+  readonly #heartbeat: Heartbeat;
+  readonly #processes: ProcessPool;
+  #door: WorkerDoor | undefined;
+  #lastNumber = 0;
+  #isClosed = false;
+
+  private constructor(
+    options: SupervisorOptions,
+    directory: SocketDirectory,
+    processes: ProcessPool,
+  ) {
+    this.#options = options;
+    this.#directory = directory;
+    this.#processes = processes;
+    this.#heartbeat = new Heartbeat({
+      workers: this.#workers,
+      silenceMs: options.silenceMs,
+      onSilent: ({ id, process: silent }) => {
+        options.log.error({ worker: id }, 'a worker is silent and is killed');
+        silent?.kill();
+      },
+    });
+  }
+
+  /** Looks for a jail and opens the door; no worker yet, but the processes of those that are expected. */
+  static async open(options: SupervisorOptions): Promise<Supervisor> {
+    const { log, entry, spares = 0, onFailedStarts } = options;
+    const directory = await makeSocketDirectory();
+    const jail =
+      (options.jail ?? true) ? await openJail({ socketDirectory: directory.path, log }) : undefined;
+    const processes = new ProcessPool({ entry, directory, jail, spares, log, onFailedStarts });
+    const supervisor = new Supervisor(options, directory, processes);
+    supervisor.#door = await WorkerDoor.open({
+      path: directory.socketPath(SERVER_SOCKET),
+      log,
+      admit: ({ token }, link) => processes.admit(token, link),
+    });
+    if (options.expected !== undefined) processes.begin(options.expected);
+    return supervisor;
+  }
+
+  /**
+   * Resolves with its name when the worker has joined. Rejects when it could not be started.
+   *
+   * @param isExtra for the scheduler: it may let it go again
+   */
+  addWorker({ isExtra = false } = {}): Promise<WorkerId> {
+    if (this.#isClosed) return Promise.reject(new Error('The server stops'));
+    this.#lastNumber += 1;
+    const executors = this.#options.executorsPerWorker ?? EXECUTORS_PER_WORKER_DEFAULT;
+    const worker = newWorker(`w${this.#lastNumber}`, executors, isExtra);
+    this.#workers.set(worker.id, worker);
+    this.#launch(worker);
+    return worker.joined.promise;
+  }
+
+  /**
+   * Takes no new work from now on; {@link stopWorker} follows when what it runs has ended. False:
+   * no such worker.
+   */
+  drainWorker(id: WorkerId): boolean {
+    const worker = this.#workers.get(id);
+    if (worker === undefined) return false;
+    if (worker.isDraining) return true;
+    worker.isDraining = true;
+    if (worker.connection === undefined) {
+      this.stopWorker(id);
+      return true;
+    }
+    this.#emit('worker-draining', worker);
+    this.#report(worker, 'draining');
+    return true;
+  }
+
+  /** Ends its process and does not replace it. False: no such worker. */
+  stopWorker(id: WorkerId): boolean {
+    const worker = this.#workers.get(id);
+    if (worker === undefined) return false;
+    if (worker.isStopping) return true;
+    worker.isStopping = true;
+    worker.cancelTimer?.();
+    if (worker.connection === undefined) this.#remove(worker);
+    else {
+      worker.connection.socket.send({ type: 'stop' });
+      worker.cancelTimer = nodeTimers.after(STOP_TIMEOUT_MS, () => worker.process?.kill());
+    }
+    return true;
+  }
+
+  /**
+   * SIGKILL, as a crash would be: it is replaced. False: no such worker, or no process of it now.
+   *
+   * @param reason for the log and the cluster view
+   */
+  killWorker(id: WorkerId, reason?: string): boolean {
+    const worker = this.#workers.get(id);
+    if (worker?.process === undefined) return false;
+    worker.killedBecause = reason;
+    worker.process.kill();
+    return true;
+  }
+
+  /** Figures are as old as the last heartbeat, or {@link refresh}. */
+  workers(): readonly WorkerStatus[] {
+    return [...this.#workers.values()].map(statusOf);
+  }
+
+  /**
+   * How many workers are not there and come by themselves: they replace those that were lost, or join for
+   * the first time, unless it was the scheduler that asked for them.
+   */
+  missing(): number {
+    const isMissing = ({ connection, isStopping, hasJoined, isExtra }: SupervisedWorker): boolean =>
+      connection === undefined && !isStopping && (hasJoined || !isExtra);
+    return [...this.#workers.values()].filter(isMissing).length;
+  }
+
+  /** The processes that stand by. */
+  spares(): readonly SpareStatus[] {
+    return this.#processes.spares();
+  }
+
+  /** Why no further process starts at the moment, if none does. */
+  failedStarts(): FailedStarts | undefined {
+    return this.#processes.failedStarts();
+  }
+
+  /** Asks every worker for its figures; those that do not answer soon keep their old ones. */
+  refresh(): Promise<void> {
+    return this.#heartbeat.refresh();
+  }
+
+  /** Ends every process it started, by force after a second. */
+  async close(): Promise<void> {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#heartbeat.close();
+    for (const id of this.#workers.keys()) this.stopWorker(id);
+    await Promise.all([this.#processes.close(), ...this.#lives]);
+    this.#door?.close();
+    await this.#directory.remove();
+  }
+
+  #launch(worker: SupervisedWorker): void {
+    const life = this.#live(worker)
+      .catch((error: unknown) => {
+        const reason = error instanceof Error ? error.message : String(error);
+        if (!this.#isClosed) {
+          this.#options.log.error({ worker: worker.id, error: reason }, 'no worker started');
+        }
+        worker.joined.reject(new Error(`The worker ${worker.id} did not start: ${reason}`));
+        this.#remove(worker);
+      })
+      .finally(() => this.#lives.delete(life));
+    this.#lives.add(life);
+  }
+
+  async #live(worker: SupervisedWorker): Promise<void> {
+    const incarnation = await this.#options.nextIncarnation(worker.id);
+    if (this.#isClosed || worker.isStopping) return;
+    const ready = await this.#processes.take({
+      isPatient: worker.hasJoined,
+      isUrgent: !worker.isExtra,
+    });
+    if (this.#isClosed || worker.isStopping) {
+      this.#processes.putBack(ready);
+      return;
+    }
+    worker.incarnation = incarnation;
+    this.#welcome(worker, ready);
+    const exit = await ready.process.exited;
+    await ready.closed;
+    this.#onExit(worker, exit);
+  }
+
+  #welcome(worker: SupervisedWorker, ready: ReadyProcess): void {
+    const { hub, log, storageNodes, startedAtNs } = this.#options;
+    const { id, incarnation, executors } = worker;
+    const { link: socket, closed, process: started } = ready;
+    const peer = { worker: id, incarnation, path: ready.listenPath, token: randomUUID() };
+    const others = this.#connections();
+    const attachment = hub.attach(id, workerSource(id, incarnation), socket);
+    const nowMs = performance.now();
+    const connection: Connection = {
+      socket,
+      attachment,
+      peer,
+      sinceMs: nowMs,
+      closed,
+      heardAtMs: nowMs,
+      computing: undefined,
+      isSuspect: false,
+    };
+    worker.process = started;
+    worker.isJailed = ready.isJailed;
+    worker.connection = connection;
+    started.name({ worker: id, incarnation });
+    started.onThread = (report) => this.#onThread(worker, connection, report);
+    ready.received = (frame) => this.#onFrame(worker, connection, frame);
+    ready.onClosed = (reason) => {
+      log.info({ worker: id, reason }, 'the link to a worker ended');
+      if (!worker.isStopping) started.kill();
+    };
+    socket.send({
+      type: 'welcome',
+      worker: id,
+      incarnation,
+      token: peer.token,
+      executors: [...executors],
+      storageNodes: [...storageNodes],
+      omitsPreviews: hub.events.omitsPreviews,
+      family: this.#options.takeFamily?.(id) ?? incarnation,
+      startedAtNs: String(startedAtNs),
+      startedAtWallMs: this.#options.startedAtWallMs,
+      peers: others.map((other) => other.peer),
+    });
+    for (const other of others) other.socket.send({ type: 'peer-joined', peer });
+    this.#heartbeat.begin(connection);
+    this.#emit('worker-joined', worker);
+    this.#report(worker, 'joined');
+    worker.hasJoined = true;
+    worker.joined.resolve(id);
+  }
+
+  #onThread(worker: SupervisedWorker, connection: Connection, report: ThreadReport): void {
+    if (worker.connection !== connection) return;
+    const before = connection.computing;
+    const computing = computingCallOf(report.computing);
+    connection.computing = computing;
+    const { forMs = 0 } = report.computing ?? {};
+    worker.process?.prioritise(forMs > YIELD_MS ? 'computing' : 'full');
+    if (!report.isBusy && before === undefined && computing === undefined) return;
+    this.#options.report({
+      type: 'scheduler.busy',
+      worker: worker.id,
+      computing: computing && {
+        invocation: computing.invocation,
+        attempt: computing.attempt,
+        node: computing.node,
+        function: computing.function,
+        forMs: performance.now() - computing.sinceMs,
+      },
+    });
+  }
+
+  #onFrame(worker: SupervisedWorker, connection: Connection, frame: LinkFrame): void {
+    if (worker.connection !== connection) return;
+    const { hub } = this.#options;
+    const { socket } = connection;
+    this.#heartbeat.noteHeard(connection);
+    switch (frame.type) {
+      case 'message':
+        hub.onMessage(connection.attachment, frame);
+        return;
+      case 'events':
+        hub.onEvents(connection.attachment, frame, () => socket.close('Not the next events'));
+        return;
+      case 'pong':
+        this.#heartbeat.notePong(worker, frame);
+        this.#options.report({
+          type: 'scheduler.utilisation',
+          executors: frame.stats.executors.map(({ id, utilisation }) => [id, utilisation]),
+        });
+        return;
+      default:
+        socket.close(`A worker must not say ${frame.type} here`);
+    }
+  }
+
+  #onExit(worker: SupervisedWorker, exit: WorkerExit): void {
+    const { hub, log } = this.#options;
+    const { connection, incarnation, id } = worker;
+    const reason = worker.killedBecause ?? describeExit(exit);
+    worker.killedBecause = undefined;
+    worker.cancelTimer?.();
+    worker.process = undefined;
+    worker.connection = undefined;
+    worker.stats = undefined;
+    if (connection !== undefined) {
+      hub.detach(id, connection.attachment, () => {
+        for (const { socket } of this.#connections()) {
+          socket.send({ type: 'peer-left', worker: id, incarnation });
+        }
+      });
+      this.#emit(worker.isStopping ? 'worker-left' : 'worker-crashed', worker, reason);
+      this.#report(worker, 'lost', culpritOf(exit));
+    }
+    const level = worker.isStopping ? 'info' : 'warn';
+    log[level]({ worker: id, incarnation, reason }, 'a worker process ended');
+    if (worker.isStopping || worker.isDraining || this.#isClosed) this.#remove(worker);
+    else this.#replace(worker, connection);
+  }
+
+  #replace(worker: SupervisedWorker, ended: Connection | undefined): void {
+    const isLongLife = ended !== undefined && performance.now() - ended.sinceMs > LONG_LIFE_MS;
+    worker.shortLives = isLongLife ? 0 : worker.shortLives + 1;
+    const delayMs = restartDelayMs(worker.shortLives);
+    worker.cancelTimer = nodeTimers.after(delayMs, () => this.#launch(worker));
+  }
+
+  #remove(worker: SupervisedWorker): void {
+    worker.cancelTimer?.();
+    this.#workers.delete(worker.id);
+    // Nobody may be waiting for it; then this is not an unhandled rejection.
+    worker.joined.promise.catch(() => undefined);
+    worker.joined.reject(new Error(`The worker ${worker.id} was stopped`));
+  }
+
+  #connections(): Connection[] {
+    return [...this.#workers.values()].flatMap(({ connection }) => connection ?? []);
+  }
+
+  #emit(
+    change: Extract<RuntimeEvent, { kind: 'cluster.changed' }>['change'],
+    { id, incarnation }: SupervisedWorker,
+    detail = `incarnation ${incarnation}`,
+  ): void {
+    this.#options.hub.events.emit({ kind: 'cluster.changed', change, id, detail });
+  }
+
+  #report(
+    { id, executors, isExtra }: SupervisedWorker,
+    status: MessageOf<'scheduler.worker'>['status'],
+    culprit?: MessageOf<'scheduler.worker'>['culprit'],
+  ): void {
+    const told = { worker: id, executors: [...executors], status, isExtra, culprit };
+    this.#options.report({ type: 'scheduler.worker', ...told });
+  }
+}
