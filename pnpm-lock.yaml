@@ -496,6 +496,9 @@ importers:
       murmurhash:
         specifier: 'catalog:'
         version: 2.0.1
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

@@ -1,25 +1,12 @@
-import { parseSync, Visitor } from 'oxc-parser';
 import { expect, test } from 'vitest';
 import { errorDocProblems } from './error-docs.ts';
 import { fileText } from './repository.ts';
 
-/** The keys of the object that `problem.ts` exports as `problemTypes`, read without running it. */
+/** The list in `failure.ts`, read without running it. */
 function problemSlugs(): string[] {
-  const path = 'packages/core/src/wire/http/problem.ts';
-  const slugs: string[] = [];
-  new Visitor({
-    VariableDeclarator(node) {
-      if (node.id.type !== 'Identifier' || node.id.name !== 'problemTypes') return;
-      const value = node.init?.type === 'TSAsExpression' ? node.init.expression : node.init;
-      if (value?.type !== 'ObjectExpression') return;
-      for (const property of value.properties) {
-        if (property.type !== 'Property') continue;
-        if (property.key.type === 'Identifier') slugs.push(property.key.name);
-        if (property.key.type === 'Literal') slugs.push(String(property.key.value));
-      }
-    },
-  }).visit(parseSync(path, fileText(path)).program);
-  return slugs;
+  const [list = ''] =
+    /const problemSlugs = \[[^\]]*/u.exec(fileText('packages/core/src/failure.ts')) ?? [];
+  return list.match(/(?<=')[\w-]+(?=')/gu) ?? [];
 }
 
 test('docs/errors.md and the problem types of the code are the same list', () => {

@@ -59,11 +59,12 @@ const checkerZone: Zone = {
   outside: [],
 };
 
-const roles = ['storage', 'cache', 'executor', 'scheduler', 'monitor', 'client'] as const;
+const roles = ['storage', 'cache', 'executor', 'scheduler', 'gateway'] as const;
 const ports = /^packages\/runtime\/src\/ports\//u;
 const limits = /^packages\/runtime\/src\/limits\.ts$/u;
 const turns = /^packages\/runtime\/src\/turns\//u;
 const messaging = /^packages\/runtime\/src\/messaging\//u;
+const protocol = /^packages\/runtime\/src\/protocol\//u;
 const anyRole = new RegExp(`^packages/runtime/src/(?:${roles.join('|')})/`, 'u');
 const cluster = /^packages\/runtime\/src\/cluster\//u;
 const memory = /^packages\/runtime\/src\/memory\//u;
@@ -73,37 +74,43 @@ const purePackages = ['acorn', 'murmurhash'];
 const roleZones: readonly Zone[] = roles.map((role) => ({
   name: `runtime ${role}`,
   pattern: new RegExp(`^packages/runtime/src/${role}/`, 'u'),
-  own: [ports, limits, turns, messaging],
+  own: [protocol, ports, limits, turns, messaging],
   outside: ['@stormglass/core', ...purePackages],
 }));
 
 const runtimeZones: readonly Zone[] = [
-  { name: 'runtime ports', pattern: ports, own: [], outside: ['@stormglass/core'] },
-  { name: 'runtime limits', pattern: limits, own: [], outside: ['@stormglass/core'] },
-  { name: 'runtime turns', pattern: turns, own: [ports, limits], outside: ['@stormglass/core'] },
+  { name: 'runtime ports', pattern: ports, own: [protocol], outside: ['@stormglass/core'] },
+  { name: 'runtime limits', pattern: limits, own: [protocol], outside: ['@stormglass/core'] },
+  {
+    name: 'runtime turns',
+    pattern: turns,
+    own: [protocol, ports, limits],
+    outside: ['@stormglass/core'],
+  },
+  { name: 'runtime protocol', pattern: protocol, own: [], outside: ['@stormglass/core', 'zod'] },
   ...roleZones,
   {
     name: 'runtime cluster',
     pattern: cluster,
-    own: [ports, limits, anyRole],
+    own: [protocol, ports, limits, anyRole],
     outside: ['@stormglass/core', ...purePackages],
   },
   {
     name: 'runtime memory',
     pattern: memory,
-    own: [ports, limits, anyRole],
+    own: [protocol, ports, limits, anyRole],
     outside: ['@stormglass/core'],
   },
   {
     name: 'runtime messaging',
     pattern: messaging,
-    own: [ports, limits],
+    own: [protocol, ports, limits],
     outside: ['@stormglass/core'],
   },
   {
     name: 'runtime index',
     pattern: /^packages\/runtime\/src\/index\.ts$/u,
-    own: [ports, limits, turns, messaging, anyRole, cluster, memory],
+    own: [protocol, ports, limits, turns, messaging, anyRole, cluster, memory],
     outside: [],
   },
 ];

@@ -4,7 +4,6 @@
  * included.
  */
 import type {
-  ArgumentMap,
   Capsule,
   ClusterStatus,
   ConsistencyLevel,
@@ -17,14 +16,20 @@ import type {
   InvocationId,
   Key,
   NodeId,
-  RequestIdentity,
   Result,
   StorageId,
   ToldEvent,
   VersionVector,
   WorkerId,
 } from '@stormglass/core';
-import type { Claim, KeyWrite, Store, WrittenKey } from '@stormglass/runtime';
+import type {
+  ArgumentMap,
+  Claim,
+  KeyWrite,
+  RequestIdentity,
+  Store,
+  WrittenKey,
+} from '@stormglass/runtime';
 import type { Conditions } from './conditions.ts';
 
 /** A function as its author gives it; the cluster counts the versions. */

@@ -3,17 +3,16 @@
  * and host then. So a process that stands by runs a call of its own, in roles that nobody else reaches,
  * before somebody waits for one.
  */
-import {
-  executorAddress,
-  type FunctionDefinition,
-  NO_DEPENDENCIES,
-  type RoleMessage,
-  SCHEDULER,
-  startSession,
-} from '@stormglass/core';
+import { type FunctionDefinition, NO_DEPENDENCIES, startSession } from '@stormglass/core';
 import { createIsolateHost } from '@stormglass/functions';
 import { monotonicNs, nodeTimers, systemClock, systemRandom } from '@stormglass/node';
-import { createWorkerRoles, type Ports } from '@stormglass/runtime';
+import {
+  createWorkerRoles,
+  executorAddress,
+  type Ports,
+  type RoleMessage,
+  SCHEDULER,
+} from '@stormglass/runtime';
 
 const NAME = 'rehearsal';
 const EXECUTOR = `${NAME}/e1`;

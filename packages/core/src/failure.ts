@@ -2,7 +2,65 @@
  * Operating failures are values (house.md 3.8): the slug of a problem, a sentence, and the fields
  * that api.md names.
  */
-import type { ProblemType } from './wire/http/problem.ts';
+
+const problemSlugs = [
+  'malformed-json',
+  'malformed-msgpack',
+  'invalid-request',
+  'unsupported-media-type',
+  'request-timeout',
+  'body-too-large',
+  'unauthorized',
+  'wrong-secret',
+  'too-many-tries',
+  'forbidden-origin',
+  'forbidden-host',
+  'method-not-allowed',
+  'not-found',
+  'syntax-error',
+  'unsupported-signature',
+  'invalid-name',
+  'function-not-found',
+  'name-taken',
+  'version-conflict',
+  'version-not-found',
+  'function-in-use',
+  'dag-not-found',
+  'dag-cycle',
+  'dag-empty',
+  'unknown-function',
+  'unknown-node',
+  'unknown-parameter',
+  'duplicate-node',
+  'parameter-bound-twice',
+  'missing-argument',
+  'invalid-session',
+  'invalid-idempotency-key',
+  'idempotency-key-reused',
+  'invocation-not-found',
+  'function-failed',
+  'receiver-gone',
+  'memory-limit',
+  'too-many-dependencies',
+  'timeout',
+  'cancelled',
+  'overloaded',
+  'unavailable',
+  'lattice-mismatch',
+  'key-deleted',
+  'value-too-large',
+  'key-not-found',
+  'worker-not-found',
+  'storage-full',
+  'damaged-record',
+  'internal',
+] as const;
+
+/** The public name of a failure. docs/errors.md explains each. */
+export type ProblemType = (typeof problemSlugs)[number];
+
+export const isProblemType = (text: unknown): text is ProblemType =>
+  problemSlugs.some((slug) => slug === text);
 
 /** Where and how a user's function threw; stack lines point into the user's source. */
 export interface ThrownError {

@@ -3,9 +3,6 @@
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export { readsCut } from './cache/local-copy.ts';
-export { Client, type RegistryChange } from './client/client.ts';
-export type { KeyWrite, WrittenKey } from './client/key-writer.ts';
-export { type Claim, keyReused, RequestClaims } from './client/request-claims.ts';
 export {
   createServerRoles,
   recordCheckOf,
@@ -14,6 +11,9 @@ export {
 } from './cluster/server-roles.ts';
 export { createWorkerRoles } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
+export { Client, type RegistryChange } from './gateway/client.ts';
+export type { KeyWrite, WrittenKey } from './gateway/key-writer.ts';
+export { type Claim, keyReused, RequestClaims } from './gateway/request-claims.ts';
 export {
   ATTEMPT_LEASE_MS,
   BUSY_BELIEVED_MS,
@@ -66,6 +66,37 @@ export {
 } from './ports/store.ts';
 export type { Cancel, Timers } from './ports/timers.ts';
 export type { Address, Role, Transport } from './ports/transport.ts';
+export {
+  cacheAddress,
+  CLIENT,
+  executorAddress,
+  SCHEDULER,
+  storageAddress,
+} from './protocol/address.ts';
+export {
+  type LinkFrame,
+  type LinkFrameOf,
+  type Peer,
+  schemaOfFrame,
+  shortFrame,
+  type WorkerStats,
+} from './protocol/link-frame.ts';
+export { packedMessage, unpackedMessage } from './protocol/packed-message.ts';
+export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
+export { threadReport, type ThreadReport } from './protocol/thread-report.ts';
+export type { WriteOperation } from './protocol/to-cache.ts';
+export { type Argument, type ArgumentMap, argumentMap } from './protocol/to-executor.ts';
+export { workerStatusMessage } from './protocol/to-scheduler.ts';
+export { capsule, type CapsuleOrAbsent } from './protocol/values/capsule.ts';
+export { dag, functionDefinition } from './protocol/values/dag.ts';
+export { partPacker, partUnpacker } from './protocol/values/packed-writes.ts';
+export {
+  type InvocationAnswer,
+  invocationAnswer,
+  type KeptAnswer,
+  type RequestIdentity,
+  requestIdentity,
+} from './protocol/values/request-identity.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/last-start.ts';

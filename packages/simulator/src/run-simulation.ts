@@ -6,7 +6,6 @@ import {
   assert,
   type Key,
   type ProtocolStrategies,
-  type RoleMessage,
   type RuntimeEvent,
   type TimedEvent,
 } from '@stormglass/core';
@@ -15,6 +14,7 @@ import {
   INVOCATION_TIMEOUT_MS_DEFAULT,
   LEASE_SWEEP_MS,
   REGISTRATION_PACE,
+  type RoleMessage,
   RUN_SWEEP_MS,
 } from '@stormglass/runtime';
 import type { LibraryRequest, Ownership } from '@stormglass/runtime';

@@ -44,8 +44,8 @@ function exchange(socket: Socket, receive: (message: Message) => void): (message
 }
 
 function work(path: string): void {
-  const runtime = join(import.meta.dirname, '../../../packages/functions/package.json');
-  const ivm: IsolatedVm = createRequire(runtime)('isolated-vm');
+  const manifest = join(import.meta.dirname, '../../../packages/functions/package.json');
+  const ivm: IsolatedVm = createRequire(manifest)('isolated-vm');
   const load = (source: string): ((text: string) => string) => {
     const context = new ivm.Isolate({ memoryLimit: 64 }).createContextSync();
     const wrapped = `(text) => JSON.stringify((${source})(JSON.parse(text)))`;

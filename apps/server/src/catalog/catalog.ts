@@ -5,10 +5,8 @@
  */
 import {
   type Dag,
-  dag as dagSchema,
   fail,
   type Failure,
-  functionDefinition,
   type FunctionDefinition,
   NAME_PATTERN,
   type Precondition,
@@ -17,7 +15,7 @@ import {
   versionConflict,
 } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
-import { ignoreRefusal } from '@stormglass/runtime';
+import { dag as dagSchema, functionDefinition, ignoreRefusal } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Cluster, DagDraft, FunctionDraft, Registration } from '../cluster-port.ts';
 import type { InvocationTarget } from '../invocations/invocation-record.ts';

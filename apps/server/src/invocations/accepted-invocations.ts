@@ -3,19 +3,21 @@
  * and how it ended before anybody can ask: so it runs, takes effect once and can be asked for
  * although every process dies in between. It lies here until the history has it, or the book forgets it.
  */
+import { consistencyLevels, type InvocationId } from '@stormglass/core';
+import { storedCodec } from '@stormglass/node';
 import {
   argumentMap,
   type ArgumentMap,
-  consistencyLevels,
   dag,
+  ignoreRefusal,
   invocationAnswer,
   type InvocationAnswer,
-  type InvocationId,
+  INVOCATIONS_MAX,
   requestIdentity,
   type RequestIdentity,
-} from '@stormglass/core';
-import { storedCodec } from '@stormglass/node';
-import { ignoreRefusal, INVOCATIONS_MAX, type Store, StoreRefusal } from '@stormglass/runtime';
+  type Store,
+  StoreRefusal,
+} from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Program } from '../catalog/program.ts';
 import type { Cluster, InvocationOutcome, InvokeRequest } from '../cluster-port.ts';

@@ -4,8 +4,6 @@
  * "Invocations").
  */
 import {
-  type Argument,
-  type ArgumentMap,
   type Dag,
   fail,
   type Failure,
@@ -17,6 +15,7 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
+import type { Argument, ArgumentMap } from '@stormglass/runtime';
 import { shown } from '../http/problem-document.ts';
 import { isReference } from '../http/read-body.ts';
 

@@ -3,16 +3,14 @@
  * JSON text they came as.
  */
 import {
-  type Argument,
-  type ArgumentMap,
   type ConsistencyLevel,
   type Dag,
   type FunctionName,
-  type InvocationAnswer,
   type InvocationId,
   type NodeId,
   sinksOf,
 } from '@stormglass/core';
+import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
 import type { Program } from '../catalog/program.ts';
 import type { InvocationOutcome } from '../cluster-port.ts';
 import type { RunRecord } from '../history/run-record.ts';

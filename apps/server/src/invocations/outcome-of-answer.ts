@@ -1,7 +1,8 @@
 /**
  * How an invocation ended, as the cluster keeps it and as the server remembers it.
  */
-import type { ConsistencyLevel, InvocationAnswer, InvocationId } from '@stormglass/core';
+import type { ConsistencyLevel, InvocationId } from '@stormglass/core';
+import type { InvocationAnswer } from '@stormglass/runtime';
 import type { InvocationOutcome } from '../cluster-port.ts';
 
 /** @param sessionToken as clients see it */

@@ -1,7 +1,7 @@
 /**
  * After a restart: what earlier servers have accepted is known again, and what had not ended is run.
  */
-import type { InvocationAnswer } from '@stormglass/core';
+import type { InvocationAnswer } from '@stormglass/runtime';
 import { ignoreRefusal } from '@stormglass/runtime';
 import { unversionedProgram } from '../catalog/catalog.ts';
 import { parseProgram, type Program } from '../catalog/program.ts';

@@ -4,22 +4,24 @@
  * happens on the way. A request with an `Idempotency-Key` first claims its key.
  */
 import {
-  type ArgumentMap,
   type ConsistencyLevel,
   dagInvocationBody,
   fail,
   type Failure,
   functionInvocationBody,
   invocationAccepted,
-  type InvocationAnswer,
   type InvocationId,
   invocationResult,
   type ProblemType,
-  type RequestIdentity,
   type Result,
   succeed,
 } from '@stormglass/core';
-import { keyReused } from '@stormglass/runtime';
+import {
+  type ArgumentMap,
+  type InvocationAnswer,
+  keyReused,
+  type RequestIdentity,
+} from '@stormglass/runtime';
 import { jsonText, refuse, refuseFailure, type Answer } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import {

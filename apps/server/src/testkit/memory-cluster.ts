@@ -4,7 +4,6 @@
  * the server can be tested without processes.
  */
 import {
-  type Argument,
   type Capsule,
   type ClusterStatus,
   type Dag,
@@ -14,7 +13,6 @@ import {
   fail,
   type Failure,
   type FunctionDefinition,
-  type KeptAnswer,
   type Key,
   LWW_WRITER,
   NO_DEPENDENCIES,
@@ -33,7 +31,7 @@ import {
   versionOf,
   type VersionVector,
 } from '@stormglass/core';
-import { memoryStore, RequestClaims } from '@stormglass/runtime';
+import { type Argument, type KeptAnswer, memoryStore, RequestClaims } from '@stormglass/runtime';
 import { answerOfOutcome } from '../invocations/outcome-of-answer.ts';
 import type { Cluster, InvocationOutcome, InvokeRequest, Registration } from '../cluster-port.ts';
 

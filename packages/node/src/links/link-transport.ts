@@ -2,7 +2,8 @@
  * The Transport port of one process: roles of this process get a message before `send` returns,
  * others over a link. A message whose recipient is unknown or gone is dropped and counted.
  */
-import { assert, type RoleMessage } from '@stormglass/core';
+import { assert } from '@stormglass/core';
+import type { RoleMessage } from '@stormglass/runtime';
 import type { Address, Role, Transport } from '@stormglass/runtime';
 
 /**

@@ -1,7 +1,7 @@
-import { type MessageOf, type Peer, PROTOCOL_VERSION } from '@stormglass/core';
+import { PROTOCOL_VERSION } from '@stormglass/core';
+import { CausalKnowledge, type MessageOf, type Peer, workerSource } from '@stormglass/runtime';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { CausalKnowledge, workerSource } from '@stormglass/runtime';
 import { SILENT_LOG } from '../log.ts';
 import { PeerLinks } from './peer-links.ts';
 import { listenAt, makeSocketDirectory, type SocketDirectory } from './socket-directory.ts';

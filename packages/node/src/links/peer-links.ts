@@ -3,13 +3,8 @@
  * another one opens it. The link that exists is used in both directions; two that were opened at
  * the same moment are both read.
  */
-import {
-  type LinkFrame,
-  type LinkFrameOf,
-  type Peer,
-  PROTOCOL_VERSION,
-  type WorkerId,
-} from '@stormglass/core';
+import { PROTOCOL_VERSION, type WorkerId } from '@stormglass/core';
+import type { LinkFrame, LinkFrameOf, Peer } from '@stormglass/runtime';
 import { createConnection, type Socket } from 'node:net';
 import type { CausalKnowledge } from '@stormglass/runtime';
 import type { Log } from '../log.ts';

@@ -1,4 +1,5 @@
-import { type LinkFrame, type RoleMessage, startSession } from '@stormglass/core';
+import { startSession } from '@stormglass/core';
+import type { LinkFrame, RoleMessage } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';
 import { failureOfRefused } from './refused-message.ts';

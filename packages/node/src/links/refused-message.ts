@@ -2,7 +2,7 @@
  * A message that is too large for a link is not sent. Where an attempt waits for it, the attempt has
  * failed: run again, it would only become as large.
  */
-import type { LinkFrame, RoleMessage } from '@stormglass/core';
+import type { LinkFrame, RoleMessage } from '@stormglass/runtime';
 import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';
 
 const MEGABYTE = 1024 * 1024;

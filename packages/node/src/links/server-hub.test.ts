@@ -1,4 +1,5 @@
-import type { HeardEvent, LinkFrame, LinkFrameOf, ToldEvent } from '@stormglass/core';
+import type { HeardEvent, ToldEvent } from '@stormglass/core';
+import type { LinkFrame, LinkFrameOf } from '@stormglass/runtime';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { UNTAKEN_LENGTH_MAX } from './event-outbox.ts';

@@ -2,21 +2,17 @@
  * The server's end of all links to workers: the Transport and EventSink ports of the roles that
  * live in the server, and the merge of everybody's events into one causal order.
  */
-import {
-  type LinkFrameOf,
-  type RoleMessage,
-  toldEvent,
-  type ToldEvent,
-  type WorkerId,
-} from '@stormglass/core';
-import type { Clock, EventSink } from '@stormglass/runtime';
+import { toldEvent, type ToldEvent, type WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
   CausalMerge,
+  type LinkFrameOf,
+  type RoleMessage,
   SERVER_SOURCE,
   type Source,
   ToldCauses,
 } from '@stormglass/runtime';
+import type { Clock, EventSink } from '@stormglass/runtime';
 import { readEventLines } from './event-lines.ts';
 import { UNTAKEN_LENGTH_MAX } from './event-outbox.ts';
 import { LinkTransport } from './link-transport.ts';

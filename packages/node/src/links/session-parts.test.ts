@@ -1,12 +1,6 @@
 // Sessions that cross a link in parts.
-import {
-  clockOf,
-  EMPTY_CLOCK,
-  freshSession,
-  type LinkFrame,
-  registerOf,
-  SCHEDULER,
-} from '@stormglass/core';
+import { clockOf, EMPTY_CLOCK, freshSession, registerOf } from '@stormglass/core';
+import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { FrameDecoder, FrameTooLarge } from './frame-codec.ts';
 import { SocketLink } from './socket-link.ts';

@@ -2,19 +2,15 @@
  * A large session crosses a link in parts, ahead of its message, so that the receiver decodes and checks it
  * over many turns instead of one.
  */
-import {
-  encodedBytes,
-  freshSession,
-  type LinkFrameOf,
-  partPacker,
-  partUnpacker,
-  type Session,
-} from '@stormglass/core';
+import { encodedBytes, freshSession, type Session } from '@stormglass/core';
 import {
   BYTES_PER_TURN_MAX,
   chunksOf,
   KEYS_PER_TURN_MAX,
+  type LinkFrameOf,
+  partPacker,
   partsOfWrites,
+  partUnpacker,
   WRITES_PER_TURN_MAX,
 } from '@stormglass/runtime';
 import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';

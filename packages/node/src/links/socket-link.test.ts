@@ -1,5 +1,6 @@
 // Which frames keep a link awake for the next one.
-import { freshSession, type LinkFrame, SCHEDULER } from '@stormglass/core';
+import { freshSession } from '@stormglass/core';
+import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { BusyWait } from './busy-wait.ts';
 import { FrameEncoder } from './frame-codec.ts';

@@ -11,7 +11,7 @@ import {
   schemaOfFrame,
   shortFrame,
   unpackedMessage,
-} from '@stormglass/core';
+} from '@stormglass/runtime';
 import type { Socket } from 'node:net';
 import { BusyWait } from './busy-wait.ts';
 import { FRAME_BYTES_MAX, FrameDecoder, FrameEncoder } from './frame-codec.ts';

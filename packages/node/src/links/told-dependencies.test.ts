@@ -1,11 +1,5 @@
-import {
-  clockOf,
-  type Dependencies,
-  EMPTY_CLOCK,
-  type MessageOf,
-  must,
-  registerOf,
-} from '@stormglass/core';
+import { clockOf, type Dependencies, EMPTY_CLOCK, must, registerOf } from '@stormglass/core';
+import type { MessageOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { DependencyHearer, DependencyTeller } from './told-dependencies.ts';
 

@@ -6,13 +6,12 @@
  */
 import {
   type Capsule,
-  type CapsuleOrAbsent,
   type Dependencies,
   type Key,
   must,
-  type RoleMessage,
   withDependencies,
 } from '@stormglass/core';
+import type { CapsuleOrAbsent, RoleMessage } from '@stormglass/runtime';
 
 const MARK: Key = '';
 const NUMBER = 'number';

@@ -1,5 +1,6 @@
 // Starts of attempts cross a link in few bytes, and arrive as what they were.
-import { freshSession, type MessageOf, type Schedule } from '@stormglass/core';
+import { freshSession, type Schedule } from '@stormglass/core';
+import type { MessageOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { PlanHearer, PlanTeller } from './told-plans.ts';
 

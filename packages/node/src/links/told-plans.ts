@@ -10,12 +10,11 @@ import {
   type ExecutorId,
   freshSession,
   isFresh,
-  type MessageOf,
   must,
   type Placement,
-  type RoleMessage,
   type Schedule,
 } from '@stormglass/core';
+import type { MessageOf, RoleMessage } from '@stormglass/runtime';
 
 /** Plans that are known by a number. */
 const PLANS_MAX = 1_024;

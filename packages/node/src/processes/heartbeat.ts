@@ -5,7 +5,8 @@
  * user code, nor a large message, nor the collection of garbage. The thread that does the work may
  * take long over it. It is given up only when it has said nothing for a minute in which no call ran.
  */
-import type { LinkFrameOf, WorkerId } from '@stormglass/core';
+import type { WorkerId } from '@stormglass/core';
+import type { LinkFrameOf } from '@stormglass/runtime';
 import { UTILISATION_PERIOD_MS } from '@stormglass/runtime';
 import { nodeTimers } from '../node-timers.ts';
 import type { Connection, SupervisedWorker } from './supervised-worker.ts';

@@ -1,4 +1,5 @@
-import { freshSession, type LinkFrameOf, type MessageOf } from '@stormglass/core';
+import { freshSession } from '@stormglass/core';
+import type { LinkFrameOf, MessageOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { HeldInbox } from './held-inbox.ts';
 

@@ -3,7 +3,7 @@
  * behind it are old by now: what has come meanwhile is read first, and what says that something is over
  * goes before what would begin it. What may take as long again goes last.
  */
-import type { LinkFrameOf } from '@stormglass/core';
+import type { LinkFrameOf } from '@stormglass/runtime';
 
 /** Dealing with a message that takes no longer keeps nobody waiting. */
 const HELD_MS = 25;

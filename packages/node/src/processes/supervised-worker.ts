@@ -6,11 +6,10 @@ import {
   type CallPlace,
   type ExecutorId,
   parseCallAddress,
-  type Peer,
   type WorkerId,
-  type WorkerStats,
   type WorkerStatus,
 } from '@stormglass/core';
+import type { Peer, WorkerStats } from '@stormglass/runtime';
 import type { Attachment } from '../links/server-hub.ts';
 import type { SocketLink } from '../links/socket-link.ts';
 import type { WorkerProcess } from './worker-process.ts';

@@ -1,10 +1,5 @@
-import {
-  cacheAddress,
-  callAddress,
-  type MessageOf,
-  type RuntimeEvent,
-  SCHEDULER,
-} from '@stormglass/core';
+import { callAddress, type RuntimeEvent } from '@stormglass/core';
+import { cacheAddress, type MessageOf, SCHEDULER } from '@stormglass/runtime';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';

@@ -7,15 +7,13 @@
  */
 import type {
   FailedStarts,
-  LinkFrame,
-  MessageOf,
   RuntimeEvent,
   SpareStatus,
   StorageId,
-  ThreadReport,
   WorkerId,
   WorkerStatus,
 } from '@stormglass/core';
+import type { LinkFrame, MessageOf, ThreadReport } from '@stormglass/runtime';
 import { randomUUID } from 'node:crypto';
 import { workerSource } from '@stormglass/runtime';
 import { Heartbeat } from './heartbeat.ts';

@@ -1,4 +1,5 @@
-import { type LinkFrame, PROTOCOL_VERSION } from '@stormglass/core';
+import { PROTOCOL_VERSION } from '@stormglass/core';
+import type { LinkFrame } from '@stormglass/runtime';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SILENT_LOG, type Log } from '../log.ts';

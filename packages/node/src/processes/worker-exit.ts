@@ -1,7 +1,8 @@
 /**
  * How a worker process ended, and whose fault it was.
  */
-import { type MessageOf, parseCallAddress, workerStatusMessage } from '@stormglass/core';
+import { parseCallAddress } from '@stormglass/core';
+import { type MessageOf, workerStatusMessage } from '@stormglass/runtime';
 import { getSystemErrorMessage } from 'node:util';
 
 export interface WorkerExit {

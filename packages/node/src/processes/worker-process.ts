@@ -2,7 +2,7 @@
  * One worker process from outside: started with an empty environment, in a jail where there is one,
  * its output in the log, and its last words kept.
  */
-import { threadReport, type ThreadReport } from '@stormglass/core';
+import { threadReport, type ThreadReport } from '@stormglass/runtime';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';

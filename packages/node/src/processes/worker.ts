@@ -2,20 +2,18 @@
  * A worker process from inside: its link to the server, its links to other workers, and the ports
  * of its roles. Nothing of it outlives the link to the server.
  */
+import { type ExecutorId, PROTOCOL_VERSION, type StorageId, type WorkerId } from '@stormglass/core';
 import {
-  type ExecutorId,
+  CausalKnowledge,
   type LinkFrame,
   type LinkFrameOf,
-  PROTOCOL_VERSION,
   type RoleMessage,
   SCHEDULER,
-  type StorageId,
-  type WorkerId,
+  workerSource,
   type WorkerStats,
-} from '@stormglass/core';
+} from '@stormglass/runtime';
 import { createConnection, type Server, type Socket } from 'node:net';
 import type { FunctionHost, Ports, Role } from '@stormglass/runtime';
-import { CausalKnowledge, workerSource } from '@stormglass/runtime';
 import { BusyWait } from '../links/busy-wait.ts';
 import { CallGuard } from './call-guard.ts';
 import { EventOutbox } from '../links/event-outbox.ts';

@@ -1,5 +1,6 @@
-import { capsule, type Capsule, joinCapsules, versionOf } from '@stormglass/core';
+import { type Capsule, joinCapsules, versionOf } from '@stormglass/core';
 import { historyArbitrary, playHistory } from '@stormglass/core/testkit';
+import { capsule } from '@stormglass/runtime';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { storedCodec } from './stored-codec.ts';

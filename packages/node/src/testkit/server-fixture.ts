@@ -3,7 +3,7 @@
  * line of JSON, then waits to be killed. Arguments: `jail` or `no-jail`, and a command for the
  * first worker (worker-fixture.ts).
  */
-import { cacheAddress } from '@stormglass/core';
+import { cacheAddress } from '@stormglass/runtime';
 import { fileURLToPath } from 'node:url';
 import { SILENT_LOG } from '../log.ts';
 import { ServerHub } from '../links/server-hub.ts';

@@ -3,12 +3,8 @@
  * message says, at `cache/<worker>`. The text of a `storage.forget` is the command; answers come as
  * `scheduler.report`.
  */
-import {
-  cacheAddress,
-  type FunctionDefinition,
-  type RoleMessage,
-  SCHEDULER,
-} from '@stormglass/core';
+import type { FunctionDefinition } from '@stormglass/core';
+import { cacheAddress, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import { readdirSync, writeSync } from 'node:fs';
 import { connect } from 'node:net';
 import { startWatchdog } from '@stormglass/functions';

@@ -6,14 +6,8 @@
  *
  * Nobody waits who calls another function, and nobody for calls that go on for long.
  */
-import {
-  hasSeen,
-  type InvocationId,
-  isCausal,
-  type Key,
-  type MessageOf,
-  type NodeId,
-} from '@stormglass/core';
+import { hasSeen, type InvocationId, isCausal, type Key, type NodeId } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { WRITER_ALONE_MS, WRITERS_WAIT_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';

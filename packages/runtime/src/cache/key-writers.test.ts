@@ -4,15 +4,15 @@ import {
   isMismatch,
   joinCapsules,
   type Key,
-  type MessageOf,
   must,
   type Session,
   siblingsOf,
   startSession,
   valueOf,
   versionOf,
-  type WriteOperation,
 } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { WriteOperation } from '../protocol/to-cache.ts';
 import { expect, test } from 'vitest';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Cache } from './cache.ts';

@@ -8,7 +8,6 @@
  */
 import {
   type Capsule,
-  type CapsuleOrAbsent,
   type CounterShare,
   COUNTS_PER_INCARNATION,
   encodedBytes,
@@ -22,6 +21,7 @@ import {
   versionOf,
   type WriterId,
 } from '@stormglass/core';
+import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
 import { PUBLISHED_BYTES_MAX } from '../limits.ts';
 
 /** Who writes: a node of an attempt. */

@@ -7,12 +7,12 @@ import {
   EMPTY_CLOCK,
   etagOf,
   type Key,
-  type MessageOf,
   needOf,
   type Session,
   toVersionVector,
   versionOf,
 } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 import type { CacheState } from './cache-state.ts';
 
 /** Whether reads at this level are served from the causal cut. */

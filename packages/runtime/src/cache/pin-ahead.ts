@@ -2,7 +2,7 @@
  * Pins before an attempt begins: brings the keys here first, so that their versions are taken in one
  * step and go together (protocols.md 2.5).
  */
-import type { MessageOf } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { PIN_WAIT_MS } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { CacheState } from './cache-state.ts';

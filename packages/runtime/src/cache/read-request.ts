@@ -3,10 +3,8 @@
  */
 import {
   type CacheId,
-  type CapsuleOrAbsent,
   type Dependencies,
   type Key,
-  type MessageOf,
   type ReadDecision,
   type Session,
   sessionToGrow,
@@ -15,6 +13,8 @@ import {
   type VectorClock,
   versionOf,
 } from '@stormglass/core';
+import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { ACCESSES_TOLD_MAX } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { EarlyVersion } from './early-writes.ts';

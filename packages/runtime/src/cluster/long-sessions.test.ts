@@ -1,14 +1,14 @@
 // Sessions that have met very many keys, at the scheduler.
 import {
-  type AnswerRecord,
   type Capsule,
   clockOf,
-  type CommitRecord,
   encodeSessionToken,
   type FunctionDefinition,
   type Session,
   startSession,
 } from '@stormglass/core';
+import type { AnswerRecord } from '../protocol/values/request-identity.ts';
+import type { CommitRecord } from '../protocol/to-storage.ts';
 import { expect, test } from 'vitest';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';

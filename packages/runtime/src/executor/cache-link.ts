@@ -1,16 +1,10 @@
 /**
  * What an executor asks of the cache beside it: requests by number, answers to whoever asked.
  */
-import {
-  cacheAddress,
-  type Failure,
-  InFlightMap,
-  type Key,
-  type MessageOf,
-  type Session,
-  type WorkerId,
-  type WriteOperation,
-} from '@stormglass/core';
+import { type Failure, InFlightMap, type Key, type Session, type WorkerId } from '@stormglass/core';
+import { cacheAddress } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { WriteOperation } from '../protocol/to-cache.ts';
 import type { Address, Transport } from '../ports/transport.ts';
 
 type Got = MessageOf<'cache.got'>;

@@ -8,19 +8,17 @@ import {
   type ExecutorId,
   type Failure,
   isCausal,
-  lostReason,
-  type MessageOf,
   type NodeId,
   PREVIEW_LENGTH_MAX,
   type ProtocolStrategies,
-  reasonOf,
-  type RestartReason,
   type RuntimeEvent,
-  SCHEDULER,
   type Session,
   setOwn,
   type WorkerId,
 } from '@stormglass/core';
+import { lostReason, reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { SCHEDULER } from '../protocol/address.ts';
 import { CALLS_PER_EXECUTOR_MAX } from '../limits.ts';
 import type { FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';

@@ -4,7 +4,6 @@ import {
   clockOf,
   type ConsistencyLevel,
   type Dependencies,
-  type MessageOf,
   NO_DEPENDENCIES,
   recordRead,
   recordWrite,
@@ -12,6 +11,7 @@ import {
   type Session,
   startSession,
 } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { expect, test } from 'vitest';
 import { BULK_KEYS_MIN, FETCHES_AT_ONCE_MAX, WAITED_PUTS_MAX } from '../limits.ts';
 import type { CallListener, FunctionHost, LibraryReply } from '../ports/function-host.ts';

@@ -3,20 +3,19 @@
  * executor, flush by the scheduler, messages by the messenger. Sessions grow here.
  */
 import {
-  type CapsuleOrAbsent,
   type EncodedValue,
   type Failure,
   type Key,
-  type MessageOf,
   type ProtocolStrategies,
-  reasonOf,
-  type RestartReason,
-  SCHEDULER,
   type Session,
   siblingsOf,
   valueOf,
-  type WriteOperation,
 } from '@stormglass/core';
+import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
+import { SCHEDULER } from '../protocol/address.ts';
+import type { WriteOperation } from '../protocol/to-cache.ts';
 import type { LibraryReply, LibraryRequest } from '../ports/function-host.ts';
 import { BULK_BYTES_MIN, BULK_KEYS_MIN, REQUEST_RETRY_MS, WAITED_PUTS_MAX } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';

@@ -1,5 +1,6 @@
 // Direct messages as an executor sends, repeats, takes and answers them.
-import { callAddress, type MessageOf, startSession } from '@stormglass/core';
+import { callAddress, startSession } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { expect, test } from 'vitest';
 import { INBOX_MESSAGES_MAX, MAIL_RETRY_MS, RECEIPT_TIMEOUT_MS } from '../limits.ts';
 import type { CallListener, FunctionHost, LibraryReply } from '../ports/function-host.ts';

@@ -6,14 +6,13 @@
  */
 import {
   type EncodedValue,
-  executorAddress,
   type ExecutorId,
   InFlightMap,
-  type MessageOf,
   parseCallAddress,
-  storageAddress,
   type StorageId,
 } from '@stormglass/core';
+import { executorAddress, storageAddress } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import {
   firstRequest,
   INBOX_MESSAGES_MAX,

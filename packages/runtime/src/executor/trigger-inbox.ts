@@ -2,7 +2,8 @@
  * Collects the triggers of a node until every upstream node has sent its own. A trigger that comes
  * twice counts once (X4).
  */
-import type { MessageOf, NodeId, ProtocolStrategies } from '@stormglass/core';
+import type { NodeId, ProtocolStrategies } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 
 export type Trigger = MessageOf<'executor.trigger'>;
 

@@ -5,12 +5,10 @@
 import {
   type EncodedValue,
   encodeSessionToken,
-  executorAddress,
   freshSession,
   must,
   type NodeId,
   type ProtocolStrategies,
-  SCHEDULER,
   type Session,
   sessionAtEnd,
   sessionForKeys,
@@ -20,6 +18,7 @@ import {
   versionOf,
   type VersionVectors,
 } from '@stormglass/core';
+import { executorAddress, SCHEDULER } from '../protocol/address.ts';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { CacheLink } from './cache-link.ts';

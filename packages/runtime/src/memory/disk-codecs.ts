@@ -1,7 +1,8 @@
 /**
  * How what storage nodes keep lies on the disks of one simulation.
  */
-import { answerRecord, type AnswerRecord, commitRecord, type CommitRecord } from '@stormglass/core';
+import { answerRecord, type AnswerRecord } from '../protocol/values/request-identity.ts';
+import { commitRecord, type CommitRecord } from '../protocol/to-storage.ts';
 import type { Codec } from '../ports/codec.ts';
 import { parseStoredCapsule, type StoredCapsule } from '../storage/stored-capsule.ts';
 import { keptDataCodec } from './kept-data-codec.ts';

@@ -5,7 +5,7 @@
  * `send` between roles of one process may deliver before it returns, and the answer may come back
  * inside that call. A role therefore leaves its own state consistent before it sends.
  */
-import type { RoleMessage } from '@stormglass/core';
+import type { RoleMessage } from '../protocol/role-message.ts';
 
 export type Address = string;
 

@@ -3,13 +3,8 @@
  * what they handed on has arrived. The versions pinned there are gone, which only a read that needs
  * one has to notice (protocols.md 2.10).
  */
-import {
-  type ConsistencyLevel,
-  executorAddress,
-  type NodeId,
-  type Schedule,
-  type WorkerId,
-} from '@stormglass/core';
+import type { ConsistencyLevel, NodeId, Schedule, WorkerId } from '@stormglass/core';
+import { executorAddress } from '../protocol/address.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Invocation } from './invocation.ts';
 

@@ -3,8 +3,9 @@
  * message, and a partitioned executor does not answer. Both are run again. An executor whose worker
  * runs user code is waited for. With the same timer it ends an invocation at its deadline.
  */
-import type { MessageOf, WorkerId } from '@stormglass/core';
-import { executorAddress } from '@stormglass/core';
+import type { WorkerId } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { executorAddress } from '../protocol/address.ts';
 import { SUSPICION_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';

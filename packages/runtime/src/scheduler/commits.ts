@@ -11,14 +11,14 @@ import {
   type Failure,
   hasSeen,
   InFlightMap,
-  type InvocationAnswer,
   isCausal,
   type Key,
   RecentIds,
   type Session,
-  type WriteCondition,
   writesToCommit,
 } from '@stormglass/core';
+import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
+import type { WriteCondition } from '../protocol/to-storage.ts';
 import { ENDED_ATTEMPTS_MAX } from '../limits.ts';
 import { nextCommit, type Invocation } from './invocation.ts';
 import type { StorageLink } from './storage-link.ts';

@@ -8,16 +8,16 @@ import {
   type Dependencies,
   type ExecutorId,
   type Failure,
-  type InvocationAnswer,
   type InvocationId,
   type Key,
-  type MessageOf,
   NO_DEPENDENCIES,
   type NodeId,
   type Schedule,
   type Session,
   type WorkerId,
 } from '@stormglass/core';
+import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Terms } from './admit.ts';
 import type { Plan } from './plan.ts';

@@ -4,22 +4,21 @@
  */
 import {
   type Capsule,
-  dag as dagSchema,
   describeDagProblem,
   EMPTY_CLOCK,
   type Failure,
-  functionDefinition as functionSchema,
   type HybridTimestamp,
-  type MessageOf,
   newestTimestamp,
   nextTimestamp,
   NO_DEPENDENCIES,
   registerOf,
-  SCHEDULER,
-  type Space,
   validateDag,
   valueOf,
 } from '@stormglass/core';
+import { dag as dagSchema, functionDefinition as functionSchema } from '../protocol/values/dag.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { SCHEDULER } from '../protocol/address.ts';
+import type { Space } from '../protocol/to-storage.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Registry } from './registry.ts';
 import type { StorageLink } from './storage-link.ts';

@@ -1,4 +1,5 @@
-import { type MessageOf, SCHEDULER } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { SCHEDULER } from '../protocol/address.ts';
 import { expect, test } from 'vitest';
 import { OVERTIME_MS } from '../limits.ts';
 import { RoleStage } from '../testkit/role-stage.ts';

@@ -3,7 +3,8 @@
  * nothing new is placed there, what has not begun goes on elsewhere, and a call that nobody waits for
  * any more costs its worker when it does not end.
  */
-import type { MessageOf, WorkerId } from '@stormglass/core';
+import type { WorkerId } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { OVERTIME_MS, SLICE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { ComputingCall, Fleet, WorkerBelief } from './fleet.ts';

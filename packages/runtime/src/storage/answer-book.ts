@@ -2,7 +2,8 @@
  * The answers that this storage node keeps for requests with a key of the client. Bounded by time,
  * number and bytes; the oldest go first. What is kept is always on the disk, this is its index.
  */
-import type { AnswerRecord, Failure, KeptAnswer } from '@stormglass/core';
+import type { Failure } from '@stormglass/core';
+import type { AnswerRecord, KeptAnswer } from '../protocol/values/request-identity.ts';
 import { ANSWER_BYTES_MAX, ANSWER_LIFE_MS, ANSWERS_MAX } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';

@@ -5,12 +5,11 @@ import {
   clockOf,
   deletion,
   EMPTY_CLOCK,
-  type KeptAnswer,
-  type MessageOf,
   NO_DEPENDENCIES,
   registerOf,
-  type RoleMessage,
 } from '@stormglass/core';
+import type { KeptAnswer } from '../protocol/values/request-identity.ts';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { expect, test, vi } from 'vitest';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';

@@ -9,15 +9,15 @@
  */
 import {
   commitIdOf,
-  type CommitRecord,
   type Failure,
   InFlightMap,
-  type InvocationAnswer,
   type Key,
-  type MessageOf,
   RecentIds,
   type StorageId,
 } from '@stormglass/core';
+import type { CommitRecord } from '../protocol/to-storage.ts';
+import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import type { Pieces } from '../turns/pieces.ts';
 import type { Ports } from '../ports/ports.ts';

@@ -2,7 +2,9 @@
  * The record of a commit on the disk. A large one is saved in parts, with the saves of other commits in
  * between, and then a head that counts the parts. The head decides: parts without one are dropped.
  */
-import { commitIdOf, type CommitRecord, must, partPacker, partUnpacker } from '@stormglass/core';
+import { commitIdOf, must } from '@stormglass/core';
+import type { CommitRecord } from '../protocol/to-storage.ts';
+import { partPacker, partUnpacker } from '../protocol/values/packed-writes.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store, StoreEntry } from '../ports/store.ts';
 import type { Commit } from './commit.ts';

@@ -1,15 +1,9 @@
 /**
  * One commit under way at its coordinator.
  */
-import {
-  commitIdOf,
-  type CommitRecord,
-  type KeptAnswer,
-  type Key,
-  type StorageId,
-  versionOf,
-  wholeOf,
-} from '@stormglass/core';
+import { commitIdOf, type Key, type StorageId, versionOf, wholeOf } from '@stormglass/core';
+import type { CommitRecord } from '../protocol/to-storage.ts';
+import type { KeptAnswer } from '../protocol/values/request-identity.ts';
 import type { Address } from '../ports/transport.ts';
 import { partsOfWrites, type Writes } from '../turns/write-parts.ts';
 import type { KindRequest, MergeRequest } from './storage-requests.ts';

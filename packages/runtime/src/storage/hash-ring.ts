@@ -2,7 +2,8 @@
  * The consistent-hash ring: which storage node owns a key (protocols.md 3.3). Every role computes
  * the same answer.
  */
-import { assert, copyOfText, type Key, must, type Space, type StorageId } from '@stormglass/core';
+import { assert, copyOfText, type Key, must, type StorageId } from '@stormglass/core';
+import type { Space } from '../protocol/to-storage.ts';
 import murmurhash from 'murmurhash';
 import type { Ownership } from '../ports/ownership.ts';
 

@@ -12,11 +12,11 @@ import {
   isMismatch,
   joinCapsules,
   type Key,
-  type KindOffer,
   mismatchFailure,
   RecentIds,
   versionOf,
 } from '@stormglass/core';
+import type { KindOffer } from '../protocol/to-storage.ts';
 import type { KindRequest } from './storage-requests.ts';
 
 /** More than come while a message that was sent twice is on its way. */

@@ -1,7 +1,8 @@
 /**
  * About what a value takes in the memory of a storage node.
  */
-import { type Capsule, type CapsuleOrAbsent, encodedBytes } from '@stormglass/core';
+import { type Capsule, encodedBytes } from '@stormglass/core';
+import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
 
 /** An entry of the node, its key and its capsule, without what the value holds. */
 const ENTRY_BYTES = 200;

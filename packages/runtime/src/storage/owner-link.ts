@@ -2,13 +2,9 @@
  * What a coordinator asks of the other owners of keys. A request whose answer does not come is sent
  * again: all of them are idempotent.
  */
-import {
-  type Failure,
-  InFlightMap,
-  type MessageOf,
-  storageAddress,
-  type StorageId,
-} from '@stormglass/core';
+import { type Failure, InFlightMap, type StorageId } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { storageAddress } from '../protocol/address.ts';
 import { firstRequest, REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';

@@ -10,7 +10,7 @@ import {
 import { expect, test } from 'vitest';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import { memoryStore } from '../memory/memory-store.ts';
-import { Client } from '../client/client.ts';
+import { Client } from '../gateway/client.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import { StoreRefusal, type Store } from '../ports/store.ts';

@@ -1,15 +1,15 @@
 // X1: when a dependency is forgotten, and when not.
 import {
-  type AnswerRecord,
   type Capsule,
   clockOf,
-  type CommitRecord,
   type Dependencies,
   dependenciesOf,
   EMPTY_CLOCK,
   registerOf,
   type VectorClock,
 } from '@stormglass/core';
+import type { AnswerRecord } from '../protocol/values/request-identity.ts';
+import type { CommitRecord } from '../protocol/to-storage.ts';
 import { expect, test, vi } from 'vitest';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';

@@ -5,16 +5,15 @@ import {
   dependenciesOf,
   EMPTY_CLOCK,
   type Failure,
-  type MessageOf,
   must,
   NO_DEPENDENCIES,
   registerOf,
-  type RoleMessage,
   siblingsOf,
   valueOf,
   type VectorClock,
   versionOf,
 } from '@stormglass/core';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { expect, test, vi } from 'vitest';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';

@@ -1,16 +1,8 @@
 /**
  * What a storage node is asked to do with the keys it owns, by a message or by its own coordinator.
  */
-import type {
-  Capsule,
-  Failure,
-  InvocationId,
-  Key,
-  KindOffer,
-  Space,
-  VectorClock,
-  WriteCondition,
-} from '@stormglass/core';
+import type { Capsule, Failure, InvocationId, Key, VectorClock } from '@stormglass/core';
+import type { KindOffer, Space, WriteCondition } from '../protocol/to-storage.ts';
 import type { StoreEntry } from '../ports/store.ts';
 
 export interface MergeRequest {

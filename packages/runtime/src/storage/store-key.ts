@@ -2,7 +2,8 @@
  * Keys of the durable store: the space, a separator, the key. Commit records, kept answers and deleted
  * keys have prefixes of their own.
  */
-import { assert, type Key, must, type Space, spaces } from '@stormglass/core';
+import { assert, type Key, must } from '@stormglass/core';
+import { type Space, spaces } from '../protocol/to-storage.ts';
 
 /** Starts every commit record; no space begins with it. */
 export const RECORD_PREFIX = '!commit/';

@@ -2,7 +2,8 @@
  * A capsule as it lies on the disk: with the start of the cluster in which it was written, because a
  * value of an earlier start can be read in a smaller form.
  */
-import { capsule, type Capsule } from '@stormglass/core';
+import type { Capsule } from '@stormglass/core';
+import { capsule } from '../protocol/values/capsule.ts';
 
 /** Without a `start` it is of an earlier one, or written before this one had one. */
 export type StoredCapsule = Capsule & { readonly start?: number | undefined };

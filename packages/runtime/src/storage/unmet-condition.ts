@@ -10,8 +10,8 @@ import {
   type Key,
   partOf,
   versionConflict,
-  type WriteCondition,
 } from '@stormglass/core';
+import type { WriteCondition } from '../protocol/to-storage.ts';
 
 /** No header can name it. */
 const ETAG_IN_FLUX = '\n';

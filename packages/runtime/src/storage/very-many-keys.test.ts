@@ -1,12 +1,7 @@
 // What concerns very many keys is done in pieces: nobody else waits for it, and in the end it is done.
-import {
-  type AnswerRecord,
-  type Capsule,
-  type CommitRecord,
-  EMPTY_CLOCK,
-  registerOf,
-  versionOf,
-} from '@stormglass/core';
+import { type Capsule, EMPTY_CLOCK, registerOf, versionOf } from '@stormglass/core';
+import type { AnswerRecord } from '../protocol/values/request-identity.ts';
+import type { CommitRecord } from '../protocol/to-storage.ts';
 import { expect, test } from 'vitest';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';

@@ -16,8 +16,8 @@ import {
   NO_DEPENDENCIES,
   versionOf,
   withDependencies,
-  type WriteCondition,
 } from '@stormglass/core';
+import type { WriteCondition } from '../protocol/to-storage.ts';
 import { KEY_BYTES_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';

@@ -2,7 +2,7 @@
  * What every Transport owes (ports/transport.ts). Call it with a way to open two processes that
  * reach each other: `a` hosts the addresses `cache/a` and `executor/a/…`, `b` those of `b`.
  */
-import type { MessageOf, RoleMessage } from '@stormglass/core';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { Role, Transport } from '../ports/transport.ts';
 

@@ -2,7 +2,6 @@
  * Words of the read decisions that defects make.
  */
 import {
-  type CapsuleOrAbsent,
   covers,
   EMPTY_CLOCK,
   isMismatch,
@@ -14,6 +13,7 @@ import {
   type VectorClock,
   versionOf,
 } from '@stormglass/core';
+import type { CapsuleOrAbsent } from '@stormglass/runtime';
 
 export const versionHeld = (held: CapsuleOrAbsent): VectorClock =>
   held === 'absent' ? EMPTY_CLOCK : versionOf(held);

@@ -5,13 +5,13 @@
  */
 import type { Operation, ReadOperation } from '@stormglass/checker';
 import {
-  type CapsuleOrAbsent,
   type EncodedValue,
   type InvocationId,
   type Key,
   parseCallAddress,
   type RegisterWrite,
 } from '@stormglass/core';
+import type { CapsuleOrAbsent } from '@stormglass/runtime';
 import type { AtBorder, CalledEntry, SeenEntry } from './history.ts';
 import type { InvokeStep, Scenario } from '../scenario.ts';
 import { stepOfTry } from './tries.ts';

@@ -2,15 +2,14 @@
  * What a storage node holds of the keys of users, read from its disk: once it has recovered, nothing of it is
  * in memory alone.
  */
+import { afterRestart, type Capsule, isDeleted, type Key } from '@stormglass/core';
 import {
-  afterRestart,
-  type Capsule,
   type CapsuleOrAbsent,
-  isDeleted,
-  type Key,
-} from '@stormglass/core';
+  DELETED_PREFIX,
+  parseStoreKey,
+  USER_PREFIX,
+} from '@stormglass/runtime';
 import type { Codec, StoredCapsule } from '@stormglass/runtime';
-import { DELETED_PREFIX, parseStoreKey, USER_PREFIX } from '@stormglass/runtime';
 import type { SimDisk } from '../world/sim-store.ts';
 
 /** @param start of the cluster that the node has served last, which sees values as they are since */

@@ -4,7 +4,6 @@
  */
 import type {
   Capsule,
-  CapsuleOrAbsent,
   ConsistencyLevel,
   FunctionName,
   InvocationId,
@@ -14,8 +13,8 @@ import type {
   VersionVector,
   VersionVectors,
   WorkerId,
-  WriteOperation,
 } from '@stormglass/core';
+import type { CapsuleOrAbsent, WriteOperation } from '@stormglass/runtime';
 import { hashOfPlainData } from '../world/plain-data-hash.ts';
 
 interface OfNode {

@@ -2,15 +2,8 @@
  * Writes down what executors and the client hand over and get, from the messages that reach them:
  * what stands at the border of the system, whatever its events say about it.
  */
-import {
-  CLIENT,
-  type Key,
-  type MessageOf,
-  ordersAcrossKeys,
-  type RoleMessage,
-  withDependencies,
-  withoutKey,
-} from '@stormglass/core';
+import { type Key, ordersAcrossKeys, withDependencies, withoutKey } from '@stormglass/core';
+import { CLIENT, type MessageOf, type RoleMessage } from '@stormglass/runtime';
 import type { Address } from '@stormglass/runtime';
 import type { HistoryEntry } from './history.ts';
 

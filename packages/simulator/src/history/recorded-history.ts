@@ -15,13 +15,8 @@ import {
   type Successor,
   type WriteOperation as RecordedWrite,
 } from '@stormglass/checker';
-import {
-  type CapsuleOrAbsent,
-  type Key,
-  type RegisterCapsule,
-  valueOf,
-  versionOf,
-} from '@stormglass/core';
+import { type Key, type RegisterCapsule, valueOf, versionOf } from '@stormglass/core';
+import type { CapsuleOrAbsent } from '@stormglass/runtime';
 import type { AtBorder, AttemptEntry, FlushEntry, History, PutEntry } from './history.ts';
 import { GivenReads, sessionName, type OpenRead } from './given-reads.ts';
 import { RecordedDeletes, withLastWrites, withoutAbsorbed } from './recorded-deletes.ts';

@@ -1,6 +1,6 @@
 // The server dies at any moment of an invocation that its client has named: sent again, it takes
 // effect once, and whoever was answered is answered the same.
-import type { InvocationAnswer } from '@stormglass/core';
+import type { InvocationAnswer } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
 import { checkHistory } from '../history/check-history.ts';

@@ -1,6 +1,7 @@
 // What waits behind a call that keeps the thread of its worker goes on elsewhere, and takes effect
 // once. The watchdog of a simulated worker tells nothing by itself; the test does.
-import { type InvocationAnswer, must, SCHEDULER, valueOf } from '@stormglass/core';
+import { must, valueOf } from '@stormglass/core';
+import { type InvocationAnswer, SCHEDULER } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { runSimulation, type Helm } from '../run-simulation.ts';
 import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../scenario.ts';

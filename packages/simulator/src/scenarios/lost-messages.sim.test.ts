@@ -1,8 +1,8 @@
 // Each message that roles send each other is lost once, or comes so late that nobody waits for it any
 // more: one answer, every effect once, nothing left behind.
-import { type RoleMessage, type RuntimeEvent, SCHEDULER } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/core';
+import { BUSY_BELIEVED_MS, HashRing, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
-import { BUSY_BELIEVED_MS, HashRing } from '@stormglass/runtime';
 import { checkHistory } from '../history/check-history.ts';
 import type { History } from '../history/history.ts';
 import { runSimulation, type Helm, type Simulation } from '../run-simulation.ts';

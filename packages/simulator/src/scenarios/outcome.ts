@@ -5,11 +5,11 @@ import {
   assert,
   type Capsule,
   dependenciesOf,
-  type InvocationAnswer,
   type Key,
   must,
   type WorkerId,
 } from '@stormglass/core';
+import type { InvocationAnswer } from '@stormglass/runtime';
 import type { CacheStatistics } from '@stormglass/runtime';
 import { checkHistory } from '../history/check-history.ts';
 import type { ReadEntry, WriteEntry } from '../history/history.ts';

@@ -1,8 +1,7 @@
 // X2: what workers tell of their executors reaches the policy, on the simulated cluster. The
 // supervisor of a simulation tells nothing by itself; the test does.
-import { SCHEDULER } from '@stormglass/core';
+import { SCHEDULER, UTILISATION_PERIOD_MS } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { UTILISATION_PERIOD_MS } from '@stormglass/runtime';
 import { runSimulation, type Helm } from '../run-simulation.ts';
 import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../scenario.ts';
 import { work } from '../workload/script.ts';

@@ -6,12 +6,11 @@ import {
   assert,
   type Capsule,
   type ConsistencyLevel,
-  type InvocationAnswer,
   type Key,
   must,
   type WorkerId,
 } from '@stormglass/core';
-import { HashRing } from '@stormglass/runtime';
+import { HashRing, type InvocationAnswer } from '@stormglass/runtime';
 import type { Ownership } from '@stormglass/runtime';
 import type { Plant } from '../world/planted.ts';
 import { runSimulation, type Helm } from '../run-simulation.ts';

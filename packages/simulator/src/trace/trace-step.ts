@@ -1,7 +1,8 @@
 /**
  * What a trace of a run is made of.
  */
-import type { RoleMessage, RuntimeEvent } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/core';
+import type { RoleMessage } from '@stormglass/runtime';
 import type { HistoryEntry } from '../history/history.ts';
 
 /** A message between two machines has arrived, or never will. */

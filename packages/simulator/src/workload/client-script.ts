@@ -2,19 +2,21 @@
  * Does the steps of the scenario's clients against the client role, and writes down what they get.
  */
 import {
-  type Argument,
-  type ArgumentMap,
   assert,
   type FunctionDefinition,
-  type InvocationAnswer,
   type InvocationId,
   type Key,
   toVersionVector,
   valueOf,
   versionOf,
 } from '@stormglass/core';
+import {
+  type Argument,
+  type ArgumentMap,
+  canonicalText,
+  type InvocationAnswer,
+} from '@stormglass/runtime';
 import type { Client, RegistryChange } from '@stormglass/runtime';
-import { canonicalText } from '@stormglass/runtime';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { AnswerEntry, GetEntry, History, HistoryEntry } from '../history/history.ts';
 import type {

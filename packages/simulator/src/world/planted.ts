@@ -2,8 +2,8 @@
  * What a test puts in the place of a part that works: protocol decisions, and what stands around a
  * role. Made anew for each run, since some of it remembers.
  */
-import type { ProtocolStrategies, RoleMessage } from '@stormglass/core';
-import type { FunctionHost, Ports, Store } from '@stormglass/runtime';
+import type { ProtocolStrategies } from '@stormglass/core';
+import type { FunctionHost, Ports, RoleMessage, Store } from '@stormglass/runtime';
 
 /** Stands between a role and the network. */
 export interface Surroundings {

@@ -5,18 +5,21 @@
  */
 import {
   type Capsule,
-  type CapsuleOrAbsent,
-  CLIENT,
   type FunctionName,
   type Key,
-  type MessageOf,
   must,
-  type RoleMessage,
   type StorageId,
   type WorkerId,
 } from '@stormglass/core';
+import {
+  type CapsuleOrAbsent,
+  CLIENT,
+  HashRing,
+  type MessageOf,
+  type RoleMessage,
+  startEntry,
+} from '@stormglass/runtime';
 import type { CacheStatistics, Client, Ownership, Random } from '@stormglass/runtime';
-import { HashRing, startEntry } from '@stormglass/runtime';
 import { drawInteger } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { FaultCounter } from '../faults/faults.ts';

@@ -2,8 +2,7 @@
  * The control machine: scheduler and client in one process, and the supervisor that tells the
  * scheduler of workers. A crash loses what was under way and whoever waits for an answer.
  */
-import { CLIENT, SCHEDULER } from '@stormglass/core';
-import { Client, Scheduler } from '@stormglass/runtime';
+import { CLIENT, Client, SCHEDULER, Scheduler } from '@stormglass/runtime';
 import { CONTROL_MACHINE, type ScenarioWorker } from '../scenario.ts';
 import { SimLife } from './sim-life.ts';
 import { executorsOf } from './sim-worker.ts';

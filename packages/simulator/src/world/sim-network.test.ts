@@ -1,7 +1,6 @@
 // The simulated network, with small roles that record and echo.
-import type { RoleMessage } from '@stormglass/core';
+import type { Role, RoleMessage } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
-import type { Role } from '@stormglass/runtime';
 import { EventQueue } from './event-queue.ts';
 import { FaultCounter } from '../faults/faults.ts';
 import { seededRandom } from './seeded-random.ts';

@@ -5,7 +5,8 @@
  * of those that may do otherwise; all else is the seed's choice, and the scenario's where it holds or
  * cuts a link.
  */
-import { assert, roleMessage, type RoleMessage } from '@stormglass/core';
+import { assert } from '@stormglass/core';
+import { roleMessage, type RoleMessage } from '@stormglass/runtime';
 import type { Address, Random, Role, Transport } from '@stormglass/runtime';
 import { Blockades } from './blockades.ts';
 import { drawInteger, type Range } from './draws.ts';

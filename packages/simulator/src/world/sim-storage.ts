@@ -1,9 +1,9 @@
 /**
  * A storage node on its simulated machine: what was on its disk outlives a crash.
  */
-import { storageAddress, type StorageId } from '@stormglass/core';
+import type { StorageId } from '@stormglass/core';
+import { storageAddress, StorageNode } from '@stormglass/runtime';
 import type { Role } from '@stormglass/runtime';
-import { StorageNode } from '@stormglass/runtime';
 import type { Surroundings } from './planted.ts';
 import { SimLife } from './sim-life.ts';
 import { SimStore, type SimDisk } from './sim-store.ts';

@@ -1,16 +1,15 @@
 /**
  * A worker on its simulated machine: a cache and its executors, all of which a crash loses.
  */
+import { type FunctionName, type Key, startSession } from '@stormglass/core';
 import {
+  Cache,
   cacheAddress,
   type CapsuleOrAbsent,
+  Executor,
   executorAddress,
-  type FunctionName,
-  type Key,
   type RoleMessage,
-  startSession,
-} from '@stormglass/core';
-import { Cache, Executor } from '@stormglass/runtime';
+} from '@stormglass/runtime';
 import type { ScenarioWorker } from '../scenario.ts';
 import type { Script } from '../workload/script.ts';
 import { SimFunctionHost } from './sim-function-host.ts';

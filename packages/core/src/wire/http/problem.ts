@@ -3,6 +3,7 @@
  * explains each).
  */
 import * as z from 'zod';
+import type { ProblemType } from '../../failure.ts';
 
 export const problemTypes = {
   'malformed-json': { status: 400, title: 'The body is not valid JSON' },
@@ -67,9 +68,7 @@ export const problemTypes = {
   'storage-full': { status: 507, title: 'The disk has no room for the write' },
   'damaged-record': { status: 500, title: 'A stored record is damaged' },
   internal: { status: 500, title: 'Stormglass failed' },
-} as const;
-
-export type ProblemType = keyof typeof problemTypes;
+} as const satisfies Record<ProblemType, { status: number; title: string }>;
 
 /** `errors` names each field that does not fit: a JSON pointer and what was expected. */
 export const problem = z.looseObject({

@@ -1,16 +1,11 @@
 /**
  * The outcome that the bridge reports for a call.
  */
-import { problemTypes } from '@stormglass/core';
-import type { ProblemType } from '@stormglass/core';
+import { isProblemType } from '@stormglass/core';
 import type { Outcome } from '@stormglass/runtime';
 import type { ActiveCall } from './active-call.ts';
 import { functionFailure } from './entry-failure.ts';
 import { fileNameOf, parseThrown, thrownError } from './thrown-error.ts';
-
-function isProblemType(type: string | undefined): type is ProblemType {
-  return type !== undefined && Object.hasOwn(problemTypes, type);
-}
 
 /**
  * `texts` of `threw`: what was thrown and, when the platform made the error, the problem's type.

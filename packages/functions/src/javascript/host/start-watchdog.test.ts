@@ -1,4 +1,4 @@
-import { threadReport, type ThreadReport } from '@stormglass/core';
+import { threadReport, type ThreadReport } from '@stormglass/runtime';
 import { spawn } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import { Readable } from 'node:stream';

@@ -3,7 +3,7 @@
  */
 import { readFileSync, writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
-import type { ThreadReport } from '@stormglass/core';
+import type { ThreadReport } from '@stormglass/runtime';
 import type { WatchdogReport, WatchdogThreadData } from './start-watchdog.ts';
 import { entryNumber, readEntry } from './watched-entry.ts';
 import type { WatchedEntry } from './watched-entry.ts';

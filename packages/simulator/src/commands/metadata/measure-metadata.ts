@@ -3,8 +3,8 @@
  * that was written, as storage has it right after the last execution, and of everything that was
  * sent to caches on the way.
  */
-import type { Capsule, ConsistencyLevel, MessageOf, RoleMessage } from '@stormglass/core';
-import type { RegistrationPace } from '@stormglass/runtime';
+import type { Capsule, ConsistencyLevel } from '@stormglass/core';
+import type { MessageOf, RegistrationPace, RoleMessage } from '@stormglass/runtime';
 import type { Planted } from '../../world/planted.ts';
 import { runSimulation } from '../../run-simulation.ts';
 import type { Scenario } from '../../scenario.ts';

@@ -3,7 +3,8 @@
  * the messages that the simulator delivered and the values that functions got. No version is looked at.
  */
 import { callAddress, siblingsOf } from '@stormglass/core';
-import type { Capsule, EventRecord, ReadRecord, RoleMessage } from '@stormglass/core';
+import type { Capsule, EventRecord, ReadRecord } from '@stormglass/core';
+import type { RoleMessage } from '@stormglass/runtime';
 import { labelOf, WITNESSED_KEYS, type Testimony } from './witness-scenario.ts';
 
 export type Observation = EventRecord | { readonly to: string; readonly message: RoleMessage };

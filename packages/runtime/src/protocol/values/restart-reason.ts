@@ -2,7 +2,7 @@
  * Why an attempt cannot be completed consistently, and what the next one has to be given.
  */
 import * as z from 'zod';
-import type { MergedSessions } from '../../session/merge-sessions.ts';
+import type { MergedSessions } from '@stormglass/core';
 import { dependencies } from './capsule.ts';
 
 export const restartReason = z.object({

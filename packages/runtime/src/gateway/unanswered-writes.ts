@@ -3,7 +3,8 @@
  * nobody may know a dot of a writer without the earlier ones (a_latest, protocols.md 2.4): so each write
  * carries those of its key that are unanswered.
  */
-import { type Capsule, isMismatch, joinCapsules, type Key, type MessageOf } from '@stormglass/core';
+import { type Capsule, isMismatch, joinCapsules, type Key } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 
 type Stored = MessageOf<'stored'>;
 

@@ -4,10 +4,8 @@
  * their number.
  */
 import * as z from 'zod';
-import type { Dependencies } from '../../causality/dependencies.ts';
-import { ownMap } from '../../causality/own-map.ts';
-import type { VectorClock } from '../../clock/vector-clock.ts';
-import type { Key } from '../../ids.ts';
+import type { Dependencies, Key, VectorClock } from '@stormglass/core';
+import { ownMap } from '@stormglass/core';
 import { dependencies } from './capsule.ts';
 
 /** What one write depends on, beside everything that was told before it. */

@@ -2,10 +2,10 @@
  * What caches are told, besides what storage answers.
  */
 import * as z from 'zod';
-import type { MergeOperand } from '../../lattice/capsule.ts';
-import { capsule, capsuleOrAbsent } from '../value/capsule.ts';
-import { keyedWrites } from '../value/packed-writes.ts';
-import { session } from '../value/session.ts';
+import type { MergeOperand } from '@stormglass/core';
+import { capsule, capsuleOrAbsent } from './values/capsule.ts';
+import { keyedWrites } from './values/packed-writes.ts';
+import { session } from './values/session.ts';
 
 const mergeOperand: z.ZodType<MergeOperand> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('counter'), add: z.number() }),

@@ -2,8 +2,8 @@
  * Schema of the session, held to its domain type.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '../../session/consistency-level.ts';
-import type { Session, SessionBound, SessionRead } from '../../session/session.ts';
+import { consistencyLevels } from '@stormglass/core';
+import type { Session, SessionBound, SessionRead } from '@stormglass/core';
 import { dependencies, isVectorClock } from './capsule.ts';
 import { writesByKey } from './packed-writes.ts';
 

@@ -1,15 +1,17 @@
 // Very many writes of one session cross a link without telling again and again what they share.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Dependencies } from '../../causality/dependencies.ts';
-import { EMPTY_CLOCK } from '../../clock/vector-clock.ts';
-import { applyMerge } from '../../lattice/apply-merge.ts';
-import type { Capsule } from '../../lattice/capsule.ts';
-import { isMismatch } from '../../lattice/join-capsules.ts';
-import { registerOf } from '../../lattice/register-capsule.ts';
-import { recordWrite, startSession } from '../../session/session-steps.ts';
-import { packedMessage } from '../role/packed-message.ts';
-import { roleMessage, type RoleMessage } from '../role/role-message.ts';
+import type { Capsule, Dependencies } from '@stormglass/core';
+import {
+  applyMerge,
+  EMPTY_CLOCK,
+  isMismatch,
+  recordWrite,
+  registerOf,
+  startSession,
+} from '@stormglass/core';
+import { packedMessage } from '../packed-message.ts';
+import { roleMessage, type RoleMessage } from '../role-message.ts';
 import { GrowthHearer, GrowthTeller } from './growing-dependencies.ts';
 import { keyedWrites, packWrites, writesByKey } from './packed-writes.ts';
 

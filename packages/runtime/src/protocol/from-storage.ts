@@ -2,10 +2,10 @@
  * What storage nodes answer. `request` is the asker's number.
  */
 import * as z from 'zod';
-import { capsuleOrAbsent, dependencies, vectorClock } from '../value/capsule.ts';
-import { failure } from '../value/failure.ts';
-import { invocationAnswer, keptAnswer } from '../value/request-identity.ts';
-import { keyedCapsule } from '../value/packed-writes.ts';
+import { capsuleOrAbsent, dependencies, vectorClock } from './values/capsule.ts';
+import { failure } from './values/failure.ts';
+import { invocationAnswer, keptAnswer } from './values/request-identity.ts';
+import { keyedCapsule } from './values/packed-writes.ts';
 import { space } from './to-storage.ts';
 
 const got = z.object({

@@ -4,14 +4,18 @@
  * is refused at its `hello`.
  */
 import * as z from 'zod';
-import { cacheStatus, executorStatus } from '../http/cluster.ts';
-import { consistencyLevels } from '../../session/consistency-level.ts';
-import { freshSession, isFresh } from '../../session/fresh-session.ts';
-import { SCHEDULER } from '../role/address.ts';
-import { roleMessage } from '../role/role-message.ts';
-import { compiledOnUse } from '../value/compiled-schema.ts';
-import { packedWrites } from '../value/packed-writes.ts';
-import { session as sessionSchema } from '../value/session.ts';
+import {
+  cacheStatus,
+  compiledOnUse,
+  consistencyLevels,
+  executorStatus,
+  freshSession,
+  isFresh,
+} from '@stormglass/core';
+import { SCHEDULER } from './address.ts';
+import { roleMessage } from './role-message.ts';
+import { packedWrites } from './values/packed-writes.ts';
+import { session as sessionSchema } from './values/session.ts';
 
 /**
  * Source of events → how many of them the sender has emitted or seen, its own included. Only what

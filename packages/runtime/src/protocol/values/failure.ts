@@ -2,12 +2,8 @@
  * Schema of a failure, held to its domain type.
  */
 import * as z from 'zod';
-import type { Failure } from '../../failure.ts';
-import { problemTypes, type ProblemType } from '../http/problem.ts';
-import { thrownError } from './thrown-error.ts';
-
-const isProblemType = (text: unknown): text is ProblemType =>
-  typeof text === 'string' && Object.hasOwn(problemTypes, text);
+import type { Failure } from '@stormglass/core';
+import { isProblemType, type ProblemType, thrownError } from '@stormglass/core';
 
 export const failure: z.ZodType<Failure> = z.object({
   type: z.custom<ProblemType>(isProblemType),

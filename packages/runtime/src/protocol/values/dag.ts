@@ -2,9 +2,8 @@
  * Schemas of DAGs, function definitions and schedules, held to their domain types.
  */
 import * as z from 'zod';
-import type { Dag, FunctionDefinition } from '../../dag/dag.ts';
-import type { Schedule } from '../../dag/schedule.ts';
-import { consistencyLevels } from '../../session/consistency-level.ts';
+import type { Dag, FunctionDefinition, Schedule } from '@stormglass/core';
+import { consistencyLevels } from '@stormglass/core';
 
 export const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
 export const dagNode = z.object({ id: z.string(), function: z.string() });

@@ -3,7 +3,7 @@
  * same request, sent again, is answered again and takes effect once.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '../../session/consistency-level.ts';
+import { consistencyLevels } from '@stormglass/core';
 import { failure } from './failure.ts';
 
 /** `digests`: part of the request → a digest of it, to tell another request with the same key. */

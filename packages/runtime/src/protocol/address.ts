@@ -1,7 +1,7 @@
 /**
  * Addresses of roles: `<role>` or `<role>/<id>`.
  */
-import type { CacheId, ExecutorId, StorageId } from '../../ids.ts';
+import type { CacheId, ExecutorId, StorageId } from '@stormglass/core';
 
 export type Address = string;
 

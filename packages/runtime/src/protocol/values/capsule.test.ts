@@ -1,8 +1,6 @@
 // What comes over a link as a capsule is looked through before any role has it.
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../../causality/dependencies.ts';
-import { EMPTY_CLOCK } from '../../clock/vector-clock.ts';
-import { registerOf } from '../../lattice/register-capsule.ts';
+import { EMPTY_CLOCK, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
 import { capsule, dependencies, vectorClock } from './capsule.ts';
 
 const write = { writer: 'w', timestamp: 1, counter: 1, value: '1' };

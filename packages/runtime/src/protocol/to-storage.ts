@@ -3,11 +3,11 @@
  * Spaces keep user keys apart from the topology, so a user key may have any name (decision 10).
  */
 import * as z from 'zod';
-import { capsuleKinds } from '../../lattice/capsule.ts';
-import { capsule, dependencies, vectorClock } from '../value/capsule.ts';
-import { growth } from '../value/growing-dependencies.ts';
-import { keyedWrites } from '../value/packed-writes.ts';
-import { keptAnswer } from '../value/request-identity.ts';
+import { capsuleKinds } from '@stormglass/core';
+import { capsule, dependencies, vectorClock } from './values/capsule.ts';
+import { growth } from './values/growing-dependencies.ts';
+import { keyedWrites } from './values/packed-writes.ts';
+import { keptAnswer } from './values/request-identity.ts';
 import { executorDeliver, executorReceipt } from './to-executor.ts';
 
 export const spaces = ['user', 'functions', 'dags'] as const;

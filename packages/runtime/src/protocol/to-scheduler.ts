@@ -2,12 +2,12 @@
  * What the scheduler is told by executors, caches, the supervisor of the workers, and the client role.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '../../session/consistency-level.ts';
-import { dag, functionDefinition } from '../value/dag.ts';
-import { failure } from '../value/failure.ts';
-import { restartReason } from '../value/restart-reason.ts';
-import { session } from '../value/session.ts';
-import { requestIdentity } from '../value/request-identity.ts';
+import { consistencyLevels } from '@stormglass/core';
+import { dag, functionDefinition } from './values/dag.ts';
+import { failure } from './values/failure.ts';
+import { restartReason } from './values/restart-reason.ts';
+import { session } from './values/session.ts';
+import { requestIdentity } from './values/request-identity.ts';
 import { argumentMap } from './to-executor.ts';
 
 const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string() };

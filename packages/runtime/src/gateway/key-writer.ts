@@ -10,11 +10,9 @@ import {
   etagOfValue,
   fail,
   type HybridTimestamp,
-  type InvocationAnswer,
   type InvocationId,
   isDeleted,
   type Key,
-  type MessageOf,
   must,
   newestTimestamp,
   nextTimestamp,
@@ -22,7 +20,6 @@ import {
   type Precondition,
   registerOf,
   registerWrite,
-  type RequestIdentity,
   type Result,
   succeed,
   toVersionVector,
@@ -34,6 +31,8 @@ import {
   type WriterId,
   writtenOver,
 } from '@stormglass/core';
+import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import type { Clock } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
 import { KeyLocks } from './key-locks.ts';

@@ -3,7 +3,7 @@
  * (protocols.md 1.8 and X7: unique per invocation, so mail for one call never reaches the next on
  * the same executor).
  */
-import type { ExecutorId, InvocationId, NodeId } from '../../ids.ts';
+import type { ExecutorId, InvocationId, NodeId } from './ids.ts';
 
 export interface CallPlace {
   readonly executor: ExecutorId;

@@ -2,10 +2,8 @@
  * Schemas of the capsule and of the clocks inside it, held to their domain types.
  */
 import * as z from 'zod';
-import type { Dependencies } from '../../causality/dependencies.ts';
-import type { VectorClock } from '../../clock/vector-clock.ts';
-import type { Capsule, RegisterWrite } from '../../lattice/capsule.ts';
-import { nested } from './compiled-schema.ts';
+import type { Capsule, Dependencies, RegisterWrite, VectorClock } from '@stormglass/core';
+import { nested } from '@stormglass/core';
 
 export function isVectorClock(value: unknown): value is VectorClock {
   if (!(value instanceof Map)) return false;

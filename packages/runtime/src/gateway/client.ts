@@ -4,28 +4,26 @@
  * It promises that what it answers with success is durable.
  */
 import {
-  type ArgumentMap,
-  cacheAddress,
   type Capsule,
-  CLIENT,
   type ConsistencyLevel,
   type EncodedValue,
   fail,
   InFlightMap,
-  type InvocationAnswer,
   type InvocationId,
-  type KeptAnswer,
   type Key,
-  type MessageOf,
-  type RequestIdentity,
   type Result,
-  type RoleMessage,
-  SCHEDULER,
-  storageAddress,
   succeed,
   type WorkerId,
   type WriterId,
 } from '@stormglass/core';
+import type { ArgumentMap } from '../protocol/to-executor.ts';
+import { cacheAddress, CLIENT, SCHEDULER, storageAddress } from '../protocol/address.ts';
+import type {
+  InvocationAnswer,
+  KeptAnswer,
+  RequestIdentity,
+} from '../protocol/values/request-identity.ts';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { firstRequest, REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import type { Ports } from '../ports/ports.ts';

@@ -4,12 +4,14 @@
  * ({@link GrowthTeller}).
  */
 import * as z from 'zod';
-import { must } from '../../assert.ts';
-import { type Dependencies, NO_DEPENDENCIES } from '../../causality/dependencies.ts';
-import type { Key } from '../../ids.ts';
-import { dependencyPlacesOf } from '../../lattice/capsule-view.ts';
-import type { Capsule } from '../../lattice/capsule.ts';
-import { withDependencies } from '../../lattice/with-dependencies.ts';
+import {
+  type Dependencies,
+  dependencyPlacesOf,
+  must,
+  NO_DEPENDENCIES,
+  withDependencies,
+} from '@stormglass/core';
+import type { Capsule, Key } from '@stormglass/core';
 import { capsule } from './capsule.ts';
 import { growth, type Growth, GrowthHearer, GrowthTeller } from './growing-dependencies.ts';
 

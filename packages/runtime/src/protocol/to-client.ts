@@ -3,9 +3,9 @@
  * into promises.
  */
 import * as z from 'zod';
-import { failure } from '../value/failure.ts';
-import { invocationAnswer } from '../value/request-identity.ts';
-import { versionVector } from '../value/version-vector.ts';
+import { versionVector } from '@stormglass/core';
+import { failure } from './values/failure.ts';
+import { invocationAnswer } from './values/request-identity.ts';
 
 const registered = z.object({
   type: z.literal('registered'),

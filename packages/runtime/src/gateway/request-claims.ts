@@ -2,14 +2,13 @@
  * Requests that clients have named by keys, while they run: the first with a key runs, those that
  * come meanwhile join it, and what storage has kept is answered again.
  */
+import type { Failure, InvocationId } from '@stormglass/core';
 import {
   differingParts,
-  type Failure,
   type InvocationAnswer,
-  type InvocationId,
   type KeptAnswer,
   type RequestIdentity,
-} from '@stormglass/core';
+} from '../protocol/values/request-identity.ts';
 
 export type Claim =
   /** The first: it has to be invoked with its identity now, or released. */

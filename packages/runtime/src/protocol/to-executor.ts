@@ -2,11 +2,11 @@
  * What executors are told.
  */
 import * as z from 'zod';
-import { capsuleOrAbsent } from '../value/capsule.ts';
-import { dagEdge, dagNode, functionDefinition, schedule } from '../value/dag.ts';
-import { failure } from '../value/failure.ts';
-import { restartReason } from '../value/restart-reason.ts';
-import { session } from '../value/session.ts';
+import { capsuleOrAbsent } from './values/capsule.ts';
+import { dagEdge, dagNode, functionDefinition, schedule } from './values/dag.ts';
+import { failure } from './values/failure.ts';
+import { restartReason } from './values/restart-reason.ts';
+import { session } from './values/session.ts';
 
 /** A literal as JSON text, or the key that it is read from. */
 export const argument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
