@@ -53,7 +53,7 @@ const tooStrict = {
   'vitest/prefer-snapshot-hint': 'off',
 } as const;
 
-const purePaths = ['packages/{core,checker,runtime,simulator}/src/**'];
+const purePaths = ['packages/{core,contract,checker,runtime,simulator}/src/**'];
 const impurePaths = ['packages/simulator/src/commands/**'];
 const testFiles = ['**/*.test.ts', '**/*.test.tsx', '**/testkit/**', 'e2e/**', 'tools/tidy/**'];
 

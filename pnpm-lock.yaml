@@ -242,6 +242,9 @@ importers:
       '@fastify/static':
         specifier: 'catalog:'
         version: 10.1.11
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../../packages/contract
       '@stormglass/core':
         specifier: workspace:*
         version: link:../../packages/core
@@ -327,6 +330,9 @@ importers:
       '@lezer/highlight':
         specifier: 'catalog:'
         version: 1.2.5
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../../packages/contract
       '@stormglass/core':
         specifier: workspace:*
         version: link:../../packages/core
@@ -400,6 +406,9 @@ importers:
       '@stormglass/checker':
         specifier: workspace:*
         version: link:../packages/checker
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../packages/contract
       '@stormglass/core':
         specifier: workspace:*
         version: link:../packages/core
@@ -425,8 +434,11 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
 
-  packages/core:
+  packages/contract:
     dependencies:
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -438,8 +450,20 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/core:
+    devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/functions:
     dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
@@ -462,6 +486,9 @@ importers:
 
   packages/node:
     dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
@@ -490,6 +517,9 @@ importers:
 
   packages/runtime:
     dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
@@ -515,6 +545,9 @@ importers:
       '@stormglass/checker':
         specifier: workspace:*
         version: link:../checker
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core

@@ -64,9 +64,10 @@ export default defineConfig({
       project('simulator', 'packages/simulator', ['src/**/*.test.ts']),
       project('functions', 'packages/functions', ['src/**/*.test.ts']),
       project('node', 'packages/node', ['src/**/*.test.ts']),
+      project('contract', 'packages/contract', ['src/**/*.test.ts'], false),
       project('server', 'apps/server', ['src/**/*.test.ts']),
       project('studio', 'apps/studio', ['src/**/*.test.ts', 'src/**/*.test.tsx']),
-      inChromium('core-in-chromium', 'packages/core', ['src/**/*.test.ts']),
+      inChromium('core-in-chromium', 'packages', ['{core,contract}/src/**/*.test.ts']),
       inChromium(
         'simulator-in-chromium',
         'packages/simulator',

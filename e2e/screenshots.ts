@@ -3,7 +3,7 @@
  * runs over an empty folder, and every picture is of something that really ran on it.
  */
 import type { Page } from '@playwright/test';
-import type { DagDetail, FunctionDetail } from '@stormglass/core';
+import type { DagDetail, FunctionDetail } from '@stormglass/contract';
 import { mkdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { ApiClient } from './api-client.ts';

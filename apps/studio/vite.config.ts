@@ -74,9 +74,9 @@ export default defineConfig({
     assetsInlineLimit: 0,
     reportCompressedSize: false,
     rolldownOptions: {
-      // Core only defines things, so the schemas that only the server uses can be left out.
+      // Our packages only define things, so the schemas that only the server uses can be left out.
       treeshake: {
-        moduleSideEffects: (id) => (id.includes('/packages/core/') ? false : undefined),
+        moduleSideEffects: (id) => (/\/packages\/\w+\/src\//u.test(id) ? false : undefined),
       },
       // What every screen needs compresses better as one file than as many.
       output: {

@@ -3,7 +3,7 @@
  */
 import { once } from 'node:events';
 import { request } from 'node:http';
-import { problemTypes } from '@stormglass/core';
+import { problemTypes } from '@stormglass/contract';
 import { ApiClient, keyPath } from '../api-client.ts';
 import { expect, test } from '../contract-fixture.ts';
 

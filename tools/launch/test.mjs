@@ -117,6 +117,7 @@ const stages = [
     'simulator',
     'functions',
     'node',
+    'contract',
     'server',
     'studio',
   ]),

@@ -17,39 +17,19 @@ export interface Zone {
 const coreLayers: readonly { readonly name: string; readonly pattern: RegExp }[] = [
   {
     name: 'words',
-    pattern:
-      /^packages\/core\/src\/(?:(?!index)[^/]+|session\/consistency-level|wire\/http\/problem)\.ts$/u,
+    pattern: /^packages\/core\/src\/(?:(?!index)[^/]+|session\/consistency-level)\.ts$/u,
   },
   { name: 'state', pattern: /^packages\/core\/src\/(?:lattice|clock|causality)\//u },
   { name: 'work', pattern: /^packages\/core\/src\/(?:dag|session)\//u },
-  {
-    name: 'record',
-    pattern: /^packages\/core\/src\/(?:history|wire\/value)\//u,
-  },
-  { name: 'event', pattern: /^packages\/core\/src\/event\//u },
-  { name: 'view', pattern: /^packages\/core\/src\/view\//u },
-  { name: 'wire', pattern: /^packages\/core\/src\/wire\//u },
-  { name: 'step', pattern: /^packages\/core\/src\/step\//u },
   { name: 'index', pattern: /^packages\/core\/src\/index\.ts$/u },
 ];
-
-/** Layers whose schemas are parsed at a door, so they are written with zod. */
-const schemaLayers = new Set(['event', 'view', 'wire']);
 
 const coreZones: readonly Zone[] = coreLayers.map((layer, index) => ({
   name: `core ${layer.name}`,
   pattern: layer.pattern,
   own: coreLayers.slice(0, index).map((lower) => lower.pattern),
-  outside: schemaLayers.has(layer.name) ? ['zod'] : [],
+  outside: [],
 }));
-
-const valueSchemas: Zone = {
-  name: 'core schemas of values, problems and tokens',
-  pattern:
-    /^packages\/core\/src\/(?:wire\/value\/|wire\/http\/problem\.ts$|session\/session-token\.ts$)/u,
-  own: coreLayers.slice(0, 4).map((lower) => lower.pattern),
-  outside: ['zod'],
-};
 
 /** Checkers read recorded histories and have not seen what made them. */
 const checkerZone: Zone = {
@@ -75,37 +55,52 @@ const roleZones: readonly Zone[] = roles.map((role) => ({
   name: `runtime ${role}`,
   pattern: new RegExp(`^packages/runtime/src/${role}/`, 'u'),
   own: [protocol, ports, limits, turns, messaging],
-  outside: ['@stormglass/core', ...purePackages],
+  outside: ['@stormglass/core', '@stormglass/contract', ...purePackages],
 }));
 
 const runtimeZones: readonly Zone[] = [
-  { name: 'runtime ports', pattern: ports, own: [protocol], outside: ['@stormglass/core'] },
-  { name: 'runtime limits', pattern: limits, own: [protocol], outside: ['@stormglass/core'] },
+  {
+    name: 'runtime ports',
+    pattern: ports,
+    own: [protocol],
+    outside: ['@stormglass/core', '@stormglass/contract'],
+  },
+  {
+    name: 'runtime limits',
+    pattern: limits,
+    own: [protocol],
+    outside: ['@stormglass/core', '@stormglass/contract'],
+  },
   {
     name: 'runtime turns',
     pattern: turns,
     own: [protocol, ports, limits],
-    outside: ['@stormglass/core'],
+    outside: ['@stormglass/core', '@stormglass/contract'],
   },
-  { name: 'runtime protocol', pattern: protocol, own: [], outside: ['@stormglass/core', 'zod'] },
+  {
+    name: 'runtime protocol',
+    pattern: protocol,
+    own: [],
+    outside: ['@stormglass/core', '@stormglass/contract', 'zod'],
+  },
   ...roleZones,
   {
     name: 'runtime cluster',
     pattern: cluster,
     own: [protocol, ports, limits, anyRole],
-    outside: ['@stormglass/core', ...purePackages],
+    outside: ['@stormglass/core', '@stormglass/contract', ...purePackages],
   },
   {
     name: 'runtime memory',
     pattern: memory,
     own: [protocol, ports, limits, anyRole],
-    outside: ['@stormglass/core'],
+    outside: ['@stormglass/core', '@stormglass/contract'],
   },
   {
     name: 'runtime messaging',
     pattern: messaging,
     own: [protocol, ports, limits],
-    outside: ['@stormglass/core'],
+    outside: ['@stormglass/core', '@stormglass/contract'],
   },
   {
     name: 'runtime index',
@@ -156,7 +151,13 @@ const simulatorZone: Zone = {
   name: 'simulator',
   pattern: /^packages\/simulator\/src\//u,
   own: [],
-  outside: ['@stormglass/checker', '@stormglass/core', '@stormglass/runtime', ...purePackages],
+  outside: [
+    '@stormglass/checker',
+    '@stormglass/core',
+    '@stormglass/contract',
+    '@stormglass/runtime',
+    ...purePackages,
+  ],
 };
 
 const simulatorCommandsZone: Zone = {
@@ -170,14 +171,35 @@ const functionsZone: Zone = {
   name: 'functions',
   pattern: /^packages\/functions\/src\//u,
   own: [],
-  outside: ['@stormglass/core', '@stormglass/runtime', 'node:', 'acorn', 'isolated-vm'],
+  outside: [
+    '@stormglass/core',
+    '@stormglass/contract',
+    '@stormglass/runtime',
+    'node:',
+    'acorn',
+    'isolated-vm',
+  ],
 };
 
 const nodeZone: Zone = {
   name: 'node',
   pattern: /^packages\/node\/src\//u,
   own: [],
-  outside: ['@stormglass/core', '@stormglass/runtime', 'node:', 'lmdb', 'msgpackr'],
+  outside: [
+    '@stormglass/core',
+    '@stormglass/contract',
+    '@stormglass/runtime',
+    'node:',
+    'lmdb',
+    'msgpackr',
+  ],
+};
+
+const contractZone: Zone = {
+  name: 'contract',
+  pattern: /^packages\/contract\/src\//u,
+  own: [],
+  outside: ['@stormglass/core', 'zod'],
 };
 
 const appZones: readonly Zone[] = [
@@ -187,6 +209,7 @@ const appZones: readonly Zone[] = [
     own: [],
     outside: [
       '@stormglass/core',
+      '@stormglass/contract',
       '@stormglass/runtime',
       '@stormglass/node',
       '@stormglass/node/thread',
@@ -201,7 +224,7 @@ const appZones: readonly Zone[] = [
     name: 'studio',
     pattern: /^apps\/studio\/src\//u,
     own: [],
-    outside: ['@stormglass/core', ...studioPackages],
+    outside: ['@stormglass/core', '@stormglass/contract', ...studioPackages],
   },
   {
     name: 'builds',
@@ -216,6 +239,7 @@ const appZones: readonly Zone[] = [
     outside: [
       '@stormglass/checker',
       '@stormglass/core',
+      '@stormglass/contract',
       'node:',
       '@playwright/test',
       '@axe-core/playwright',
@@ -247,7 +271,6 @@ const toolZones: readonly Zone[] = [
 
 /** More specific rows stand first. */
 const zones: readonly Zone[] = [
-  valueSchemas,
   ...coreZones,
   checkerZone,
   ...runtimeZones,
@@ -255,6 +278,7 @@ const zones: readonly Zone[] = [
   simulatorZone,
   functionsZone,
   nodeZone,
+  contractZone,
   ...appZones,
   ...toolZones,
 ];
@@ -277,10 +301,12 @@ function testZone(path: string): Zone | undefined {
       ...testTools,
       ...(isChecker ? [] : testkits),
       // The checker's command reads its file as all else does; nothing that judges has seen core.
-      ...(isChecker && path.endsWith('-main.ts') ? ['@stormglass/core'] : []),
+      ...(isChecker && path.endsWith('-main.ts')
+        ? ['@stormglass/core', '@stormglass/contract']
+        : []),
       ...(folder?.outside ?? []),
-      ...(owner[0] === 'packages/core/' ? ['zod'] : ['node:']),
-      ...(isRuntime ? ['@stormglass/core', ...purePackages] : []),
+      ...(owner[0] === 'packages/core/' ? [] : ['node:']),
+      ...(isRuntime ? ['@stormglass/core', '@stormglass/contract', ...purePackages] : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/server/' ? ['undici'] : []),
     ],

@@ -15,7 +15,7 @@ describe('the table refuses', () => {
     ['packages/core/src/dag/dag.ts', 'node:fs'],
     ['packages/core/src/dag/dag.ts', 'zod'],
     ['packages/core/src/clock/vector-clock.ts', '../session/session.ts'],
-    ['packages/core/src/event/cache-events.ts', '../wire/down.ts'],
+    ['packages/contract/src/events/cache-events.ts', '@stormglass/runtime'],
     ['packages/core/src/dag/dag.ts', '@stormglass/runtime'],
     ['packages/core/src/dag/dag.test.ts', 'node:fs'],
     ['packages/checker/src/history.ts', '@stormglass/core'],
@@ -48,7 +48,7 @@ describe('the table refuses', () => {
 describe('the table allows', () => {
   const allowed: readonly (readonly [path: string, specifier: string])[] = [
     ['packages/core/src/session/session.ts', '../clock/vector-clock.ts'],
-    ['packages/core/src/wire/up.ts', 'zod'],
+    ['packages/contract/src/live/up.ts', 'zod'],
     ['packages/runtime/src/cache/read.ts', './admit.ts'],
     ['packages/runtime/src/cache/read.ts', '../ports/store.ts'],
     ['packages/runtime/src/cache/read.test.ts', '../memory/memory-store.ts'],

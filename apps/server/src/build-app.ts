@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
-import type { RuntimeEvent } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
 import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
 import fastify, {
   LogController,

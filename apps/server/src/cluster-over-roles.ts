@@ -1,9 +1,9 @@
 /**
  * The server's `Cluster` over the roles of this process and the supervisor of the workers.
  */
+import type { ClusterStatus, ToldEvent } from '@stormglass/contract';
 import {
   type Capsule,
-  type ClusterStatus,
   type Dag,
   fail,
   type Failure,
@@ -12,7 +12,6 @@ import {
   type Key,
   type Result,
   succeed,
-  type ToldEvent,
   type WorkerId,
 } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';

@@ -3,9 +3,9 @@
  * business; anything that keeps these promises can stand here, the in-memory one of the tests
  * included.
  */
+import type { ClusterStatus, ToldEvent, VersionVector } from '@stormglass/contract';
 import type {
   Capsule,
-  ClusterStatus,
   ConsistencyLevel,
   Dag,
   DagName,
@@ -18,8 +18,6 @@ import type {
   NodeId,
   Result,
   StorageId,
-  ToldEvent,
-  VersionVector,
   WorkerId,
 } from '@stormglass/core';
 import type {

@@ -2,7 +2,7 @@
  * What does not work at the moment. `/readyz` and the cluster's status list it, and the log has one line when
  * it begins and one when it ends.
  */
-import type { Condition } from '@stormglass/core';
+import type { Condition } from '@stormglass/contract';
 import type { Logger } from 'pino';
 
 export class Conditions {

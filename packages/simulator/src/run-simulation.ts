@@ -2,13 +2,8 @@
  * Runs a scenario from a seed to its end: the roles as they are everywhere else, every choice drawn
  * from the seed.
  */
-import {
-  assert,
-  type Key,
-  type ProtocolStrategies,
-  type RuntimeEvent,
-  type TimedEvent,
-} from '@stormglass/core';
+import type { RuntimeEvent, TimedEvent } from '@stormglass/contract';
+import { assert, type Key, type ProtocolStrategies } from '@stormglass/core';
 import {
   ATTEMPT_LEASE_MS,
   INVOCATION_TIMEOUT_MS_DEFAULT,

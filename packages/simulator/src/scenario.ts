@@ -2,12 +2,12 @@
  * What a simulation runs: the machines, the functions and DAGs, what clients do, and how badly the
  * world behaves. Everything but the scripts is plain data.
  */
+import type { EventKind } from '@stormglass/contract';
 import type {
   ConsistencyLevel,
   DagEdge,
   DagName,
   DagNode,
-  EventKind,
   FunctionName,
   InvocationId,
   Key,

@@ -4,7 +4,7 @@
  */
 import { createHash, createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { personDetail, type PersonDetail } from '@stormglass/core';
+import { personDetail, type PersonDetail } from '@stormglass/contract';
 import { storedCodec } from '@stormglass/node';
 import type { Cluster } from '../cluster-port.ts';
 import { readCookie } from './sign-in-cookie.ts';

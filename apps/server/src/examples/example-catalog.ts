@@ -1,7 +1,8 @@
 /**
  * The examples that come with the server.
  */
-import type { Example, ExampleInstalled, Result } from '@stormglass/core';
+import type { Example, ExampleInstalled } from '@stormglass/contract';
+import type { Result } from '@stormglass/core';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { composition } from './composition/composition.ts';
 import type { ExampleDefinition } from './example-definition.ts';

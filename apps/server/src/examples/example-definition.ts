@@ -1,7 +1,8 @@
 /**
  * An example before it is installed: its DAG, how to run it, and what has to be in the store first.
  */
-import type { DagBody, Example, Key } from '@stormglass/core';
+import type { DagBody, Example } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 
 export interface ExampleDefinition extends Example {
   /** Files in the example's folder; a function is called as its file, in camel case. */

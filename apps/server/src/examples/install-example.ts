@@ -3,15 +3,8 @@
  * is another one, a copy gets the next name, `increment-2`. A copy that is still unchanged is used again.
  */
 import { readFile } from 'node:fs/promises';
-import {
-  dagBody,
-  type ExampleInstalled,
-  type Key,
-  type Precondition,
-  type Result,
-  succeed,
-  valueOf,
-} from '@stormglass/core';
+import { dagBody, type ExampleInstalled } from '@stormglass/contract';
+import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Cluster, DagDraft, FunctionDraft } from '../cluster-port.ts';

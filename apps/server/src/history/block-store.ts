@@ -2,7 +2,8 @@
  * Blocks on disk: appended, found by their terms, and dropped from the oldest when room is needed.
  */
 import { crc32 } from 'node:zlib';
-import type { HistoryStatus, InvocationId } from '@stormglass/core';
+import type { HistoryStatus } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import { parseProgram, type DefinitionKind } from '../catalog/program.ts';
 import { keyTermsOf, type Block } from './block.ts';

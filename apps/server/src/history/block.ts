@@ -2,7 +2,8 @@
  * The unit in which the history is written and forgotten: the events of some milliseconds, and the runs
  * that ended in them. Blocks are indexed instead of runs, so that a run costs little more than its text.
  */
-import type { InvocationId, ToldEvent } from '@stormglass/core';
+import type { ToldEvent } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
 import { RECORD_SEPARATOR, runText, type RunRecord } from './run-record.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
 

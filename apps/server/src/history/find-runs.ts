@@ -2,7 +2,8 @@
  * Searches runs, newest first. Blocks are in the order in which runs ended, so the search goes on until no
  * earlier block can have a run that started later than those it has found.
  */
-import type { EventRecord, Key } from '@stormglass/core';
+import type { EventRecord } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { keyTerm } from './block.ts';
 import { isPinned, pinnedIds, pinnedRun, pinnedTrace } from './pins.ts';

@@ -5,7 +5,8 @@
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { HistoryStatus, InvocationId, ToldEvent } from '@stormglass/core';
+import type { HistoryStatus, ToldEvent } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import { OpenBlock } from './block.ts';

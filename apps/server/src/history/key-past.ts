@@ -3,14 +3,12 @@
  */
 import {
   coversVersion,
-  type InvocationId,
-  type Key,
   type KeyRead,
   type KeyVersion,
-  LWW_WRITER,
   type SiblingPreview,
   type VersionVector,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import { type InvocationId, type Key, LWW_WRITER } from '@stormglass/core';
 import type { Program } from '../catalog/program.ts';
 import type { BlockStore } from './block-store.ts';
 import {

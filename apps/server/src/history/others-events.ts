@@ -2,13 +2,8 @@
  * What other runs did to a run's keys: from the write of each version that it read until its end, with the
  * pushes of all that. And what each place held when it began.
  */
-import {
-  coversVersion,
-  type HeldBefore,
-  type Key,
-  type VersionVector,
-  type WorkerId,
-} from '@stormglass/core';
+import { coversVersion, type HeldBefore, type VersionVector } from '@stormglass/contract';
+import type { Key, WorkerId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { eventsOfKey, searchDeadline, writesBehind, type StoredEvent } from './stored-events.ts';
 

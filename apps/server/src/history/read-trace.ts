@@ -1,7 +1,8 @@
 /**
  * The trace of a run, put together from blocks.
  */
-import type { EventKind, EventRecord, HeldBefore, WorkerId } from '@stormglass/core';
+import type { EventKind, EventRecord, HeldBefore } from '@stormglass/contract';
+import type { WorkerId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { CRASH_TERM } from './block.ts';
 import { othersOf } from './others-events.ts';

@@ -1,14 +1,8 @@
 /**
  * Finds events in blocks. Lines are picked by their text, and parsed only when somebody asks.
  */
-import {
-  type EventKind,
-  eventKinds,
-  type EventRecord,
-  heardEvent,
-  type InvocationId,
-  type Key,
-} from '@stormglass/core';
+import { type EventKind, eventKinds, type EventRecord, heardEvent } from '@stormglass/contract';
+import type { InvocationId, Key } from '@stormglass/core';
 import { recordOf } from '../live/event-log.ts';
 import type { BlockStore } from './block-store.ts';
 import { keyTerm, type Block } from './block.ts';

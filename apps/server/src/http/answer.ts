@@ -2,7 +2,8 @@
  * What a route answers: JSON text or a problem, as a value. Sending it, in JSON or in MessagePack,
  * is done in one place.
  */
-import type { Failure, Problem, Result } from '@stormglass/core';
+import type { Problem } from '@stormglass/contract';
+import type { Failure, Result } from '@stormglass/core';
 import { Readable } from 'node:stream';
 import { setTimeout as laterTurn } from 'node:timers/promises';
 import type { FastifyReply, FastifyRequest } from 'fastify';

@@ -2,7 +2,8 @@
  * One operation of the API: what it takes and answers as schemas, and what it does. The same
  * schemas check requests and become the OpenAPI document, so the two cannot drift.
  */
-import { compiledOnUse, type ProblemType } from '@stormglass/core';
+import { compiledOnUse } from '@stormglass/contract';
+import type { ProblemType } from '@stormglass/core';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
 import { refuse, sendAnswer, type Answer } from './answer.ts';

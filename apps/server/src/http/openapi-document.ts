@@ -1,7 +1,8 @@
 /**
  * The OpenAPI 3.1 document, made from the endpoints that the server routes by.
  */
-import { problem, type ProblemType, problemTypes } from '@stormglass/core';
+import { problem, problemTypes } from '@stormglass/contract';
+import type { ProblemType } from '@stormglass/core';
 import * as z from 'zod';
 import type { EndpointDescription } from './endpoint.ts';
 

@@ -2,7 +2,8 @@
  * Problem documents (RFC 9457): from a failure, from a schema that did not fit, from a slug and a
  * sentence.
  */
-import { type Failure, type Problem, type ProblemType, problemTypes } from '@stormglass/core';
+import { type Problem, problemTypes } from '@stormglass/contract';
+import type { Failure, ProblemType } from '@stormglass/core';
 import type * as z from 'zod';
 
 export const HELP_PATH = '/docs/errors';

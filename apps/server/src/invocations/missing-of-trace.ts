@@ -2,7 +2,7 @@
  * Why a trace does not have all events of its invocation: an empty one must not look like a run in
  * which nothing happened.
  */
-import type { EventKind } from '@stormglass/core';
+import type { EventKind } from '@stormglass/contract';
 import type { RunRecord } from '../history/run-record.ts';
 
 const UNTRACED = 'It ran with "trace": "off".';

@@ -1,7 +1,7 @@
 /**
  * A run as the API shows it. Values are spliced in as the JSON text they came as.
  */
-import { VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/core';
+import { VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
 import type { RunRecord } from '../history/run-record.ts';

@@ -3,14 +3,8 @@
  * queued here beyond what the socket has accepted; the rest stays in the log until the socket has
  * room again.
  */
-import {
-  type Down,
-  type InvocationId,
-  type Problem,
-  PROTOCOL_VERSION,
-  up,
-  type Up,
-} from '@stormglass/core';
+import { type Down, type Problem, PROTOCOL_VERSION, up, type Up } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { EventLog } from './event-log.ts';
 import { Subscription, type ImageSource } from './subscription.ts';

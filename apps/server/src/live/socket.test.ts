@@ -1,7 +1,7 @@
 /**
  * The live stream over a real WebSocket (api.md, "The live stream").
  */
-import { down, type Down, PROTOCOL_VERSION } from '@stormglass/core';
+import { down, type Down, PROTOCOL_VERSION } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';

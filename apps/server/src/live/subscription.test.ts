@@ -1,7 +1,7 @@
 /**
  * A place in the log: replay, filters, batches, and what happens when the log has gone past it.
  */
-import { heardEvent, type RuntimeEvent, toldEvent } from '@stormglass/core';
+import { heardEvent, type RuntimeEvent, toldEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { ClusterImage } from './cluster-image.ts';
 import { EventLog } from './event-log.ts';

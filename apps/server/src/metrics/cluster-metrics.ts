@@ -1,7 +1,7 @@
 /**
  * The cluster's status as gauges.
  */
-import { type ClusterStatus, workerStatus } from '@stormglass/core';
+import { type ClusterStatus, workerStatus } from '@stormglass/contract';
 import { Counts, gauge, type Sample } from './exposition.ts';
 
 const each = <Part extends { readonly id: string }>(

@@ -1,7 +1,7 @@
 /**
  * What `/metrics` answers: invocations and events are counted as they come, the rest is looked up.
  */
-import type { ClusterStatus, ToldEvent } from '@stormglass/core';
+import type { ClusterStatus, ToldEvent } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import type { DefinitionKind } from '../catalog/program.ts';
 import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';

@@ -2,7 +2,8 @@
  * Whatever goes wrong outside a route becomes a problem document too: bodies that do not parse,
  * addresses that do not exist, methods that an address does not take, and bugs.
  */
-import type { Problem, ProblemType } from '@stormglass/core';
+import type { Problem } from '@stormglass/contract';
+import type { ProblemType } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { STATUS_CODES } from 'node:http';

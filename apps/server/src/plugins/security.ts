@@ -3,7 +3,7 @@
  * an allow-list (cross-site requests and sockets), and token or cookie where there is a token. One
  * check before every route and before every WebSocket upgrade (correctness.md section 9).
  */
-import type { Problem } from '@stormglass/core';
+import type { Problem } from '@stormglass/contract';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import { readCookie } from '../access/sign-in-cookie.ts';

@@ -1,7 +1,7 @@
 /**
  * `/api/v1/cluster` (api.md, "Cluster").
  */
-import { clusterStatus } from '@stormglass/core';
+import { clusterStatus } from '@stormglass/contract';
 import { describeStoreKey } from '@stormglass/runtime';
 import * as z from 'zod';
 import { answerResult, json } from '../http/answer.ts';

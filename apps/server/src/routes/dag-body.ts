@@ -1,7 +1,8 @@
 /**
  * The body of a DAG as the API has it → the draft that the cluster takes.
  */
-import type { dagBody, NodeId, NodePlace } from '@stormglass/core';
+import type { dagBody } from '@stormglass/contract';
+import type { NodeId, NodePlace } from '@stormglass/core';
 import type * as z from 'zod';
 import type { DagDraft } from '../cluster-port.ts';
 

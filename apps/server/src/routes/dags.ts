@@ -1,12 +1,9 @@
 /**
  * `/api/v1/dags` (api.md, "DAGs").
  */
+import { dagBody, dagDetail, type DagDetail, dagList } from '@stormglass/contract';
 import {
   type Dag,
-  dagBody,
-  dagDetail,
-  type DagDetail,
-  dagList,
   type DagProblem,
   describeDagProblem,
   NAME_PATTERN,

@@ -1,13 +1,8 @@
 /**
  * The routes that DAGs and functions have in common: reading, deleting, renaming, and their versions.
  */
-import {
-  type Failure,
-  type Precondition,
-  renameBody,
-  versionList,
-  type VersionList,
-} from '@stormglass/core';
+import { renameBody, versionList, type VersionList } from '@stormglass/contract';
+import type { Failure, Precondition } from '@stormglass/core';
 import type * as z from 'zod';
 import { notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, referenceTo, type Definition, type Definitions } from '../catalog/definitions.ts';

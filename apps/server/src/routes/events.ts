@@ -2,7 +2,7 @@
  * `/api/v1/events` for a client that does not ask for an upgrade: says what the address is for, and
  * describes the stream.
  */
-import { down, up } from '@stormglass/core';
+import { down, up } from '@stormglass/contract';
 import { refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';

@@ -1,7 +1,7 @@
 /**
  * `/api/v1/examples`: the DAGs that come with the server, and how to install one.
  */
-import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/core';
+import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/contract';
 import { answerResult, json, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';

@@ -2,15 +2,14 @@
  * `/api/v1/functions` (api.md, "Functions").
  */
 import {
-  breaksDag,
   functionBody,
-  type FunctionDefinition,
   functionDetail,
   type FunctionDetail,
   functionList,
   functionSaved,
   type FunctionSummary,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import { breaksDag, type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
 import { etagOfDefinition } from '../catalog/definitions.ts';
 import { json, refuse, refuseFailure } from '../http/answer.ts';

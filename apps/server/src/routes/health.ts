@@ -1,7 +1,7 @@
 /**
  * `/healthz`: the process answers. `/readyz`: it can run functions. `/metrics`: Prometheus.
  */
-import { clusterStatus } from '@stormglass/core';
+import { clusterStatus } from '@stormglass/contract';
 import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
 import { json, refuse } from '../http/answer.ts';

@@ -1,12 +1,8 @@
 /**
  * `GET /api/v1/invocations`: finds runs.
  */
-import {
-  consistencyLevels,
-  invocationList,
-  invocationStatus,
-  KEY_LENGTH_MAX,
-} from '@stormglass/core';
+import { invocationList, invocationStatus } from '@stormglass/contract';
+import { consistencyLevels, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';

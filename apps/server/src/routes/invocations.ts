@@ -2,13 +2,13 @@
  * `/api/v1/invocations/{id}`: what became of one (api.md, "Invocations").
  */
 import {
-  type Dag,
   invocationPatch,
   invocationProgram,
   type InvocationProgram,
   invocationStatus,
   invocationTrace,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import type { Dag } from '@stormglass/core';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';

@@ -4,14 +4,16 @@
  * happens on the way. A request with an `Idempotency-Key` first claims its key.
  */
 import {
-  type ConsistencyLevel,
   dagInvocationBody,
-  fail,
-  type Failure,
   functionInvocationBody,
   invocationAccepted,
-  type InvocationId,
   invocationResult,
+} from '@stormglass/contract';
+import {
+  type ConsistencyLevel,
+  fail,
+  type Failure,
+  type InvocationId,
   type ProblemType,
   type Result,
   succeed,

@@ -2,19 +2,21 @@
  * `GET /api/v1/keys/{key}/history`: the versions of a key, and who holds which now.
  */
 import {
+  type KeyHistory,
+  type KeyVersion,
+  siblingCountOf,
+  siblingPreviewsOf,
+  toVersionVector,
+  valuePreviewOf,
+} from '@stormglass/contract';
+import {
   type Capsule,
   encodedBytes,
   etagOf,
   type InvocationId,
   isDeleted,
   type Key,
-  type KeyHistory,
-  type KeyVersion,
-  siblingCountOf,
-  siblingPreviewsOf,
-  toVersionVector,
   valueOf,
-  valuePreviewOf,
   versionOf,
 } from '@stormglass/core';
 import type * as z from 'zod';

@@ -3,6 +3,17 @@
  * or not.
  */
 import {
+  keyBody,
+  keyDetail,
+  keyHistory,
+  keyList,
+  keyWritten,
+  siblingCountOf,
+  toVersionVector,
+  toVersionVectors,
+  valuePreviewOf,
+} from '@stormglass/contract';
+import {
   type Capsule,
   dependenciesOf,
   encodedBytes,
@@ -10,17 +21,8 @@ import {
   isKey,
   type Key,
   KEY_LENGTH_MAX,
-  keyBody,
-  keyDetail,
-  keyHistory,
-  keyList,
-  keyWritten,
-  siblingCountOf,
   siblingsOf,
-  toVersionVector,
-  toVersionVectors,
   valueOf,
-  valuePreviewOf,
   versionOf,
 } from '@stormglass/core';
 import type { KeyWrite } from '@stormglass/runtime';

@@ -2,7 +2,7 @@
  * `/api/v1/sign-in` and `/api/v1/me`: a cookie for the token, because a page cannot put a header on a
  * WebSocket.
  */
-import { personDetail, signInBody } from '@stormglass/core';
+import { personDetail, signInBody } from '@stormglass/contract';
 import { cookieHeader } from '../access/sign-in-cookie.ts';
 import { OWNER, SIGN_IN_LIFETIME_MS, type SignIns } from '../access/sign-ins.ts';
 import { WrongTries } from '../access/wrong-tries.ts';

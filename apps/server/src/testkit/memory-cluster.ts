@@ -4,8 +4,16 @@
  * the server can be tested without processes.
  */
 import {
-  type Capsule,
   type ClusterStatus,
+  type RuntimeEvent,
+  toldEvent,
+  type ToldEvent,
+  toVersionVector,
+  toVersionVectors,
+  type VersionVector,
+} from '@stormglass/contract';
+import {
+  type Capsule,
   type Dag,
   dependenciesOf,
   EMPTY_CLOCK,
@@ -18,18 +26,12 @@ import {
   NO_DEPENDENCIES,
   type NodeId,
   type Result,
-  type RuntimeEvent,
   sinksOf,
   succeed,
-  toldEvent,
-  type ToldEvent,
   topologicalOrder,
-  toVersionVector,
-  toVersionVectors,
   valueOf,
   type VectorClock,
   versionOf,
-  type VersionVector,
 } from '@stormglass/core';
 import { type Argument, type KeptAnswer, memoryStore, RequestClaims } from '@stormglass/runtime';
 import { answerOfOutcome } from '../invocations/outcome-of-answer.ts';

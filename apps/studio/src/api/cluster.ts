@@ -1,8 +1,9 @@
 /**
  * `/api/v1/cluster` (api.md, "Cluster").
  */
-import { clusterStatus } from '@stormglass/core';
-import type { ClusterStatus, WorkerId } from '@stormglass/core';
+import { clusterStatus } from '@stormglass/contract';
+import type { ClusterStatus } from '@stormglass/contract';
+import type { WorkerId } from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';

@@ -1,8 +1,9 @@
 /**
  * `/api/v1/dags` (api.md, "DAGs").
  */
-import { dagDetail, dagList, versionList } from '@stormglass/core';
-import type { DagBody, DagDetail, DagName, VersionList } from '@stormglass/core';
+import { dagDetail, dagList, versionList } from '@stormglass/contract';
+import type { DagBody, DagDetail, VersionList } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';

@@ -1,8 +1,8 @@
 /**
  * `/api/v1/examples`: the DAGs that come with the server, and how to install one.
  */
-import { exampleInstalled, exampleList } from '@stormglass/core';
-import type { Example, ExampleInstalled } from '@stormglass/core';
+import { exampleInstalled, exampleList } from '@stormglass/contract';
+import type { Example, ExampleInstalled } from '@stormglass/contract';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
 

@@ -7,14 +7,14 @@ import {
   functionSaved,
   functionSummary,
   versionList,
-} from '@stormglass/core';
+} from '@stormglass/contract';
 import type {
   FunctionBody,
   FunctionDetail,
-  FunctionName,
   FunctionSummary,
   VersionList,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import type { FunctionName } from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';

@@ -7,16 +7,15 @@ import {
   invocationProgram,
   invocationStatus,
   invocationTrace,
-} from '@stormglass/core';
+} from '@stormglass/contract';
 import type {
   DagInvocationBody,
-  DagName,
   HistoryStatus,
-  InvocationId,
   InvocationProgram,
   InvocationStatus,
   InvocationTrace,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import type { DagName, InvocationId } from '@stormglass/core';
 import { nothing } from './nothing.ts';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';

@@ -1,8 +1,9 @@
 /**
  * `/api/v1/keys` (api.md, "Keys").
  */
-import { keyDetail, keyHistory, keyList } from '@stormglass/core';
-import type { Key, KeyDetail, KeyHistory } from '@stormglass/core';
+import { keyDetail, keyHistory, keyList } from '@stormglass/contract';
+import type { KeyDetail, KeyHistory } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 import { request } from './request.ts';
 import type { Answer } from './request.ts';
 import { nothing } from './nothing.ts';

@@ -1,5 +1,5 @@
 /** Who the server takes this browser for. Any refused request can change it. */
-import type { PersonDetail } from '@stormglass/core';
+import type { PersonDetail } from '@stormglass/contract';
 import { createStore } from 'zustand/vanilla';
 
 interface PersonState {

@@ -1,8 +1,8 @@
 /**
  * One request to the server: every body is checked with core's schema, every failure is a value.
  */
-import { problem as problemSchema } from '@stormglass/core';
-import type { Problem } from '@stormglass/core';
+import { problem as problemSchema } from '@stormglass/contract';
+import type { Problem } from '@stormglass/contract';
 import { personStore } from './person-store.ts';
 
 /** A problem document, or `unreachable` (status 0) when no answer came. */

@@ -1,7 +1,7 @@
 /**
  * `/api/v1/sign-in` and `/api/v1/me`.
  */
-import { personDetail } from '@stormglass/core';
+import { personDetail } from '@stormglass/contract';
 import { nothing } from './nothing.ts';
 import { personStore } from './person-store.ts';
 import { request, type Answer } from './request.ts';

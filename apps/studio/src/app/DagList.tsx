@@ -1,7 +1,8 @@
 /**
  * The DAGs on the server, and those that only this browser has.
  */
-import type { DagDetail, DagName, InvocationStatus } from '@stormglass/core';
+import type { DagDetail, InvocationStatus } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';

@@ -1,7 +1,7 @@
 /**
  * A small picture of a DAG: its nodes where they were placed, its links. Decorative.
  */
-import type { DagDetail } from '@stormglass/core';
+import type { DagDetail } from '@stormglass/contract';
 
 const WIDTH = 72;
 const HEIGHT = 40;

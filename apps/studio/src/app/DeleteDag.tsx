@@ -1,5 +1,6 @@
 /** Asks before a DAG is deleted, from the server and from this browser. */
-import { dagDetail, type DagDetail, type DagName } from '@stormglass/core';
+import { dagDetail, type DagDetail } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import { deleteDag } from '../api/dags.ts';
 import type { Seen } from '../api/precondition.ts';
 import type { Answer } from '../api/request.ts';

@@ -1,7 +1,7 @@
 /**
  * The examples that come with the server. Pressing one installs it and opens it.
  */
-import type { Example, ExampleInstalled } from '@stormglass/core';
+import type { Example, ExampleInstalled } from '@stormglass/contract';
 import { ArrowRight } from 'lucide-react';
 import { useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';

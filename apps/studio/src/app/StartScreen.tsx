@@ -1,7 +1,7 @@
 /**
  * The first screen: three examples that run at once, an empty canvas, and the DAGs on the server.
  */
-import type { DagDetail, Example } from '@stormglass/core';
+import type { DagDetail, Example } from '@stormglass/contract';
 import { Plus } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useLocation } from 'wouter';

@@ -2,7 +2,8 @@
  * Puts an example's arguments and level into the run form, unless the person has typed something there
  * before.
  */
-import type { DagName, Example } from '@stormglass/core';
+import type { Example } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import { fieldId, typedText } from '../run/invocation-form.ts';
 import { changeForm, formOf, openForm } from '../run/run-form-store.ts';
 

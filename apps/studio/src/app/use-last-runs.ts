@@ -1,5 +1,6 @@
 /** The last run of each DAG, however long ago; kept up to date from the stream. */
-import type { DagDetail, DagName, InvocationStatus } from '@stormglass/core';
+import type { DagDetail, InvocationStatus } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { listInvocations } from '../api/invocations.ts';
 import { paced } from '../live/pace.ts';

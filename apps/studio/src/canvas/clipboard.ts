@@ -2,7 +2,8 @@
  * Nodes as text: a copy is a DAG as `PUT /dags/<name>` takes it, so it can go into a chat, a file, another
  * studio, and back. Pure.
  */
-import type { FunctionSummary, NodeId, NodePlace } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
+import type { NodeId, NodePlace } from '@stormglass/core';
 import { applyGesture } from '../document/command.ts';
 import type { Command } from '../document/command.ts';
 import { EMPTY_DOCUMENT, toDagBody } from '../document/document.ts';

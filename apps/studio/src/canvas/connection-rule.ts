@@ -1,8 +1,9 @@
 /**
  * Which connections are refused, and the sentence that says why: core's rule, asked about the open document.
  */
+import type { FunctionSummary } from '@stormglass/contract';
 import { canConnect } from '@stormglass/core';
-import type { DagEdge, FunctionOf, FunctionSummary, NodeId } from '@stormglass/core';
+import type { DagEdge, FunctionOf, NodeId } from '@stormglass/core';
 import type { DagDocument } from '../document/document.ts';
 
 export interface Refusal {

@@ -2,7 +2,8 @@
  * Document and functions, turned into what React Flow draws. Pure; unchanged nodes and edges keep their
  * identity.
  */
-import type { DagEdge, DagNode, FunctionSummary, NodeId, NodePlace } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
+import type { DagEdge, DagNode, NodeId, NodePlace } from '@stormglass/core';
 import { Position } from '@xyflow/react';
 import type { Edge, Node } from '@xyflow/react';
 import type { DagDocument } from '../document/document.ts';

@@ -1,11 +1,6 @@
 /** What pasted or dropped text is: a DAG, a function as the API answers it, or why it is neither. Pure. */
-import {
-  dagBody,
-  type DagBody,
-  functionBody,
-  type FunctionBody,
-  parseJsonText,
-} from '@stormglass/core';
+import { dagBody, type DagBody, functionBody, type FunctionBody } from '@stormglass/contract';
+import { parseJsonText } from '@stormglass/core';
 import { isRecord } from '../document/stored-document.ts';
 
 export type Pasted =

@@ -1,7 +1,8 @@
 /**
  * The Tidy command: one gesture that places everything anew.
  */
-import type { FunctionSummary, NodeId, NodePlace } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
+import type { NodeId, NodePlace } from '@stormglass/core';
 import type { DagDocument } from '../document/document.ts';
 import { getDocument } from '../document/document-store.ts';
 import { loadFunctions, functionStore } from '../library/function-store.ts';

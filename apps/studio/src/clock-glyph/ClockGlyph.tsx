@@ -2,7 +2,7 @@
  * A version, everywhere one is named: the inline form, and the whole table on hover or focus (studio.md
  * 3.6).
  */
-import type { VersionVector } from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
 import { Button, Tooltip, TooltipTrigger } from 'react-aria-components';
 import { ClockInline } from './ClockInline.tsx';
 import { ClockTable } from './ClockTable.tsx';

@@ -1,5 +1,5 @@
 /** `w1·3 w2·1`: at most four writers, the newest underlined. Decorative: its owner says the words. */
-import type { VersionVector } from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
 import {
   clockEntriesOf,
   shortCountText,

@@ -1,5 +1,5 @@
 /** Versions above each other, a column for each writer. The count that decides is boxed. */
-import { joinVersions, type VersionVector } from '@stormglass/core';
+import { joinVersions, type VersionVector } from '@stormglass/contract';
 import { clockEntriesOf, shortCountText, wallTimeText } from './clock-entries.ts';
 import styles from './ClockRows.module.css';
 

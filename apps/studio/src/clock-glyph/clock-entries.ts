@@ -2,13 +2,8 @@
  * Turns a version vector into what people read: short writer names, counts, and clock times for LWW
  * writes. Pure.
  */
-import {
-  COUNTS_PER_INCARNATION,
-  LWW_WRITER,
-  type Ordering,
-  type VersionVector,
-  type WriterId,
-} from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
+import { COUNTS_PER_INCARNATION, LWW_WRITER, type Ordering, type WriterId } from '@stormglass/core';
 
 export interface ClockEntry {
   readonly writer: WriterId;

@@ -2,7 +2,7 @@
  * One worker: its executors, its cache, and the button that kills it so that people can watch the
  * recovery.
  */
-import type { ComputingStatus } from '@stormglass/core';
+import type { ComputingStatus } from '@stormglass/contract';
 import { Skull } from 'lucide-react';
 import { useState } from 'react';
 import { killWorker } from '../api/cluster.ts';

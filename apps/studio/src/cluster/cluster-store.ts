@@ -2,7 +2,7 @@
  * The cluster as the server reports it, asked for gently: when the stream says that something changed
  * or ran, at most once a second, and every few seconds while somebody looks.
  */
-import type { ClusterStatus } from '@stormglass/core';
+import type { ClusterStatus } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
 import { getCluster } from '../api/cluster.ts';
 import type { ApiProblem } from '../api/request.ts';

@@ -1,4 +1,4 @@
-import type { ClusterStatus, ClusterView } from '@stormglass/core';
+import type { ClusterStatus, ClusterView } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { workerRowsOf } from './worker-rows.ts';
 

@@ -2,7 +2,12 @@
  * The workers to draw: what the server last reported, brought up to date by what the stream has told
  * since. Pure.
  */
-import type { ClusterStatus, ClusterView, ComputingStatus, WorkerStatus } from '@stormglass/core';
+import type {
+  ClusterStatus,
+  ClusterView,
+  ComputingStatus,
+  WorkerStatus,
+} from '@stormglass/contract';
 
 export interface WorkerRow {
   readonly id: string;

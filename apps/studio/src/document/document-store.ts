@@ -2,7 +2,8 @@
  * The open document: its command log, what the server has of it, and what went wrong the last time it was
  * saved.
  */
-import type { DagDetail, DagName } from '@stormglass/core';
+import type { DagDetail } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { ApiProblem } from '../api/request.ts';
 import type { Command } from './command.ts';

@@ -1,10 +1,9 @@
 /**
  * The DAG being edited: immutable, with a place for every node.
  */
+import type { DagBody, DagDetail } from '@stormglass/contract';
 import type {
   ConsistencyLevel,
-  DagBody,
-  DagDetail,
   DagEdge,
   DagName,
   DagNode,

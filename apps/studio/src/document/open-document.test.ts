@@ -1,4 +1,4 @@
-import type { DagBody, DagDetail } from '@stormglass/core';
+import type { DagBody, DagDetail } from '@stormglass/contract';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import {
   documentStore,

@@ -1,7 +1,8 @@
 /**
  * Opening: what the server has and what this browser kept, put together without losing either.
  */
-import type { DagBody, DagDetail, DagName, NodeId, NodePlace } from '@stormglass/core';
+import type { DagBody, DagDetail } from '@stormglass/contract';
+import type { DagName, NodeId, NodePlace } from '@stormglass/core';
 import { findDag, getDag } from '../api/dags.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';
 import { fromDagBody, lacksPlaces, sameDocument } from './document.ts';

@@ -1,7 +1,7 @@
 /**
  * Saving: refuses to overwrite what someone else saved meanwhile, and says why when the server refuses.
  */
-import type { DagDetail } from '@stormglass/core';
+import type { DagDetail } from '@stormglass/contract';
 import { putDag } from '../api/dags.ts';
 import { isConflict, orAbsent } from '../api/precondition.ts';
 import type { ApiProblem } from '../api/request.ts';

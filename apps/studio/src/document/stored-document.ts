@@ -2,7 +2,7 @@
  * What is kept in the browser of a document: its whole command log, so that a reload loses nothing, not
  * even undo.
  */
-import { dagBody } from '@stormglass/core';
+import { dagBody } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import type { Command, Gesture } from './command.ts';
 import { fromDagBody, toDagBody, sameDocument } from './document.ts';

@@ -1,6 +1,7 @@
 /** What went into the node, where each argument came from, what came out, and who it was sent to. */
-import { thrownError } from '@stormglass/core';
-import type { DagEdge, LogRecord, NodeId, NodeRun, TriggerRecord } from '@stormglass/core';
+import { thrownError } from '@stormglass/contract';
+import type { LogRecord, NodeRun, TriggerRecord } from '@stormglass/contract';
+import type { DagEdge, NodeId } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { Button } from '../design/primitives/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';

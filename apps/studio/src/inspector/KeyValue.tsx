@@ -2,7 +2,8 @@
  * The value of a key at one version: events carry only its start, so it is asked for, and shown only as what
  * it is — the store's present value, of this version or of a later one.
  */
-import type { Key, KeyDetail, VersionVector } from '@stormglass/core';
+import type { KeyDetail, VersionVector } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { getKey } from '../api/keys.ts';
 import type { Answer } from '../api/request.ts';

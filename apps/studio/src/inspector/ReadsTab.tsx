@@ -1,5 +1,6 @@
 /** Every read and write of the node in order; choosing a read explains it. */
-import type { NodeId, NodeRun } from '@stormglass/core';
+import type { NodeRun } from '@stormglass/contract';
+import type { NodeId } from '@stormglass/core';
 import { useState } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';

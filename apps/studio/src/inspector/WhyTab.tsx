@@ -2,7 +2,8 @@
  * Why a read returned the version that it did (studio.md 3.5): first a sentence, then the proof.
  * Everything comes from the recorded event; the page only compares the versions in it.
  */
-import type { NodeId, NodeRun, ReadRecord } from '@stormglass/core';
+import type { NodeRun, ReadRecord } from '@stormglass/contract';
+import type { NodeId } from '@stormglass/core';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { IconButton } from '../design/primitives/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';

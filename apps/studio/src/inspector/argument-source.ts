@@ -1,7 +1,8 @@
 /**
  * Where each argument of a node came from. Pure.
  */
-import type { DagEdge, NodeId, NodeRun } from '@stormglass/core';
+import type { NodeRun } from '@stormglass/contract';
+import type { DagEdge, NodeId } from '@stormglass/core';
 import { prettyJson } from '../run/sink-results.ts';
 
 export interface ArgumentRow {

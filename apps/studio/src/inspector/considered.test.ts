@@ -1,4 +1,4 @@
-import type { ReadRecord } from '@stormglass/core';
+import type { ReadRecord } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { argumentRowsOf } from './argument-source.ts';
 import { consideredOf } from './considered.ts';

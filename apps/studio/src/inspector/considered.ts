@@ -7,7 +7,7 @@ import {
   type ReadCandidate,
   type ReadRecord,
   type VersionVector,
-} from '@stormglass/core';
+} from '@stormglass/contract';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
 
 export interface Considered {

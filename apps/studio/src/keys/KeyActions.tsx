@@ -1,5 +1,6 @@
 /** Editing and deleting a key. */
-import { type Key, keyDetail, type KeyDetail } from '@stormglass/core';
+import { keyDetail, type KeyDetail } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 import { useState } from 'react';
 import { deleteKey } from '../api/keys.ts';
 import { askAgain } from '../api/use-answer.ts';

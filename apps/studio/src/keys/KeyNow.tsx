@@ -1,5 +1,5 @@
 /** The present of a key: its value in the store, and which version each place holds. */
-import type { KeyDetail, KeyHistory } from '@stormglass/core';
+import type { KeyDetail, KeyHistory } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { compareVersions, orderingWords } from '../clock-glyph/clock-entries.ts';

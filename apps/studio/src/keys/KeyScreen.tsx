@@ -1,5 +1,6 @@
 /** The page of one key: its versions over time beside its present. */
-import type { Key, KeyVersion } from '@stormglass/core';
+import type { KeyVersion } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 import { Link, useLocation } from 'wouter';
 import { usePathname } from 'wouter/use-browser-location';
 import { findKey, getKeyHistory } from '../api/keys.ts';

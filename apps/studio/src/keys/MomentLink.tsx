@@ -1,5 +1,6 @@
 /** Who read or wrote, leading to that event in Step. */
-import type { Key, KeyRead } from '@stormglass/core';
+import type { KeyRead } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 import { Link } from 'wouter';
 import { shortId } from '../run/short-id.ts';
 import { listedRunAddress, type ListedRun } from '../runs/runs-address.ts';

@@ -1,5 +1,6 @@
 /** The reads that were served one version of a key. */
-import type { Key, KeyRead } from '@stormglass/core';
+import type { KeyRead } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 import { useState } from 'react';
 import { listInvocations } from '../api/invocations.ts';
 import { useAnswer } from '../api/use-answer.ts';

@@ -1,5 +1,6 @@
 /** One version of a key: who wrote it, its values, and who was served it. */
-import { type Key, type KeyVersion, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/core';
+import { type KeyVersion, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';

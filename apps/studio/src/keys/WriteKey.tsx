@@ -1,12 +1,6 @@
 /** Writes a value: of a new key, or in place of the one that is there. */
-import {
-  isKey,
-  type Key,
-  KEY_LENGTH_MAX,
-  type KeyDetail,
-  keyDetail,
-  parseJsonText,
-} from '@stormglass/core';
+import { type KeyDetail, keyDetail } from '@stormglass/contract';
+import { isKey, type Key, KEY_LENGTH_MAX, parseJsonText } from '@stormglass/core';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
 import { putKey } from '../api/keys.ts';

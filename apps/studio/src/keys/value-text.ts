@@ -1,5 +1,5 @@
 /** What a key holds, as text to compare: concurrent values one below the other. */
-import type { KeyDetail } from '@stormglass/core';
+import type { KeyDetail } from '@stormglass/contract';
 
 export const valueText = (detail: KeyDetail): string =>
   (detail.siblings.length > 1 ? detail.siblings : [detail])

@@ -2,7 +2,7 @@
  * Asks before a function is deleted for everyone; a function that a DAG uses stays, and the reason is
  * shown here.
  */
-import { functionDetail, type FunctionSummary } from '@stormglass/core';
+import { functionDetail, type FunctionSummary } from '@stormglass/contract';
 import { deleteFunction } from '../api/functions.ts';
 import type { Seen } from '../api/precondition.ts';
 import { clearSelection, selectionStore } from '../document/selection-store.ts';

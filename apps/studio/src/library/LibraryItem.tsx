@@ -1,7 +1,7 @@
 /**
  * One function of the library. Dragging it to the canvas, double-clicking it and its plus all add a node.
  */
-import type { FunctionSummary } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
 import { Database, GripVertical, Plus, Trash2 } from 'lucide-react';
 import { memo, useState } from 'react';
 import { useStore } from 'zustand';

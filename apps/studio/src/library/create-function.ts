@@ -1,8 +1,9 @@
 /**
  * Creating a function from nothing but a name: it is registered at once, so that it has ports and can be run.
  */
+import type { FunctionBody } from '@stormglass/contract';
 import { NAME_PATTERN } from '@stormglass/core';
-import type { FunctionBody, FunctionName } from '@stormglass/core';
+import type { FunctionName } from '@stormglass/core';
 import { functionStore, rememberFunction } from './function-store.ts';
 import { functionTemplate } from './function-template.ts';
 import { putFunction } from '../api/functions.ts';

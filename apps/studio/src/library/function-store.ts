@@ -1,7 +1,8 @@
 /**
  * The functions on the server, and the source that this browser has changed but not saved yet.
  */
-import type { FunctionDetail, FunctionName, FunctionSummary } from '@stormglass/core';
+import type { FunctionDetail, FunctionSummary } from '@stormglass/contract';
+import type { FunctionName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import { getFunction, listFunctions } from '../api/functions.ts';
 import type { Answer, ApiProblem } from '../api/request.ts';

@@ -1,7 +1,7 @@
 /**
  * Finding functions by typing: names that begin with the text, then names that contain it, then parameters.
  */
-import type { FunctionSummary } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
 
 function rankOf(summary: FunctionSummary, text: string): number | undefined {
   const name = summary.name.toLowerCase();

@@ -1,7 +1,7 @@
 /**
  * The studio's only door to a cluster: the running server, later also the simulation in the page.
  */
-import type { Down, Up } from '@stormglass/core';
+import type { Down, Up } from '@stormglass/contract';
 
 export interface LiveSource {
   /**

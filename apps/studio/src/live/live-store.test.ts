@@ -6,7 +6,7 @@ import {
   reduceClusterView,
   type RuntimeEvent,
   type Up,
-} from '@stormglass/core';
+} from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import {
   applyMessages,

@@ -9,7 +9,7 @@ import {
   emptyClusterView,
   type EventRecord,
   foldClusterView,
-} from '@stormglass/core';
+} from '@stormglass/contract';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { LiveSource } from './live-source.ts';
 

@@ -1,5 +1,5 @@
 /** The one clock of the studio: the server's. This computer's may be wrong by any amount. */
-import type { Down } from '@stormglass/core';
+import type { Down } from '@stormglass/contract';
 import { createStore } from 'zustand/vanilla';
 
 interface ServerClock {

@@ -1,4 +1,4 @@
-import { type Down, PROTOCOL_VERSION } from '@stormglass/core';
+import { type Down, PROTOCOL_VERSION } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { ServerSource, type StreamSocketHandlers } from './server-source.ts';
 

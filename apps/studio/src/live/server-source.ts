@@ -3,7 +3,7 @@
  * reconnects with back-off, and resumes after the last record it handed on. Records are handed on
  * exactly once and without holes; a hole is answered by reconnecting.
  */
-import { down, type Down, PROTOCOL_VERSION, type Up } from '@stormglass/core';
+import { down, type Down, PROTOCOL_VERSION, type Up } from '@stormglass/contract';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import {
   INITIAL_CONNECTION,

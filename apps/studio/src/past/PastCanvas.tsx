@@ -1,5 +1,6 @@
 /** The graph that a run ran, with the editor's nodes. They can be selected, and nothing else. */
-import type { FunctionDetail, NodeId } from '@stormglass/core';
+import type { FunctionDetail } from '@stormglass/contract';
+import type { NodeId } from '@stormglass/core';
 import { Background, ReactFlow } from '@xyflow/react';
 import { useMemo, useRef, useState } from 'react';
 import { CanvasControls } from '../canvas/CanvasControls.tsx';

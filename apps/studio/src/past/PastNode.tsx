@@ -1,5 +1,6 @@
 /** The inspector of a node of an old run, with the code of then. */
-import type { DagEdge, FunctionDetail, NodeId } from '@stormglass/core';
+import type { FunctionDetail } from '@stormglass/contract';
+import type { DagEdge, NodeId } from '@stormglass/core';
 import { X } from 'lucide-react';
 import { Suspense, lazy } from 'react';
 import { useThrown } from '../app/use-thrown.ts';

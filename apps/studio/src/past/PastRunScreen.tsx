@@ -1,7 +1,7 @@
 /** A run on the graph and code that it ran. Nothing here changes the document that is being edited. */
 // First, so that the studio's own styles win over it.
 import '@xyflow/react/dist/style.css';
-import type { InvocationProgram } from '@stormglass/core';
+import type { InvocationProgram } from '@stormglass/contract';
 import { ReactFlowProvider } from '@xyflow/react';
 import { useEffect, useMemo } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';

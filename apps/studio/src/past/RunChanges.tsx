@@ -1,5 +1,6 @@
 /** What has changed between a run and today: the graph, and the code of each function. */
-import type { DagDetail, DagName, InvocationProgram } from '@stormglass/core';
+import type { DagDetail, InvocationProgram } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import { Link } from 'wouter';
 import { getDag } from '../api/dags.ts';
 import { getFunction } from '../api/functions.ts';

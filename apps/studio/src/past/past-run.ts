@@ -1,5 +1,6 @@
 /** A run with the graph and code that it ran, and how far those are from today's. */
-import type { InvocationId, InvocationProgram, InvocationStatus } from '@stormglass/core';
+import type { InvocationProgram, InvocationStatus } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
 import { getInvocation, getProgram } from '../api/invocations.ts';
 import type { Answer } from '../api/request.ts';
 import { countText } from '../run/format-amount.ts';

@@ -3,7 +3,7 @@
  * focus.
  */
 import { Button, Tooltip, TooltipTrigger } from 'react-aria-components';
-import type { VersionVector } from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
 import { ClockInline } from '../clock-glyph/ClockInline.tsx';
 import { clockWords } from '../clock-glyph/clock-entries.ts';
 import { AccessDetail } from './AccessDetail.tsx';

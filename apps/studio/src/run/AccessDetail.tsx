@@ -1,5 +1,5 @@
 /** Everything recorded about one read or write: what came back, why, and the version in full. */
-import type { VersionVector } from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
 import { sentenceWithTimes } from '../clock-glyph/clock-entries.ts';
 import { ClockTable } from '../clock-glyph/ClockTable.tsx';
 import type { Access } from './access-chips.ts';

@@ -1,5 +1,5 @@
 /** All of a log entry or an error that one row of the table cannot hold. */
-import type { EventRecord } from '@stormglass/core';
+import type { EventRecord } from '@stormglass/contract';
 import stripAnsi from 'strip-ansi';
 import { Button } from '../design/primitives/Button.tsx';
 import { Dialog } from '../design/primitives/Dialog.tsx';

@@ -1,5 +1,5 @@
 /** One event in the table. Arrow keys go from row to row, Enter selects, and again opens a long text. */
-import type { EventRecord } from '@stormglass/core';
+import type { EventRecord } from '@stormglass/contract';
 import { Maximize2 } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
 import { memo } from 'react';

@@ -1,5 +1,5 @@
 /** The events of the run that the editor shows. */
-import type { EventRecord } from '@stormglass/core';
+import type { EventRecord } from '@stormglass/contract';
 import { selectNode, useSelectedNode } from '../document/selection-store.ts';
 import { eventRowOf } from './event-row.ts';
 import { EventsTable } from './EventsTable.tsx';

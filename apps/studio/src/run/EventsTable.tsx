@@ -3,7 +3,8 @@
  * drawn elsewhere. Only the rows in view are in the page; how many are hidden by a filter is always
  * said.
  */
-import type { EventRecord, NodeId, NodeRun } from '@stormglass/core';
+import type { EventRecord, NodeRun } from '@stormglass/contract';
+import type { NodeId } from '@stormglass/core';
 import { useDeferredValue, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
 import { Field } from '../design/primitives/Field.tsx';

@@ -1,5 +1,6 @@
 /** The runs of this DAG, newest first; choosing one shows it. */
-import type { DagName, InvocationStatus } from '@stormglass/core';
+import type { InvocationStatus } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
 import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';

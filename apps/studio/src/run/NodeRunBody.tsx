@@ -2,13 +2,8 @@
  * What the shown invocation did at one node, inside its box on the canvas: state, executor, duration,
  * reads and writes, and on sinks the result. Draws nothing when no invocation is shown.
  */
-import {
-  type NodeId,
-  type NodeRun,
-  type NodeStatus,
-  outcomeCountsOf,
-  outcomeKinds,
-} from '@stormglass/core';
+import { type NodeRun, type NodeStatus, outcomeCountsOf, outcomeKinds } from '@stormglass/contract';
+import type { NodeId } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { selectNode, useSelectedNode } from '../document/selection-store.ts';
 import { explainAccess, openTab } from '../inspector/inspector-tab-store.ts';

@@ -2,7 +2,7 @@
  * What the picture is of, never hidden (studio.md 3.0): LIVE, RECORDED, LAST KNOWN STATE or EDITING,
  * with the run.
  */
-import { outcomeCountsOf, outcomeKinds } from '@stormglass/core';
+import { outcomeCountsOf, outcomeKinds } from '@stormglass/contract';
 import { LocateFixed, X } from 'lucide-react';
 import { useMemo } from 'react';
 import { useLocation } from 'wouter';

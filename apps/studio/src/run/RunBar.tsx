@@ -2,7 +2,8 @@
  * Everything about the next run in one bar: arguments, level, options, Run (⌘↵), and Cancel for the one
  * that runs.
  */
-import type { ConsistencyLevel, DagDetail, FunctionSummary } from '@stormglass/core';
+import type { DagDetail, FunctionSummary } from '@stormglass/contract';
+import type { ConsistencyLevel } from '@stormglass/core';
 import { Play } from 'lucide-react';
 import { Suspense, lazy, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { tinykeys } from 'tinykeys';

@@ -1,4 +1,4 @@
-import type { ReadRecord, WriteRecord } from '@stormglass/core';
+import type { ReadRecord, WriteRecord } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { accessStripOf, versionBefore, CHIPS_MAX } from './access-chips.ts';
 import { keyParts, markOfRead, outcomeWord, sourceWords } from './read-outcome.ts';

@@ -1,7 +1,7 @@
 /**
  * Which reads and writes of a node stand on its strip: at most four, the rest counted. Pure.
  */
-import type { NodeRun, ReadRecord, VersionVector, WriteRecord } from '@stormglass/core';
+import type { NodeRun, ReadRecord, VersionVector, WriteRecord } from '@stormglass/contract';
 
 export const CHIPS_MAX = 4;
 

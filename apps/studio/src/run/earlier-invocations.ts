@@ -2,7 +2,8 @@
  * The runs of one DAG, newest first: the server's list, and what the stream tells of those and newer
  * ones. Pure.
  */
-import type { ClusterView, InvocationId, InvocationStatus, InvocationView } from '@stormglass/core';
+import type { ClusterView, InvocationStatus, InvocationView } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
 
 export interface EarlierInvocation {
   readonly invocation: InvocationId;

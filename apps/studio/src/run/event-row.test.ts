@@ -1,4 +1,4 @@
-import { eventKinds, type EventRecord } from '@stormglass/core';
+import { eventKinds, type EventRecord } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { eventGroups, eventRowOf, isInGroup } from './event-row.ts';
 

@@ -1,7 +1,13 @@
 /**
  * One event as a row of the events table: its sentence with shape, figures, key and version. Pure.
  */
-import type { EventKind, EventRecord, NodeStatus, RecordOf, VersionVector } from '@stormglass/core';
+import type {
+  EventKind,
+  EventRecord,
+  NodeStatus,
+  RecordOf,
+  VersionVector,
+} from '@stormglass/contract';
 import { eventSentence, sentenceText } from './event-sentence.ts';
 import { bytesText, countText, durationText } from './format-amount.ts';
 import { levelWords } from './levels.ts';

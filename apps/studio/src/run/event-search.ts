@@ -1,5 +1,5 @@
 /** Finds events by what their row says, and by the values that they carry. */
-import type { EventRecord } from '@stormglass/core';
+import type { EventRecord } from '@stormglass/contract';
 import { eventRowOf } from './event-row.ts';
 
 /** Every key that is typed searches all records again. */

@@ -2,8 +2,8 @@
  * One sentence for each event: what the events table, Step's headline and the screen reader say. Total
  * over event kinds, so a new kind does not compile until it can be told. Pure.
  */
+import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/contract';
 import { parseCallAddress } from '@stormglass/core';
-import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { countText, durationText } from './format-amount.ts';
 

@@ -1,4 +1,4 @@
-import type { FunctionSummary } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import {
   argumentFieldsOf,

@@ -2,14 +2,9 @@
  * The form before a run: which parameters have to be given, what the typed text means, and the body to
  * send. Pure.
  */
+import type { DagDetail, DagInvocationBody, FunctionSummary, NodeRun } from '@stormglass/contract';
 import { parseJsonText } from '@stormglass/core';
-import type {
-  DagDetail,
-  DagInvocationBody,
-  FunctionSummary,
-  NodeId,
-  NodeRun,
-} from '@stormglass/core';
+import type { NodeId } from '@stormglass/core';
 import type { ApiProblem } from '../api/request.ts';
 
 export interface ArgumentField {

@@ -2,7 +2,7 @@
  * One invocation's records from two places: its trace and the stream. Each record once, in order of
  * `seq`. Pure.
  */
-import type { EventRecord } from '@stormglass/core';
+import type { EventRecord } from '@stormglass/contract';
 
 export function mergeRecords(
   traced: readonly EventRecord[],

@@ -1,7 +1,7 @@
 /**
  * Which mark and which words a read or a write gets. Pure.
  */
-import type { ReadRecord, WriteRecord } from '@stormglass/core';
+import type { ReadRecord, WriteRecord } from '@stormglass/contract';
 import type { MarkKind } from './marks/mark-shapes.ts';
 
 export function markOfRead(read: ReadRecord): MarkKind {

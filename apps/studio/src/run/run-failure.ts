@@ -1,14 +1,9 @@
 /**
  * How a run failed: the problem, the node, and the place in the user's own source. Pure.
  */
-import { thrownError } from '@stormglass/core';
-import type {
-  InvocationStatus,
-  InvocationSummary,
-  NodeId,
-  NodeRun,
-  ThrownError,
-} from '@stormglass/core';
+import { thrownError } from '@stormglass/contract';
+import type { InvocationStatus, InvocationSummary, NodeRun } from '@stormglass/contract';
+import type { NodeId, ThrownError } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 
 export interface RunFailure {

@@ -4,7 +4,7 @@ import {
   type InvocationSummary,
   type InvocationView,
   RunCursor,
-} from '@stormglass/core';
+} from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { earlierInvocationsOf } from './earlier-invocations.ts';
 import { runFailureOf } from './run-failure.ts';

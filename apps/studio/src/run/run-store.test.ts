@@ -4,7 +4,7 @@ import type {
   InvocationStatus,
   InvocationTrace,
   RuntimeEvent,
-} from '@stormglass/core';
+} from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import type { Answer } from '../api/request.ts';

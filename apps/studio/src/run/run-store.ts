@@ -3,17 +3,15 @@
  * all of it, else from its trace. Views follow at most ten times a second.
  */
 import {
-  type DagName,
   type EventRecord,
-  type InvocationId,
   type InvocationStatus,
   type InvocationSummary,
   type InvocationTrace,
-  type NodeId,
   type NodeRun,
   nodesAfter,
   RunCursor,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import type { DagName, InvocationId, NodeId } from '@stormglass/core';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { getInvocation, getTrace } from '../api/invocations.ts';

@@ -2,7 +2,8 @@
  * What the shown run answered, one entry per sink: whole values once they were fetched, before that
  * what the stream previewed. Pure.
  */
-import type { InvocationStatus, NodeId, NodeRun } from '@stormglass/core';
+import type { InvocationStatus, NodeRun } from '@stormglass/contract';
+import type { NodeId } from '@stormglass/core';
 
 export interface SinkResult {
   readonly node: NodeId | undefined;

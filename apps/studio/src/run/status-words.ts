@@ -1,7 +1,7 @@
 /**
  * The word for each state, next to its shape (studio.md 3.6). Pure.
  */
-import type { NodeRun, NodeStatus } from '@stormglass/core';
+import type { NodeRun, NodeStatus } from '@stormglass/contract';
 
 export const statusWords: Readonly<Record<NodeStatus, string>> = {
   waiting: 'waiting',

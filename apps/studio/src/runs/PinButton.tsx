@@ -1,5 +1,5 @@
 /** Pins a run, so that the history forgets it last. */
-import type { InvocationStatus } from '@stormglass/core';
+import type { InvocationStatus } from '@stormglass/contract';
 import { Pin } from 'lucide-react';
 import { useState } from 'react';
 import { pinInvocation } from '../api/invocations.ts';

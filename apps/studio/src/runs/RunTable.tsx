@@ -1,5 +1,5 @@
 /** Runs as rows: when, of what, how it ended, what came in and what came out. */
-import type { InvocationStatus } from '@stormglass/core';
+import type { InvocationStatus } from '@stormglass/contract';
 import { memo } from 'react';
 import { Link } from 'wouter';
 import { LinkedRow } from '../page/LinkedRow.tsx';

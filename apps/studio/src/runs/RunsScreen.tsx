@@ -1,5 +1,5 @@
 /** Every run that is kept, to be found by anything that is known of it. */
-import type { HistoryStatus } from '@stormglass/core';
+import type { HistoryStatus } from '@stormglass/contract';
 import { serverPlaces } from '../app/server-places.ts';
 import { Button } from '../design/primitives/Button.tsx';
 import { Notice } from '../design/primitives/Notice.tsx';

@@ -1,5 +1,5 @@
 /** What came into a run and what came out, each on one line. Pure. */
-import type { InvocationStatus } from '@stormglass/core';
+import type { InvocationStatus } from '@stormglass/contract';
 import { failureHeadline, runFailureOf } from '../run/run-failure.ts';
 
 const LINE_LENGTH_MAX = 300;

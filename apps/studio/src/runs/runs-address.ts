@@ -1,5 +1,5 @@
 /** The addresses of the list of runs, and of a run that the server has listed. */
-import type { InvocationStatus } from '@stormglass/core';
+import type { InvocationStatus } from '@stormglass/contract';
 import { queryText, type Query } from '../api/query.ts';
 import { runAddress } from '../run/run-address.ts';
 

@@ -1,5 +1,6 @@
 /** Saving a function's draft: never over code that the person has not seen, nor breaking a DAG unasked. */
-import type { DagName, FunctionDetail, FunctionName } from '@stormglass/core';
+import type { FunctionDetail } from '@stormglass/contract';
+import type { DagName, FunctionName } from '@stormglass/core';
 import { getFunction, previewFunction, putFunction } from '../api/functions.ts';
 import { isConflict, orAbsent } from '../api/precondition.ts';
 import type { ApiProblem } from '../api/request.ts';

@@ -2,7 +2,8 @@
  * Saving what is open: first the functions that were changed, then the DAG that uses them. Each
  * export answers whether all is saved; what refused shows at the document and at the function.
  */
-import type { DagDetail, FunctionName } from '@stormglass/core';
+import type { DagDetail } from '@stormglass/contract';
+import type { FunctionName } from '@stormglass/core';
 import {
   documentStore,
   getDocument,

@@ -1,5 +1,5 @@
 /** What happens now, in one sentence, and where in the run that is. */
-import type { InvocationTrace } from '@stormglass/core';
+import type { InvocationTrace } from '@stormglass/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../design/primitives/Button.tsx';

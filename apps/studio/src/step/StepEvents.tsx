@@ -1,5 +1,5 @@
 /** The events table in place of the lanes: the same content as text. */
-import { type EventRecord, futureOf, pastOf, RunCursor } from '@stormglass/core';
+import { type EventRecord, futureOf, pastOf, RunCursor } from '@stormglass/contract';
 import { useMemo } from 'react';
 import { EventsTable } from '../run/EventsTable.tsx';
 import type { Moves } from './moves.ts';

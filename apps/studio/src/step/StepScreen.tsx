@@ -1,7 +1,7 @@
 /**
  * Step: any moment of a run. This is the frame, and what it says while there is nothing to step through.
  */
-import { type InvocationStatus, timelineOf } from '@stormglass/core';
+import { type InvocationStatus, timelineOf } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
 import { Link } from 'wouter';
 import { usePathname, useSearch } from 'wouter/use-browser-location';

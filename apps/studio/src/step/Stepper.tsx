@@ -1,8 +1,8 @@
 /**
  * The regions of Step around one scene, and the keys that move it.
  */
-import { keyThreadsOf } from '@stormglass/core';
-import type { Moment, Timeline } from '@stormglass/core';
+import { keyThreadsOf } from '@stormglass/contract';
+import type { Moment, Timeline } from '@stormglass/contract';
 import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useCommandKeys } from '../app/commands.ts';

@@ -1,5 +1,5 @@
 /** Says what the picture lacks. */
-import { callOf, type InvocationTrace } from '@stormglass/core';
+import { callOf, type InvocationTrace } from '@stormglass/contract';
 import { memo } from 'react';
 import { Notice } from '../design/primitives/Notice.tsx';
 import type { SteppedRun } from './use-stepped-run.ts';

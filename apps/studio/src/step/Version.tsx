@@ -1,5 +1,5 @@
 /** A version where there is little room: `w1·2 w2·1`, or the time of a write that has no count. */
-import type { VersionVector } from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
 import { clockWords, shortVersionText } from '../clock-glyph/clock-entries.ts';
 import styles from './Step.module.css';
 

@@ -1,7 +1,7 @@
 /**
  * Everything that changes where Step stands, for keys, buttons and the pointer alike. Pure.
  */
-import type { Moment, Timeline } from '@stormglass/core';
+import type { Moment, Timeline } from '@stormglass/contract';
 import { isConflict, isCrash, leadOf, stationsOf, type Scene } from './scene.ts';
 import type { Position } from './use-position.ts';
 

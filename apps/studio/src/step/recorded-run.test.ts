@@ -7,7 +7,7 @@ import {
   pastOf,
   timelineOf,
   writesBehind,
-} from '@stormglass/core';
+} from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { sentenceText } from '../run/event-sentence.ts';
 import { headAt, leadOf, momentAt, pairOf, rankedKeys, stationsOf } from './scene.ts';

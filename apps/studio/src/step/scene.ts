@@ -9,8 +9,8 @@ import {
   headOf,
   pastOf,
   stalenessOf,
-} from '@stormglass/core';
-import type { KeyThreads, Moment, Staleness, Step, Timeline } from '@stormglass/core';
+} from '@stormglass/contract';
+import type { KeyThreads, Moment, Staleness, Step, Timeline } from '@stormglass/contract';
 import { markOfEvent } from '../run/event-row.ts';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
 import type { Position } from './use-position.ts';

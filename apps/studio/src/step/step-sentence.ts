@@ -2,8 +2,8 @@
  * The sentence of a step, or of two events compared: that of the event, with what only the whole
  * timeline knows. Pure.
  */
-import { stalenessOf } from '@stormglass/core';
-import type { EventKind, Moment, Timeline } from '@stormglass/core';
+import { stalenessOf } from '@stormglass/contract';
+import type { EventKind, Moment, Timeline } from '@stormglass/contract';
 import { capital, eventSentence, namesText, type Sentence } from '../run/event-sentence.ts';
 import { ageText, durationText } from '../run/format-amount.ts';
 import type { Pair } from './scene.ts';

@@ -2,7 +2,7 @@
  * Loads a run for Step. While it runs, the stream only says when to ask again: the trace alone has
  * crashes and other runs' writes, and it has no gaps.
  */
-import type { InvocationStatus, InvocationTrace } from '@stormglass/core';
+import type { InvocationStatus, InvocationTrace } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { getInvocation, getTraceWithKeys } from '../api/invocations.ts';
 import type { ApiProblem } from '../api/request.ts';

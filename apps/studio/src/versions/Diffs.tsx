@@ -1,5 +1,5 @@
 /** Two versions of a DAG, or of a function, compared. */
-import type { DagDetail, FunctionDetail } from '@stormglass/core';
+import type { DagDetail, FunctionDetail } from '@stormglass/contract';
 import { GraphDiff } from './GraphDiff.tsx';
 import { TextDiff } from './TextDiff.tsx';
 import { dagChangesOf, dagText } from './dag-changes.ts';

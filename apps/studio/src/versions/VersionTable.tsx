@@ -1,5 +1,5 @@
 /** The saved versions: which two are compared, and which one to restore. */
-import type { VersionList } from '@stormglass/core';
+import type { VersionList } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { Button } from '../design/primitives/Button.tsx';
 import { changeQuery } from '../page/use-address-query.ts';

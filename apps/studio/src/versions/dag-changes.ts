@@ -1,11 +1,6 @@
 /** What differs between two versions of a DAG. Pure. */
-import {
-  compareTexts,
-  type DagDetail,
-  type DagEdge,
-  type FunctionName,
-  type NodeId,
-} from '@stormglass/core';
+import type { DagDetail } from '@stormglass/contract';
+import { compareTexts, type DagEdge, type FunctionName, type NodeId } from '@stormglass/core';
 
 export type Change = 'same' | 'added' | 'removed' | 'changed';
 

@@ -1,6 +1,6 @@
 /** What has versions, DAGs and functions, behind one shape. */
-import { dagDetail, functionDetail } from '@stormglass/core';
-import type { DagDetail, FunctionDetail, VersionList } from '@stormglass/core';
+import { dagDetail, functionDetail } from '@stormglass/contract';
+import type { DagDetail, FunctionDetail, VersionList } from '@stormglass/contract';
 import type { ComponentType } from 'react';
 import { getDag, getDagVersion, listDagVersions, putDag } from '../api/dags.ts';
 import {

@@ -1,5 +1,5 @@
 /** The address of the versions of a DAG or function. */
-import type { InvocationStatus } from '@stormglass/core';
+import type { InvocationStatus } from '@stormglass/contract';
 import { queryText, type Query } from '../api/query.ts';
 import type { Place } from '../app/Places.tsx';
 

@@ -1,4 +1,4 @@
-import { type RuntimeEvent, toldEvent, type ToldEvent } from '@stormglass/core';
+import { type RuntimeEvent, toldEvent, type ToldEvent } from '@stormglass/contract';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CausalKnowledge, CausalMerge, type Causes, ToldCauses } from '@stormglass/runtime';

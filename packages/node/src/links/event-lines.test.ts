@@ -1,4 +1,4 @@
-import type { TimedEvent } from '@stormglass/core';
+import type { TimedEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { readEventLines, writeEventLines } from './event-lines.ts';
 

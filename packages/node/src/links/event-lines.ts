@@ -11,8 +11,8 @@ import {
   type ReadOutcome,
   type TimedEvent,
   type ToldEvent,
-  type WorkerId,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import type { WorkerId } from '@stormglass/core';
 
 const NO_INVOCATION = '-';
 const READ = 'cache.read=';

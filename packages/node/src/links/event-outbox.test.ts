@@ -1,5 +1,5 @@
 // What a worker still tells when the server is far behind.
-import type { RuntimeEvent } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { CausalKnowledge } from '@stormglass/runtime';
 import { EventOutbox, UNTAKEN_LENGTH_MAX } from './event-outbox.ts';

@@ -6,7 +6,7 @@
  * came before it. They leave earlier when the worker learns of events of others, so that what it
  * emitted before does not wait for them.
  */
-import type { EmittedEvent, EventKind, TimedEvent } from '@stormglass/core';
+import type { EmittedEvent, EventKind, TimedEvent } from '@stormglass/contract';
 import type { CausalKnowledge, Causes, Clock, EventSink } from '@stormglass/runtime';
 
 export interface EventOutboxOptions {

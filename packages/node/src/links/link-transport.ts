@@ -3,8 +3,7 @@
  * others over a link. A message whose recipient is unknown or gone is dropped and counted.
  */
 import { assert } from '@stormglass/core';
-import type { RoleMessage } from '@stormglass/runtime';
-import type { Address, Role, Transport } from '@stormglass/runtime';
+import type { Address, Role, RoleMessage, Transport } from '@stormglass/runtime';
 
 /**
  * Deliveries inside one another; more wait in a queue, so that a long chain does not exhaust the

@@ -3,10 +3,10 @@
  * another one opens it. The link that exists is used in both directions; two that were opened at
  * the same moment are both read.
  */
-import { PROTOCOL_VERSION, type WorkerId } from '@stormglass/core';
-import type { LinkFrame, LinkFrameOf, Peer } from '@stormglass/runtime';
+import { PROTOCOL_VERSION } from '@stormglass/contract';
+import type { WorkerId } from '@stormglass/core';
+import type { CausalKnowledge, LinkFrame, LinkFrameOf, Peer } from '@stormglass/runtime';
 import { createConnection, type Socket } from 'node:net';
-import type { CausalKnowledge } from '@stormglass/runtime';
 import type { Log } from '../log.ts';
 import { RoleLink } from './role-link.ts';
 import { SocketLink, type LinkListener } from './socket-link.ts';

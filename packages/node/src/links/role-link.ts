@@ -2,7 +2,7 @@
  * A link to another process as the transport uses it: role messages with what this process knows of
  * events, and the events themselves on the link to the server.
  */
-import type { EmittedEvent, TimedEvent } from '@stormglass/core';
+import type { EmittedEvent, TimedEvent } from '@stormglass/contract';
 import type { RoleMessage } from '@stormglass/runtime';
 import { type CausalKnowledge, type Causes, ToldCauses } from '@stormglass/runtime';
 import { writeEventLines } from './event-lines.ts';

@@ -1,4 +1,4 @@
-import type { HeardEvent, ToldEvent } from '@stormglass/core';
+import type { HeardEvent, ToldEvent } from '@stormglass/contract';
 import type { LinkFrame, LinkFrameOf } from '@stormglass/runtime';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';

@@ -2,7 +2,8 @@
  * The server's end of all links to workers: the Transport and EventSink ports of the roles that
  * live in the server, and the merge of everybody's events into one causal order.
  */
-import { toldEvent, type ToldEvent, type WorkerId } from '@stormglass/core';
+import { toldEvent, type ToldEvent } from '@stormglass/contract';
+import type { WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
   CausalMerge,

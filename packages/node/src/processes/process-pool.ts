@@ -2,7 +2,7 @@
  * Worker processes that are ready and belong to no worker yet. Starting one takes a second of a core;
  * so some stand by as spares, and whoever needs a process has it at once. A new spare starts after that.
  */
-import type { FailedStarts, SpareStatus } from '@stormglass/core';
+import type { FailedStarts, SpareStatus } from '@stormglass/contract';
 import type { LinkFrame } from '@stormglass/runtime';
 import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';

@@ -2,13 +2,8 @@
  * What the supervisor knows of one worker slot: it survives a crash, its process and incarnation do
  * not.
  */
-import {
-  type CallPlace,
-  type ExecutorId,
-  parseCallAddress,
-  type WorkerId,
-  type WorkerStatus,
-} from '@stormglass/core';
+import type { WorkerStatus } from '@stormglass/contract';
+import { type CallPlace, type ExecutorId, parseCallAddress, type WorkerId } from '@stormglass/core';
 import type { Peer, WorkerStats } from '@stormglass/runtime';
 import type { Attachment } from '../links/server-hub.ts';
 import type { SocketLink } from '../links/socket-link.ts';

@@ -1,4 +1,5 @@
-import { callAddress, type RuntimeEvent } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
+import { callAddress } from '@stormglass/core';
 import { cacheAddress, type MessageOf, SCHEDULER } from '@stormglass/runtime';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -5,14 +5,8 @@
  * It tells the scheduler who is there (`report`) and everybody who else is there, so that workers
  * open links among themselves. It never looks into messages.
  */
-import type {
-  FailedStarts,
-  RuntimeEvent,
-  SpareStatus,
-  StorageId,
-  WorkerId,
-  WorkerStatus,
-} from '@stormglass/core';
+import type { FailedStarts, RuntimeEvent, SpareStatus, WorkerStatus } from '@stormglass/contract';
+import type { StorageId, WorkerId } from '@stormglass/core';
 import type { LinkFrame, MessageOf, ThreadReport } from '@stormglass/runtime';
 import { randomUUID } from 'node:crypto';
 import { workerSource } from '@stormglass/runtime';

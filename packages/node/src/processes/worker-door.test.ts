@@ -1,4 +1,4 @@
-import { PROTOCOL_VERSION } from '@stormglass/core';
+import { PROTOCOL_VERSION } from '@stormglass/contract';
 import type { LinkFrame } from '@stormglass/runtime';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';

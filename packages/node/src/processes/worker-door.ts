@@ -2,7 +2,7 @@
  * Where worker processes knock: the server's Unix socket. Whoever connects says `ready` with the
  * token that it was started with, once and soon, or is shown out.
  */
-import { PROTOCOL_VERSION } from '@stormglass/core';
+import { PROTOCOL_VERSION } from '@stormglass/contract';
 import type { LinkFrame, LinkFrameOf } from '@stormglass/runtime';
 import { BusyWait } from '../links/busy-wait.ts';
 import type { Server, Socket } from 'node:net';

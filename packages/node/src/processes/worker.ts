@@ -2,7 +2,8 @@
  * A worker process from inside: its link to the server, its links to other workers, and the ports
  * of its roles. Nothing of it outlives the link to the server.
  */
-import { type ExecutorId, PROTOCOL_VERSION, type StorageId, type WorkerId } from '@stormglass/core';
+import { PROTOCOL_VERSION } from '@stormglass/contract';
+import type { ExecutorId, StorageId, WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
   type LinkFrame,

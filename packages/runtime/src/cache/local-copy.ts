@@ -1,6 +1,7 @@
 /**
  * Which copy of a key a cache has for a session, without asking anybody.
  */
+import { toVersionVector } from '@stormglass/contract';
 import {
   type ConsistencyLevel,
   covers,
@@ -9,7 +10,6 @@ import {
   type Key,
   needOf,
   type Session,
-  toVersionVector,
   versionOf,
 } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';

@@ -2,17 +2,14 @@
  * The `cache.read` event of a read that was served.
  */
 import {
-  type Capsule,
   type EmittedEvent,
-  etagOf,
-  invocationOf,
   type ReadCandidate,
   siblingCountOf,
   siblingPreviewsOf,
   toVersionVector,
-  valueOf,
   valuePreviewOf,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import { type Capsule, etagOf, invocationOf, valueOf } from '@stormglass/core';
 import type { CacheState } from './cache-state.ts';
 import { outcomeOf, versionVectorOf, type Read, type Served } from './read-request.ts';
 

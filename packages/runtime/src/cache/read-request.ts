@@ -1,6 +1,7 @@
 /**
  * One question to a cache while it is answered, and each read of it.
  */
+import { toVersionVector } from '@stormglass/contract';
 import {
   type CacheId,
   type Dependencies,
@@ -9,7 +10,6 @@ import {
   type Session,
   sessionToGrow,
   type StorageId,
-  toVersionVector,
   type VectorClock,
   versionOf,
 } from '@stormglass/core';

@@ -2,6 +2,7 @@
  * Runs one node: merges the sessions of its triggers, resolves its arguments, calls the function,
  * answers what it asks of `cloud`, and hands its result on.
  */
+import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import {
   callAddress,
   type EncodedValue,
@@ -9,9 +10,7 @@ import {
   type Failure,
   isCausal,
   type NodeId,
-  PREVIEW_LENGTH_MAX,
   type ProtocolStrategies,
-  type RuntimeEvent,
   type Session,
   setOwn,
   type WorkerId,

@@ -1,5 +1,5 @@
 // What a trace tells of a call that does very much.
-import type { EmittedEvent } from '@stormglass/core';
+import type { EmittedEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { ACCESSES_TOLD_MAX } from '../limits.ts';
 import { ToldAccesses } from './told-accesses.ts';

@@ -2,7 +2,7 @@
  * How much of what one call does with `cloud` its trace tells: the first accesses, and how many came
  * after. Nothing but the trace depends on it.
  */
-import type { RuntimeEvent } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
 import { ACCESSES_TOLD_MAX } from '../limits.ts';
 import type { EventSink } from '../ports/event-sink.ts';
 

@@ -2,6 +2,7 @@
  * A function has returned: its result goes to every node that waits for it, directly, or to the
  * scheduler from a sink.
  */
+import { toVersionVector, toVersionVectors, type VersionVectors } from '@stormglass/contract';
 import {
   type EncodedValue,
   encodeSessionToken,
@@ -13,10 +14,7 @@ import {
   sessionAtEnd,
   sessionForKeys,
   tellsAllReads,
-  toVersionVector,
-  toVersionVectors,
   versionOf,
-  type VersionVectors,
 } from '@stormglass/core';
 import { executorAddress, SCHEDULER } from '../protocol/address.ts';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';

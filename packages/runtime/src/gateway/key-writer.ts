@@ -2,6 +2,7 @@
  * What the client role writes to single keys, for whoever uses the API without a function: puts and
  * deletes, also those that their client has named and may send again.
  */
+import { toVersionVector, type VersionVector, versionVector } from '@stormglass/contract';
 import {
   type Capsule,
   deletion,
@@ -22,12 +23,9 @@ import {
   registerWrite,
   type Result,
   succeed,
-  toVersionVector,
   type VectorClock,
   versionConflict,
   versionOf,
-  type VersionVector,
-  versionVector,
   type WriterId,
   writtenOver,
 } from '@stormglass/core';

@@ -5,7 +5,8 @@
  * Each source's events stay in its own order; they wait while one of their causes has not been
  * admitted. A source that is lost took its unsent events with it, so nobody waits for those.
  */
-import { assert, must, type ToldEvent } from '@stormglass/core';
+import type { ToldEvent } from '@stormglass/contract';
+import { assert, must } from '@stormglass/core';
 import type { Causes, Source } from './causal-knowledge.ts';
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Where roles tell what they do. Never throws, never waits.
  */
-import type { EmittedEvent } from '@stormglass/core';
+import type { EmittedEvent } from '@stormglass/contract';
 
 export interface EventSink {
   /**

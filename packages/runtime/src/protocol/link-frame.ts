@@ -4,14 +4,8 @@
  * is refused at its `hello`.
  */
 import * as z from 'zod';
-import {
-  cacheStatus,
-  compiledOnUse,
-  consistencyLevels,
-  executorStatus,
-  freshSession,
-  isFresh,
-} from '@stormglass/core';
+import { cacheStatus, compiledOnUse, executorStatus } from '@stormglass/contract';
+import { consistencyLevels, freshSession, isFresh } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
 import { roleMessage } from './role-message.ts';
 import { packedWrites } from './values/packed-writes.ts';

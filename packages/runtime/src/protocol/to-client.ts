@@ -3,7 +3,7 @@
  * into promises.
  */
 import * as z from 'zod';
-import { versionVector } from '@stormglass/core';
+import { versionVector } from '@stormglass/contract';
 import { failure } from './values/failure.ts';
 import { invocationAnswer } from './values/request-identity.ts';
 

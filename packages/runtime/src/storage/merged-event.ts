@@ -2,17 +2,19 @@
  * What a storage node tells of a merge.
  */
 import {
+  type RuntimeEvent,
+  siblingCountOf,
+  siblingPreviewsOf,
+  toVersionVector,
+  valuePreviewOf,
+} from '@stormglass/contract';
+import {
   type Capsule,
   etagOf,
   type InvocationId,
   type Key,
   relationOf,
-  type RuntimeEvent,
-  siblingCountOf,
-  siblingPreviewsOf,
   type StorageId,
-  toVersionVector,
-  valuePreviewOf,
   versionOf,
 } from '@stormglass/core';
 import type { EventSink } from '../ports/event-sink.ts';

@@ -1,7 +1,7 @@
 /**
  * A stage for one role: what it sends and tells is recorded, time moves when the test says so.
  */
-import { publicEventOf, type RuntimeEvent } from '@stormglass/core';
+import { publicEventOf, type RuntimeEvent } from '@stormglass/contract';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Random } from '../ports/random.ts';

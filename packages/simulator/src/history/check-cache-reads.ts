@@ -2,6 +2,7 @@
  * What a cache serves at `multi-key-causal`, in the order in which it serves it: only a simulation
  * knows that order, so this is checked here and not by the checkers of recorded histories.
  */
+import type { VersionVector } from '@stormglass/contract';
 import {
   clockOf,
   type ConsistencyLevel,
@@ -11,7 +12,6 @@ import {
   joinClocks,
   type Key,
   type VectorClock,
-  type VersionVector,
   type WorkerId,
 } from '@stormglass/core';
 import { ancestorsIn } from './ancestors-in.ts';

@@ -2,6 +2,7 @@
  * What happened in a simulation, in order: every read and write with its version, what every client
  * was answered, every crash. Two runs are the same when their histories have the same hash.
  */
+import type { RuntimeEvent, VersionVector, VersionVectors } from '@stormglass/contract';
 import type {
   Capsule,
   ConsistencyLevel,
@@ -9,9 +10,6 @@ import type {
   InvocationId,
   Key,
   NodeId,
-  RuntimeEvent,
-  VersionVector,
-  VersionVectors,
   WorkerId,
 } from '@stormglass/core';
 import type { CapsuleOrAbsent, WriteOperation } from '@stormglass/runtime';

@@ -1,5 +1,6 @@
 // Drawn scenarios with all faults: the events are enough to follow every version that was read.
-import { consistencyLevels, isTaken, type RuntimeEvent } from '@stormglass/core';
+import { isTaken, type RuntimeEvent } from '@stormglass/contract';
+import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run-simulation.ts';
 import { drawScenario } from '../workload/workload.ts';

@@ -1,6 +1,6 @@
 // Each message that roles send each other is lost once, or comes so late that nobody waits for it any
 // more: one answer, every effect once, nothing left behind.
-import type { RuntimeEvent } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
 import { BUSY_BELIEVED_MS, HashRing, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../history/check-history.ts';

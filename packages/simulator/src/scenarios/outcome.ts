@@ -9,8 +9,7 @@ import {
   must,
   type WorkerId,
 } from '@stormglass/core';
-import type { InvocationAnswer } from '@stormglass/runtime';
-import type { CacheStatistics } from '@stormglass/runtime';
+import type { CacheStatistics, InvocationAnswer } from '@stormglass/runtime';
 import { checkHistory } from '../history/check-history.ts';
 import type { ReadEntry, WriteEntry } from '../history/history.ts';
 import type { Simulation } from '../run-simulation.ts';

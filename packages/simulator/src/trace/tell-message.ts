@@ -1,7 +1,8 @@
 /**
  * A message between roles in a few words: its type, and what of it says which one it is.
  */
-import { toVersionVector, versionOf, type VersionVector } from '@stormglass/core';
+import { toVersionVector, type VersionVector } from '@stormglass/contract';
+import { versionOf } from '@stormglass/core';
 import type { CapsuleOrAbsent, RoleMessage } from '@stormglass/runtime';
 
 /** `{w1.1:3,w2.1:1}`; `absent` for nothing. */

@@ -2,7 +2,7 @@
  * A run as lines of text for a person: virtual time on the left, a column for each machine, one
  * line for each thing that happens, in the column of the machine where it does.
  */
-import type { RuntimeEvent } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
 import type { HistoryEntry } from '../history/history.ts';
 import { CONTROL_MACHINE, type Scenario } from '../scenario.ts';
 import { tellMessage, tellVersion } from './tell-message.ts';

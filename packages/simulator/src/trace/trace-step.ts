@@ -1,7 +1,7 @@
 /**
  * What a trace of a run is made of.
  */
-import type { RuntimeEvent } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
 import type { RoleMessage } from '@stormglass/runtime';
 import type { HistoryEntry } from '../history/history.ts';
 

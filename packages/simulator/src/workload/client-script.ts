@@ -1,12 +1,12 @@
 /**
  * Does the steps of the scenario's clients against the client role, and writes down what they get.
  */
+import { toVersionVector } from '@stormglass/contract';
 import {
   assert,
   type FunctionDefinition,
   type InvocationId,
   type Key,
-  toVersionVector,
   valueOf,
   versionOf,
 } from '@stormglass/core';

@@ -2,7 +2,7 @@
  * The EventSink port of one simulation: into an array, in the order of emission, and to whoever
  * watches.
  */
-import { publicEventOf, type RuntimeEvent, type TimedEvent } from '@stormglass/core';
+import { publicEventOf, type RuntimeEvent, type TimedEvent } from '@stormglass/contract';
 import type { EventSink } from '@stormglass/runtime';
 import type { EventQueue } from './event-queue.ts';
 import type { SimLife } from './sim-life.ts';

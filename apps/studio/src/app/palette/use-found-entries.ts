@@ -1,7 +1,7 @@
 /**
  * What the server finds for the text in the palette: keys, and runs by id, input or result.
  */
-import type { InvocationStatus } from '@stormglass/core';
+import type { InvocationStatus } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
 import { getInvocation, listInvocations } from '../../api/invocations.ts';

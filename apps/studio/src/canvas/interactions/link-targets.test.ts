@@ -1,4 +1,4 @@
-import type { FunctionSummary } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import type { DagDocument } from '../../document/document.ts';
 import { refusalOf } from '../connection-rule.ts';

@@ -1,7 +1,8 @@
 /**
  * Where a link may end, and the edge that two ends make.
  */
-import type { DagEdge, FunctionSummary, NodeId } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
+import type { DagEdge, NodeId } from '@stormglass/core';
 import type { DagDocument } from '../../document/document.ts';
 import { refusalOf } from '../connection-rule.ts';
 import type { LinkEnd, LinkTarget } from './interaction-store.ts';

@@ -1,5 +1,6 @@
 /** Puts pasted or dropped text and files on the canvas. Loaded after the first script. */
-import type { DagBody, FunctionBody, FunctionName } from '@stormglass/core';
+import type { DagBody, FunctionBody } from '@stormglass/contract';
+import type { FunctionName } from '@stormglass/core';
 import { getDocument } from '../../document/document-store.ts';
 import { placedDocument } from '../../document/open-document.ts';
 import { readTextFile } from '../../editor/read-text-file.ts';

@@ -1,7 +1,8 @@
 /**
  * Asks the layout worker for places. One worker an answer: layouts are rare and the thread is cheap.
  */
-import type { FunctionSummary, NodeId, NodePlace } from '@stormglass/core';
+import type { FunctionSummary } from '@stormglass/contract';
+import type { NodeId, NodePlace } from '@stormglass/core';
 import type { DagDocument } from '../../document/document.ts';
 import { heightWithRun } from '../node-geometry.ts';
 import type { LayoutRequest } from './tidy-layout.ts';

@@ -2,7 +2,7 @@
  * The shape of a node's or an invocation's state (studio.md 3.6). Decorative: the state's word stands
  * beside it.
  */
-import type { NodeStatus } from '@stormglass/core';
+import type { NodeStatus } from '@stormglass/contract';
 import styles from './StateMark.module.css';
 
 interface StateMarkProps {

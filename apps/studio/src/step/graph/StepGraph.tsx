@@ -1,5 +1,5 @@
 /** The graph of then, as it stood at the step. A click on a node goes to what it did. */
-import { type Moment, RunCursor } from '@stormglass/core';
+import { type Moment, RunCursor } from '@stormglass/contract';
 import { useMemo, useState, type MouseEvent } from 'react';
 import type { Moves } from '../moves.ts';
 import { lettersOf, type Scene } from '../scene.ts';

@@ -1,5 +1,5 @@
 /** A node at a step: its state, and what it has done with the followed key. */
-import type { Moment } from '@stormglass/core';
+import type { Moment } from '@stormglass/contract';
 import { memo, useEffect, useRef } from 'react';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { StateMark } from '../../run/marks/StateMark.tsx';

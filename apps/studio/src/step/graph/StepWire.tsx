@@ -1,5 +1,5 @@
 /** An edge at a step: dotted until its result is sent, then with the version that travelled. */
-import type { VersionVector } from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
 import { memo } from 'react';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
 import { Traveller } from '../Traveller.tsx';

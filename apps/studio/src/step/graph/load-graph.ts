@@ -1,5 +1,6 @@
 /** The graph that a run had, with a place for every node. */
-import type { DagEdge, DagNode, InvocationTrace, NodePlace } from '@stormglass/core';
+import type { InvocationTrace } from '@stormglass/contract';
+import type { DagEdge, DagNode, NodePlace } from '@stormglass/core';
 import { getProgram } from '../../api/invocations.ts';
 import { requestLayout } from '../../canvas/layout/request-layout.ts';
 import { FULL_NODE } from './fit-graph.ts';

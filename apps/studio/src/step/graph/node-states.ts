@@ -1,14 +1,14 @@
 /** What nodes and wires say at a step. Pure. */
-import { joinVersions } from '@stormglass/core';
+import { joinVersions } from '@stormglass/contract';
 import type {
   Call,
-  DagEdge,
   Moment,
   NodeRun,
   NodeStatus,
   RunView,
   VersionVector,
-} from '@stormglass/core';
+} from '@stormglass/contract';
+import type { DagEdge } from '@stormglass/core';
 import { namesText } from '../../run/event-sentence.ts';
 import { durationText } from '../../run/format-amount.ts';
 import { statusWords } from '../../run/status-words.ts';

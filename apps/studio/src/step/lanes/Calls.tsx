@@ -1,5 +1,5 @@
 /** Calls as bars on their workers, and what breaks them: starts, crashes, the end. */
-import type { Moment } from '@stormglass/core';
+import type { Moment } from '@stormglass/contract';
 import { Skull } from 'lucide-react';
 import { isCrash } from '../scene.ts';
 import type { Drawing } from './Marks.tsx';

@@ -1,5 +1,5 @@
 /** Two events on the lanes: what could have reached B, what could know of A, and the chain between. */
-import type { Moment } from '@stormglass/core';
+import type { Moment } from '@stormglass/contract';
 import { markOf, stationsOf, type Pair } from '../scene.ts';
 import { delayText } from '../step-sentence.ts';
 import { MarkAt, type Drawing } from './Marks.tsx';

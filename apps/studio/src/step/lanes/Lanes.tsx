@@ -1,5 +1,5 @@
 /** Ruler and lanes: the machines over time, cut by the line. Only the steps in view are drawn. */
-import { heldAt, type Moment } from '@stormglass/core';
+import { heldAt, type Moment } from '@stormglass/contract';
 import { useMemo, useState, useSyncExternalStore, type MouseEvent } from 'react';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
 import type { Landmarks, Moves } from '../moves.ts';

@@ -1,5 +1,5 @@
 /** Reads, writes, pushes and merges on their lanes, and the threads of the followed key between them. */
-import type { Moment } from '@stormglass/core';
+import type { Moment } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
 import { eventSentence, sentenceText } from '../../run/event-sentence.ts';

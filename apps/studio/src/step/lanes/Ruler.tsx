@@ -1,5 +1,5 @@
 /** The whole run as a slider, with its conflicts and crashes. */
-import type { Step } from '@stormglass/core';
+import type { Step } from '@stormglass/contract';
 import { useMemo, type KeyboardEvent, type PointerEvent } from 'react';
 import { sentenceText } from '../../run/event-sentence.ts';
 import type { Landmarks, Moves } from '../moves.ts';

@@ -1,6 +1,6 @@
 /** Which lanes a run has, and how high each stands. Pure. */
-import { callOf } from '@stormglass/core';
-import type { Call, Moment, Timeline } from '@stormglass/core';
+import { callOf } from '@stormglass/contract';
+import type { Call, Moment, Timeline } from '@stormglass/contract';
 
 export interface Lane {
   readonly kind: 'outside' | 'calls' | 'cache' | 'storage';

@@ -1,5 +1,5 @@
 /** Who has which version at this step: of one key, and of all. */
-import { heldAt, type Holding, THIS_RUN, type Timeline } from '@stormglass/core';
+import { heldAt, type Holding, THIS_RUN, type Timeline } from '@stormglass/contract';
 import { useDeferredValue, useMemo } from 'react';
 import { machinesOf } from '../lanes/lane-layout.ts';
 import type { Scene } from '../scene.ts';

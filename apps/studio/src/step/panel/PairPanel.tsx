@@ -1,6 +1,7 @@
 /** Two events: the verdict, and what proves it. */
-import { coversVersion, whyOfRead } from '@stormglass/core';
-import type { ConsistencyLevel, Moment } from '@stormglass/core';
+import { coversVersion, whyOfRead } from '@stormglass/contract';
+import type { Moment } from '@stormglass/contract';
+import type { ConsistencyLevel } from '@stormglass/core';
 import { ArrowRight, X } from 'lucide-react';
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';

@@ -1,5 +1,5 @@
 /** The run as a whole: how it ended, what came out and what came in. */
-import { RunCursor, type Timeline } from '@stormglass/core';
+import { RunCursor, type Timeline } from '@stormglass/contract';
 import { memo } from 'react';
 import { causesText } from '../../run/causes-text.ts';
 import { countText, durationText } from '../../run/format-amount.ts';

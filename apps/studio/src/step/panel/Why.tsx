@@ -1,6 +1,12 @@
 /** One step: its value, why it is this one, and who has what. */
-import { candidateWords, isTaken, stalenessOf, whyOfRead, whyOfSiblings } from '@stormglass/core';
-import type { Moment, ReadRecord } from '@stormglass/core';
+import {
+  candidateWords,
+  isTaken,
+  stalenessOf,
+  whyOfRead,
+  whyOfSiblings,
+} from '@stormglass/contract';
+import type { Moment, ReadRecord } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
 import { keyAddress } from '../../keys/key-address.ts';

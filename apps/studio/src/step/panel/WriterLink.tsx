@@ -1,5 +1,5 @@
 /** Leads to a write in the run that made it. */
-import type { InvocationStatus, Moment } from '@stormglass/core';
+import type { InvocationStatus, Moment } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { getInvocation } from '../../api/invocations.ts';

@@ -1,6 +1,6 @@
 /** The value or values of an access, each with its writer. Pure. */
-import { coversVersion, writesBehind } from '@stormglass/core';
-import type { Moment, Timeline, VersionVector } from '@stormglass/core';
+import { coversVersion, writesBehind } from '@stormglass/contract';
+import type { Moment, Timeline, VersionVector } from '@stormglass/contract';
 import { keyAddress } from '../../keys/key-address.ts';
 import { namesText } from '../../run/event-sentence.ts';
 import { actorOf } from '../step-sentence.ts';

@@ -2,13 +2,8 @@
  * From what an author wrote to a function definition: types erased, syntax checked, ports read off
  * the signature. Nothing of the source runs here.
  */
-import {
-  fail,
-  FUNCTION_MEMORY_MB_DEFAULT,
-  FUNCTION_TIMEOUT_MS_DEFAULT,
-  NAME_PATTERN,
-  succeed,
-} from '@stormglass/core';
+import { FUNCTION_MEMORY_MB_DEFAULT, FUNCTION_TIMEOUT_MS_DEFAULT } from '@stormglass/contract';
+import { fail, NAME_PATTERN, succeed } from '@stormglass/core';
 import type { Failure, FunctionDefinition, Result } from '@stormglass/core';
 import type { Program } from 'acorn';
 import { findDefaultExport } from './default-export.ts';

@@ -2,8 +2,8 @@
  * Schemas of the capsule and of the clocks inside it, held to their domain types.
  */
 import * as z from 'zod';
+import { nested } from '@stormglass/contract';
 import type { Capsule, Dependencies, RegisterWrite, VectorClock } from '@stormglass/core';
-import { nested } from '@stormglass/core';
 
 export function isVectorClock(value: unknown): value is VectorClock {
   if (!(value instanceof Map)) return false;

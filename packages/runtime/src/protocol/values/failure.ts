@@ -2,8 +2,9 @@
  * Schema of a failure, held to its domain type.
  */
 import * as z from 'zod';
+import { thrownError } from '@stormglass/contract';
 import type { Failure } from '@stormglass/core';
-import { isProblemType, type ProblemType, thrownError } from '@stormglass/core';
+import { isProblemType, type ProblemType } from '@stormglass/core';
 
 export const failure: z.ZodType<Failure> = z.object({
   type: z.custom<ProblemType>(isProblemType),

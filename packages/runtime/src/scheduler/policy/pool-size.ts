@@ -8,7 +8,8 @@
  *
  * It adds at once and takes away slowly, and only workers that it has added itself.
  */
-import type { RuntimeEvent, WorkerId } from '@stormglass/core';
+import type { RuntimeEvent } from '@stormglass/contract';
+import type { WorkerId } from '@stormglass/core';
 
 /** A thread that one call has kept for so long is not free. */
 export const TAKEN_MS = 75;

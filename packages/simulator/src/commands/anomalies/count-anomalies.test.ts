@@ -1,5 +1,5 @@
 // Each kind of anomaly in the smallest run that has it, and beside it the run that must pass.
-import type { VersionVector } from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import { anomalyKinds, countAnomalies, type AnomalyKind, type Behind } from './count-anomalies.ts';
 import type { RecordedMerge, RecordedRead, RecordedRun } from './recorded-run.ts';

@@ -5,7 +5,8 @@
  * carries a session on. Nothing here asks the implementation what depends on what: of its clocks
  * only the identity of versions is used, and of last-writer-wins versions not even that.
  */
-import { assert, type InvocationId, type Key, must, type VersionVector } from '@stormglass/core';
+import type { VersionVector } from '@stormglass/contract';
+import { assert, type InvocationId, type Key, must } from '@stormglass/core';
 import type { RecordedMerge, RecordedRead, RecordedRun } from './recorded-run.ts';
 import { WriteSet } from './write-set.ts';
 

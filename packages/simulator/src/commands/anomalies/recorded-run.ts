@@ -3,15 +3,8 @@
  * committed attempt returned, where and in which order, what every execution wrote, and what
  * storage made of it. Taken from the events of the run and from the values that the functions saw.
  */
-import {
-  type InvocationId,
-  type Key,
-  must,
-  type NodeId,
-  type RuntimeEvent,
-  type VersionVector,
-  type WorkerId,
-} from '@stormglass/core';
+import type { RuntimeEvent, VersionVector } from '@stormglass/contract';
+import { type InvocationId, type Key, must, type NodeId, type WorkerId } from '@stormglass/core';
 import type { PlannedExecution } from './published-workload.ts';
 
 export interface RecordedRead {

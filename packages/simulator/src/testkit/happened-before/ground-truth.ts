@@ -2,8 +2,9 @@
  * What each event of a witness scenario really knew. Knowledge is a bit set of events, handed on by
  * the messages that the simulator delivered and the values that functions got. No version is looked at.
  */
+import type { EventRecord, ReadRecord } from '@stormglass/contract';
 import { callAddress, siblingsOf } from '@stormglass/core';
-import type { Capsule, EventRecord, ReadRecord } from '@stormglass/core';
+import type { Capsule } from '@stormglass/core';
 import type { RoleMessage } from '@stormglass/runtime';
 import { labelOf, WITNESSED_KEYS, type Testimony } from './witness-scenario.ts';
 

@@ -1,13 +1,7 @@
-import {
-  callOf,
-  causesOf,
-  chainOf,
-  consistencyLevels,
-  futureOf,
-  pastOf,
-  timelineOf,
-} from '@stormglass/core';
-import type { ConsistencyLevel, EventRecord, RuntimeEvent } from '@stormglass/core';
+import { callOf, causesOf, chainOf, futureOf, pastOf, timelineOf } from '@stormglass/contract';
+import type { EventRecord, RuntimeEvent } from '@stormglass/contract';
+import { consistencyLevels } from '@stormglass/core';
+import type { ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
 import { runSimulation } from '../../run-simulation.ts';

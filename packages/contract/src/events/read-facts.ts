@@ -1,0 +1,118 @@
+/**
+ * Lists what a read decision had to choose from. Only traced reads and restarts pay for this.
+ */
+import { clocksEqual, conflictOf, covers, EMPTY_CLOCK, versionHeld } from '@stormglass/core';
+import type { CacheId, Capsule, ReadDecision, ReadQuestion, StorageId } from '@stormglass/core';
+import { toVersionVector, toVersionVectors } from '../values/version-vector.ts';
+import type { ReadCandidate } from './read-candidate.ts';
+import { becauseOf } from './read-sentences.ts';
+
+/** `undefined`: the place has no copy. */
+type Found = Capsule | 'absent' | 'unreachable' | undefined;
+
+/** What the fetches of one read have found; its last question has only their join. */
+export interface ReadFetches {
+  /** The cache's live copy before the first fetch. */
+  readonly localBefore?: Capsule | 'absent' | undefined;
+  readonly upstreamAnswers?: ReadonlyMap<CacheId, Found> | undefined;
+  readonly storage?: StorageId | undefined;
+}
+
+interface Copy extends Pick<ReadCandidate, 'source' | 'from'> {
+  readonly found: Found;
+}
+
+const CONFLICTS_SHOWN_MAX = 16;
+
+function copiesOf(question: ReadQuestion, fetches: ReadFetches): readonly Copy[] {
+  const { pinned, snapshot, local, storeAsked } = question;
+  const copies: Copy[] = [];
+  if (pinned !== undefined) copies.push({ source: 'pin', found: pinned });
+  copies.push({ source: 'local', found: storeAsked ? fetches.localBefore : local });
+  if (snapshot !== undefined) copies.push({ source: 'snapshot', found: snapshot });
+  for (const [from, found] of fetches.upstreamAnswers ?? []) {
+    copies.push({ source: 'upstream', from, found });
+  }
+  if (storeAsked) copies.push({ source: 'store', from: fetches.storage, found: local });
+  return copies;
+}
+
+/** The copy that was served, or those whose join was. */
+function takenOf(copies: readonly Copy[], decision: ReadDecision): readonly Copy[] {
+  if (decision.act !== 'serve') return [];
+  const served = versionHeld(decision.read ?? decision.capsule);
+  const parts: Copy[] = [];
+  for (const copy of copies) {
+    const { source, found } = copy;
+    if (found === undefined || found === 'unreachable') continue;
+    const version = versionHeld(found);
+    const isSource = decision.source === (source === 'snapshot' ? 'pin' : source);
+    if (isSource && clocksEqual(version, served)) return [copy];
+    const mayBeJoined = source === 'upstream' ? isSource : source !== 'snapshot';
+    if (mayBeJoined && version.size > 0 && covers(served, version)) parts.push(copy);
+  }
+  return parts;
+}
+
+function refusalOf(
+  found: Capsule | 'absent',
+  question: ReadQuestion,
+  { required = EMPTY_CLOCK }: ReadDecision,
+): Pick<ReadCandidate, 'verdict' | 'dependsOn'> {
+  const { level, reads } = question.session;
+  const version = versionHeld(found);
+  const isExact = level === 'repeatable-read' || level === 'causal-cut';
+  const earlier = isExact ? reads.get(question.key)?.version : undefined;
+  if (earlier !== undefined && !clocksEqual(version, earlier)) return { verdict: 'different' };
+  if (earlier === undefined && level === 'causal-cut') {
+    const conflicts = new Map(conflictOf(question, found).entries().take(CONFLICTS_SHOWN_MAX));
+    if (conflicts.size > 0) return { verdict: 'too-new', dependsOn: toVersionVectors(conflicts) };
+  }
+  return { verdict: covers(version, required) ? 'unused' : 'too-old' };
+}
+
+/** Nearly every read: the live copy was served, and there was no other. */
+export const isPlainHit = (question: ReadQuestion, decision: ReadDecision): boolean =>
+  decision.act === 'serve' &&
+  decision.source === 'local' &&
+  (decision.read ?? question.pinned ?? question.snapshot ?? question.upstream) === undefined;
+
+/** The `held` of a `cache.read` event. */
+export function candidatesOf(
+  question: ReadQuestion,
+  decision: ReadDecision,
+  fetches: ReadFetches,
+): ReadCandidate[] {
+  if (decision.rule === 'session/own-write') return [{ source: 'own-write', verdict: 'served' }];
+  const own = decision.act === 'serve' ? question.session.writes.get(question.key) : undefined;
+  const ownCopies: readonly Copy[] = own === undefined ? [] : [{ source: 'own-write', found: own }];
+  const copies = copiesOf(question, fetches);
+  const taken = [...ownCopies, ...takenOf(copies, decision)];
+  return [...ownCopies, ...copies].map((copy): ReadCandidate => {
+    const { source, from, found } = copy;
+    if (found === undefined) return { source, from, verdict: 'none' };
+    if (found === 'unreachable') return { source, from, verdict: 'no-answer' };
+    if (taken.length === 1 && taken[0] === copy) return { source, from, verdict: 'served' };
+    const version = toVersionVector(versionHeld(found));
+    if (taken.includes(copy)) return { source, from, verdict: 'joined', version };
+    const { verdict, dependsOn } = refusalOf(found, question, decision);
+    return { source, from, verdict, version, dependsOn };
+  });
+}
+
+/** Why a read made its invocation start again. */
+export function restartCauseOf(
+  question: ReadQuestion,
+  decision: ReadDecision,
+  fetches: ReadFetches,
+): string {
+  const { key, self, session } = question;
+  return becauseOf({
+    key,
+    worker: self,
+    rule: decision.rule,
+    version: toVersionVector(session.reads.get(key)?.version ?? EMPTY_CLOCK),
+    required: decision.required && toVersionVector(decision.required),
+    held: candidatesOf(question, decision, fetches),
+  });
+}

@@ -1,0 +1,144 @@
+// From a real decision to its candidates, and from those to the sentences.
+import { expect, test } from 'vitest';
+import {
+  decideRead,
+  EMPTY_CLOCK,
+  NO_DEPENDENCIES,
+  type ReadQuestion,
+  readRules,
+  recordRead,
+  recordWrite,
+  registerOf,
+  startSession,
+  versionHeld,
+} from '@stormglass/core';
+import type { ConsistencyLevel } from '@stormglass/core';
+import { toVersionVector, type VersionVector } from '../values/version-vector.ts';
+import { candidatesOf, restartCauseOf, type ReadFetches } from './read-facts.ts';
+import { becauseOf, whyOfRead, whyOfSiblings, type ReadFacts } from './read-sentences.ts';
+
+const written = (writer: string, counter: number, dependencies = NO_DEPENDENCIES) =>
+  registerOf({
+    writer,
+    counter,
+    timestamp: counter,
+    context: EMPTY_CLOCK,
+    dependencies,
+    value: '1',
+  });
+const [a1, a2, b1] = [written('a', 1), written('a', 2), written('b', 1)];
+
+const begun = (level: ConsistencyLevel) => startSession({ invocation: 'i', attempt: 1, level });
+const afterReading = (level: ConsistencyLevel, key = 'k') =>
+  recordRead(begun(level), { key, capsule: a1, self: 'w2', closure: NO_DEPENDENCIES });
+
+const cold: ReadQuestion = {
+  key: 'k',
+  self: 'w1',
+  session: begun('causal'),
+  local: undefined,
+  pinned: undefined,
+  upstream: undefined,
+  storeAsked: false,
+};
+
+function read(changes: Partial<ReadQuestion>, fetches: ReadFetches = {}): ReadFacts {
+  const question = { ...cold, ...changes };
+  const decision = decideRead(question);
+  if (decision.act !== 'serve') throw new Error(`not served: ${decision.rule}`);
+  return {
+    key: 'k',
+    worker: 'w1',
+    rule: decision.rule,
+    version: toVersionVector(versionHeld(decision.capsule)),
+    required: decision.required && toVersionVector(decision.required),
+    from: fetches.storage,
+    held: candidatesOf(question, decision, fetches),
+  };
+}
+
+const show = (version: VersionVector): string => Object.entries(version).flat().join('·');
+
+test('the plain reasons of the usual reads', () => {
+  const reads = [
+    read({ session: recordWrite(cold.session, { key: 'k', capsule: a1 }) }),
+    read({ local: a1 }),
+    read({ local: a2, session: afterReading('causal') }),
+    read({ local: a1, storeAsked: true }, { storage: 's1' }),
+    read({ local: 'absent', session: begun('lww') }),
+  ];
+  expect(reads.map((facts) => whyOfRead(facts, show))).toEqual([
+    'This run wrote it itself, and its own writes come first.',
+    'w1’s cache has it, and nothing that this run had seen asks for more.',
+    'w1’s cache has what this run needs after what it has read: at least a·1.',
+    'w1’s cache had none, so it asked s1. Nothing that this run had seen asks for more.',
+    'w1’s cache knows that there is none, and this level asks for no more.',
+  ]);
+  expect(whyOfSiblings(['phone', 'laptop'])).toBe(
+    'phone and laptop each changed what they had read. Neither had seen the other’s change, so neither may replace it.',
+  );
+});
+
+test('[SES7] the sentence of every rule names the key', () => {
+  for (const rule of readRules) {
+    expect(becauseOf({ ...read({ local: a1 }), rule })).toMatch(/^[^.].*\bk\b.*\.$/u);
+  }
+});
+
+test('a concurrent local copy is joined with the answer of another cache', () => {
+  const upstreamAnswers = new Map([
+    ['w2', a1],
+    ['w3', undefined],
+  ]);
+  const facts = read(
+    { session: afterReading('causal'), local: b1, upstream: a1 },
+    { upstreamAnswers },
+  );
+  expect(facts.held).toEqual([
+    { source: 'local', verdict: 'joined', version: { b: 1 } },
+    { source: 'upstream', from: 'w2', verdict: 'joined', version: { a: 1 } },
+    { source: 'upstream', from: 'w3', verdict: 'none' },
+  ]);
+  expect(becauseOf(facts)).toBe(
+    'w1 holds k {b:1}, which does not cover {a:1} that this session needs; joined with what w2 sent it is {a:1,b:1}, which covers {a:1}.',
+  );
+});
+
+test('storage serves what the cache lacks when the other cache is silent', () => {
+  const { held } = read(
+    { session: afterReading('causal'), local: a2, upstream: 'unreachable', storeAsked: true },
+    { localBefore: 'absent', upstreamAnswers: new Map([['w2', 'unreachable']]), storage: 's1' },
+  );
+  expect(held).toEqual([
+    { source: 'local', verdict: 'too-old', version: {} },
+    { source: 'upstream', from: 'w2', verdict: 'no-answer' },
+    { source: 'store', from: 's1', verdict: 'served' },
+  ]);
+});
+
+test('repeatable read refuses a newer copy for the pinned one', () => {
+  const facts = read({ session: afterReading('repeatable-read'), local: a2, pinned: a1 });
+  expect(facts.held).toEqual([
+    { source: 'pin', verdict: 'served' },
+    { source: 'local', verdict: 'different', version: { a: 2 } },
+  ]);
+  expect(whyOfRead(facts, show)).toBe('w1’s cache has kept the version that this run read before.');
+});
+
+test('a copy that is too new for the cut names what it depends on, in a restart too', () => {
+  const local = written('b', 2, new Map([['acl', new Map([['a', 2]])]]));
+  const session = afterReading('causal-cut', 'acl');
+  const facts = read({ session, local, snapshot: b1 });
+  expect(facts.held).toEqual([
+    { source: 'local', verdict: 'too-new', version: { b: 2 }, dependsOn: { acl: { a: 2 } } },
+    { source: 'snapshot', verdict: 'served' },
+  ]);
+  expect(whyOfRead(facts, show)).toBe(
+    'The version in w1’s cache depends on a newer acl than this run has read. w1 has kept one that fits.',
+  );
+  const question: ReadQuestion = { ...cold, session, local, upstream: 'unreachable' };
+  const upstreamAnswers = new Map([['w2', undefined]]);
+  expect(restartCauseOf(question, decideRead(question), { upstreamAnswers })).toBe(
+    'w1 holds k {b:2}, which depends on a newer acl {a:2} than was read, and w2 could not help, so the invocation starts again and reads at least that.',
+  );
+});

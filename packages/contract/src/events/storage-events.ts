@@ -1,0 +1,33 @@
+/**
+ * A storage node joined a value into a key, or gossiped. Emitted by storage nodes.
+ */
+import * as z from 'zod';
+import { versionVector } from '../values/version-vector.ts';
+import { siblingPreview } from './value-preview.ts';
+
+export const storageMerged = z.object({
+  kind: z.literal('storage.merged'),
+  storage: z.string(),
+  key: z.string(),
+  before: versionVector.optional(),
+  incoming: versionVector,
+  after: versionVector,
+  relation: z.enum(['new', 'dominates', 'dominated', 'equal', 'concurrent']),
+  invocation: z.string().optional(),
+  /** The state after the merge, as in `cache.read`. */
+  etag: z.string().optional(),
+  siblings: z.number().optional(),
+  preview: z.string().optional(),
+  values: z.array(siblingPreview).optional(),
+  /** The tag of the state before. */
+  replaces: z.string().optional(),
+  /** Counts the gets and merges that have reached this storage node since it started. */
+  arrival: z.number().optional(),
+});
+
+export const storageGossip = z.object({
+  kind: z.literal('storage.gossip'),
+  from: z.string(),
+  to: z.string(),
+  keys: z.array(z.string()),
+});

@@ -1,0 +1,188 @@
+/**
+ * An event on its way into the log: what the log has to know of it at hand, the rest as text or as
+ * the event itself, whichever its origin had. One is made from the other when somebody asks for it,
+ * because most events are never looked at.
+ */
+import type { InvocationId, StorageId, WorkerId } from '@stormglass/core';
+import { isEmittedEvent, publicEventOf, type EmittedEvent } from './emitted-event.ts';
+import type { EventKind, RuntimeEvent } from './runtime-event.ts';
+
+export interface CountedRead {
+  readonly worker: WorkerId;
+  readonly outcome: ReadOutcome;
+}
+export type ReadOutcome = Extract<RuntimeEvent, { kind: 'cache.read' }>['outcome'];
+
+export interface ToldEvent {
+  /** Microseconds since the cluster started. */
+  readonly at: number;
+  readonly kind: EventKind;
+  readonly invocation: InvocationId | undefined;
+  /** Of a `cache.read`, what is counted of it: known without reading its text. */
+  readonly read: CountedRead | undefined;
+  /** Of a `storage.merged`, where it was. */
+  readonly mergedAt: StorageId | undefined;
+  /** About how many characters its text has, known without making it. */
+  readonly length: number;
+  readonly event: () => RuntimeEvent;
+  /** JSON text of the event, an object. */
+  readonly text: () => string;
+  /** The same as it was heard, not looked at yet: a read may lack `because` and `held`. */
+  readonly heardText: () => string;
+  /** The process that told it; absent for this one. */
+  readonly worker?: WorkerId | undefined;
+}
+
+/** A class, because the log keeps tens of thousands: functions of their own double what one takes. */
+class OwnEvent implements ToldEvent {
+  readonly at: number;
+  readonly length: number;
+  readonly #event: RuntimeEvent;
+  #text: string | undefined;
+
+  constructor(at: number, event: RuntimeEvent) {
+    this.at = at;
+    this.length = aboutLengthOf(event);
+    this.#event = event;
+  }
+
+  get kind(): EventKind {
+    return this.#event.kind;
+  }
+
+  get invocation(): InvocationId | undefined {
+    return 'invocation' in this.#event ? this.#event.invocation : undefined;
+  }
+
+  get read(): CountedRead | undefined {
+    return this.#event.kind === 'cache.read' ? this.#event : undefined;
+  }
+
+  get mergedAt(): StorageId | undefined {
+    return this.#event.kind === 'storage.merged' ? this.#event.storage : undefined;
+  }
+
+  event(): RuntimeEvent {
+    return this.#event;
+  }
+
+  text(): string {
+    this.#text ??= JSON.stringify(this.#event);
+    return this.#text;
+  }
+
+  heardText(): string {
+    return this.text();
+  }
+}
+
+/** An event that happened in this process. */
+export const toldEvent = (at: number, event: EmittedEvent): ToldEvent =>
+  new OwnEvent(at, publicEventOf(event));
+
+/** Most are about as long. */
+const USUAL_LENGTH = 300;
+/** Of a version vector, with what its entry takes in memory. */
+const ENTRY_LENGTH = 32;
+
+/** Of the events that are told in this process, only those of storage have clocks of any size. */
+function aboutLengthOf(event: RuntimeEvent): number {
+  if (event.kind !== 'storage.merged') return USUAL_LENGTH;
+  const { before = {}, incoming, after, preview = '', values = [] } = event;
+  const versions = [before, incoming, after, ...values.map(({ version }) => version)];
+  const sizes = versions.map((version) => Object.keys(version).length);
+  const textLength = USUAL_LENGTH * (1 + values.length) + preview.length;
+  return textLength + ENTRY_LENGTH * sizes.reduce((sum, size) => sum + size, 0);
+}
+
+export interface HeardEvent {
+  readonly at: number;
+  readonly kind: EventKind;
+  readonly invocation?: InvocationId | undefined;
+  /** Of a `cache.read`. */
+  readonly outcome?: ReadOutcome | undefined;
+  readonly text: string;
+}
+
+class EventOfAnother implements ToldEvent {
+  readonly at: number;
+  readonly kind: EventKind;
+  readonly invocation: InvocationId | undefined;
+  readonly length: number;
+  /** Storage nodes are in the server, which does not tell itself what it did. */
+  readonly mergedAt = undefined;
+  readonly worker: WorkerId;
+  readonly #outcome: ReadOutcome | undefined;
+  /** As it was heard, until somebody asks for it. */
+  #text: string;
+  #isOwnText = false;
+  #event: RuntimeEvent | undefined;
+
+  constructor({ at, kind, invocation, outcome, text }: HeardEvent, worker: WorkerId) {
+    this.at = at;
+    this.kind = kind;
+    this.invocation = invocation;
+    this.length = text.length;
+    this.#text = text;
+    this.worker = worker;
+    this.#outcome = outcome;
+  }
+
+  get read(): CountedRead | undefined {
+    if (this.#outcome === undefined) return undefined;
+    return { worker: this.worker, outcome: this.#outcome };
+  }
+
+  event(): RuntimeEvent {
+    this.#event ??= this.#read();
+    return this.#event;
+  }
+
+  text(): string {
+    const event = this.event();
+    if (!this.#isOwnText) this.#text = JSON.stringify(event);
+    this.#isOwnText = true;
+    return this.#text;
+  }
+
+  heardText(): string {
+    return this.#text;
+  }
+
+  #read(): RuntimeEvent {
+    const { kind, invocation } = this;
+    const heard = { kind, invocation, text: this.#text };
+    return parseEvent(heard) ?? unreadable(heard, this.worker);
+  }
+}
+
+/**
+ * An event as another process told it. A text that turns out to be no event of that kind reads as a
+ * line that says so.
+ */
+export const heardEvent = (heard: HeardEvent, worker: WorkerId): ToldEvent =>
+  new EventOfAnother(heard, worker);
+
+type Heard = Omit<HeardEvent, 'at'>;
+
+function parseEvent({ kind, invocation, text }: Heard): RuntimeEvent | undefined {
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+  if (!isEmittedEvent(json, kind)) return undefined;
+  return ('invocation' in json ? json.invocation : undefined) === invocation
+    ? publicEventOf(json)
+    : undefined;
+}
+
+const unreadable = ({ kind, invocation = '' }: Heard, worker: WorkerId): RuntimeEvent => ({
+  kind: 'log',
+  invocation,
+  attempt: 0,
+  worker,
+  level: 'error',
+  text: `${worker} told an event of the kind ${kind} that cannot be read.`,
+});

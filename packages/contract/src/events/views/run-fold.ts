@@ -1,0 +1,238 @@
+/**
+ * What each event changes in a run. The server's image, the editor and Step all fold with this. The
+ * newest attempt wins, and late records of an earlier one change nothing.
+ */
+import type { NodeId } from '@stormglass/core';
+import { setOwn } from '@stormglass/core';
+import type { EventRecord } from '../runtime-event.ts';
+import { coversVersion } from '../../values/version-vector.ts';
+import type { InvocationView, NodeView } from './cluster-view.ts';
+import { hasEnded, outcomeCountsOf, statusAfter } from './run-view.ts';
+import type {
+  InvocationSummary,
+  LogRecord,
+  NodeRun,
+  ReadRecord,
+  RecordOf,
+  RunView,
+  TriggerRecord,
+  WriteRecord,
+} from './run-view.ts';
+
+type Draft = { -readonly [K in keyof NodeRun]: NodeRun[K] } & {
+  reads: ReadRecord[];
+  writes: WriteRecord[];
+  logs: LogRecord[];
+  triggeredBy: TriggerRecord[];
+  triggers: TriggerRecord[];
+};
+
+export class RunFold {
+  #summary: InvocationSummary | undefined;
+  /** The nodes of the image that this fold continues. One gets a draft when a record touches it. */
+  #imaged: InvocationView['nodes'] = {};
+  readonly #drafts = new Map<NodeId, Draft>();
+  readonly #merges: RecordOf<'storage.merged'>[] = [];
+  #published: RunView['nodes'] = new Map();
+  /** Drafts that differ from what was published. */
+  readonly #changed = new Set<Draft>();
+
+  constructor(image?: InvocationView) {
+    if (image === undefined) return;
+    const { nodes, ...summary } = image;
+    this.#summary = summary;
+    this.#imaged = nodes;
+  }
+
+  /** Returns false for a record of an attempt that was given up, and for a repeated start. */
+  apply(record: EventRecord): boolean {
+    const attempt = this.#summary?.attempt ?? 0;
+    if ('attempt' in record && record.attempt < attempt) return false;
+    if (record.kind === 'invocation.started') {
+      if (record.attempt === attempt) return false;
+      this.#start(record);
+    } else if (record.kind === 'invocation.finished') {
+      this.#finish(record);
+    } else if (record.kind === 'storage.merged') {
+      this.#merges.push(record);
+    } else if (record.kind === 'function.triggered') {
+      this.#edit(record.from).triggers.push(record);
+      this.#edit(record.to).triggeredBy.push(record);
+    } else if ('node' in record && record.node !== undefined) {
+      applyToNode(this.#edit(record.node), record);
+    }
+    return true;
+  }
+
+  /** Immutable. A node that did not change keeps its object, so that only changed nodes draw again. */
+  view(): RunView {
+    if (this.#changed.size > 0) {
+      const nodes = new Map(this.#published);
+      for (const draft of this.#changed) nodes.set(draft.node, copyOf(draft));
+      this.#changed.clear();
+      this.#published = nodes;
+    }
+    return { summary: this.#summary, nodes: this.#published };
+  }
+
+  /** The run as an image has it: counts in place of records. */
+  image(): InvocationView | undefined {
+    if (this.#summary === undefined) return undefined;
+    const { invocation, dag, consistency, status, attempt, startedAt, durationUs } = this.#summary;
+    const nodes = { ...this.#imaged };
+    for (const [id, draft] of this.#drafts) setOwn(nodes, id, imageOf(draft, this.#imagedNode(id)));
+    return { invocation, dag, consistency, status, attempt, startedAt, durationUs, nodes };
+  }
+
+  #imagedNode(node: NodeId): NodeView | undefined {
+    return Object.hasOwn(this.#imaged, node) ? this.#imaged[node] : undefined;
+  }
+
+  #edit(node: NodeId): Draft {
+    const draft = this.#drafts.get(node) ?? {
+      node,
+      status: 'waiting',
+      attempt: this.#summary?.attempt ?? 1,
+      cause: this.#summary?.cause,
+      ...this.#imagedNode(node),
+      reads: [],
+      writes: [],
+      logs: [],
+      triggeredBy: [],
+      triggers: [],
+    };
+    this.#drafts.set(node, draft);
+    this.#changed.add(draft);
+    return draft;
+  }
+
+  #start(record: RecordOf<'invocation.started'>): void {
+    const { invocation, dag, dagVersion, consistency, attempt, cause } = record;
+    const startedAt = this.#summary?.startedAt ?? record.at;
+    this.#summary = {
+      invocation,
+      dag,
+      dagVersion,
+      consistency,
+      status: 'running',
+      attempt,
+      cause,
+      startedAt,
+    };
+    this.#imaged = {};
+    this.#published = new Map();
+    this.#drafts.clear();
+    this.#changed.clear();
+    for (const [node, place] of Object.entries(record.schedule))
+      Object.assign(this.#edit(node), place);
+  }
+
+  /** No node outlives its run. One that the problem names failed, even when it could not say so. */
+  #finish({ status, durationUs, error, at }: RecordOf<'invocation.finished'>): void {
+    this.#summary &&= { ...this.#summary, status, durationUs, error };
+    if (status !== 'succeeded') this.#markUncommitted();
+    for (const [node, known] of new Map<NodeId, NodeView | Draft>([
+      ...Object.entries(this.#imaged),
+      ...this.#drafts,
+    ])) {
+      if (hasEnded(known.status)) continue;
+      const draft = this.#edit(node);
+      draft.status = statusAfter(status, draft.status);
+      if (status === 'succeeded') continue;
+      if (error?.node === node) {
+        draft.status = 'failed';
+        draft.error = { type: error.type, name: error.type, message: error.detail };
+      }
+      if (draft.startedAt !== undefined) draft.durationUs ??= at - draft.startedAt;
+    }
+  }
+
+  /** A write is kept if storage joined it, or a later one that follows from it. */
+  #markUncommitted(): void {
+    const merges = Map.groupBy(this.#merges, ({ key }) => key);
+    const isLost = ({ key, version }: WriteRecord) =>
+      !(merges.get(key) ?? []).some(({ incoming }) => coversVersion(incoming, version));
+    for (const [node, { writes }] of this.#drafts)
+      this.#edit(node).uncommitted = new Set(writes.filter(isLost));
+  }
+}
+
+function applyToNode(draft: Draft, record: EventRecord): void {
+  switch (record.kind) {
+    case 'function.started':
+      draft.status = 'running';
+      draft.function = record.function;
+      draft.startedAt = record.at;
+      draft.worker = record.worker;
+      draft.executor = record.executor ?? draft.executor;
+      draft.arguments = record.arguments;
+      break;
+    case 'function.finished':
+      draft.status = record.status;
+      draft.function = record.function;
+      draft.durationUs = record.durationUs;
+      draft.worker = record.worker;
+      draft.executor = record.executor ?? draft.executor;
+      draft.result = record.result;
+      draft.error = record.error;
+      break;
+    case 'cache.read':
+      draft.reads.push(record);
+      break;
+    case 'cache.write':
+      draft.writes.push(record);
+      break;
+    case 'log':
+      draft.logs.push(record);
+      break;
+    case 'events.omitted':
+      draft.omitted = record;
+      break;
+    default:
+      break;
+  }
+}
+
+const copyOf = (draft: Draft): NodeRun => ({
+  ...draft,
+  reads: [...draft.reads],
+  writes: [...draft.writes],
+  logs: [...draft.logs],
+  triggeredBy: [...draft.triggeredBy],
+  triggers: [...draft.triggers],
+});
+
+function imageOf(draft: Draft, before: NodeView | undefined): NodeView {
+  const { worker, executor, status, startedAt, durationUs } = draft;
+  const counts = outcomeCountsOf([draft]);
+  return {
+    worker,
+    executor,
+    status: status === 'skipped' ? 'waiting' : status,
+    startedAt,
+    durationUs,
+    hits: (before?.hits ?? 0) + counts.hit,
+    misses: (before?.misses ?? 0) + counts.miss,
+    upstream: (before?.upstream ?? 0) + counts.upstream,
+    writes: (before?.writes ?? 0) + counts.write,
+  };
+}
+
+/** A position in the records of one run. Going on costs the new records; going back folds anew. */
+export class RunCursor {
+  #fold = new RunFold();
+  #position = 0;
+  #last: EventRecord | undefined;
+
+  /** The run after the first `count` records. The list may have grown, or be another one. */
+  seek(records: readonly EventRecord[], count = records.length): RunView {
+    if (count < this.#position || records[this.#position - 1] !== this.#last) {
+      this.#fold = new RunFold();
+      this.#position = 0;
+    }
+    for (const record of records.slice(this.#position, count)) this.#fold.apply(record);
+    this.#position = count;
+    this.#last = records[count - 1];
+    return this.#fold.view();
+  }
+}

@@ -1,0 +1,130 @@
+/**
+ * What a viewer knows of one run: the state that `RunFold` builds from its events.
+ */
+import type { ConsistencyLevel, NodeId } from '@stormglass/core';
+import type { EventRecord } from '../runtime-event.ts';
+import type { InvocationView } from './cluster-view.ts';
+
+export type RecordOf<K extends EventRecord['kind']> = Extract<EventRecord, { readonly kind: K }>;
+export type ReadRecord = RecordOf<'cache.read'>;
+export type WriteRecord = RecordOf<'cache.write'>;
+export type TriggerRecord = RecordOf<'function.triggered'>;
+export type LogRecord = RecordOf<'log'>;
+export type OmittedRecord = RecordOf<'events.omitted'>;
+
+export type NodeStatus = 'waiting' | 'running' | 'succeeded' | 'failed' | 'cancelled' | 'skipped';
+
+export interface NodeError {
+  /** The slug of the problem, such as `function-failed`. */
+  readonly type: string;
+  readonly name: string;
+  readonly message: string;
+  readonly stack?: string | undefined;
+  /** 1-based position in the user's source. */
+  readonly line?: number | undefined;
+  readonly column?: number | undefined;
+}
+
+export interface NodeRun {
+  readonly node: NodeId;
+  /** `skipped`: the invocation ended before this node's turn. */
+  readonly status: NodeStatus;
+  readonly attempt: number;
+  /** Why there is more than one attempt. */
+  readonly cause?: string | undefined;
+  readonly function?: string | undefined;
+  readonly worker?: string | undefined;
+  readonly executor?: string | undefined;
+  /** Microseconds since the cluster started. */
+  readonly startedAt?: number | undefined;
+  readonly durationUs?: number | undefined;
+  /** Parameter → JSON text, cut by the server when long. */
+  readonly arguments?: Readonly<Record<string, string>> | undefined;
+  /** JSON text of what it returned, cut by the server when long. */
+  readonly result?: string | undefined;
+  readonly error?: NodeError | undefined;
+  readonly reads: readonly ReadRecord[];
+  readonly writes: readonly WriteRecord[];
+  /** The run did not succeed: these of its writes are not kept. What it had flushed is. */
+  readonly uncommitted?: ReadonlySet<ReadRecord | WriteRecord> | undefined;
+  readonly logs: readonly LogRecord[];
+  /** What it did beyond what is told of it. */
+  readonly omitted?: OmittedRecord | undefined;
+  /** The results that arrived here, in order of arrival. */
+  readonly triggeredBy: readonly TriggerRecord[];
+  /** The results that this node sent on. */
+  readonly triggers: readonly TriggerRecord[];
+}
+
+export interface InvocationSummary {
+  readonly invocation: string;
+  /** The DAG, or `function:<name>`. */
+  readonly dag: string;
+  /** An image does not have it. */
+  readonly dagVersion?: number | undefined;
+  readonly consistency: ConsistencyLevel;
+  readonly status: InvocationView['status'];
+  readonly attempt: number;
+  /** Why the newest attempt exists, when it is not the first. */
+  readonly cause?: string | undefined;
+  /** Microseconds since the cluster started. */
+  readonly startedAt: number;
+  readonly durationUs?: number | undefined;
+  readonly error?:
+    | { readonly type: string; readonly detail: string; readonly node?: string | undefined }
+    | undefined;
+}
+
+export interface RunView {
+  /** `undefined` while no record tells of a start. */
+  readonly summary: InvocationSummary | undefined;
+  /** Of the newest attempt. A node without any record is not in the map. */
+  readonly nodes: ReadonlyMap<NodeId, NodeRun>;
+}
+
+export const hasEnded = (node: NodeStatus): boolean =>
+  node === 'succeeded' || node === 'failed' || node === 'cancelled';
+
+/**
+ * What became of a node whose own end nobody told: the run would not have succeeded without it, and
+ * did not wait for it otherwise.
+ */
+export function statusAfter(run: InvocationView['status'], node: NodeStatus): NodeStatus {
+  if (run === 'running' || hasEnded(node)) return node;
+  if (run === 'succeeded') return 'succeeded';
+  return node === 'running' ? 'cancelled' : 'skipped';
+}
+
+/** For a run whose end is known though its last events are missing. */
+export function nodesAfter(
+  run: InvocationView['status'] | undefined,
+  nodes: ReadonlyMap<NodeId, NodeRun>,
+): ReadonlyMap<NodeId, NodeRun> {
+  if (run === undefined || run === 'running') return nodes;
+  return new Map(
+    [...nodes].map(([id, node]) => {
+      const status = statusAfter(run, node.status);
+      return [id, status === node.status ? node : { ...node, status }];
+    }),
+  );
+}
+
+export interface OutcomeCounts {
+  readonly hit: number;
+  readonly miss: number;
+  readonly upstream: number;
+  readonly write: number;
+}
+
+/** In the order in which counts are told. */
+export const outcomeKinds = ['hit', 'miss', 'upstream', 'write'] as const;
+
+/** Over these nodes, of the newest attempt. */
+export function outcomeCountsOf(nodes: Iterable<Pick<NodeRun, 'reads' | 'writes'>>): OutcomeCounts {
+  const counts = { hit: 0, miss: 0, upstream: 0, write: 0 };
+  for (const { reads, writes } of nodes) {
+    for (const { outcome } of reads) counts[outcome] += 1;
+    counts.write += writes.length;
+  }
+  return counts;
+}

@@ -1,0 +1,158 @@
+/**
+ * Bodies of invocations (api.md, "Invocations").
+ */
+import * as z from 'zod';
+import { consistencyLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
+import { eventRecord } from '../events/runtime-event.ts';
+import { versionVector } from '../values/version-vector.ts';
+import { dagDetail } from './dags.ts';
+import { functionDetail } from './functions.ts';
+import { problem } from './problem.ts';
+
+/** Its length also as the published schema can say it. */
+const keyText = z.string().min(1).max(KEY_LENGTH_MAX).refine(isKey, 'expected well-formed text');
+
+const options = {
+  consistency: z.enum(consistencyLevels).optional(),
+  session: z.string().optional(),
+  store: keyText.optional(),
+  timeoutMs: z.number().int().min(1).max(600_000).optional(),
+  trace: z.enum(['full', 'off']).optional(),
+};
+
+/** Node → parameter → value. A value `{"$ref": key}` is read from the store. */
+export const dagInvocationBody = z.strictObject({
+  arguments: z.record(z.string(), z.record(z.string(), z.unknown())).default({}),
+  ...options,
+});
+export type DagInvocationBody = z.input<typeof dagInvocationBody>;
+
+/** Parameter → value. */
+export const functionInvocationBody = z.strictObject({
+  arguments: z.record(z.string(), z.unknown()).default({}),
+  ...options,
+});
+
+export const invocationResult = z.object({
+  invocation: z.string(),
+  /** With one sink. Absent when the sink returned nothing. */
+  result: z.unknown().optional(),
+  /** With several sinks: sink → value. */
+  results: z.record(z.string(), z.unknown()).optional(),
+  consistency: z.enum(consistencyLevels),
+  durationMs: z.number(),
+  attempts: z.number(),
+  session: z.string(),
+});
+
+/** The 202 of `Prefer: respond-async`. */
+export const invocationAccepted = z.object({ invocation: z.string() });
+
+export const invocationStatus = z.object({
+  invocation: z.string(),
+  /** The DAG, or absent for a single function. */
+  dag: z.string().optional(),
+  function: z.string().optional(),
+  status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
+  consistency: z.enum(consistencyLevels),
+  /** ISO 8601. */
+  startedAt: z.string(),
+  durationMs: z.number().optional(),
+  attempts: z.number(),
+  result: z.unknown().optional(),
+  results: z.record(z.string(), z.unknown()).optional(),
+  session: z.string().optional(),
+  error: problem.optional(),
+  /** As in the request. A list leaves out long ones. */
+  arguments: z.record(z.string(), z.unknown()).optional(),
+  /** In a list, the beginning of the JSON text that was too long. */
+  argumentsPreview: z.string().optional(),
+  resultPreview: z.string().optional(),
+  dagVersion: z.number().optional(),
+  /** By the names that the functions had then. */
+  functionVersions: z.record(z.string(), z.number()).optional(),
+  /** How many later versions its DAG has, or its function where it ran alone. */
+  behind: z.number().optional(),
+  /** `dag` and `function` are today's names; this is the one of then, where it differs. */
+  ranAs: z.string().optional(),
+  /** Its DAG or function has been deleted; another one may have the name now. */
+  deleted: z.boolean().optional(),
+  pinned: z.boolean().optional(),
+  /** Of all its attempts; known when it has ended. */
+  workers: z.array(z.string()).optional(),
+});
+export type InvocationStatus = z.infer<typeof invocationStatus>;
+
+export const invocationPatch = z.strictObject({ pinned: z.boolean() });
+
+export const historyStatus = z.object({
+  /** Runs on disk. */
+  runs: z.number(),
+  bytes: z.number(),
+  /** `HISTORY_MB`; 0 where nothing is recorded. */
+  bytesMax: z.number(),
+  /** Runs that were forgotten to make room, and when the last of them started (ISO 8601). */
+  forgotten: z.number(),
+  forgottenUntil: z.string().optional(),
+  /** Runs since the server started that could not be written. */
+  lost: z.number(),
+});
+export type HistoryStatus = z.infer<typeof historyStatus>;
+
+/** Graph and code as they were when an invocation ran. */
+export const invocationProgram = z.object({
+  /** Absent for a single function. */
+  dag: dagDetail.optional(),
+  /** `current` is absent where the function has been deleted. */
+  functions: z.array(
+    functionDetail.extend({
+      current: z.object({ name: z.string(), version: z.number() }).optional(),
+    }),
+  ),
+});
+export type InvocationProgram = z.infer<typeof invocationProgram>;
+
+/** What a cache or storage node was last known to hold when a run began. */
+const heldBefore = z.object({
+  key: z.string(),
+  place: z.string(),
+  version: versionVector,
+  preview: z.string().optional(),
+  /** At storage: the run that wrote it. */
+  invocation: z.string().optional(),
+});
+export type HeldBefore = z.infer<typeof heldBefore>;
+
+export const invocationList = z.object({
+  history: historyStatus.optional(),
+  invocations: z.array(invocationStatus),
+  /** Hand it back as `?cursor=` for the next page. A long search may end a page before it is full. */
+  cursor: z.string().optional(),
+});
+
+const traceHead = invocationStatus.pick({
+  invocation: true,
+  dag: true,
+  function: true,
+  status: true,
+  consistency: true,
+  dagVersion: true,
+  functionVersions: true,
+});
+
+export const invocationTrace = traceHead.extend({
+  /** The DAG as it was when it ran: its nodes and edges. */
+  nodes: z.array(z.object({ id: z.string(), function: z.string() })),
+  edges: z.array(z.object({ from: z.string(), to: z.string(), parameter: z.string() })),
+  /** With `?with=keys` also other runs' writes and the pushes of its keys, marked by `of`. */
+  events: z.array(z.intersection(eventRecord, z.object({ of: z.literal('others').optional() }))),
+  /** With `?with=keys`. */
+  before: z.array(heldBefore).optional(),
+  /** With `?with=keys`: others did more with its keys than a trace holds. */
+  othersOmitted: z.boolean().optional(),
+  /** The moment at which `at` of its events is 0 (ISO 8601). */
+  clusterStartedAt: z.string().optional(),
+  /** One sentence: why events are missing. Absent when all are there. */
+  missing: z.string().optional(),
+});
+export type InvocationTrace = z.infer<typeof invocationTrace>;

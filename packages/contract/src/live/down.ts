@@ -1,0 +1,38 @@
+/**
+ * What the server says on the live stream.
+ */
+import * as z from 'zod';
+import { eventRecord } from '../events/runtime-event.ts';
+import { clusterView } from '../events/views/cluster-view.ts';
+import { problem } from '../http/problem.ts';
+
+const hello = z.object({
+  type: z.literal('hello'),
+  /** The newest sequence number in the log. */
+  seq: z.number(),
+  /** The oldest sequence number that the log can still replay. */
+  oldest: z.number(),
+  protocol: z.number(),
+  /** Changes when the server starts anew: sequence numbers of another cluster mean nothing. */
+  cluster: z.string(),
+});
+
+const events = z.object({ type: z.literal('events'), events: z.array(eventRecord) });
+/** A slow viewer, or one that asked for records that are gone, was skipped past these. */
+const gap = z.object({ type: z.literal('gap'), from: z.number(), to: z.number() });
+/** The whole current state; follows a gap for a subscription without an invocation filter. */
+const image = z.object({ type: z.literal('image'), seq: z.number(), view: clusterView });
+/** What the viewer sent was refused; the subscription stays as it was. */
+const refused = z.object({ type: z.literal('problem'), problem });
+/** The watched invocation has ended, or is not known. */
+const ended = z.object({ type: z.literal('ended'), invocation: z.string() });
+const pong = z.object({
+  type: z.literal('pong'),
+  /** The server's time, in milliseconds since 1970. */
+  nowMs: z.number(),
+  /** The same moment as events tell it: microseconds since the cluster started. */
+  at: z.number(),
+});
+
+export const down = z.discriminatedUnion('type', [hello, events, gap, image, refused, ended, pong]);
+export type Down = z.infer<typeof down>;

@@ -1,0 +1,143 @@
+/**
+ * The direct causes of each event: the edges of happened-before. Knowledge travels along a call, with
+ * results and mail, and with the versions of a key. Sharing a machine is no cause.
+ */
+import type { EventRecord } from '../events/runtime-event.ts';
+import type { RecordOf } from '../events/views/run-view.ts';
+import { Lists } from './lists.ts';
+import { VersionFlow } from './version-flow.ts';
+
+const callId = (of: { invocation: string; attempt: number }, node: string | undefined): string =>
+  `${of.invocation} ${of.attempt} ${node}`;
+
+/** Names the call in which an event happened: one node in one attempt of one run. */
+export function callOf(record: EventRecord): string | undefined {
+  if (record.kind === 'function.triggered') return callId(record, record.from);
+  return 'node' in record ? callId(record, record.node) : undefined;
+}
+
+interface Attempt {
+  readonly start: number;
+  readonly record: RecordOf<'invocation.started'>;
+  /** Nodes that have not returned yet. */
+  readonly open: Set<string | undefined>;
+  /** By node, the ends that triggered no other node: they go to the scheduler. */
+  readonly ends: Map<string | undefined, number>;
+  readonly crashes: number[];
+}
+
+type Found = readonly (number | undefined)[];
+
+class ControlFlow {
+  /** The newest attempt of each run that has not ended. */
+  readonly #attempts = new Map<string | undefined, Attempt>();
+  readonly #starts = new Map<string, number>();
+  readonly #lastOfCall = new Map<string, number>();
+  readonly #triggers = new Lists<number>();
+  readonly #mail = new Lists<number>();
+  readonly #merges = new Lists<number>();
+
+  causesOf(record: EventRecord, index: number): Found {
+    switch (record.kind) {
+      case 'invocation.started':
+        return this.#start(record, index);
+      case 'invocation.finished':
+        return this.#finish(record);
+      case 'function.triggered':
+        this.#attemptOf(record)?.ends.delete(record.from);
+        this.#triggers.add(callId(record, record.to), index);
+        return [this.#lastOfCall.get(callId(record, record.from))];
+      case 'function.finished':
+        this.#attemptOf(record)?.ends.set(record.node, index);
+        if (record.status === 'succeeded') this.#attemptOf(record)?.open.delete(record.node);
+        return this.#continueCall(record, index);
+      case 'message.sent':
+        this.#mail.add(`${record.from} ${record.to}`, index);
+        return this.#continueCall(record, index);
+      case 'message.received':
+        return [
+          ...this.#continueCall(record, index),
+          this.#mail.get(`${record.from} ${record.to}`).shift(),
+        ];
+      case 'storage.merged': {
+        const attempt = this.#attempts.get(record.invocation);
+        // A repeated request changes nothing, and the answer does not wait for it.
+        if (attempt === undefined || record.relation === 'equal') return [];
+        this.#merges.add(attempt.record.invocation, index);
+        // While a node is open this is a flush, which waits for no other node.
+        return attempt.open.size === 0 ? [...attempt.ends.values()] : [];
+      }
+      case 'cluster.changed':
+        return record.change === 'worker-crashed' ? this.#crash(record.id, index) : [];
+      default:
+        return this.#continueCall(record, index);
+    }
+  }
+
+  #attemptOf(record: { invocation: string; attempt: number }): Attempt | undefined {
+    const attempt = this.#attempts.get(record.invocation);
+    return attempt?.record.attempt === record.attempt ? attempt : undefined;
+  }
+
+  #continueCall(record: EventRecord, index: number): Found {
+    const call = callOf(record);
+    if (call === undefined) return [];
+    const triggers = this.#triggers.get(call).splice(0);
+    const last = this.#lastOfCall.get(call);
+    this.#lastOfCall.set(call, index);
+    return triggers.length > 0 ? [last, ...triggers] : [last ?? this.#starts.get(call)];
+  }
+
+  #start(record: RecordOf<'invocation.started'>, start: number): Found {
+    const before = this.#attempts.get(record.invocation);
+    const nodes = Object.keys(record.schedule);
+    for (const node of nodes) this.#starts.set(callId(record, node), start);
+    this.#attempts.set(record.invocation, {
+      start,
+      record,
+      open: new Set(nodes),
+      ends: new Map(),
+      crashes: [],
+    });
+    return before === undefined ? [] : this.#giveUp(before, record.heardFrom);
+  }
+
+  #giveUp({ record, start, crashes }: Attempt, heardFrom: readonly string[] = []): Found {
+    const calls = heardFrom.map((node) => callId(record, node));
+    // A node that finds its inputs at odds reports before it has an event of its own.
+    const reports = calls.flatMap((call) => this.#lastOfCall.get(call) ?? this.#triggers.get(call));
+    return [start, ...crashes, ...reports];
+  }
+
+  #finish({ invocation, status, heardFrom }: RecordOf<'invocation.finished'>): Found {
+    const attempt = this.#attempts.get(invocation);
+    this.#attempts.delete(invocation);
+    if (attempt === undefined) return [];
+    const { start, ends } = attempt;
+    if (status !== 'succeeded') return this.#giveUp(attempt, heardFrom);
+    return ends.size === 0 ? [start] : [...ends.values(), ...this.#merges.get(invocation)];
+  }
+
+  #crash(worker: string, index: number): Found {
+    return [...this.#attempts.values()].flatMap(({ record, crashes }) => {
+      const hit = Object.entries(record.schedule).filter(([, place]) => place.worker === worker);
+      if (hit.length > 0) crashes.push(index);
+      return hit.map(([node]) => this.#lastOfCall.get(callId(record, node)));
+    });
+  }
+}
+
+/**
+ * For each record the indexes of its direct causes.
+ *
+ * @param records of any number of runs, in the order of the log, where no effect precedes its cause
+ */
+export function causesOf(records: readonly EventRecord[]): readonly (readonly number[])[] {
+  const control = new ControlFlow();
+  const versions = new VersionFlow();
+  return records.map((record, index) =>
+    [...control.causesOf(record, index), ...versions.causesOf(record, index)].filter(
+      (cause) => cause !== undefined,
+    ),
+  );
+}

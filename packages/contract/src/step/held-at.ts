@@ -1,0 +1,109 @@
+/**
+ * Who held which version of a key at a step, as far as the events say.
+ */
+import { coversVersion, joinVersions, type VersionVector } from '../values/version-vector.ts';
+import { Lists } from './lists.ts';
+import { BEFORE_THE_RUN, type Moment } from './steps.ts';
+import type { Timeline } from './timeline.ts';
+
+/** The place of what the current attempt has read and written. Others are workers and storage nodes. */
+export const THIS_RUN = 'this run';
+
+export interface Holding {
+  readonly version: VersionVector;
+  /** `concurrent`: no place has more, and yet another one has something that this lacks. */
+  readonly standing: 'newest' | 'older' | 'concurrent';
+  /** The step at which an older one catches up. */
+  readonly untilStep: number | undefined;
+}
+
+interface Change {
+  readonly step: number;
+  /** `undefined`: the place has lost what it had. */
+  readonly version: VersionVector | undefined;
+}
+
+/** By place. A place of which nothing is known yet is left out. */
+export function heldAt(
+  timeline: Timeline,
+  key: string,
+  step: number,
+): ReadonlyMap<string, Holding> {
+  const held = [...changesOf(timeline, key).byName].flatMap(([place, changes]) => {
+    const version = changes.findLast((change) => change.step <= step)?.version;
+    return version === undefined ? [] : [{ place, version, changes }];
+  });
+  const all = held.map(({ version }) => version).reduce(joinVersions, {});
+  return new Map(
+    held.map(({ place, version, changes }): [string, Holding] => {
+      if (coversVersion(version, all))
+        return [place, { version, standing: 'newest', untilStep: undefined }];
+      const isOlder = held.some(
+        (other) => coversVersion(other.version, version) && !coversVersion(version, other.version),
+      );
+      const until = changes.find(
+        (change) => change.step > step && coversVersion(change.version ?? {}, all),
+      );
+      return [
+        place,
+        { version, standing: isOlder ? 'older' : 'concurrent', untilStep: until?.step },
+      ];
+    }),
+  );
+}
+
+/** By the accesses of a key, which belong to one timeline. */
+const memo = new WeakMap<readonly Moment[], Lists<Change>>();
+
+function changesOf(timeline: Timeline, key: string): Lists<Change> {
+  const accesses = timeline.byKey.get(key) ?? [];
+  const known = memo.get(accesses);
+  if (known !== undefined) return known;
+  const changes = new Lists<Change>();
+  const moments = [...accesses, ...timeline.breaks].toSorted((a, b) => a.index - b.index);
+  for (const moment of moments) if (moment.step === BEFORE_THE_RUN) note(changes, moment);
+  for (const { place, version } of timeline.before.get(key) ?? [])
+    changes.add(place, { step: BEFORE_THE_RUN, version });
+  for (const moment of moments) if (moment.step !== BEFORE_THE_RUN) note(changes, moment);
+  memo.set(accesses, changes);
+  return changes;
+}
+
+function note(changes: Lists<Change>, { record, step, isOwn, causes }: Moment): void {
+  const learn = (place: string, more: VersionVector, since = step) => {
+    const had = changes.get(place).at(-1)?.version;
+    const version = joinVersions(had ?? {}, more);
+    if (version !== had) changes.add(place, { step: since, version });
+  };
+  const assumeFromStart = (place: string, version: VersionVector) => {
+    if (changes.get(place).length === 0) learn(place, version, BEFORE_THE_RUN);
+  };
+  switch (record.kind) {
+    case 'cache.read': {
+      learn(THIS_RUN, record.version);
+      if (record.rule === 'session/own-write') break;
+      const isNew = causes.some((cause) => !cause.isOwn && cause.step !== BEFORE_THE_RUN);
+      if (!isNew) assumeFromStart(record.from ?? record.worker, record.version);
+      learn(record.worker, record.version);
+      break;
+    }
+    case 'cache.write':
+      if (isOwn) learn(THIS_RUN, record.version);
+      break;
+    case 'cache.update':
+      learn(record.worker, record.version);
+      break;
+    case 'storage.merged':
+      assumeFromStart(record.storage, record.before ?? {});
+      changes.add(record.storage, { step, version: record.after });
+      break;
+    case 'invocation.started':
+      changes.add(THIS_RUN, { step, version: undefined });
+      break;
+    case 'cluster.changed':
+      changes.add(record.id, { step, version: undefined });
+      break;
+    default:
+      break;
+  }
+}

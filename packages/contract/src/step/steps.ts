@@ -1,0 +1,131 @@
+/**
+ * Which events make a step. A step is what a person would stop at: a hand-over, a commit, or several
+ * keys asked for together are one each.
+ */
+import type { EventRecord } from '../events/runtime-event.ts';
+import type { ReadRecord } from '../events/views/run-view.ts';
+import type { VersionVector } from '../values/version-vector.ts';
+import { callOf } from './causes.ts';
+
+/** An event at its place in a timeline. */
+export interface Moment {
+  readonly record: EventRecord;
+  readonly causes: readonly Moment[];
+  /** Since the run started. */
+  readonly atUs: number;
+  /** How much later than its machine's clock said, so that it follows its causes. */
+  readonly movedUs: number;
+  /** False for other runs' events, pushes and crashes. */
+  readonly isOwn: boolean;
+  /** Of a read, write, push or merge. */
+  readonly key: string | undefined;
+  readonly version: VersionVector | undefined;
+  /** In `Timeline.moments`. */
+  index: number;
+  /** The step that it is part of or follows; negative for what was settled before the run. */
+  step: number;
+}
+
+export type Step = readonly [Moment, ...Moment[]];
+
+export const BEFORE_THE_RUN = -1;
+const AFTER_THE_RUN = Number.POSITIVE_INFINITY;
+/** Reads that do not say whether they were asked for together were, if they began this close. */
+const TOGETHER_WITHIN_US = 20;
+
+const runOf = ({ record }: Moment) => ('invocation' in record ? record.invocation : undefined);
+
+/** Only events of one track can share a step. `undefined` for those that are no step. */
+function trackOf({ record }: Moment): string | undefined {
+  switch (record.kind) {
+    case 'cache.read':
+    case 'cache.write':
+    case 'message.sent':
+    case 'message.received':
+      return `call ${callOf(record)}`;
+    case 'function.started':
+    case 'function.finished':
+    case 'function.triggered':
+      return `executor ${record.executor}`;
+    case 'storage.merged':
+      return `commit ${record.invocation ?? record.seq}`;
+    case 'cluster.changed':
+      return record.change === 'worker-crashed' ? record.kind : undefined;
+    case 'cache.update':
+      // A fetch shows as its read, and a commit as its merges.
+      return record.via === undefined ? record.kind : undefined;
+    case 'invocation.started':
+    case 'invocation.finished':
+      return record.kind;
+    default:
+      return undefined;
+  }
+}
+
+function areTogether(first: ReadRecord, next: ReadRecord): boolean {
+  if (first.together !== undefined || next.together !== undefined)
+    return first.together === next.together;
+  const beganUs = next.at - next.durationUs;
+  return (
+    beganUs < first.at && Math.abs(beganUs - (first.at - first.durationUs)) <= TOGETHER_WITHIN_US
+  );
+}
+
+function continues([first]: Step, { record, causes, isOwn }: Moment): boolean {
+  if (causes.some(({ step }) => step > first.step)) return false;
+  switch (record.kind) {
+    case 'cache.read':
+      return first.record.kind === 'cache.read' && areTogether(first.record, record);
+    case 'cache.write':
+      return !isOwn;
+    case 'storage.merged':
+      return true;
+    case 'function.started':
+      return causes.some((cause) => cause.causes.includes(first));
+    default:
+      return false;
+  }
+}
+
+/** Sets `step` of every moment. They come in the order of time. */
+export function groupIntoSteps(moments: readonly Moment[]): readonly Step[] {
+  const steps: [Moment, ...Moment[]][] = [];
+  const newestOfTrack = new Map<string, [Moment, ...Moment[]]>();
+  const overlapping = new Set(
+    moments.filter(({ atUs }) => atUs >= 0).flatMap((moment) => runOf(moment) ?? []),
+  );
+  const isSettled = (moment: Moment) =>
+    moment.atUs < 0 &&
+    !overlapping.has(runOf(moment) ?? '') &&
+    moment.causes.every(({ step }) => step === BEFORE_THE_RUN);
+  let hasEnded = false;
+  for (const moment of moments) {
+    if (isSettled(moment)) continue;
+    if (hasEnded && !isAftermath(moment)) {
+      moment.step = AFTER_THE_RUN;
+      continue;
+    }
+    hasEnded ||= moment.record.kind === 'invocation.finished';
+    const track = trackOf(moment);
+    if (track === undefined) {
+      moment.step = steps.length - 1;
+      continue;
+    }
+    // The next node may have run before its predecessor sends the last of its triggers.
+    const isTrigger = moment.record.kind === 'function.triggered';
+    const open = isTrigger ? steps[moment.causes[0]?.step ?? -1] : newestOfTrack.get(track);
+    if (open !== undefined && (isTrigger || continues(open, moment))) {
+      moment.step = open[0].step;
+      open.push(moment);
+    } else {
+      const step: [Moment] = [moment];
+      moment.step = steps.push(step) - 1;
+      newestOfTrack.set(track, step);
+    }
+  }
+  return steps;
+}
+
+/** After the answer only the run's own events matter, and the pushes of what was stored until then. */
+const isAftermath = ({ isOwn, record, causes }: Moment): boolean =>
+  (isOwn || record.kind === 'cache.update') && causes.every(({ step }) => step !== AFTER_THE_RUN);

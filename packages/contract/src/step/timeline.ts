@@ -1,0 +1,140 @@
+/**
+ * A run as Step shows it: its events in the order of time, linked to their causes and grouped into steps.
+ */
+import type { EventRecord } from '../events/runtime-event.ts';
+import type { HeldBefore } from '../http/invocations.ts';
+import { callOf, causesOf } from './causes.ts';
+import { Lists } from './lists.ts';
+import { lossesOf, type Loss } from './lost-writes.ts';
+import { BEFORE_THE_RUN, groupIntoSteps, type Moment, type Step } from './steps.ts';
+
+/** One node in one attempt. */
+export interface Call {
+  readonly node: string;
+  readonly worker: string;
+  readonly attempt: number;
+  readonly moments: Step;
+  /** Its own end, or what ended it: a crash, the next attempt, the end of the run. */
+  readonly end: Moment | undefined;
+}
+
+export interface Timeline {
+  /** By step, and every cause before its effects. */
+  readonly moments: readonly Moment[];
+  readonly steps: readonly Step[];
+  /** For a `RunCursor`: the run's own records. */
+  readonly ownRecords: readonly EventRecord[];
+  readonly losses: ReadonlyMap<Moment, Loss>;
+  readonly calls: readonly Call[];
+  readonly bySeq: ReadonlyMap<number, Moment>;
+  readonly byKey: ReadonlyMap<string, readonly Moment[]>;
+  /** By key, its merges and pushes alone. */
+  readonly transfers: ReadonlyMap<string, readonly Moment[]>;
+  /** Starts of attempts, crashes, and the end. */
+  readonly breaks: readonly Moment[];
+  readonly before: ReadonlyMap<string, readonly HeldBefore[]>;
+}
+
+interface Trace {
+  readonly invocation: string;
+  /** In the order of the log. */
+  readonly events: readonly EventRecord[];
+  readonly before?: readonly HeldBefore[] | undefined;
+}
+
+export function timelineOf(trace: Trace): Timeline {
+  const inTime = momentsOf(trace).toSorted((a, b) => a.atUs - b.atUs);
+  const steps = groupIntoSteps(inTime);
+  const moments = inTime
+    .filter(({ step }) => step < steps.length)
+    .toSorted((a, b) => a.step - b.step);
+  const ownRecords: EventRecord[] = [];
+  const transfers = new Lists<Moment>();
+  const byKey = new Lists<Moment>();
+  for (const [index, moment] of moments.entries()) {
+    moment.index = index;
+    const { key, record } = moment;
+    if (moment.isOwn) ownRecords.push(record);
+    if (key !== undefined) byKey.add(key, moment);
+    if (record.kind === 'storage.merged' || record.kind === 'cache.update')
+      transfers.add(record.key, moment);
+  }
+  const before = Map.groupBy(trace.before ?? [], ({ key }) => key);
+  const breaks = moments.filter(
+    ({ record: { kind } }) => kind === 'cluster.changed' || kind.startsWith('invocation.'),
+  );
+  return {
+    moments,
+    steps,
+    breaks,
+    ownRecords,
+    losses: lossesOf(moments),
+    calls: callsOf(moments, breaks),
+    transfers: transfers.byName,
+    bySeq: new Map(moments.map((moment) => [moment.record.seq, moment])),
+    byKey: byKey.byName,
+    before,
+  };
+}
+
+function momentsOf({ invocation, events }: Trace): readonly Moment[] {
+  const isOwn = (record: EventRecord) => 'invocation' in record && record.invocation === invocation;
+  const startUs = events.find(isOwn)?.at ?? 0;
+  const links = causesOf(events);
+  const moments: Moment[] = [];
+  for (const [index, record] of events.entries()) {
+    const causes = (links[index] ?? [])
+      .map((cause) => moments[cause])
+      .filter((cause) => cause !== undefined);
+    const stampedUs = record.at - startUs;
+    const atUs = causes.reduce((latest, cause) => Math.max(latest, cause.atUs), stampedUs);
+    const { key, version } = accessOf(record);
+    moments.push({
+      record,
+      causes,
+      atUs,
+      movedUs: atUs - stampedUs,
+      isOwn: isOwn(record),
+      key,
+      version,
+      index,
+      step: BEFORE_THE_RUN,
+    });
+  }
+  return moments;
+}
+
+function accessOf(record: EventRecord): Pick<Moment, 'key' | 'version'> {
+  switch (record.kind) {
+    case 'cache.read':
+    case 'cache.write':
+    case 'cache.update':
+      return record;
+    case 'storage.merged':
+      return { key: record.key, version: record.after };
+    default:
+      return { key: undefined, version: undefined };
+  }
+}
+
+function callsOf(moments: readonly Moment[], breaks: readonly Moment[]): readonly Call[] {
+  const ofCalls = moments.filter(({ isOwn, record }) => isOwn && 'node' in record);
+  return [...Map.groupBy(ofCalls, ({ record }) => callOf(record)).values()].flatMap(
+    ([first, ...rest]): Call[] => {
+      if (first === undefined || !('node' in first.record)) return [];
+      const { node = '', worker, attempt } = first.record;
+      const all: Step = [first, ...rest];
+      const end =
+        all.findLast(({ record }) => record.kind === 'function.finished') ??
+        breaks.find(
+          ({ index, record }) =>
+            index > first.index && (record.kind !== 'cluster.changed' || record.id === worker),
+        );
+      return [{ node, worker, attempt, moments: all, end }];
+    },
+  );
+}
+
+/** The event that stands for a step: the one about the followed key, where there is one. */
+export const headOf = (step: Step, followed: string | undefined): Moment =>
+  step.find(({ key }) => key === followed) ?? step[0];

@@ -1,0 +1,53 @@
+/**
+ * The public form of a vector clock: an object from writer id to count (api.md, "Keys"), writers sorted.
+ */
+import * as z from 'zod';
+import { countOf, setOwn, type VectorClock } from '@stormglass/core';
+import type { WriterId } from '@stormglass/core';
+
+export const versionVector = z.record(z.string(), z.number());
+export type VersionVector = Readonly<Record<string, number>>;
+
+export function toVersionVector(clock: VectorClock): VersionVector {
+  if (clock.size < 2) return vectorOf(clock, clock.keys());
+  const known = vectors.get(clock);
+  if (known !== undefined) return known;
+  const vector = vectorOf(clock, [...clock.keys()].toSorted());
+  vectors.set(clock, vector);
+  return vector;
+}
+
+/** The same versions are told again and again. */
+const vectors = new WeakMap<VectorClock, VersionVector>();
+
+/** @param writers of the clock, sorted */
+function vectorOf(clock: VectorClock, writers: Iterable<WriterId>): VersionVector {
+  const vector: Record<string, number> = {};
+  for (const writer of writers) setOwn(vector, writer, countOf(clock, writer));
+  return vector;
+}
+
+export const versionVectors = z.record(z.string(), versionVector);
+/** Key → version vector, as dependencies appear in public. */
+export type VersionVectors = Readonly<Record<string, VersionVector>>;
+
+export function toVersionVectors(clocks: ReadonlyMap<string, VectorClock>): VersionVectors {
+  if (clocks.size === 0) return {};
+  // Without a prototype V8 starts it as a dictionary, and makes no hidden class for each key.
+  const byKey: Record<string, VersionVector> = Object.create(null);
+  for (const [key, clock] of clocks) byKey[key] = toVersionVector(clock);
+  Object.setPrototypeOf(byKey, Object.prototype);
+  return byKey;
+}
+
+/** Whether `version` has every write that `required` has. */
+export function coversVersion(version: VersionVector, required: VersionVector): boolean {
+  for (const writer in required) if ((version[writer] ?? 0) < (required[writer] ?? 0)) return false;
+  return true;
+}
+
+export function joinVersions(a: VersionVector, b: VersionVector): VersionVector {
+  if (coversVersion(a, b)) return a;
+  const newer = Object.entries(b).filter(([writer, count]) => count > (a[writer] ?? 0));
+  return { ...a, ...Object.fromEntries(newer) };
+}
