@@ -536,6 +536,9 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      msgpackr:
+        specifier: 'catalog:'
+        version: 2.1.3
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))

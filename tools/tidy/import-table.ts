@@ -306,7 +306,9 @@ function testZone(path: string): Zone | undefined {
         : []),
       ...(folder?.outside ?? []),
       ...(owner[0] === 'packages/core/' ? [] : ['node:']),
-      ...(isRuntime ? ['@stormglass/core', '@stormglass/contract', ...purePackages] : []),
+      ...(isRuntime
+        ? ['msgpackr', '@stormglass/core', '@stormglass/contract', ...purePackages]
+        : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/server/' ? ['undici'] : []),
     ],

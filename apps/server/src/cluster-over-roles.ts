@@ -1,7 +1,7 @@
 /**
  * The server's `Cluster` over the roles of this process and the supervisor of the workers.
  */
-import type { ClusterStatus, ToldEvent } from '@stormglass/contract';
+import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import {
   type Capsule,
   type Dag,
@@ -40,7 +40,7 @@ import type { DataFolder } from './data/data-folder.ts';
 import { outcomeOfAnswer } from './invocations/outcome-of-answer.ts';
 import type { SessionSeal } from './session-seal.ts';
 
-type EventListener = (told: ToldEvent) => void;
+type EventListener = (told: LogEntry) => void;
 
 export interface ClusterOverRolesOptions {
   readonly startedAtMs: number;
@@ -98,20 +98,20 @@ export class ClusterOverRoles implements Cluster {
     this.#roles.scheduler.registry.function(name);
 
   readonly putFunction = (definition: FunctionDefinition): Promise<Result<Registration>> =>
-    this.#register({ what: 'put-function', definition });
+    this.#register({ type: 'put-function', definition });
 
   readonly deleteFunction = (name: string): Promise<Result<undefined>> =>
-    this.#delete({ what: 'delete-function', name });
+    this.#delete({ type: 'delete-function', name });
 
   readonly dags = (): readonly Dag[] => this.#roles.scheduler.registry.dags();
 
   readonly findDag = (name: string): Dag | undefined => this.#roles.scheduler.registry.dag(name);
 
   readonly putDag = (dag: Dag): Promise<Result<Registration>> =>
-    this.#register({ what: 'put-dag', dag });
+    this.#register({ type: 'put-dag', dag });
 
   readonly deleteDag = (name: string): Promise<Result<undefined>> =>
-    this.#delete({ what: 'delete-dag', name });
+    this.#delete({ type: 'delete-dag', name });
 
   readonly invoke = (request: InvokeRequest): Promise<InvocationOutcome> =>
     this.#roles.client
@@ -120,7 +120,7 @@ export class ClusterOverRoles implements Cluster {
 
   readonly claim = async (identity: RequestIdentity, invocation: InvocationId): Promise<Claim> => {
     const claim = await this.#roles.client.claim(identity, invocation);
-    switch (claim.state) {
+    switch (claim.status) {
       case 'new':
       case 'reused':
         return claim;

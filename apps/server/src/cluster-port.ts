@@ -3,7 +3,7 @@
  * business; anything that keeps these promises can stand here, the in-memory one of the tests
  * included.
  */
-import type { ClusterStatus, ToldEvent, VersionVector } from '@stormglass/contract';
+import type { ClusterStatus, LogEntry, VersionVector } from '@stormglass/contract';
 import type {
   Capsule,
   ConsistencyLevel,
@@ -176,7 +176,7 @@ export interface Cluster {
    * No event comes before one that caused it,
    * whichever processes they happened in. Returns the way to stop listening.
    */
-  readonly onEvent: (listener: (told: ToldEvent) => void) => () => void;
+  readonly onEvent: (listener: (told: LogEntry) => void) => () => void;
   /**
    * Answers overtake events. Resolves when listeners have the events of all that was answered so far, or
    * after two seconds.

@@ -74,7 +74,7 @@ export async function rehearse(): Promise<void> {
       // Its reads and writes need no storage.
       level: 'lww',
       token: undefined,
-      floors: NO_DEPENDENCIES,
+      minimumVersions: NO_DEPENDENCIES,
     }),
     timeoutMs: TIMEOUT_MS,
     trace: true,

@@ -16,12 +16,12 @@ export {
 } from './events/runtime-event.ts';
 export {
   type CountedRead,
-  heardEvent,
-  type HeardEvent,
+  encodedEntry,
+  type EncodedEntry,
   type ReadOutcome,
-  type ToldEvent,
-  toldEvent,
-} from './events/told-event.ts';
+  type LogEntry,
+  logEntry,
+} from './events/log-entry.ts';
 export {
   siblingCountOf,
   type SiblingPreview,

@@ -11,12 +11,12 @@ export {
 } from './cluster/server-roles.ts';
 export { createWorkerRoles } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
-export { Client, type RegistryChange } from './gateway/client.ts';
+export { Gateway, type RegistryChange } from './gateway/gateway.ts';
 export type { KeyWrite, WrittenKey } from './gateway/key-writer.ts';
-export { type Claim, keyReused, RequestClaims } from './gateway/request-claims.ts';
+export { type Claim, keyReused, IdempotencyLocks } from './gateway/idempotency-locks.ts';
 export {
   ATTEMPT_LEASE_MS,
-  BUSY_BELIEVED_MS,
+  BUSY_REPORT_TTL_MS,
   BYTES_PER_TURN_MAX,
   INVOCATION_TIMEOUT_MS_DEFAULT,
   INVOCATIONS_MAX,
@@ -38,7 +38,7 @@ export {
   type Causes,
   SERVER_SOURCE,
   type Source,
-  ToldCauses,
+  SentCauses,
   workerSource,
 } from './messaging/causal-knowledge.ts';
 export { CausalMerge } from './messaging/causal-merge.ts';
@@ -49,8 +49,8 @@ export type {
   CallListener,
   FunctionCall,
   FunctionHost,
-  LibraryReply,
-  LibraryRequest,
+  CloudReply,
+  CloudRequest,
   Outcome,
 } from './ports/function-host.ts';
 export type { Ownership } from './ports/ownership.ts';
@@ -93,7 +93,7 @@ export { partPacker, partUnpacker } from './protocol/values/packed-writes.ts';
 export {
   type InvocationAnswer,
   invocationAnswer,
-  type KeptAnswer,
+  type IdempotentResult,
   type RequestIdentity,
   requestIdentity,
 } from './protocol/values/request-identity.ts';

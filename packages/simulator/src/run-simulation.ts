@@ -12,7 +12,7 @@ import {
   type RoleMessage,
   RUN_SWEEP_MS,
 } from '@stormglass/runtime';
-import type { LibraryRequest, Ownership } from '@stormglass/runtime';
+import type { CloudRequest, Ownership } from '@stormglass/runtime';
 import { ClientScripts } from './workload/client-script.ts';
 import { EventQueue } from './world/event-queue.ts';
 import { FaultDriver } from './faults/fault-driver.ts';
@@ -209,9 +209,16 @@ function clusterOf(
         record({ kind: 'called', atUs: queue.nowUs, call, function: definition.name, values }),
       replied: (call, request, reply) => {
         if (reply.status !== 'values') return;
-        const { operation } = request;
+        const { type } = request;
         const { values } = reply;
-        record({ kind: 'seen', atUs: queue.nowUs, call, operation, keys: keysOf(request), values });
+        record({
+          kind: 'seen',
+          atUs: queue.nowUs,
+          call,
+          operation: type,
+          keys: keysOf(request),
+          values,
+        });
       },
     },
     onDelivery: (to, message) => {
@@ -228,8 +235,8 @@ function clusterOf(
 }
 
 /** Which keys a function asks for. */
-function keysOf(request: LibraryRequest): readonly Key[] {
-  switch (request.operation) {
+function keysOf(request: CloudRequest): readonly Key[] {
+  switch (request.type) {
     case 'get':
       return request.keys;
     case 'siblings':

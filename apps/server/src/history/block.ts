@@ -2,7 +2,7 @@
  * The unit in which the history is written and forgotten: the events of some milliseconds, and the runs
  * that ended in them. Blocks are indexed instead of runs, so that a run costs little more than its text.
  */
-import type { ToldEvent } from '@stormglass/contract';
+import type { LogEntry } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { RECORD_SEPARATOR, runText, type RunRecord } from './run-record.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
@@ -77,7 +77,7 @@ export function keyTermsOf(events: Buffer): readonly string[] {
 }
 
 /** Of the changes of the cluster only crashes concern a run. */
-function isWorthKeeping(told: ToldEvent): boolean {
+function isWorthKeeping(told: LogEntry): boolean {
   if (told.kind !== 'cluster.changed') return told.kind !== 'plan.made';
   const event = told.event();
   return event.kind === 'cluster.changed' && event.change === 'worker-crashed';
@@ -107,7 +107,7 @@ export class OpenBlock {
     this.#started.add(invocation);
   }
 
-  addEvent(seq: number, told: ToldEvent): void {
+  addEvent(seq: number, told: LogEntry): void {
     if (!isWorthKeeping(told)) return;
     const { at, kind, invocation } = told;
     if (invocation !== undefined && invocation !== this.#lastInvocation) {

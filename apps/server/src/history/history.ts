@@ -5,7 +5,7 @@
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { HistoryStatus, ToldEvent } from '@stormglass/contract';
+import type { HistoryStatus, LogEntry } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
@@ -119,7 +119,7 @@ export class History {
     return this.#block.id;
   };
 
-  addEvent(seq: number, told: ToldEvent): void {
+  addEvent(seq: number, told: LogEntry): void {
     if (this.#thread === undefined) return;
     this.#block.addEvent(seq, told);
     this.#writeSoon();

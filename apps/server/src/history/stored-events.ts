@@ -1,7 +1,7 @@
 /**
  * Finds events in blocks. Lines are picked by their text, and parsed only when somebody asks.
  */
-import { type EventKind, eventKinds, type EventRecord, heardEvent } from '@stormglass/contract';
+import { type EventKind, eventKinds, type EventRecord, encodedEntry } from '@stormglass/contract';
 import type { InvocationId, Key } from '@stormglass/core';
 import { recordOf } from '../live/event-log.ts';
 import type { BlockStore } from './block-store.ts';
@@ -46,7 +46,7 @@ function parseLine(
     record: () =>
       (record ??= recordOf(
         Number(seq),
-        heardEvent({ at: Number(at), kind, invocation, text }, 'A worker'),
+        encodedEntry({ at: Number(at), kind, invocation, text }, 'A worker'),
       )),
   };
 }

@@ -64,10 +64,10 @@ async function resume(surroundings: Surroundings, stored: AcceptedInvocation): P
   if (request === undefined) return;
   const { arguments: args, identity, ...options } = request;
   const claim = await cluster.claim(identity, id);
-  if (claim.state === 'new') {
+  if (claim.status === 'new') {
     const claimed = { identity, id };
     book.start(target, args, { ...options, consistency, claimed, startedAtMs, ordinal, program });
-  } else if (claim.state === 'answered') {
+  } else if (claim.status === 'answered') {
     await accepted.ended(claim.answer, args);
     restore(claim.answer);
   }

@@ -1,7 +1,7 @@
 /**
  * What `/metrics` answers: invocations and events are counted as they come, the rest is looked up.
  */
-import type { ClusterStatus, ToldEvent } from '@stormglass/contract';
+import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import type { DefinitionKind } from '../catalog/program.ts';
 import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
@@ -56,7 +56,7 @@ export class Metrics {
     }
   }
 
-  countEvent(told: ToldEvent): void {
+  countEvent(told: LogEntry): void {
     const { read } = told;
     if (read !== undefined) this.#reads.add(read.outcome);
     if (told.kind !== 'cluster.changed') return;

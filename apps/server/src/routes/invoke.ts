@@ -171,7 +171,7 @@ async function runOnce(
   const { bound, body } = request;
   const id = context.book.newId();
   const claim = await context.cluster.claim(identity, id);
-  switch (claim.state) {
+  switch (claim.status) {
     case 'answered':
       return kept(claim.answer);
     case 'reused':

@@ -6,8 +6,8 @@
 import {
   type ClusterStatus,
   type RuntimeEvent,
-  toldEvent,
-  type ToldEvent,
+  logEntry,
+  type LogEntry,
   toVersionVector,
   toVersionVectors,
   type VersionVector,
@@ -33,7 +33,12 @@ import {
   type VectorClock,
   versionOf,
 } from '@stormglass/core';
-import { type Argument, type KeptAnswer, memoryStore, RequestClaims } from '@stormglass/runtime';
+import {
+  type Argument,
+  type IdempotentResult,
+  memoryStore,
+  IdempotencyLocks,
+} from '@stormglass/runtime';
 import { answerOfOutcome } from '../invocations/outcome-of-answer.ts';
 import type { Cluster, InvocationOutcome, InvokeRequest, Registration } from '../cluster-port.ts';
 
@@ -70,9 +75,9 @@ export class MemoryCluster implements Cluster {
   readonly #dags = new Map<string, Dag>();
   readonly #keys = new Map<Key, Capsule>();
   readonly #cached = new Set<Key>();
-  readonly #listeners = new Set<(told: ToldEvent) => void>();
-  readonly #kept = new Map<string, KeptAnswer>();
-  readonly #claims = new RequestClaims(async (key) => this.#kept.get(key));
+  readonly #listeners = new Set<(told: LogEntry) => void>();
+  readonly #kept = new Map<string, IdempotentResult>();
+  readonly #claims = new IdempotencyLocks(async (key) => this.#kept.get(key));
   readonly #named = new Map<string, VersionVector>();
   readonly #cancels = new Map<string, () => void>();
   readonly #workers = new Set([WORKER]);
@@ -81,7 +86,7 @@ export class MemoryCluster implements Cluster {
 
   readonly emit = (event: RuntimeEvent): void => {
     this.#at += 1;
-    for (const listener of this.#listeners) listener(toldEvent(this.#at, event));
+    for (const listener of this.#listeners) listener(logEntry(this.#at, event));
   };
 
   readonly whenLogged = (): Promise<void> => Promise.resolve();

@@ -2,7 +2,7 @@
  * Lists what a read decision had to choose from. Only traced reads and restarts pay for this.
  */
 import { clocksEqual, conflictOf, covers, EMPTY_CLOCK, versionHeld } from '@stormglass/core';
-import type { CacheId, Capsule, ReadDecision, ReadQuestion, StorageId } from '@stormglass/core';
+import type { CacheId, Capsule, ReadDecision, ReadInput, StorageId } from '@stormglass/core';
 import { toVersionVector, toVersionVectors } from '../values/version-vector.ts';
 import type { ReadCandidate } from './read-candidate.ts';
 import { becauseOf } from './read-sentences.ts';
@@ -24,7 +24,7 @@ interface Copy extends Pick<ReadCandidate, 'source' | 'from'> {
 
 const CONFLICTS_SHOWN_MAX = 16;
 
-function copiesOf(question: ReadQuestion, fetches: ReadFetches): readonly Copy[] {
+function copiesOf(question: ReadInput, fetches: ReadFetches): readonly Copy[] {
   const { pinned, snapshot, local, storeAsked } = question;
   const copies: Copy[] = [];
   if (pinned !== undefined) copies.push({ source: 'pin', found: pinned });
@@ -39,7 +39,7 @@ function copiesOf(question: ReadQuestion, fetches: ReadFetches): readonly Copy[]
 
 /** The copy that was served, or those whose join was. */
 function takenOf(copies: readonly Copy[], decision: ReadDecision): readonly Copy[] {
-  if (decision.act !== 'serve') return [];
+  if (decision.kind !== 'serve') return [];
   const served = versionHeld(decision.read ?? decision.capsule);
   const parts: Copy[] = [];
   for (const copy of copies) {
@@ -56,7 +56,7 @@ function takenOf(copies: readonly Copy[], decision: ReadDecision): readonly Copy
 
 function refusalOf(
   found: Capsule | 'absent',
-  question: ReadQuestion,
+  question: ReadInput,
   { required = EMPTY_CLOCK }: ReadDecision,
 ): Pick<ReadCandidate, 'verdict' | 'dependsOn'> {
   const { level, reads } = question.session;
@@ -72,19 +72,19 @@ function refusalOf(
 }
 
 /** Nearly every read: the live copy was served, and there was no other. */
-export const isPlainHit = (question: ReadQuestion, decision: ReadDecision): boolean =>
-  decision.act === 'serve' &&
+export const isPlainHit = (question: ReadInput, decision: ReadDecision): boolean =>
+  decision.kind === 'serve' &&
   decision.source === 'local' &&
   (decision.read ?? question.pinned ?? question.snapshot ?? question.upstream) === undefined;
 
 /** The `held` of a `cache.read` event. */
 export function candidatesOf(
-  question: ReadQuestion,
+  question: ReadInput,
   decision: ReadDecision,
   fetches: ReadFetches,
 ): ReadCandidate[] {
   if (decision.rule === 'session/own-write') return [{ source: 'own-write', verdict: 'served' }];
-  const own = decision.act === 'serve' ? question.session.writes.get(question.key) : undefined;
+  const own = decision.kind === 'serve' ? question.session.writes.get(question.key) : undefined;
   const ownCopies: readonly Copy[] = own === undefined ? [] : [{ source: 'own-write', found: own }];
   const copies = copiesOf(question, fetches);
   const taken = [...ownCopies, ...takenOf(copies, decision)];
@@ -102,7 +102,7 @@ export function candidatesOf(
 
 /** Why a read made its invocation start again. */
 export function restartCauseOf(
-  question: ReadQuestion,
+  question: ReadInput,
   decision: ReadDecision,
   fetches: ReadFetches,
 ): string {

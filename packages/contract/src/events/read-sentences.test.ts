@@ -4,7 +4,7 @@ import {
   decideRead,
   EMPTY_CLOCK,
   NO_DEPENDENCIES,
-  type ReadQuestion,
+  type ReadInput,
   readRules,
   recordRead,
   recordWrite,
@@ -32,7 +32,7 @@ const begun = (level: ConsistencyLevel) => startSession({ invocation: 'i', attem
 const afterReading = (level: ConsistencyLevel, key = 'k') =>
   recordRead(begun(level), { key, capsule: a1, self: 'w2', closure: NO_DEPENDENCIES });
 
-const cold: ReadQuestion = {
+const cold: ReadInput = {
   key: 'k',
   self: 'w1',
   session: begun('causal'),
@@ -42,10 +42,10 @@ const cold: ReadQuestion = {
   storeAsked: false,
 };
 
-function read(changes: Partial<ReadQuestion>, fetches: ReadFetches = {}): ReadFacts {
+function read(changes: Partial<ReadInput>, fetches: ReadFetches = {}): ReadFacts {
   const question = { ...cold, ...changes };
   const decision = decideRead(question);
-  if (decision.act !== 'serve') throw new Error(`not served: ${decision.rule}`);
+  if (decision.kind !== 'serve') throw new Error(`not served: ${decision.rule}`);
   return {
     key: 'k',
     worker: 'w1',
@@ -136,7 +136,7 @@ test('a copy that is too new for the cut names what it depends on, in a restart 
   expect(whyOfRead(facts, show)).toBe(
     'The version in w1’s cache depends on a newer acl than this run has read. w1 has kept one that fits.',
   );
-  const question: ReadQuestion = { ...cold, session, local, upstream: 'unreachable' };
+  const question: ReadInput = { ...cold, session, local, upstream: 'unreachable' };
   const upstreamAnswers = new Map([['w2', undefined]]);
   expect(restartCauseOf(question, decideRead(question), { upstreamAnswers })).toBe(
     'w1 holds k {b:2}, which depends on a newer acl {a:2} than was read, and w2 could not help, so the invocation starts again and reads at least that.',

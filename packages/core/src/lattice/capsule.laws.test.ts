@@ -43,8 +43,8 @@ const write = (
   replica: number,
   level: 'lww' | 'causal',
   blind: boolean,
-): Extract<HistoryStep, { act: 'write' }> => ({
-  act: 'write',
+): Extract<HistoryStep, { kind: 'write' }> => ({
+  kind: 'write',
   writer,
   replica,
   level,
@@ -63,8 +63,8 @@ const everyStep: readonly HistoryStep[] = [
       ]),
     ),
   ),
-  { act: 'gossip', from: 0, to: 1 },
-  { act: 'gossip', from: 1, to: 0 },
+  { kind: 'gossip', from: 0, to: 1 },
+  { kind: 'gossip', from: 1, to: 0 },
 ];
 
 test('[LAT1] [CR1] every history of three steps keeps the laws of a register', () => {
@@ -154,7 +154,7 @@ test('[CR4] a writer that publishes a blind write alone loses the earlier one', 
     write(0, 0, 'causal', true),
     write(0, 1, 'causal', true),
     write(1, 1, 'causal', false),
-    { act: 'gossip', from: 0, to: 1 },
+    { kind: 'gossip', from: 0, to: 1 },
   ];
   expect(lostWrites(steps, true)).toEqual([]);
   expect(lostWrites(steps, false)).toEqual(['a:1']);
@@ -174,7 +174,7 @@ function holdsWhatItCounts(steps: readonly HistoryStep[], keepsRule: boolean): b
 
 test('[LAT6] a clock that counts a merge means that the merge is inside, while writers keep the rule', () => {
   const keeping = historyArbitrary.map((steps) =>
-    steps.map((step) => (step.act === 'write' ? { ...step, remove: false } : step)),
+    steps.map((step) => (step.kind === 'write' ? { ...step, remove: false } : step)),
   );
   fc.assert(
     fc.property(keeping, (steps) => {

@@ -57,7 +57,7 @@ function tombstone(held: Capsule | undefined, by: DeletionStamp): Capsule {
     level: by.level ?? (isCausal ? 'causal' : 'lww'),
     value: null,
     seen: held,
-    past: by.dependencies,
+    causalContext: by.dependencies,
     key: by.key ?? '',
     writer: by.writer,
     counter: by.counter,

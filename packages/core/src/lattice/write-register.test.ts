@@ -21,7 +21,7 @@ const input = (changes: Partial<RegisterWriteInput>): RegisterWriteInput => ({
   level: 'causal',
   value: '1',
   seen: undefined,
-  past: NO_DEPENDENCIES,
+  causalContext: NO_DEPENDENCIES,
   key: 'k',
   writer: 'w',
   counter: 1,
@@ -31,7 +31,9 @@ const input = (changes: Partial<RegisterWriteInput>): RegisterWriteInput => ({
 
 const lww = registerOf(registerWrite(input({ level: 'lww', value: '"old"', timestamp: 5 })));
 const causalSeen = registerOf(
-  registerWrite(input({ writer: 'v', counter: 3, past: dependsOn('l', 'u', 1), timestamp: 7 })),
+  registerWrite(
+    input({ writer: 'v', counter: 3, causalContext: dependsOn('l', 'u', 1), timestamp: 7 }),
+  ),
 );
 const uncausal: readonly ConsistencyLevel[] = ['lww', 'repeatable-read'];
 const causalLevels = consistencyLevels.filter((level) => !uncausal.includes(level));
@@ -40,7 +42,7 @@ test.each(uncausal)(
   '[LWW5] at %s a put is an LWW write, whatever the session has read',
   (level) => {
     for (const seen of [undefined, lww]) {
-      const write = registerWrite(input({ level, seen, past: dependsOn('l', 'u', 1) }));
+      const write = registerWrite(input({ level, seen, causalContext: dependsOn('l', 'u', 1) }));
       expect(write.counter).toBeUndefined();
       expect(write.context.size + write.dependencies.size).toBe(0);
     }
@@ -50,7 +52,9 @@ test.each(uncausal)(
 test.each(uncausal)(
   '[CR6] [CR7] at %s a put that saw causal writes replaces them and inherits',
   (level) => {
-    const write = registerWrite(input({ level, seen: causalSeen, past: dependsOn('x', 'y', 9) }));
+    const write = registerWrite(
+      input({ level, seen: causalSeen, causalContext: dependsOn('x', 'y', 9) }),
+    );
     expect(write.dependencies).toEqual(dependsOn('l', 'u', 1));
     expect(siblingsOf(joinRegisters(causalSeen, registerOf(write)))).toEqual([write]);
   },
@@ -69,25 +73,25 @@ test.each(causalLevels)(
 );
 
 test('[CR8] at a causal level a write depends on all else that the session saw', () => {
-  const past = new Map([...dependsOn('k', 'v', 3), ...dependsOn('m', 'n', 2)]);
-  const write = registerWrite(input({ past, seen: causalSeen }));
+  const causalContext = new Map([...dependsOn('k', 'v', 3), ...dependsOn('m', 'n', 2)]);
+  const write = registerWrite(input({ causalContext, seen: causalSeen }));
   expect(write.dependencies).toEqual(
     new Map([...dependsOn('m', 'n', 2), ...dependsOn('l', 'u', 1)]),
   );
 });
 
 test('[CR8] a write depends on its own key where it is kept beside what the session knows of it', () => {
-  const past = dependsOn('k', 'v', 3);
-  expect(registerWrite(input({ past })).dependencies).toEqual(past);
+  const causalContext = dependsOn('k', 'v', 3);
+  expect(registerWrite(input({ causalContext })).dependencies).toEqual(causalContext);
   const seenClock = new Map([['v', 3]]);
-  expect(registerWrite(input({ past, seenClock })).dependencies.size).toBe(0);
+  expect(registerWrite(input({ causalContext, seenClock })).dependencies.size).toBe(0);
 });
 
 test('[CR9] at single-key-causal only the dependencies of the replaced version stay', () => {
   const level = 'single-key-causal';
-  const past = dependsOn('m', 'n', 2);
-  expect(registerWrite(input({ level, past })).dependencies.size).toBe(0);
-  expect(registerWrite(input({ level, past, seen: causalSeen })).dependencies).toEqual(
+  const causalContext = dependsOn('m', 'n', 2);
+  expect(registerWrite(input({ level, causalContext })).dependencies.size).toBe(0);
+  expect(registerWrite(input({ level, causalContext, seen: causalSeen })).dependencies).toEqual(
     dependsOn('l', 'u', 1),
   );
 });
@@ -106,7 +110,7 @@ test('[CR7] the dependencies of what a write replaces beside what it has seen ar
 
 test('[CR7] who reads only b and writes it again takes over the dependency on a (T14)', () => {
   const b1 = registerOf(
-    registerWrite(input({ writer: 'e2', past: dependsOn('a', 'e1', 1), key: 'b' })),
+    registerWrite(input({ writer: 'e2', causalContext: dependsOn('a', 'e1', 1), key: 'b' })),
   );
   const b2 = registerOf(registerWrite(input({ writer: 'e3', seen: b1, key: 'b' })));
   expect(formatClock(versionOf(b2))).toBe('{e2:1,e3:1}');
@@ -114,9 +118,9 @@ test('[CR7] who reads only b and writes it again takes over the dependency on a 
 });
 
 test('[CR7] a version known by its clock alone is replaced, and its dependencies come with the past', () => {
-  const past = dependsOn('l', 'u', 1);
+  const causalContext = dependsOn('l', 'u', 1);
   for (const level of ['repeatable-read', 'multi-key-causal', 'causal'] as const) {
-    const write = registerWrite(input({ level, past, seenClock: versionOf(causalSeen) }));
+    const write = registerWrite(input({ level, causalContext, seenClock: versionOf(causalSeen) }));
     const after = joinRegisters(causalSeen, registerOf(write));
     expect(siblingsOf(after)).toEqual([write]);
     expect(dependenciesCover(write.dependencies, dependenciesOf(causalSeen))).toBe(true);

@@ -32,7 +32,7 @@ export interface RegisterWriteInput {
    */
   readonly replaced?: Dependencies | undefined;
   /** Everything else that the session read or wrote. */
-  readonly past: Dependencies;
+  readonly causalContext: Dependencies;
   readonly key: Key;
   readonly writer: WriterId;
   /** The writer's next dot; spent only when the result has a counter. */
@@ -56,7 +56,7 @@ export function registerWrite(input: RegisterWriteInput): RegisterWrite {
   const { level, value, seen, key, writer, counter, timestamp } = input;
   const inherited = seen === undefined ? NO_DEPENDENCIES : dependenciesOf(seen);
   const { replaced = NO_DEPENDENCIES } = input;
-  const known = joinDependencies(input.past, replaced);
+  const known = joinDependencies(input.causalContext, replaced);
   const version = seen === undefined ? EMPTY_CLOCK : versionOf(seen);
   const context = joinClocks(version, input.seenClock ?? EMPTY_CLOCK);
   const knowsAll = context === version;

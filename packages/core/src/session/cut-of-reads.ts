@@ -38,9 +38,9 @@ export function missingBetween(a: Session, b: Session): Dependencies {
     [a, b],
     [b, a],
   ] as const) {
-    for (const key of commonKeys(one.reads, another.bounds)) {
+    for (const key of commonKeys(one.reads, another.readRequirements)) {
       const version = one.reads.get(key)?.version;
-      const bound = another.bounds.get(key)?.clock;
+      const bound = another.readRequirements.get(key)?.clock;
       if (version === undefined || bound === undefined || covers(version, bound)) continue;
       missing.set(key, joinClocks(missing.get(key) ?? bound, bound));
     }

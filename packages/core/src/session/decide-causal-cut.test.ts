@@ -10,7 +10,7 @@ import { isMismatch } from '../lattice/join-capsules.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { decideRead } from './decide-read.ts';
 import { mergeSessions } from './merge-sessions.ts';
-import type { ReadQuestion } from './read-decision.ts';
+import type { ReadInput } from './read-decision.ts';
 import type { Session } from './session.ts';
 import { recordRead, recordWrite, startSession } from './session-steps.ts';
 
@@ -42,7 +42,7 @@ const having = (session: Session, key: string, capsule: Capsule | 'absent', self
     closure: capsule === 'absent' ? NO_DEPENDENCIES : dependenciesOf(capsule),
   });
 
-const ask = (changes: Partial<ReadQuestion>): ReadQuestion => ({
+const ask = (changes: Partial<ReadInput>): ReadInput => ({
   key: 'photo',
   session: begun,
   self: 'w2',
@@ -63,17 +63,17 @@ const publicRead = having(begun, 'acl', oldAcl);
 test('[SC8] a photo that needs a newer list than the one read is not served (S4b)', () => {
   const asked = ask({ session: publicRead, local: newPhoto });
   expect(decideRead(asked)).toMatchObject({
-    act: 'fetch-upstream',
+    kind: 'fetch-upstream',
     holders: ['w1'],
   });
   expect(decideRead({ ...asked, upstream: 'unreachable' })).toMatchObject({
-    act: 'restart',
+    kind: 'restart',
     rule: 'causal-cut/too-new',
-    floors: new Map([['acl', clock({ o: 1, p: 1 })]]),
+    minimumVersions: new Map([['acl', clock({ o: 1, p: 1 })]]),
   });
   const causal = { ...publicRead, level: 'causal' } as const;
   expect(decideRead({ ...asked, session: causal })).toMatchObject({
-    act: 'serve',
+    kind: 'serve',
     capsule: newPhoto,
   });
 });
@@ -81,23 +81,23 @@ test('[SC8] a photo that needs a newer list than the one read is not served (S4b
 test('[SC8] an older version that fits is served, kept here, pinned here, or kept upstream (T24)', () => {
   const asked = ask({ session: publicRead, local: newPhoto });
   expect(decideRead({ ...asked, snapshot: oldPhoto })).toMatchObject({
-    act: 'serve',
+    kind: 'serve',
     source: 'pin',
     capsule: oldPhoto,
     rule: 'causal-cut/older',
   });
   expect(decideRead({ ...asked, snapshot: 'absent' })).toMatchObject({
-    act: 'serve',
+    kind: 'serve',
     capsule: 'absent',
   });
   expect(decideRead({ ...asked, pinned: oldPhoto })).toMatchObject({
-    act: 'serve',
+    kind: 'serve',
     capsule: oldPhoto,
     rule: 'causal-cut/pinned',
   });
   const upstream = { upstream: newPhoto, older: [newPhoto, oldPhoto] };
   expect(decideRead({ ...asked, ...upstream })).toMatchObject({
-    act: 'serve',
+    kind: 'serve',
     source: 'upstream',
     capsule: oldPhoto,
     rule: 'causal-cut/older',
@@ -109,26 +109,26 @@ test('[SC8] an older version is served only where it covers what was read as wel
   const album = version({ t: 1 });
   const session = recordRead(publicRead, { key: 'album', capsule: album, self: 'w1', closure });
   const asked = ask({ session, local: newPhoto, snapshot: oldPhoto, upstream: 'unreachable' });
-  expect(decideRead({ ...asked, storeAsked: true }).act).toBe('restart');
+  expect(decideRead({ ...asked, storeAsked: true }).kind).toBe('restart');
 });
 
 test('[SC8] what depends on the very version read, or on less, is served', () => {
   const session = having(begun, 'acl', newAcl);
   expect(decideRead(ask({ session, local: newPhoto }))).toMatchObject({
-    act: 'serve',
+    kind: 'serve',
     rule: 'causal-cut/first-local',
   });
   const absent = having(begun, 'acl', 'absent');
-  expect(decideRead(ask({ session: absent, local: newPhoto, upstream: 'unreachable' })).act).toBe(
+  expect(decideRead(ask({ session: absent, local: newPhoto, upstream: 'unreachable' })).kind).toBe(
     'restart',
   );
 });
 
 test('[SC7] a key that was read is the same version again, from wherever it is', () => {
   const asked = ask({ key: 'acl', session: publicRead, local: newAcl });
-  expect(decideRead(asked)).toMatchObject({ act: 'fetch-upstream', holders: ['w1'] });
+  expect(decideRead(asked)).toMatchObject({ kind: 'fetch-upstream', holders: ['w1'] });
   expect(decideRead({ ...asked, upstream: oldAcl })).toMatchObject({
-    act: 'serve',
+    kind: 'serve',
     capsule: oldAcl,
     rule: 'causal-cut/same',
   });
@@ -136,7 +136,7 @@ test('[SC7] a key that was read is the same version again, from wherever it is',
   expect(decideRead({ ...asked, snapshot: oldAcl })).toMatchObject({ capsule: oldAcl });
   expect(decideRead({ ...asked, local: oldAcl })).toMatchObject({ capsule: oldAcl });
   expect(decideRead({ ...asked, upstream: 'unreachable' })).toMatchObject({
-    act: 'restart',
+    kind: 'restart',
     rule: 'causal-cut/lost',
   });
 });
@@ -146,15 +146,15 @@ test.each(['repeatable-read', 'causal-cut'] as const)(
   (level) => {
     const session = having({ ...begun, level }, 'acl', newAcl);
     const asked = ask({ key: 'acl', session, upstream: 'unreachable' });
-    expect(decideRead({ ...asked, local: oldAcl }).act).toBe('fetch-store');
-    expect(decideRead({ ...asked, local: undefined }).act).toBe('fetch-store');
+    expect(decideRead({ ...asked, local: oldAcl }).kind).toBe('fetch-store');
+    expect(decideRead({ ...asked, local: undefined }).kind).toBe('fetch-store');
     expect(decideRead({ ...asked, local: newAcl, storeAsked: true })).toMatchObject({
-      act: 'serve',
+      kind: 'serve',
       source: 'store',
     });
     const newest = version({ o: 1, p: 2 });
-    expect(decideRead({ ...asked, local: newest }).act).toBe('restart');
-    expect(decideRead({ ...asked, local: newest, storeAsked: true }).act).toBe('restart');
+    expect(decideRead({ ...asked, local: newest }).kind).toBe('restart');
+    expect(decideRead({ ...asked, local: newest, storeAsked: true }).kind).toBe('restart');
   },
 );
 
@@ -167,10 +167,10 @@ test('[SC9] branches that together are no cut conflict, whichever of them comes 
   ]) {
     const merged = mergeSessions(sessions);
     expect(merged.conflicts).toEqual(['acl']);
-    expect(merged.floors).toEqual(new Map([['acl', clock({ o: 1, p: 1 })]]));
+    expect(merged.minimumVersions).toEqual(new Map([['acl', clock({ o: 1, p: 1 })]]));
   }
   const causal = [left, right].map((session) => ({ ...session, level: 'causal' }) as const);
-  expect(mergeSessions(causal)).toMatchObject({ conflicts: [], floors: NO_DEPENDENCIES });
+  expect(mergeSessions(causal)).toMatchObject({ conflicts: [], minimumVersions: NO_DEPENDENCIES });
 });
 
 test('[SC9] branches that read two versions of a key conflict, and both are the floor', () => {
@@ -178,7 +178,7 @@ test('[SC9] branches that read two versions of a key conflict, and both are the 
   const right = having(begun, 'acl', version({ b: 1 }));
   const merged = mergeSessions([left, right]);
   expect(merged.conflicts).toEqual(['acl']);
-  expect(merged.floors.get('acl')).toEqual(clock({ a: 1, b: 1 }));
+  expect(merged.minimumVersions.get('acl')).toEqual(clock({ a: 1, b: 1 }));
   expect(mergeSessions([left, left]).conflicts).toEqual([]);
 });
 
@@ -198,12 +198,17 @@ test('[SC9] a conflict between any two of three branches is found', () => {
 });
 
 test('[SC10] the floor of the next attempt refuses what the last one read', () => {
-  const floors = new Map([['acl', clock({ o: 1, p: 1 })]]);
-  const session = startSession({ invocation: 'i', attempt: 2, level: 'causal-cut', floors });
-  expect(decideRead(ask({ key: 'acl', session, local: oldAcl })).act).toBe('fetch-store');
-  expect(decideRead(ask({ key: 'acl', session, local: newAcl })).act).toBe('serve');
+  const minimumVersions = new Map([['acl', clock({ o: 1, p: 1 })]]);
+  const session = startSession({
+    invocation: 'i',
+    attempt: 2,
+    level: 'causal-cut',
+    minimumVersions,
+  });
+  expect(decideRead(ask({ key: 'acl', session, local: oldAcl })).kind).toBe('fetch-store');
+  expect(decideRead(ask({ key: 'acl', session, local: newAcl })).kind).toBe('serve');
   expect(decideRead(ask({ key: 'acl', session, local: oldAcl, storeAsked: true }))).toMatchObject({
-    act: 'restart',
+    kind: 'restart',
     rule: 'causal-cut/unmet',
   });
 });
@@ -227,7 +232,7 @@ test.each(['repeatable-read', 'causal-cut'] as const)(
       capsule: own,
     });
     const decision = decideRead(ask({ session, local: 'absent', storeAsked: true }));
-    expect(decision).toMatchObject({ act: 'serve', capsule: own, read: 'absent' });
+    expect(decision).toMatchObject({ kind: 'serve', capsule: own, read: 'absent' });
   },
 );
 
@@ -235,8 +240,8 @@ test('[SC11] what a write brings along binds later reads, the own writes it name
   const causal = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
   const wrote = recordWrite(causal, { key: 'l', capsule: version({ own: 1 }) });
   const withOthers = version({ own: 2 }, { l: { own: 1, other: 1 }, m: { other: 2 } });
-  const { bounds } = recordWrite(wrote, { key: 'k', capsule: withOthers });
-  expect(bounds.get('l')?.clock).toEqual(clock({ other: 1 }));
-  expect(bounds.get('m')?.clock).toEqual(clock({ other: 2 }));
-  expect(wrote.bounds.size).toBe(0);
+  const { readRequirements } = recordWrite(wrote, { key: 'k', capsule: withOthers });
+  expect(readRequirements.get('l')?.clock).toEqual(clock({ other: 1 }));
+  expect(readRequirements.get('m')?.clock).toEqual(clock({ other: 2 }));
+  expect(wrote.readRequirements.size).toBe(0);
 });

@@ -13,14 +13,14 @@ import { dependenciesOf } from '../lattice/capsule-view.ts';
 import { missingFromReads } from './cut-of-reads.ts';
 import { isEnough, joinHeld, withClocks } from './decide-causal.ts';
 import { mayBeBehind } from './decide-repeatable-read.ts';
-import type { ReadDecision, ReadQuestion } from './read-decision.ts';
+import type { ReadDecision, ReadInput } from './read-decision.ts';
 import { versionHeld } from './version-held.ts';
 import type { SessionRead } from './session.ts';
 import { needOf } from './session-steps.ts';
 
 type Held = Capsule | 'absent';
 
-export function decideCausalCut(question: ReadQuestion): ReadDecision {
+export function decideCausalCut(question: ReadInput): ReadDecision {
   const need = needOf(question.session, question.key);
   const read = question.session.reads.get(question.key);
   const decision =
@@ -29,14 +29,14 @@ export function decideCausalCut(question: ReadQuestion): ReadDecision {
 }
 
 /** What was read of a key stays: two versions of one key are no cut. */
-function decideAgain(question: ReadQuestion, read: SessionRead, need: VectorClock): ReadDecision {
+function decideAgain(question: ReadInput, read: SessionRead, need: VectorClock): ReadDecision {
   const { key, self, pinned, local, snapshot, upstream, older = [], storeAsked } = question;
   const isVersion = (held: Held | undefined): held is Held =>
     held !== undefined && clocksEqual(versionHeld(held), read.version);
-  const serve = { act: 'serve', rule: 'causal-cut/same' } as const;
+  const serve = { kind: 'serve', rule: 'causal-cut/same' } as const;
   if (!covers(read.version, need)) {
-    const floors = new Map([[key, need]]);
-    return { act: 'restart', rule: 'causal-cut/too-new', floors };
+    const minimumVersions = new Map([[key, need]]);
+    return { kind: 'restart', rule: 'causal-cut/too-new', minimumVersions };
   }
   const kept = [pinned, snapshot].find(isVersion);
   if (kept !== undefined) {
@@ -53,15 +53,15 @@ function decideAgain(question: ReadQuestion, read: SessionRead, need: VectorCloc
     return { ...serve, source: 'upstream', capsule: sent };
   }
   if (upstream === undefined && holders.length > 0) {
-    return { act: 'fetch-upstream', holders, rule: 'causal-cut/same' };
+    return { kind: 'fetch-upstream', holders, rule: 'causal-cut/same' };
   }
   if (!storeAsked && mayBeBehind(local, read.version)) {
-    return { act: 'fetch-store', rule: 'causal-cut/same' };
+    return { kind: 'fetch-store', rule: 'causal-cut/same' };
   }
-  return { act: 'restart', rule: 'causal-cut/lost' };
+  return { kind: 'restart', rule: 'causal-cut/lost' };
 }
 
-function decideFirst(question: ReadQuestion, need: VectorClock): ReadDecision {
+function decideFirst(question: ReadInput, need: VectorClock): ReadDecision {
   const { pinned, local } = question;
   const fits = (held: Held | undefined): held is Held =>
     isEnough(held, need) && conflictOf(question, held).size === 0;
@@ -73,19 +73,19 @@ function decideFirst(question: ReadQuestion, need: VectorClock): ReadDecision {
 }
 
 /** What a version depends on that is newer than what the session has read. */
-export function conflictOf({ session, key, isRecorded }: ReadQuestion, held: Held): Dependencies {
+export function conflictOf({ session, key, isRecorded }: ReadInput, held: Held): Dependencies {
   // Earlier reads were held against a set when it was recorded, and later ones have been bound by it.
   if (held === 'absent' || isRecorded?.(held) === true) return new Map();
   return missingFromReads(session.reads, key, dependenciesOf(held));
 }
 
 function serveLocally(
-  { storeAsked }: ReadQuestion,
+  { storeAsked }: ReadInput,
   place: 'pinned' | 'local',
   capsule: Held,
   need: VectorClock,
 ): ReadDecision {
-  const served = { act: 'serve', capsule } as const;
+  const served = { kind: 'serve', capsule } as const;
   if (place === 'pinned') {
     return { ...served, source: 'pin', rule: 'causal-cut/pinned' };
   }
@@ -98,7 +98,7 @@ function serveLocally(
 
 /** The snapshots that this cache and upstream ones keep for the attempt. */
 function olderThatFits(
-  question: ReadQuestion,
+  question: ReadInput,
   fits: (held: Held | undefined) => held is Held,
 ): ReadDecision | undefined {
   const { snapshot, older = [], local } = question;
@@ -107,12 +107,12 @@ function olderThatFits(
   if (capsule === undefined) return undefined;
   const isHere = capsule === snapshot;
   const source = isHere ? 'pin' : 'upstream';
-  return { act: 'serve', source, capsule, rule: 'causal-cut/older' };
+  return { kind: 'serve', source, capsule, rule: 'causal-cut/older' };
 }
 
 /** Upstream caches, then storage, then a new attempt. */
 function fromElsewhere(
-  question: ReadQuestion,
+  question: ReadInput,
   need: VectorClock,
   fits: (held: Held | undefined) => held is Held,
 ): ReadDecision {
@@ -122,26 +122,26 @@ function fromElsewhere(
   const holders = isTooNew ? othersTouched(question) : holdersOf(question);
   const isWorthAsking = isTooNew || need.size > 0;
   if (isWorthAsking && upstream === undefined && holders.length > 0) {
-    return { act: 'fetch-upstream', holders, rule: 'causal-cut/fetch-upstream' };
+    return { kind: 'fetch-upstream', holders, rule: 'causal-cut/fetch-upstream' };
   }
   const answer = upstream === 'unreachable' ? undefined : upstream;
   const merged = answer === undefined ? undefined : joinHeld(joinHeld(answer, pinned), local);
   const sent = answer === undefined ? undefined : [merged, answer, ...older].find(fits);
   if (sent !== undefined) {
     const rule = 'causal-cut/fetch-upstream';
-    return { act: 'serve', source: 'upstream', capsule: sent, rule };
+    return { kind: 'serve', source: 'upstream', capsule: sent, rule };
   }
   if (local === undefined || (!storeAsked && !isEnough(local, need))) {
-    return { act: 'fetch-store', rule: 'causal-cut/admit' };
+    return { kind: 'fetch-store', rule: 'causal-cut/admit' };
   }
   if (isTooNew) {
-    return { act: 'restart', rule: 'causal-cut/too-new', floors: conflicts };
+    return { kind: 'restart', rule: 'causal-cut/too-new', minimumVersions: conflicts };
   }
-  return { act: 'restart', rule: 'causal-cut/unmet' };
+  return { kind: 'restart', rule: 'causal-cut/unmet' };
 }
 
-const othersTouched = ({ session, self }: ReadQuestion): readonly CacheId[] =>
-  session.touched.filter((cache) => cache !== self);
+const othersTouched = ({ session, self }: ReadInput): readonly CacheId[] =>
+  session.participants.filter((cache) => cache !== self);
 
-const holdersOf = ({ key, session, self }: ReadQuestion): readonly CacheId[] =>
-  (session.bounds.get(key)?.holders ?? []).filter((holder) => holder !== self);
+const holdersOf = ({ key, session, self }: ReadInput): readonly CacheId[] =>
+  (session.readRequirements.get(key)?.holders ?? []).filter((holder) => holder !== self);

@@ -8,13 +8,13 @@ import { covers, type VectorClock } from '../clock/vector-clock.ts';
 import type { CacheId } from '../ids.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
-import type { ReadDecision, ReadQuestion } from './read-decision.ts';
+import type { ReadDecision, ReadInput } from './read-decision.ts';
 import { versionHeld } from './version-held.ts';
 import { needOf } from './session-steps.ts';
 
 type Held = Capsule | 'absent' | undefined;
 
-export function decideCausal(question: ReadQuestion): ReadDecision {
+export function decideCausal(question: ReadInput): ReadDecision {
   const need = needOf(question.session, question.key);
   const decision =
     fromLocal(question, need) ?? fromPin(question, need) ?? fromElsewhere(question, need);
@@ -24,7 +24,7 @@ export function decideCausal(question: ReadQuestion): ReadDecision {
 /** Completes a decision that was just made, in place: a copy would take longer than deciding did. */
 export function withClocks(
   decision: ReadDecision,
-  { local }: ReadQuestion,
+  { local }: ReadInput,
   need: VectorClock,
 ): ReadDecision {
   const clocks: { required?: VectorClock | undefined; found?: VectorClock | undefined } = decision;
@@ -34,41 +34,41 @@ export function withClocks(
 }
 
 /** The live copy. Absent counts only when storage said so, and then only against an empty need. */
-function fromLocal(question: ReadQuestion, need: VectorClock): ReadDecision | undefined {
+function fromLocal(question: ReadInput, need: VectorClock): ReadDecision | undefined {
   const { local, storeAsked } = question;
   if (!isEnough(local, need)) return undefined;
   if (storeAsked) {
-    return { act: 'serve', capsule: local, source: 'store', rule: 'causal/admit' };
+    return { kind: 'serve', capsule: local, source: 'store', rule: 'causal/admit' };
   }
   if (need.size === 0) {
-    return { act: 'serve', capsule: local, source: 'local', rule: 'causal/first-local' };
+    return { kind: 'serve', capsule: local, source: 'local', rule: 'causal/first-local' };
   }
-  return { act: 'serve', capsule: local, source: 'local', rule: 'causal/local-covers' };
+  return { kind: 'serve', capsule: local, source: 'local', rule: 'causal/local-covers' };
 }
 
-function fromPin(question: ReadQuestion, need: VectorClock): ReadDecision | undefined {
+function fromPin(question: ReadInput, need: VectorClock): ReadDecision | undefined {
   const { pinned, local } = question;
   const capsule = [pinned, joinHeld(pinned, local)].find((held) => isEnough(held, need));
   if (capsule === undefined) return undefined;
-  return { act: 'serve', source: 'pin', capsule, rule: 'causal/pinned' };
+  return { kind: 'serve', source: 'pin', capsule, rule: 'causal/pinned' };
 }
 
 /** Upstream holders, their answers merged with what is here; then storage; then a new attempt. */
-function fromElsewhere(question: ReadQuestion, need: VectorClock): ReadDecision {
+function fromElsewhere(question: ReadInput, need: VectorClock): ReadDecision {
   const { local, pinned, upstream, storeAsked } = question;
   const holders = holdersOf(question);
   if (need.size > 0 && upstream === undefined && holders.length > 0) {
-    return { act: 'fetch-upstream', holders, rule: 'causal/fetch-upstream' };
+    return { kind: 'fetch-upstream', holders, rule: 'causal/fetch-upstream' };
   }
   const answer = upstream === 'unreachable' ? undefined : upstream;
   const merged = answer === undefined ? undefined : joinHeld(joinHeld(answer, pinned), local);
   if (isEnough(merged, need)) {
-    return { act: 'serve', source: 'upstream', capsule: merged, rule: 'causal/fetch-upstream' };
+    return { kind: 'serve', source: 'upstream', capsule: merged, rule: 'causal/fetch-upstream' };
   }
   if (!storeAsked || local === undefined) {
-    return { act: 'fetch-store', rule: 'causal/admit' };
+    return { kind: 'fetch-store', rule: 'causal/admit' };
   }
-  return { act: 'restart', rule: 'causal/unmet' };
+  return { kind: 'restart', rule: 'causal/unmet' };
 }
 
 /** Whether a version is here and covers what this session needs of its key. */
@@ -76,10 +76,10 @@ export function isEnough(held: Held, need: VectorClock): held is Capsule | 'abse
   return held !== undefined && covers(versionHeld(held), need);
 }
 
-function holdersOf({ key, session, self }: ReadQuestion): readonly CacheId[] {
+function holdersOf({ key, session, self }: ReadInput): readonly CacheId[] {
   const holders = new Set([
     ...(session.reads.get(key)?.holders ?? []),
-    ...(session.bounds.get(key)?.holders ?? []),
+    ...(session.readRequirements.get(key)?.holders ?? []),
   ]);
   holders.delete(self);
   return [...holders].toSorted();

@@ -10,7 +10,7 @@ import { isMismatch } from '../lattice/join-capsules.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { consistencyLevels } from './consistency-level.ts';
 import { decideRead } from './decide-read.ts';
-import { type ReadDecision, type ReadQuestion, readRules } from './read-decision.ts';
+import { type ReadDecision, type ReadInput, readRules } from './read-decision.ts';
 import { needOf, recordRead, recordWrite, startSession } from './session-steps.ts';
 
 type Held = Capsule | 'absent';
@@ -44,8 +44,8 @@ const holdings: readonly (Held | undefined)[] = [undefined, 'absent', ...version
 /** Sessions at every level that have not read `k`, have read it, depend on it, both, or continue another. */
 const sessions = consistencyLevels.flatMap((level) => {
   const fresh = startSession({ invocation: 'i', attempt: 1, level });
-  const past = new Map([['k', new Map([['a', 1]])]]);
-  const token = { past, seen: past };
+  const causalContext = new Map([['k', new Map([['a', 1]])]]);
+  const token = { causalContext, seen: causalContext };
   const reading = { key: 'k', self: 'c1', closure: NO_DEPENDENCIES };
   const closure = new Map([['k', new Map([['b', 1]])]]);
   const bound = recordRead(fresh, { key: 'other', capsule: 'absent', self: 'c2', closure });
@@ -63,7 +63,7 @@ const sessions = consistencyLevels.flatMap((level) => {
 });
 
 /** Every question that a cache could ask in this small universe. */
-const questions: readonly ReadQuestion[] = sessions.flatMap((session) =>
+const questions: readonly ReadInput[] = sessions.flatMap((session) =>
   holdings.flatMap((local) =>
     holdings.flatMap((pinned) =>
       [...holdings, 'unreachable' as const].flatMap((upstream) =>
@@ -87,7 +87,7 @@ test('[RR1] [SC1] [SC7] [SC8] [SES6] no question is answered with a version that
   for (const question of questions) {
     const { session } = question;
     const decision = decideRead(question);
-    if (decision.act !== 'serve' || decision.source === 'own-write') continue;
+    if (decision.kind !== 'serve' || decision.source === 'own-write') continue;
     const served = versionServed(decision.capsule);
     const first = session.reads.get('k')?.version;
     if (session.level === 'repeatable-read') {
@@ -101,7 +101,7 @@ test('[RR1] [SC1] [SC7] [SC8] [SES6] no question is answered with a version that
       const needOfL = needs?.get('l') ?? EMPTY_CLOCK;
       expect(readOfL === undefined || covers(readOfL, needOfL)).toBe(true);
     } else {
-      expect(covers(served, session.bounds.get('k')?.clock ?? EMPTY_CLOCK)).toBe(true);
+      expect(covers(served, session.readRequirements.get('k')?.clock ?? EMPTY_CLOCK)).toBe(true);
     }
   }
 });
@@ -111,13 +111,13 @@ test('[SES8] whatever upstream and storage answer, asking again ends in serve or
   const upstream = fc.constantFrom<Held | 'unreachable'>('absent', 'unreachable', ...versions);
   fc.assert(
     fc.property(fc.constantFrom(...questions), upstream, answer, (first, fromUpstream, stored) => {
-      let question: ReadQuestion = { ...first, upstream: undefined, storeAsked: false };
-      const acts: ReadDecision['act'][] = [];
+      let question: ReadInput = { ...first, upstream: undefined, storeAsked: false };
+      const acts: ReadDecision['kind'][] = [];
       for (;;) {
         const decision = decideRead(question);
-        acts.push(decision.act);
-        if (decision.act === 'serve' || decision.act === 'restart') break;
-        if (decision.act === 'fetch-upstream') {
+        acts.push(decision.kind);
+        if (decision.kind === 'serve' || decision.kind === 'restart') break;
+        if (decision.kind === 'fetch-upstream') {
           expect(decision.holders).not.toContain('self');
           expect(decision.holders.length).toBeGreaterThan(0);
           question = { ...question, upstream: fromUpstream };
@@ -126,7 +126,7 @@ test('[SES8] whatever upstream and storage answer, asking again ends in serve or
         }
         expect(acts.length).toBeLessThan(4);
       }
-      expect(acts.filter((act) => act === 'fetch-store').length).toBeLessThan(2);
+      expect(acts.filter((kind) => kind === 'fetch-store').length).toBeLessThan(2);
     }),
     { numRuns: 2_000 },
   );
@@ -136,12 +136,12 @@ test('[SES7] a storage that has not answered is asked, never taken for an empty 
   for (const question of questions) {
     if (question.local !== undefined) continue;
     const decision = decideRead(question);
-    if (decision.act !== 'serve') continue;
+    if (decision.kind !== 'serve') continue;
     expect(['own-write', 'pin', 'upstream']).toContain(decision.source);
   }
 });
 
-const ask = (changes: Partial<ReadQuestion> & Pick<ReadQuestion, 'session'>): ReadQuestion => ({
+const ask = (changes: Partial<ReadInput> & Pick<ReadInput, 'session'>): ReadInput => ({
   key: 'k',
   self: 'w1',
   local: undefined,
@@ -156,16 +156,16 @@ test.each(['lww', 'single-key-causal'] as const)(
   (level) => {
     const session = startSession({ invocation: 'i', attempt: 1, level });
     expect(decideRead(ask({ session, local: version(1, 0) }))).toMatchObject({
-      act: 'serve',
+      kind: 'serve',
       source: 'local',
       rule: `${level}/local`,
     });
     expect(decideRead(ask({ session }))).toMatchObject({
-      act: 'fetch-store',
+      kind: 'fetch-store',
       rule: `${level}/store`,
     });
     expect(decideRead(ask({ session, local: 'absent', storeAsked: true }))).toMatchObject({
-      act: 'serve',
+      kind: 'serve',
       capsule: 'absent',
       source: 'store',
       rule: `${level}/store`,
@@ -181,9 +181,9 @@ function merge(held: Capsule | undefined, writer: string, add: number): Capsule 
 }
 
 const servedValue = (decision: ReadDecision) =>
-  decision.act === 'serve' && decision.capsule !== 'absent'
+  decision.kind === 'serve' && decision.capsule !== 'absent'
     ? valueOf(decision.capsule)
-    : decision.act;
+    : decision.kind;
 
 test.each(consistencyLevels)(
   '[SES2] at %s a merge is read back on top of what the key holds',
@@ -191,7 +191,7 @@ test.each(consistencyLevels)(
     const stored = merge(undefined, 'other', 10);
     const begun = startSession({ invocation: 'i', attempt: 1, level });
     const session = recordWrite(begun, { key: 'k', capsule: merge(undefined, 'mine', 1) });
-    expect(decideRead(ask({ session })).act).toBe('fetch-store');
+    expect(decideRead(ask({ session })).kind).toBe('fetch-store');
     expect(servedValue(decideRead(ask({ session, local: stored })))).toBe('11');
     expect(servedValue(decideRead(ask({ session, local: 'absent', storeAsked: true })))).toBe('1');
   },
@@ -209,7 +209,7 @@ test('[SES2] [RR1] a merge after a read does not make the version read unfindabl
   expect(decision.rule).toBe('repeatable-read/local-same');
   expect(servedValue(decision)).toBe('11');
   const newer = merge(undefined, 'third', 5);
-  expect(decideRead(ask({ session, local: newer })).act).toBe('fetch-upstream');
+  expect(decideRead(ask({ session, local: newer })).kind).toBe('fetch-upstream');
 });
 
 test('[SES2] when the key holds another kind, the session sees its own share', () => {

@@ -13,7 +13,7 @@ import { decideCausalCut } from './decide-causal-cut.ts';
 import { decideCausal } from './decide-causal.ts';
 import { decideRepeatableRead } from './decide-repeatable-read.ts';
 import { decideWithoutSession } from './decide-without-session.ts';
-import type { ReadDecision, ReadQuestion } from './read-decision.ts';
+import type { ReadDecision, ReadInput } from './read-decision.ts';
 import type { Session } from './session.ts';
 import { needOf, ordersAcrossKeys } from './session-steps.ts';
 
@@ -23,13 +23,13 @@ import { needOf, ordersAcrossKeys } from './session-steps.ts';
  * rest of what it merged into: as if it had written nothing, and its own share is joined to what is
  * served.
  */
-export function decideRead(question: ReadQuestion): ReadDecision {
+export function decideRead(question: ReadInput): ReadDecision {
   const { key, session } = question;
   const own = session.writes.get(key);
   if (own === undefined) return decideByLevel(question);
   if (own.kind === 'register' && coversKnown(session, key, own)) return serveOwn(own);
   const decision = decideByLevel(question);
-  if (decision.act !== 'serve') return decision;
+  if (decision.kind !== 'serve') return decision;
   const joined = decision.capsule === 'absent' ? own : joinCapsules(decision.capsule, own);
   // Others have made something else of the key, and the session sees nothing of that. The commit reports
   // the mismatch, unless the session deletes what it wrote.
@@ -38,7 +38,7 @@ export function decideRead(question: ReadQuestion): ReadDecision {
 }
 
 const serveOwn = (own: Capsule): ReadDecision => ({
-  act: 'serve',
+  kind: 'serve',
   source: 'own-write',
   capsule: own,
   rule: 'session/own-write',
@@ -48,11 +48,11 @@ const serveOwn = (own: Capsule): ReadDecision => ({
 /** Whether a put replaced all that the level makes the session respect of its key. */
 function coversKnown(session: Session, key: Key, own: Capsule): boolean {
   if (!ordersAcrossKeys(session.level)) return true;
-  const known = joinClocks(needOf(session, key), session.past.get(key) ?? EMPTY_CLOCK);
+  const known = joinClocks(needOf(session, key), session.causalContext.get(key) ?? EMPTY_CLOCK);
   return covers(versionOf(own), known);
 }
 
-function decideByLevel(question: ReadQuestion): ReadDecision {
+function decideByLevel(question: ReadInput): ReadDecision {
   const { level } = question.session;
   switch (level) {
     case 'lww':

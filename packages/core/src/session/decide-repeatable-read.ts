@@ -4,20 +4,20 @@
  */
 import { clocksEqual, covers, type VectorClock } from '../clock/vector-clock.ts';
 import type { Capsule } from '../lattice/capsule.ts';
-import type { ReadDecision, ReadQuestion } from './read-decision.ts';
+import type { ReadDecision, ReadInput } from './read-decision.ts';
 import type { SessionRead } from './session.ts';
 import { foundIn, versionHeld } from './version-held.ts';
 
-export function decideRepeatableRead(question: ReadQuestion): ReadDecision {
+export function decideRepeatableRead(question: ReadInput): ReadDecision {
   const read = question.session.reads.get(question.key);
   return read === undefined ? decideFirst(question) : decideAgain(question, read);
 }
 
-function decideFirst(question: ReadQuestion): ReadDecision {
+function decideFirst(question: ReadInput): ReadDecision {
   const { local, pinned, storeAsked } = question;
   if (pinned !== undefined) {
     return {
-      act: 'serve',
+      kind: 'serve',
       source: 'pin',
       capsule: pinned,
       rule: 'repeatable-read/pinned',
@@ -25,10 +25,10 @@ function decideFirst(question: ReadQuestion): ReadDecision {
     };
   }
   if (local === undefined) {
-    return { act: 'fetch-store', rule: 'repeatable-read/first-store' };
+    return { kind: 'fetch-store', rule: 'repeatable-read/first-store' };
   }
   return {
-    act: 'serve',
+    kind: 'serve',
     source: storeAsked ? 'store' : 'local',
     capsule: local,
     rule: storeAsked ? 'repeatable-read/first-store' : 'repeatable-read/first-local',
@@ -36,13 +36,13 @@ function decideFirst(question: ReadQuestion): ReadDecision {
   };
 }
 
-function decideAgain(question: ReadQuestion, read: SessionRead): ReadDecision {
+function decideAgain(question: ReadInput, read: SessionRead): ReadDecision {
   const { local, pinned, upstream, storeAsked } = question;
   const required = read.version;
   const asked = { required, ...foundIn(local) };
   if (isVersion(pinned, required)) {
     return {
-      act: 'serve',
+      kind: 'serve',
       source: 'pin',
       capsule: pinned,
       rule: 'repeatable-read/pinned',
@@ -51,7 +51,7 @@ function decideAgain(question: ReadQuestion, read: SessionRead): ReadDecision {
   }
   if (isVersion(local, required)) {
     return {
-      act: 'serve',
+      kind: 'serve',
       source: storeAsked ? 'store' : 'local',
       capsule: local,
       rule: storeAsked ? 'repeatable-read/store-same' : 'repeatable-read/local-same',
@@ -60,7 +60,7 @@ function decideAgain(question: ReadQuestion, read: SessionRead): ReadDecision {
   }
   if (upstream !== 'unreachable' && isVersion(upstream, required)) {
     return {
-      act: 'serve',
+      kind: 'serve',
       source: 'upstream',
       capsule: upstream,
       rule: 'repeatable-read/upstream',
@@ -69,12 +69,12 @@ function decideAgain(question: ReadQuestion, read: SessionRead): ReadDecision {
   }
   const holders = othersThan(question, read);
   if (upstream === undefined && holders.length > 0) {
-    return { act: 'fetch-upstream', holders, rule: 'repeatable-read/upstream', ...asked };
+    return { kind: 'fetch-upstream', holders, rule: 'repeatable-read/upstream', ...asked };
   }
   if (!storeAsked && mayBeBehind(local, required)) {
-    return { act: 'fetch-store', rule: 'repeatable-read/store-same', ...asked };
+    return { kind: 'fetch-store', rule: 'repeatable-read/store-same', ...asked };
   }
-  return { act: 'restart', rule: 'repeatable-read/lost', ...asked };
+  return { kind: 'restart', rule: 'repeatable-read/lost', ...asked };
 }
 
 const isVersion = (
@@ -82,7 +82,7 @@ const isVersion = (
   version: VectorClock,
 ): held is Capsule | 'absent' => held !== undefined && clocksEqual(versionHeld(held), version);
 
-const othersThan = ({ self }: ReadQuestion, read: SessionRead) =>
+const othersThan = ({ self }: ReadInput, read: SessionRead) =>
   read.holders.filter((holder) => holder !== self);
 
 /**

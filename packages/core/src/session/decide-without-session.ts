@@ -4,7 +4,7 @@
  * saw, handed over as a token, binds them.
  */
 import { covers } from '../clock/vector-clock.ts';
-import type { ReadDecision, ReadQuestion, ReadRule } from './read-decision.ts';
+import type { ReadDecision, ReadInput, ReadRule } from './read-decision.ts';
 import { foundIn, versionHeld } from './version-held.ts';
 
 type Level = 'lww' | 'single-key-causal' | 'multi-key-causal';
@@ -29,21 +29,21 @@ const rules: { readonly [L in Level]: LevelRules } = {
   },
 };
 
-export function decideWithoutSession(question: ReadQuestion, level: Level): ReadDecision {
+export function decideWithoutSession(question: ReadInput, level: Level): ReadDecision {
   const { key, session, local, storeAsked } = question;
   const { local: localRule, store: storeRule } = rules[level];
-  const required = session.bounds.get(key)?.clock;
+  const required = session.readRequirements.get(key)?.clock;
   const asked = { required, ...foundIn(local) };
   if (local === undefined) {
-    return { act: 'fetch-store', rule: storeRule, ...asked };
+    return { kind: 'fetch-store', rule: storeRule, ...asked };
   }
   if (required === undefined || covers(versionHeld(local), required)) {
     const rule = storeAsked ? storeRule : localRule;
     const source = storeAsked ? 'store' : 'local';
-    return { act: 'serve', source, capsule: local, rule, ...asked };
+    return { kind: 'serve', source, capsule: local, rule, ...asked };
   }
   if (!storeAsked) {
-    return { act: 'fetch-store', rule: storeRule, ...asked };
+    return { kind: 'fetch-store', rule: storeRule, ...asked };
   }
-  return { act: 'restart', rule: 'causal/unmet', ...asked };
+  return { kind: 'restart', rule: 'causal/unmet', ...asked };
 }

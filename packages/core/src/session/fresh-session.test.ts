@@ -7,12 +7,12 @@ test('an attempt that continues nobody begins with a fresh session, and a step l
   expect(isFresh(first)).toBe(true);
   expect(isFresh(recordOwnRead(first, 'k'))).toBe(false);
   expect(first).toEqual(freshSession('i', 1, 'causal'));
-  expect(freshSession('i', 2, 'causal').carried.size).toBe(0);
+  expect(freshSession('i', 2, 'causal').inheritedContext.size).toBe(0);
 });
 
 test('one that continues another session is not fresh', () => {
   const clocks = new Map([['k', new Map([['w', 1]])]]);
-  const token = { past: clocks, seen: new Map() };
+  const token = { causalContext: clocks, seen: new Map() };
   const session = startSession({ invocation: 'i', attempt: 1, level: 'lww', token });
   expect(isFresh(session)).toBe(false);
 });

@@ -20,18 +20,18 @@ export const freshSession = (
   attempt,
   level,
   reads: NOTHING,
-  bounds: NOTHING,
+  readRequirements: NOTHING,
   writes: NOTHING,
-  past: NO_DEPENDENCIES,
-  carried: NO_DEPENDENCIES,
-  touched: NOBODY,
+  causalContext: NO_DEPENDENCIES,
+  inheritedContext: NO_DEPENDENCIES,
+  participants: NOBODY,
 });
 
 export const isFresh = (session: Session): boolean =>
   session.reads.size === 0 &&
   session.writes.size === 0 &&
-  session.past.size === 0 &&
-  session.bounds.size === 0 &&
-  session.carried.size === 0 &&
-  session.touched.length === 0 &&
-  session.handedIn === undefined;
+  session.causalContext.size === 0 &&
+  session.readRequirements.size === 0 &&
+  session.inheritedContext.size === 0 &&
+  session.participants.length === 0 &&
+  session.reportedBy === undefined;

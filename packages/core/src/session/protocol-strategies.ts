@@ -18,14 +18,14 @@ import { isMismatch, joinCapsules, type LatticeMismatch } from '../lattice/join-
 import { registerWrite, type RegisterWriteInput } from '../lattice/write-register.ts';
 import { decideRead } from './decide-read.ts';
 import { type MergedSessions, mergeSessions } from './merge-sessions.ts';
-import type { ReadDecision, ReadQuestion } from './read-decision.ts';
+import type { ReadDecision, ReadInput } from './read-decision.ts';
 import type { Session } from './session.ts';
 import { type ReadToRecord, recordRead, recordWrite, type WriteToRecord } from './session-steps.ts';
 import { valueFor } from './value-for.ts';
 
 export interface ProtocolStrategies {
   /** What a cache does next about a read (2.3 rows 1 to 4, 6, 9 and 10). */
-  readonly decideRead: (question: ReadQuestion) => ReadDecision;
+  readonly decideRead: (question: ReadInput) => ReadDecision;
   /** What a read leaves in its session: read set, bounds, past (2.3 rows 5, 12 and 15). */
   readonly recordRead: (session: Session, read: ReadToRecord) => Session;
   /** What a write leaves in its session (2.3 row 10). */

@@ -51,7 +51,7 @@ export type ReadSource = (typeof readSources)[number];
  * Everything the decision may look at. A cache asks again after each fetch, with what the fetch brought;
  * `undefined` means "not here", a capsule of a tombstone or the `ABSENT` marker means "known to be absent".
  */
-export interface ReadQuestion {
+export interface ReadInput {
   readonly key: Key;
   readonly session: Session;
   readonly self: CacheId;
@@ -87,7 +87,7 @@ interface Reasoned {
 
 export type ReadDecision =
   | (Reasoned & {
-      readonly act: 'serve';
+      readonly kind: 'serve';
       readonly source: ReadSource;
       readonly capsule: Capsule | 'absent';
       /**
@@ -96,10 +96,10 @@ export type ReadDecision =
        */
       readonly read?: Capsule | 'absent' | undefined;
     })
-  | (Reasoned & { readonly act: 'fetch-upstream'; readonly holders: readonly CacheId[] })
-  | (Reasoned & { readonly act: 'fetch-store' })
+  | (Reasoned & { readonly kind: 'fetch-upstream'; readonly holders: readonly CacheId[] })
+  | (Reasoned & { readonly kind: 'fetch-store' })
   | (Reasoned & {
-      readonly act: 'restart';
+      readonly kind: 'restart';
       /** What the next attempt has to read at least, where this one read too little. */
-      readonly floors?: Dependencies | undefined;
+      readonly minimumVersions?: Dependencies | undefined;
     });

@@ -13,7 +13,7 @@ import { registerOf } from '../lattice/register-capsule.ts';
 import type { ConsistencyLevel } from './consistency-level.ts';
 import { decideRead } from './decide-read.ts';
 import { mergeSessions } from './merge-sessions.ts';
-import type { ReadDecision, ReadQuestion } from './read-decision.ts';
+import type { ReadDecision, ReadInput } from './read-decision.ts';
 import type { Session } from './session.ts';
 import { recordRead, recordWrite, startSession } from './session-steps.ts';
 
@@ -82,7 +82,7 @@ interface World {
 
 interface Outcome {
   readonly session: Session;
-  readonly decision: Extract<ReadDecision, { act: 'serve' | 'restart' }>;
+  readonly decision: Extract<ReadDecision, { kind: 'serve' | 'restart' }>;
   readonly upstreamFetches: number;
   readonly storeFetches: number;
 }
@@ -101,7 +101,7 @@ function read(world: World, id: CacheId, key: Key, session: Session): Outcome {
     `cache ${id}`,
   );
   const counts = { upstreamFetches: 0, storeFetches: 0 };
-  let question: ReadQuestion = {
+  let question: ReadInput = {
     key,
     session,
     self: id,
@@ -112,7 +112,7 @@ function read(world: World, id: CacheId, key: Key, session: Session): Outcome {
   };
   for (;;) {
     const decision = decideRead(question);
-    switch (decision.act) {
+    switch (decision.kind) {
       case 'serve': {
         const { capsule } = decision;
         if (decision.source !== 'own-write') self.pins.set(key, capsule);
@@ -148,7 +148,7 @@ const start = (level: ConsistencyLevel): Session =>
   startSession({ invocation: 'i1', attempt: 1, level });
 
 const served = ({ decision }: Outcome): string => {
-  if (decision.act === 'restart') return `restart: ${decision.rule}`;
+  if (decision.kind === 'restart') return `restart: ${decision.rule}`;
   return decision.capsule === 'absent' ? 'absent' : formatClock(versionOf(decision.capsule));
 };
 
@@ -290,8 +290,8 @@ test('[SC3] a concurrent local version is served joined with the upstream one (T
   const f = read(world, 'c1', 'k', start('causal'));
   const g = read(world, 'c2', 'l', f.session);
   expect(served(g)).toBe('{u:1,w:1,x:1}');
-  expect(g.decision.act === 'serve' && g.decision.capsule !== 'absent').toBe(true);
-  if (g.decision.act === 'serve' && g.decision.capsule !== 'absent') {
+  expect(g.decision.kind === 'serve' && g.decision.capsule !== 'absent').toBe(true);
+  if (g.decision.kind === 'serve' && g.decision.capsule !== 'absent') {
     expect(siblingsOf(g.decision.capsule)).toHaveLength(2);
   }
   expect(world.caches[1].live.get('l')).toEqual(version({ x: 1 }));

@@ -5,7 +5,7 @@ import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
 import { clockOf } from '../clock/vector-clock.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { consistencyLevels } from './consistency-level.ts';
-import { sessionAtEnd, tellsAllReads } from './session-at-end.ts';
+import { sessionAtEnd, reportsAllReads } from './session-at-end.ts';
 import { recordRead, recordWrite, startSession } from './session-steps.ts';
 import { encodeSessionToken, SEEN_KEYS_MAX } from './session-token.ts';
 import { writesToCommit } from './writes-to-commit.ts';
@@ -24,17 +24,20 @@ test('[SES12] a session that has read very many keys ends with those read last, 
     fc.property(
       fc.constantFrom(...consistencyLevels),
       fc.record({
-        carried: fc.integer({ min: 0, max: KEYS }),
+        inheritedContext: fc.integer({ min: 0, max: KEYS }),
         reads: fc.integer({ min: 0, max: KEYS }),
       }),
       fc.array(keyArbitrary, { maxLength: 3 }),
       (level, counts, written) => {
         const seen = new Map(
-          Array.from({ length: counts.carried }, (_, at) => [`k${2 * at}`, clockOf([['w', 1]])]),
+          Array.from({ length: counts.inheritedContext }, (_, at) => [
+            `k${2 * at}`,
+            clockOf([['w', 1]]),
+          ]),
         );
         let whole = startSession({
           ...{ invocation: 'i1', attempt: 1, level },
-          token: { past: NO_DEPENDENCIES, seen },
+          token: { causalContext: NO_DEPENDENCIES, seen },
         });
         for (let at = 0; at < counts.reads; at += 1) {
           const read = { key: `k${at}`, self: 'c1', closure: NO_DEPENDENCIES };
@@ -44,7 +47,7 @@ test('[SES12] a session that has read very many keys ends with those read last, 
           whole = recordWrite(whole, { key: `k${at}`, capsule: capsuleOf('own') });
         }
         const versions = new Map([...whole.reads].map(([key, { version }]) => [key, version]));
-        const end = sessionAtEnd(whole, tellsAllReads(whole) ? versions : undefined);
+        const end = sessionAtEnd(whole, reportsAllReads(whole) ? versions : undefined);
         expect(encodeSessionToken(end)).toBe(encodeSessionToken(whole));
         expect(writesToCommit(end)).toEqual(writesToCommit(whole));
         expect(end.reads.size).toBeLessThanOrEqual(SEEN_KEYS_MAX + written.length);

@@ -10,27 +10,28 @@ import type { Session } from './session.ts';
 import { SEEN_KEYS_MAX } from './session-token.ts';
 
 /** Whether its token says of every key that was read in which version, as nothing else does. */
-export const tellsAllReads = ({ level, reads }: Session): boolean =>
+export const reportsAllReads = ({ level, reads }: Session): boolean =>
   level === 'single-key-causal' && reads.size > SEEN_KEYS_MAX;
 
 /**
  * With the same token and the same commit. Only for a session that is joined with no other one: what two
  * branches have read is compared.
- * @param unstable where {@link tellsAllReads}: the versions read that are not known to be covered everywhere
+ * @param unstable where {@link reportsAllReads}: the versions read
+ * that are not known to be covered everywhere
  * @returns the session itself when it has no more than that
  */
 export function sessionAtEnd(session: Session, unstable?: Dependencies): Session {
-  const { reads, carried, writes } = session;
-  if (unstable === undefined && tellsAllReads(session)) return session;
-  if (Math.max(reads.size, carried.size) <= SEEN_KEYS_MAX) return session;
+  const { reads, inheritedContext, writes } = session;
+  if (unstable === undefined && reportsAllReads(session)) return session;
+  if (Math.max(reads.size, inheritedContext.size) <= SEEN_KEYS_MAX) return session;
   const lastReads = lastOf(reads, writes.keys());
   // Nobody has read these, and others would have to be there for them.
   if (lastReads.values().some(({ isAhead }) => isAhead === true)) return session;
   return {
     ...session,
     reads: lastReads,
-    carried: lastOf(carried, [...writes.keys(), ...lastReads.keys()]),
-    past: joinDependencies(session.past, unstable ?? NO_DEPENDENCIES),
+    inheritedContext: lastOf(inheritedContext, [...writes.keys(), ...lastReads.keys()]),
+    causalContext: joinDependencies(session.causalContext, unstable ?? NO_DEPENDENCIES),
   };
 }
 

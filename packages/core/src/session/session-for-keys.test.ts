@@ -41,7 +41,7 @@ const levelArbitrary = fc.constantFrom(...consistencyLevels);
 /** What was seen is part of the past. */
 const tokenArbitrary = fc
   .tuple(dependenciesArbitrary, dependenciesArbitrary)
-  .map(([past, seen]) => ({ past: joinDependencies(past, seen), seen }));
+  .map(([causalContext, seen]) => ({ causalContext: joinDependencies(causalContext, seen), seen }));
 const keysArbitrary = fc.uniqueArray(keyArbitrary).map((keys) => new Set(keys));
 
 const sessionArbitrary = (level: Session['level']): fc.Arbitrary<Session> =>
@@ -102,7 +102,7 @@ test('[SES10] with the whole handed in, nothing is missing from what is committe
           decodeSessionToken(encodeSessionToken(whole)),
         );
         expect(new Map(session.writes)).toEqual(new Map(whole.writes));
-        expect(session.touched).toEqual(whole.touched);
+        expect(session.participants).toEqual(whole.participants);
       }
     }),
   );
@@ -112,10 +112,13 @@ test('[SES10] branches conflict as whole ones do where the keys of the other are
   fc.assert(
     fc.property(caseArbitrary, ({ whole, other, keys }) => {
       const named = new Set([...keys, ...other.reads.keys()]);
-      const { conflicts, floors } = mergeSessions([sessionForKeys(whole, named, 'f'), other]);
+      const { conflicts, minimumVersions } = mergeSessions([
+        sessionForKeys(whole, named, 'f'),
+        other,
+      ]);
       const expected = mergeSessions([whole, other]);
       expect(conflicts).toEqual(expected.conflicts);
-      expect(new Map(floors)).toEqual(new Map(expected.floors));
+      expect(new Map(minimumVersions)).toEqual(new Map(expected.minimumVersions));
     }),
   );
 });
@@ -137,13 +140,13 @@ test('[SES10] what is left out is what cannot be read from there on, and it is s
   const read = recordRead(start, { key: 'k', capsule: k, self: 'c1', closure });
   const whole = recordWrite(read, { key: 'w', capsule: k });
   const left = sessionForKeys(whole, new Set(['l']), 'f');
-  expect([...left.bounds.keys()]).toEqual(['l']);
-  expect([...left.past.keys()]).toEqual(['l']);
+  expect([...left.readRequirements.keys()]).toEqual(['l']);
+  expect([...left.causalContext.keys()]).toEqual(['l']);
   expect([...left.writes.keys()]).toEqual([]);
   expect([...left.reads.keys()]).toEqual([]);
-  expect(left.handedIn).toEqual(['f']);
+  expect(left.reportedBy).toEqual(['f']);
   expect(sessionForKeys(left, new Set(['l']), 'g')).toBe(left);
-  expect(sessionForKeys(left, new Set(), 'e').handedIn).toEqual(['e', 'f']);
+  expect(sessionForKeys(left, new Set(), 'e').reportedBy).toEqual(['e', 'f']);
   expect(sessionForKeys(read, new Set(['l', 'm']), 'f')).toBe(read);
 });
 
@@ -162,18 +165,18 @@ test.each(['repeatable-read', 'causal-cut'] as const)(
     const closure = new Map([['m', versionOf(capsule)]]);
     const whole = recordRead(start, { key: 'k', capsule, self: 'c1', closure });
     const left = sessionForKeys(whole, new Set(['l']), 'f');
-    expect(left.handedIn).toEqual(['f']);
+    expect(left.reportedBy).toEqual(['f']);
     expect(left.reads).toBe(whole.reads);
   },
 );
 
 test('[SES10] what was handed in is remembered across a fan-in', () => {
   const start = startSession({ invocation: 'i1', attempt: 1, level: 'causal' });
-  const by = (...handedIn: readonly string[]): Session => ({ ...start, handedIn });
-  expect(mergeSessions([by('g', 'h'), start, by('f', 'h')]).session.handedIn).toEqual([
+  const by = (...reportedBy: readonly string[]): Session => ({ ...start, reportedBy });
+  expect(mergeSessions([by('g', 'h'), start, by('f', 'h')]).session.reportedBy).toEqual([
     'f',
     'g',
     'h',
   ]);
-  expect(mergeSessions([start, start]).session).not.toHaveProperty('handedIn');
+  expect(mergeSessions([start, start]).session).not.toHaveProperty('reportedBy');
 });

@@ -17,20 +17,29 @@ const comparesReads = (level: ConsistencyLevel): boolean =>
  * @returns the session itself when it knows of nothing but these keys and what it has read itself
  */
 export function sessionForKeys(session: Session, keys: ReadonlySet<Key>, by: NodeId): Session {
-  const { level, reads, bounds, writes, past, carried, handedIn = [] } = session;
+  const {
+    level,
+    reads,
+    readRequirements,
+    writes,
+    causalContext,
+    inheritedContext,
+    reportedBy = [],
+  } = session;
   const isKept = (key: Key): boolean => keys.has(key) || reads.has(key);
   const isWhole =
-    [bounds, past, carried].every((entries) => [...entries.keys()].every(isKept)) &&
-    [...writes.keys()].every((key) => keys.has(key));
+    [readRequirements, causalContext, inheritedContext].every((entries) =>
+      [...entries.keys()].every(isKept),
+    ) && [...writes.keys()].every((key) => keys.has(key));
   if (isWhole) return session;
   return {
     ...session,
     reads: comparesReads(level) ? reads : onlyOf(reads, keys),
-    bounds: onlyOf(bounds, keys),
+    readRequirements: onlyOf(readRequirements, keys),
     writes: onlyOf(writes, keys),
-    past: onlyOf(past, keys),
-    carried: onlyOf(carried, keys),
-    handedIn: [...new Set([...handedIn, by])].toSorted(),
+    causalContext: onlyOf(causalContext, keys),
+    inheritedContext: onlyOf(inheritedContext, keys),
+    reportedBy: [...new Set([...reportedBy, by])].toSorted(),
   };
 }
 

@@ -9,15 +9,15 @@ const KEYS = Array.from({ length: 9_001 }, (_, at) => `${(at * 7_919) % 9_001} â
 
 const knowing = (keys: readonly string[]): Session => ({
   ...startSession({ invocation: 'i1', attempt: 1, level: 'causal' }),
-  past: new Map(keys.map((key, at) => [key, clockOf([[`w${at % 3}`, key.length]])])),
+  causalContext: new Map(keys.map((key, at) => [key, clockOf([[`w${at % 3}`, key.length]])])),
 });
 
 test('[SES5] a token of thousands of keys says all of them, the same in whatever order they came', () => {
-  const { past } = knowing(KEYS);
-  const token = encodeSessionToken({ ...knowing([]), past });
-  expect(decodeSessionToken(token)?.past).toEqual(past);
-  const turned = new Map([...past].toReversed());
-  expect(encodeSessionToken({ ...knowing([]), past: turned })).toBe(token);
+  const { causalContext } = knowing(KEYS);
+  const token = encodeSessionToken({ ...knowing([]), causalContext });
+  expect(decodeSessionToken(token)?.causalContext).toEqual(causalContext);
+  const turned = new Map([...causalContext].toReversed());
+  expect(encodeSessionToken({ ...knowing([]), causalContext: turned })).toBe(token);
 });
 
 test('[SES13] no step of a token takes longer for more keys: there are more steps', () => {

@@ -18,7 +18,7 @@ export interface SessionRead {
 }
 
 /** A requirement on later reads of a key, from the dependencies of what was read. */
-export interface SessionBound {
+export interface ReadRequirement {
   readonly clock: VectorClock;
   /** Caches that can serve a version covering `clock` for this attempt. */
   readonly holders: readonly CacheId[];
@@ -29,20 +29,20 @@ export interface Session {
   readonly attempt: number;
   readonly level: ConsistencyLevel;
   readonly reads: ReadonlyMap<Key, SessionRead>;
-  readonly bounds: ReadonlyMap<Key, SessionBound>;
+  readonly readRequirements: ReadonlyMap<Key, ReadRequirement>;
   /** The session's own writes, one capsule a key, not yet visible to anybody else. */
   readonly writes: ReadonlyMap<Key, Capsule>;
   /** What a new write of this session depends on: every version read or written so far. */
-  readonly past: Dependencies;
+  readonly causalContext: Dependencies;
   /** What the sessions that this one continues have read or written of each key. */
-  readonly carried: Dependencies;
+  readonly inheritedContext: Dependencies;
   /** Caches that hold a pin for this attempt and have to be told when it ends. */
-  readonly touched: readonly CacheId[];
+  readonly participants: readonly CacheId[];
   /**
    * Nodes upstream that have left something out of their triggers, and have told the scheduler the
    * whole. Absent when nothing was left out.
    */
-  readonly handedIn?: readonly NodeId[] | undefined;
+  readonly reportedBy?: readonly NodeId[] | undefined;
   /**
    * Its commit dependencies: attempts whose writes it has read before they were durable. It commits after
    * them or with them, and not at all when one of them does not. Absent when there are none.

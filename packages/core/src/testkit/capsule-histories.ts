@@ -25,7 +25,7 @@ export const clockArbitrary: fc.Arbitrary<VectorClock> = fc
 
 export type HistoryStep =
   | {
-      readonly act: 'write';
+      readonly kind: 'write';
       readonly writer: number;
       readonly replica: number;
       readonly level: 'lww' | 'causal';
@@ -35,14 +35,14 @@ export type HistoryStep =
       readonly value: number;
       readonly wallMs: number;
     }
-  | { readonly act: 'gossip'; readonly from: number; readonly to: number };
+  | { readonly kind: 'gossip'; readonly from: number; readonly to: number };
 
 const place = fc.nat(REPLICAS - 1);
 const stepArbitrary: fc.Arbitrary<HistoryStep> = fc.oneof(
   {
     weight: 3,
     arbitrary: fc.record({
-      act: fc.constant('write' as const),
+      kind: fc.constant('write' as const),
       writer: fc.nat(WRITERS.length - 1),
       replica: place,
       level: fc.constantFrom('lww' as const, 'causal' as const),
@@ -54,7 +54,7 @@ const stepArbitrary: fc.Arbitrary<HistoryStep> = fc.oneof(
   },
   {
     weight: 1,
-    arbitrary: fc.record({ act: fc.constant('gossip' as const), from: place, to: place }),
+    arbitrary: fc.record({ kind: fc.constant('gossip' as const), from: place, to: place }),
   },
 );
 
@@ -101,7 +101,7 @@ export function playHistory(
   const capsules: Capsule[] = [];
   const published: PublishedWrite[] = [];
   for (const step of steps) {
-    if (step.act === 'gossip') {
+    if (step.kind === 'gossip') {
       const joined = joinAll([replicas[step.to], replicas[step.from]]);
       replicas[step.to] = joined;
       if (joined !== undefined) capsules.push(joined);
@@ -116,7 +116,7 @@ export function playHistory(
     const counter = (counts.get(writer) ?? 0) + 1;
     counts.set(writer, counter);
     // Every write has a past of its own, so that losing a dependency shows.
-    const dependencies = new Map([['past', new Map([[writer, counter]])]]);
+    const dependencies = new Map([['causalContext', new Map([[writer, counter]])]]);
     const by = { writer, counter, timestamp, dependencies };
     const made = make(kind, step, seen, joinAll([seen, last]), by);
     const capsule = keepsRule && last !== undefined ? join(last, made) : made;
@@ -128,7 +128,7 @@ export function playHistory(
   return { capsules, published };
 }
 
-type WriteStep = Extract<HistoryStep, { act: 'write' }>;
+type WriteStep = Extract<HistoryStep, { kind: 'write' }>;
 
 function make(
   kind: CapsuleKind,
@@ -139,9 +139,9 @@ function make(
 ): Capsule {
   if (kind === 'register') {
     const { level, remove, value } = step;
-    const past = by.dependencies;
+    const causalContext = by.dependencies;
     const text = remove ? null : String(value);
-    return registerOf(registerWrite({ ...by, level, value: text, seen, past, key: 'k' }));
+    return registerOf(registerWrite({ ...by, level, value: text, seen, causalContext, key: 'k' }));
   }
   if (step.remove && held !== undefined) return deletion(held, by);
   const merged = applyMerge(held, operandOf(kind, step.value), by);

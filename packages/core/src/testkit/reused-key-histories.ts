@@ -97,7 +97,7 @@ interface Written extends Omit<ReuseStep, 'writer'> {
 function write(seen: Capsule | undefined, step: Written): Capsule | undefined {
   const { writer, counter, timestamp, level } = step;
   // Every write has a past of its own, so that losing a dependency shows.
-  const dependencies = new Map([['past', new Map([[writer, counter]])]]);
+  const dependencies = new Map([['causalContext', new Map([[writer, counter]])]]);
   const by = { writer, counter, timestamp, dependencies };
   if (step.write === 'delete') return seen && deletion(seen, { ...by, level });
   if (step.write !== 'register') {
@@ -106,6 +106,6 @@ function write(seen: Capsule | undefined, step: Written): Capsule | undefined {
   }
   if (seen !== undefined && seen.kind !== 'register' && !isDeleted(seen)) return undefined;
   const value = `${counter}`;
-  const put = registerWrite({ ...by, level, value, seen, past: dependencies, key: 'k' });
+  const put = registerWrite({ ...by, level, value, seen, causalContext: dependencies, key: 'k' });
   return writtenOver(seen, registerOf(put));
 }

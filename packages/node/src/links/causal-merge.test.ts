@@ -1,7 +1,7 @@
-import { type RuntimeEvent, toldEvent, type ToldEvent } from '@stormglass/contract';
+import { type RuntimeEvent, logEntry, type LogEntry } from '@stormglass/contract';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CausalKnowledge, CausalMerge, type Causes, ToldCauses } from '@stormglass/runtime';
+import { CausalKnowledge, CausalMerge, type Causes, SentCauses } from '@stormglass/runtime';
 import { EventOutbox } from './event-outbox.ts';
 
 const named = (id: string): RuntimeEvent => ({
@@ -9,8 +9,8 @@ const named = (id: string): RuntimeEvent => ({
   change: 'storage-joined',
   id,
 });
-const timed = (id: string): ToldEvent => toldEvent(0, named(id));
-const idOf = (told: ToldEvent): string => {
+const timed = (id: string): LogEntry => logEntry(0, named(id));
+const idOf = (told: LogEntry): string => {
   const event = told.event();
   return event.kind === 'cluster.changed' ? event.id : '?';
 };
@@ -94,7 +94,7 @@ type Sent =
   | {
       readonly type: 'events';
       readonly first: number;
-      readonly events: readonly ToldEvent[];
+      readonly events: readonly LogEntry[];
       readonly causes: Causes | undefined;
     }
   | {
@@ -108,7 +108,7 @@ class TestProcess {
   readonly name: string;
   readonly knowledge: CausalKnowledge;
   readonly outbox: EventOutbox;
-  readonly links = new Map<string, { readonly told: ToldCauses; readonly queue: Sent[] }>();
+  readonly links = new Map<string, { readonly told: SentCauses; readonly queue: Sent[] }>();
   /**
    * The true causal past: every event that happened before now, as far as this process was reached
    * by it.
@@ -122,7 +122,7 @@ class TestProcess {
     this.name = name;
     this.knowledge = new CausalKnowledge(name);
     for (const other of others) {
-      const told = new ToldCauses(this.knowledge);
+      const told = new SentCauses(this.knowledge);
       this.links.set(other, { told, queue: [] });
     }
     const toServer = this.links.get('server')!;
@@ -133,7 +133,7 @@ class TestProcess {
         toServer.queue.push({
           type: 'events',
           first,
-          events: events.map(({ at, event }) => toldEvent(at, event)),
+          events: events.map(({ at, event }) => logEntry(at, event)),
           causes: toServer.told.next(),
         }),
       atTurnEnd: (callback) => this.endOfTurn.push(callback),
@@ -197,8 +197,8 @@ class TestServer {
   readonly admitted: string[] = [];
   readonly merge = mergeInto(this.admitted);
   readonly knowledge = new CausalKnowledge('server');
-  readonly own = new ToldCauses(this.knowledge, 'server');
-  readonly told = new Map(WORKERS.map((name) => [name, new ToldCauses(this.knowledge)]));
+  readonly own = new SentCauses(this.knowledge, 'server');
+  readonly told = new Map(WORKERS.map((name) => [name, new SentCauses(this.knowledge)]));
   readonly past = new Set<string>();
   #emitted = 0;
 

@@ -7,10 +7,10 @@ import {
   type EmittedEvent,
   type EventKind,
   eventKinds,
-  heardEvent,
+  encodedEntry,
   type ReadOutcome,
   type TimedEvent,
-  type ToldEvent,
+  type LogEntry,
 } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
 
@@ -40,7 +40,7 @@ export function writeEventLines(events: readonly TimedEvent<EmittedEvent>[]): st
   return lines;
 }
 
-function readLine(line: string, worker: WorkerId): ToldEvent | undefined {
+function readLine(line: string, worker: WorkerId): LogEntry | undefined {
   const atEnd = line.indexOf(' ');
   const kindEnd = line.indexOf(' ', atEnd + 1);
   const invocationEnd = line.indexOf(' ', kindEnd + 1);
@@ -51,7 +51,7 @@ function readLine(line: string, worker: WorkerId): ToldEvent | undefined {
   const kind = outcome === undefined ? kinds.get(head) : 'cache.read';
   if (!Number.isFinite(at) || kind === undefined) return undefined;
   const invocation = line.slice(kindEnd + 1, invocationEnd);
-  return heardEvent(
+  return encodedEntry(
     {
       at,
       kind,
@@ -68,8 +68,8 @@ export function readEventLines(
   lines: string,
   count: number,
   worker: WorkerId,
-): readonly ToldEvent[] | undefined {
-  const told: ToldEvent[] = [];
+): readonly LogEntry[] | undefined {
+  const told: LogEntry[] = [];
   for (const line of lines.split('\n')) {
     const event = readLine(line, worker);
     if (event === undefined) return undefined;

@@ -7,7 +7,7 @@ import { failureOfRefused } from './refused-message.ts';
 const ofAttempt = { invocation: 'i1', attempt: 2 };
 const session = {
   ...startSession({ ...ofAttempt, level: 'lww' }),
-  touched: ['w1'],
+  participants: ['w1'],
 };
 const tooLarge = new FrameTooLarge(FRAME_BYTES_MAX + 1, FRAME_BYTES_MAX);
 const frame = (message: RoleMessage): LinkFrame => ({ type: 'message', to: 'somebody', message });
@@ -21,7 +21,7 @@ test.each([sink, trigger])(
       type: 'scheduler.failed',
       ...ofAttempt,
       node: 'f',
-      touched: ['w1'],
+      participants: ['w1'],
       failure: { type: 'value-too-large', node: 'f', detail: expect.stringContaining('65 MB') },
     });
   },

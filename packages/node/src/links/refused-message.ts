@@ -20,7 +20,7 @@ export function failureOfRefused(frame: LinkFrame, cause: unknown): RoleMessage 
     invocation,
     attempt,
     node,
-    touched: [...session.touched],
+    participants: [...session.participants],
     failure: {
       type: 'value-too-large',
       node,

@@ -4,17 +4,17 @@
  */
 import type { EmittedEvent, TimedEvent } from '@stormglass/contract';
 import type { RoleMessage } from '@stormglass/runtime';
-import { type CausalKnowledge, type Causes, ToldCauses } from '@stormglass/runtime';
+import { type CausalKnowledge, type Causes, SentCauses } from '@stormglass/runtime';
 import { writeEventLines } from './event-lines.ts';
 import type { SocketLink } from './socket-link.ts';
 
 export class RoleLink {
   readonly socket: SocketLink;
-  readonly #told: ToldCauses;
+  readonly #told: SentCauses;
 
   constructor(socket: SocketLink, knowledge: CausalKnowledge) {
     this.socket = socket;
-    this.#told = new ToldCauses(knowledge);
+    this.#told = new SentCauses(knowledge);
   }
 
   sendMessage(to: string, message: RoleMessage): void {
@@ -35,7 +35,7 @@ export class RoleLink {
   }
 
   /**
-   * A worker at the other end knows these. Not for a link to the server ({@link ToldCauses.heard}).
+   * A worker at the other end knows these. Not for a link to the server ({@link SentCauses.heard}).
    */
   heard(causes: Causes): void {
     this.#told.heard(causes);

@@ -1,4 +1,4 @@
-import type { HeardEvent, ToldEvent } from '@stormglass/contract';
+import type { EncodedEntry, LogEntry } from '@stormglass/contract';
 import type { LinkFrame, LinkFrameOf } from '@stormglass/runtime';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -9,13 +9,13 @@ import { listenAt, makeSocketDirectory } from './socket-directory.ts';
 import { SocketLink } from './socket-link.ts';
 import { monotonicNs, systemClock } from '../system-clock.ts';
 
-const joined = (id: string): HeardEvent => ({
+const joined = (id: string): EncodedEntry => ({
   at: 1,
   kind: 'cluster.changed',
   text: JSON.stringify({ kind: 'cluster.changed', change: 'storage-joined', id }),
 });
 
-const frame = (first: number, events: HeardEvent[]): LinkFrameOf<'events'> => ({
+const frame = (first: number, events: EncodedEntry[]): LinkFrameOf<'events'> => ({
   type: 'events',
   first,
   count: events.length,
@@ -39,10 +39,10 @@ function offer(hub: ServerHub, worker: Attachment, offered: LinkFrameOf<'events'
 async function newHub(): Promise<{
   hub: ServerHub;
   worker: Attachment;
-  logged: ToldEvent[];
+  logged: LogEntry[];
   heard: LinkFrame[];
 }> {
-  const logged: ToldEvent[] = [];
+  const logged: LogEntry[] = [];
   const clock = systemClock(monotonicNs());
   const hub = new ServerHub({ clock, log: SILENT_LOG, onEvent: (told) => logged.push(told) });
   const directory = await makeSocketDirectory();
@@ -70,7 +70,7 @@ test('events of a worker are logged as they are, a dictionary entry named __prot
       "key": "__proto__", "version": {"__proto__": 1}, "dependencies": {"__proto__": {"w1.1": 2}},
       "operation": "put", "bytes": 1}`),
   );
-  const heard: HeardEvent = { at: 5, kind: 'cache.write', invocation: 'i', text };
+  const heard: EncodedEntry = { at: 5, kind: 'cache.write', invocation: 'i', text };
   expect(offer(hub, worker, frame(0, [heard]))).toBe(true);
   expect(logged.map(({ at, kind, invocation }) => [at, kind, invocation])).toEqual([
     [5, 'cache.write', 'i'],

@@ -2,7 +2,7 @@
  * The server's end of all links to workers: the Transport and EventSink ports of the roles that
  * live in the server, and the merge of everybody's events into one causal order.
  */
-import { toldEvent, type ToldEvent } from '@stormglass/contract';
+import { logEntry, type LogEntry } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
@@ -11,7 +11,7 @@ import {
   type RoleMessage,
   SERVER_SOURCE,
   type Source,
-  ToldCauses,
+  SentCauses,
 } from '@stormglass/runtime';
 import type { Clock, EventSink } from '@stormglass/runtime';
 import { readEventLines } from './event-lines.ts';
@@ -44,7 +44,7 @@ export interface ServerHubOptions {
   /** For the roles of the server and of every worker. */
   readonly omitsPreviews?: boolean | undefined;
   /** Every event of the cluster, in an order in which no event comes before one that caused it. */
-  readonly onEvent: (told: ToldEvent) => void;
+  readonly onEvent: (told: LogEntry) => void;
 }
 
 /** A worker at the other end of a link. */
@@ -61,7 +61,7 @@ export class ServerHub {
   readonly transport: LinkTransport;
   readonly events: EventSink;
   readonly #knowledge = new CausalKnowledge(SERVER_SOURCE);
-  readonly #ownTold = new ToldCauses(this.#knowledge, SERVER_SOURCE);
+  readonly #ownTold = new SentCauses(this.#knowledge, SERVER_SOURCE);
   readonly #merge: CausalMerge;
   readonly #links = new Map<string, Attachment>();
   #steps: (() => void)[] = [];
@@ -88,7 +88,7 @@ export class ServerHub {
         this.#knowledge.countEmitted(1);
         const first = this.#emitted;
         this.#emitted += 1;
-        this.#merge.offer(SERVER_SOURCE, first, [toldEvent(at ?? clock.nowUs(), event)], causes);
+        this.#merge.offer(SERVER_SOURCE, first, [logEntry(at ?? clock.nowUs(), event)], causes);
       },
       isListening: () => true,
       omitsPreviews,

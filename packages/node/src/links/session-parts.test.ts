@@ -13,11 +13,11 @@ function sinkOf(keys: number, value: string): LinkFrame {
   const session = {
     ...freshSession('i', 1, 'causal'),
     reads: ofKeys({ version: clock, holders: ['w1'] }),
-    bounds: ofKeys({ clock, holders: [] }),
-    past: ofKeys(clock),
-    carried: ofKeys(clock),
+    readRequirements: ofKeys({ clock, holders: [] }),
+    causalContext: ofKeys(clock),
+    inheritedContext: ofKeys(clock),
     writes: ofKeys(registerOf({ ...write, dependencies: new Map([['l', clock]]) })),
-    touched: ['w1'],
+    participants: ['w1'],
     commitsAfter: ['j#1'],
   };
   return {

@@ -15,10 +15,15 @@ import {
 } from '@stormglass/runtime';
 import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';
 
-const METADATA_FIELDS = ['reads', 'bounds', 'past', 'carried'] as const;
+const METADATA_FIELDS = ['reads', 'readRequirements', 'causalContext', 'inheritedContext'] as const;
 
-const metadataEntries = ({ reads, bounds, past, carried }: Session): number =>
-  reads.size + bounds.size + past.size + carried.size;
+const metadataEntries = ({
+  reads,
+  readRequirements,
+  causalContext,
+  inheritedContext,
+}: Session): number =>
+  reads.size + readRequirements.size + causalContext.size + inheritedContext.size;
 
 function writtenBytes({ writes }: Session): number {
   let bytes = 0;
@@ -58,7 +63,7 @@ export function splitSession(session: Session): {
         })),
       ),
     ],
-    rest: { ...session, ...empty, touched: session.touched },
+    rest: { ...session, ...empty, participants: session.participants },
   };
 }
 
@@ -72,19 +77,19 @@ export class SessionAssembly {
   readonly #unpack = partUnpacker();
   readonly #maps: SessionMaps = {
     reads: new Map(),
-    bounds: new Map(),
-    past: new Map(),
-    carried: new Map(),
+    readRequirements: new Map(),
+    causalContext: new Map(),
+    inheritedContext: new Map(),
     writes: new Map(),
   };
 
   add(part: LinkFrameOf<'session-part'>): void {
-    const { reads, bounds, past, carried } = part.session;
+    const { reads, readRequirements, causalContext, inheritedContext } = part.session;
     const writes = part.writes === undefined ? [] : this.#unpack(part.writes);
     for (const [key, read] of reads) this.#maps.reads.set(key, read);
-    for (const [key, bound] of bounds) this.#maps.bounds.set(key, bound);
-    for (const [key, clock] of past) this.#maps.past.set(key, clock);
-    for (const [key, clock] of carried) this.#maps.carried.set(key, clock);
+    for (const [key, bound] of readRequirements) this.#maps.readRequirements.set(key, bound);
+    for (const [key, clock] of causalContext) this.#maps.causalContext.set(key, clock);
+    for (const [key, clock] of inheritedContext) this.#maps.inheritedContext.set(key, clock);
     for (const [key, capsule] of writes) this.#maps.writes.set(key, capsule);
   }
 

@@ -120,7 +120,7 @@ test('who asks sleeps when the answer is there, and after a second question befo
 
 test.each([
   ['nothing', freshSession('i', 1, 'causal')],
-  ['a key', { ...freshSession('i', 1, 'causal'), touched: ['w1'] }],
+  ['a key', { ...freshSession('i', 1, 'causal'), participants: ['w1'] }],
 ])('what a function answers that has seen %s arrives as it was sent', async (_, session) => {
   const { near, far, dispose } = await connectSockets();
   onTestFinished(dispose);

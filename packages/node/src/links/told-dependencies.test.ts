@@ -7,15 +7,15 @@ const setOf = (size: number, writers = 1): Dependencies => {
   const clock = clockOf(Array.from({ length: writers }, (_, writer) => [`w${writer}.1`, 1]));
   return new Map(Array.from({ length: size }, (_, index) => [`k${index}`, clock]));
 };
-const got = (key: string, dependencies: Dependencies): MessageOf<'got'> => ({
-  ...{ type: 'got', request: 1, from: 'storage/s1', space: 'user', key },
+const got = (key: string, dependencies: Dependencies): MessageOf<'storage.get-result'> => ({
+  ...{ type: 'storage.get-result', request: 1, from: 'storage/s1', space: 'user', key },
   found: registerOf({
     ...{ writer: 'w1.1', counter: 1, timestamp: 1, context: EMPTY_CLOCK, value: '1' },
     dependencies,
   }),
 });
 const setIn = (message: unknown): Dependencies => {
-  const { found } = message as MessageOf<'got'>;
+  const { found } = message as MessageOf<'storage.get-result'>;
   if (found === 'absent' || found.kind !== 'register') throw new Error('A register was sent');
   return must(found.writes[0], 'it has a write').dependencies;
 };

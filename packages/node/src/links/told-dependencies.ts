@@ -130,7 +130,7 @@ function withEachCapsule(message: RoleMessage, change: (capsule: Capsule) => Cap
   const ofKeys = (writes: readonly (readonly [Key, Capsule])[]): [Key, Capsule][] =>
     writes.map(([key, capsule]) => [key, change(capsule)]);
   switch (message.type) {
-    case 'got':
+    case 'storage.get-result':
       return message.found === 'absent' ? message : { ...message, found: inPlace(message.found) };
     case 'cache.update':
       return { ...message, capsule: change(message.capsule) };

@@ -52,7 +52,7 @@ test('a plan is told once, and what is heard is what was said', () => {
 test('a session that has seen something, several executors and definitions arrive whole', () => {
   const session = {
     ...freshSession('1', 2, 'causal'),
-    past: new Map([['k', new Map([['w', 1]])]]),
+    causalContext: new Map([['k', new Map([['w', 1]])]]),
   };
   const schedule = new Map([...onOneExecutor, ['g', { worker: 'w1', executor: 'w1/e2' }]]);
   const definition = {

@@ -18,9 +18,9 @@ import { RoleStage } from '../testkit/role-stage.ts';
 import { Cache } from './cache.ts';
 import { KeyWriters } from './key-writers.ts';
 
-const PUT = { operation: 'put', value: '1' } as const;
-const ADD = { operation: 'merge', operand: { kind: 'counter', add: 1 } } as const;
-const INSERT = { operation: 'merge', operand: { kind: 'set', elements: ['1'] } } as const;
+const PUT = { type: 'put', value: '1' } as const;
+const ADD = { type: 'merge', operand: { kind: 'counter', add: 1 } } as const;
+const INSERT = { type: 'merge', operand: { kind: 'set', elements: ['1'] } } as const;
 
 const siblingsIn = (capsule: Capsule): number =>
   capsule.kind === 'register' ? siblingsOf(capsule).length : 0;
@@ -46,14 +46,14 @@ class Writers extends RoleStage {
       const request = this.#requests;
       this.#cache.receive({ type: 'cache.get', request, ...by, session, keys: [key] });
       this.#answer();
-      session = must(this.take('cache.got')[0], 'it was read').session;
+      session = must(this.take('cache.get-result')[0], 'it was read').session;
     }
     this.#requests += 1;
     this.#cache.receive({
       ...{ type: 'cache.write', request: this.#requests, ...by, session, key, write },
     });
     this.#answer();
-    return must(this.take('cache.wrote')[0], 'it was written').session;
+    return must(this.take('cache.write-result')[0], 'it was written').session;
   }
 
   /** An invocation reads the key; the answer may come later. */
@@ -70,13 +70,13 @@ class Writers extends RoleStage {
   }
 
   /** Who was answered goes on and writes the key. */
-  writeAfter({ session }: MessageOf<'cache.got'>, key: Key): Session {
+  writeAfter({ session }: MessageOf<'cache.get-result'>, key: Key): Session {
     this.#requests += 1;
     const by = { from: 'executor/w1/e1', executor: 'w1/e1', node: 'n', trace: false } as const;
     this.#cache.receive({
       ...{ type: 'cache.write', request: this.#requests, ...by, session, key, write: PUT },
     });
-    return must(this.take('cache.wrote')[0], 'it was written').session;
+    return must(this.take('cache.write-result')[0], 'it was written').session;
   }
 
   /** The only function of an invocation has returned. */
@@ -126,7 +126,13 @@ class Writers extends RoleStage {
 
   #answer(): void {
     for (const { key, request } of this.take('storage.get')) {
-      const got = { type: 'got', request, from: 'storage/s1', space: 'user', key } as const;
+      const got = {
+        type: 'storage.get-result',
+        request,
+        from: 'storage/s1',
+        space: 'user',
+        key,
+      } as const;
       this.#cache.receive({ ...got, found: this.#stored.get(key) ?? 'absent' });
     }
   }
@@ -205,13 +211,13 @@ test('[CACHE29] a call waits while another one of its function is between its re
   const before = cache.write('k', PUT);
   for (let caller = 0; caller < 3; caller += 1) cache.ask('k', 'n', true);
   cache.ask('k', 'another function', true);
-  const [first, ...others] = cache.take('cache.got');
+  const [first, ...others] = cache.take('cache.get-result');
   expect(others).toHaveLength(1);
   cache.returned(cache.writeAfter(must(first, 'it has its turn'), 'k'));
-  expect(cache.take('cache.got')).toHaveLength(1);
+  expect(cache.take('cache.get-result')).toHaveLength(1);
   // The one that has its turn now goes on for longer.
   cache.advance(20);
-  expect(cache.take('cache.got')).toHaveLength(1);
+  expect(cache.take('cache.get-result')).toHaveLength(1);
   cache.commit(before);
 });
 
@@ -221,7 +227,7 @@ test('[CACHE30] what a call has written the next one of its function reads befor
   const sessions: Session[] = [];
   for (let caller = 0; caller < 5; caller += 1) {
     cache.ask('k', 'n', true);
-    const [got] = cache.take('cache.got');
+    const [got] = cache.take('cache.get-result');
     const session = cache.writeAfter(must(got, 'nobody else has its turn'), 'k');
     sessions.push(session);
     cache.returned(session);
@@ -234,7 +240,7 @@ test('[CACHE30] what a call has written the next one of its function reads befor
     ['i5#1'],
   ]);
   cache.ask('k', 'another function', true);
-  expect(cache.take('cache.got')[0]?.found).toEqual([cache.stored('k')]);
+  expect(cache.take('cache.get-result')[0]?.found).toEqual([cache.stored('k')]);
   for (const session of sessions) cache.commit(session);
   expect(cache.namesOf('k')).toEqual(['w1.1']);
   expect(siblingsIn(cache.stored('k'))).toBe(1);
@@ -247,7 +253,7 @@ test('[CACHE30] nobody reads any more what was not committed in the end', () => 
   cache.returned(lost);
   cache.fail(lost, false);
   cache.ask('k', 'n', true);
-  const [got] = cache.take('cache.got');
+  const [got] = cache.take('cache.get-result');
   expect([got?.found, got?.session.commitsAfter]).toEqual([[cache.stored('k')], undefined]);
 });
 
@@ -257,27 +263,27 @@ test('[CACHE29] of many callers in larger invocations twelve write at the same t
   const together = Array.from({ length: 13 }, () => cache.write('k', PUT));
   cache.ask('k');
   cache.ask('k');
-  expect(cache.take('cache.got')).toEqual([]);
+  expect(cache.take('cache.get-result')).toEqual([]);
   cache.ask('k', 'another function');
-  expect(cache.take('cache.got')).toHaveLength(1);
+  expect(cache.take('cache.get-result')).toHaveLength(1);
   const [, first, second] = together;
   cache.commit(must(first, 'there are more'));
-  const [next, ...others] = cache.take('cache.got');
+  const [next, ...others] = cache.take('cache.get-result');
   expect(others).toEqual([]);
   expect(next?.found).toEqual([cache.stored('k')]);
   cache.fail(must(second, 'there are more'), false);
-  expect(cache.take('cache.got')).toHaveLength(1);
+  expect(cache.take('cache.get-result')).toHaveLength(1);
 });
 
 test('[CACHE29] nobody waits for functions that go on for long after they have written', () => {
   const cache = new Writers();
   for (let caller = 0; caller < 13; caller += 1) cache.write('k', PUT);
   cache.ask('k');
-  expect(cache.take('cache.got')).toEqual([]);
+  expect(cache.take('cache.get-result')).toEqual([]);
   cache.advance(250);
-  expect(cache.take('cache.got')).toHaveLength(1);
+  expect(cache.take('cache.get-result')).toHaveLength(1);
   cache.ask('k');
-  expect(cache.take('cache.got')).toHaveLength(1);
+  expect(cache.take('cache.get-result')).toHaveLength(1);
 });
 
 test.each(['forPut', 'forMerge'] as const)(

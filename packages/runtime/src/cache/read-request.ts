@@ -19,8 +19,8 @@ import { ACCESSES_TOLD_MAX } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { EarlyVersion } from './early-writes.ts';
 
-export type Served = Extract<ReadDecision, { act: 'serve' }>;
-export type Decision<Act extends ReadDecision['act']> = Extract<ReadDecision, { act: Act }>;
+export type Served = Extract<ReadDecision, { kind: 'serve' }>;
+export type Decision<Act extends ReadDecision['kind']> = Extract<ReadDecision, { kind: Act }>;
 
 /** One `cache.get` or `cache.pin` under way. */
 export interface Request {

@@ -31,7 +31,9 @@ const definition: FunctionDefinition = {
 
 const sessionOf = (invocation: string, keys: number): Session => ({
   ...startSession({ invocation, attempt: 1, level: 'causal' }),
-  past: new Map(Array.from({ length: keys }, (_, index) => [`k${index}`, clockOf([['w', 1]])])),
+  causalContext: new Map(
+    Array.from({ length: keys }, (_, index) => [`k${index}`, clockOf([['w', 1]])]),
+  ),
 });
 
 /** A scheduler with one worker that knows the function `f`. */
@@ -63,7 +65,7 @@ async function started(): Promise<{ stage: RoleStage; scheduler: Scheduler }> {
   await new Promise<void>((resolve) => scheduler.start(resolve));
   const worker = { type: 'scheduler.worker', worker: 'w1', executors: ['w1/e1'] } as const;
   scheduler.receive({ ...worker, executors: ['w1/e1'], status: 'joined', isExtra: false });
-  const change = { what: 'put-function', definition } as const;
+  const change = { type: 'put-function', definition } as const;
   scheduler.receive({ type: 'scheduler.register', request: 1, from: 'client', change });
   while (stage.take('registered').length === 0) {
     await new Promise((resolve) => setImmediate(resolve));

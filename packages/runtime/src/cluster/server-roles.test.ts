@@ -99,13 +99,13 @@ test('what was registered before is known once the roles have started', async ()
   const first = await startOn(disks, 1);
   for (const name of ['f', 'g', 'h']) {
     const { failure } = await first.client.register({
-      what: 'put-function',
+      type: 'put-function',
       definition: definition(name),
     });
     expect(failure).toBeUndefined();
   }
   const dag = { name: 'd', nodes: [{ id: 'a', function: 'f' }], edges: [], version: 0 };
-  expect((await first.client.register({ what: 'put-dag', dag })).failure).toBeUndefined();
+  expect((await first.client.register({ type: 'put-dag', dag })).failure).toBeUndefined();
   const { registry } = (await startOn(disks, 2)).scheduler;
   expect(registry.functions().map(({ name }) => name)).toEqual(
     expect.arrayContaining(['f', 'g', 'h']),
@@ -117,10 +117,10 @@ test('the registry keeps a change that was made with the clock set back', async 
   const disks = new Map([['s1', new Map<string, Uint8Array>()]]);
   const { client } = await startOn(disks, 1, 86_400_000);
   for (const name of ['f', 'g'])
-    await client.register({ what: 'put-function', definition: definition(name) });
-  await client.register({ what: 'delete-function', name: 'g' });
+    await client.register({ type: 'put-function', definition: definition(name) });
+  await client.register({ type: 'delete-function', name: 'g' });
   const behind = (await startOn(disks, 2)).client;
-  await behind.register({ what: 'delete-function', name: 'f' });
-  await behind.register({ what: 'put-function', definition: definition('g') });
+  await behind.register({ type: 'delete-function', name: 'f' });
+  await behind.register({ type: 'put-function', definition: definition('g') });
   expect((await startOn(disks, 3)).scheduler.registry.functions()).toMatchObject([{ name: 'g' }]);
 });

@@ -7,8 +7,8 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
 import type { Address, Transport } from '../ports/transport.ts';
 
-type Got = MessageOf<'cache.got'>;
-type Wrote = MessageOf<'cache.wrote'>;
+type Got = MessageOf<'cache.get-result'>;
+type Wrote = MessageOf<'cache.write-result'>;
 
 export interface Asker {
   readonly node: string;

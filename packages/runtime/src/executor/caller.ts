@@ -240,7 +240,7 @@ export class Caller {
       this.#succeed(call, value, undefined);
       return;
     }
-    const write = { operation: 'put', value: value ?? 'null' } as const;
+    const write = { type: 'put', value: value ?? 'null' } as const;
     const asker = { node, session, trace: run.trace, isOnlyCall: run.isOneCall };
     this.#options.cache.write(asker, { key: store, write }, (after, failure) => {
       call.session = after;
@@ -283,7 +283,7 @@ export class Caller {
       attempt: run.attempt,
       node,
       failure: { ...failure, node, function: run.definitionOf(node).name },
-      touched: [...session.touched],
+      participants: [...session.participants],
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
     });
   }
@@ -302,7 +302,7 @@ export class Caller {
       attempt: run.attempt,
       node,
       reason,
-      touched: [...session.touched],
+      participants: [...session.participants],
       isCutOff,
     });
   }

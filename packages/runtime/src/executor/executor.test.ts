@@ -14,7 +14,7 @@ import {
 import type { MessageOf } from '../protocol/role-message.ts';
 import { expect, test } from 'vitest';
 import { BULK_KEYS_MIN, FETCHES_AT_ONCE_MAX, WAITED_PUTS_MAX } from '../limits.ts';
-import type { CallListener, FunctionHost, LibraryReply } from '../ports/function-host.ts';
+import type { CallListener, FunctionHost, CloudReply } from '../ports/function-host.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Executor } from './executor.ts';
 
@@ -118,7 +118,7 @@ class ExecutorStage extends RoleStage {
   answer(asked: MessageOf<'cache.get'>, capsule: Capsule, closure = NO_DEPENDENCIES): void {
     const [key = ''] = asked.keys;
     this.executor.receive({
-      type: 'cache.got',
+      type: 'cache.get-result',
       request: asked.request,
       found: [capsule],
       session: recordRead(asked.session, { key, capsule, self: 'w1', closure }),
@@ -130,9 +130,9 @@ class ExecutorStage extends RoleStage {
 function readTogether(level: ConsistencyLevel) {
   const stage = new ExecutorStage('w1', level);
   stage.start();
-  const replies: LibraryReply[] = [];
+  const replies: CloudReply[] = [];
   for (const key of ['l', 'k']) {
-    stage.calls[0]!.request({ operation: 'get', keys: [key] }, (reply) => replies.push(reply));
+    stage.calls[0]!.request({ type: 'get', keys: [key] }, (reply) => replies.push(reply));
   }
   const [l, k] = stage.take('cache.get');
   const needs = new Map([['l', clockOf([['new', 1]])]]);
@@ -147,7 +147,7 @@ test('[EXEC1] overlapping reads that are no cut together restart, and the later 
   expect(restarts).toHaveLength(1);
   expect(restarts[0]!.reason).toMatchObject({
     conflicts: ['l'],
-    floors: new Map([['l', clockOf([['new', 1]])]]),
+    minimumVersions: new Map([['l', clockOf([['new', 1]])]]),
   });
 });
 
@@ -162,7 +162,7 @@ function returnEarly() {
   const stage = new ExecutorStage('w1', 'lww');
   stage.start();
   const operand = { kind: 'counter', add: 1 } as const;
-  stage.calls[0]!.request({ operation: 'merge', key: 'k', operand }, () => undefined);
+  stage.calls[0]!.request({ type: 'merge', key: 'k', operand }, () => undefined);
   stage.calls[0]!.finished({ status: 'returned', value: '1' });
   const [asked] = stage.take('cache.write');
   return { stage, asked: asked! };
@@ -172,7 +172,7 @@ test('[EXEC4] a function that returns before its write is answered has written i
   const { stage, asked } = returnEarly();
   expect(stage.take('executor.trigger')).toEqual([]);
   const session = recordWrite(asked.session, { key: 'k', capsule: version('v') });
-  stage.executor.receive({ type: 'cache.wrote', request: asked.request, session });
+  stage.executor.receive({ type: 'cache.write-result', request: asked.request, session });
   const [trigger] = stage.take('executor.trigger');
   expect([...(trigger?.session.writes.keys() ?? [])]).toEqual(['k']);
 });
@@ -181,7 +181,7 @@ test('[EXEC4] a write that is refused after the function has returned fails it',
   const { stage, asked } = returnEarly();
   const failure = { type: 'lattice-mismatch', detail: 'k holds a register.' } as const;
   const { request, session } = asked;
-  stage.executor.receive({ type: 'cache.wrote', request, session, failure });
+  stage.executor.receive({ type: 'cache.write-result', request, session, failure });
   expect(stage.take('executor.trigger')).toEqual([]);
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure }]);
 });
@@ -237,7 +237,11 @@ test('[EXEC7] at single-key-causal the cache says what of them matters', () => {
   stage.calls[0]!.finished({ status: 'returned', value: '1' });
   const [asked] = stage.take('cache.end');
   expect(stage.take('scheduler.sink')).toEqual([]);
-  const rest = { type: 'cache.wrote', request: asked!.request, session: stage.session } as const;
+  const rest = {
+    type: 'cache.write-result',
+    request: asked!.request,
+    session: stage.session,
+  } as const;
   stage.executor.receive(rest);
   expect(stage.take('scheduler.sink')).toMatchObject([{ value: '1', session: stage.session }]);
 });
@@ -247,13 +251,13 @@ function pipelinedCall() {
   const stage = new ExecutorStage('w1', 'causal');
   stage.start();
   const call = stage.calls[0]!;
-  const replies: LibraryReply[] = [];
+  const replies: CloudReply[] = [];
   const put = (key: string) =>
-    call.request({ operation: 'put', key, value: '1' }, (reply) => replies.push(reply));
+    call.request({ type: 'put', key, value: '1' }, (reply) => replies.push(reply));
   /** Answers what the cache has been asked to write, and returns the keys. */
-  const write = (failure?: MessageOf<'cache.wrote'>['failure']) =>
+  const write = (failure?: MessageOf<'cache.write-result'>['failure']) =>
     stage.take('cache.write').map(({ request, session, key }) => {
-      stage.executor.receive({ type: 'cache.wrote', request, session, failure });
+      stage.executor.receive({ type: 'cache.write-result', request, session, failure });
       return key;
     });
   for (let n = 0; n < WAITED_PUTS_MAX; n += 1) {
@@ -269,7 +273,7 @@ test('[EXEC8] pipelined puts are answered at once, and take effect before the re
   const { stage, call, replies, put, write } = pipelinedCall();
   put('a');
   put('b');
-  call.request({ operation: 'get', keys: ['b'] }, () => undefined);
+  call.request({ type: 'get', keys: ['b'] }, () => undefined);
   expect(replies).toEqual([{ status: 'done' }, { status: 'done' }]);
   expect(stage.take('cache.prefetch').map(({ key }) => key)).toEqual(['a', 'b']);
   expect(write()).toEqual(['a']);
@@ -290,7 +294,7 @@ test('[EXEC8] a function waits when its pipeline is full', () => {
 test('[EXEC8] a pipelined put that is refused is not flushed over, and fails a call that has returned', () => {
   const { stage, call, put, write } = pipelinedCall();
   put('a');
-  call.request({ operation: 'flush' }, () => undefined);
+  call.request({ type: 'flush' }, () => undefined);
   call.finished({ status: 'returned', value: '1' });
   write({ type: 'lattice-mismatch', detail: 'a holds a counter.' });
   expect([...stage.take('scheduler.flush'), ...stage.take('executor.trigger')]).toEqual([]);
@@ -302,7 +306,7 @@ test('[POOL8] the scheduler hears once of a call that touches very many keys', (
   stage.start();
   const keys = Array.from({ length: BULK_KEYS_MIN / 2 }, (_, n) => `k${n}`);
   const reports = [1, 2, 3].map(() => {
-    stage.calls[0]?.request({ operation: 'get', keys }, () => undefined);
+    stage.calls[0]?.request({ type: 'get', keys }, () => undefined);
     return stage.take('scheduler.bulk').length;
   });
   expect(reports).toEqual([0, 1, 0]);

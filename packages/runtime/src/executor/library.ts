@@ -16,7 +16,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
-import type { LibraryReply, LibraryRequest } from '../ports/function-host.ts';
+import type { CloudReply, CloudRequest } from '../ports/function-host.ts';
 import { BULK_BYTES_MIN, BULK_KEYS_MIN, REQUEST_RETRY_MS, WAITED_PUTS_MAX } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
@@ -33,8 +33,8 @@ const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
 /** A function waits for the put of a longer value, so that a pipeline holds little memory. */
 const PIPELINED_LENGTH_MAX = 64 * 1024;
 
-type Put = Extract<LibraryRequest, { operation: 'put' }>;
-type Reply = (reply: LibraryReply) => void;
+type Put = Extract<CloudRequest, { type: 'put' }>;
+type Reply = (reply: CloudReply) => void;
 
 interface Flush {
   readonly call: Call;
@@ -64,14 +64,14 @@ export class Library {
     this.#pieces = new Pieces(options.ports.timers);
   }
 
-  onRequest(call: Call, request: LibraryRequest, reply: Reply): void {
+  onRequest(call: Call, request: CloudRequest, reply: Reply): void {
     const { pipeline } = call;
     if (pipeline === undefined) this.#serve(call, request, reply);
-    else if (request.operation === 'put') this.#enqueuePut(call, pipeline, request, reply);
+    else if (request.type === 'put') this.#enqueuePut(call, pipeline, request, reply);
     else {
       pipeline.afterPuts(() => {
         // A flush must not commit half of what the function believes it has written.
-        if (pipeline.failure === undefined || request.operation !== 'flush')
+        if (pipeline.failure === undefined || request.type !== 'flush')
           this.#serve(call, request, reply);
         else reply(doneOr(pipeline.failure));
       });
@@ -85,7 +85,7 @@ export class Library {
     const mayBeRefused = isOtherKind || call.session.writes.has(key);
     const mustWait = mayBeRefused || pipeline.isFull || value.length > PIPELINED_LENGTH_MAX;
     pipeline.add((next) =>
-      this.#write(call, key, { operation: 'put', value }, (answer) => {
+      this.#write(call, key, { type: 'put', value }, (answer) => {
         if (mustWait) reply(answer);
         next(!mustWait && answer.status === 'refused' ? answer.failure : undefined);
       }),
@@ -95,7 +95,7 @@ export class Library {
 
   #put(call: Call, { key, value }: Put, reply: Reply): void {
     const isAlone = call.writesWaiting === 0;
-    this.#write(call, key, { operation: 'put', value }, reply);
+    this.#write(call, key, { type: 'put', value }, reply);
     // Puts that the function does not await one by one overlap anyway.
     if (!isAlone || call.writesWaiting === 0) return;
     call.waitedPuts += 1;
@@ -121,8 +121,8 @@ export class Library {
     });
   }
 
-  #serve(call: Call, request: LibraryRequest, reply: Reply): void {
-    switch (request.operation) {
+  #serve(call: Call, request: CloudRequest, reply: Reply): void {
+    switch (request.type) {
       case 'get':
         if (request.isWithPrevious !== true) call.readGroup += 1;
         this.#read(call, request.keys, reply, (found) =>
@@ -137,10 +137,10 @@ export class Library {
         this.#put(call, request, reply);
         break;
       case 'delete':
-        this.#write(call, request.key, { operation: 'delete' }, reply);
+        this.#write(call, request.key, { type: 'delete' }, reply);
         break;
       case 'merge':
-        this.#write(call, request.key, { operation: 'merge', operand: request.operand }, reply);
+        this.#write(call, request.key, { type: 'merge', operand: request.operand }, reply);
         break;
       case 'flush':
         this.#flush(call, reply);
@@ -241,7 +241,7 @@ export class Library {
     const trace = call.told?.take('cache.write') ?? false;
     const { node, run } = call;
     const asker = { node, session: base, trace, isOnlyCall: run.isOneCall };
-    this.#reportIfBulk(call, 1, write.operation === 'put' ? write.value.length : 0);
+    this.#reportIfBulk(call, 1, write.type === 'put' ? write.value.length : 0);
     call.writesWaiting += 1;
     this.#options.cache.write(asker, { key, write }, (session, failure) => {
       call.writesWaiting -= 1;
@@ -313,7 +313,7 @@ export class Library {
   }
 }
 
-const doneOr = (failure: Failure | undefined): LibraryReply =>
+const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };
 
 const siblingValues = (found: CapsuleOrAbsent | undefined): readonly EncodedValue[] => {

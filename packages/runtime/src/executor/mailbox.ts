@@ -3,7 +3,7 @@
  */
 import type { EncodedValue } from '@stormglass/core';
 import { INBOX_MESSAGES_MAX } from '../limits.ts';
-import type { LibraryReply } from '../ports/function-host.ts';
+import type { CloudReply } from '../ports/function-host.ts';
 import type { Cancel, Timers } from '../ports/timers.ts';
 import { MailOrder, type NumberedMail } from './mail-order.ts';
 
@@ -17,7 +17,7 @@ export interface Mail extends NumberedMail {
 }
 
 interface Receiver {
-  readonly reply: (reply: LibraryReply) => void;
+  readonly reply: (reply: CloudReply) => void;
   readonly cancel: Cancel | undefined;
 }
 
@@ -62,7 +62,7 @@ export class Mailbox {
     if (!sender.isTaking) this.#takeNext(sender);
   }
 
-  receive(timeoutMs: number | undefined, reply: (reply: LibraryReply) => void): void {
+  receive(timeoutMs: number | undefined, reply: (reply: CloudReply) => void): void {
     const mail = this.#mail.shift();
     if (mail !== undefined) {
       reply(toReply(mail));
@@ -110,4 +110,4 @@ export class Mailbox {
   }
 }
 
-const toReply = ({ from, message }: Mail): LibraryReply => ({ status: 'message', from, message });
+const toReply = ({ from, message }: Mail): CloudReply => ({ status: 'message', from, message });

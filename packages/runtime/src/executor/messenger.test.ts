@@ -3,7 +3,7 @@ import { callAddress, startSession } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { expect, test } from 'vitest';
 import { INBOX_MESSAGES_MAX, MAIL_RETRY_MS, RECEIPT_TIMEOUT_MS } from '../limits.ts';
-import type { CallListener, FunctionHost, LibraryReply } from '../ports/function-host.ts';
+import type { CallListener, FunctionHost, CloudReply } from '../ports/function-host.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Executor } from './executor.ts';
 
@@ -12,7 +12,7 @@ const THERE = callAddress({ executor: 'w2/e1', invocation: 'i2', attempt: 1, nod
 
 /** One function f runs on w1/e1. */
 class MailStage extends RoleStage {
-  readonly replies: LibraryReply[] = [];
+  readonly replies: CloudReply[] = [];
   readonly executor: Executor;
   #call: CallListener | undefined;
 
@@ -62,11 +62,11 @@ class MailStage extends RoleStage {
   }
 
   send(message: string): void {
-    this.#ask({ operation: 'send', to: THERE, message });
+    this.#ask({ type: 'send', to: THERE, message });
   }
 
   recv(timeoutMs = 0): void {
-    this.#ask({ operation: 'receive', timeoutMs });
+    this.#ask({ type: 'receive', timeoutMs });
   }
 
   finish(): void {

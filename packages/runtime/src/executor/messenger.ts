@@ -20,7 +20,7 @@ import {
   MAIL_TRIES_MAX,
   RECEIPT_TIMEOUT_MS,
 } from '../limits.ts';
-import type { LibraryReply } from '../ports/function-host.ts';
+import type { CloudReply } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
@@ -42,7 +42,7 @@ interface Outgoing {
   readonly message: EncodedValue;
   readonly channel: Channel;
   readonly sequence: number;
-  readonly reply: (reply: LibraryReply) => void;
+  readonly reply: (reply: CloudReply) => void;
   tries: number;
   cancelRetry: Cancel;
 }
@@ -98,7 +98,7 @@ export class Messenger {
   send(
     call: Call,
     mail: { readonly to: string; readonly message: EncodedValue },
-    reply: (reply: LibraryReply) => void,
+    reply: (reply: CloudReply) => void,
   ): void {
     const place = parseCallAddress(mail.to);
     if (place === undefined) {
@@ -182,7 +182,7 @@ export class Messenger {
     });
   }
 
-  #settle(request: number, { call, channel, sequence, reply }: Outgoing, what: LibraryReply): void {
+  #settle(request: number, { call, channel, sequence, reply }: Outgoing, what: CloudReply): void {
     this.#outgoing.delete(request);
     channel.waiting.delete(sequence);
     if (this.#calls.get(call.id) === call) reply(what);
@@ -223,7 +223,7 @@ export class Messenger {
   }
 }
 
-const gone = (to: string): LibraryReply => ({
+const gone = (to: string): CloudReply => ({
   status: 'refused',
   failure: {
     type: 'receiver-gone',
@@ -231,7 +231,7 @@ const gone = (to: string): LibraryReply => ({
   },
 });
 
-const unanswered = (to: string): LibraryReply => ({
+const unanswered = (to: string): CloudReply => ({
   status: 'refused',
   failure: {
     type: 'unavailable',

@@ -13,7 +13,7 @@ import {
   type Session,
   sessionAtEnd,
   sessionForKeys,
-  tellsAllReads,
+  reportsAllReads,
   versionOf,
 } from '@stormglass/core';
 import { executorAddress, SCHEDULER } from '../protocol/address.ts';
@@ -40,7 +40,7 @@ export const triggerNext = ({
   const whole = strategies.sessionOfTrigger(call.session);
   const ofNode = { invocation, attempt, node };
   if (run.isSink(node)) {
-    const isAlone = run.hasOneSink && whole.handedIn === undefined;
+    const isAlone = run.hasOneSink && whole.reportedBy === undefined;
     const end = (session: Session): void =>
       ports.transport.send(SCHEDULER, {
         type: 'scheduler.sink',
@@ -48,7 +48,7 @@ export const triggerNext = ({
         value,
         ...(isAlone ? summaryOf(session, run) : { session }),
       });
-    if (isAlone && tellsAllReads(whole)) cache.end(whole, end);
+    if (isAlone && reportsAllReads(whole)) cache.end(whole, end);
     else end(isAlone ? sessionAtEnd(whole) : whole);
     return;
   }
@@ -83,13 +83,22 @@ function summaryOf(
   session: Session,
   { start: { clusterStart } }: Run,
 ): { readonly session: Session; readonly sessionToken?: string } {
-  const { invocation, attempt, level, reads, writes, past, bounds, touched, commitsAfter } =
-    session;
+  const {
+    invocation,
+    attempt,
+    level,
+    reads,
+    writes,
+    causalContext,
+    readRequirements,
+    participants,
+    commitsAfter,
+  } = session;
   const hasOnlyRead = writes.size === 0 && reads.size > 0 && commitsAfter === undefined;
-  const isShort = past.size + bounds.size <= KEYS_PER_TURN_MAX;
+  const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;
   if (clusterStart === undefined || !hasOnlyRead || !isShort) return { session };
   return {
-    session: { ...freshSession(invocation, attempt, level), touched },
+    session: { ...freshSession(invocation, attempt, level), participants },
     sessionToken: encodeSessionToken(session, clusterStart),
   };
 }
@@ -99,7 +108,7 @@ const sessionFor = (
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
   whole: Session,
 ): Session => {
-  if (whole.past.size === 0) return whole;
+  if (whole.causalContext.size === 0) return whole;
   const keys = run.keysReadAfter(from, to);
   return keys === undefined ? whole : sessionForKeys(whole, keys, from);
 };
@@ -115,7 +124,7 @@ const tellTriggered = (
     ([key, { version, holders }]) =>
       [key, { version: toVersionVector(version), cache: holders[0] ?? call.worker }] as const,
   );
-  const bounds = new Map([...session.bounds].map(([key, { clock }]) => [key, clock]));
+  const bounds = new Map([...session.readRequirements].map(([key, { clock }]) => [key, clock]));
   ports.events.emit({
     kind: 'function.triggered',
     invocation: call.run.invocation,
@@ -145,6 +154,6 @@ function writtenVersionsOf({ writes }: Session): VersionVectors | undefined {
 const metadataBytes = (session: Session): number => {
   let bytes = 0;
   for (const [key, { version }] of session.reads) bytes += key.length + 9 * version.size;
-  for (const [key, { clock }] of session.bounds) bytes += key.length + 9 * clock.size;
+  for (const [key, { clock }] of session.readRequirements) bytes += key.length + 9 * clock.size;
   return bytes;
 };

@@ -34,7 +34,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { Clock } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
 import { KeyLocks } from './key-locks.ts';
-import { keyReused, type RequestClaims } from './request-claims.ts';
+import { keyReused, type IdempotencyLocks } from './idempotency-locks.ts';
 import { UnansweredWrites } from './unanswered-writes.ts';
 
 /** `null` deletes. */
@@ -60,13 +60,13 @@ export interface KeyWriterOptions {
   /** Never used before in this cluster. */
   readonly writer: WriterId;
   readonly clock: Clock;
-  readonly claims: RequestClaims;
+  readonly claims: IdempotencyLocks;
   readonly get: (key: Key) => Promise<Capsule | undefined>;
   /** Asks the owner of a key until it answers. */
   readonly store: (
     owned: string,
     message: Unaddressed<'storage.merge'> | Unaddressed<'storage.commit'>,
-  ) => Promise<MessageOf<'stored'>>;
+  ) => Promise<MessageOf<'storage.write-result'>>;
 }
 
 export class KeyWriter {
@@ -104,7 +104,7 @@ export class KeyWriter {
     this.#lastNamed += 1;
     const invocation = `${writer}.put${this.#lastNamed}`;
     const claim = await claims.claim(identity, invocation);
-    switch (claim.state) {
+    switch (claim.status) {
       case 'answered':
         return succeed(writtenOf(claim.answer, key, true));
       case 'reused':
@@ -169,7 +169,13 @@ export class KeyWriter {
     if (value === null) {
       return succeed(deletion(held, { ...by, dependencies: NO_DEPENDENCIES }));
     }
-    const write = { level: 'lww', value, seen: held, past: NO_DEPENDENCIES, ...by } as const;
+    const write = {
+      level: 'lww',
+      value,
+      seen: held,
+      causalContext: NO_DEPENDENCIES,
+      ...by,
+    } as const;
     return succeed(writtenOver(held, registerOf(registerWrite(write))));
   }
 
@@ -190,7 +196,7 @@ export class KeyWriter {
       results,
       sessionToken: '',
     };
-    const store = (sent?: Capsule): Promise<MessageOf<'stored'>> => {
+    const store = (sent?: Capsule): Promise<MessageOf<'storage.write-result'>> => {
       const clock = sent === undefined ? EMPTY_CLOCK : versionOf(sent);
       results.set(key, JSON.stringify(toVersionVector(clock)));
       return this.#options.store(identity.key, {

@@ -6,7 +6,7 @@
 import { type Capsule, isMismatch, joinCapsules, type Key } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 
-type Stored = MessageOf<'stored'>;
+type Stored = MessageOf<'storage.write-result'>;
 
 interface Write {
   readonly capsule: Capsule;

@@ -66,7 +66,7 @@ export class CausalKnowledge {
  * What the other end of one link was told of this process's knowledge. On a worker's link to the
  * server that is also what the log waits for before it takes this worker's next events.
  */
-export class ToldCauses {
+export class SentCauses {
   readonly #knowledge: CausalKnowledge;
   readonly #told = new Map<Source, number>();
   #revision = 0;

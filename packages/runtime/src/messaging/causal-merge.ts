@@ -5,7 +5,7 @@
  * Each source's events stay in its own order; they wait while one of their causes has not been
  * admitted. A source that is lost took its unsent events with it, so nobody waits for those.
  */
-import type { ToldEvent } from '@stormglass/contract';
+import type { LogEntry } from '@stormglass/contract';
 import { assert, must } from '@stormglass/core';
 import type { Causes, Source } from './causal-knowledge.ts';
 
@@ -16,7 +16,7 @@ import type { Causes, Source } from './causal-knowledge.ts';
 const HELD_EVENTS_MAX = 50_000;
 
 export interface CausalMergeOptions {
-  readonly admit: (told: ToldEvent) => void;
+  readonly admit: (told: LogEntry) => void;
   /** Told when events were admitted out of order because too many waited. */
   readonly overflowed?: ((events: number) => void) | undefined;
   /** Default {@link HELD_EVENTS_MAX}. */
@@ -25,7 +25,7 @@ export interface CausalMergeOptions {
 
 /** Events that share their causes. Without events it only raises what later ones wait for. */
 interface Segment {
-  readonly events: readonly ToldEvent[];
+  readonly events: readonly LogEntry[];
   /** Only what the source learnt since its segment before. */
   readonly causes: Causes | undefined;
 }
@@ -73,7 +73,7 @@ export class CausalMerge {
   }
 
   /** The next events of an open source; `first` is how many it had emitted before. */
-  offer(source: Source, first: number, events: readonly ToldEvent[], causes?: Causes): void {
+  offer(source: Source, first: number, events: readonly LogEntry[], causes?: Causes): void {
     const state = must(this.#sources.get(source), `${source} is not open`);
     assert(first === state.offered, `${source} goes on at ${first} instead of ${state.offered}`);
     state.offered += events.length;

@@ -11,20 +11,20 @@ import type {
 } from '@stormglass/core';
 
 /** What user code asks of its surroundings through `cloud`. */
-export type LibraryRequest =
+export type CloudRequest =
   /** `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. */
-  | { readonly operation: 'get'; readonly keys: readonly Key[]; readonly isWithPrevious?: true }
-  | { readonly operation: 'siblings'; readonly key: Key; readonly isWithPrevious?: true }
-  | { readonly operation: 'put'; readonly key: Key; readonly value: EncodedValue }
-  | { readonly operation: 'delete'; readonly key: Key }
-  | { readonly operation: 'merge'; readonly key: Key; readonly operand: MergeOperand }
-  | { readonly operation: 'flush' }
+  | { readonly type: 'get'; readonly keys: readonly Key[]; readonly isWithPrevious?: true }
+  | { readonly type: 'siblings'; readonly key: Key; readonly isWithPrevious?: true }
+  | { readonly type: 'put'; readonly key: Key; readonly value: EncodedValue }
+  | { readonly type: 'delete'; readonly key: Key }
+  | { readonly type: 'merge'; readonly key: Key; readonly operand: MergeOperand }
+  | { readonly type: 'flush' }
   /** Answered as `done` after this time, never at once. */
-  | { readonly operation: 'sleep'; readonly delayMs: number }
-  | { readonly operation: 'send'; readonly to: string; readonly message: EncodedValue }
-  | { readonly operation: 'receive'; readonly timeoutMs: number | undefined };
+  | { readonly type: 'sleep'; readonly delayMs: number }
+  | { readonly type: 'send'; readonly to: string; readonly message: EncodedValue }
+  | { readonly type: 'receive'; readonly timeoutMs: number | undefined };
 
-export type LibraryReply =
+export type CloudReply =
   /** get: one a key, `undefined` when absent; siblings: every value. */
   | { readonly status: 'values'; readonly values: readonly (EncodedValue | undefined)[] }
   | { readonly status: 'done' }
@@ -63,7 +63,7 @@ export interface CallListener {
    * User code asks; `reply` may be called before this returns (then nothing is awaited) or later,
    * exactly once, and not after `finished`.
    */
-  readonly request: (request: LibraryRequest, reply: (reply: LibraryReply) => void) => void;
+  readonly request: (request: CloudRequest, reply: (reply: CloudReply) => void) => void;
   readonly log: (level: 'debug' | 'info' | 'warn' | 'error', text: string) => void;
   /** Exactly once, possibly before `start` returns. Nothing of the call runs afterwards. */
   readonly finished: (outcome: Outcome) => void;

@@ -9,7 +9,7 @@ import { keyedCapsule } from './values/packed-writes.ts';
 import { space } from './to-storage.ts';
 
 const got = z.object({
-  type: z.literal('got'),
+  type: z.literal('storage.get-result'),
   request: z.number(),
   from: z.string(),
   space,
@@ -39,7 +39,7 @@ const cacheRegistered = z.object({
 
 /** Durable, or refused as a whole. */
 const stored = z.object({
-  type: z.literal('stored'),
+  type: z.literal('storage.write-result'),
   request: z.number(),
   from: z.string(),
   /** The versions after the join, in the order of the request. */
@@ -50,7 +50,7 @@ const stored = z.object({
 });
 
 const recalled = z.object({
-  type: z.literal('recalled'),
+  type: z.literal('storage.recall-result'),
   request: z.number(),
   from: z.string(),
   found: keptAnswer.optional(),
@@ -59,7 +59,7 @@ const recalled = z.object({
 });
 
 const scanned = z.object({
-  type: z.literal('scanned'),
+  type: z.literal('storage.scan-result'),
   request: z.number(),
   from: z.string(),
   entries: z.array(keyedCapsule),

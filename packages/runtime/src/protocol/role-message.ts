@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { fromStorage } from './from-storage.ts';
 import { toCache } from './to-cache.ts';
-import { toClient } from './to-client.ts';
+import { toClient } from './to-gateway.ts';
 import { toExecutor } from './to-executor.ts';
 import { toScheduler } from './to-scheduler.ts';
 import { toStorage } from './to-storage.ts';

@@ -14,10 +14,10 @@ const mergeOperand: z.ZodType<MergeOperand> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('max'), max: z.number() }),
 ]);
 
-export const writeOperation = z.discriminatedUnion('operation', [
-  z.object({ operation: z.literal('put'), value: z.string() }),
-  z.object({ operation: z.literal('delete') }),
-  z.object({ operation: z.literal('merge'), operand: mergeOperand }),
+export const writeOperation = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('put'), value: z.string() }),
+  z.object({ type: z.literal('delete') }),
+  z.object({ type: z.literal('merge'), operand: mergeOperand }),
 ]);
 export type WriteOperation = z.infer<typeof writeOperation>;
 

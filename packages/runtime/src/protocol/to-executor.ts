@@ -88,7 +88,7 @@ const executorLost = z.object({
 
 /** The cache's answer to `cache.get` and `cache.pin`, in the order of the keys. */
 const cacheGot = z.object({
-  type: z.literal('cache.got'),
+  type: z.literal('cache.get-result'),
   request: z.number(),
   found: z.array(capsuleOrAbsent),
   session,
@@ -99,7 +99,7 @@ const cacheGot = z.object({
 
 /** The cache's answer to `cache.write` and `cache.end`. */
 const cacheWrote = z.object({
-  type: z.literal('cache.wrote'),
+  type: z.literal('cache.write-result'),
   request: z.number(),
   session,
   failure: failure.optional(),

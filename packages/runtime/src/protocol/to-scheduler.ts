@@ -23,7 +23,7 @@ const schedulerSink = z.object({
 });
 
 /**
- * A function finished whose triggers leave out part of its session (`handedIn`): the whole of it,
+ * A function finished whose triggers leave out part of its session (`reportedBy`): the whole of it,
  * for the commit and the token. May arrive after the sinks are done, and more than once.
  */
 const schedulerSession = z.object({
@@ -44,7 +44,7 @@ const schedulerFailed = z.object({
   type: z.literal('scheduler.failed'),
   ...ofAttempt,
   failure,
-  touched: z.array(z.string()),
+  participants: z.array(z.string()),
   /** As in the session. */
   commitsAfter: z.array(z.string()).optional(),
 });
@@ -54,7 +54,7 @@ const schedulerRestart = z.object({
   type: z.literal('scheduler.restart'),
   ...ofAttempt,
   reason: restartReason,
-  touched: z.array(z.string()),
+  participants: z.array(z.string()),
   /** The executor that lacks a definition: it has to be sent all of them again. */
   unknownTo: z.string().optional(),
   /** The function of this node computed for longer than its time slice. */
@@ -123,11 +123,11 @@ const schedulerRegister = z.object({
   type: z.literal('scheduler.register'),
   request: z.number(),
   from: z.string(),
-  change: z.discriminatedUnion('what', [
-    z.object({ what: z.literal('put-function'), definition: functionDefinition }),
-    z.object({ what: z.literal('delete-function'), name: z.string() }),
-    z.object({ what: z.literal('put-dag'), dag }),
-    z.object({ what: z.literal('delete-dag'), name: z.string() }),
+  change: z.discriminatedUnion('type', [
+    z.object({ type: z.literal('put-function'), definition: functionDefinition }),
+    z.object({ type: z.literal('delete-function'), name: z.string() }),
+    z.object({ type: z.literal('put-dag'), dag }),
+    z.object({ type: z.literal('delete-dag'), name: z.string() }),
   ]),
 });
 

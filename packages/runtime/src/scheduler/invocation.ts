@@ -64,11 +64,11 @@ export interface Invocation {
   /** Of all its attempts. */
   workers: readonly WorkerId[];
   /** Node → its whole session, where it has left something out of its triggers. */
-  handedIn: Map<NodeId, Session> | undefined;
+  reportedBy: Map<NodeId, Session> | undefined;
   /** Keys that attempts read in versions that did not go together. */
   seeds: Set<Key> | undefined;
   /** What attempts found that reads have to cover. */
-  floors: Dependencies;
+  minimumVersions: Dependencies;
   /** Commits so far, flushes included. */
   commits: number;
   /** The flushes of this attempt by node and number, with what they came to. */
@@ -118,9 +118,9 @@ export const openInvocation = (
   sinkSessions: [],
   sinkToken: undefined,
   workers: NOWHERE,
-  handedIn: undefined,
+  reportedBy: undefined,
   seeds: undefined,
-  floors: NO_DEPENDENCIES,
+  minimumVersions: NO_DEPENDENCIES,
   commits: 0,
   flushes: undefined,
   progress: undefined,
@@ -153,13 +153,13 @@ export const nodesAwaited = ({
   plan,
   results,
   sinkSessions,
-  handedIn,
+  reportedBy,
 }: Invocation): readonly NodeId[] => {
   const sinks = plan.sinks.filter((sink) => !results.has(sink));
   if (sinks.length > 0) return sinks;
-  if (sinkSessions.every((session) => session.handedIn === undefined)) return NO_NODES;
-  const named = new Set(sinkSessions.flatMap((session) => session.handedIn ?? []));
-  return [...named].filter((node) => handedIn?.has(node) !== true);
+  if (sinkSessions.every((session) => session.reportedBy === undefined)) return NO_NODES;
+  const named = new Set(sinkSessions.flatMap((session) => session.reportedBy ?? []));
+  return [...named].filter((node) => reportedBy?.has(node) !== true);
 };
 
 /** Whether an attempt is placed and nothing of it is being committed. */
@@ -187,6 +187,7 @@ export const executorsOf = (schedule: Schedule): readonly ExecutorId[] =>
 export const workersOf = (schedule: Schedule): readonly WorkerId[] => placesOf(schedule, 'worker');
 
 /** Every cache that may hold something for the running attempt, when it ends without telling which. */
-export const cachesOf = (schedule: Schedule, touched: readonly CacheId[]): readonly CacheId[] => [
-  ...new Set([...workersOf(schedule), ...touched]),
-];
+export const cachesOf = (
+  schedule: Schedule,
+  participants: readonly CacheId[],
+): readonly CacheId[] => [...new Set([...workersOf(schedule), ...participants])];

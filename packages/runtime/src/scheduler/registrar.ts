@@ -144,7 +144,7 @@ export class Registrar {
   }
 
   #changeOf(change: Register['change']): Change | Failure {
-    switch (change.what) {
+    switch (change.type) {
       case 'put-function':
         return this.#putFunction(change.definition);
       case 'delete-function':
@@ -156,7 +156,7 @@ export class Registrar {
     }
   }
 
-  #putFunction(given: Extract<Register['change'], { what: 'put-function' }>['definition']): Change {
+  #putFunction(given: Extract<Register['change'], { type: 'put-function' }>['definition']): Change {
     // A renamed one keeps its version, unless executors may know another function by that name and number.
     const version = Math.max(given.version, this.#registry.nextFunctionVersion(given.name));
     const definition = { ...given, version };
@@ -199,7 +199,7 @@ export class Registrar {
     };
   }
 
-  #putDag(given: Extract<Register['change'], { what: 'put-dag' }>['dag']): Change | Failure {
+  #putDag(given: Extract<Register['change'], { type: 'put-dag' }>['dag']): Change | Failure {
     // A rename brings its version, and must work also for a DAG that a changed function has broken.
     const isRename = given.version > 0 && given.id !== undefined;
     const [problem] = isRename ? [] : validateDag(given, (name) => this.#registry.function(name));

@@ -22,7 +22,7 @@ export class Tokens {
 
   /** `then` runs before this returns, unless it takes long. */
   make(session: Session, then: (token: string) => void): void {
-    if (session.past.size + session.bounds.size <= KEYS_PER_TURN_MAX) {
+    if (session.causalContext.size + session.readRequirements.size <= KEYS_PER_TURN_MAX) {
       then(this.of(session));
       return;
     }

@@ -3,7 +3,7 @@
  * number and bytes; the oldest go first. What is kept is always on the disk, this is its index.
  */
 import type { Failure } from '@stormglass/core';
-import type { AnswerRecord, KeptAnswer } from '../protocol/values/request-identity.ts';
+import type { AnswerRecord, IdempotentResult } from '../protocol/values/request-identity.ts';
 import { ANSWER_BYTES_MAX, ANSWER_LIFE_MS, ANSWERS_MAX } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
@@ -59,7 +59,7 @@ export class AnswerBook {
   }
 
   /** `then` may run before this returns. */
-  find(key: string, then: (found: KeptAnswer | undefined, damage?: Failure) => void): void {
+  find(key: string, then: (found: IdempotentResult | undefined, damage?: Failure) => void): void {
     const line = this.#lines.get(key);
     if (line === undefined || this.#isOver(line)) {
       then(undefined);
@@ -80,7 +80,7 @@ export class AnswerBook {
   }
 
   /** What to save, together with what the invocation wrote. */
-  entryOf({ identity, answer }: KeptAnswer): AnswerEntry {
+  entryOf({ identity, answer }: IdempotentResult): AnswerEntry {
     const { codec, clock } = this.#options;
     const keptAtMs = clock.wallMs();
     const bytes = codec.encode({ identity, answer, keptAtMs });

@@ -8,7 +8,7 @@ import {
   NO_DEPENDENCIES,
   registerOf,
 } from '@stormglass/core';
-import type { KeptAnswer } from '../protocol/values/request-identity.ts';
+import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { expect, test, vi } from 'vitest';
 import { memoryStore } from '../memory/memory-store.ts';
@@ -91,7 +91,7 @@ const taken = async <Type extends RoleMessage['type']>(
   return only!;
 };
 
-const keptFor = (invocation: string, key = 'order 7'): KeptAnswer => ({
+const keptFor = (invocation: string, key = 'order 7'): IdempotentResult => ({
   identity: { key, digests: new Map([['path', 'p']]) },
   answer: {
     invocation,
@@ -107,7 +107,7 @@ const commit = (
   request: number,
   invocation: string,
   writes: [string, Capsule][],
-  kept?: KeptAnswer,
+  kept?: IdempotentResult,
 ): MessageOf<'storage.commit'> => ({
   type: 'storage.commit',
   request,
@@ -120,8 +120,8 @@ const commit = (
   trace: false,
 });
 
-const stored = ({ request }: { readonly request: number }): MessageOf<'stored'> => ({
-  type: 'stored',
+const stored = ({ request }: { readonly request: number }): MessageOf<'storage.write-result'> => ({
+  type: 'storage.write-result',
   request,
   from: 'storage/s2',
   versions: [],
@@ -147,35 +147,38 @@ test('[STO7] the first commit for a request is made, another invocation gets its
   const stage = await startNode(memoryStore());
   stage.node.receive(commit(1, 'i1', [[here, text('first')]], keptFor('i1')));
   stage.node.receive(commit(2, 'i2', [[here, counter]], keptFor('i2')));
-  expect(await allTaken(stage, 'stored', 2)).toMatchObject([
+  expect(await allTaken(stage, 'storage.write-result', 2)).toMatchObject([
     { request: 1, failure: undefined, earlier: undefined },
     { request: 2, failure: undefined, earlier: { invocation: 'i1' } },
   ]);
   // Asked again, because the answer was lost.
   stage.node.receive(commit(3, 'i1', [[here, text('first')]], keptFor('i1')));
-  expect(await taken(stage, 'stored')).toMatchObject({ request: 3, earlier: undefined });
+  expect(await taken(stage, 'storage.write-result')).toMatchObject({
+    request: 3,
+    earlier: undefined,
+  });
 });
 
 test('[STO7] an answer is recalled when its effects are there, and for a day', async () => {
   const store = memoryStore();
   const stage = await startNode(store);
   stage.node.receive(recall(1));
-  expect((await taken(stage, 'recalled')).found).toBeUndefined();
+  expect((await taken(stage, 'storage.recall-result')).found).toBeUndefined();
   stage.node.receive(commit(2, 'i1', [[there, text('x')]], keptFor('i1')));
   stage.node.receive(stored(await taken(stage, 'storage.prepare')));
   const merging = await taken(stage, 'storage.merge');
   stage.node.receive(recall(3));
   await new Promise((resolve) => setImmediate(resolve));
-  expect(stage.take('recalled')).toEqual([]);
+  expect(stage.take('storage.recall-result')).toEqual([]);
   stage.node.receive(stored(merging));
-  expect((await taken(stage, 'recalled')).found).toEqual(keptFor('i1'));
+  expect((await taken(stage, 'storage.recall-result')).found).toEqual(keptFor('i1'));
 
   const restarted = await startNode(store, 2);
   restarted.node.receive(recall(4));
-  expect((await taken(restarted, 'recalled')).found).toMatchObject(keptFor('i1'));
+  expect((await taken(restarted, 'storage.recall-result')).found).toMatchObject(keptFor('i1'));
   restarted.advance(ANSWER_LIFE_MS + 1);
   restarted.node.receive(recall(5));
-  expect((await taken(restarted, 'recalled')).found).toBeUndefined();
+  expect((await taken(restarted, 'storage.recall-result')).found).toBeUndefined();
 });
 
 test('[STO7] after a crash an answer is recalled only when its commit is finished', async () => {
@@ -189,9 +192,9 @@ test('[STO7] after a crash an answer is recalled only when its commit is finishe
   const stage = await startNode(store, 2);
   stage.node.receive(recall(1));
   const merging = await taken(stage, 'storage.merge');
-  expect(stage.take('recalled')).toEqual([]);
+  expect(stage.take('storage.recall-result')).toEqual([]);
   stage.node.receive(stored(merging));
-  expect((await taken(stage, 'recalled')).found).toMatchObject(keptFor('i1'));
+  expect((await taken(stage, 'storage.recall-result')).found).toMatchObject(keptFor('i1'));
 });
 
 test('[STO9] an answer to an earlier incarnation of the node is nobody’s', async () => {
@@ -221,7 +224,7 @@ test('[STO9] a commit that is asked for twice is made once and answered once a r
   stage.node.receive(asked);
   stage.node.receive(stored(await taken(stage, 'storage.prepare')));
   stage.node.receive(stored(await taken(stage, 'storage.merge')));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   expect(stage.sent).toEqual([]);
 });
 
@@ -235,37 +238,37 @@ test('[STO8] a key that was promised to a commit takes no other kind, until that
     offers: [{ key: here, kind, version: clockOf([[name, 1]]) }],
   });
   stage.node.receive(promise(1, 'a', 'counter'));
-  expect((await taken(stage, 'stored')).failure).toBeUndefined();
+  expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
   stage.node.receive(promise(2, 'b', 'register'));
-  expect((await taken(stage, 'stored')).failure?.type).toBe('lattice-mismatch');
+  expect((await taken(stage, 'storage.write-result')).failure?.type).toBe('lattice-mismatch');
   stage.node.receive(merge(3, here, text('x')));
-  expect((await taken(stage, 'stored')).failure?.type).toBe('lattice-mismatch');
+  expect((await taken(stage, 'storage.write-result')).failure?.type).toBe('lattice-mismatch');
   stage.node.receive({ type: 'storage.release', request: 4, from: 'storage/s2', commit: 'a' });
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   stage.node.receive(merge(5, here, text('x')));
-  expect((await taken(stage, 'stored')).failure).toBeUndefined();
+  expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
 });
 
 test('[STO8] what was refused stays refused when its message comes again', async () => {
   const stage = await startNode(memoryStore());
   stage.node.receive(merge(1, here, text('x')));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   const refused = commit(2, 'i1', [[here, counter]]);
   stage.node.receive(refused);
-  expect((await taken(stage, 'stored')).failure?.type).toBe('lattice-mismatch');
+  expect((await taken(stage, 'storage.write-result')).failure?.type).toBe('lattice-mismatch');
   const gone = deletion(text('x'), deleter);
   stage.node.receive(merge(3, here, gone));
-  expect((await taken(stage, 'stored')).failure).toBeUndefined();
+  expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
   stage.node.receive(refused);
-  expect((await taken(stage, 'stored')).failure?.type).toBe('lattice-mismatch');
+  expect((await taken(stage, 'storage.write-result')).failure?.type).toBe('lattice-mismatch');
   stage.node.receive(commit(4, 'i2', [[here, counter]]));
-  expect((await taken(stage, 'stored')).failure).toBeUndefined();
+  expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
 });
 
 test('[STO8] a key that is promised to a commit which deletes it keeps its value until then', async () => {
   const stage = await startNode(memoryStore());
   stage.node.receive(merge(1, here, counter));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   const promise = (request: number, name: string, deleted?: Capsule): RoleMessage => ({
     type: 'storage.prepare',
     request,
@@ -275,9 +278,9 @@ test('[STO8] a key that is promised to a commit which deletes it keeps its value
   });
   const gone = deletion(counter, deleter);
   stage.node.receive(promise(2, 'a', gone));
-  expect((await taken(stage, 'stored')).failure).toBeUndefined();
+  expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
   stage.node.receive(promise(3, 'b'));
-  expect((await taken(stage, 'stored')).failure?.type).toBe('lattice-mismatch');
+  expect((await taken(stage, 'storage.write-result')).failure?.type).toBe('lattice-mismatch');
 });
 
 test('[STO8] a commit that one owner refuses is recorded nowhere', async () => {
@@ -292,11 +295,11 @@ test('[STO8] a commit that one owner refuses is recorded nowhere', async () => {
   const asked = await taken(stage, 'storage.prepare');
   const failure = { type: 'lattice-mismatch', detail: 'another kind', key: there } as const;
   stage.node.receive({ ...stored(asked), failure });
-  expect(await taken(stage, 'stored')).toMatchObject({ request: 1, failure });
+  expect(await taken(stage, 'storage.write-result')).toMatchObject({ request: 1, failure });
   stage.node.receive(stored(await taken(stage, 'storage.release')));
   expect(await store.scan({ prefix: '', limit: 10 })).toEqual([]);
   stage.node.receive(merge(2, here, text('x')));
-  expect((await taken(stage, 'stored')).failure).toBeUndefined();
+  expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
 });
 
 test('[STO2] a commit of thousands of keys leaves turns to others, and is whole in the end', async () => {
@@ -313,11 +316,11 @@ test('[STO2] a commit of thousands of keys leaves turns to others, and is whole 
   );
   // All that happens in one turn has happened then.
   await new Promise((resolve) => setImmediate(resolve));
-  expect(stage.take('stored')).toEqual([]);
+  expect(stage.take('storage.write-result')).toEqual([]);
   await vi.waitFor(
     () => {
       stage.advance(0);
-      expect(stage.take('stored')).toMatchObject([{ request: 1 }]);
+      expect(stage.take('storage.write-result')).toMatchObject([{ request: 1 }]);
     },
     { interval: 1, timeout: 10_000 },
   );

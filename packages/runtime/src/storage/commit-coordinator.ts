@@ -116,13 +116,19 @@ export class CommitCoordinator {
     const { key, request, from } = message;
     this.#turns.take(key, () =>
       answers.find(key, (found, failure) => {
-        ports.transport.send(from, { type: 'recalled', request, from: address, found, failure });
+        ports.transport.send(from, {
+          type: 'storage.recall-result',
+          request,
+          from: address,
+          found,
+          failure,
+        });
         this.#turns.leave(key);
       }),
     );
   }
 
-  onStored(message: MessageOf<'stored'>): void {
+  onStored(message: MessageOf<'storage.write-result'>): void {
     this.#owners.onStored(message);
   }
 
@@ -262,7 +268,7 @@ export class CommitCoordinator {
     const { ports, address } = this.#options;
     for (const [from, request] of commit.askers) {
       const answer = { request, from: address, versions: [], failure, earlier };
-      ports.transport.send(from, { type: 'stored', ...answer });
+      ports.transport.send(from, { type: 'storage.write-result', ...answer });
     }
   }
 

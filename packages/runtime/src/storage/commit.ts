@@ -3,7 +3,7 @@
  */
 import { commitIdOf, type Key, type StorageId, versionOf, wholeOf } from '@stormglass/core';
 import type { CommitRecord } from '../protocol/to-storage.ts';
-import type { KeptAnswer } from '../protocol/values/request-identity.ts';
+import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import type { Address } from '../ports/transport.ts';
 import { partsOfWrites, type Writes } from '../turns/write-parts.ts';
 import type { KindRequest, MergeRequest } from './storage-requests.ts';
@@ -11,7 +11,7 @@ import type { KindRequest, MergeRequest } from './storage-requests.ts';
 export interface CommitOptions {
   readonly record: CommitRecord;
   readonly trace: boolean;
-  readonly kept?: KeptAnswer | undefined;
+  readonly kept?: IdempotentResult | undefined;
   readonly conditions?: MergeRequest['conditions'];
   readonly ownerOf: (key: Key) => StorageId;
   readonly writesPerPartMax: number | undefined;
@@ -28,7 +28,7 @@ export interface CommitPart {
 export class Commit {
   readonly record: CommitRecord;
   readonly id: string;
-  readonly kept: KeptAnswer | undefined;
+  readonly kept: IdempotentResult | undefined;
   readonly conditions: MergeRequest['conditions'];
   /** One for each owner of a key, and more where that would be too much for a turn. */
   readonly parts: readonly CommitPart[];

@@ -56,7 +56,9 @@ async function nodeOn(store: Store, incarnation: number) {
       });
     }
     await takeTurns();
-    return stage.take('got').flatMap(({ found }): Capsule[] => (found === 'absent' ? [] : [found]));
+    return stage
+      .take('storage.get-result')
+      .flatMap(({ found }): Capsule[] => (found === 'absent' ? [] : [found]));
   };
   return { stage, takeTurns, commit, readAll };
 }
@@ -68,7 +70,7 @@ test('[STO15] a small commit is answered while a large one is half merged', asyn
   while ((await store.count('user/')) === 0) await takeTurns(1);
   commit(2, ['small']);
   await takeTurns();
-  expect(stage.take('stored').map(({ request }) => request)).toEqual([2, 1]);
+  expect(stage.take('storage.write-result').map(({ request }) => request)).toEqual([2, 1]);
 });
 
 // Three parts and the head of the record are four saves; three merges follow.
@@ -87,7 +89,7 @@ test.each([0, 1, 2, 3, 4, 5, 6, 7])(
     const first = await nodeOn(crashing, 1);
     first.commit(1, keys);
     await first.takeTurns();
-    expect(first.stage.take('stored')).toHaveLength(saves === 7 ? 1 : 0);
+    expect(first.stage.take('storage.write-result')).toHaveLength(saves === 7 ? 1 : 0);
 
     const second = await nodeOn(store, 2);
     await second.takeTurns();

@@ -70,7 +70,7 @@ export class OwnerLink {
     );
   }
 
-  onStored(message: MessageOf<'stored'>): void {
+  onStored(message: MessageOf<'storage.write-result'>): void {
     const waiting = this.#waiting.get(message.request);
     if (waiting === undefined) return;
     this.#waiting.delete(message.request);

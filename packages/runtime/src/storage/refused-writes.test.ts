@@ -7,10 +7,10 @@ import {
   registerOf,
   siblingsOf,
 } from '@stormglass/core';
+import { Packr } from 'msgpackr';
 import { expect, test } from 'vitest';
-import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import { memoryStore } from '../memory/memory-store.ts';
-import { Client } from '../gateway/client.ts';
+import { Gateway } from '../gateway/gateway.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import { StoreRefusal, type Store } from '../ports/store.ts';
@@ -19,7 +19,11 @@ import { RoleStage } from '../testkit/role-stage.ts';
 import { StorageNode } from './storage-node.ts';
 
 const FULL = { type: 'storage-full', detail: 'No room.' } as const;
-const codec = <T>() => plainDataCodec((value) => value as T);
+const packr = new Packr({ mapsAsObjects: false, moreTypes: true });
+const codec = () => ({
+  encode: (value: unknown) => packr.pack(value),
+  decode: (bytes: Uint8Array) => packr.unpack(bytes),
+});
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
 function makeDisk() {
@@ -67,7 +71,7 @@ async function start(disks = { a: makeDisk(), b: makeDisk() }) {
         },
       }),
   );
-  const client = new Client({ ...shared, writer: 'api.1' });
+  const client = new Gateway({ ...shared, writer: 'api.1' });
   for (const role of [...nodes, client]) roles.set(role.address, role);
   await Promise.all(nodes.map((node) => node.recover()));
   await turn();
@@ -92,7 +96,7 @@ async function start(disks = { a: makeDisk(), b: makeDisk() }) {
     answers: async () => {
       await turn();
       return stage
-        .take('stored')
+        .take('storage.write-result')
         .toSorted((x, y) => x.request - y.request)
         .map(({ failure }) => failure?.type ?? 'made');
     },

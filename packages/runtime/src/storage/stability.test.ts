@@ -69,7 +69,7 @@ class TwoNodes extends RoleStage {
       writes: [[key, capsule]],
       trace: false,
     });
-    await vi.waitUntil(() => this.take('stored').length > 0);
+    await vi.waitUntil(() => this.take('storage.write-result').length > 0);
   }
 
   /** A cache comes to hold the key. */
@@ -79,7 +79,10 @@ class TwoNodes extends RoleStage {
     const get = { type: 'storage.get', request, from: cache, space: 'user', key } as const;
     this.#ownerOf(key).receive({ ...get, subscribe: true });
     await this.settle();
-    return this.take('got').find((got) => got.request === request)?.registration ?? Number.NaN;
+    return (
+      this.take('storage.get-result').find((got) => got.request === request)?.registration ??
+      Number.NaN
+    );
   }
 
   async register(cache: string, registration: number, version: VectorClock): Promise<void> {
@@ -104,7 +107,9 @@ class TwoNodes extends RoleStage {
     const get = { type: 'storage.get', from: 'client', space: 'user', key: 'b' } as const;
     this.#ownerOf('b').receive({ ...get, request: this.#request, subscribe: false });
     await this.settle();
-    const found = this.take('got').find(({ request }) => request === this.#request)?.found;
+    const found = this.take('storage.get-result').find(
+      ({ request }) => request === this.#request,
+    )?.found;
     return found === undefined || found === 'absent'
       ? ['b is absent']
       : [...dependenciesOf(found).keys()];

@@ -84,8 +84,11 @@ const taken = async <Type extends RoleMessage['type']>(
   return found[0]!;
 };
 
-const done = ({ request }: { readonly request: number }, from: string): MessageOf<'stored'> => ({
-  type: 'stored',
+const done = (
+  { request }: { readonly request: number },
+  from: string,
+): MessageOf<'storage.write-result'> => ({
+  type: 'storage.write-result',
   request,
   from,
   versions: [],
@@ -131,29 +134,33 @@ test('[STO2] a write is answered, served and pushed only when it is durable', as
   const { store, release } = slowStore(memoryStore());
   const node = nodeOn(stage, 's1', store, new HashRing(['s1']));
   node.receive(get(1, 'k'));
-  await vi.waitFor(() => expect(stage.take('got')).toMatchObject([{ found: 'absent' }]));
+  await vi.waitFor(() =>
+    expect(stage.take('storage.get-result')).toMatchObject([{ found: 'absent' }]),
+  );
   node.receive(merge(2, [['k', write('new', 10)]]));
   node.receive(get(3, 'k'));
-  expect(stage.take('got')).toMatchObject([{ request: 3, found: 'absent' }]);
-  expect(stage.take('stored')).toEqual([]);
+  expect(stage.take('storage.get-result')).toMatchObject([{ request: 3, found: 'absent' }]);
+  expect(stage.take('storage.write-result')).toEqual([]);
   expect(stage.take('cache.update')).toEqual([]);
   release();
-  await vi.waitFor(() => expect(stage.take('stored')).toMatchObject([{ request: 2 }]));
+  await vi.waitFor(() =>
+    expect(stage.take('storage.write-result')).toMatchObject([{ request: 2 }]),
+  );
   expect(stage.take('cache.update').map(({ capsule }) => valueOf(capsule))).toEqual(['"new"']);
   node.receive(get(4, 'k'));
-  expect(stage.take('got').map(({ found }) => found !== 'absent' && valueOf(found))).toEqual([
-    '"new"',
-  ]);
+  expect(
+    stage.take('storage.get-result').map(({ found }) => found !== 'absent' && valueOf(found)),
+  ).toEqual(['"new"']);
 });
 
 test('[EVT3] [EVT4] a merge is an event before its push, and is numbered by its arrival', async () => {
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   node.receive(get(1, 'k'));
-  expect(await taken(stage, 'got')).toMatchObject({ arrival: 1 });
+  expect(await taken(stage, 'storage.get-result')).toMatchObject({ arrival: 1 });
   node.receive(merge(2, [['k', write('new', 10)]]));
   node.receive(get(3, 'k'));
-  expect(stage.take('got')).toMatchObject([{ arrival: 3 }]);
+  expect(stage.take('storage.get-result')).toMatchObject([{ arrival: 3 }]);
   const emit = vi.spyOn(stage.ports.events, 'emit');
   const send = vi.spyOn(stage.ports.transport, 'send');
   await taken(stage, 'cache.update');
@@ -171,20 +178,20 @@ test('[STO2] writes that arrive during a save are joined and become durable toge
   const stored = new Set<number>();
   await vi.waitFor(() => {
     release();
-    for (const { request } of stage.take('stored')) stored.add(request);
+    for (const { request } of stage.take('storage.write-result')) stored.add(request);
     expect(stored.size).toBe(3);
   });
   node.receive(get(9, 'k'));
-  expect(stage.take('got').map(({ found }) => found !== 'absent' && valueOf(found))).toEqual([
-    '"c"',
-  ]);
+  expect(
+    stage.take('storage.get-result').map(({ found }) => found !== 'absent' && valueOf(found)),
+  ).toEqual(['"c"']);
 });
 
 test('[STO4] another kind is refused and nothing of the request changes', async () => {
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   node.receive(merge(1, [['k', write('text', 10)]]));
-  await vi.waitFor(() => expect(stage.take('stored')).toHaveLength(1));
+  await vi.waitFor(() => expect(stage.take('storage.write-result')).toHaveLength(1));
   node.receive(
     merge(2, [
       ['other', write('x', 11)],
@@ -192,12 +199,14 @@ test('[STO4] another kind is refused and nothing of the request changes', async 
     ]),
   );
   await vi.waitFor(() =>
-    expect(stage.take('stored')).toMatchObject([
+    expect(stage.take('storage.write-result')).toMatchObject([
       { request: 2, failure: { type: 'lattice-mismatch', key: 'k' } },
     ]),
   );
   node.receive(get(3, 'other'));
-  await vi.waitFor(() => expect(stage.take('got')).toMatchObject([{ found: 'absent' }]));
+  await vi.waitFor(() =>
+    expect(stage.take('storage.get-result')).toMatchObject([{ found: 'absent' }]),
+  );
 });
 
 test('[STO4] a deleted key takes any kind, and nothing of what it was comes back', async () => {
@@ -207,11 +216,14 @@ test('[STO4] a deleted key takes any kind, and nothing of what it was comes back
   const store = async (capsule: Capsule): Promise<Failure | undefined> => {
     request += 1;
     node.receive(merge(request, [['k', capsule]]));
-    return (await vi.waitFor(() => must(stage.take('stored')[0], 'an answer'))).failure;
+    return (await vi.waitFor(() => must(stage.take('storage.write-result')[0], 'an answer')))
+      .failure;
   };
   const value = async (): Promise<unknown> => {
     node.receive(get(99, 'k'));
-    const { found } = await vi.waitFor(() => must(stage.take('got')[0], 'an answer'));
+    const { found } = await vi.waitFor(() =>
+      must(stage.take('storage.get-result')[0], 'an answer'),
+    );
     return found === 'absent' ? undefined : valueOf(found);
   };
   const by = { writer: 'b', counter: 1, timestamp: 20, dependencies: NO_DEPENDENCIES };
@@ -233,7 +245,7 @@ test('[STO5] a cache that registers an older version is brought up to date', asy
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   const [older, newer] = [write('1', 10), write('2', 20)];
   node.receive(merge(1, [['k', newer]]));
-  await vi.waitFor(() => expect(stage.take('stored')).toHaveLength(1));
+  await vi.waitFor(() => expect(stage.take('storage.write-result')).toHaveLength(1));
   const register = (registration: number | undefined, version: VectorClock) => {
     const entries = [{ key: 'k', version }];
     const message = { type: 'storage.register', from: 'cache/w2', round: 1, registration } as const;
@@ -254,13 +266,13 @@ test('[STO10] a value that left the memory is found again, and one that is not d
   const node = nodeOn(stage, 's1', store, new HashRing(['s1']));
   const found = async (key: string): Promise<unknown> => {
     node.receive(get(9, key));
-    const got = await taken(stage, 'got');
+    const got = await taken(stage, 'storage.get-result');
     return got.found === 'absent' ? 'absent' : valueOf(got.found);
   };
   node.receive(merge(1, [['k', write('a', 10)]]));
   await vi.waitFor(() => {
     release();
-    expect(stage.take('stored')).toHaveLength(1);
+    expect(stage.take('storage.write-result')).toHaveLength(1);
   });
   expect(node.keys).toBe(1);
   expect(node.releaseMemory()).toBe(1);
@@ -272,7 +284,7 @@ test('[STO10] a value that left the memory is found again, and one that is not d
   await vi.waitFor(() => expect(node.releaseMemory()).toBe(0));
   expect(await found('k')).toBe('"a"');
   release();
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   expect(await found('k')).toBe('"b"');
   expect(node.keys).toBe(1);
 });
@@ -281,9 +293,9 @@ test('[STO10] a push that a cache missed is repeated also when the value has lef
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   node.receive(get(1, 'k'));
-  const { registration } = await taken(stage, 'got');
+  const { registration } = await taken(stage, 'storage.get-result');
   node.receive(merge(2, [['k', write('b', 20)]]));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   expect(stage.take('cache.update')).toHaveLength(1);
   const register = async (round: number) => {
     node.releaseMemory();
@@ -315,26 +327,26 @@ test('[STO11] deleted keys are in no list and not counted, and are gone after th
       ['a', 'b', 'c'].map((key) => [key, write(key, 10)]),
     ),
   );
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   first.receive(merge(2, [['b', tombstone]]));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   const listed = async (node: StorageNode): Promise<readonly string[]> => {
     const scan = { type: 'storage.scan', request: 3, from: 'client', space: 'user' } as const;
     node.receive({ ...scan, prefix: '', limit: 10 });
-    return (await taken(stage, 'scanned')).entries.map(([key]) => key);
+    return (await taken(stage, 'storage.scan-result')).entries.map(([key]) => key);
   };
   expect(await listed(first)).toEqual(['a', 'c']);
   expect(first.keys).toBe(2);
   first.releaseMemory();
   first.receive(get(4, 'b'));
-  expect((await taken(stage, 'got')).found).toEqual(tombstone);
+  expect((await taken(stage, 'storage.get-result')).found).toEqual(tombstone);
   first.close();
 
   const second = nodeOn(stage, 's1', store, ring, 2);
   await second.recover();
   await second.startAnew(2);
   second.receive(get(5, 'b'));
-  expect((await taken(stage, 'got')).found).toBe('absent');
+  expect((await taken(stage, 'storage.get-result')).found).toBe('absent');
   await vi.waitFor(async () => expect(await store.count('!deleted/')).toBe(0));
   expect(second.keys).toBe(2);
   expect(await listed(second)).toEqual(['a', 'c']);
@@ -356,7 +368,7 @@ test('[STO2] a list tells only what is durable', async () => {
   await vi.waitFor(async () => expect(await disk.count('user/')).toBe(1));
   const scan = { type: 'storage.scan', request: 2, from: 'client', space: 'user' } as const;
   node.receive({ ...scan, prefix: '', limit: 10 });
-  expect((await taken(stage, 'scanned')).entries).toEqual([]);
+  expect((await taken(stage, 'storage.scan-result')).entries).toEqual([]);
 });
 
 test('[STO3] a commit over two nodes is finished from its record after a crash', async () => {
@@ -384,7 +396,7 @@ test('[STO3] a commit over two nodes is finished from its record after a crash',
   crashing.receive(done(prepared, 'storage/s2'));
   await taken(before, 'storage.merge');
   crashing.close();
-  expect(before.take('stored')).toEqual([]);
+  expect(before.take('storage.write-result')).toEqual([]);
 
   const after = new RoleStage();
   const restarted = nodeOn(after, 's1', store, ring, 2);
@@ -394,9 +406,9 @@ test('[STO3] a commit over two nodes is finished from its record after a crash',
   );
   restarted.receive(get(2, here));
   await vi.waitFor(() =>
-    expect(after.take('got').map(({ found }) => found !== 'absent' && valueOf(found))).toEqual([
-      '"a"',
-    ]),
+    expect(
+      after.take('storage.get-result').map(({ found }) => found !== 'absent' && valueOf(found)),
+    ).toEqual(['"a"']),
   );
 });
 
@@ -409,7 +421,7 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
   await first.recover();
   await first.startAnew(1);
   first.receive(merge(1, [[here, counter(5)]]));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   first.close();
 
   const dying: Store = {
@@ -423,7 +435,7 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
   await second.recover();
   await second.startAnew(2);
   second.receive(get(2, here));
-  const { found } = await taken(stage, 'got');
+  const { found } = await taken(stage, 'storage.get-result');
   const base = found as Extract<Capsule, { kind: 'counter' }>;
   second.receive({
     type: 'storage.commit',
@@ -451,7 +463,7 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
 
   const totalAt = async (node: StorageNode): Promise<unknown> => {
     node.receive(get(9, here));
-    const { found: held } = await taken(stage, 'got');
+    const { found: held } = await taken(stage, 'storage.get-result');
     return held === 'absent' ? held : valueOf(held);
   };
   const third = nodeOn(stage, 's1', store, ring, 3);
@@ -482,19 +494,19 @@ test('[STO12] after a start of the cluster no value depends on anything, whateve
   const common = { timestamp: 11, context, dependencies };
   const causal = registerOf({ writer: 'w2.1', counter: 1, value: '"causal"', ...common });
   first.receive(merge(1, [['k', write('by a client', 10)]]));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   first.receive(merge(2, [['k', causal]]));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   first.close();
 
   const second = nodeOn(stage, 's1', store, ring, 2);
   await second.recover();
   second.receive(get(3, 'k'));
-  const { found: recovered } = await taken(stage, 'got');
+  const { found: recovered } = await taken(stage, 'storage.get-result');
   expect(dependenciesOf(recovered as Capsule)).toEqual(dependencies);
   await second.startAnew(2);
   second.receive(get(4, 'k'));
-  const { found } = await taken(stage, 'got');
+  const { found } = await taken(stage, 'storage.get-result');
   expect(siblingsOf(found as Capsule)).toHaveLength(2);
   expect(dependenciesOf(found as Capsule).size).toBe(0);
 });
@@ -509,13 +521,13 @@ test('[STO14] what a sibling depends on is on the disk once, however often other
   const dependingOn = (l: number) => new Map([['l', clockOf([['w3.1', l]])]]);
   const stays = { writer: 'w1.1', timestamp: 10, context: EMPTY_CLOCK, value: '"stays"' };
   node.receive(merge(1, [['k', registerOf({ ...stays, dependencies: dependingOn(1) })]]));
-  await taken(stage, 'stored');
+  await taken(stage, 'storage.write-result');
   for (let round = 1; round <= 20; round += 1) {
     const comes = { writer: 'w2.1', timestamp: 10 + round, counter: round, value: '"comes"' };
     const context = round === 1 ? EMPTY_CLOCK : clockOf([['w2.1', round - 1]]);
     const dependencies = dependingOn(1 + round);
     node.receive(merge(1 + round, [['k', registerOf({ ...comes, context, dependencies })]]));
-    await taken(stage, 'stored');
+    await taken(stage, 'storage.write-result');
   }
   expect(await store.count('!depends/')).toBe(2);
   node.close();
@@ -523,7 +535,7 @@ test('[STO14] what a sibling depends on is on the disk once, however often other
   const next = nodeOn(stage, 's1', store, ring, 2);
   await next.recover();
   next.receive(get(30, 'k'));
-  const { found } = await taken(stage, 'got');
+  const { found } = await taken(stage, 'storage.get-result');
   expect(siblingsOf(found as Capsule)).toHaveLength(2);
   expect(dependenciesOf(found as Capsule)).toEqual(dependingOn(21));
 });

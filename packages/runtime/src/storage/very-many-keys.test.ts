@@ -46,7 +46,7 @@ const nodeOn = (stage: RoleStage, store: Store): StorageNode =>
 
 /** Gives turns until the write is answered. */
 async function untilStored(stage: RoleStage, eachTurn: () => void = () => undefined) {
-  while (stage.take('stored').length === 0) {
+  while (stage.take('storage.write-result').length === 0) {
     await new Promise((resolve) => setImmediate(resolve));
     stage.advance(0);
     eachTurn();
@@ -94,7 +94,7 @@ test('[STO13] a write of very many keys loads and tells some of them in a turn',
 
 test('[STO13] the loss of a cache with very many keys is told to the others bit by bit', async () => {
   const { stage, node } = await cachedTwice();
-  const registration = stage.take('got').at(-1)?.registration;
+  const registration = stage.take('storage.get-result').at(-1)?.registration;
   let round = 0;
   const stableNow = (entries: readonly string[] = []): readonly string[] => {
     round += 1;

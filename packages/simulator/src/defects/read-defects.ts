@@ -6,20 +6,20 @@ import {
   decideRead,
   needOf,
   type ReadDecision,
-  type ReadQuestion,
+  type ReadInput,
   type Session,
 } from '@stormglass/core';
 import { type Defect, withDecisions } from './defect.ts';
 import { isCausalRead, isOlder, joined, serve, versionHeld } from './serving.ts';
 
 const withoutBound = (session: Session, key: string): Session => {
-  const bounds = new Map(session.bounds);
-  bounds.delete(key);
-  return { ...session, bounds };
+  const readRequirements = new Map(session.readRequirements);
+  readRequirements.delete(key);
+  return { ...session, readRequirements };
 };
 
 /** Row 1: required ≥ local, where it has to be the other way round. */
-function reversedValidity(question: ReadQuestion): ReadDecision {
+function reversedValidity(question: ReadInput): ReadDecision {
   const need = needOf(question.session, question.key);
   const { local } = question;
   const isValid = local !== undefined && covers(need, versionHeld(local));
@@ -29,7 +29,7 @@ function reversedValidity(question: ReadQuestion): ReadDecision {
 }
 
 /** Row 2: no null test, so what a cold cache does not hold passes for a version. */
-function noNullTest(question: ReadQuestion): ReadDecision {
+function noNullTest(question: ReadInput): ReadDecision {
   const need = needOf(question.session, question.key);
   return isCausalRead(question) && need.size > 0 && question.local === undefined
     ? serve('absent', 'local', 'causal/local-covers')
@@ -37,7 +37,7 @@ function noNullTest(question: ReadQuestion): ReadDecision {
 }
 
 /** Row 3: a key in neither set returns nothing. */
-function noDefaultBranch(question: ReadQuestion): ReadDecision {
+function noDefaultBranch(question: ReadInput): ReadDecision {
   const need = needOf(question.session, question.key);
   return isCausalRead(question) && need.size === 0
     ? serve('absent', 'local', 'causal/first-local')
@@ -45,14 +45,14 @@ function noDefaultBranch(question: ReadQuestion): ReadDecision {
 }
 
 /** Row 4: a key that was read is compared with what was read, and dependencies are not looked at. */
-function earlyReturn(question: ReadQuestion): ReadDecision {
+function earlyReturn(question: ReadInput): ReadDecision {
   const { session, key } = question;
   const isKnown = session.reads.has(key) && isCausalRead(question);
   return decideRead(isKnown ? { ...question, session: withoutBound(session, key) } : question);
 }
 
 /** Row 6: concurrent is good enough, and returned without merging. */
-function concurrentIsFine(question: ReadQuestion): ReadDecision {
+function concurrentIsFine(question: ReadInput): ReadDecision {
   const need = needOf(question.session, question.key);
   const { local } = question;
   return isCausalRead(question) && local !== undefined && !isOlder(local, need)
@@ -61,7 +61,7 @@ function concurrentIsFine(question: ReadQuestion): ReadDecision {
 }
 
 /** Row 8: a key that was read is returned in whatever newer version is here by now. */
-function monotonicOnly(question: ReadQuestion): ReadDecision {
+function monotonicOnly(question: ReadInput): ReadDecision {
   const { session, key, local } = question;
   const read = session.reads.get(key);
   const isNewer =
@@ -72,11 +72,11 @@ function monotonicOnly(question: ReadQuestion): ReadDecision {
 }
 
 /** Row 9: one upstream address is asked, and what it answers is taken for all. */
-function oneUpstream(question: ReadQuestion): ReadDecision {
+function oneUpstream(question: ReadInput): ReadDecision {
   const { upstream, local } = question;
   const decision = decideRead(question);
   if (!isCausalRead(question)) return decision;
-  if (decision.act === 'fetch-upstream') {
+  if (decision.kind === 'fetch-upstream') {
     return { ...decision, holders: decision.holders.slice(0, 1) };
   }
   return upstream !== undefined && upstream !== 'unreachable'
@@ -85,7 +85,7 @@ function oneUpstream(question: ReadQuestion): ReadDecision {
 }
 
 /** Row 10: what the invocation itself has written is not seen. */
-function noOverlay(question: ReadQuestion): ReadDecision {
+function noOverlay(question: ReadInput): ReadDecision {
   return decideRead({ ...question, session: { ...question.session, writes: new Map() } });
 }
 
@@ -93,7 +93,7 @@ function noOverlay(question: ReadQuestion): ReadDecision {
  * Row 14: the pin is taken a moment after the read, from what the cache holds then, and whoever
  * finds a pin trusts it.
  */
-function latePin(question: ReadQuestion): ReadDecision {
+function latePin(question: ReadInput): ReadDecision {
   const { session, key, pinned, local, upstream } = question;
   if (session.level !== 'repeatable-read' || !session.reads.has(key) || session.writes.has(key)) {
     return decideRead(question);

@@ -7,7 +7,7 @@ import {
   isMismatch,
   joinCapsules,
   type ReadDecision,
-  type ReadQuestion,
+  type ReadInput,
   type ReadRule,
   type ReadSource,
   type VectorClock,
@@ -27,14 +27,14 @@ export const serve = (
   source: ReadSource,
   rule: ReadRule,
 ): ReadDecision => ({
-  act: 'serve',
+  kind: 'serve',
   capsule,
   source,
   rule,
 });
 
 /** Reads of attempts at the causal levels, where the session has not written the key itself. */
-export const isCausalRead = ({ session, key }: ReadQuestion): boolean =>
+export const isCausalRead = ({ session, key }: ReadInput): boolean =>
   (session.level === 'causal' || session.level === 'causal-cut') && !session.writes.has(key);
 
 export function joined(a: CapsuleOrAbsent, b: CapsuleOrAbsent | undefined): CapsuleOrAbsent {

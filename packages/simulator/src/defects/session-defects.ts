@@ -8,7 +8,7 @@ import {
   EMPTY_CLOCK,
   mergeSessions,
   type ReadDecision,
-  type ReadQuestion,
+  type ReadInput,
   type ReadToRecord,
   recordRead,
   registerWrite,
@@ -22,11 +22,11 @@ import { type Defect, withDecisions } from './defect.ts';
 /** Only whose pins have to be released in the end. */
 const onlyTouched = (session: Session, read: ReadToRecord): Session => ({
   ...session,
-  touched: recordRead(session, read).touched,
+  participants: recordRead(session, read).participants,
 });
 
 /** Row 7: what is read for the first time is compared with bounds, not with what was read before. */
-const forwardOnly = (question: ReadQuestion): ReadDecision => {
+const forwardOnly = (question: ReadInput): ReadDecision => {
   const { session, key } = question;
   const isFirst = session.level === 'causal-cut' && !session.reads.has(key);
   const judged: Session = isFirst ? { ...session, level: 'causal' } : session;
@@ -46,8 +46,8 @@ const withoutItself = (session: Session, read: ReadToRecord): Session => ({
 /** The keys themselves that were read, not what they depend on. */
 const directPast = (session: Session, read: ReadToRecord): Session => ({
   ...recordRead(session, read),
-  past: addDependency(
-    session.past,
+  causalContext: addDependency(
+    session.causalContext,
     read.key,
     read.capsule === 'absent' ? EMPTY_CLOCK : versionOf(read.capsule),
   ),

@@ -37,7 +37,7 @@ function objectCache(host: FunctionHost): FunctionHost {
       host.start(call, {
         ...listener,
         request: (request, reply) => {
-          if (request.operation !== 'get') {
+          if (request.type !== 'get') {
             listener.request(request, reply);
             return;
           }
@@ -72,7 +72,8 @@ function lateRegistration(ports: Ports): Surroundings {
       ...ports,
       transport: {
         send: (to, message) => {
-          if (!isRegistering || message.type !== 'got') ports.transport.send(to, message);
+          if (!isRegistering || message.type !== 'storage.get-result')
+            ports.transport.send(to, message);
         },
       },
     },

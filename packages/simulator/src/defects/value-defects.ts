@@ -52,7 +52,7 @@ function forgottenDelete(
 /** What is read leaves no trace, so that a put has nothing to replace. */
 const forgottenRead = (session: Session, read: ReadToRecord): Session => ({
   ...session,
-  touched: recordRead(session, read).touched,
+  participants: recordRead(session, read).participants,
 });
 
 export const valueDefects: readonly Defect[] = [

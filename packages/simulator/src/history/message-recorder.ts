@@ -28,10 +28,10 @@ export class MessageRecorder {
       case 'cache.write':
         if (message.trace) this.#askedBy(message.from).set(message.request, message);
         break;
-      case 'cache.got':
+      case 'cache.get-result':
         this.#onGot(this.#take(to, message.request), message);
         break;
-      case 'cache.wrote':
+      case 'cache.write-result':
         this.#onWrote(this.#take(to, message.request), message);
         break;
       case 'storage.merge':
@@ -65,7 +65,10 @@ export class MessageRecorder {
     return asked;
   }
 
-  #onGot(asked: Asked | undefined, { found, failure, restart }: MessageOf<'cache.got'>): void {
+  #onGot(
+    asked: Asked | undefined,
+    { found, failure, restart }: MessageOf<'cache.get-result'>,
+  ): void {
     // The function gets nothing of an answer that is not complete.
     if (asked?.type !== 'cache.get' || failure !== undefined || restart !== undefined) return;
     const { invocation, attempt } = asked.session;
@@ -77,14 +80,14 @@ export class MessageRecorder {
     }
   }
 
-  #onWrote(asked: Asked | undefined, { session, failure }: MessageOf<'cache.wrote'>): void {
+  #onWrote(asked: Asked | undefined, { session, failure }: MessageOf<'cache.write-result'>): void {
     if (asked?.type !== 'cache.write' || failure !== undefined) return;
     const { key, node, write } = asked;
     const made = session.writes.get(key);
     if (made === undefined) return;
     // What it will depend on at least.
     const capsule = ordersAcrossKeys(session.level)
-      ? withDependencies(made, () => withoutKey(session.past, key))
+      ? withDependencies(made, () => withoutKey(session.causalContext, key))
       : made;
     const { invocation, attempt } = session;
     const of = { invocation, attempt, node, key };

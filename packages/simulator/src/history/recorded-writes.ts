@@ -79,7 +79,7 @@ export class RecordedWrites {
   /** @param name for what has no name of its own */
   wrote(entry: WroteEntry, name: string): RecordedWrite {
     const { atUs, key, capsule, write } = entry;
-    const { operation } = write;
+    const { type: operation } = write;
     const attempt = `${entry.invocation}.${entry.attempt}`;
     const register = partOf(capsule, 'register');
     if (operation !== 'merge' && register?.kind === 'register') {
@@ -156,9 +156,9 @@ const plainNameOf = ({ writer, counter, timestamp, value }: RegisterWrite): stri
 
 /** What a put was handed, as it was handed over. */
 const textOf = (write: WroteEntry['write']): string | undefined =>
-  write.operation === 'put' ? write.value : undefined;
+  write.type === 'put' ? write.value : undefined;
 
-type Operand = Extract<WroteEntry['write'], { operation: 'merge' }>['operand'];
+type Operand = Extract<WroteEntry['write'], { type: 'merge' }>['operand'];
 
 function effectOf(operand: Operand): Effect {
   switch (operand.kind) {
@@ -193,7 +193,7 @@ function partsFound(capsule: Capsule): readonly Pick<RecordedWrite, 'effect' | '
 
 /** Which of two merges of a field of a map is the newer one. */
 function rankOfFields(capsule: Capsule, write: WroteEntry['write']): Pick<RecordedWrite, 'rank'> {
-  if (capsule.kind !== 'map' || write.operation !== 'merge' || write.operand.kind !== 'map') {
+  if (capsule.kind !== 'map' || write.type !== 'merge' || write.operand.kind !== 'map') {
     return {};
   }
   const [[name] = ['']] = write.operand.fields;

@@ -251,7 +251,7 @@ describe('drawn scenarios with functions that only look', () => {
       let leftOut = 0;
       const steer = ({ cluster }: Helm): Promise<void> => {
         cluster.network.setGate(({ message }) => {
-          if (message.type === 'executor.trigger' && message.session.handedIn !== undefined) {
+          if (message.type === 'executor.trigger' && message.session.reportedBy !== undefined) {
             leftOut += 1;
           }
           return false;

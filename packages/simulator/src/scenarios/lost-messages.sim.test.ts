@@ -1,7 +1,7 @@
 // Each message that roles send each other is lost once, or comes so late that nobody waits for it any
 // more: one answer, every effect once, nothing left behind.
 import type { RuntimeEvent } from '@stormglass/contract';
-import { BUSY_BELIEVED_MS, HashRing, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
+import { BUSY_REPORT_TTL_MS, HashRing, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../history/check-history.ts';
 import type { History } from '../history/history.ts';
@@ -173,15 +173,15 @@ describe('[STO9] a message of a commit is lost: it is repeated until it is answe
     { type: 'storage.prepare', to: 's2' },
     { type: 'storage.merge', to: 's1' },
     { type: 'storage.merge', to: 's2' },
-    { type: 'stored', to: 's1' },
-    { type: 'stored', to: 's2' },
-    { type: 'stored', to: 's1', nth: 2 },
-    { type: 'stored', to: 's2', nth: 2 },
-    { type: 'stored', to: 'control' },
+    { type: 'storage.write-result', to: 's1' },
+    { type: 'storage.write-result', to: 's2' },
+    { type: 'storage.write-result', to: 's1', nth: 2 },
+    { type: 'storage.write-result', to: 's2', nth: 2 },
+    { type: 'storage.write-result', to: 'control' },
     { type: 'storage.get', to: 's1' },
     { type: 'storage.get', to: 's2' },
-    { type: 'got', to: 'w1' },
-    { type: 'got', to: 'w2' },
+    { type: 'storage.get-result', to: 'w1' },
+    { type: 'storage.get-result', to: 'w2' },
   ] as const)('$type to $to', async (what) => {
     let lost = 0;
     for (const seed of seeds) {
@@ -203,12 +203,12 @@ describe('[STO9] a message of a commit is lost: it is repeated until it is answe
       [...losses].flatMap(([name, lost]) => (lost > 0 ? [name.slice(0, name.indexOf(' '))] : [])),
     );
     expect([...types].toSorted()).toEqual([
-      'got',
       'storage.commit',
       'storage.get',
+      'storage.get-result',
       'storage.merge',
       'storage.prepare',
-      'stored',
+      'storage.write-result',
     ]);
   });
 });
@@ -269,7 +269,7 @@ test('[SCHED3] a worker that says that user code runs there may be silent for lo
       steer: async (helm) => {
         for (let told = 0; told < 12; told += 1) {
           says(helm);
-          await helm.wait(BUSY_BELIEVED_MS / 3);
+          await helm.wait(BUSY_REPORT_TTL_MS / 3);
         }
       },
     });

@@ -48,14 +48,14 @@ test('X5 a deleted DAG leaves another one with the same function alone', async (
   await play(async (helm) => {
     const { client } = helm.cluster;
     expect(await call(helm, 'd1')).toEqual({ n1: '"fg"' });
-    expect((await client.register({ what: 'delete-dag', name: 'd1' })).failure).toBeUndefined();
+    expect((await client.register({ type: 'delete-dag', name: 'd1' })).failure).toBeUndefined();
     expect(await call(helm, 'd1')).toBe('dag-not-found');
     expect(await call(helm, 'd2')).toEqual({ n1: '"gh"' });
-    const inUse = await client.register({ what: 'delete-function', name: 'g' });
+    const inUse = await client.register({ type: 'delete-function', name: 'g' });
     expect(inUse.failure).toMatchObject({ type: 'function-in-use', function: 'g' });
-    await client.register({ what: 'delete-dag', name: 'd2' });
-    await client.register({ what: 'delete-dag', name: 'twice' });
-    expect((await client.register({ what: 'delete-function', name: 'g' })).failure).toBeUndefined();
+    await client.register({ type: 'delete-dag', name: 'd2' });
+    await client.register({ type: 'delete-dag', name: 'twice' });
+    expect((await client.register({ type: 'delete-function', name: 'g' })).failure).toBeUndefined();
   });
 });
 
@@ -70,7 +70,7 @@ test('X5 a cycle and an unknown function are refused with typed errors, two sink
     const refusal = async (dag: ScenarioDag): Promise<Failure['type'] | undefined> => {
       const { name, nodes, edges } = dag;
       const given = { name, nodes: [...nodes], edges: [...edges], version: 0 };
-      return (await helm.cluster.client.register({ what: 'put-dag', dag: given })).failure?.type;
+      return (await helm.cluster.client.register({ type: 'put-dag', dag: given })).failure?.type;
     };
     const nodes = [
       { id: 'a', function: 'f' },
@@ -110,7 +110,7 @@ test('X5 what runs goes on when its DAG is deleted, and its functions stay where
     const running = call(helm, 'd2');
     await wait(1);
     for (const name of ['d1', 'd2']) {
-      expect((await cluster.client.register({ what: 'delete-dag', name })).failure).toBeUndefined();
+      expect((await cluster.client.register({ type: 'delete-dag', name })).failure).toBeUndefined();
     }
     expect(await call(helm, 'd2')).toBe('dag-not-found');
     expect(await running).toEqual({ n1: '"gh"' });
@@ -128,7 +128,7 @@ test('X5 a DAG that one scheduler has registered is called at the next one at on
           const { cluster } = helm;
           const { name, nodes, edges } = chain('d3', ['h', 'g', 'f']);
           const dag = { name, nodes: [...nodes], edges: [...edges], version: 0 };
-          const { failure } = await cluster.client.register({ what: 'put-dag', dag });
+          const { failure } = await cluster.client.register({ type: 'put-dag', dag });
           expect(failure).toBeUndefined();
           cluster.crashServer(1, { withStorage });
           await cluster.connect();

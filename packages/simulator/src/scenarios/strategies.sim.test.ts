@@ -25,7 +25,7 @@ const withoutConflicts: ProtocolStrategies = {
   mergeSessions: (sessions) => ({
     ...mergeSessions(sessions),
     conflicts: [],
-    floors: NO_DEPENDENCIES,
+    minimumVersions: NO_DEPENDENCIES,
   }),
 };
 

@@ -28,7 +28,7 @@ function detailsOf(message: RoleMessage): readonly string[] {
   switch (message.type) {
     case 'storage.get':
       return [message.key];
-    case 'got':
+    case 'storage.get-result':
       return [message.key, tellCapsule(message.found)];
     case 'cache.update':
       return [message.key, tellCapsule(message.capsule)];
@@ -37,7 +37,7 @@ function detailsOf(message: RoleMessage): readonly string[] {
       return message.writes.map(([key, capsule]) => `${key} ${tellCapsule(capsule)}`);
     case 'storage.commit':
       return [`${message.invocation}#${message.attempt}`, keysOf(message.writes)];
-    case 'stored':
+    case 'storage.write-result':
       return [keysOf(message.versions), message.failure?.type ?? ''];
     case 'cache.finish':
       return [`${message.invocation}#${message.attempt}`, keysOf(message.committed)];

@@ -16,7 +16,7 @@ import {
   canonicalText,
   type InvocationAnswer,
 } from '@stormglass/runtime';
-import type { Client, RegistryChange } from '@stormglass/runtime';
+import type { Gateway, RegistryChange } from '@stormglass/runtime';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { AnswerEntry, GetEntry, History, HistoryEntry } from '../history/history.ts';
 import type {
@@ -63,11 +63,11 @@ export class ClientScripts {
     const { cluster, scenario } = this.#options;
     const changes: readonly RegistryChange[] = [
       ...scenario.functions.map((declared) => ({
-        what: 'put-function' as const,
+        type: 'put-function' as const,
         definition: definitionOf(declared),
       })),
       ...scenario.dags.map(({ name, nodes, edges }) => ({
-        what: 'put-dag' as const,
+        type: 'put-dag' as const,
         dag: { name, nodes: [...nodes], edges: [...edges], version: 0 },
       })),
     ];
@@ -187,7 +187,7 @@ export class ClientScripts {
   /** Asks the server that is up; in vain when that dies meanwhile, or never answers. */
   async #ask<Answer>(
     asked: { readonly client: number; readonly invocation?: InvocationId; readonly key?: Key },
-    ask: (client: Client) => Promise<Answer>,
+    ask: (client: Gateway) => Promise<Answer>,
   ): Promise<Answer | typeof UNANSWERED> {
     const { cluster, queue, record } = this.#options;
     const { client, lost } = await cluster.connect();
@@ -248,7 +248,7 @@ export class ClientScripts {
   async #write(
     client: number,
     key: Key,
-    write: (role: Client) => ReturnType<Client['write']>,
+    write: (role: Gateway) => ReturnType<Gateway['write']>,
   ): Promise<void> {
     const { queue, record } = this.#options;
     const written = await this.#ask({ client, key }, write);
@@ -277,7 +277,7 @@ export class ClientScripts {
 }
 
 async function invokeAs(
-  role: Client,
+  role: Gateway,
   request: {
     readonly invocation: InvocationId;
     readonly step: InvokeStep;

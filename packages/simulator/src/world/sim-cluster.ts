@@ -19,7 +19,7 @@ import {
   type RoleMessage,
   startEntry,
 } from '@stormglass/runtime';
-import type { CacheStatistics, Client, Ownership, Random } from '@stormglass/runtime';
+import type { CacheStatistics, Gateway, Ownership, Random } from '@stormglass/runtime';
 import { drawInteger } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { FaultCounter } from '../faults/faults.ts';
@@ -58,7 +58,7 @@ export interface SimClusterOptions {
 
 /** What a person at the client's side has of the server. */
 export interface ClientConnection {
-  readonly client: Client;
+  readonly client: Gateway;
   /** Resolves when the server dies, and with it everything that was asked. */
   readonly lost: Promise<'lost'>;
 }
@@ -112,7 +112,7 @@ export class SimCluster {
   }
 
   /** Of the server that is up now, or was last. */
-  get client(): Client {
+  get client(): Gateway {
     return this.#control.client;
   }
 

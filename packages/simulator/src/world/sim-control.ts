@@ -2,7 +2,7 @@
  * The control machine: scheduler and client in one process, and the supervisor that tells the
  * scheduler of workers. A crash loses what was under way and whoever waits for an answer.
  */
-import { CLIENT, Client, SCHEDULER, Scheduler } from '@stormglass/runtime';
+import { CLIENT, Gateway, SCHEDULER, Scheduler } from '@stormglass/runtime';
 import { CONTROL_MACHINE, type ScenarioWorker } from '../scenario.ts';
 import { SimLife } from './sim-life.ts';
 import { executorsOf } from './sim-worker.ts';
@@ -13,7 +13,7 @@ const FAMILIES_PER_SERVER = 100;
 
 export class SimControl {
   readonly life = new SimLife(CONTROL_MACHINE);
-  readonly client: Client;
+  readonly client: Gateway;
   /** Resolves when the process dies. */
   readonly lost: Promise<'lost'>;
   readonly #world: SimWorld;
@@ -40,7 +40,7 @@ export class SimControl {
       clusterStart,
       writesPerPartMax: world.scenario.writesPerPartMax,
     });
-    this.client = new Client({
+    this.client = new Gateway({
       ports: world.portsOf(CLIENT, this.life),
       ring,
       incarnation,

@@ -1,7 +1,7 @@
 // The scripted function host: one call, step by step.
 import type { FunctionDefinition } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
-import type { CallListener, LibraryReply, LibraryRequest, Outcome } from '@stormglass/runtime';
+import type { CallListener, CloudReply, CloudRequest, Outcome } from '@stormglass/runtime';
 import { EventQueue } from './event-queue.ts';
 import { get, put, work, type Script } from '../workload/script.ts';
 import { seededRandom } from './seeded-random.ts';
@@ -32,9 +32,9 @@ function hostOf(script: Script) {
     observe: { called: () => undefined, replied: () => undefined },
   });
   const outcomes: Outcome[] = [];
-  const requests: LibraryRequest[] = [];
-  const waiting: ((reply: LibraryReply) => void)[] = [];
-  const start = (answer?: (request: LibraryRequest) => LibraryReply): void => {
+  const requests: CloudRequest[] = [];
+  const waiting: ((reply: CloudReply) => void)[] = [];
+  const start = (answer?: (request: CloudRequest) => CloudReply): void => {
     const listener: CallListener = {
       request: (request, reply) => {
         requests.push(request);
@@ -52,7 +52,7 @@ function hostOf(script: Script) {
   return { queue, life, host, outcomes, requests, waiting, start, runAll };
 }
 
-const values = (...found: string[]): LibraryReply => ({ status: 'values', values: found });
+const values = (...found: string[]): CloudReply => ({ status: 'values', values: found });
 
 describe('scripted function host', () => {
   test('replies that come at once run the call to its end inside start', () => {
@@ -61,11 +61,11 @@ describe('scripted function host', () => {
       yield* put('k', { sum: Number(x) + Number(y) });
       return Number(x) + Number(y);
     });
-    run.start((request) => (request.operation === 'get' ? values('22') : { status: 'done' }));
+    run.start((request) => (request.type === 'get' ? values('22') : { status: 'done' }));
     expect(run.outcomes).toEqual([{ status: 'returned', value: '42' }]);
     expect(run.requests).toEqual([
-      { operation: 'get', keys: ['k'] },
-      { operation: 'put', key: 'k', value: '{"sum":42}' },
+      { type: 'get', keys: ['k'] },
+      { type: 'put', key: 'k', value: '{"sum":42}' },
     ]);
     expect(run.host.pinnedFunctions()).toEqual(['f']);
   });
@@ -94,7 +94,7 @@ describe('scripted function host', () => {
   });
 
   test('a refusal is thrown inside the function, which may catch it', () => {
-    const refuse: LibraryReply = {
+    const refuse: CloudReply = {
       status: 'refused',
       failure: { type: 'lattice-mismatch', detail: 'k holds a counter' },
     };

@@ -15,8 +15,8 @@ import type {
   Cancel,
   FunctionCall,
   FunctionHost,
-  LibraryReply,
-  LibraryRequest,
+  CloudReply,
+  CloudRequest,
   Random,
 } from '@stormglass/runtime';
 import { drawInteger, type Range } from './draws.ts';
@@ -27,7 +27,7 @@ import type { SimLife } from './sim-life.ts';
 /** Hears everything that user code gets. */
 export interface FunctionObserver {
   readonly called: (call: FunctionCall) => void;
-  readonly replied: (call: string, request: LibraryRequest, reply: LibraryReply) => void;
+  readonly replied: (call: string, request: CloudRequest, reply: CloudReply) => void;
 }
 
 export interface SimFunctionHostOptions {
@@ -50,9 +50,9 @@ interface Call {
 }
 
 /** How a generator is resumed: with a reply, or with an error where it stands. */
-type Resumption = { readonly reply: LibraryReply } | { readonly thrown: unknown };
+type Resumption = { readonly reply: CloudReply } | { readonly thrown: unknown };
 
-const DONE: LibraryReply = { status: 'done' };
+const DONE: CloudReply = { status: 'done' };
 
 export class SimFunctionHost implements FunctionHost {
   readonly #options: SimFunctionHostOptions;
@@ -111,17 +111,16 @@ export class SimFunctionHost implements FunctionHost {
         this.#return(call, step.value);
         return;
       }
-      if (step.value.operation === 'work') {
+      if (step.value.type === 'work') {
         this.#later(step.value.durationMs * 1000, call, () => this.#advance(call, { reply: DONE }));
         return;
       }
-      resumption =
-        step.value.operation === 'id' ? { reply: idOf(call) } : this.#ask(call, step.value);
+      resumption = step.value.type === 'id' ? { reply: idOf(call) } : this.#ask(call, step.value);
     }
   }
 
   /** The reply if it came at once; otherwise the call goes on when it comes. */
-  #ask(call: Call, request: LibraryRequest): Resumption | undefined {
+  #ask(call: Call, request: CloudRequest): Resumption | undefined {
     const { name, cloudPosition } = call.definition;
     assert(cloudPosition !== undefined, `The function ${name} was declared without cloud`);
     let atOnce: Resumption | undefined;
@@ -194,10 +193,10 @@ export class SimFunctionHost implements FunctionHost {
   }
 }
 
-const idOf = ({ id }: Call): LibraryReply => ({ status: 'values', values: [JSON.stringify(id)] });
+const idOf = ({ id }: Call): CloudReply => ({ status: 'values', values: [JSON.stringify(id)] });
 
 const decodeArgument = (value: EncodedValue | undefined): unknown =>
   value === undefined ? undefined : JSON.parse(value);
 
-const resumptionOf = (reply: LibraryReply): Resumption =>
+const resumptionOf = (reply: CloudReply): Resumption =>
   reply.status === 'refused' ? { thrown: new RefusedRequest(reply.failure) } : { reply };

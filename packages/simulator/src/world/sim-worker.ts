@@ -84,7 +84,7 @@ export class SimWorker {
       });
     return new Promise((resolve) => {
       const receive = (message: RoleMessage): void => {
-        if (message.type !== 'cache.got') return;
+        if (message.type !== 'cache.get-result') return;
         // Messages may be lost for ever, so storage may stay silent for as long as a read waits.
         if (message.failure !== undefined) {
           ask();

@@ -2,7 +2,7 @@
  * One call between `start` and `finished`.
  */
 import type { Failure } from '@stormglass/core';
-import type { CallListener, FunctionCall, LibraryReply, Outcome } from '@stormglass/runtime';
+import type { CallListener, FunctionCall, CloudReply, Outcome } from '@stormglass/runtime';
 import type { DirectReply } from './bridge/host.ts';
 import { directReply, parseRequest } from './library-exchange.ts';
 import type { FunctionInstances } from './function-instances.ts';
@@ -61,10 +61,10 @@ export class ActiveCall {
     operation: unknown,
     values: readonly unknown[],
     ticket: number,
-    later: (reply: LibraryReply) => void,
+    later: (reply: CloudReply) => void,
   ): DirectReply {
     this.#requests += 1;
-    let answer: LibraryReply | undefined;
+    let answer: CloudReply | undefined;
     let isWaiting = false;
     this.listener.request(parseRequest(operation, values), (reply) => {
       if (this.isOver) return;

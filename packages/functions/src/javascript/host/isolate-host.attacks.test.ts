@@ -157,9 +157,9 @@ describe('no way to the host', () => {
   ])('%s', async (_name, expression) => {
     const result = await probe(`return await (${expression})`, {
       answer: (request, reply) => {
-        const keys = request.operation === 'get' ? request.keys : [];
+        const keys = request.type === 'get' ? request.keys : [];
         reply(
-          request.operation === 'get'
+          request.type === 'get'
             ? { status: 'values', values: keys.map(() => '{"a":[1]}') }
             : { status: 'done' },
         );
@@ -341,10 +341,10 @@ describe('a function that patches its world', () => {
     const expected = [{ v: 1 }, ['x', null], null];
     expect(await before).toEqual(expected);
     expect(await after).toEqual(expected);
-    const puts = stage.requests.filter(({ operation }) => operation === 'put');
+    const puts = stage.requests.filter(({ type }) => type === 'put');
     expect(puts).toEqual([
-      { operation: 'put', key: 'k', value: '{"bytes":{"$bytes":"AA=="},"n":1}' },
-      { operation: 'put', key: 'k', value: '{"bytes":{"$bytes":"AA=="},"n":2}' },
+      { type: 'put', key: 'k', value: '{"bytes":{"$bytes":"AA=="},"n":1}' },
+      { type: 'put', key: 'k', value: '{"bytes":{"$bytes":"AA=="},"n":2}' },
     ]);
   });
 
@@ -417,7 +417,7 @@ describe('keys named like parts of a prototype', () => {
       arguments: [JSON.stringify(key)],
       answer: (request, reply) => {
         reply(
-          request.operation === 'get'
+          request.type === 'get'
             ? { status: 'values', values: [`{"${key}":{"${key}":1},"b":{"$bytes":"AA=="}}`] }
             : { status: 'done' },
         );
@@ -425,9 +425,9 @@ describe('keys named like parts of a prototype', () => {
     });
     expect(result).toMatchObject({ status: 'returned' });
     expect(stage.requests).toEqual([
-      { operation: 'get', keys: [key] },
+      { type: 'get', keys: [key] },
       {
-        operation: 'put',
+        type: 'put',
         key,
         value: `{"x${key}":1,"${key}":{"${key}":{"${key}":1},"b":{"$bytes":"AA=="}},"bytes":{"$bytes":"AA=="}}`,
       },

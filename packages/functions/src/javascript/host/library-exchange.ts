@@ -3,7 +3,7 @@
  */
 import { assert, must } from '@stormglass/core';
 import type { MergeOperand } from '@stormglass/core';
-import type { LibraryReply, LibraryRequest } from '@stormglass/runtime';
+import type { CloudReply, CloudRequest } from '@stormglass/runtime';
 import type { DirectReply } from './bridge/host.ts';
 
 function asText(value: unknown): string {
@@ -38,41 +38,41 @@ function parseOperand(kind: unknown, content: readonly unknown[]): MergeOperand 
   }
 }
 
-export function parseRequest(operation: unknown, values: readonly unknown[]): LibraryRequest {
-  switch (operation) {
+export function parseRequest(type: unknown, values: readonly unknown[]): CloudRequest {
+  switch (type) {
     case 'get':
-      return { operation, keys: values.map(asText) };
+      return { type, keys: values.map(asText) };
     case 'get-too':
-      return { operation: 'get', keys: values.map(asText), isWithPrevious: true };
+      return { type: 'get', keys: values.map(asText), isWithPrevious: true };
     case 'siblings-too':
-      return { operation: 'siblings', key: asText(values[0]), isWithPrevious: true };
+      return { type: 'siblings', key: asText(values[0]), isWithPrevious: true };
     case 'siblings':
     case 'delete':
-      return { operation, key: asText(values[0]) };
+      return { type, key: asText(values[0]) };
     case 'put':
-      return { operation, key: asText(values[0]), value: asText(values[1]) };
+      return { type, key: asText(values[0]), value: asText(values[1]) };
     case 'merge':
       return {
-        operation,
+        type,
         key: asText(values[0]),
         operand: parseOperand(values[1], values.slice(2)),
       };
     case 'flush':
-      return { operation };
+      return { type };
     case 'sleep':
-      return { operation, delayMs: asNumber(values[0]) };
+      return { type, delayMs: asNumber(values[0]) };
     case 'send':
-      return { operation, to: asText(values[0]), message: asText(values[1]) };
+      return { type, to: asText(values[0]), message: asText(values[1]) };
     default: {
-      assert(operation === 'receive', 'the bridge knows no other operation');
+      assert(type === 'receive', 'the bridge knows no other operation');
       const timeoutMs = values[0] === undefined ? undefined : asNumber(values[0]);
-      return { operation: 'receive', timeoutMs };
+      return { type: 'receive', timeoutMs };
     }
   }
 }
 
 /** A tag and its texts, as {@link DirectReply} describes. */
-export function replyTexts(reply: LibraryReply): [string, ...(string | undefined)[]] {
+export function replyTexts(reply: CloudReply): [string, ...(string | undefined)[]] {
   switch (reply.status) {
     case 'values':
       return ['values', ...reply.values];
@@ -89,7 +89,7 @@ export function replyTexts(reply: LibraryReply): [string, ...(string | undefined
  * The answer to a request that is answered at once. One value crosses as a plain text, which costs
  * half as much.
  */
-export function directReply(reply: LibraryReply): DirectReply {
+export function directReply(reply: CloudReply): DirectReply {
   if (reply.status === 'values' && reply.values.length === 1) return reply.values[0];
   if (reply.status === 'done' || reply.status === 'none') return undefined;
   return replyTexts(reply);

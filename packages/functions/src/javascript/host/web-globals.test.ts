@@ -17,7 +17,7 @@ afterEach(() => {
 const run = (stage: HostStage, body: string): Promise<unknown> =>
   stage.result(defineFunction(`export default async (cloud) => { ${body} }`), {
     answer: (request, reply) => {
-      if (request.operation !== 'sleep') reply({ status: 'done' });
+      if (request.type !== 'sleep') reply({ status: 'done' });
       else setTimeout(() => reply({ status: 'done' }), request.delayMs);
     },
   });

@@ -20,7 +20,7 @@ export const growth = z.object({
 export type Growth = z.infer<typeof growth>;
 
 /** Of the same entries in the same order. */
-function isAsTold(clock: VectorClock, told: VectorClock): boolean {
+function isUnchanged(clock: VectorClock, told: VectorClock): boolean {
   if (clock === told) return true;
   if (clock.size !== told.size) return false;
   const known = told.entries();
@@ -35,7 +35,7 @@ function isAsTold(clock: VectorClock, told: VectorClock): boolean {
 const NO_GROWTH: Growth = { isWhole: false, without: [], added: new Map() };
 
 /** At the sender. */
-export class GrowthTeller {
+export class DependencyDeltaEncoder {
   #told = new Map<Key, VectorClock>();
   #last: Dependencies | undefined;
 
@@ -60,7 +60,7 @@ export class GrowthTeller {
     for (const [key, known] of this.#told) {
       if (!entry.done && entry.value[0] === key) {
         const clock = entry.value[1];
-        if (!isAsTold(clock, known)) added.set(key, clock);
+        if (!isUnchanged(clock, known)) added.set(key, clock);
         entry = entries.next();
       } else if (depends.has(key)) return undefined;
       else without.push(key);
@@ -71,7 +71,7 @@ export class GrowthTeller {
 }
 
 /** At the receiver: what was told, in the same order, becomes what it was. */
-export class GrowthHearer {
+export class DependencyDeltaDecoder {
   #heard = new Map<Key, VectorClock>();
   #last: Dependencies = this.#heard;
 

@@ -12,7 +12,7 @@ import {
 } from '@stormglass/core';
 import { packedMessage } from '../packed-message.ts';
 import { roleMessage, type RoleMessage } from '../role-message.ts';
-import { GrowthHearer, GrowthTeller } from './growing-dependencies.ts';
+import { DependencyDeltaDecoder, DependencyDeltaEncoder } from './growing-dependencies.ts';
 import { keyedWrites, packWrites, writesByKey } from './packed-writes.ts';
 
 const entriesOf = (depends: Dependencies) => [...depends].map(([key, clock]) => [key, [...clock]]);
@@ -27,7 +27,7 @@ const dependencies = fc
 test('[WIRE4] dependencies that are told by what they add are heard as they were, in their order', () => {
   fc.assert(
     fc.property(fc.array(dependencies, { maxLength: 12 }), (all) => {
-      const [teller, hearer] = [new GrowthTeller(), new GrowthHearer()];
+      const [teller, hearer] = [new DependencyDeltaEncoder(), new DependencyDeltaDecoder()];
       const heard = all.map((depends) => hearer.next(teller.next(depends)));
       expect(heard.map(entriesOf)).toEqual(all.map(entriesOf));
     }),
@@ -40,7 +40,7 @@ function sessionOf(count: number) {
   let session = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
   for (let counter = 1; counter <= count; counter += 1) {
     const key = `k${counter}`;
-    const by = { writer: 'w', counter, timestamp: counter, dependencies: session.past };
+    const by = { writer: 'w', counter, timestamp: counter, dependencies: session.causalContext };
     const put = registerOf({ ...by, context: EMPTY_CLOCK, value: `${counter}` });
     const merged = applyMerge(undefined, { kind: 'counter', add: counter }, by);
     const capsule: Capsule = counter % 10 === 0 && !isMismatch(merged) ? merged : put;

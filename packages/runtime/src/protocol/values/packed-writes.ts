@@ -1,7 +1,7 @@
 /**
  * The writes of a session or a commit as they cross a link when there are many: apart from their
  * dependencies, which are told by what each adds to those of the writes before it
- * ({@link GrowthTeller}).
+ * ({@link DependencyDeltaEncoder}).
  */
 import * as z from 'zod';
 import {
@@ -13,7 +13,12 @@ import {
 } from '@stormglass/core';
 import type { Capsule, Key } from '@stormglass/core';
 import { capsule } from './capsule.ts';
-import { growth, type Growth, GrowthHearer, GrowthTeller } from './growing-dependencies.ts';
+import {
+  growth,
+  type Growth,
+  DependencyDeltaDecoder,
+  DependencyDeltaEncoder,
+} from './growing-dependencies.ts';
 
 /** Entries of dependencies, all writes together; fewer cross as they are. */
 const ENTRIES_MIN = 256;
@@ -47,22 +52,25 @@ export function packWrites(writes: Iterable<readonly [Key, Capsule]>): PackedWri
   if (all.length < 2) return undefined;
   const entries = dependenciesIn(all).reduce((sum, { size }) => sum + size, 0);
   if (entries < ENTRIES_MIN) return undefined;
-  return pack(all, new GrowthTeller());
+  return pack(all, new DependencyDeltaEncoder());
 }
 
 /** Packs the parts of one list of writes, in their order: what they share is told once. */
 export function partPacker(): (writes: readonly (readonly [Key, Capsule])[]) => PackedWrites {
-  const teller = new GrowthTeller();
+  const teller = new DependencyDeltaEncoder();
   return (writes) => pack(writes, teller);
 }
 
 /** Unpacks what one {@link partPacker} has made, in the same order. */
 export function partUnpacker(): (part: PackedWrites) => [Key, Capsule][] {
-  const hearer = new GrowthHearer();
+  const hearer = new DependencyDeltaDecoder();
   return (part) => unpack(part, hearer);
 }
 
-function pack(all: readonly (readonly [Key, Capsule])[], teller: GrowthTeller): PackedWrites {
+function pack(
+  all: readonly (readonly [Key, Capsule])[],
+  teller: DependencyDeltaEncoder,
+): PackedWrites {
   const growths: Growth[] = [];
   const bare = all.map(([key, one]): [Key, Capsule] => {
     const without = withDependencies(one, (depends) => {
@@ -79,7 +87,7 @@ export const isPacked = (writes: object): writes is PackedWrites => 'growths' in
 
 export function unpack(
   { writes, growths }: PackedWrites,
-  hearer = new GrowthHearer(),
+  hearer = new DependencyDeltaDecoder(),
 ): [Key, Capsule][] {
   const left = growths.values();
   const next = (): Dependencies =>

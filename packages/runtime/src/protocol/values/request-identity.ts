@@ -29,7 +29,7 @@ export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 
 /** The answer that the request of this identity has got. */
 export const keptAnswer = z.object({ identity: requestIdentity, answer: invocationAnswer });
-export type KeptAnswer = z.infer<typeof keptAnswer>;
+export type IdempotentResult = z.infer<typeof keptAnswer>;
 
 /** As it lies on disk; milliseconds since 1970. */
 export const answerRecord = keptAnswer.extend({ keptAtMs: z.number() });

@@ -11,7 +11,7 @@ export const restartReason = z.object({
   /** Keys that were read in versions that do not go together: one of each is pinned beforehand. */
   conflicts: z.array(z.string()),
   /** What reads have to cover at least. */
-  floors: dependencies,
+  minimumVersions: dependencies,
 });
 export type RestartReason = z.infer<typeof restartReason>;
 
@@ -19,12 +19,12 @@ export type RestartReason = z.infer<typeof restartReason>;
 export const reasonOf = (merged: MergedSessions, cause: string): RestartReason => ({
   cause,
   conflicts: [...merged.conflicts],
-  floors: new Map(merged.floors),
+  minimumVersions: new Map(merged.minimumVersions),
 });
 
 /** Something was lost; the next attempt needs nothing that this one did not. */
 export const lostReason = (cause: string): RestartReason => ({
   cause,
   conflicts: [],
-  floors: new Map(),
+  minimumVersions: new Map(),
 });

@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
-import type { Session, SessionBound, SessionRead } from '@stormglass/core';
+import type { Session, ReadRequirement, SessionRead } from '@stormglass/core';
 import { dependencies, isVectorClock } from './capsule.ts';
 import { writesByKey } from './packed-writes.ts';
 
@@ -15,7 +15,7 @@ type Fields<T> = Readonly<Partial<Record<keyof T, unknown>>>;
 const isRead = ({ version, holders, isAhead }: Fields<SessionRead>): boolean =>
   isVectorClock(version) && isTexts(holders) && ['undefined', 'boolean'].includes(typeof isAhead);
 
-const isBound = ({ clock, holders }: Fields<SessionBound>): boolean =>
+const isBound = ({ clock, holders }: Fields<ReadRequirement>): boolean =>
   isVectorClock(clock) && isTexts(holders);
 
 /** By hand: a session may have met hundreds of thousands of keys, and a schema takes ten times as long. */
@@ -35,11 +35,11 @@ export const session: z.ZodType<Session> = z.object({
   attempt: z.number(),
   level: z.enum(consistencyLevels),
   reads: z.custom<Session['reads']>(isMapOf(isRead), 'Expected reads'),
-  bounds: z.custom<Session['bounds']>(isMapOf(isBound), 'Expected bounds'),
+  readRequirements: z.custom<Session['readRequirements']>(isMapOf(isBound), 'Expected bounds'),
   writes: writesByKey,
-  past: dependencies,
-  carried: dependencies,
-  touched: z.array(z.string()),
-  handedIn: z.array(z.string()).optional(),
+  causalContext: dependencies,
+  inheritedContext: dependencies,
+  participants: z.array(z.string()),
+  reportedBy: z.array(z.string()).optional(),
   commitsAfter: z.array(z.string()).optional(),
 });

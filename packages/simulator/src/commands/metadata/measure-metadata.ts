@@ -75,7 +75,7 @@ const MAX_WAIT_MS = 60_000;
 /** Sees what storage nodes send to caches, and can ask each for all of its keys. */
 function watchStorage(watch: {
   readonly onSent: (capsule: Capsule) => void;
-  readonly onScanned: (scanned: MessageOf<'scanned'>) => void;
+  readonly onScanned: (scanned: MessageOf<'storage.scan-result'>) => void;
   readonly scans: (() => void)[];
 }): NonNullable<Planted['aroundStorage']> {
   const scan: RoleMessage = {
@@ -93,12 +93,13 @@ function watchStorage(watch: {
         ...ports,
         transport: {
           send: (to, message) => {
-            if (message.type === 'scanned' && to === PROBE && message.request === 0) {
+            if (message.type === 'storage.scan-result' && to === PROBE && message.request === 0) {
               watch.onScanned(message);
               return;
             }
             if (message.type === 'cache.update') watch.onSent(message.capsule);
-            if (message.type === 'got' && message.found !== 'absent') watch.onSent(message.found);
+            if (message.type === 'storage.get-result' && message.found !== 'absent')
+              watch.onSent(message.found);
             ports.transport.send(to, message);
           },
         },

@@ -4,9 +4,9 @@
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { FunctionHost, LibraryReply, LibraryRequest, Outcome } from '@stormglass/runtime';
+import type { FunctionHost, CloudReply, CloudRequest, Outcome } from '@stormglass/runtime';
 
-type Answer = (request: LibraryRequest, reply: (reply: LibraryReply) => void) => void;
+type Answer = (request: CloudRequest, reply: (reply: CloudReply) => void) => void;
 
 export interface StageCall {
   readonly id?: string;
@@ -20,7 +20,7 @@ export interface StageCall {
 /** One host, and everything that its calls said. */
 export class HostStage {
   readonly host: FunctionHost;
-  readonly requests: LibraryRequest[] = [];
+  readonly requests: CloudRequest[] = [];
   readonly logs: string[] = [];
   /** Of finished calls, by id, in the order in which they finished. */
   readonly outcomes = new Map<string, Outcome>();
@@ -86,19 +86,19 @@ export class HostStage {
 
 /** Collects replies, to be given later. */
 export class HeldReplies {
-  readonly held: ((reply: LibraryReply) => void)[] = [];
+  readonly held: ((reply: CloudReply) => void)[] = [];
   readonly answer: Answer = (_request, reply) => {
     this.held.push(reply);
   };
 
-  next(reply: LibraryReply): void {
+  next(reply: CloudReply): void {
     const first = this.held.shift();
     if (first === undefined) throw new Error('nothing was asked');
     first(reply);
   }
 }
 
-const value = (json: string | undefined): LibraryReply => ({ status: 'values', values: [json] });
+const value = (json: string | undefined): CloudReply => ({ status: 'values', values: [json] });
 const refusal: Failure = { type: 'lattice-mismatch', detail: 'k holds a counter.', key: 'k' };
 
 export interface HostMaker {
@@ -273,7 +273,7 @@ function describeRequests({ define, openStage }: Suite): void {
       },
     });
     expect(outcome).toEqual({ status: 'returned', value: '{"a":1}' });
-    expect(stage.requests).toEqual([{ operation: 'get', keys: ['key'] }]);
+    expect(stage.requests).toEqual([{ type: 'get', keys: ['key'] }]);
   });
 
   test('a miss is answered later', async () => {
@@ -293,7 +293,7 @@ function describeRequests({ define, openStage }: Suite): void {
     const source = `export default async (cloud) => [
       await cloud.get('a') === undefined, await cloud.get(['a']), await cloud.get(['a', 'b']),
       await cloud.get([]), await cloud.siblings('a')]`;
-    const answers: readonly LibraryReply[] = [
+    const answers: readonly CloudReply[] = [
       value(undefined),
       value(undefined),
       { status: 'values', values: ['1', undefined] },
@@ -326,9 +326,9 @@ function describeRequests({ define, openStage }: Suite): void {
     }`;
     const result = await stage.result(define(source), {
       answer: (request, reply) => {
-        if (request.operation === 'get') reply({ status: 'values', values: ['1', '2'] });
-        else if (request.operation === 'siblings') reply({ status: 'values', values: ['1', '2'] });
-        else if (request.operation !== 'receive') reply({ status: 'done' });
+        if (request.type === 'get') reply({ status: 'values', values: ['1', '2'] });
+        else if (request.type === 'siblings') reply({ status: 'values', values: ['1', '2'] });
+        else if (request.type !== 'receive') reply({ status: 'done' });
         else if (request.timeoutMs === undefined)
           reply({ status: 'message', from: 'x', message: '[1]' });
         else reply({ status: 'none' });
@@ -342,14 +342,14 @@ function describeRequests({ define, openStage }: Suite): void {
       'nothing',
     ]);
     expect(stage.requests).toEqual([
-      { operation: 'get', keys: ['a', '__proto__'] },
-      { operation: 'siblings', key: 'a' },
-      { operation: 'put', key: 'a', value: '{"x":{"$bytes":"AQ=="}}' },
-      { operation: 'delete', key: 'a' },
-      { operation: 'merge', key: 'n', operand: { kind: 'counter', add: -2 } },
-      { operation: 'merge', key: 's', operand: { kind: 'set', elements: ['1', '"x"', 'null'] } },
+      { type: 'get', keys: ['a', '__proto__'] },
+      { type: 'siblings', key: 'a' },
+      { type: 'put', key: 'a', value: '{"x":{"$bytes":"AQ=="}}' },
+      { type: 'delete', key: 'a' },
+      { type: 'merge', key: 'n', operand: { kind: 'counter', add: -2 } },
+      { type: 'merge', key: 's', operand: { kind: 'set', elements: ['1', '"x"', 'null'] } },
       {
-        operation: 'merge',
+        type: 'merge',
         key: 'm',
         operand: {
           kind: 'map',
@@ -359,11 +359,11 @@ function describeRequests({ define, openStage }: Suite): void {
           ],
         },
       },
-      { operation: 'merge', key: 'x', operand: { kind: 'max', max: 1.5 } },
-      { operation: 'flush' },
-      { operation: 'send', to: 'other', message: '{"hi":1}' },
-      { operation: 'receive', timeoutMs: undefined },
-      { operation: 'receive', timeoutMs: 50 },
+      { type: 'merge', key: 'x', operand: { kind: 'max', max: 1.5 } },
+      { type: 'flush' },
+      { type: 'send', to: 'other', message: '{"hi":1}' },
+      { type: 'receive', timeoutMs: undefined },
+      { type: 'receive', timeoutMs: 50 },
     ]);
   });
 
@@ -448,7 +448,7 @@ function describeRequests({ define, openStage }: Suite): void {
     );
     expect(await stage.result(definition, { answer: replies.answer })).toBe(1);
     replies.next(value('5'));
-    expect(stage.requests).toEqual([{ operation: 'get', keys: ['k'] }]);
+    expect(stage.requests).toEqual([{ type: 'get', keys: ['k'] }]);
   });
 }
 
@@ -522,7 +522,7 @@ function describeManyCalls({ define, openStage }: Suite): void {
     const definition = define(
       'let id, n; export default async (given, cloud) => { id = cloud.id; n = given; const found = await cloud.get("k" + n); return [n, id, found] }',
     );
-    const held = new Map<string, (reply: LibraryReply) => void>();
+    const held = new Map<string, (reply: CloudReply) => void>();
     const results = ['a', 'b', 'c'].map((id, index) =>
       stage.result(definition, {
         id,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EmittedEvent } from './emitted-event.ts';
 import type { RuntimeEvent } from './runtime-event.ts';
-import { heardEvent, toldEvent, type HeardEvent } from './told-event.ts';
+import { encodedEntry, logEntry, type EncodedEntry } from './log-entry.ts';
 
 const event: RuntimeEvent = {
   kind: 'log',
@@ -12,10 +12,10 @@ const event: RuntimeEvent = {
   text: 'hello',
 };
 const text = JSON.stringify(event);
-const heard: HeardEvent = { at: 7, kind: 'log', invocation: 'i', text };
+const heard: EncodedEntry = { at: 7, kind: 'log', invocation: 'i', text };
 
 test('an event is the same, told here or heard from elsewhere', () => {
-  for (const told of [toldEvent(7, event), heardEvent(heard, 'w1')]) {
+  for (const told of [logEntry(7, event), encodedEntry(heard, 'w1')]) {
     expect(told).toMatchObject({ at: 7, kind: 'log', invocation: 'i' });
     expect(told.event()).toEqual(event);
     expect(told.text()).toBe(text);
@@ -37,9 +37,9 @@ test('a plain hit gets its sentence and its candidate where it is read', () => {
     durationUs: 1,
   };
   const because = 'w1 holds k {a:1}, and nothing that this session has seen asks for more.';
-  const heardRead = heardEvent({ ...heard, kind: read.kind, text: JSON.stringify(read) }, 'w1');
+  const heardRead = encodedEntry({ ...heard, kind: read.kind, text: JSON.stringify(read) }, 'w1');
   expect(heardRead.heardText()).not.toContain('because');
-  for (const told of [toldEvent(7, read), heardRead]) {
+  for (const told of [logEntry(7, read), heardRead]) {
     expect(JSON.parse(told.text())).toEqual({
       ...read,
       because,
@@ -61,19 +61,19 @@ test('the length of an event with large clocks is near that of its text, told or
   };
   const { length } = JSON.stringify(merged);
   const heardMerged = { at: 7, kind: merged.kind, text: JSON.stringify(merged) };
-  expect(heardEvent(heardMerged, 'w1').length).toBe(length);
-  const told = toldEvent(7, merged);
+  expect(encodedEntry(heardMerged, 'w1').length).toBe(length);
+  const told = logEntry(7, merged);
   expect(told.length).toBeGreaterThan(length);
   expect(told.length).toBeLessThan(3 * length);
 });
 
-test.each<[string, Partial<HeardEvent>]>([
+test.each<[string, Partial<EncodedEntry>]>([
   ['no JSON', { text: '{"kind":' }],
   ['no event', { text: '{"kind":"log"}' }],
   ['of another kind', { kind: 'cache.evicted' }],
   ['of another invocation', { invocation: 'j' }],
 ])('what is heard and is %s reads as a line that says so', (_what, changed) => {
-  const told = heardEvent({ ...heard, ...changed }, 'w1');
+  const told = encodedEntry({ ...heard, ...changed }, 'w1');
   expect(told.event()).toMatchObject({ kind: 'log', level: 'error', worker: 'w1' });
   expect(JSON.parse(told.text())).toEqual(told.event());
 });

@@ -13,7 +13,7 @@ export interface CountedRead {
 }
 export type ReadOutcome = Extract<RuntimeEvent, { kind: 'cache.read' }>['outcome'];
 
-export interface ToldEvent {
+export interface LogEntry {
   /** Microseconds since the cluster started. */
   readonly at: number;
   readonly kind: EventKind;
@@ -34,7 +34,7 @@ export interface ToldEvent {
 }
 
 /** A class, because the log keeps tens of thousands: functions of their own double what one takes. */
-class OwnEvent implements ToldEvent {
+class LocalEvent implements LogEntry {
   readonly at: number;
   readonly length: number;
   readonly #event: RuntimeEvent;
@@ -77,8 +77,8 @@ class OwnEvent implements ToldEvent {
 }
 
 /** An event that happened in this process. */
-export const toldEvent = (at: number, event: EmittedEvent): ToldEvent =>
-  new OwnEvent(at, publicEventOf(event));
+export const logEntry = (at: number, event: EmittedEvent): LogEntry =>
+  new LocalEvent(at, publicEventOf(event));
 
 /** Most are about as long. */
 const USUAL_LENGTH = 300;
@@ -95,7 +95,7 @@ function aboutLengthOf(event: RuntimeEvent): number {
   return textLength + ENTRY_LENGTH * sizes.reduce((sum, size) => sum + size, 0);
 }
 
-export interface HeardEvent {
+export interface EncodedEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation?: InvocationId | undefined;
@@ -104,7 +104,7 @@ export interface HeardEvent {
   readonly text: string;
 }
 
-class EventOfAnother implements ToldEvent {
+class RemoteEvent implements LogEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
@@ -118,7 +118,7 @@ class EventOfAnother implements ToldEvent {
   #isOwnText = false;
   #event: RuntimeEvent | undefined;
 
-  constructor({ at, kind, invocation, outcome, text }: HeardEvent, worker: WorkerId) {
+  constructor({ at, kind, invocation, outcome, text }: EncodedEntry, worker: WorkerId) {
     this.at = at;
     this.kind = kind;
     this.invocation = invocation;
@@ -160,10 +160,10 @@ class EventOfAnother implements ToldEvent {
  * An event as another process told it. A text that turns out to be no event of that kind reads as a
  * line that says so.
  */
-export const heardEvent = (heard: HeardEvent, worker: WorkerId): ToldEvent =>
-  new EventOfAnother(heard, worker);
+export const encodedEntry = (heard: EncodedEntry, worker: WorkerId): LogEntry =>
+  new RemoteEvent(heard, worker);
 
-type Heard = Omit<HeardEvent, 'at'>;
+type Heard = Omit<EncodedEntry, 'at'>;
 
 function parseEvent({ kind, invocation, text }: Heard): RuntimeEvent | undefined {
   let json: unknown;

@@ -6,36 +6,36 @@ import type { Failure, InvocationId } from '@stormglass/core';
 import {
   differingParts,
   type InvocationAnswer,
-  type KeptAnswer,
+  type IdempotentResult,
   type RequestIdentity,
 } from '../protocol/values/request-identity.ts';
 
 export type Claim =
   /** The first: it has to be invoked with its identity now, or released. */
-  | { readonly state: 'new' }
+  | { readonly status: 'new' }
   /** `answer` is `undefined` when the first was released: claim again. */
   | {
-      readonly state: 'running';
+      readonly status: 'running';
       readonly invocation: InvocationId;
       readonly answer: Promise<InvocationAnswer | undefined>;
     }
-  | { readonly state: 'answered'; readonly answer: InvocationAnswer }
+  | { readonly status: 'answered'; readonly answer: InvocationAnswer }
   /** Another request has this key; `differs` names the parts that are not the same. */
-  | { readonly state: 'reused'; readonly differs: readonly string[] };
+  | { readonly status: 'reused'; readonly differs: readonly string[] };
 
 interface Holder {
   readonly identity: RequestIdentity;
   readonly invocation: InvocationId;
-  readonly kept: Promise<KeptAnswer | undefined>;
+  readonly kept: Promise<IdempotentResult | undefined>;
   readonly answer: PromiseWithResolvers<InvocationAnswer | undefined>;
 }
 
-export class RequestClaims {
-  readonly #recall: (key: string) => Promise<KeptAnswer | undefined>;
+export class IdempotencyLocks {
+  readonly #recall: (key: string) => Promise<IdempotentResult | undefined>;
   readonly #holders = new Map<string, Holder>();
 
   /** @param recall what is durable for a key */
-  constructor(recall: (key: string) => Promise<KeptAnswer | undefined>) {
+  constructor(recall: (key: string) => Promise<IdempotentResult | undefined>) {
     this.#recall = recall;
   }
 
@@ -49,9 +49,9 @@ export class RequestClaims {
     this.#holders.set(key, { identity, invocation, kept, answer });
     kept.catch(() => this.settle(key, undefined));
     const found = await kept;
-    if (found === undefined) return { state: 'new' };
+    if (found === undefined) return { status: 'new' };
     this.settle(key, found.answer);
-    return compare(found.identity, identity, { state: 'answered', answer: found.answer });
+    return compare(found.identity, identity, { status: 'answered', answer: found.answer });
   }
 
   /** The first with this key is over, and so are those that joined it. */
@@ -74,11 +74,11 @@ export const keyReused = (key: string, differs: readonly string[]): Failure => (
 const join = async (holder: Holder, identity: RequestIdentity): Promise<Claim> => {
   const kept = await holder.kept;
   if (kept !== undefined) {
-    return compare(kept.identity, identity, { state: 'answered', answer: kept.answer });
+    return compare(kept.identity, identity, { status: 'answered', answer: kept.answer });
   }
   const { invocation, answer } = holder;
   return compare(holder.identity, identity, {
-    state: 'running',
+    status: 'running',
     invocation,
     answer: answer.promise,
   });
@@ -86,5 +86,5 @@ const join = async (holder: Holder, identity: RequestIdentity): Promise<Claim> =
 
 const compare = (known: RequestIdentity, identity: RequestIdentity, same: Claim): Claim => {
   const differs = differingParts(known, identity);
-  return differs.length === 0 ? same : { state: 'reused', differs };
+  return differs.length === 0 ? same : { status: 'reused', differs };
 };

@@ -20,7 +20,7 @@ import type { ArgumentMap } from '../protocol/to-executor.ts';
 import { cacheAddress, CLIENT, SCHEDULER, storageAddress } from '../protocol/address.ts';
 import type {
   InvocationAnswer,
-  KeptAnswer,
+  IdempotentResult,
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
@@ -31,7 +31,7 @@ import { StoreRefusal } from '../ports/store.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address, Role } from '../ports/transport.ts';
 import { KeyWriter, type KeyWrite, type WrittenKey } from './key-writer.ts';
-import { keyReused, RequestClaims, type Claim } from './request-claims.ts';
+import { keyReused, IdempotencyLocks, type Claim } from './idempotency-locks.ts';
 
 export type RegistryChange = MessageOf<'scheduler.register'>['change'];
 
@@ -39,7 +39,7 @@ export interface InvocationRequest {
   readonly invocation: InvocationId;
   readonly target: { readonly dag: string } | { readonly function: string };
   readonly arguments: ArgumentMap;
-  /** The answer is kept for it; see {@link Client.claim}. */
+  /** The answer is kept for it; see {@link Gateway.claim}. */
   readonly identity?: RequestIdentity | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly sessionToken?: string | undefined;
@@ -48,7 +48,7 @@ export interface InvocationRequest {
   readonly trace: boolean;
 }
 
-export interface ClientOptions {
+export interface GatewayOptions {
   readonly ports: Ports;
   readonly ring: Ownership;
   /** Grows with every start of the client role. */
@@ -58,7 +58,13 @@ export interface ClientOptions {
 }
 
 type Answer = MessageOf<
-  'got' | 'stored' | 'scanned' | 'recalled' | 'registered' | 'invoked' | 'peeked'
+  | 'storage.get-result'
+  | 'storage.write-result'
+  | 'storage.scan-result'
+  | 'storage.recall-result'
+  | 'registered'
+  | 'invoked'
+  | 'peeked'
 >;
 
 /** A worker that computes does not answer, and whoever looks at a key should not wait for it. */
@@ -71,16 +77,16 @@ interface Waiting {
   cancelRetry: Cancel;
 }
 
-export class Client implements Role {
+export class Gateway implements Role {
   readonly address = CLIENT;
   readonly #ports: Ports;
   readonly #ring: Ownership;
   readonly #waiting = new InFlightMap<number, Waiting>();
-  readonly #claims = new RequestClaims((key) => this.#recall(key));
+  readonly #claims = new IdempotencyLocks((key) => this.#recall(key));
   readonly #keys: KeyWriter;
   #lastRequest: number;
 
-  constructor(options: ClientOptions) {
+  constructor(options: GatewayOptions) {
     this.#ports = options.ports;
     this.#ring = options.ring;
     this.#lastRequest = firstRequest(options.incarnation);
@@ -90,7 +96,7 @@ export class Client implements Role {
       claims: this.#claims,
       get: (key) => this.get(key),
       store: (owned, message) =>
-        this.#ask('stored', this.#ownerOf(owned), { ...message, ...this.#next() }),
+        this.#ask('storage.write-result', this.#ownerOf(owned), { ...message, ...this.#next() }),
     });
   }
 
@@ -101,10 +107,10 @@ export class Client implements Role {
 
   receive(message: RoleMessage): void {
     switch (message.type) {
-      case 'got':
-      case 'stored':
-      case 'scanned':
-      case 'recalled':
+      case 'storage.get-result':
+      case 'storage.write-result':
+      case 'storage.scan-result':
+      case 'storage.recall-result':
       case 'registered':
       case 'peeked':
       case 'invoked': {
@@ -157,7 +163,7 @@ export class Client implements Role {
     invocation: InvocationRequest & { readonly identity: RequestIdentity },
   ): Promise<Result<InvocationAnswer>> {
     const claim = await this.claim(invocation.identity, invocation.invocation);
-    switch (claim.state) {
+    switch (claim.status) {
       case 'new':
         return succeed(await this.invoke(invocation));
       case 'answered':
@@ -187,7 +193,7 @@ export class Client implements Role {
 
   /** What storage holds, tombstones included. Rejects with a {@link StoreRefusal} where that is damaged. */
   async get(key: Key): Promise<Capsule | undefined> {
-    const got = await this.#ask('got', this.#ownerOf(key), {
+    const got = await this.#ask('storage.get-result', this.#ownerOf(key), {
       type: 'storage.get',
       ...this.#next(),
       space: 'user',
@@ -236,7 +242,7 @@ export class Client implements Role {
   }> {
     const answers = await Promise.all(
       this.#ring.nodes.map((node) =>
-        this.#ask('scanned', storageAddress(node), {
+        this.#ask('storage.scan-result', storageAddress(node), {
           type: 'storage.scan',
           ...this.#next(),
           space: 'user',
@@ -255,8 +261,8 @@ export class Client implements Role {
     return storageAddress(this.#ring.ownerOf('user', key));
   }
 
-  async #recall(key: string): Promise<KeptAnswer | undefined> {
-    const recalled = await this.#ask('recalled', this.#ownerOf(key), {
+  async #recall(key: string): Promise<IdempotentResult | undefined> {
+    const recalled = await this.#ask('storage.recall-result', this.#ownerOf(key), {
       type: 'storage.recall',
       ...this.#next(),
       key,
