@@ -83,6 +83,7 @@ export {
 } from './protocol/link-frame.ts';
 export { packedMessage, unpackedMessage } from './protocol/packed-message.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
+export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';
 export type { WriteOperation } from './protocol/to-cache.ts';
 export { type Argument, type ArgumentMap, argumentMap } from './protocol/to-executor.ts';

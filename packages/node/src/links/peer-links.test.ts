@@ -1,5 +1,10 @@
-import { PROTOCOL_VERSION } from '@stormglass/contract';
-import { CausalKnowledge, type MessageOf, type Peer, workerSource } from '@stormglass/runtime';
+import {
+  CausalKnowledge,
+  type MessageOf,
+  type Peer,
+  workerSource,
+  PROTOCOL_VERSION,
+} from '@stormglass/runtime';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SILENT_LOG } from '../log.ts';

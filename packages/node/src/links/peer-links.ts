@@ -3,9 +3,15 @@
  * another one opens it. The link that exists is used in both directions; two that were opened at
  * the same moment are both read.
  */
-import { PROTOCOL_VERSION } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
-import type { CausalKnowledge, LinkFrame, LinkFrameOf, Peer } from '@stormglass/runtime';
+import {
+  type CausalKnowledge,
+  type LinkFrame,
+  type LinkFrameOf,
+  type Peer,
+  PROTOCOL_VERSION,
+  protocolMismatch,
+} from '@stormglass/runtime';
 import { createConnection, type Socket } from 'node:net';
 import type { Log } from '../log.ts';
 import { RoleLink } from './role-link.ts';
@@ -101,7 +107,7 @@ export class PeerLinks {
 
   #greet(socketLink: SocketLink, hello: LinkFrameOf<'hello'>): RoleLink | undefined {
     const { token, knowledge } = this.#options;
-    if (hello.token !== token || hello.protocol !== PROTOCOL_VERSION) {
+    if (hello.token !== token || protocolMismatch(hello.protocol) !== undefined) {
       socketLink.close(`A hello of protocol ${hello.protocol} that is not meant for this worker`);
       return undefined;
     }

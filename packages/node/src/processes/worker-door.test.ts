@@ -1,5 +1,4 @@
-import { PROTOCOL_VERSION } from '@stormglass/contract';
-import type { LinkFrame } from '@stormglass/runtime';
+import { type LinkFrame, PROTOCOL_VERSION } from '@stormglass/runtime';
 import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SILENT_LOG, type Log } from '../log.ts';

@@ -2,8 +2,7 @@
  * Where worker processes knock: the server's Unix socket. Whoever connects says `ready` with the
  * token that it was started with, once and soon, or is shown out.
  */
-import { PROTOCOL_VERSION } from '@stormglass/contract';
-import type { LinkFrame, LinkFrameOf } from '@stormglass/runtime';
+import { type LinkFrame, type LinkFrameOf, protocolMismatch } from '@stormglass/runtime';
 import { BusyWait } from '../links/busy-wait.ts';
 import type { Server, Socket } from 'node:net';
 import type { Log } from '../log.ts';
@@ -91,8 +90,9 @@ export class WorkerDoor {
       link.close(`Expected ready, not ${frame.type}`);
       return undefined;
     }
-    if (frame.protocol !== PROTOCOL_VERSION) {
-      link.close(`Expected protocol ${PROTOCOL_VERSION}, not ${frame.protocol}`);
+    const mismatch = protocolMismatch(frame.protocol);
+    if (mismatch !== undefined) {
+      link.close(mismatch);
       return undefined;
     }
     const guest = this.#options.admit(frame, link);

@@ -2,7 +2,6 @@
  * A worker process from inside: its link to the server, its links to other workers, and the ports
  * of its roles. Nothing of it outlives the link to the server.
  */
-import { PROTOCOL_VERSION } from '@stormglass/contract';
 import type { ExecutorId, StorageId, WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
@@ -12,6 +11,7 @@ import {
   SCHEDULER,
   workerSource,
   type WorkerStats,
+  PROTOCOL_VERSION,
 } from '@stormglass/runtime';
 import { createConnection, type Server, type Socket } from 'node:net';
 import type { FunctionHost, Ports, Role } from '@stormglass/runtime';

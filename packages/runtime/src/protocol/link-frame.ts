@@ -4,7 +4,7 @@
  * is refused at its `hello`.
  */
 import * as z from 'zod';
-import { cacheStatus, compiledOnUse, executorStatus } from '@stormglass/contract';
+import { compiledOnUse } from '@stormglass/contract';
 import { consistencyLevels, freshSession, isFresh } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
 import { roleMessage } from './role-message.ts';
@@ -29,10 +29,29 @@ export const peer = z.object({
 });
 export type Peer = z.infer<typeof peer>;
 
-/** What a worker tells about itself; matches `workerStatus` of the HTTP contract. */
+const executorStats = z.object({
+  id: z.string(),
+  state: z.enum(['idle', 'busy']),
+  /** Calls that are running or waiting. */
+  calls: z.number(),
+  /** Share of the last second in which calls ran or waited, 0 to 1. */
+  utilisation: z.number(),
+  pinnedFunctions: z.array(z.string()),
+});
+
+const cacheStats = z.object({
+  keys: z.number(),
+  bytes: z.number(),
+  pinned: z.number(),
+  hits: z.number(),
+  misses: z.number(),
+  upstream: z.number(),
+});
+
+/** The statistics that a worker reports in every `pong`. */
 export const workerStats = z.object({
-  executors: z.array(executorStatus),
-  cache: cacheStatus,
+  executors: z.array(executorStats),
+  cache: cacheStats,
   rssBytes: z.number(),
   /** Messages that had no recipient, since the start. */
   dropped: z.number(),

@@ -1,0 +1,17 @@
+/**
+ * The version of everything that the processes of a cluster exchange: link frames, the role messages
+ * inside them, and thread reports. The public contract and the records on disk have their own versions.
+ *
+ * 1 to 9: shared their number with the public contract.
+ * 10: numbered separately; messages and fields use the terms of the glossary.
+ */
+export const PROTOCOL_VERSION = 10;
+
+/** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
+const PROTOCOL_VERSION_MIN = 10;
+
+/** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
+export function protocolMismatch(version: number): string | undefined {
+  if (version >= PROTOCOL_VERSION_MIN && version <= PROTOCOL_VERSION) return undefined;
+  return `Expected protocol ${PROTOCOL_VERSION}, not ${version}`;
+}
