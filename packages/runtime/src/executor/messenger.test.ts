@@ -182,7 +182,7 @@ test('[EXEC3] mail is taken once and in order, and answered when it is, the way 
   expect(relayed(stage)).toMatchObject([
     { to: 'executor/w2/e1', message: { request: 102, delivered: true } },
   ]);
-  expect(stage.told.filter(({ kind }) => kind === 'message.received')).toHaveLength(2);
+  expect(stage.emitted.filter(({ kind }) => kind === 'message.received')).toHaveLength(2);
 });
 
 test('[EXEC3] a message that the function had taken is answered so when it is over, no other is', () => {

@@ -12,7 +12,7 @@ import { executorDeliver, executorReceipt } from './to-executor.ts';
 
 export const spaces = ['user', 'functions', 'dags'] as const;
 export const space = z.enum(spaces);
-export type Space = (typeof spaces)[number];
+export type Keyspace = (typeof spaces)[number];
 
 /** What a cache holds of a key. */
 const heldEntry = z.object({

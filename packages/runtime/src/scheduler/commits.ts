@@ -13,10 +13,10 @@ import {
   InFlightMap,
   isCausal,
   type Key,
-  RecentIds,
   type Session,
   writesToCommit,
 } from '@stormglass/core';
+import { RecentSet } from '../messaging/recent-set.ts';
 import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
 import type { WriteCondition } from '../protocol/to-storage.ts';
 import { ENDED_ATTEMPTS_MAX } from '../limits.ts';
@@ -73,7 +73,7 @@ export interface CommitsOptions {
 export class Commits {
   readonly #options: CommitsOptions;
   /** Of those that others may have read. */
-  readonly #committed = new RecentIds(ENDED_ATTEMPTS_MAX);
+  readonly #committed = new RecentSet(ENDED_ATTEMPTS_MAX);
   /** By the attempt that they wait for. */
   readonly #waiting = new InFlightMap<AttemptId, Waiting[]>();
   readonly #sent = new InFlightMap<AttemptId, Sent>();

@@ -18,7 +18,7 @@ import {
 import { dag as dagSchema, functionDefinition as functionSchema } from '../protocol/values/dag.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { SCHEDULER } from '../protocol/address.ts';
-import type { Space } from '../protocol/to-storage.ts';
+import type { Keyspace } from '../protocol/to-storage.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Registry } from './registry.ts';
 import type { StorageLink } from './storage-link.ts';
@@ -26,7 +26,7 @@ import type { StorageLink } from './storage-link.ts';
 type Register = MessageOf<'scheduler.register'>;
 
 interface Change {
-  readonly space: Space;
+  readonly space: Keyspace;
   readonly name: string;
   /** JSON text of what is registered; `null` deletes. */
   readonly text: string | null;

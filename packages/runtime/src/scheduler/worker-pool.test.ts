@@ -123,7 +123,7 @@ test('[POOL6] six calls that compute for seconds get six workers and leave one f
   expect(load.workers).toHaveLength(7);
   load.run(20_000);
   expect(load.workers).toEqual(['w1', 'w2']);
-  const plans = load.stage.told.flatMap((event) => (event.kind === 'plan.made' ? [event] : []));
+  const plans = load.stage.emitted.flatMap((event) => (event.kind === 'plan.made' ? [event] : []));
   expect(plans[0]).toMatchObject({
     actions: [{ type: 'workers', add: 1 }],
     unmet: [],
@@ -141,7 +141,9 @@ test('[POOL6] the bound holds, and the plan says what it costs', () => {
   load.run(3_000);
   expect(load.workers).toHaveLength(3);
   expect(load.free).toBe(1);
-  const unmet = load.stage.told.flatMap((event) => (event.kind === 'plan.made' ? event.unmet : []));
+  const unmet = load.stage.emitted.flatMap((event) =>
+    event.kind === 'plan.made' ? event.unmet : [],
+  );
   expect(unmet[0]).toContain('WORKERS_MAX allows 3');
 });
 
@@ -173,7 +175,7 @@ test('[POOL6] workers that are killed under load are replaced, and no more than 
     load.run(STEP_MS + 800);
     expect(load.workers.toSorted()).toEqual(['w1', 'w2']);
   }
-  expect(load.stage.told).toEqual([]);
+  expect(load.stage.emitted).toEqual([]);
   // What still waits when both are back is another matter.
   load.kill('w1');
   for (let call = 1; call <= 3; call += 1) load.call(`f${call}`, 5_000);

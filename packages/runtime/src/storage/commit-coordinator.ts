@@ -7,14 +7,8 @@
  *
  * A large commit always has a record, and takes each step part by part, so that others pass in between.
  */
-import {
-  commitIdOf,
-  type Failure,
-  InFlightMap,
-  type Key,
-  RecentIds,
-  type StorageId,
-} from '@stormglass/core';
+import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
+import { RecentSet } from '../messaging/recent-set.ts';
 import type { CommitRecord } from '../protocol/to-storage.ts';
 import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -62,7 +56,7 @@ export class CommitCoordinator {
   /** By commit. Its key may be free a moment later, and a message that comes twice is answered alike. */
   readonly #refused = new Map<string, Failure>();
   /** The last ones; what follows one that is not among them is asked for again without it. */
-  readonly #made = new RecentIds(MADE_MAX);
+  readonly #made = new RecentSet(MADE_MAX);
   readonly #turns = new RequestTurns();
   #isClosed = false;
   #whenIdle: (() => void)[] = [];

@@ -3,7 +3,7 @@
  * the same answer.
  */
 import { assert, copyOfText, type Key, must, type StorageId } from '@stormglass/core';
-import type { Space } from '../protocol/to-storage.ts';
+import type { Keyspace } from '../protocol/to-storage.ts';
 import murmurhash from 'murmurhash';
 import type { Ownership } from '../ports/ownership.ts';
 
@@ -51,7 +51,7 @@ export class HashRing implements Ownership {
       .toSorted((a, b) => a.position - b.position || (a.node < b.node ? -1 : 1));
   }
 
-  ownerOf(space: Space, key: Key): StorageId {
+  ownerOf(space: Keyspace, key: Key): StorageId {
     if (space !== 'user') return this.#computeOwner(space, key);
     const known = this.#owners.get(key);
     if (known !== undefined) return known;
@@ -61,7 +61,7 @@ export class HashRing implements Ownership {
     return owner;
   }
 
-  #computeOwner(space: Space, key: Key): StorageId {
+  #computeOwner(space: Keyspace, key: Key): StorageId {
     const position = positionOf(`${space}:${key}`);
     let low = 0;
     let high = this.#points.length;

@@ -13,9 +13,9 @@ import {
   joinCapsules,
   type Key,
   mismatchFailure,
-  RecentIds,
   versionOf,
 } from '@stormglass/core';
+import { RecentSet } from '../messaging/recent-set.ts';
 import type { KindOffer } from '../protocol/to-storage.ts';
 import type { KindRequest } from './storage-requests.ts';
 
@@ -31,7 +31,7 @@ export class KindPromises {
   readonly #promises = new Map<Key, KindPromise>();
   readonly #given = new Map<string, { readonly keys: readonly Key[]; readonly asked?: string }>();
   /** Questions about commits that are over: nobody would release what is promised now. */
-  readonly #over = new RecentIds(ENDED_COMMITS_MAX);
+  readonly #over = new RecentSet(ENDED_COMMITS_MAX);
 
   /** Promises all of it, or nothing. */
   take(

@@ -165,7 +165,7 @@ test('[EVT3] [EVT4] a merge is an event before its push, and is numbered by its 
   const send = vi.spyOn(stage.ports.transport, 'send');
   await taken(stage, 'cache.update');
   expect(emit).toHaveBeenCalledBefore(send);
-  expect(stage.told).toMatchObject([{ kind: 'storage.merged', arrival: 2, preview: '"new"' }]);
+  expect(stage.emitted).toMatchObject([{ kind: 'storage.merged', arrival: 2, preview: '"new"' }]);
 });
 
 test('[STO2] writes that arrive during a save are joined and become durable together', async () => {

@@ -2,11 +2,11 @@
  * What a storage node is asked to do with the keys it owns, by a message or by its own coordinator.
  */
 import type { Capsule, Failure, InvocationId, Key, VectorClock } from '@stormglass/core';
-import type { KindOffer, Space, WriteCondition } from '../protocol/to-storage.ts';
+import type { KindOffer, Keyspace, WriteCondition } from '../protocol/to-storage.ts';
 import type { StoreEntry } from '../ports/store.ts';
 
 export interface MergeRequest {
-  readonly space: Space;
+  readonly space: Keyspace;
   readonly writes: readonly (readonly [Key, Capsule])[];
   readonly conditions?: ReadonlyMap<Key, WriteCondition> | undefined;
   readonly invocation?: InvocationId | undefined;

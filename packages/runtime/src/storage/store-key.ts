@@ -3,7 +3,7 @@
  * keys have prefixes of their own.
  */
 import { assert, type Key, must } from '@stormglass/core';
-import { type Space, spaces } from '../protocol/to-storage.ts';
+import { type Keyspace, spaces } from '../protocol/to-storage.ts';
 
 /** Starts every commit record; no space begins with it. */
 export const RECORD_PREFIX = '!commit/';
@@ -20,12 +20,14 @@ export const ANSWER_PREFIX = '!answer/';
  */
 export const DELETED_PREFIX = '!deleted/';
 
-export const storeKeyOf = (space: Space, key: Key): string => `${space}/${key}`;
+export const storeKeyOf = (space: Keyspace, key: Key): string => `${space}/${key}`;
 
 /** Starts every key of a user. */
 export const USER_PREFIX = storeKeyOf('user', '');
 
-export const parseStoreKey = (storeKey: string): { readonly space: Space; readonly key: Key } => {
+export const parseStoreKey = (
+  storeKey: string,
+): { readonly space: Keyspace; readonly key: Key } => {
   const cut = storeKey.indexOf('/');
   assert(cut > 0, `Not a store key: ${storeKey}`);
   const space = must(

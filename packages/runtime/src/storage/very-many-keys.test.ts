@@ -79,13 +79,13 @@ test('[STO13] a write of very many keys loads and tells some of them in a turn',
   const node = nodeOn(stage, { ...store, load });
   const noteTurn = (): void => {
     mostLoaded = Math.max(mostLoaded, loaded);
-    mostTold = Math.max(mostTold, stage.told.length - told);
-    [loaded, told] = [0, stage.told.length];
+    mostTold = Math.max(mostTold, stage.emitted.length - told);
+    [loaded, told] = [0, stage.emitted.length];
   };
   node.receive(merge);
   noteTurn();
   await untilStored(stage, noteTurn);
-  expect(stage.told).toHaveLength(KEYS.length);
+  expect(stage.emitted).toHaveLength(KEYS.length);
   expect(mostTold).toBe(WRITES_PER_TURN_MAX);
   // A key that is not there is looked for among the deleted ones too.
   expect(mostLoaded).toBeLessThanOrEqual(2 * WRITES_PER_TURN_MAX);

@@ -15,7 +15,7 @@ const fixedRandom: Random = { next: () => 0.5, fork: () => fixedRandom };
 
 export class RoleStage {
   readonly sent: { readonly to: string; readonly message: RoleMessage }[] = [];
-  readonly told: RuntimeEvent[] = [];
+  readonly emitted: RuntimeEvent[] = [];
   #nowMs = 0;
   readonly #wakes = new Set<Wake>();
 
@@ -30,7 +30,7 @@ export class RoleStage {
     },
     random: fixedRandom,
     transport: { send: (to, message) => this.sent.push({ to, message }) },
-    events: { emit: (event) => this.told.push(publicEventOf(event)), isListening: () => true },
+    events: { emit: (event) => this.emitted.push(publicEventOf(event)), isListening: () => true },
   };
 
   /** Moves time and runs what is due, in order. */

@@ -1,11 +1,11 @@
 /**
- * The newest so many ids. A Set alone finds its oldest entry only behind the places of all that were
- * deleted before it, which takes microseconds with thousands of them.
+ * A set of the `sizeMax` ids added last. The order is kept in a ring buffer, because finding the oldest
+ * entry of a plain `Set` takes microseconds after thousands of deletes.
  */
-export class RecentIds {
+export class RecentSet {
   readonly #sizeMax: number;
   readonly #known = new Set<string>();
-  /** A ring: the oldest is where the next one goes. */
+  /** Ring buffer; the oldest id is at `#next`. */
   readonly #order: string[] = [];
   #next = 0;
 

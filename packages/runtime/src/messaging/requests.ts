@@ -1,0 +1,132 @@
+/**
+ * Request and reply over a transport that may lose, repeat and reorder messages: request numbers,
+ * retries, time-outs and late replies.
+ *
+ * A request ends exactly once: by its first reply, by its time-out, or by `cancel` or `close`. A request
+ * without `retryMs` and `timeoutMs` sets no timer.
+ */
+import { InFlightMap } from '@stormglass/core';
+import { firstRequest } from '../limits.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { Cancel } from '../ports/timers.ts';
+import type { Address } from '../protocol/address.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
+
+interface RequestOptions {
+  /** Sends the request again at this interval, under the same number. It must be idempotent. */
+  readonly retryMs?: number;
+  /** With `retryMs`: times out one interval after this many tries. Unlimited by default. */
+  readonly triesMax?: number;
+  /** Times out this long after the first try. */
+  readonly timeoutMs?: number;
+  /** Runs instead of `onReply`. The recipient may still have acted on the request. */
+  readonly onTimeout?: () => void;
+}
+
+interface PendingRequest<Reply> {
+  readonly onReply: (reply: Reply) => void;
+  cancelRetry: Cancel | undefined;
+  cancelTimeout: Cancel | undefined;
+}
+
+export class Requests<Reply> {
+  readonly #ports: Pick<Ports, 'timers' | 'transport'>;
+  readonly #pending = new InFlightMap<number, PendingRequest<Reply>>();
+  #lastNumber: number;
+
+  /** Each incarnation of a role has its own range of numbers, so it ignores replies to its predecessors. */
+  constructor(ports: Pick<Ports, 'timers' | 'transport'>, incarnation = 0) {
+    this.#ports = ports;
+    this.#lastNumber = firstRequest(incarnation);
+  }
+
+  /** The number for a new request. */
+  nextNumber(): number {
+    this.#lastNumber += 1;
+    return this.#lastNumber;
+  }
+
+  /** Sends a message numbered by {@link nextNumber}. `onReply` may run before this returns. */
+  send(
+    to: Address,
+    message: RoleMessage & { readonly request: number },
+    onReply: (reply: Reply) => void,
+    options?: RequestOptions,
+  ): void {
+    const { transport } = this.#ports;
+    if (options === undefined) {
+      this.#add(message.request, onReply);
+      transport.send(to, message);
+    } else this.start(message.request, () => transport.send(to, message), onReply, options);
+  }
+
+  /**
+   * Like {@link send}, for a request whose message or route differs between tries. `transmit` sends one
+   * try; `tries` counts from 1.
+   */
+  start(
+    request: number,
+    transmit: (tries: number) => void,
+    onReply: (reply: Reply) => void,
+    { retryMs, triesMax = Infinity, timeoutMs, onTimeout }: RequestOptions = {},
+  ): void {
+    const { timers } = this.#ports;
+    const pending = this.#add(request, onReply);
+    const timeOut = (): void => {
+      this.cancel(request);
+      onTimeout?.();
+    };
+    let tries = 0;
+    // Timers are set first, because the reply that cancels them may arrive inside `transmit`.
+    const tryOnce = (): void => {
+      tries += 1;
+      if (retryMs !== undefined) {
+        pending.cancelRetry = timers.after(retryMs, tries < triesMax ? tryOnce : timeOut);
+      }
+      transmit(tries);
+    };
+    if (timeoutMs !== undefined) pending.cancelTimeout = timers.after(timeoutMs, timeOut);
+    tryOnce();
+  }
+
+  /** Ends the request and runs its `onReply`. Returns false for a late, repeated or unknown reply. */
+  onReply(request: number, reply: Reply): boolean {
+    const pending = this.#remove(request);
+    pending?.onReply(reply);
+    return pending !== undefined;
+  }
+
+  isPending(request: number): boolean {
+    return this.#pending.has(request);
+  }
+
+  /** Numbers of the requests that have not ended, oldest first. */
+  pendingNumbers(): number[] {
+    return [...this.#pending.keys()];
+  }
+
+  /** Ends the request without a callback. Does nothing if it has ended already. */
+  cancel(request: number): void {
+    this.#remove(request);
+  }
+
+  /** Cancels every pending request. */
+  close(): void {
+    for (const request of this.#pending.keys()) this.#remove(request);
+  }
+
+  #add(request: number, onReply: (reply: Reply) => void): PendingRequest<Reply> {
+    const pending = { onReply, cancelRetry: undefined, cancelTimeout: undefined };
+    this.#pending.set(request, pending);
+    return pending;
+  }
+
+  #remove(request: number): PendingRequest<Reply> | undefined {
+    const pending = this.#pending.get(request);
+    if (pending === undefined) return undefined;
+    this.#pending.delete(request);
+    pending.cancelRetry?.();
+    pending.cancelTimeout?.();
+    return pending;
+  }
+}
