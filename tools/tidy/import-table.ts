@@ -45,6 +45,7 @@ const limits = /^packages\/runtime\/src\/limits\.ts$/u;
 const turns = /^packages\/runtime\/src\/turns\//u;
 const messaging = /^packages\/runtime\/src\/messaging\//u;
 const protocol = /^packages\/runtime\/src\/protocol\//u;
+const idempotency = /^packages\/runtime\/src\/idempotency\//u;
 const anyRole = new RegExp(`^packages/runtime/src/(?:${roles.join('|')})/`, 'u');
 const cluster = /^packages\/runtime\/src\/cluster\//u;
 const memory = /^packages\/runtime\/src\/memory\//u;
@@ -54,7 +55,14 @@ const purePackages = ['acorn', 'murmurhash'];
 const roleZones: readonly Zone[] = roles.map((role) => ({
   name: `runtime ${role}`,
   pattern: new RegExp(`^packages/runtime/src/${role}/`, 'u'),
-  own: [protocol, ports, limits, turns, messaging],
+  own: [
+    protocol,
+    ports,
+    limits,
+    turns,
+    messaging,
+    ...(role === 'gateway' || role === 'storage' ? [idempotency] : []),
+  ],
   outside: ['@stormglass/core', '@stormglass/contract', ...purePackages],
 }));
 
@@ -83,6 +91,12 @@ const runtimeZones: readonly Zone[] = [
     own: [],
     outside: ['@stormglass/core', '@stormglass/contract', 'zod'],
   },
+  {
+    name: 'runtime idempotency',
+    pattern: idempotency,
+    own: [protocol, ports, limits],
+    outside: ['@stormglass/core'],
+  },
   ...roleZones,
   {
     name: 'runtime cluster',
@@ -105,7 +119,7 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime index',
     pattern: /^packages\/runtime\/src\/index\.ts$/u,
-    own: [protocol, ports, limits, turns, messaging, anyRole, cluster, memory],
+    own: [protocol, ports, limits, turns, messaging, idempotency, anyRole, cluster, memory],
     outside: [],
   },
 ];

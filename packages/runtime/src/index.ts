@@ -13,7 +13,7 @@ export { createWorkerRoles } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
 export { Gateway, type RegistryChange } from './gateway/gateway.ts';
 export type { KeyWrite, WrittenKey } from './gateway/key-writer.ts';
-export { type Claim, keyReused, IdempotencyLocks } from './gateway/idempotency-locks.ts';
+export { type Claim, keyReused, IdempotencyLocks } from './idempotency/idempotency-locks.ts';
 export {
   ATTEMPT_LEASE_MS,
   BUSY_REPORT_TTL_MS,

@@ -31,7 +31,7 @@ import { StoreRefusal } from '../ports/store.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address, Role } from '../ports/transport.ts';
 import { KeyWriter, type KeyWrite, type WrittenKey } from './key-writer.ts';
-import { keyReused, IdempotencyLocks, type Claim } from './idempotency-locks.ts';
+import { keyReused, IdempotencyLocks, type Claim } from '../idempotency/idempotency-locks.ts';
 
 export type RegistryChange = MessageOf<'scheduler.register'>['change'];
 

@@ -34,7 +34,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { Clock } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
 import { KeyLocks } from './key-locks.ts';
-import { keyReused, type IdempotencyLocks } from './idempotency-locks.ts';
+import { keyReused, type IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import { UnansweredWrites } from './unanswered-writes.ts';
 
 /** `null` deletes. */

@@ -16,11 +16,11 @@ import { REQUEST_RETRY_MS } from '../limits.ts';
 import type { Pieces } from '../turns/pieces.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Address } from '../ports/transport.ts';
-import type { AnswerBook } from './answer-book.ts';
+import type { IdempotencyStore } from '../idempotency/idempotency-store.ts';
 import { Commit, kindRequestOf, type CommitPart } from './commit.ts';
 import type { CommitRecords } from './commit-records.ts';
 import { OwnerLink } from './owner-link.ts';
-import { RequestTurns } from './request-turns.ts';
+import { IdempotencyQueue } from '../idempotency/idempotency-queue.ts';
 import type { KindRequest, Merge } from './storage-requests.ts';
 
 export interface CommitCoordinatorOptions {
@@ -31,7 +31,7 @@ export interface CommitCoordinatorOptions {
   readonly ports: Ports;
   readonly pieces: Pieces;
   readonly records: CommitRecords;
-  readonly answers: AnswerBook;
+  readonly answers: IdempotencyStore;
   readonly writesPerPartMax: number | undefined;
   readonly mergeHere: Merge;
   readonly promiseHere: (
@@ -57,7 +57,7 @@ export class CommitCoordinator {
   readonly #refused = new Map<string, Failure>();
   /** The last ones; what follows one that is not among them is asked for again without it. */
   readonly #made = new RecentSet(MADE_MAX);
-  readonly #turns = new RequestTurns();
+  readonly #turns = new IdempotencyQueue();
   #isClosed = false;
   #whenIdle: (() => void)[] = [];
 
@@ -159,7 +159,7 @@ export class CommitCoordinator {
       const isVoid = follows && (() => follows.some((one) => this.#refused.has(one)));
       mergeHere({ records, isVoid, ...commit.mergeOf() }, (_, failure) => {
         if (isVoid?.() === true) commit.askers.clear();
-        if (failure === undefined && kept !== undefined) this.#options.answers.kept(kept);
+        if (failure === undefined && kept !== undefined) this.#options.answers.onDurable(kept);
         this.#settle(commit, failure);
       });
       return;
@@ -167,7 +167,7 @@ export class CommitCoordinator {
     const { answers, records, reserveRecord } = this.#options;
     const onRecorded = (failure?: Failure): void => {
       if (failure === undefined) {
-        if (kept !== undefined) answers.kept(kept);
+        if (kept !== undefined) answers.onDurable(kept);
         this.#mergeAll(commit);
       } else {
         records.remove(commit.id);

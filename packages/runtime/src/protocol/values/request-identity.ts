@@ -34,9 +34,3 @@ export type IdempotentResult = z.infer<typeof keptAnswer>;
 /** As it lies on disk; milliseconds since 1970. */
 export const answerRecord = keptAnswer.extend({ keptAtMs: z.number() });
 export type AnswerRecord = z.infer<typeof answerRecord>;
-
-/** The parts in which two requests with one key differ, sorted; empty for the same request. */
-export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly string[] =>
-  [...new Set([...a.digests.keys(), ...b.digests.keys()])]
-    .filter((part) => a.digests.get(part) !== b.digests.get(part))
-    .toSorted();

@@ -4,11 +4,11 @@
  */
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
-  differingParts,
   type InvocationAnswer,
   type IdempotentResult,
   type RequestIdentity,
 } from '../protocol/values/request-identity.ts';
+import { differingParts } from './request-identity.ts';
 
 export type Claim =
   /** The first: it has to be invoked with its identity now, or released. */

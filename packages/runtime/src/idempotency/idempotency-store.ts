@@ -3,40 +3,46 @@
  * number and bytes; the oldest go first. What is kept is always on the disk, this is its index.
  */
 import type { Failure } from '@stormglass/core';
-import type { AnswerRecord, IdempotentResult } from '../protocol/values/request-identity.ts';
+import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { ANSWER_BYTES_MAX, ANSWER_LIFE_MS, ANSWERS_MAX } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
 import { StoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
 
-import { ANSWER_PREFIX } from './store-key.ts';
+/** The field names are those on disk. */
+export interface IdempotencyRecord extends IdempotentResult {
+  /** When the record was made, in milliseconds since 1970. */
+  readonly keptAtMs: number;
+}
 
-interface Line {
+interface IndexEntry {
   readonly keptAtMs: number;
   readonly bytes: number;
 }
 
 /** A kept answer on its way to the disk. */
-export interface AnswerEntry {
+export interface PendingRecord {
   readonly key: string;
   readonly entry: StoreEntry;
   readonly keptAtMs: number;
 }
 
-export interface AnswerBookOptions {
+export interface IdempotencyStoreOptions {
   readonly store: Store;
-  readonly codec: Codec<AnswerRecord>;
+  readonly codec: Codec<IdempotencyRecord>;
+  /** Begins the store key of every record. */
+  readonly prefix: string;
   readonly clock: Clock;
   readonly failed: (cause: unknown) => void;
 }
 
-export class AnswerBook {
-  readonly #options: AnswerBookOptions;
+export class IdempotencyStore {
+  readonly #options: IdempotencyStoreOptions;
   /** By the client's key, oldest first. */
-  readonly #lines = new Map<string, Line>();
+  readonly #index = new Map<string, IndexEntry>();
   #bytes = 0;
 
-  constructor(options: AnswerBookOptions) {
+  constructor(options: IdempotencyStoreOptions) {
     this.#options = options;
   }
 
@@ -44,15 +50,16 @@ export class AnswerBook {
   async load(): Promise<void> {
     const { store, codec, clock } = this.#options;
     const damaged: string[] = [];
-    const onDamaged = (key: string): void => void damaged.push(key.slice(ANSWER_PREFIX.length));
-    const range = { prefix: ANSWER_PREFIX, limit: Number.MAX_SAFE_INTEGER, onDamaged };
-    const lines = (await store.scan(range)).map(({ key, bytes }) => ({
-      key: key.slice(ANSWER_PREFIX.length),
+    const onDamaged = (key: string): void =>
+      void damaged.push(key.slice(this.#options.prefix.length));
+    const range = { prefix: this.#options.prefix, limit: Number.MAX_SAFE_INTEGER, onDamaged };
+    const entries = (await store.scan(range)).map(({ key, bytes }) => ({
+      key: key.slice(this.#options.prefix.length),
       bytes: bytes.length,
       keptAtMs: codec.decode(bytes).keptAtMs,
     }));
-    for (const { key, ...line } of lines.toSorted((a, b) => a.keptAtMs - b.keptAtMs)) {
-      this.#add(key, line);
+    for (const { key, ...indexed } of entries.toSorted((a, b) => a.keptAtMs - b.keptAtMs)) {
+      this.#add(key, indexed);
     }
     // Their requests have taken effect, and must not run again.
     for (const key of damaged) this.#add(key, { keptAtMs: clock.wallMs(), bytes: 0 });
@@ -60,13 +67,13 @@ export class AnswerBook {
 
   /** `then` may run before this returns. */
   find(key: string, then: (found: IdempotentResult | undefined, damage?: Failure) => void): void {
-    const line = this.#lines.get(key);
-    if (line === undefined || this.#isOver(line)) {
+    const indexed = this.#index.get(key);
+    if (indexed === undefined || this.#isExpired(indexed)) {
       then(undefined);
       return;
     }
     const { store, codec, failed } = this.#options;
-    store.load(`${ANSWER_PREFIX}${key}`).then(
+    store.load(`${this.#options.prefix}${key}`).then(
       (bytes) => {
         if (bytes === undefined) then(undefined);
         else {
@@ -80,43 +87,43 @@ export class AnswerBook {
   }
 
   /** What to save, together with what the invocation wrote. */
-  entryOf({ identity, answer }: IdempotentResult): AnswerEntry {
+  entryOf({ identity, answer }: IdempotentResult): PendingRecord {
     const { codec, clock } = this.#options;
     const keptAtMs = clock.wallMs();
     const bytes = codec.encode({ identity, answer, keptAtMs });
     return {
       key: identity.key,
-      entry: { key: `${ANSWER_PREFIX}${identity.key}`, bytes },
+      entry: { key: `${this.#options.prefix}${identity.key}`, bytes },
       keptAtMs,
     };
   }
 
   /** It is durable now. What that pushes out is removed. */
-  kept({ key, entry, keptAtMs }: AnswerEntry): void {
-    const before = this.#lines.get(key);
+  onDurable({ key, entry, keptAtMs }: PendingRecord): void {
+    const before = this.#index.get(key);
     if (before !== undefined) this.#remove(key, before);
     this.#add(key, { keptAtMs, bytes: entry.bytes.length });
-    const gone: string[] = [];
-    for (const [oldest, line] of this.#lines) {
-      const isTooMuch = this.#lines.size > ANSWERS_MAX || this.#bytes > ANSWER_BYTES_MAX;
-      if (oldest === key || (!isTooMuch && !this.#isOver(line))) break;
-      this.#remove(oldest, line);
-      gone.push(`${ANSWER_PREFIX}${oldest}`);
+    const evicted: string[] = [];
+    for (const [oldest, indexed] of this.#index) {
+      const isOverLimit = this.#index.size > ANSWERS_MAX || this.#bytes > ANSWER_BYTES_MAX;
+      if (oldest === key || (!isOverLimit && !this.#isExpired(indexed))) break;
+      this.#remove(oldest, indexed);
+      evicted.push(`${this.#options.prefix}${oldest}`);
     }
-    if (gone.length > 0) this.#options.store.remove(gone).catch(this.#options.failed);
+    if (evicted.length > 0) this.#options.store.remove(evicted).catch(this.#options.failed);
   }
 
-  #isOver({ keptAtMs }: Line): boolean {
+  #isExpired({ keptAtMs }: IndexEntry): boolean {
     return this.#options.clock.wallMs() - keptAtMs > ANSWER_LIFE_MS;
   }
 
-  #add(key: string, line: Line): void {
-    this.#lines.set(key, line);
-    this.#bytes += line.bytes;
+  #add(key: string, indexed: IndexEntry): void {
+    this.#index.set(key, indexed);
+    this.#bytes += indexed.bytes;
   }
 
-  #remove(key: string, line: Line): void {
-    this.#lines.delete(key);
-    this.#bytes -= line.bytes;
+  #remove(key: string, indexed: IndexEntry): void {
+    this.#index.delete(key);
+    this.#bytes -= indexed.bytes;
   }
 }

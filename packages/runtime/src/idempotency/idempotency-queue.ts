@@ -2,7 +2,7 @@
  * One at a time for each key of a client's requests: who decides whether it was answered, and who
  * asks for the answer.
  */
-export class RequestTurns {
+export class IdempotencyQueue {
   /** The first of each has the turn. */
   readonly #queues = new Map<string, (() => void)[]>();
 

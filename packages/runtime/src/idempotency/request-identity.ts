@@ -1,0 +1,58 @@
+/**
+ * Identifies a request by its idempotency key and a digest of each of its parts. The digests distinguish a
+ * retry from a different request that reuses the key.
+ */
+import { fail, type Failure, type InvocationId, type Result, succeed } from '@stormglass/core';
+import type { RequestIdentity } from '../protocol/values/request-identity.ts';
+
+const LENGTH_MAX = 255;
+/** A string as structured fields write it (RFC 9651), or its characters alone. */
+const PATTERN = /^(?:"(?<quoted>[\x20-\x21\x23-\x5b\x5d-\x7e]+)"|(?<bare>[\x21\x23-\x7e]+))$/u;
+
+/**
+ * Parses an `Idempotency-Key` header. A request without the header has no identity.
+ * @param fieldDigests a digest for each field of the body
+ * @param digest the hash function that made `fieldDigests`
+ */
+export function identifyRequest(
+  header: string | undefined,
+  path: string,
+  fieldDigests: ReadonlyMap<string, string>,
+  digest: (value: string) => string,
+): Result<RequestIdentity | undefined> {
+  if (header === undefined) return succeed(undefined);
+  const { quoted, bare } = PATTERN.exec(header)?.groups ?? {};
+  const key = quoted ?? bare;
+  if (key !== undefined && key.length <= LENGTH_MAX) {
+    return succeed({ key, digests: new Map([['path', digest(path)], ...fieldDigests]) });
+  }
+  const detail =
+    key === undefined
+      ? 'The Idempotency-Key has to be visible ASCII characters, with or without quotes around them.'
+      : `The Idempotency-Key has ${key.length} characters, the limit is ${LENGTH_MAX}.`;
+  return fail({ type: 'invalid-idempotency-key', detail });
+}
+
+/**
+ * The identity of an asynchronous invocation that came without a key. No header can contain a line break, so
+ * this key never collides with a client's.
+ */
+export const acceptedIdentity = (id: InvocationId): RequestIdentity => ({
+  key: `accepted\n${id}`,
+  digests: new Map(),
+});
+
+/** The parts in which two requests with one key differ, sorted; empty for the same request. */
+export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly string[] =>
+  [...new Set([...a.digests.keys(), ...b.digests.keys()])]
+    .filter((part) => a.digests.get(part) !== b.digests.get(part))
+    .toSorted();
+
+/** Why another request with a known key is not run. */
+export const keyReused = (key: string, differs: readonly string[]): Failure => ({
+  type: 'idempotency-key-reused',
+  differs,
+  detail:
+    `The key ${JSON.stringify(key)} belongs to a request with other ${differs.join(', ')}. ` +
+    'Use a new key for a new request.',
+});
