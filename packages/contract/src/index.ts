@@ -5,7 +5,12 @@ export { type EmittedEvent, publicEventOf } from './events/emitted-event.ts';
 export { PREVIEW_LENGTH_MAX } from './events/function-events.ts';
 export type { ReadCandidate } from './events/read-candidate.ts';
 export { candidatesOf, isPlainHit, restartCauseOf } from './events/read-facts.ts';
-export { candidateWords, isTaken, whyOfRead, whyOfSiblings } from './events/read-sentences.ts';
+export {
+  describeCandidate,
+  isTaken,
+  explainRead,
+  explainSiblings,
+} from './events/read-sentences.ts';
 export {
   type EventKind,
   eventKinds,
@@ -124,7 +129,7 @@ export { type Down, down } from './live/down.ts';
 export { PROTOCOL_VERSION } from './live/protocol-version.ts';
 export { up, type Up } from './live/up.ts';
 export { callOf, causesOf } from './step/causes.ts';
-export { chainOf, futureOf, pastOf } from './step/happened-before.ts';
+export { chainOf, causalFutureOf, causalPastOf } from './step/happened-before.ts';
 export { heldAt, type Holding, THIS_RUN } from './step/held-at.ts';
 export { type KeyThreads, keyThreadsOf } from './step/key-threads.ts';
 export { type Staleness, stalenessOf, writesBehind } from './step/read-origin.ts';

@@ -2,7 +2,6 @@
  * The roles and the ports they stand on.
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
-export { readsCut } from './cache/local-copy.ts';
 export {
   createServerRoles,
   recordCheckOf,
@@ -88,7 +87,7 @@ export { threadReport, type ThreadReport } from './protocol/thread-report.ts';
 export type { WriteOperation } from './protocol/to-cache.ts';
 export { type Argument, type ArgumentMap, argumentMap } from './protocol/to-executor.ts';
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
-export { capsule, type CapsuleOrAbsent } from './protocol/values/capsule.ts';
+export { capsule } from './protocol/values/capsule.ts';
 export { dag, functionDefinition } from './protocol/values/dag.ts';
 export { partPacker, partUnpacker } from './protocol/values/packed-writes.ts';
 export {

@@ -2,7 +2,7 @@
  * The candidates of a read as rows of the Why tab. Pure.
  */
 import {
-  candidateWords,
+  describeCandidate,
   isTaken,
   type ReadCandidate,
   type ReadRecord,
@@ -27,7 +27,7 @@ function markOf(candidate: ReadCandidate): MarkKind {
 
 export const consideredOf = ({ held, worker }: ReadRecord): readonly Considered[] =>
   held.map((candidate) => {
-    const { where, words } = candidateWords(candidate, worker);
+    const { where, words } = describeCandidate(candidate, worker);
     const { version } = candidate;
     return { where, words, mark: markOf(candidate), isTaken: isTaken(candidate), version };
   });

@@ -1,5 +1,5 @@
 /** The events table in place of the lanes: the same content as text. */
-import { type EventRecord, futureOf, pastOf, RunCursor } from '@stormglass/contract';
+import { type EventRecord, causalFutureOf, causalPastOf, RunCursor } from '@stormglass/contract';
 import { useMemo } from 'react';
 import { EventsTable } from '../run/EventsTable.tsx';
 import type { Moves } from './moves.ts';
@@ -19,7 +19,7 @@ export function StepEvents({ scene, moves }: { readonly scene: Scene; readonly m
   const a = pair?.a ?? anchor;
   const relationOf = useMemo(() => {
     if (a === undefined) return undefined;
-    const [past, future] = [pastOf(a), futureOf(timeline, a)];
+    const [past, future] = [causalPastOf(a), causalFutureOf(timeline, a)];
     return (record: EventRecord) => {
       const moment = momentOf.get(record) ?? a;
       if (moment === a) return 'A';

@@ -4,7 +4,7 @@ import {
   eventRecord,
   heldAt,
   keyThreadsOf,
-  pastOf,
+  causalPastOf,
   timelineOf,
   writesBehind,
 } from '@stormglass/contract';
@@ -55,9 +55,10 @@ test('every pair of events has its recorded verdict, and a hit follows the merge
   for (const { seq, past } of recorded) {
     const expected = new Set([seq, ...past.split(' ').filter(Boolean).map(Number)]);
     if (expected.has(125)) expected.add(77);
-    expect(new Set([...pastOf(at(seq))].map(({ record }) => record.seq)), `before ${seq}`).toEqual(
-      expected,
-    );
+    expect(
+      new Set([...causalPastOf(at(seq))].map(({ record }) => record.seq)),
+      `before ${seq}`,
+    ).toEqual(expected);
   }
 });
 

@@ -5,9 +5,9 @@ import {
   callOf,
   chainOf,
   coversVersion,
-  futureOf,
+  causalFutureOf,
   headOf,
-  pastOf,
+  causalPastOf,
   stalenessOf,
 } from '@stormglass/contract';
 import type { KeyThreads, Moment, Staleness, Step, Timeline } from '@stormglass/contract';
@@ -115,8 +115,8 @@ export function pairOf(
     a,
     b,
     chain,
-    pastOfB: pastOf(b),
-    futureOfA: futureOf(timeline, a),
+    pastOfB: causalPastOf(b),
+    futureOfA: causalFutureOf(timeline, a),
     stale: isMissed ? stalenessOf(timeline, b) : undefined,
   };
 }

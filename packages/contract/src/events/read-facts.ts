@@ -1,19 +1,30 @@
 /**
  * Lists what a read decision had to choose from. Only traced reads and restarts pay for this.
  */
-import { clocksEqual, conflictOf, covers, EMPTY_CLOCK, versionHeld } from '@stormglass/core';
-import type { CacheId, Capsule, ReadDecision, ReadInput, StorageId } from '@stormglass/core';
+import {
+  type CacheId,
+  type CapsuleOrAbsent,
+  clocksEqual,
+  covers,
+  cutConflictsOf,
+  EMPTY_CLOCK,
+  levelTraits,
+  type ReadDecision,
+  type ReadInput,
+  type StorageId,
+  versionOf,
+} from '@stormglass/core';
 import { toVersionVector, toVersionVectors } from '../values/version-vector.ts';
 import type { ReadCandidate } from './read-candidate.ts';
 import { becauseOf } from './read-sentences.ts';
 
 /** `undefined`: the place has no copy. */
-type Found = Capsule | 'absent' | 'unreachable' | undefined;
+type Found = CapsuleOrAbsent | 'unreachable' | undefined;
 
 /** What the fetches of one read have found; its last question has only their join. */
 export interface ReadFetches {
   /** The cache's live copy before the first fetch. */
-  readonly localBefore?: Capsule | 'absent' | undefined;
+  readonly localBefore?: CapsuleOrAbsent | undefined;
   readonly upstreamAnswers?: ReadonlyMap<CacheId, Found> | undefined;
   readonly storage?: StorageId | undefined;
 }
@@ -40,12 +51,12 @@ function copiesOf(question: ReadInput, fetches: ReadFetches): readonly Copy[] {
 /** The copy that was served, or those whose join was. */
 function takenOf(copies: readonly Copy[], decision: ReadDecision): readonly Copy[] {
   if (decision.kind !== 'serve') return [];
-  const served = versionHeld(decision.read ?? decision.capsule);
+  const served = versionOf(decision.read ?? decision.capsule);
   const parts: Copy[] = [];
   for (const copy of copies) {
     const { source, found } = copy;
     if (found === undefined || found === 'unreachable') continue;
-    const version = versionHeld(found);
+    const version = versionOf(found);
     const isSource = decision.source === (source === 'snapshot' ? 'pin' : source);
     if (isSource && clocksEqual(version, served)) return [copy];
     const mayBeJoined = source === 'upstream' ? isSource : source !== 'snapshot';
@@ -55,17 +66,17 @@ function takenOf(copies: readonly Copy[], decision: ReadDecision): readonly Copy
 }
 
 function refusalOf(
-  found: Capsule | 'absent',
+  found: CapsuleOrAbsent,
   question: ReadInput,
   { required = EMPTY_CLOCK }: ReadDecision,
 ): Pick<ReadCandidate, 'verdict' | 'dependsOn'> {
   const { level, reads } = question.session;
-  const version = versionHeld(found);
-  const isExact = level === 'repeatable-read' || level === 'causal-cut';
+  const version = versionOf(found);
+  const isExact = levelTraits[level].repeatsReads;
   const earlier = isExact ? reads.get(question.key)?.version : undefined;
   if (earlier !== undefined && !clocksEqual(version, earlier)) return { verdict: 'different' };
-  if (earlier === undefined && level === 'causal-cut') {
-    const conflicts = new Map(conflictOf(question, found).entries().take(CONFLICTS_SHOWN_MAX));
+  if (earlier === undefined && levelTraits[level].readsFormCut) {
+    const conflicts = new Map(cutConflictsOf(question, found).entries().take(CONFLICTS_SHOWN_MAX));
     if (conflicts.size > 0) return { verdict: 'too-new', dependsOn: toVersionVectors(conflicts) };
   }
   return { verdict: covers(version, required) ? 'unused' : 'too-old' };
@@ -93,7 +104,7 @@ export function candidatesOf(
     if (found === undefined) return { source, from, verdict: 'none' };
     if (found === 'unreachable') return { source, from, verdict: 'no-answer' };
     if (taken.length === 1 && taken[0] === copy) return { source, from, verdict: 'served' };
-    const version = toVersionVector(versionHeld(found));
+    const version = toVersionVector(versionOf(found));
     if (taken.includes(copy)) return { source, from, verdict: 'joined', version };
     const { verdict, dependsOn } = refusalOf(found, question, decision);
     return { source, from, verdict, version, dependsOn };

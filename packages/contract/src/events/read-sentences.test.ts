@@ -1,6 +1,7 @@
 // From a real decision to its candidates, and from those to the sentences.
 import { expect, test } from 'vitest';
 import {
+  type ConsistencyLevel,
   decideRead,
   EMPTY_CLOCK,
   NO_DEPENDENCIES,
@@ -10,12 +11,11 @@ import {
   recordWrite,
   registerOf,
   startSession,
-  versionHeld,
+  versionOf,
 } from '@stormglass/core';
-import type { ConsistencyLevel } from '@stormglass/core';
 import { toVersionVector, type VersionVector } from '../values/version-vector.ts';
-import { candidatesOf, restartCauseOf, type ReadFetches } from './read-facts.ts';
-import { becauseOf, whyOfRead, whyOfSiblings, type ReadFacts } from './read-sentences.ts';
+import { candidatesOf, type ReadFetches, restartCauseOf } from './read-facts.ts';
+import { becauseOf, explainRead, explainSiblings, type ReadFacts } from './read-sentences.ts';
 
 const written = (writer: string, counter: number, dependencies = NO_DEPENDENCIES) =>
   registerOf({
@@ -50,7 +50,7 @@ function read(changes: Partial<ReadInput>, fetches: ReadFetches = {}): ReadFacts
     key: 'k',
     worker: 'w1',
     rule: decision.rule,
-    version: toVersionVector(versionHeld(decision.capsule)),
+    version: toVersionVector(versionOf(decision.capsule)),
     required: decision.required && toVersionVector(decision.required),
     from: fetches.storage,
     held: candidatesOf(question, decision, fetches),
@@ -67,14 +67,14 @@ test('the plain reasons of the usual reads', () => {
     read({ local: a1, storeAsked: true }, { storage: 's1' }),
     read({ local: 'absent', session: begun('lww') }),
   ];
-  expect(reads.map((facts) => whyOfRead(facts, show))).toEqual([
+  expect(reads.map((facts) => explainRead(facts, show))).toEqual([
     'This run wrote it itself, and its own writes come first.',
     'w1’s cache has it, and nothing that this run had seen asks for more.',
     'w1’s cache has what this run needs after what it has read: at least a·1.',
     'w1’s cache had none, so it asked s1. Nothing that this run had seen asks for more.',
     'w1’s cache knows that there is none, and this level asks for no more.',
   ]);
-  expect(whyOfSiblings(['phone', 'laptop'])).toBe(
+  expect(explainSiblings(['phone', 'laptop'])).toBe(
     'phone and laptop each changed what they had read. Neither had seen the other’s change, so neither may replace it.',
   );
 });
@@ -122,7 +122,9 @@ test('repeatable read refuses a newer copy for the pinned one', () => {
     { source: 'pin', verdict: 'served' },
     { source: 'local', verdict: 'different', version: { a: 2 } },
   ]);
-  expect(whyOfRead(facts, show)).toBe('w1’s cache has kept the version that this run read before.');
+  expect(explainRead(facts, show)).toBe(
+    'w1’s cache has kept the version that this run read before.',
+  );
 });
 
 test('a copy that is too new for the cut names what it depends on, in a restart too', () => {
@@ -133,7 +135,7 @@ test('a copy that is too new for the cut names what it depends on, in a restart 
     { source: 'local', verdict: 'too-new', version: { b: 2 }, dependsOn: { acl: { a: 2 } } },
     { source: 'snapshot', verdict: 'served' },
   ]);
-  expect(whyOfRead(facts, show)).toBe(
+  expect(explainRead(facts, show)).toBe(
     'The version in w1’s cache depends on a newer acl than this run has read. w1 has kept one that fits.',
   );
   const question: ReadInput = { ...cold, session, local, upstream: 'unreachable' };

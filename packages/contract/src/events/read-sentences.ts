@@ -259,7 +259,7 @@ function plainReason(read: ReadFacts, show: ShowVersion): string {
 }
 
 /** Why a read got its version, in plain words. `show` writes a version as the screen does: `w2·1`. */
-export function whyOfRead(read: ReadFacts, show: ShowVersion): string {
+export function explainRead(read: ReadFacts, show: ShowVersion): string {
   const sentences = [plainReason(read, show)];
   if (hasOwnShare(read)) sentences.push('What this run wrote itself is joined in.');
   if (read.commitsAfter !== undefined) {
@@ -269,7 +269,7 @@ export function whyOfRead(read: ReadFacts, show: ShowVersion): string {
 }
 
 /** Why a key has several values. `writers` names who wrote each: `phone`, `laptop`. */
-export function whyOfSiblings(writers: readonly string[]): string {
+export function explainSiblings(writers: readonly string[]): string {
   const reason =
     writers.length > 2
       ? 'None had seen the others’ changes, so none may replace them.'
@@ -288,7 +288,7 @@ const verdictWords: Readonly<Record<Exclude<ReadCandidate['verdict'], 'too-new'>
 };
 
 /** A candidate of a read at `worker`, as a row of a list. */
-export function candidateWords(
+export function describeCandidate(
   { source, from = '', verdict, dependsOn = {} }: ReadCandidate,
   worker: CacheId,
 ): { readonly where: string; readonly words: string } {

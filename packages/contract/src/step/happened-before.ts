@@ -5,14 +5,14 @@ import type { Moment } from './steps.ts';
 import type { Timeline } from './timeline.ts';
 
 /** All that could have reached it, and itself. */
-export function pastOf(moment: Moment): ReadonlySet<Moment> {
+export function causalPastOf(moment: Moment): ReadonlySet<Moment> {
   const past = new Set([moment]);
   for (const { causes } of past) for (const cause of causes) past.add(cause);
   return past;
 }
 
 /** All that could know of it, and itself. */
-export function futureOf({ moments }: Timeline, moment: Moment): ReadonlySet<Moment> {
+export function causalFutureOf({ moments }: Timeline, moment: Moment): ReadonlySet<Moment> {
   const future = new Set([moment]);
   for (const later of moments.slice(moment.index + 1)) {
     if (later.causes.some((cause) => future.has(cause))) future.add(later);

@@ -4,7 +4,7 @@
  */
 import { isCausal } from '@stormglass/core';
 import { callOf } from './causes.ts';
-import { pastOf } from './happened-before.ts';
+import { causalPastOf } from './happened-before.ts';
 import type { Moment } from './steps.ts';
 import { coversVersion } from '../values/version-vector.ts';
 
@@ -22,7 +22,7 @@ export function lossesOf(moments: readonly Moment[]): ReadonlyMap<Moment, Loss> 
   const upstreamOf = (moment: Moment): ReadonlySet<Moment> => {
     if (moment.record.kind === 'storage.merged') return new Set(moment.causes);
     const first = firstOfCall.get(callOf(moment.record)) ?? moment;
-    const past = pasts.get(first) ?? pastOf(first);
+    const past = pasts.get(first) ?? causalPastOf(first);
     pasts.set(first, past);
     return past;
   };

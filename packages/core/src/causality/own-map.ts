@@ -8,7 +8,7 @@ import { GrownMap } from './grown-map.ts';
 /** Copying less takes no more time than sharing. */
 const SHARED_SIZE_MIN = 64;
 
-export const ownMap = <K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map<K, V> => {
+export const writableMap = <K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map<K, V> => {
   if (inPlace && map instanceof Map) return map;
   return map.size < SHARED_SIZE_MIN ? copyOfMap(map) : new GrownMap(map);
 };

@@ -14,7 +14,7 @@ import type {
   MergeOperand,
 } from './capsule.ts';
 import { addToShare, NO_SHARE } from './counter-capsule.ts';
-import { partOf, writtenOver } from './kinds.ts';
+import { partOf, withTombstonesOf } from './kinds.ts';
 import type { LatticeMismatch } from './join-capsules.ts';
 
 /** The dot, time and causal past of one merge or delete. */
@@ -46,7 +46,7 @@ export function applyMerge(
   if (held !== undefined && held.kind !== operand.kind && !isDeleted(held)) {
     return { mismatch: { held: held.kind, offered: operand.kind } };
   }
-  return writtenOver(held, mergedInto(partOf(held, operand.kind), operand, by));
+  return withTombstonesOf(held, mergedInto(partOf(held, operand.kind), operand, by));
 }
 
 function mergedInto(held: Capsule | undefined, operand: MergeOperand, by: MergeStamp): Capsule {

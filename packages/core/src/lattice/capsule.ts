@@ -104,3 +104,9 @@ export type MergeOperand =
   | { readonly kind: 'set'; readonly elements: readonly EncodedValue[] }
   | { readonly kind: 'map'; readonly fields: readonly (readonly [string, EncodedValue])[] }
   | { readonly kind: 'max'; readonly max: number };
+
+/**
+ * The state of a key. `'absent'`, a key that storage does not have, is the bottom of the lattice: its
+ * version is the empty clock, and it is the unit of `joinCopies`. A deleted key is a capsule, not absent.
+ */
+export type CapsuleOrAbsent = Capsule | 'absent';

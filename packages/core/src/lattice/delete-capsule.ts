@@ -8,7 +8,7 @@ import type { ConsistencyLevel } from '../session/consistency-level.ts';
 import type { MergeStamp } from './apply-merge.ts';
 import { newestTimestamp } from './capsule-view.ts';
 import type { Capsule, MergedMetadata } from './capsule.ts';
-import { writtenOver } from './kinds.ts';
+import { withTombstonesOf } from './kinds.ts';
 import { registerOf } from './register-capsule.ts';
 import { holdsCausalWrites, registerWrite } from './write-register.ts';
 
@@ -29,7 +29,7 @@ export interface DeletionStamp extends Omit<MergeStamp, 'total'> {
  * stays beside it.
  */
 export const deletion = (held: Capsule | undefined, by: DeletionStamp): Capsule =>
-  writtenOver(held, deletionOf(held, by));
+  withTombstonesOf(held, deletionOf(held, by));
 
 function deletionOf(held: Capsule | undefined, by: DeletionStamp): Capsule {
   if (held === undefined || held.kind === 'register') return tombstone(held, by);

@@ -3,9 +3,9 @@
  */
 import { compareClocks, joinClocks, type Ordering } from '../clock/vector-clock.ts';
 import { rememberVersion, versionOf } from './capsule-view.ts';
-import type { Capsule, CapsuleKind } from './capsule.ts';
+import type { Capsule, CapsuleKind, CapsuleOrAbsent } from './capsule.ts';
 import { joinCounters } from './counter-capsule.ts';
-import { partsOf, wholeOf } from './kinds.ts';
+import { capsuleOfParts, partsOf } from './kinds.ts';
 import { joinMaps } from './map-capsule.ts';
 import { joinMaxima } from './max-capsule.ts';
 import { joinRegisters } from './register-capsule.ts';
@@ -28,6 +28,21 @@ export function joinCapsules(a: Capsule, b: Capsule): Capsule | LatticeMismatch 
   return isOneKind ? joinOfKind(a, b) : joinKinds(a, b);
 }
 
+/**
+ * Joins two copies of a key, with absence as the bottom; `undefined`, no copy at all, counts as absent.
+ * If their kinds conflict, `incoming` wins: storage admits a new kind only after the old one is deleted.
+ */
+export function joinCopies<Incoming extends CapsuleOrAbsent>(
+  current: CapsuleOrAbsent | undefined,
+  incoming: Incoming,
+  join = joinCapsules,
+): Capsule | Incoming {
+  if (current === undefined || current === 'absent') return incoming;
+  if (incoming === 'absent') return current;
+  const joined = join(current, incoming);
+  return isMismatch(joined) ? incoming : joined;
+}
+
 function joinKinds(a: Capsule, b: Capsule): Capsule | LatticeMismatch {
   if (a === b) return a;
   const held = partsOf(a).filter(isWritten);
@@ -39,7 +54,7 @@ function joinKinds(a: Capsule, b: Capsule): Capsule | LatticeMismatch {
   const isKnown =
     held.length === joined.size && held.every((part) => joined.get(part.kind) === part);
   if (isKnown) return a;
-  return wholeOf([...joined.values()]) ?? { mismatch: { held: a.kind, offered: b.kind } };
+  return capsuleOfParts([...joined.values()]) ?? { mismatch: { held: a.kind, offered: b.kind } };
 }
 
 /** Nothing was ever written to the bottom of a lattice, and so there is nothing to keep of it. */

@@ -20,7 +20,7 @@ export function partOf(capsule: Capsule | undefined, kind: CapsuleKind): Capsule
  * The capsule of parts of different kinds; `undefined` where more than one has a value. Where none has,
  * the key is of the kind that was deleted last.
  */
-export function wholeOf(parts: readonly Capsule[]): Capsule | undefined {
+export function capsuleOfParts(parts: readonly Capsule[]): Capsule | undefined {
   const [first, ...others] = parts.toSorted(compareParts);
   if (first === undefined || others.some((part) => !isDeleted(part))) return undefined;
   return others.length === 0 ? first : { ...first, tombstones: others };
@@ -38,9 +38,9 @@ function compareParts(a: Capsule, b: Capsule): number {
  * What is written to a key comes with what was deleted there, so that whoever still has that takes it. A
  * put beside others says itself what it has seen: `made` itself.
  */
-export function writtenOver(held: Capsule | undefined, made: Capsule): Capsule {
+export function withTombstonesOf(held: Capsule | undefined, made: Capsule): Capsule {
   if (held === undefined || (held.kind === made.kind && held.tombstones === undefined)) return made;
   if (made.kind === 'register' && !isDeleted(made) && !isDeleted(held)) return made;
   const others = partsOf(held).filter((part) => part.kind !== made.kind && isDeleted(part));
-  return wholeOf([made, ...others]) ?? made;
+  return capsuleOfParts([made, ...others]) ?? made;
 }

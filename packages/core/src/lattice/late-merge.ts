@@ -9,7 +9,7 @@ import type { Capsule } from './capsule.ts';
 import { partOf } from './kinds.ts';
 
 /** @param after the key with `incoming` joined in */
-export function lateMerge(key: Key, incoming: Capsule, after: Capsule): Failure | undefined {
+export function lateMergeFailure(key: Key, incoming: Capsule, after: Capsule): Failure | undefined {
   if (incoming.kind === 'register' || isDeleted(incoming)) return undefined;
   const part = partOf(after, incoming.kind);
   if (part === undefined || part.kind === 'register' || part.epoch === incoming.epoch)

@@ -10,7 +10,7 @@ import type { Capsule, MergeOperand } from './capsule.ts';
 import { dependenciesOf, isDeleted, valueOf, versionOf } from './capsule-view.ts';
 import { deletion } from './delete-capsule.ts';
 import { compareCapsules, isMismatch, joinCapsules } from './join-capsules.ts';
-import { writtenOver } from './kinds.ts';
+import { withTombstonesOf } from './kinds.ts';
 import { registerOf } from './register-capsule.ts';
 import { withDependencies } from './with-dependencies.ts';
 
@@ -78,7 +78,7 @@ const join = (a: Capsule, b: Capsule): Capsule => certain(joinCapsules(a, b));
 
 const put = (held: Capsule | undefined, value: string, timestamp: number): Capsule => {
   const plain = { context: new Map(), dependencies: NO_DEPENDENCIES };
-  return writtenOver(held, registerOf({ writer: 'p', timestamp, ...plain, value }));
+  return withTombstonesOf(held, registerOf({ writer: 'p', timestamp, ...plain, value }));
 };
 
 test('[LAT11] a merge that was made before the delete does not bring the old count back', () => {

@@ -9,9 +9,9 @@ import {
 } from '../causality/dependencies.ts';
 import { covers, EMPTY_CLOCK, joinClocks, type VectorClock } from '../clock/vector-clock.ts';
 import type { EncodedValue, Key, WriterId } from '../ids.ts';
-import type { ConsistencyLevel } from '../session/consistency-level.ts';
-import { LWW_WRITER, type Capsule, type HybridTimestamp, type RegisterWrite } from './capsule.ts';
+import { type ConsistencyLevel, isCausal, ordersAcrossKeys } from '../session/consistency-level.ts';
 import { dependenciesOf, versionOf } from './capsule-view.ts';
+import { type Capsule, type HybridTimestamp, LWW_WRITER, type RegisterWrite } from './capsule.ts';
 import { partOf } from './kinds.ts';
 import { isCausalWrite } from './register-capsule.ts';
 
@@ -57,35 +57,20 @@ export function registerWrite(input: RegisterWriteInput): RegisterWrite {
   const inherited = seen === undefined ? NO_DEPENDENCIES : dependenciesOf(seen);
   const { replaced = NO_DEPENDENCIES } = input;
   const known = joinDependencies(input.causalContext, replaced);
-  const version = seen === undefined ? EMPTY_CLOCK : versionOf(seen);
+  const version = versionOf(seen);
   const context = joinClocks(version, input.seenClock ?? EMPTY_CLOCK);
   const knowsAll = context === version;
-  switch (level) {
-    case 'lww':
-    case 'repeatable-read':
-      if (namesCausalWriter(knowsAll ? writtenOf(seen) : context)) {
-        const dependencies = knowsAll
-          ? inherited
-          : joinDependencies(withoutKey(known, key), inherited);
-        return { writer, timestamp, counter, context, dependencies, value };
-      }
-      return { writer, timestamp, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES, value };
-    case 'single-key-causal':
-      return {
-        writer,
-        timestamp,
-        counter,
-        context,
-        dependencies: joinDependencies(inherited, closedBeside(replaced, key, context)),
-        value,
-      };
-    case 'multi-key-causal':
-    case 'causal':
-    case 'causal-cut': {
-      const dependencies = joinDependencies(closedBeside(known, key, context), inherited);
-      return { writer, timestamp, counter, context, dependencies, value };
-    }
+  if (isCausal(level)) {
+    const dependencies = ordersAcrossKeys(level)
+      ? joinDependencies(closedBeside(known, key, context), inherited)
+      : joinDependencies(inherited, closedBeside(replaced, key, context));
+    return { writer, timestamp, counter, context, dependencies, value };
   }
+  if (namesCausalWriter(knowsAll ? writtenOf(seen) : context)) {
+    const dependencies = knowsAll ? inherited : joinDependencies(withoutKey(known, key), inherited);
+    return { writer, timestamp, counter, context, dependencies, value };
+  }
+  return { writer, timestamp, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES, value };
 }
 
 /**
@@ -101,7 +86,7 @@ function closedBeside(known: Dependencies, key: Key, context: VectorClock): Depe
 /** Without what was there of other kinds: that is deleted, and no write has to replace it. */
 function writtenOf(seen: Capsule | undefined): VectorClock {
   const register = partOf(seen, 'register');
-  return register === undefined ? EMPTY_CLOCK : versionOf(register);
+  return versionOf(register);
 }
 
 const namesCausalWriter = (clock: VectorClock): boolean =>

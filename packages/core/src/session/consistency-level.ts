@@ -1,5 +1,6 @@
 /**
- * The consistency levels and what each keeps track of (protocols.md decision 3). A matrix, not a ladder.
+ * The consistency levels and the one table of their traits (docs/protocol.md#levels). Code asks for a
+ * trait and never compares level names. The levels are not totally ordered by strength.
  */
 export const consistencyLevels = [
   'lww',
@@ -9,9 +10,91 @@ export const consistencyLevels = [
   'causal',
   'causal-cut',
 ] as const;
-
 export type ConsistencyLevel = (typeof consistencyLevels)[number];
 
-/** Whether a write says which others it has seen, so that those that have not seen each other both stay. */
-export const isCausal = (level: ConsistencyLevel): boolean =>
-  level !== 'lww' && level !== 'repeatable-read';
+interface LevelTraits {
+  /** The session records the version of each key that it reads. */
+  readonly recordsReads: boolean;
+  /** Writes name the versions they replace, so concurrent ones stay as siblings. Tokens bind reads. */
+  readonly isCausal: boolean;
+  /** Causality is tracked within each key: a read only determines what a later put replaces. */
+  readonly ordersPerKeyOnly: boolean;
+  /** Writes depend on all that the session has seen, and reads come from the cache's causal cut. */
+  readonly ordersAcrossKeys: boolean;
+  /** Later reads, at any cache, must cover the dependencies of the versions read so far. */
+  readonly bindsLaterReads: boolean;
+  /** A cache pins the versions it serves, so that other caches of the attempt can fetch them. */
+  readonly pinsVersions: boolean;
+  /** All reads of a key in one attempt, on any branch, return the same version. */
+  readonly repeatsReads: boolean;
+  /** No version that an attempt reads depends on a newer version of another key that it reads. */
+  readonly readsFormCut: boolean;
+}
+
+export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
+  lww: {
+    recordsReads: false,
+    isCausal: false,
+    ordersPerKeyOnly: false,
+    ordersAcrossKeys: false,
+    bindsLaterReads: false,
+    pinsVersions: false,
+    repeatsReads: false,
+    readsFormCut: false,
+  },
+  'repeatable-read': {
+    recordsReads: true,
+    isCausal: false,
+    ordersPerKeyOnly: false,
+    ordersAcrossKeys: false,
+    bindsLaterReads: false,
+    pinsVersions: true,
+    repeatsReads: true,
+    readsFormCut: false,
+  },
+  'single-key-causal': {
+    recordsReads: true,
+    isCausal: true,
+    ordersPerKeyOnly: true,
+    ordersAcrossKeys: false,
+    bindsLaterReads: false,
+    pinsVersions: false,
+    repeatsReads: false,
+    readsFormCut: false,
+  },
+  'multi-key-causal': {
+    recordsReads: true,
+    isCausal: true,
+    ordersPerKeyOnly: false,
+    ordersAcrossKeys: true,
+    bindsLaterReads: false,
+    pinsVersions: false,
+    repeatsReads: false,
+    readsFormCut: false,
+  },
+  causal: {
+    recordsReads: true,
+    isCausal: true,
+    ordersPerKeyOnly: false,
+    ordersAcrossKeys: true,
+    bindsLaterReads: true,
+    pinsVersions: true,
+    repeatsReads: false,
+    readsFormCut: false,
+  },
+  'causal-cut': {
+    recordsReads: true,
+    isCausal: true,
+    ordersPerKeyOnly: false,
+    ordersAcrossKeys: true,
+    bindsLaterReads: true,
+    pinsVersions: true,
+    repeatsReads: true,
+    readsFormCut: true,
+  },
+};
+
+// Shorthands for the two traits that are asked for most often.
+export const isCausal = (level: ConsistencyLevel): boolean => levelTraits[level].isCausal;
+export const ordersAcrossKeys = (level: ConsistencyLevel): boolean =>
+  levelTraits[level].ordersAcrossKeys;

@@ -3,16 +3,16 @@
 import { expect, test } from 'vitest';
 import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
-import type { Capsule } from '../lattice/capsule.ts';
 import { applyMerge } from '../lattice/apply-merge.ts';
 import { dependenciesOf } from '../lattice/capsule-view.ts';
+import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
 import { isMismatch } from '../lattice/join-capsules.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { decideRead } from './decide-read.ts';
 import { mergeSessions } from './merge-sessions.ts';
 import type { ReadInput } from './read-decision.ts';
-import type { Session } from './session.ts';
 import { recordRead, recordWrite, startSession } from './session-steps.ts';
+import type { Session } from './session.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
@@ -34,7 +34,7 @@ function version(counts: Counts, needs: Readonly<Record<string, Counts>> = {}): 
 
 const begun = startSession({ invocation: 'i', attempt: 1, level: 'causal-cut' });
 
-const having = (session: Session, key: string, capsule: Capsule | 'absent', self = 'w1'): Session =>
+const having = (session: Session, key: string, capsule: CapsuleOrAbsent, self = 'w1'): Session =>
   recordRead(session, {
     key,
     capsule,

@@ -8,20 +8,19 @@
 import type { Dependencies } from '../causality/dependencies.ts';
 import { clocksEqual, covers, type VectorClock } from '../clock/vector-clock.ts';
 import type { CacheId } from '../ids.ts';
-import type { Capsule } from '../lattice/capsule.ts';
-import { dependenciesOf } from '../lattice/capsule-view.ts';
+import { dependenciesOf, versionOf } from '../lattice/capsule-view.ts';
+import type { CapsuleOrAbsent } from '../lattice/capsule.ts';
 import { missingFromReads } from './cut-of-reads.ts';
 import { isEnough, joinHeld, withClocks } from './decide-causal.ts';
 import { mayBeBehind } from './decide-repeatable-read.ts';
 import type { ReadDecision, ReadInput } from './read-decision.ts';
-import { versionHeld } from './version-held.ts';
+import { requiredVersionOf } from './session-steps.ts';
 import type { SessionRead } from './session.ts';
-import { needOf } from './session-steps.ts';
 
-type Held = Capsule | 'absent';
+type Held = CapsuleOrAbsent;
 
 export function decideCausalCut(question: ReadInput): ReadDecision {
-  const need = needOf(question.session, question.key);
+  const need = requiredVersionOf(question.session, question.key);
   const read = question.session.reads.get(question.key);
   const decision =
     read === undefined ? decideFirst(question, need) : decideAgain(question, read, need);
@@ -32,7 +31,7 @@ export function decideCausalCut(question: ReadInput): ReadDecision {
 function decideAgain(question: ReadInput, read: SessionRead, need: VectorClock): ReadDecision {
   const { key, self, pinned, local, snapshot, upstream, older = [], storeAsked } = question;
   const isVersion = (held: Held | undefined): held is Held =>
-    held !== undefined && clocksEqual(versionHeld(held), read.version);
+    held !== undefined && clocksEqual(versionOf(held), read.version);
   const serve = { kind: 'serve', rule: 'causal-cut/same' } as const;
   if (!covers(read.version, need)) {
     const minimumVersions = new Map([[key, need]]);
@@ -64,7 +63,7 @@ function decideAgain(question: ReadInput, read: SessionRead, need: VectorClock):
 function decideFirst(question: ReadInput, need: VectorClock): ReadDecision {
   const { pinned, local } = question;
   const fits = (held: Held | undefined): held is Held =>
-    isEnough(held, need) && conflictOf(question, held).size === 0;
+    isEnough(held, need) && cutConflictsOf(question, held).size === 0;
   if (fits(pinned)) return serveLocally(question, 'pinned', pinned, need);
   if (fits(local)) return serveLocally(question, 'local', local, need);
   const older = olderThatFits(question, fits);
@@ -73,7 +72,7 @@ function decideFirst(question: ReadInput, need: VectorClock): ReadDecision {
 }
 
 /** What a version depends on that is newer than what the session has read. */
-export function conflictOf({ session, key, isRecorded }: ReadInput, held: Held): Dependencies {
+export function cutConflictsOf({ session, key, isRecorded }: ReadInput, held: Held): Dependencies {
   // Earlier reads were held against a set when it was recorded, and later ones have been bound by it.
   if (held === 'absent' || isRecorded?.(held) === true) return new Map();
   return missingFromReads(session.reads, key, dependenciesOf(held));
@@ -102,7 +101,7 @@ function olderThatFits(
   fits: (held: Held | undefined) => held is Held,
 ): ReadDecision | undefined {
   const { snapshot, older = [], local } = question;
-  if (local === undefined || conflictOf(question, local).size === 0) return undefined;
+  if (local === undefined || cutConflictsOf(question, local).size === 0) return undefined;
   const capsule = [snapshot, ...older].find(fits);
   if (capsule === undefined) return undefined;
   const isHere = capsule === snapshot;
@@ -117,7 +116,7 @@ function fromElsewhere(
   fits: (held: Held | undefined) => held is Held,
 ): ReadDecision {
   const { local, pinned, upstream, older = [], storeAsked } = question;
-  const conflicts = local === undefined ? undefined : conflictOf(question, local);
+  const conflicts = local === undefined ? undefined : cutConflictsOf(question, local);
   const isTooNew = conflicts !== undefined && conflicts.size > 0;
   const holders = isTooNew ? othersTouched(question) : holdersOf(question);
   const isWorthAsking = isTooNew || need.size > 0;

@@ -6,16 +6,16 @@
  */
 import { covers, type VectorClock } from '../clock/vector-clock.ts';
 import type { CacheId } from '../ids.ts';
-import type { Capsule } from '../lattice/capsule.ts';
+import { versionOf } from '../lattice/capsule-view.ts';
+import type { CapsuleOrAbsent } from '../lattice/capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
 import type { ReadDecision, ReadInput } from './read-decision.ts';
-import { versionHeld } from './version-held.ts';
-import { needOf } from './session-steps.ts';
+import { requiredVersionOf } from './session-steps.ts';
 
-type Held = Capsule | 'absent' | undefined;
+type Held = CapsuleOrAbsent | undefined;
 
 export function decideCausal(question: ReadInput): ReadDecision {
-  const need = needOf(question.session, question.key);
+  const need = requiredVersionOf(question.session, question.key);
   const decision =
     fromLocal(question, need) ?? fromPin(question, need) ?? fromElsewhere(question, need);
   return withClocks(decision, question, need);
@@ -29,7 +29,7 @@ export function withClocks(
 ): ReadDecision {
   const clocks: { required?: VectorClock | undefined; found?: VectorClock | undefined } = decision;
   if (need.size > 0) clocks.required = need;
-  if (local !== undefined) clocks.found = versionHeld(local);
+  if (local !== undefined) clocks.found = versionOf(local);
   return decision;
 }
 
@@ -72,8 +72,8 @@ function fromElsewhere(question: ReadInput, need: VectorClock): ReadDecision {
 }
 
 /** Whether a version is here and covers what this session needs of its key. */
-export function isEnough(held: Held, need: VectorClock): held is Capsule | 'absent' {
-  return held !== undefined && covers(versionHeld(held), need);
+export function isEnough(held: Held, need: VectorClock): held is CapsuleOrAbsent {
+  return held !== undefined && covers(versionOf(held), need);
 }
 
 function holdersOf({ key, session, self }: ReadInput): readonly CacheId[] {

@@ -4,16 +4,16 @@ import { expect, test } from 'vitest';
 import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
 import { clocksEqual, covers, EMPTY_CLOCK } from '../clock/vector-clock.ts';
 import { applyMerge } from '../lattice/apply-merge.ts';
-import type { Capsule } from '../lattice/capsule.ts';
 import { dependenciesOf, valueOf, versionOf } from '../lattice/capsule-view.ts';
+import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
 import { isMismatch } from '../lattice/join-capsules.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { consistencyLevels } from './consistency-level.ts';
 import { decideRead } from './decide-read.ts';
 import { type ReadDecision, type ReadInput, readRules } from './read-decision.ts';
-import { needOf, recordRead, recordWrite, startSession } from './session-steps.ts';
+import { recordRead, recordWrite, requiredVersionOf, startSession } from './session-steps.ts';
 
-type Held = Capsule | 'absent';
+type Held = CapsuleOrAbsent;
 
 const version = (a: number, b: number): Capsule => {
   const write = (writer: string, counter: number) => ({
@@ -81,7 +81,7 @@ test('[SES7] every rule is reachable', () => {
   expect(readRules.filter((rule) => !reached.has(rule))).toEqual([]);
 });
 
-const versionServed = (capsule: Held) => (capsule === 'absent' ? EMPTY_CLOCK : versionOf(capsule));
+const versionServed = (capsule: Held) => versionOf(capsule);
 
 test('[RR1] [SC1] [SC7] [SC8] [SES6] no question is answered with a version that the level forbids', () => {
   for (const question of questions) {
@@ -93,7 +93,7 @@ test('[RR1] [SC1] [SC7] [SC8] [SES6] no question is answered with a version that
     if (session.level === 'repeatable-read') {
       expect(first === undefined || clocksEqual(served, first)).toBe(true);
     } else if (session.level === 'causal' || session.level === 'causal-cut') {
-      expect(covers(served, needOf(session, 'k'))).toBe(true);
+      expect(covers(served, requiredVersionOf(session, 'k'))).toBe(true);
       if (session.level === 'causal') continue;
       expect(first === undefined || clocksEqual(served, first)).toBe(true);
       const needs = decision.capsule === 'absent' ? undefined : dependenciesOf(decision.capsule);

@@ -6,16 +6,17 @@
 import { assertNever } from '../assert.ts';
 import { covers, EMPTY_CLOCK, joinClocks } from '../clock/vector-clock.ts';
 import type { Key } from '../ids.ts';
-import type { Capsule } from '../lattice/capsule.ts';
 import { versionOf } from '../lattice/capsule-view.ts';
+import type { Capsule } from '../lattice/capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
+import { ordersAcrossKeys } from './consistency-level.ts';
 import { decideCausalCut } from './decide-causal-cut.ts';
 import { decideCausal } from './decide-causal.ts';
 import { decideRepeatableRead } from './decide-repeatable-read.ts';
 import { decideWithoutSession } from './decide-without-session.ts';
 import type { ReadDecision, ReadInput } from './read-decision.ts';
+import { requiredVersionOf } from './session-steps.ts';
 import type { Session } from './session.ts';
-import { needOf, ordersAcrossKeys } from './session-steps.ts';
 
 /**
  * A session's own write comes first: what it put or deleted is served without looking further,
@@ -48,7 +49,10 @@ const serveOwn = (own: Capsule): ReadDecision => ({
 /** Whether a put replaced all that the level makes the session respect of its key. */
 function coversKnown(session: Session, key: Key, own: Capsule): boolean {
   if (!ordersAcrossKeys(session.level)) return true;
-  const known = joinClocks(needOf(session, key), session.causalContext.get(key) ?? EMPTY_CLOCK);
+  const known = joinClocks(
+    requiredVersionOf(session, key),
+    session.causalContext.get(key) ?? EMPTY_CLOCK,
+  );
   return covers(versionOf(own), known);
 }
 

@@ -3,10 +3,11 @@
  * attempt returns the version first read, wherever it happens; being absent is a version.
  */
 import { clocksEqual, covers, type VectorClock } from '../clock/vector-clock.ts';
-import type { Capsule } from '../lattice/capsule.ts';
+import { versionOf } from '../lattice/capsule-view.ts';
+import type { CapsuleOrAbsent } from '../lattice/capsule.ts';
 import type { ReadDecision, ReadInput } from './read-decision.ts';
 import type { SessionRead } from './session.ts';
-import { foundIn, versionHeld } from './version-held.ts';
+import { foundIn } from './version-held.ts';
 
 export function decideRepeatableRead(question: ReadInput): ReadDecision {
   const read = question.session.reads.get(question.key);
@@ -78,9 +79,9 @@ function decideAgain(question: ReadInput, read: SessionRead): ReadDecision {
 }
 
 const isVersion = (
-  held: Capsule | 'absent' | undefined,
+  held: CapsuleOrAbsent | undefined,
   version: VectorClock,
-): held is Capsule | 'absent' => held !== undefined && clocksEqual(versionHeld(held), version);
+): held is CapsuleOrAbsent => held !== undefined && clocksEqual(versionOf(held), version);
 
 const othersThan = ({ self }: ReadInput, read: SessionRead) =>
   read.holders.filter((holder) => holder !== self);
@@ -89,5 +90,5 @@ const othersThan = ({ self }: ReadInput, read: SessionRead) =>
  * Whether storage may have `version` although this cache has another one: storage is never behind a
  * cache, so only a cache that is behind can learn.
  */
-export const mayBeBehind = (local: Capsule | 'absent' | undefined, version: VectorClock): boolean =>
-  local === undefined || covers(version, versionHeld(local));
+export const mayBeBehind = (local: CapsuleOrAbsent | undefined, version: VectorClock): boolean =>
+  local === undefined || covers(version, versionOf(local));

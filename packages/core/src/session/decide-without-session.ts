@@ -4,8 +4,9 @@
  * saw, handed over as a token, binds them.
  */
 import { covers } from '../clock/vector-clock.ts';
+import { versionOf } from '../lattice/capsule-view.ts';
 import type { ReadDecision, ReadInput, ReadRule } from './read-decision.ts';
-import { foundIn, versionHeld } from './version-held.ts';
+import { foundIn } from './version-held.ts';
 
 type Level = 'lww' | 'single-key-causal' | 'multi-key-causal';
 
@@ -37,7 +38,7 @@ export function decideWithoutSession(question: ReadInput, level: Level): ReadDec
   if (local === undefined) {
     return { kind: 'fetch-store', rule: storeRule, ...asked };
   }
-  if (required === undefined || covers(versionHeld(local), required)) {
+  if (required === undefined || covers(versionOf(local), required)) {
     const rule = storeAsked ? storeRule : localRule;
     const source = storeAsked ? 'store' : 'local';
     return { kind: 'serve', source, capsule: local, rule, ...asked };

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { freshSession, isFresh } from './fresh-session.ts';
+import { emptySession, isEmptySession } from './fresh-session.ts';
 import { recordOwnRead, startSession } from './session-steps.ts';
 
 test('an attempt that continues nobody begins with a fresh session, and a step leaves the next one fresh', () => {
   const first = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
-  expect(isFresh(first)).toBe(true);
-  expect(isFresh(recordOwnRead(first, 'k'))).toBe(false);
-  expect(first).toEqual(freshSession('i', 1, 'causal'));
-  expect(freshSession('i', 2, 'causal').inheritedContext.size).toBe(0);
+  expect(isEmptySession(first)).toBe(true);
+  expect(isEmptySession(recordOwnRead(first, 'k'))).toBe(false);
+  expect(first).toEqual(emptySession('i', 1, 'causal'));
+  expect(emptySession('i', 2, 'causal').inheritedContext.size).toBe(0);
 });
 
 test('one that continues another session is not fresh', () => {
   const clocks = new Map([['k', new Map([['w', 1]])]]);
   const token = { causalContext: clocks, seen: new Map() };
   const session = startSession({ invocation: 'i', attempt: 1, level: 'lww', token });
-  expect(isFresh(session)).toBe(false);
+  expect(isEmptySession(session)).toBe(false);
 });

@@ -11,7 +11,7 @@ import type { Session } from './session.ts';
 const NOTHING = new Map<never, never>();
 const NOBODY: readonly never[] = [];
 
-export const freshSession = (
+export const emptySession = (
   invocation: InvocationId,
   attempt: number,
   level: ConsistencyLevel,
@@ -27,7 +27,7 @@ export const freshSession = (
   participants: NOBODY,
 });
 
-export const isFresh = (session: Session): boolean =>
+export const isEmptySession = (session: Session): boolean =>
   session.reads.size === 0 &&
   session.writes.size === 0 &&
   session.causalContext.size === 0 &&

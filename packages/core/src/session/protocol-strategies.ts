@@ -12,15 +12,15 @@ import {
   type Key,
   type NodeId,
 } from '../ids.ts';
-import type { Capsule, RegisterWrite } from '../lattice/capsule.ts';
 import { dependencySetsOf } from '../lattice/capsule-view.ts';
-import { isMismatch, joinCapsules, type LatticeMismatch } from '../lattice/join-capsules.ts';
+import type { Capsule, CapsuleOrAbsent, RegisterWrite } from '../lattice/capsule.ts';
+import { joinCapsules, joinCopies, type LatticeMismatch } from '../lattice/join-capsules.ts';
 import { registerWrite, type RegisterWriteInput } from '../lattice/write-register.ts';
 import { decideRead } from './decide-read.ts';
 import { type MergedSessions, mergeSessions } from './merge-sessions.ts';
 import type { ReadDecision, ReadInput } from './read-decision.ts';
-import type { Session } from './session.ts';
 import { type ReadToRecord, recordRead, recordWrite, type WriteToRecord } from './session-steps.ts';
+import type { Session } from './session.ts';
 import { valueFor } from './value-for.ts';
 
 export interface ProtocolStrategies {
@@ -55,7 +55,7 @@ export interface ProtocolStrategies {
   readonly valueFor: (
     session: Pick<Session, 'writes'>,
     key: Key,
-    found: Capsule | 'absent',
+    found: CapsuleOrAbsent,
   ) => EncodedValue | undefined;
   /** Whether the trigger of an upstream node has come before (X4). */
   readonly isRepeatedTrigger: (arrived: ReadonlyMap<NodeId, unknown>, from: NodeId) => boolean;
@@ -76,10 +76,7 @@ export const correctedProtocol: ProtocolStrategies = {
   pinnedVersion: (pinned) => pinned,
   requirementsOf: dependencySetsOf,
   registerWrite,
-  published: (before, fresh) => {
-    const joined = before === undefined ? fresh : joinCapsules(before, fresh);
-    return isMismatch(joined) ? fresh : joined;
-  },
+  published: joinCopies,
   joinCapsules,
   valueFor,
   isRepeatedTrigger: (arrived, from) => arrived.has(from),

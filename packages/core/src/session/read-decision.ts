@@ -6,7 +6,7 @@
 import type { Dependencies } from '../causality/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
 import type { CacheId, Key } from '../ids.ts';
-import type { Capsule } from '../lattice/capsule.ts';
+import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
 import type { Session } from './session.ts';
 
 /** Named as in docs and studio: `<level or family>/<what happened>`. */
@@ -59,18 +59,18 @@ export interface ReadInput {
    * What this cache would serve to a newcomer: its live copy, or `'absent'` when storage said there
    * is none.
    */
-  readonly local: Capsule | 'absent' | undefined;
+  readonly local: CapsuleOrAbsent | undefined;
   /** What is pinned here for this attempt. */
-  readonly pinned: Capsule | 'absent' | undefined;
+  readonly pinned: CapsuleOrAbsent | undefined;
   /** The join of what upstream holders answered in this read, once asked. */
-  readonly upstream: Capsule | 'absent' | 'unreachable' | undefined;
+  readonly upstream: CapsuleOrAbsent | 'unreachable' | undefined;
   /**
    * What this cache had when the attempt first read here, where that has been replaced since.
    * Looked at where what is live is too new for what was read.
    */
-  readonly snapshot?: Capsule | 'absent' | undefined;
+  readonly snapshot?: CapsuleOrAbsent | undefined;
   /** The answers of upstream holders one by one: their pins, or else what their snapshots have. */
-  readonly older?: readonly (Capsule | 'absent')[] | undefined;
+  readonly older?: readonly CapsuleOrAbsent[] | undefined;
   /** Whether storage was asked in this read; its answer is then in `local`. */
   readonly storeAsked: boolean;
   /** True where an earlier read has added all that this version depends on to the session. Saves time. */
@@ -89,12 +89,12 @@ export type ReadDecision =
   | (Reasoned & {
       readonly kind: 'serve';
       readonly source: ReadSource;
-      readonly capsule: Capsule | 'absent';
+      readonly capsule: CapsuleOrAbsent;
       /**
        * What was read of the key, where the session's own writes are joined to it in `capsule`:
        * nobody else has those, so this is what is recorded and pinned.
        */
-      readonly read?: Capsule | 'absent' | undefined;
+      readonly read?: CapsuleOrAbsent | undefined;
     })
   | (Reasoned & { readonly kind: 'fetch-upstream'; readonly holders: readonly CacheId[] })
   | (Reasoned & { readonly kind: 'fetch-store' })

@@ -6,18 +6,18 @@ import { must } from '../assert.ts';
 import { type Dependencies, NO_DEPENDENCIES } from '../causality/dependencies.ts';
 import { EMPTY_CLOCK, formatClock, type VectorClock } from '../clock/vector-clock.ts';
 import type { CacheId, Key } from '../ids.ts';
-import type { Capsule } from '../lattice/capsule.ts';
 import { dependenciesOf, siblingsOf, versionOf } from '../lattice/capsule-view.ts';
+import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import type { ConsistencyLevel } from './consistency-level.ts';
 import { decideRead } from './decide-read.ts';
 import { mergeSessions } from './merge-sessions.ts';
 import type { ReadDecision, ReadInput } from './read-decision.ts';
-import type { Session } from './session.ts';
 import { recordRead, recordWrite, startSession } from './session-steps.ts';
+import type { Session } from './session.ts';
 
-type Held = Capsule | 'absent';
+type Held = CapsuleOrAbsent;
 type Counts = Readonly<Record<string, number>>;
 
 const clock = (counts: Counts): VectorClock => new Map(Object.entries(counts));

@@ -6,12 +6,13 @@
 import { type Dependencies, joinDependencies, NO_DEPENDENCIES } from '../causality/dependencies.ts';
 import { lastEntries } from '../causality/own-map.ts';
 import type { Key } from '../ids.ts';
-import type { Session } from './session.ts';
+import { levelTraits } from './consistency-level.ts';
 import { SEEN_KEYS_MAX } from './session-token.ts';
+import type { Session } from './session.ts';
 
 /** Whether its token says of every key that was read in which version, as nothing else does. */
 export const reportsAllReads = ({ level, reads }: Session): boolean =>
-  level === 'single-key-causal' && reads.size > SEEN_KEYS_MAX;
+  levelTraits[level].ordersPerKeyOnly && reads.size > SEEN_KEYS_MAX;
 
 /**
  * With the same token and the same commit. Only for a session that is joined with no other one: what two

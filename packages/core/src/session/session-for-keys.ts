@@ -4,12 +4,8 @@
  * whoever leaves it out hands the whole session in elsewhere.
  */
 import type { Key, NodeId } from '../ids.ts';
-import type { ConsistencyLevel } from './consistency-level.ts';
+import { levelTraits } from './consistency-level.ts';
 import type { Session } from './session.ts';
-
-/** Whether what is read later, or in another branch, is held against everything that was read. */
-const comparesReads = (level: ConsistencyLevel): boolean =>
-  level === 'repeatable-read' || level === 'causal-cut';
 
 /**
  * @param keys all that can be read from here on; nothing can be written
@@ -34,7 +30,7 @@ export function sessionForKeys(session: Session, keys: ReadonlySet<Key>, by: Nod
   if (isWhole) return session;
   return {
     ...session,
-    reads: comparesReads(level) ? reads : onlyOf(reads, keys),
+    reads: levelTraits[level].repeatsReads ? reads : onlyOf(reads, keys),
     readRequirements: onlyOf(readRequirements, keys),
     writes: onlyOf(writes, keys),
     causalContext: onlyOf(causalContext, keys),

@@ -7,7 +7,7 @@ import type { Capsule } from '../lattice/capsule.ts';
 import { versionOf } from '../lattice/capsule-view.ts';
 import { deletion } from '../lattice/delete-capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
-import { writtenOver } from '../lattice/kinds.ts';
+import { withTombstonesOf } from '../lattice/kinds.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { startSession } from './session-steps.ts';
 import { valueFor } from './value-for.ts';
@@ -63,7 +63,7 @@ test('[SES1] what others deleted before a session counted there is no delete of 
   expect(valueFor(session, 'k', own)).toBe('1');
   // Others have deleted the count meanwhile, and put text.
   const gone = deletion(counted(), { ...by, writer: 'w2.2', timestamp: 3 });
-  expect(valueFor(session, 'k', join(own, writtenOver(gone, other)))).toBe('"other"');
+  expect(valueFor(session, 'k', join(own, withTombstonesOf(gone, other)))).toBe('"other"');
 });
 
 test('[SES1] a delete of what was merged hides the text beside it until another one has taken it along', () => {
@@ -75,7 +75,7 @@ test('[SES1] a delete of what was merged hides the text beside it until another 
   const own = deletedAt('w1.2', 5);
   const session = { ...fresh, writes: new Map([['k', own]]) };
   const given = (deleted: Capsule, text: Capsule) =>
-    valueFor(session, 'k', join(own, writtenOver(deleted, text)));
+    valueFor(session, 'k', join(own, withTombstonesOf(deleted, text)));
   expect(given(deletedAt('w2.2', 3), other)).toBe(undefined);
   expect(given(deletedAt('w2.2', 7), other)).toBe('"other"');
   // Others have seen it, as it was flushed.

@@ -4,8 +4,13 @@
  */
 import { covers } from '../clock/vector-clock.ts';
 import type { EncodedValue, Key } from '../ids.ts';
-import type { Capsule, RegisterCapsule, RegisterWrite } from '../lattice/capsule.ts';
 import { isDeleted, valueOf } from '../lattice/capsule-view.ts';
+import type {
+  Capsule,
+  CapsuleOrAbsent,
+  RegisterCapsule,
+  RegisterWrite,
+} from '../lattice/capsule.ts';
 import { partOf } from '../lattice/kinds.ts';
 import type { Session } from './session.ts';
 
@@ -13,7 +18,7 @@ import type { Session } from './session.ts';
 export function valueFor(
   { writes }: Pick<Session, 'writes'>,
   key: Key,
-  found: Capsule | 'absent',
+  found: CapsuleOrAbsent,
 ): EncodedValue | undefined {
   if (found === 'absent') return undefined;
   const own = writes.get(key);

@@ -10,7 +10,7 @@ import { capsuleKinds, type Capsule, type CapsuleKind } from '../lattice/capsule
 import { isDeleted, newestTimestamp } from '../lattice/capsule-view.ts';
 import { deletion } from '../lattice/delete-capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
-import { writtenOver } from '../lattice/kinds.ts';
+import { withTombstonesOf } from '../lattice/kinds.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { registerWrite } from '../lattice/write-register.ts';
 import { operandOf, WRITERS } from './capsule-histories.ts';
@@ -107,5 +107,5 @@ function write(seen: Capsule | undefined, step: Written): Capsule | undefined {
   if (seen !== undefined && seen.kind !== 'register' && !isDeleted(seen)) return undefined;
   const value = `${counter}`;
   const put = registerWrite({ ...by, level, value, seen, causalContext: dependencies, key: 'k' });
-  return writtenOver(seen, registerOf(put));
+  return withTombstonesOf(seen, registerOf(put));
 }

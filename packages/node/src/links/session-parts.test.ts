@@ -1,5 +1,5 @@
 // Sessions that cross a link in parts.
-import { clockOf, EMPTY_CLOCK, freshSession, registerOf } from '@stormglass/core';
+import { clockOf, EMPTY_CLOCK, emptySession, registerOf } from '@stormglass/core';
 import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { FrameDecoder, FrameTooLarge } from './frame-codec.ts';
@@ -11,7 +11,7 @@ function sinkOf(keys: number, value: string): LinkFrame {
   const ofKeys = <T>(entry: T) => new Map(Array.from({ length: keys }, (_, n) => [`k${n}`, entry]));
   const write = { writer: 'w1.1', timestamp: 1, context: EMPTY_CLOCK, value };
   const session = {
-    ...freshSession('i', 1, 'causal'),
+    ...emptySession('i', 1, 'causal'),
     reads: ofKeys({ version: clock, holders: ['w1'] }),
     readRequirements: ofKeys({ clock, holders: [] }),
     causalContext: ofKeys(clock),

@@ -2,7 +2,7 @@
  * A large session crosses a link in parts, ahead of its message, so that the receiver decodes and checks it
  * over many turns instead of one.
  */
-import { encodedBytes, freshSession, type Session } from '@stormglass/core';
+import { encodedBytes, emptySession, type Session } from '@stormglass/core';
 import {
   BYTES_PER_TURN_MAX,
   chunksOf,
@@ -46,7 +46,7 @@ export function splitSession(session: Session): {
 } {
   const bytes = writtenBytes(session);
   if (bytes > FRAME_BYTES_MAX) throw new FrameTooLarge(bytes, FRAME_BYTES_MAX);
-  const empty = freshSession(session.invocation, session.attempt, session.level);
+  const empty = emptySession(session.invocation, session.attempt, session.level);
   const pack = partPacker();
   const type = 'session-part';
   return {

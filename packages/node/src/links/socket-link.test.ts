@@ -1,5 +1,5 @@
 // Which frames keep a link awake for the next one.
-import { freshSession } from '@stormglass/core';
+import { emptySession } from '@stormglass/core';
 import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { BusyWait } from './busy-wait.ts';
@@ -119,8 +119,8 @@ test('who asks sleeps when the answer is there, and after a second question befo
 });
 
 test.each([
-  ['nothing', freshSession('i', 1, 'causal')],
-  ['a key', { ...freshSession('i', 1, 'causal'), participants: ['w1'] }],
+  ['nothing', emptySession('i', 1, 'causal')],
+  ['a key', { ...emptySession('i', 1, 'causal'), participants: ['w1'] }],
 ])('what a function answers that has seen %s arrives as it was sent', async (_, session) => {
   const { near, far, dispose } = await connectSockets();
   onTestFinished(dispose);

@@ -6,12 +6,13 @@
  */
 import {
   type Capsule,
+  type CapsuleOrAbsent,
   type Dependencies,
   type Key,
   must,
   withDependencies,
 } from '@stormglass/core';
-import type { CapsuleOrAbsent, RoleMessage } from '@stormglass/runtime';
+import type { RoleMessage } from '@stormglass/runtime';
 
 const MARK: Key = '';
 const NUMBER = 'number';

@@ -1,5 +1,5 @@
 // Starts of attempts cross a link in few bytes, and arrive as what they were.
-import { freshSession, type Schedule } from '@stormglass/core';
+import { emptySession, type Schedule } from '@stormglass/core';
 import type { MessageOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { PlanHearer, PlanTeller } from './told-plans.ts';
@@ -32,7 +32,7 @@ const start = (invocation: string, differences: Partial<Start> = {}): Start => (
   schedule: onOneExecutor,
   arguments: new Map([['f', new Map([['x', { value: '1' }]])]]),
   definitions: [],
-  session: freshSession(invocation, 1, 'causal'),
+  session: emptySession(invocation, 1, 'causal'),
   timeoutMs: 1,
   store: undefined,
   trace: true,
@@ -51,7 +51,7 @@ test('a plan is told once, and what is heard is what was said', () => {
 
 test('a session that has seen something, several executors and definitions arrive whole', () => {
   const session = {
-    ...freshSession('1', 2, 'causal'),
+    ...emptySession('1', 2, 'causal'),
     causalContext: new Map([['k', new Map([['w', 1]])]]),
   };
   const schedule = new Map([...onOneExecutor, ['g', { worker: 'w1', executor: 'w1/e2' }]]);

@@ -8,8 +8,8 @@
 import {
   type ConsistencyLevel,
   type ExecutorId,
-  freshSession,
-  isFresh,
+  emptySession,
+  isEmptySession,
   must,
   type Placement,
   type Schedule,
@@ -65,7 +65,9 @@ export class PlanTeller {
       schedule: onlyPlaceIn(start) ?? start.schedule,
       arguments: start.arguments,
       definitions: definitions.length === 0 ? undefined : definitions,
-      session: isFresh(session) ? [session.invocation, session.attempt, session.level] : session,
+      session: isEmptySession(session)
+        ? [session.invocation, session.attempt, session.level]
+        : session,
       sessionToken: start.sessionToken,
       timeoutMs: start.timeoutMs,
       sliceMs: start.sliceMs,
@@ -105,7 +107,7 @@ export class PlanHearer {
       definitions: definitions ?? [],
       versions: plan.versions,
       clusterStart: plan.clusterStart,
-      session: 'level' in session ? session : freshSession(...session),
+      session: 'level' in session ? session : emptySession(...session),
       sessionToken: start.sessionToken,
       timeoutMs: start.timeoutMs,
       sliceMs: start.sliceMs,

@@ -1,4 +1,4 @@
-import { freshSession } from '@stormglass/core';
+import { emptySession } from '@stormglass/core';
 import type { LinkFrameOf, MessageOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { HeldInbox } from './held-inbox.ts';
@@ -21,7 +21,7 @@ const start = (invocation: string, isUntried?: true): Frame => {
     type: 'executor.start',
     ...{ dag: 'd', nodes: [], edges: [], schedule: new Map(), arguments: new Map() },
     ...{ withoutCloud: [], definitions: [], versions: new Map(), timeoutMs: 1_000, trace: false },
-    session: freshSession(invocation, 1, 'lww'),
+    session: emptySession(invocation, 1, 'lww'),
     isUntried,
   };
   return { type: 'message', to: 'executor/w1/e1', message };

@@ -8,20 +8,19 @@
  */
 import {
   type Capsule,
+  type CapsuleOrAbsent,
   type CounterShare,
   COUNTS_PER_INCARNATION,
   encodedBytes,
   type HybridTimestamp,
   InFlightMap,
-  isMismatch,
-  joinCapsules,
+  joinCopies,
   type Key,
   type NodeId,
   type VectorClock,
   versionOf,
   type WriterId,
 } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
 import { PUBLISHED_BYTES_MAX } from '../limits.ts';
 
 /** Who writes: a node of an attempt. */
@@ -201,8 +200,7 @@ export class KeyWriters {
     const byWriter = this.#published.get(key) ?? new Map<WriterId, Capsule>();
     this.#published.set(key, byWriter);
     const before = byWriter.get(writer);
-    const joined = before === undefined ? capsule : joinCapsules(before, capsule);
-    const after = isMismatch(joined) ? capsule : joined;
+    const after = joinCopies(before, capsule);
     byWriter.set(writer, after);
     this.#publishedBytes += encodedBytes(after) - (before === undefined ? 0 : encodedBytes(before));
     if (this.#publishedBytes <= PUBLISHED_BYTES_MAX) return;

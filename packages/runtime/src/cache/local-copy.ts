@@ -3,28 +3,22 @@
  */
 import { toVersionVector } from '@stormglass/contract';
 import {
-  type ConsistencyLevel,
   covers,
-  EMPTY_CLOCK,
   etagOf,
   type Key,
-  needOf,
+  requiredVersionOf,
   type Session,
   versionOf,
 } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { CacheState } from './cache-state.ts';
 
-/** Whether reads at this level are served from the causal cut. */
-export const readsCut = (level: ConsistencyLevel): boolean =>
-  level === 'multi-key-causal' || level === 'causal' || level === 'causal-cut';
-
 /** Whether a version of the key is here that covers what the session needs of it. */
 export const isHere = (state: CacheState, key: Key, session: Session): boolean => {
   const local = state.localOf(key, state.versions.peek(key), session.level);
   if (local === undefined) return false;
-  const need = needOf(session, key);
-  return need.size === 0 || covers(local === 'absent' ? EMPTY_CLOCK : versionOf(local), need);
+  const need = requiredVersionOf(session, key);
+  return need.size === 0 || covers(versionOf(local), need);
 };
 
 export function answerPeek(

@@ -2,11 +2,12 @@
  * Pins before an attempt begins: brings the keys here first, so that their versions are taken in one
  * step and go together (protocols.md 2.5).
  */
+import { ordersAcrossKeys } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { PIN_WAIT_MS } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { CacheState } from './cache-state.ts';
-import { isHere, readsCut } from './local-copy.ts';
+import { isHere } from './local-copy.ts';
 
 /** @param pin all keys are here, or have been waited for long enough */
 export const pinAhead = (
@@ -25,7 +26,7 @@ export const pinAhead = (
   cancel = state.ports.timers.after(PIN_WAIT_MS, pinOnce);
   if (missing.size === 0) pinOnce();
   for (const key of [...missing]) {
-    state.fetches.fetch(key, readsCut(session.level), () => {
+    state.fetches.fetch(key, ordersAcrossKeys(session.level), () => {
       missing.delete(key);
       if (missing.size === 0) pinOnce();
     });

@@ -4,16 +4,16 @@
 import { toVersionVector } from '@stormglass/contract';
 import {
   type CacheId,
+  type CapsuleOrAbsent,
   type Dependencies,
   type Key,
   type ReadDecision,
   type Session,
-  sessionToGrow,
   type StorageId,
   type VectorClock,
   versionOf,
+  writableSession,
 } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { ACCESSES_TOLD_MAX } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';
@@ -80,7 +80,7 @@ export const isTold = ({ request, index }: Read): boolean =>
  */
 export function growOwnSession(request: Request): void {
   if (request.hasOwnSession || request.reads.length < 2) return;
-  request.session = sessionToGrow(request.session);
+  request.session = writableSession(request.session);
   request.hasOwnSession = true;
 }
 

@@ -2,8 +2,7 @@
  * Whether two capsules of a key are one version. Each message brings objects of its own, so a version
  * that came twice is there twice.
  */
-import { clocksEqual, versionOf } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
+import { type CapsuleOrAbsent, clocksEqual, versionOf } from '@stormglass/core';
 
 export function isSameVersion(
   a: CapsuleOrAbsent | undefined,

@@ -3,6 +3,7 @@
  * executor, flush by the scheduler, messages by the messenger. Sessions grow here.
  */
 import {
+  type CapsuleOrAbsent,
   type EncodedValue,
   type Failure,
   type Key,
@@ -11,7 +12,6 @@ import {
   siblingsOf,
   valueOf,
 } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { SCHEDULER } from '../protocol/address.ts';

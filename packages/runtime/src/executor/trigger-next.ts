@@ -6,7 +6,7 @@ import { toVersionVector, toVersionVectors, type VersionVectors } from '@stormgl
 import {
   type EncodedValue,
   encodeSessionToken,
-  freshSession,
+  emptySession,
   must,
   type NodeId,
   type ProtocolStrategies,
@@ -98,7 +98,7 @@ function summaryOf(
   const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;
   if (clusterStart === undefined || !hasOnlyRead || !isShort) return { session };
   return {
-    session: { ...freshSession(invocation, attempt, level), participants },
+    session: { ...emptySession(invocation, attempt, level), participants },
     sessionToken: encodeSessionToken(session, clusterStart),
   };
 }

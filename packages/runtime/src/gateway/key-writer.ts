@@ -27,7 +27,7 @@ import {
   versionConflict,
   versionOf,
   type WriterId,
-  writtenOver,
+  withTombstonesOf,
 } from '@stormglass/core';
 import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -176,7 +176,7 @@ export class KeyWriter {
       causalContext: NO_DEPENDENCIES,
       ...by,
     } as const;
-    return succeed(writtenOver(held, registerOf(registerWrite(write))));
+    return succeed(withTombstonesOf(held, registerOf(registerWrite(write))));
   }
 
   /** Makes the answer durable together with the write. */
@@ -197,7 +197,7 @@ export class KeyWriter {
       sessionToken: '',
     };
     const store = (sent?: Capsule): Promise<MessageOf<'storage.write-result'>> => {
-      const clock = sent === undefined ? EMPTY_CLOCK : versionOf(sent);
+      const clock = versionOf(sent);
       results.set(key, JSON.stringify(toVersionVector(clock)));
       return this.#options.store(identity.key, {
         type: 'storage.commit',

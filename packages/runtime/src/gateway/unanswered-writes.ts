@@ -3,7 +3,7 @@
  * nobody may know a dot of a writer without the earlier ones (a_latest, protocols.md 2.4): so each write
  * carries those of its key that are unanswered.
  */
-import { type Capsule, isMismatch, joinCapsules, type Key } from '@stormglass/core';
+import { type Capsule, joinCopies, type Key } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 
 type Stored = MessageOf<'storage.write-result'>;
@@ -21,11 +21,6 @@ interface OfKey {
   readonly writes: Set<Write>;
 }
 
-function joined(before: Capsule, capsule: Capsule): Capsule {
-  const both = joinCapsules(before, capsule);
-  return isMismatch(both) ? capsule : both;
-}
-
 export class UnansweredWrites {
   readonly #byKey = new Map<Key, OfKey>();
 
@@ -36,7 +31,7 @@ export class UnansweredWrites {
     store: (sent: Capsule) => Promise<Stored>,
   ): Promise<Stored> {
     const before = this.#byKey.get(key);
-    const carried = before === undefined ? capsule : joined(before.carried, capsule);
+    const carried = joinCopies(before?.carried, capsule);
     const write: Write = { capsule, answer: store(carried) };
     if (before !== undefined) before.last.next = write;
     const ofKey = before ?? { carried, last: write, writes: new Set<Write>() };
@@ -49,7 +44,9 @@ export class UnansweredWrites {
     if (ofKey.writes.size === 0) this.#byKey.delete(key);
     if (stored.failure === undefined || stored.failure.type === 'lattice-mismatch') return stored;
     if (ofKey.writes.size > 0)
-      ofKey.carried = Array.from(ofKey.writes, (one) => one.capsule).reduce(joined);
+      ofKey.carried = Array.from(ofKey.writes, (one) => one.capsule).reduce((a, b) =>
+        joinCopies(a, b),
+      );
     const carriers: Promise<Stored>[] = [];
     for (let later = write.next; later !== undefined; later = later.next)
       carriers.push(later.answer);

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import { compiledOnUse } from '@stormglass/contract';
-import { consistencyLevels, freshSession, isFresh } from '@stormglass/core';
+import { consistencyLevels, emptySession, isEmptySession } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
 import { roleMessage } from './role-message.ts';
 import { packedWrites } from './values/packed-writes.ts';
@@ -140,7 +140,7 @@ const linkResult = z
       attempt,
       node,
       value,
-      session: freshSession(invocation, attempt, level),
+      session: emptySession(invocation, attempt, level),
     },
     causes: learnt,
   }));
@@ -150,7 +150,7 @@ type LinkResult = z.input<typeof linkResult>;
 export function shortFrame(frame: LinkFrame): LinkFrame | LinkResult {
   if (frame.type !== 'message' || frame.message.type !== 'scheduler.sink') return frame;
   const { invocation, attempt, node, value, session } = frame.message;
-  if (!isFresh(session) || 'sessionToken' in frame.message) return frame;
+  if (!isEmptySession(session) || 'sessionToken' in frame.message) return frame;
   const { level } = session;
   return { type: 'result', invocation, attempt, level, node, value, causes: frame.causes };
 }

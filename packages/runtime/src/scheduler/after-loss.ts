@@ -3,7 +3,13 @@
  * what they handed on has arrived. The versions pinned there are gone, which only a read that needs
  * one has to notice (protocols.md 2.10).
  */
-import type { ConsistencyLevel, NodeId, Schedule, WorkerId } from '@stormglass/core';
+import {
+  type ConsistencyLevel,
+  levelTraits,
+  type NodeId,
+  type Schedule,
+  type WorkerId,
+} from '@stormglass/core';
 import { executorAddress } from '../protocol/address.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Invocation } from './invocation.ts';
@@ -12,7 +18,7 @@ import type { Invocation } from './invocation.ts';
  * A cache that keeps the older version which was read keeps what depends on a newer one from being
  * forgotten; without it a later read could not tell that the two do not go together.
  */
-const needsItsPins = (level: ConsistencyLevel): boolean => level === 'causal-cut';
+const needsItsPins = (level: ConsistencyLevel): boolean => levelTraits[level].readsFormCut;
 
 export interface Remainder {
   /** The attempt's nodes that were placed on the lost worker. */

@@ -1,7 +1,7 @@
 /**
  * One commit under way at its coordinator.
  */
-import { commitIdOf, type Key, type StorageId, versionOf, wholeOf } from '@stormglass/core';
+import { commitIdOf, type Key, type StorageId, versionOf, capsuleOfParts } from '@stormglass/core';
 import type { CommitRecord } from '../protocol/to-storage.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import type { Address } from '../ports/transport.ts';
@@ -79,7 +79,7 @@ export const kindRequestOf = (
   commit: id,
   offers: writes.map(([key, capsule]) => {
     const { kind, tombstones } = capsule;
-    const deleted = tombstones && wholeOf(tombstones);
+    const deleted = tombstones && capsuleOfParts(tombstones);
     return {
       key,
       kind,

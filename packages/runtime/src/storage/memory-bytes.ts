@@ -1,8 +1,7 @@
 /**
  * About what a value takes in the memory of a storage node.
  */
-import { type Capsule, encodedBytes } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
+import { type Capsule, type CapsuleOrAbsent, encodedBytes } from '@stormglass/core';
 
 /** An entry of the node, its key and its capsule, without what the value holds. */
 const ENTRY_BYTES = 200;

@@ -1,8 +1,13 @@
 /**
  * Reads a range of a space from the store, in key order and in short steps. Deleted keys are left out.
  */
-import { type Capsule, compareTexts, isDeleted, type Key } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '../protocol/values/capsule.ts';
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  compareTexts,
+  isDeleted,
+  type Key,
+} from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Store, StoreEntry, StoreRange } from '../ports/store.ts';
 import { parseStoreKey, storeKeyOf } from './store-key.ts';

@@ -9,10 +9,9 @@ import {
   type Failure,
   InFlightMap,
   isDeleted,
-  isMismatch,
-  joinCapsules,
+  joinCopies,
   type Key,
-  lateMerge,
+  lateMergeFailure,
   NO_DEPENDENCIES,
   versionOf,
   withDependencies,
@@ -49,11 +48,6 @@ export function diskBytesOf(writes: readonly (readonly [string, Capsule])[]): nu
 /** It is sent once more, perhaps with dependencies that were forgotten here: it was accepted. */
 export const hasCome = (before: Capsule | undefined, incoming: Capsule): boolean =>
   before !== undefined && covers(versionOf(before), versionOf(incoming));
-
-function joined(held: Capsule | undefined, incoming: Capsule): Capsule {
-  const after = held === undefined ? incoming : joinCapsules(held, incoming);
-  return isMismatch(after) ? incoming : after;
-}
 
 export interface WriteAdmissionOptions {
   readonly store: Store;
@@ -123,8 +117,8 @@ export class WriteAdmission {
       if (unmet !== undefined) return unmet;
       const held = this.#options.heldOf(key);
       if (capsule === undefined || isDeleted(capsule) || hasCome(held, capsule)) continue;
-      const after = joined(held, capsule);
-      const refused = lateMerge(key, capsule, after) ?? this.checkKey(key, after);
+      const after = joinCopies(held, capsule);
+      const refused = lateMergeFailure(key, capsule, after) ?? this.checkKey(key, after);
       if (refused !== undefined) return refused;
       writes.set(key, capsule);
       const estimate = key.length + estimatedBytes(after);
@@ -171,7 +165,9 @@ export class WriteAdmission {
     if (this.#surelyFits(estimate)) return undefined;
     const bytes = this.#bytesOf(after);
     // Each of them may yet be given up, so what it would replace is not taken off.
-    const growths = promised.map((one) => Math.max(0, this.#bytesOf(joined(after, one)) - bytes));
+    const growths = promised.map((one) =>
+      Math.max(0, this.#bytesOf(joinCopies(after, one)) - bytes),
+    );
     return this.#checkBytes(
       key,
       growths.reduce((sum, growth) => sum + growth, bytes),

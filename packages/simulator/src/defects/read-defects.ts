@@ -4,13 +4,14 @@
 import {
   covers,
   decideRead,
-  needOf,
   type ReadDecision,
   type ReadInput,
+  requiredVersionOf,
   type Session,
+  versionOf,
 } from '@stormglass/core';
 import { type Defect, withDecisions } from './defect.ts';
-import { isCausalRead, isOlder, joined, serve, versionHeld } from './serving.ts';
+import { isCausalRead, isOlder, joined, serve } from './serving.ts';
 
 const withoutBound = (session: Session, key: string): Session => {
   const readRequirements = new Map(session.readRequirements);
@@ -20,9 +21,9 @@ const withoutBound = (session: Session, key: string): Session => {
 
 /** Row 1: required ≥ local, where it has to be the other way round. */
 function reversedValidity(question: ReadInput): ReadDecision {
-  const need = needOf(question.session, question.key);
+  const need = requiredVersionOf(question.session, question.key);
   const { local } = question;
-  const isValid = local !== undefined && covers(need, versionHeld(local));
+  const isValid = local !== undefined && covers(need, versionOf(local));
   return isCausalRead(question) && need.size > 0 && isValid
     ? serve(local, 'local', 'causal/local-covers')
     : decideRead(question);
@@ -30,7 +31,7 @@ function reversedValidity(question: ReadInput): ReadDecision {
 
 /** Row 2: no null test, so what a cold cache does not hold passes for a version. */
 function noNullTest(question: ReadInput): ReadDecision {
-  const need = needOf(question.session, question.key);
+  const need = requiredVersionOf(question.session, question.key);
   return isCausalRead(question) && need.size > 0 && question.local === undefined
     ? serve('absent', 'local', 'causal/local-covers')
     : decideRead(question);
@@ -38,7 +39,7 @@ function noNullTest(question: ReadInput): ReadDecision {
 
 /** Row 3: a key in neither set returns nothing. */
 function noDefaultBranch(question: ReadInput): ReadDecision {
-  const need = needOf(question.session, question.key);
+  const need = requiredVersionOf(question.session, question.key);
   return isCausalRead(question) && need.size === 0
     ? serve('absent', 'local', 'causal/first-local')
     : decideRead(question);
@@ -53,7 +54,7 @@ function earlyReturn(question: ReadInput): ReadDecision {
 
 /** Row 6: concurrent is good enough, and returned without merging. */
 function concurrentIsFine(question: ReadInput): ReadDecision {
-  const need = needOf(question.session, question.key);
+  const need = requiredVersionOf(question.session, question.key);
   const { local } = question;
   return isCausalRead(question) && local !== undefined && !isOlder(local, need)
     ? serve(local, 'local', 'causal/local-covers')
@@ -65,7 +66,7 @@ function monotonicOnly(question: ReadInput): ReadDecision {
   const { session, key, local } = question;
   const read = session.reads.get(key);
   const isNewer =
-    read !== undefined && local !== undefined && covers(versionHeld(local), read.version);
+    read !== undefined && local !== undefined && covers(versionOf(local), read.version);
   return session.level === 'repeatable-read' && !session.writes.has(key) && isNewer
     ? serve(local, 'local', 'repeatable-read/local-same')
     : decideRead(question);

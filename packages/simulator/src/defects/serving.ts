@@ -2,8 +2,8 @@
  * Words of the read decisions that defects make.
  */
 import {
+  type CapsuleOrAbsent,
   covers,
-  EMPTY_CLOCK,
   isMismatch,
   joinCapsules,
   type ReadDecision,
@@ -13,14 +13,10 @@ import {
   type VectorClock,
   versionOf,
 } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '@stormglass/runtime';
-
-export const versionHeld = (held: CapsuleOrAbsent): VectorClock =>
-  held === 'absent' ? EMPTY_CLOCK : versionOf(held);
 
 /** Whether a version lacks something of `need` and has nothing beyond it. */
 export const isOlder = (held: CapsuleOrAbsent, need: VectorClock): boolean =>
-  covers(need, versionHeld(held)) && !covers(versionHeld(held), need);
+  covers(need, versionOf(held)) && !covers(versionOf(held), need);
 
 export const serve = (
   capsule: CapsuleOrAbsent,

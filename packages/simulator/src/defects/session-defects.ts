@@ -5,7 +5,6 @@
 import {
   addDependency,
   decideRead,
-  EMPTY_CLOCK,
   mergeSessions,
   type ReadDecision,
   type ReadInput,
@@ -46,11 +45,7 @@ const withoutItself = (session: Session, read: ReadToRecord): Session => ({
 /** The keys themselves that were read, not what they depend on. */
 const directPast = (session: Session, read: ReadToRecord): Session => ({
   ...recordRead(session, read),
-  causalContext: addDependency(
-    session.causalContext,
-    read.key,
-    read.capsule === 'absent' ? EMPTY_CLOCK : versionOf(read.capsule),
-  ),
+  causalContext: addDependency(session.causalContext, read.key, versionOf(read.capsule)),
 });
 
 const withoutInherited = (input: RegisterWriteInput): RegisterWrite => {

@@ -2,7 +2,7 @@
  * Defects of what a function is given of the right version, and of what a put takes the place of.
  */
 import {
-  type Capsule,
+  type CapsuleOrAbsent,
   type EncodedValue,
   type Key,
   type ReadToRecord,
@@ -17,7 +17,7 @@ import { type Defect, withDecisions } from './defect.ts';
 function lastWriteAlone(
   session: Pick<Session, 'writes'>,
   key: Key,
-  found: Capsule | 'absent',
+  found: CapsuleOrAbsent,
 ): EncodedValue | undefined {
   const own = session.writes.get(key);
   if (found === 'absent' || found.kind !== 'register' || own?.kind !== 'register') {
@@ -35,14 +35,14 @@ function lastWriteAlone(
 const newestFirst = (
   _session: Pick<Session, 'writes'>,
   _key: Key,
-  found: Capsule | 'absent',
+  found: CapsuleOrAbsent,
 ): EncodedValue | undefined => (found === 'absent' ? undefined : valueOf(found));
 
 /** What a session has deleted of what was merged hides nothing from it. */
 function forgottenDelete(
   session: Pick<Session, 'writes'>,
   key: Key,
-  found: Capsule | 'absent',
+  found: CapsuleOrAbsent,
 ): EncodedValue | undefined {
   const own = session.writes.get(key);
   const isText = own === undefined || own.kind === 'register';

@@ -5,15 +5,15 @@
  */
 import type { Operation, ReadOperation } from '@stormglass/checker';
 import {
+  type CapsuleOrAbsent,
   type EncodedValue,
   type InvocationId,
   type Key,
   parseCallAddress,
   type RegisterWrite,
 } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '@stormglass/runtime';
-import type { AtBorder, CalledEntry, SeenEntry } from './history.ts';
 import type { InvokeStep, Scenario } from '../scenario.ts';
+import type { AtBorder, CalledEntry, SeenEntry } from './history.ts';
 import { stepOfTry } from './tries.ts';
 
 /** A read of which it is not known yet what was given of it. */

@@ -2,14 +2,20 @@
  * What a storage node holds of the keys of users, read from its disk: once it has recovered, nothing of it is
  * in memory alone.
  */
-import { afterRestart, type Capsule, isDeleted, type Key } from '@stormglass/core';
 import {
+  afterRestart,
+  type Capsule,
   type CapsuleOrAbsent,
+  isDeleted,
+  type Key,
+} from '@stormglass/core';
+import {
   DELETED_PREFIX,
   parseStoreKey,
   USER_PREFIX,
+  type Codec,
+  type StoredCapsule,
 } from '@stormglass/runtime';
-import type { Codec, StoredCapsule } from '@stormglass/runtime';
 import type { SimDisk } from '../world/sim-store.ts';
 
 /** @param start of the cluster that the node has served last, which sees values as they are since */

@@ -5,6 +5,7 @@
 import type { RuntimeEvent, VersionVector, VersionVectors } from '@stormglass/contract';
 import type {
   Capsule,
+  CapsuleOrAbsent,
   ConsistencyLevel,
   FunctionName,
   InvocationId,
@@ -12,7 +13,7 @@ import type {
   NodeId,
   WorkerId,
 } from '@stormglass/core';
-import type { CapsuleOrAbsent, WriteOperation } from '@stormglass/runtime';
+import type { WriteOperation } from '@stormglass/runtime';
 import { hashOfPlainData } from '../world/plain-data-hash.ts';
 
 interface OfNode {

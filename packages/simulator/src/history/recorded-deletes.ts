@@ -6,6 +6,7 @@
 import type { FunctionSession, Operation, Version, WriteOperation } from '@stormglass/checker';
 import {
   type Capsule,
+  type CapsuleOrAbsent,
   countOf,
   growClock,
   joinAllClocks,
@@ -15,7 +16,6 @@ import {
   type RegisterWrite,
   versionOf,
 } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '@stormglass/runtime';
 
 interface Noted {
   readonly attempt: string;

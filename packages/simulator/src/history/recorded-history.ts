@@ -15,14 +15,19 @@ import {
   type Successor,
   type WriteOperation as RecordedWrite,
 } from '@stormglass/checker';
-import { type Key, type RegisterCapsule, valueOf, versionOf } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '@stormglass/runtime';
+import {
+  type CapsuleOrAbsent,
+  type Key,
+  type RegisterCapsule,
+  valueOf,
+  versionOf,
+} from '@stormglass/core';
+import type { Scenario } from '../scenario.ts';
 import type { AtBorder, AttemptEntry, FlushEntry, History, PutEntry } from './history.ts';
 import { GivenReads, sessionName, type OpenRead } from './given-reads.ts';
 import { RecordedDeletes, withLastWrites, withoutAbsorbed } from './recorded-deletes.ts';
 import { edgesOf, invocationsOf } from './recorded-invocations.ts';
 import { RecordedWrites } from './recorded-writes.ts';
-import type { Scenario } from '../scenario.ts';
 import { nameIn, startsIn, type StartHistory } from './starts-in-history.ts';
 
 export function recordedHistory(history: History, scenario: Scenario): RecordedHistory {

@@ -3,8 +3,7 @@
  * was replaced before, so each start has keys of its own: they end with what storage holds when the next one
  * begins, and that one begins with it.
  */
-import type { Key } from '@stormglass/core';
-import type { CapsuleOrAbsent } from '@stormglass/runtime';
+import type { CapsuleOrAbsent, Key } from '@stormglass/core';
 import type { HeldEntry, History, HistoryEntry } from './history.ts';
 
 /** What happened from one such start to the next. */

@@ -2,8 +2,8 @@
 // which is not built; what causal-cut and the commit record promise of them is here, and what the
 // weaker levels show is forced. Not here: the 1000 interleavings of T25 in which a transactional reader
 // never sees half of a commit, and readers that finish a commit themselves.
-import { readsCut } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
+import { ordersAcrossKeys } from '@stormglass/core';
 import { playAtEveryLevel } from './play-at-every-level.ts';
 
 const writers = { levels: { u0: 'causal', u1: 'causal' } } as const;
@@ -75,7 +75,7 @@ test('T25 half of a commit is seen where no cut is read; elsewhere the other hal
      pass storage.merge to s2`,
     {},
     (outcome, level) => {
-      const other = readsCut(level) ? 'refused: unavailable' : 0;
+      const other = ordersAcrossKeys(level) ? 'refused: unavailable' : 0;
       expect([...outcome.saw('r', 'a'), ...outcome.saw('r', 'b')], level).toEqual([1, other]);
       expect(outcome.wasAnsweredAt('half', 't'), level).toBe(false);
       expect(outcome.failure('t')).toBeUndefined();

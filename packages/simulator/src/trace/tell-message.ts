@@ -2,8 +2,8 @@
  * A message between roles in a few words: its type, and what of it says which one it is.
  */
 import { toVersionVector, type VersionVector } from '@stormglass/contract';
-import { versionOf } from '@stormglass/core';
-import type { CapsuleOrAbsent, RoleMessage } from '@stormglass/runtime';
+import { type CapsuleOrAbsent, versionOf } from '@stormglass/core';
+import type { RoleMessage } from '@stormglass/runtime';
 
 /** `{w1.1:3,w2.1:1}`; `absent` for nothing. */
 export const tellVersion = (version: VersionVector | undefined): string =>

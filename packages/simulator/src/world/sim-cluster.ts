@@ -5,6 +5,7 @@
  */
 import {
   type Capsule,
+  type CapsuleOrAbsent,
   type FunctionName,
   type Key,
   must,
@@ -12,20 +13,23 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import {
-  type CapsuleOrAbsent,
   CLIENT,
   HashRing,
   type MessageOf,
   type RoleMessage,
   startEntry,
+  type CacheStatistics,
+  type Gateway,
+  type Ownership,
+  type Random,
 } from '@stormglass/runtime';
-import type { CacheStatistics, Gateway, Ownership, Random } from '@stormglass/runtime';
-import { drawInteger } from './draws.ts';
-import type { EventQueue } from './event-queue.ts';
 import type { FaultCounter } from '../faults/faults.ts';
 import { heldOnDisk } from '../history/held-on-disk.ts';
-import type { Planted } from './planted.ts';
 import { CONTROL_MACHINE, type Scenario, type ScenarioWorker } from '../scenario.ts';
+import type { Tracer } from '../trace/trace-step.ts';
+import { drawInteger } from './draws.ts';
+import type { EventQueue } from './event-queue.ts';
+import type { Planted } from './planted.ts';
 import { SimControl } from './sim-control.ts';
 import type { SimEventLog } from './sim-event-sink.ts';
 import type { FunctionObserver } from './sim-function-host.ts';
@@ -35,7 +39,6 @@ import { SimStorage } from './sim-storage.ts';
 import { SimDisk } from './sim-store.ts';
 import { SimWorker } from './sim-worker.ts';
 import { SimWorld } from './sim-world.ts';
-import type { Tracer } from '../trace/trace-step.ts';
 
 export interface SimClusterOptions {
   readonly queue: EventQueue;

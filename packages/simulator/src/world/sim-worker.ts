@@ -1,11 +1,10 @@
 /**
  * A worker on its simulated machine: a cache and its executors, all of which a crash loses.
  */
-import { type FunctionName, type Key, startSession } from '@stormglass/core';
+import { type CapsuleOrAbsent, type FunctionName, type Key, startSession } from '@stormglass/core';
 import {
   Cache,
   cacheAddress,
-  type CapsuleOrAbsent,
   Executor,
   executorAddress,
   type RoleMessage,

@@ -1,5 +1,5 @@
 /** Two events: the verdict, and what proves it. */
-import { coversVersion, whyOfRead } from '@stormglass/contract';
+import { coversVersion, explainRead } from '@stormglass/contract';
 import type { Moment } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { ArrowRight, X } from 'lucide-react';
@@ -180,7 +180,7 @@ function Missed({
         </div>
       </Section>
       <Section title={`Why ${levelWords(level)} allows it`}>
-        <p className={styles['why']}>{whyOfRead(read, shortVersionText)}</p>
+        <p className={styles['why']}>{explainRead(read, shortVersionText)}</p>
         <p className={styles['rule']}>{read.rule}</p>
       </Section>
     </>

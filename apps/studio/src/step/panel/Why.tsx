@@ -1,10 +1,10 @@
 /** One step: its value, why it is this one, and who has what. */
 import {
-  candidateWords,
+  describeCandidate,
   isTaken,
   stalenessOf,
-  whyOfRead,
-  whyOfSiblings,
+  explainRead,
+  explainSiblings,
 } from '@stormglass/contract';
 import type { Moment, ReadRecord } from '@stormglass/contract';
 import { Link } from 'wouter';
@@ -145,7 +145,7 @@ function Reason({
   const stale = stalenessOf(timeline, head);
   const refused = read.held
     .filter((one) => !isTaken(one) && one.version !== undefined)
-    .map((one) => candidateWords(one, read.worker));
+    .map((one) => describeCandidate(one, read.worker));
   const writers = values.map(({ writer }, at) =>
     values.some((other, to) => to !== at && other.writer === writer)
       ? `${writer} (${at + 1})`
@@ -154,7 +154,7 @@ function Reason({
   return (
     <Section title={['Why none', 'Why this one', 'Why both'][values.length] ?? 'Why all of them'}>
       <p className={styles['why']} tabIndex={-1} data-why>
-        {values.length > 1 ? whyOfSiblings(writers) : whyOfRead(read, shortVersionText)}
+        {values.length > 1 ? explainSiblings(writers) : explainRead(read, shortVersionText)}
       </p>
       {stale !== undefined && (
         <>

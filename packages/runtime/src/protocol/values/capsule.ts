@@ -101,4 +101,3 @@ export const capsule: z.ZodType<Capsule> = z.union([
 
 /** A key's state as one cache or storage node knows it: a capsule, or known to be absent. */
 export const capsuleOrAbsent = z.union([capsule, z.literal('absent')]);
-export type CapsuleOrAbsent = Capsule | 'absent';

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import type { Dependencies, Key, VectorClock } from '@stormglass/core';
-import { ownMap } from '@stormglass/core';
+import { writableMap } from '@stormglass/core';
 import { dependencies } from './capsule.ts';
 
 /** What one write depends on, beside everything that was told before it. */
@@ -83,7 +83,7 @@ export class DependencyDeltaDecoder {
   }
 
   #next({ isWhole, without, added }: Growth): Dependencies {
-    this.#heard = isWhole ? new Map() : ownMap(this.#heard, false);
+    this.#heard = isWhole ? new Map() : writableMap(this.#heard, false);
     for (const [key, clock] of added) this.#heard.set(key, clock);
     if (without.length === 0) return this.#heard;
     const depends = new Map(this.#heard);

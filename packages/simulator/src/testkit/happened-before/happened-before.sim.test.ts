@@ -1,4 +1,11 @@
-import { callOf, causesOf, chainOf, futureOf, pastOf, timelineOf } from '@stormglass/contract';
+import {
+  callOf,
+  causesOf,
+  chainOf,
+  causalFutureOf,
+  causalPastOf,
+  timelineOf,
+} from '@stormglass/contract';
 import type { EventRecord, RuntimeEvent } from '@stormglass/contract';
 import { consistencyLevels } from '@stormglass/core';
 import type { ConsistencyLevel } from '@stormglass/core';
@@ -92,11 +99,11 @@ test.each(consistencyLevels)(
       );
       const timeline = timelineOf({ invocation: 'r2', events: traced });
       const wrong = timeline.moments.flatMap((a) => {
-        const future = futureOf(timeline, a);
+        const future = causalFutureOf(timeline, a);
         return timeline.moments
           .filter((b) => {
             if (a === b) return false;
-            const isBefore = pastOf(b).has(a);
+            const isBefore = causalPastOf(b).has(a);
             if (isBefore !== future.has(b) || isBefore !== (chainOf(a, b) !== undefined))
               return true;
             return isBefore && (a.step > b.step || !has(truth[b.record.seq]!, a.record.seq));
