@@ -65,6 +65,7 @@ export default defineConfig({
       project('functions', 'packages/functions', ['src/**/*.test.ts']),
       project('node', 'packages/node', ['src/**/*.test.ts']),
       project('contract', 'packages/contract', ['src/**/*.test.ts'], false),
+      project('client', 'packages/client', ['src/**/*.test.ts']),
       project('server', 'apps/server', ['src/**/*.test.ts']),
       project('studio', 'apps/studio', ['src/**/*.test.ts', 'src/**/*.test.tsx']),
       inChromium('core-in-chromium', 'packages', ['{core,contract}/src/**/*.test.ts']),

@@ -216,6 +216,13 @@ const contractZone: Zone = {
   outside: ['@stormglass/core', 'zod'],
 };
 
+const clientZone: Zone = {
+  name: 'client',
+  pattern: /^packages\/client\/src\//u,
+  own: [],
+  outside: ['@stormglass/contract'],
+};
+
 const appZones: readonly Zone[] = [
   {
     name: 'server',
@@ -238,7 +245,7 @@ const appZones: readonly Zone[] = [
     name: 'studio',
     pattern: /^apps\/studio\/src\//u,
     own: [],
-    outside: ['@stormglass/core', '@stormglass/contract', ...studioPackages],
+    outside: ['@stormglass/core', '@stormglass/contract', '@stormglass/client', ...studioPackages],
   },
   {
     name: 'builds',
@@ -252,6 +259,7 @@ const appZones: readonly Zone[] = [
     own: [],
     outside: [
       '@stormglass/checker',
+      '@stormglass/client',
       '@stormglass/core',
       '@stormglass/contract',
       'node:',
@@ -293,6 +301,7 @@ const zones: readonly Zone[] = [
   functionsZone,
   nodeZone,
   contractZone,
+  clientZone,
   ...appZones,
   ...toolZones,
 ];

@@ -73,6 +73,12 @@ export {
   type SpareStatus,
   workerStatus,
   type WorkerStatus,
+  type WorkerChanged,
+  workerChanged,
+  type DroppedRecords,
+  droppedRecords,
+  type Readiness,
+  readiness,
 } from './http/cluster.ts';
 export { type DagBody, dagBody, dagDetail, type DagDetail, dagList } from './http/dags.ts';
 export {
@@ -91,6 +97,7 @@ export {
   type FunctionDetail,
   functionList,
   functionSaved,
+  type FunctionSaved,
   type FunctionSummary,
   functionSummary,
 } from './http/functions.ts';
@@ -98,14 +105,17 @@ export {
   dagInvocationBody,
   type DagInvocationBody,
   functionInvocationBody,
+  type FunctionInvocationBody,
   type HeldBefore,
   type HistoryStatus,
   invocationAccepted,
   invocationList,
+  type InvocationPage,
   invocationPatch,
   invocationProgram,
   type InvocationProgram,
   invocationResult,
+  type InvocationResult,
   invocationStatus,
   type InvocationStatus,
   invocationTrace,
@@ -118,9 +128,11 @@ export {
   type KeyHistory,
   keyHistory,
   keyList,
+  type KeyPage,
   type KeyRead,
   type KeyVersion,
   keyWritten,
+  type KeyWritten,
 } from './http/keys.ts';
 export { type Problem, problem, problemTypes } from './http/problem.ts';
 export { personDetail, type PersonDetail, signInBody } from './http/sign-in.ts';

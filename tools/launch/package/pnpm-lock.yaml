@@ -406,6 +406,9 @@ importers:
       '@stormglass/checker':
         specifier: workspace:*
         version: link:../packages/checker
+      '@stormglass/client':
+        specifier: workspace:*
+        version: link:../packages/client
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../packages/contract
@@ -430,6 +433,16 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/client:
+    dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
+    devDependencies:
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))

@@ -1,20 +1,14 @@
 /**
  * `/api/v1/cluster` (api.md, "Cluster").
  */
-import { clusterStatus } from '@stormglass/contract';
+import { clusterStatus, droppedRecords, workerChanged } from '@stormglass/contract';
 import { describeStoreKey } from '@stormglass/runtime';
-import * as z from 'zod';
 import { answerResult, json } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import type { ServerContext } from '../server-context.ts';
 
 const tag = 'Cluster';
 const workerPath = '/api/v1/cluster/workers/{id}';
-
-const workerChanged = z.object({
-  id: z.string(),
-  state: z.enum(['starting', 'draining', 'killed']),
-});
 
 const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
   endpoint({
@@ -23,7 +17,7 @@ const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
     tag,
     summary: 'Drop the damaged records, and give up what they held',
     answers: {
-      200: { description: 'What they were.', schema: z.object({ dropped: z.array(z.string()) }) },
+      200: { description: 'What they were.', schema: droppedRecords },
     },
     problems: ['unavailable'],
     handle: async () => json(200, { dropped: (await catalog.dropDamaged()).map(describeStoreKey) }),

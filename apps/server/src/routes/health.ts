@@ -1,7 +1,7 @@
 /**
  * `/healthz`: the process answers. `/readyz`: it can run functions. `/metrics`: Prometheus.
  */
-import { clusterStatus } from '@stormglass/contract';
+import { readiness } from '@stormglass/contract';
 import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
 import { json, refuse } from '../http/answer.ts';
@@ -12,9 +12,6 @@ import type { ServerContext } from '../server-context.ts';
 
 const tag = 'Health';
 const alive = z.object({ status: z.literal('ok') });
-const ready = clusterStatus
-  .pick({ conditions: true, damagedRecords: true })
-  .extend({ status: z.enum(['ok', 'degraded']) });
 
 export function healthRoutes(
   { accepted, cluster, metrics }: ServerContext,
@@ -38,7 +35,7 @@ export function healthRoutes(
       answers: {
         200: {
           description: 'Ready; `degraded` with the `conditions` that need attention.',
-          schema: ready,
+          schema: readiness,
         },
       },
       problems: ['unavailable'],

@@ -116,3 +116,18 @@ export const clusterStatus = z.object({
   ),
 });
 export type ClusterStatus = z.infer<typeof clusterStatus>;
+
+export const workerChanged = z.object({
+  id: z.string(),
+  state: z.enum(['starting', 'draining', 'killed']),
+});
+export type WorkerChanged = z.infer<typeof workerChanged>;
+
+export const droppedRecords = z.object({ dropped: z.array(z.string()) });
+export type DroppedRecords = z.infer<typeof droppedRecords>;
+
+/** The body of `/readyz`. */
+export const readiness = clusterStatus
+  .pick({ conditions: true, damagedRecords: true })
+  .extend({ status: z.enum(['ok', 'degraded']) });
+export type Readiness = z.infer<typeof readiness>;

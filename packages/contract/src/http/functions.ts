@@ -42,6 +42,7 @@ export type FunctionSummary = z.infer<typeof functionSummary>;
 
 /** `breaks`: the DAGs that the new parameters do not fit, or whose callers have to send other arguments. */
 export const functionSaved = functionSummary.extend({ breaks: z.array(z.string()).optional() });
+export type FunctionSaved = z.infer<typeof functionSaved>;
 
 export const functionDetail = functionSummary.extend({ source: z.string() });
 export type FunctionDetail = z.infer<typeof functionDetail>;

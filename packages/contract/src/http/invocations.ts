@@ -32,6 +32,7 @@ export const functionInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.unknown()).default({}),
   ...options,
 });
+export type FunctionInvocationBody = z.input<typeof functionInvocationBody>;
 
 export const invocationResult = z.object({
   invocation: z.string(),
@@ -44,6 +45,7 @@ export const invocationResult = z.object({
   attempts: z.number(),
   session: z.string(),
 });
+export type InvocationResult = z.infer<typeof invocationResult>;
 
 /** The 202 of `Prefer: respond-async`. */
 export const invocationAccepted = z.object({ invocation: z.string() });
@@ -129,6 +131,7 @@ export const invocationList = z.object({
   /** Hand it back as `?cursor=` for the next page. A long search may end a page before it is full. */
   cursor: z.string().optional(),
 });
+export type InvocationPage = z.infer<typeof invocationList>;
 
 const traceHead = invocationStatus.pick({
   invocation: true,

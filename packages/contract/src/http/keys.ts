@@ -32,6 +32,7 @@ export const keyWritten = z.object({
   version: versionVector,
   etag: z.string().optional(),
 });
+export type KeyWritten = z.infer<typeof keyWritten>;
 
 export const keyList = z.object({
   keys: z.array(
@@ -48,6 +49,7 @@ export const keyList = z.object({
   ),
   cursor: z.string().optional(),
 });
+export type KeyPage = z.infer<typeof keyList>;
 
 /** Where in which run something happened. The name is today's, and absent where the run is not kept. */
 const moment = {

@@ -1,0 +1,12 @@
+/** The delay before a reconnection or a retry. */
+const RETRY_DELAY_MS_MIN = 250;
+const RETRY_DELAY_MS_MAX = 8_000;
+
+/**
+ * Doubles with each failure. `jitter` (0 to 1) takes off up to a fifth, so that clients do not all
+ * return at once.
+ */
+export function retryDelayMs(failures: number, jitter: number): number {
+  const nominal = Math.min(RETRY_DELAY_MS_MAX, RETRY_DELAY_MS_MIN * 2 ** Math.max(0, failures - 1));
+  return Math.round(nominal * (1 - jitter / 5));
+}

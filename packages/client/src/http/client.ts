@@ -1,0 +1,138 @@
+/**
+ * Sends one HTTP request. Responses are validated against the contract, and failures are values.
+ */
+import { type Problem, problem as problemSchema } from '@stormglass/contract';
+
+/**
+ * A failure is the server's problem document, or one made by the client: `unreachable` or `aborted`
+ * (status 0; the request may have taken effect), or `unexpected-answer`.
+ */
+export type ApiResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly problem: Problem };
+
+/** The part of a zod schema that the client uses. */
+interface Schema<T> {
+  safeParse(input: unknown): { success: true; data: T } | { success: false; error: Error };
+}
+
+export interface RequestOptions {
+  /** Stops waiting, with the problem `aborted`. Does not undo what the server has begun. */
+  readonly signal?: AbortSignal | undefined;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface Precondition {
+  /** Write only if the resource has this `etag`; `*` matches any. Otherwise: `version-conflict`. */
+  readonly ifMatch?: string | undefined;
+  /** Write only if the resource does not exist. Otherwise: `version-conflict`. */
+  readonly ifAbsent?: boolean | undefined;
+}
+
+export interface WriteOptions extends RequestOptions, Precondition {}
+
+export interface IdempotentOptions extends RequestOptions {
+  /** Repeats of the request with this key take effect once within 24 hours. */
+  readonly idempotencyKey?: string | undefined;
+}
+
+export interface ApiRequest<T> extends WriteOptions, IdempotentOptions {
+  /** Validates the response body: parsed JSON, or text where the body is not JSON. */
+  readonly schema: Schema<T>;
+  readonly body?: unknown;
+  /** Whether the route honours an idempotency key. */
+  readonly deduplicated?: boolean;
+}
+
+export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
+
+/**
+ * The first argument of every route function. Routes are functions, not methods, so that a bundler
+ * keeps only those that a page calls. Wrap a client to add behaviour to all of its requests.
+ */
+export interface Client {
+  readonly request: <T>(
+    method: Method,
+    path: string,
+    request: ApiRequest<T>,
+  ) => Promise<ApiResult<T>>;
+}
+
+export interface ClientOptions {
+  /** The server's address, such as `http://localhost:4600`. */
+  readonly url: string;
+  /** Sent as a bearer token. A page that has signed in uses its cookie instead. */
+  readonly token?: string | undefined;
+}
+
+/** The schema of a response whose body is ignored. */
+export const ignoredBody: Schema<undefined> = {
+  safeParse: () => ({ success: true, data: undefined }),
+};
+
+const failure = (
+  type: string,
+  title: string,
+  status: number,
+  detail: string,
+): ApiResult<never> => ({
+  ok: false,
+  problem: { type, title, status, detail },
+});
+
+const unreachable = () =>
+  failure('unreachable', 'No connection', 0, 'The server does not answer. Is it running?');
+
+const unexpected = (status: number, detail: string) =>
+  failure('unexpected-answer', 'The server answered something else', status, detail);
+
+export const parseJsonOrText = (text: string): unknown => {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+};
+
+export const urlOf = (server: string, path: string): string => server.replace(/\/$/u, '') + path;
+
+function headersOf(request: ApiRequest<unknown>, token: string | undefined): Headers {
+  const { body, ifMatch, ifAbsent, idempotencyKey } = request;
+  return new Headers({
+    accept: 'application/json',
+    ...(body !== undefined && { 'content-type': 'application/json' }),
+    ...(token !== undefined && { authorization: `Bearer ${token}` }),
+    ...(ifMatch !== undefined && { 'if-match': ifMatch === '*' ? '*' : `"${ifMatch}"` }),
+    ...(ifAbsent && { 'if-none-match': '*' }),
+    ...(idempotencyKey !== undefined && { 'idempotency-key': idempotencyKey }),
+    ...request.headers,
+  });
+}
+
+function resultOf<T>({ ok, status }: Response, body: unknown, schema: Schema<T>): ApiResult<T> {
+  if (ok) {
+    const parsed = schema.safeParse(body);
+    return parsed.success ? { ok, value: parsed.data } : unexpected(status, parsed.error.message);
+  }
+  const parsed = problemSchema.safeParse(body);
+  if (parsed.success) return { ok, problem: parsed.data };
+  // A proxy in front of a server that is down answers without a problem document.
+  return status >= 502 && status <= 504 ? unreachable() : unexpected(status, `Status ${status}.`);
+}
+
+/** Sends each request once. A request rejects only if its headers or body cannot be encoded. */
+export const createClient = ({ url, token }: ClientOptions): Client => ({
+  async request(method, path, request) {
+    const { signal = null, body, schema } = request;
+    const init: RequestInit = { method, signal, headers: headersOf(request, token) };
+    if (body !== undefined) init.body = JSON.stringify(body);
+    try {
+      const response = await fetch(urlOf(url, path), init);
+      return resultOf(response, parseJsonOrText(await response.text()), schema);
+    } catch {
+      return signal?.aborted
+        ? failure('aborted', 'No answer', 0, 'The request was aborted before the server answered.')
+        : unreachable();
+    }
+  },
+});

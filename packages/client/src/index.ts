@@ -1,0 +1,106 @@
+/**
+ * The typed client for the HTTP API and the live stream, for Node and browsers.
+ */
+export {
+  type ApiRequest,
+  type ApiResult,
+  type Client,
+  type ClientOptions,
+  createClient,
+  type IdempotentOptions,
+  type Method,
+  type Precondition,
+  type RequestOptions,
+  type WriteOptions,
+} from './http/client.ts';
+export { type PageQuery, type Query, queryText } from './http/query.ts';
+export {
+  ifUnchanged,
+  isConflict,
+  orAbsent,
+  ProblemError,
+  type Seen,
+  unwrap,
+} from './http/results.ts';
+export { type Connection, type ConnectionStatus, isCurrent } from './live/connection.ts';
+export { type ConnectionStore, LiveStream, type LiveStreamOptions } from './live/live-stream.ts';
+export {
+  addWorker,
+  drainWorker,
+  dropDamagedRecords,
+  getCluster,
+  killWorker,
+} from './routes/cluster.ts';
+export {
+  deleteDag,
+  getDag,
+  getDagVersion,
+  listDags,
+  listDagVersions,
+  putDag,
+  renameDag,
+} from './routes/dags.ts';
+export { installExample, listExamples } from './routes/examples.ts';
+export {
+  deleteFunction,
+  getFunction,
+  getFunctionVersion,
+  listFunctions,
+  listFunctionVersions,
+  previewFunction,
+  putFunction,
+  renameFunction,
+} from './routes/functions.ts';
+export { getHealth, getMetrics, getReadiness } from './routes/health.ts';
+export {
+  cancelInvocation,
+  getInvocation,
+  getProgram,
+  getTrace,
+  type InvocationQuery,
+  invokeDag,
+  invokeFunction,
+  listInvocations,
+  pinInvocation,
+  startDag,
+  startFunction,
+} from './routes/invocations.ts';
+export {
+  deleteKey,
+  getKey,
+  getKeyHistory,
+  type KeyQuery,
+  listKeys,
+  putKey,
+} from './routes/keys.ts';
+export { getPerson, signIn, signOut } from './routes/sign-in.ts';
+export type {
+  ClusterStatus,
+  DagBody,
+  DagDetail,
+  DagInvocationBody,
+  Down,
+  DroppedRecords,
+  EventRecord,
+  Example,
+  ExampleInstalled,
+  FunctionBody,
+  FunctionDetail,
+  FunctionInvocationBody,
+  FunctionSaved,
+  FunctionSummary,
+  InvocationPage,
+  InvocationProgram,
+  InvocationResult,
+  InvocationStatus,
+  InvocationTrace,
+  KeyDetail,
+  KeyHistory,
+  KeyPage,
+  KeyWritten,
+  PersonDetail,
+  Problem,
+  Readiness,
+  VersionList,
+  WorkerChanged,
+} from '@stormglass/contract';

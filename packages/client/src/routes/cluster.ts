@@ -1,0 +1,51 @@
+/** `/api/v1/cluster`: the state of the cluster, and its workers. */
+import {
+  type ClusterStatus,
+  clusterStatus,
+  type DroppedRecords,
+  droppedRecords,
+  type WorkerChanged,
+  workerChanged,
+} from '@stormglass/contract';
+import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+
+const path = (worker: string) => `/api/v1/cluster/workers/${encodeURIComponent(worker)}`;
+
+export const getCluster = (
+  client: Client,
+  options?: RequestOptions,
+): Promise<ApiResult<ClusterStatus>> =>
+  client.request('GET', '/api/v1/cluster', { ...options, schema: clusterStatus });
+
+/** Resolves while the new worker is still starting. */
+export const addWorker = (
+  client: Client,
+  options?: RequestOptions,
+): Promise<ApiResult<WorkerChanged>> =>
+  client.request('POST', '/api/v1/cluster/workers', { ...options, schema: workerChanged });
+
+/** The worker takes no new work, and stops when its calls have ended. */
+export const drainWorker = (
+  client: Client,
+  worker: string,
+  options?: RequestOptions,
+): Promise<ApiResult<undefined>> =>
+  client.request('DELETE', path(worker), { ...options, schema: ignoredBody });
+
+/** Sends SIGKILL to the worker's process. */
+export const killWorker = (
+  client: Client,
+  worker: string,
+  options?: RequestOptions,
+): Promise<ApiResult<undefined>> =>
+  client.request('POST', `${path(worker)}/kill`, { ...options, schema: ignoredBody });
+
+/** Deletes the records that storage cannot read. Their contents are lost. */
+export const dropDamagedRecords = (
+  client: Client,
+  options?: RequestOptions,
+): Promise<ApiResult<DroppedRecords>> =>
+  client.request('DELETE', '/api/v1/cluster/damaged-records', {
+    ...options,
+    schema: droppedRecords,
+  });

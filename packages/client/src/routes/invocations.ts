@@ -1,0 +1,155 @@
+/** Running DAGs and functions, and looking up invocations. */
+import {
+  type DagInvocationBody,
+  type FunctionInvocationBody,
+  invocationAccepted,
+  invocationList,
+  type InvocationPage,
+  type InvocationProgram,
+  invocationProgram,
+  type InvocationResult,
+  invocationResult,
+  type InvocationStatus,
+  invocationStatus,
+  type InvocationTrace,
+  invocationTrace,
+} from '@stormglass/contract';
+import type { ApiResult, Client, IdempotentOptions, RequestOptions } from '../http/client.ts';
+import { type PageQuery, queryText } from '../http/query.ts';
+
+const path = (id: string) => `/api/v1/invocations/${encodeURIComponent(id)}`;
+
+const invokePath = (collection: 'dags' | 'functions', name: string) =>
+  `/api/v1/${collection}/${encodeURIComponent(name)}/invocations`;
+
+/** Runs a DAG, and resolves when its writes are committed. */
+export const invokeDag = (
+  client: Client,
+  name: string,
+  body: DagInvocationBody = {},
+  options?: IdempotentOptions,
+): Promise<ApiResult<InvocationResult>> =>
+  client.request('POST', invokePath('dags', name), {
+    ...options,
+    schema: invocationResult,
+    body,
+    deduplicated: true,
+  });
+
+/** Starts a DAG, and resolves as soon as the server has accepted the invocation. */
+export const startDag = (
+  client: Client,
+  name: string,
+  body: DagInvocationBody = {},
+  options?: IdempotentOptions,
+): Promise<ApiResult<{ readonly invocation: string }>> =>
+  client.request('POST', invokePath('dags', name), {
+    ...options,
+    schema: invocationAccepted,
+    body,
+    deduplicated: true,
+    headers: { ...options?.headers, prefer: 'respond-async' },
+  });
+
+/** Runs a function, and resolves when its writes are committed. */
+export const invokeFunction = (
+  client: Client,
+  name: string,
+  body: FunctionInvocationBody = {},
+  options?: IdempotentOptions,
+): Promise<ApiResult<InvocationResult>> =>
+  client.request('POST', invokePath('functions', name), {
+    ...options,
+    schema: invocationResult,
+    body,
+    deduplicated: true,
+  });
+
+/** Starts a function, and resolves as soon as the server has accepted the invocation. */
+export const startFunction = (
+  client: Client,
+  name: string,
+  body: FunctionInvocationBody = {},
+  options?: IdempotentOptions,
+): Promise<ApiResult<{ readonly invocation: string }>> =>
+  client.request('POST', invokePath('functions', name), {
+    ...options,
+    schema: invocationAccepted,
+    body,
+    deduplicated: true,
+    headers: { ...options?.headers, prefer: 'respond-async' },
+  });
+
+/** With `wait` the server waits up to that many milliseconds for the invocation to end. */
+export const getInvocation = (
+  client: Client,
+  id: string,
+  query: { readonly wait?: number } = {},
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationStatus>> =>
+  client.request('GET', path(id) + queryText(query), { ...options, schema: invocationStatus });
+
+type TextFilter =
+  | 'dag'
+  | 'function'
+  | 'status'
+  | 'consistency'
+  | 'worker'
+  | 'from'
+  | 'to'
+  | 'argument'
+  | 'result'
+  | 'read'
+  | 'wrote';
+
+/** `status`, `consistency`, `worker` and `version` take comma-separated lists; `from` and `to` ISO 8601. */
+export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: string | undefined } & {
+  readonly [Name in 'version' | 'minMs' | 'maxMs']?: number | string | undefined;
+} & { readonly pinned?: boolean | undefined };
+
+/** One page, newest first. */
+export const listInvocations = (
+  client: Client,
+  query: InvocationQuery = {},
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationPage>> =>
+  client.request('GET', `/api/v1/invocations${queryText(query)}`, {
+    ...options,
+    schema: invocationList,
+  });
+
+/** The invocation's events. `with: 'keys'` adds what other invocations did to the same keys. */
+export const getTrace = (
+  client: Client,
+  id: string,
+  query: { readonly with?: 'keys' } = {},
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationTrace>> =>
+  client.request('GET', `${path(id)}/trace${queryText(query)}`, {
+    ...options,
+    schema: invocationTrace,
+  });
+
+/** The graph, layout and code as they were when the invocation ran. */
+export const getProgram = (
+  client: Client,
+  id: string,
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationProgram>> =>
+  client.request('GET', `${path(id)}/program`, { ...options, schema: invocationProgram });
+
+export const cancelInvocation = (
+  client: Client,
+  id: string,
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationStatus>> =>
+  client.request('DELETE', path(id), { ...options, schema: invocationStatus });
+
+/** The history keeps pinned invocations when it makes room. */
+export const pinInvocation = (
+  client: Client,
+  id: string,
+  pinned: boolean,
+  options?: RequestOptions,
+): Promise<ApiResult<InvocationStatus>> =>
+  client.request('PATCH', path(id), { ...options, schema: invocationStatus, body: { pinned } });

@@ -1,0 +1,21 @@
+/** Sign-in for pages, which exchange the server's token for a cookie. */
+import { type PersonDetail, personDetail } from '@stormglass/contract';
+import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+
+/** The person that the token or cookie identifies. Fails with `unauthorized`. */
+export const getPerson = (
+  client: Client,
+  options?: RequestOptions,
+): Promise<ApiResult<PersonDetail>> =>
+  client.request('GET', '/api/v1/me', { ...options, schema: personDetail });
+
+/** Fails with `wrong-secret` or `too-many-tries`. */
+export const signIn = (
+  client: Client,
+  body: { readonly secret: string; readonly name?: string },
+  options?: RequestOptions,
+): Promise<ApiResult<PersonDetail>> =>
+  client.request('POST', '/api/v1/sign-in', { ...options, schema: personDetail, body });
+
+export const signOut = (client: Client, options?: RequestOptions): Promise<ApiResult<undefined>> =>
+  client.request('DELETE', '/api/v1/me', { ...options, schema: ignoredBody });
