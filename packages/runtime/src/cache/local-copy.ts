@@ -13,8 +13,8 @@ import {
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { CacheState } from './cache-state.ts';
 
-/** Whether a version of the key is here that covers what the session needs of it. */
-export const isHere = (state: CacheState, key: Key, session: Session): boolean => {
+/** Whether the live copy covers the version that the session requires. */
+export const isCached = (state: CacheState, key: Key, session: Session): boolean => {
   const local = state.localOf(key, state.versions.peek(key), session.level);
   if (local === undefined) return false;
   const need = requiredVersionOf(session, key);
@@ -25,10 +25,10 @@ export function answerPeek(
   state: CacheState,
   { key, from, request }: MessageOf<'cache.peek'>,
 ): void {
-  const fresh = state.versions.peek(key)?.fresh ?? 'absent';
+  const latest = state.versions.peek(key)?.latest ?? 'absent';
   const held =
-    fresh === 'absent'
+    latest === 'absent'
       ? undefined
-      : { etag: etagOf(fresh), version: toVersionVector(versionOf(fresh)) };
+      : { etag: etagOf(latest), version: toVersionVector(versionOf(latest)) };
   state.ports.transport.send(from, { type: 'peeked', request, held });
 }

@@ -7,15 +7,18 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import { PIN_WAIT_MS } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { CacheState } from './cache-state.ts';
-import { isHere } from './local-copy.ts';
+import { isCached } from './local-copy.ts';
 
-/** @param pin all keys are here, or have been waited for long enough */
+/**
+ * Pins versions before an attempt begins. Missing keys are fetched first, for at most `PIN_WAIT_MS`, so
+ * that all versions are taken in one step and are consistent with each other.
+ */
 export const pinAhead = (
   state: CacheState,
   { keys, session }: MessageOf<'cache.pin'>,
   pin: () => void,
 ): void => {
-  const missing = new Set(keys.filter((key) => !isHere(state, key, session)));
+  const missing = new Set(keys.filter((key) => !isCached(state, key, session)));
   let cancel: Cancel | undefined;
   const pinOnce = (): void => {
     if (cancel === undefined) return;

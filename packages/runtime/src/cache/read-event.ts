@@ -22,7 +22,7 @@ const SUMMARIES_MAX = 4_096;
 
 export class ReadEvents {
   readonly #state: CacheState;
-  /** A hot key is read many times in one version. */
+  /** Memoised, because a hot key is read many times in one version. */
   #summaries = new WeakMap<Capsule, Summary>();
   #summaryCount = 0;
 
@@ -32,7 +32,7 @@ export class ReadEvents {
 
   emit(read: Read, decision: Served, held: ReadCandidate[] | undefined): void {
     const { message } = read.request;
-    // Nobody has read anything yet where versions are only pinned.
+    // A pin ahead of the attempt is not a read by any function.
     if (message.type === 'cache.pin') return;
     const { id, ports } = this.#state;
     const { capsule, required } = decision;
@@ -55,14 +55,16 @@ export class ReadEvents {
       rule: decision.rule,
       required: required && toVersionVector(required),
       found:
-        capsule === read.localBefore ? summary.version : read.held && toVersionVector(read.held),
+        capsule === read.localBefore
+          ? summary.version
+          : read.clockBefore && toVersionVector(read.clockBefore),
       held,
       together: message.together,
       arrival: read.arrival,
       from: this.#servedBy(read, outcome),
       bytes: summary.bytes,
       durationUs: ports.clock.nowUs() - read.startedUs,
-      commitsAfter: read.early?.last.map(invocationOf),
+      commitsAfter: read.speculative?.last.map(invocationOf),
     });
   }
 

@@ -15,70 +15,70 @@ import {
   writableSession,
 } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
-import { ACCESSES_TOLD_MAX } from '../limits.ts';
+import { ACCESSES_TRACED_MAX } from '../limits.ts';
 import type { Cancel } from '../ports/timers.ts';
-import type { EarlyVersion } from './early-writes.ts';
+import type { SpeculativeVersion } from './speculative-writes.ts';
 
 export type Served = Extract<ReadDecision, { kind: 'serve' }>;
-export type Decision<Act extends ReadDecision['kind']> = Extract<ReadDecision, { kind: Act }>;
+export type Decision<Kind extends ReadDecision['kind']> = Extract<ReadDecision, { kind: Kind }>;
 
-/** One `cache.get` or `cache.pin` under way. */
-export interface Request {
+/** One `cache.get` or `cache.pin` in progress. */
+export interface ReadRequest {
   readonly message: MessageOf<'cache.get' | 'cache.pin'>;
   readonly found: (CapsuleOrAbsent | undefined)[];
   readonly reads: readonly Read[];
-  /** Whether each key is read when those before it have been. */
+  /** Whether each read waits for the one before it. */
   readonly isInOrder: boolean;
-  /** How many of its reads have begun, where they are in order. */
+  /** How many reads have begun; counted only when `isInOrder`. */
   begun: number;
   isReading: boolean;
   session: Session;
-  /** It is a copy that grows with each read until it is answered. */
+  /** Whether `session` is a private copy, which reads may change in place. */
   hasOwnSession: boolean;
   waitingFor: number;
-  /** Of the values that storage has sent for it so far. */
+  /** Size of the values fetched from storage so far. */
   fetchedBytes: number;
-  /** Large sets of dependencies that its reads have added to its session. */
+  /** Large dependency sets that this request has already added to its session. */
   recordedSets: Set<Dependencies> | undefined;
   isAnswered: boolean;
 }
 
 /** One key of a request. */
 export interface Read {
-  readonly request: Request;
+  readonly request: ReadRequest;
   readonly index: number;
   readonly key: Key;
   readonly startedUs: number;
   upstream: CapsuleOrAbsent | 'unreachable' | undefined;
   upstreamFrom: CacheId | undefined;
-  /** The upstream answers one by one. */
+  /** The versions that upstream caches returned, not joined. */
   readonly older: CapsuleOrAbsent[];
-  /** By cache that was asked; `undefined` where it had no copy. */
+  /** The reply of each upstream cache; `undefined` if it had no copy. */
   upstreamAnswers: Map<CacheId, CapsuleOrAbsent | 'unreachable' | undefined> | undefined;
   storeAsked: boolean;
-  /** The storage node that answered, and the number of the request there. */
+  /** The storage node that replied; `arrival` is the number that it gave the request. */
   storage: StorageId | undefined;
   arrival: number | undefined;
   /** The live copy before anything was fetched for this read. */
   localBefore: CapsuleOrAbsent | undefined;
-  /** What this cache held before it fetched anything for this read. */
-  held: VectorClock | undefined;
-  /** What it may be served that is not durable yet, and after whom it commits then. */
-  early: EarlyVersion | undefined;
-  /** Whether it has asked storage or another cache, however often. */
+  /** The clock that the decision found locally before any fetch. */
+  clockBefore: VectorClock | undefined;
+  /** The uncommitted version that this read may be served. */
+  speculative: SpeculativeVersion | undefined;
+  /** Whether storage or another cache was asked at least once. */
   hasFetched: boolean;
   cancel: Cancel | undefined;
 }
 
-/** Of one request of very many keys only the first reads are told. */
-export const isTold = ({ request, index }: Read): boolean =>
-  request.message.trace && index < ACCESSES_TOLD_MAX;
+/** Whether the read emits events. Only the first reads of a very large request do. */
+export const isTraced = ({ request, index }: Read): boolean =>
+  request.message.trace && index < ACCESSES_TRACED_MAX;
 
 /**
- * One copy of the session for all keys of the request, before the first is recorded. Not where
- * another protocol records: it may keep what it was given as it was.
+ * Copies the session once per request instead of once per key. Only for the standard `recordRead`: a
+ * replacement strategy may rely on its input staying unchanged.
  */
-export function growOwnSession(request: Request): void {
+export function ensureOwnSession(request: ReadRequest): void {
   if (request.hasOwnSession || request.reads.length < 2) return;
   request.session = writableSession(request.session);
   request.hasOwnSession = true;

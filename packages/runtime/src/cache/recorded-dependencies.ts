@@ -9,15 +9,15 @@ import {
   joinAllDependencies,
   type NodeId,
 } from '@stormglass/core';
-import type { Attempt } from './attempts.ts';
+import type { AttemptState } from './attempts.ts';
 import type { CacheState } from './cache-state.ts';
-import type { Request } from './read-request.ts';
+import type { ReadRequest } from './read-request.ts';
 
 export class RecordedDependencies {
   readonly #state: CacheState;
   readonly #sizeMin: number;
-  /** Sets that were in an answer to the call of a node, which joins all its answers into one session. */
-  readonly #answered = new WeakMap<Attempt, Map<NodeId, WeakSet<Dependencies>>>();
+  /** By node, the sets already sent in a reply. A call joins all its replies into one session. */
+  readonly #answered = new WeakMap<AttemptState, Map<NodeId, WeakSet<Dependencies>>>();
 
   /** @param sizeMin smaller sets are recorded with every read */
   constructor(state: CacheState, sizeMin: number) {
@@ -25,8 +25,8 @@ export class RecordedDependencies {
     this.#sizeMin = sizeMin;
   }
 
-  /** What the version depends on and the reader's session may lack. The caller records it. */
-  unrecordedOf(request: Request, capsule: Capsule): Dependencies {
+  /** The version's dependencies that the session may lack. The caller must record them. */
+  unrecordedOf(request: ReadRequest, capsule: Capsule): Dependencies {
     const unrecorded: Dependencies[] = [];
     for (const set of dependencySetsOf(capsule)) {
       if (this.#has(request, set)) continue;
@@ -36,11 +36,11 @@ export class RecordedDependencies {
     return joinAllDependencies(unrecorded);
   }
 
-  hasAll(request: Request, capsule: Capsule): boolean {
+  hasAll(request: ReadRequest, capsule: Capsule): boolean {
     return dependencySetsOf(capsule).every((set) => this.#has(request, set));
   }
 
-  #has(request: Request, set: Dependencies): boolean {
+  #has(request: ReadRequest, set: Dependencies): boolean {
     if (set.size < this.#sizeMin) return false;
     if (request.recordedSets?.has(set) === true) return true;
     // A request of several keys needs the set for its later reads, and may have begun without it.
@@ -51,7 +51,7 @@ export class RecordedDependencies {
     return this.#answered.get(attempt)?.get(message.node)?.has(set) === true;
   }
 
-  onAnswered({ message, session, recordedSets }: Request): void {
+  onAnswered({ message, session, recordedSets }: ReadRequest): void {
     if (recordedSets === undefined || message.type === 'cache.pin') return;
     if (this.#state.attempts.hasEnded(session.invocation, session.attempt)) return;
     const attempt = this.#state.openAttempt(session);

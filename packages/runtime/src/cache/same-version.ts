@@ -1,6 +1,5 @@
 /**
- * Whether two capsules of a key are one version. Each message brings objects of its own, so a version
- * that came twice is there twice.
+ * Compares by clock, since a version that arrived in two messages is two objects.
  */
 import { type CapsuleOrAbsent, clocksEqual, versionOf } from '@stormglass/core';
 

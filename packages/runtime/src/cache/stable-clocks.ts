@@ -1,6 +1,6 @@
 /**
- * What every place covers where a key can be read, as storage has told, and what is left of dependencies
- * then (protocols.md 2.8). It only grows: what was stable once is stable for good.
+ * The stable clock of each key, as storage reports it: a version that every readable copy covers. A
+ * dependency on a stable version can be dropped (docs/protocol.md#caches). Stability is permanent.
  */
 import {
   clocksEqual,
@@ -12,29 +12,29 @@ import {
   withoutStable,
 } from '@stormglass/core';
 
-/** A larger set shrinks only by half or more: each change makes all versions that share it anew. */
+/** A larger set is pruned only if that halves it, because pruning rebuilds every version that shares it. */
 const LARGE_SET = 64;
-/** Clocks that are kept before it is looked which of them are still needed. */
-const KEPT_MIN = 1_000;
+/** Unneeded clocks are swept only when there are more clocks than this. */
+const SWEEP_SIZE_MIN = 1_000;
 
-interface Rest {
+interface PrunedSet {
   readonly revision: number;
   readonly dependencies: Dependencies;
 }
 
 export class StableClocks {
   readonly #clocks = new Map<Key, VectorClock>();
-  readonly #rests = new WeakMap<Dependencies, Rest>();
-  /** Counts what has been learnt. */
+  readonly #pruned = new WeakMap<Dependencies, PrunedSet>();
+  /** Grows with each update; invalidates the memoised pruned sets. */
   #revision = 0;
-  #keptMax = KEPT_MIN;
+  #sweepSize = SWEEP_SIZE_MIN;
 
   of(key: Key): VectorClock | undefined {
     return this.#clocks.get(key);
   }
 
-  /** @param isNeeded whether the key is held, or something that is held depends on it */
-  learn(
+  /** @param isNeeded whether the key is cached, or a cached version depends on it */
+  merge(
     clocks: ReadonlyMap<Key, VectorClock>,
     isNeeded: (key: Key) => boolean,
     heldVersionOf: (key: Key) => VectorClock | undefined,
@@ -45,22 +45,22 @@ export class StableClocks {
       if (!isNeeded(key)) continue;
       const stable = joinClocks(this.#clocks.get(key) ?? EMPTY_CLOCK, clock);
       const held = heldVersionOf(key);
-      // Mostly they are equal; as one object, every read compares them by identity.
+      // The clocks are usually equal. Sharing the object lets reads compare them by identity.
       this.#clocks.set(key, held !== undefined && clocksEqual(held, stable) ? held : stable);
     }
-    if (this.#clocks.size <= this.#keptMax) return;
+    if (this.#clocks.size <= this.#sweepSize) return;
     for (const key of [...this.#clocks.keys()]) if (!isNeeded(key)) this.#clocks.delete(key);
-    this.#keptMax = KEPT_MIN + 2 * this.#clocks.size;
+    this.#sweepSize = SWEEP_SIZE_MIN + 2 * this.#clocks.size;
   }
 
-  /** Without what nobody can miss any more. Of one set it is one set, whoever asks. */
-  restOf(dependencies: Dependencies): Dependencies {
+  /** The set without its stable entries. Memoised, so versions that shared a set share the result. */
+  prune(dependencies: Dependencies): Dependencies {
     if (dependencies.size === 0) return dependencies;
-    const known = this.#rests.get(dependencies);
+    const known = this.#pruned.get(dependencies);
     if (known?.revision === this.#revision) return known.dependencies;
     const before = known?.dependencies ?? dependencies;
-    const rest = before === dependencies ? this.#stripped(before) : this.restOf(before);
-    this.#rests.set(dependencies, { revision: this.#revision, dependencies: rest });
+    const rest = before === dependencies ? this.#stripped(before) : this.prune(before);
+    this.#pruned.set(dependencies, { revision: this.#revision, dependencies: rest });
     return rest;
   }
 

@@ -1,10 +1,10 @@
 /**
- * The failure of a read or write for which storage would have been needed and did not answer.
+ * The failure of a read or write whose fetch from storage timed out.
  */
 import type { Failure, Key } from '@stormglass/core';
 import { STORE_TIMEOUT_MS } from '../limits.ts';
 
-export const storageSilent = (key: Key): Failure => ({
+export const storageTimeout = (key: Key): Failure => ({
   type: 'unavailable',
   key,
   detail:

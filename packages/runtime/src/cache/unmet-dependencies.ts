@@ -1,26 +1,26 @@
 /**
- * Which keys wait outside the causal cut, and for what. Thousands of versions may need the same: that is
- * looked through once, and again when the last missing version is here.
+ * Tracks the keys that wait outside the causal cut and the versions that they lack. Thousands of keys may
+ * share a dependency set; it is checked once, and again when its last missing version arrives.
  */
 import type { Dependencies, Key, VectorClock } from '@stormglass/core';
 
-/** Versions that something waits for. */
-export interface Unmet {
+/** A group of missing versions and everything that it blocks. */
+export interface Blocker {
   readonly missing: Map<Key, VectorClock>;
-  /** Keys that enter the cut no earlier. */
+  /** Keys that cannot enter the cut until all missing versions have arrived. */
   readonly waiting: Set<Key>;
-  /** Sets of dependencies that are not met before. */
+  /** Dependency sets that are unsatisfied until then. */
   readonly sets: Set<Dependencies>;
 }
 
 export class UnmetDependencies {
-  /** Key outside the cut → what it waits for; `undefined` where that is not known. */
-  readonly #outside = new Map<Key, Unmet | undefined>();
-  readonly #bySet = new Map<Dependencies, Unmet>();
-  /** Missing key → what waits for it. */
-  readonly #byMissing = new Map<Key, Set<Unmet>>();
+  /** The blocker of each key outside the cut; `undefined` until its admission is planned. */
+  readonly #outside = new Map<Key, Blocker | undefined>();
+  readonly #bySet = new Map<Dependencies, Blocker>();
+  /** By missing key, the groups that include it. */
+  readonly #byMissing = new Map<Key, Set<Blocker>>();
 
-  /** Whether the newest version of the key is not in the cut yet. */
+  /** Whether the key's latest version still has to enter the cut. */
   isOutside(key: Key): boolean {
     return this.#outside.has(key);
   }
@@ -29,80 +29,82 @@ export class UnmetDependencies {
     return this.#byMissing.has(key);
   }
 
-  of(dependencies: Dependencies): Unmet | undefined {
+  of(dependencies: Dependencies): Blocker | undefined {
     return this.#bySet.get(dependencies);
   }
 
-  /** The newest version of the key has to enter the cut. */
+  /** Marks the key's latest version as awaiting admission. */
   begin(key: Key): void {
     this.#leave(key);
     this.#outside.set(key, undefined);
   }
 
-  /** The key is in the cut, or gone. */
+  /** Stops tracking a key that was admitted or evicted. */
   end(key: Key): void {
     this.#leave(key);
     this.#outside.delete(key);
   }
 
-  /** @param sets what the newest version of the key depends on */
-  wait(key: Key, unmet: Unmet, sets: readonly Dependencies[]): void {
+  /**
+   * Blocks the key on an existing group.
+   * @param sets the dependency sets of the key's latest version
+   */
+  wait(key: Key, blocker: Blocker, sets: readonly Dependencies[]): void {
     this.#leave(key);
-    this.#outside.set(key, unmet);
-    unmet.waiting.add(key);
+    this.#outside.set(key, blocker);
+    blocker.waiting.add(key);
     for (const set of sets) {
       if (this.#bySet.has(set)) continue;
-      this.#bySet.set(set, unmet);
-      unmet.sets.add(set);
+      this.#bySet.set(set, blocker);
+      blocker.sets.add(set);
     }
   }
 
-  /** The key waits for these versions, and so does every other one that depends on one of the sets. */
+  /** Blocks the key, and any later key with one of these sets, on a new group of missing versions. */
   miss(key: Key, versions: ReadonlyMap<Key, VectorClock>, sets: readonly Dependencies[]): void {
-    const unmet: Unmet = { missing: new Map(versions), waiting: new Set(), sets: new Set() };
+    const blocker: Blocker = { missing: new Map(versions), waiting: new Set(), sets: new Set() };
     for (const missing of versions.keys()) {
       const others = this.#byMissing.get(missing);
-      if (others === undefined) this.#byMissing.set(missing, new Set([unmet]));
-      else others.add(unmet);
+      if (others === undefined) this.#byMissing.set(missing, new Set([blocker]));
+      else others.add(blocker);
     }
-    this.wait(key, unmet, sets);
+    this.wait(key, blocker, sets);
   }
 
   /**
-   * Something new is known of the key.
-   * @param isHere whether this version of it is here
-   * @returns keys that do not wait for anything known any more
+   * Called when a key's version or registration has changed.
+   * @param isCached whether the cache now satisfies a required clock
    */
-  arrived(key: Key, isHere: (needed: VectorClock) => boolean): readonly Key[] {
+  arrived(key: Key, isCached: (needed: VectorClock) => boolean): readonly Key[] {
     const freed: Key[] = [];
-    for (const unmet of this.#byMissing.get(key) ?? []) {
-      const needed = unmet.missing.get(key);
-      if (needed === undefined || !isHere(needed)) continue;
-      this.#found(key, unmet);
-      if (unmet.missing.size > 0) continue;
-      freed.push(...unmet.waiting);
-      this.#drop(unmet);
+    for (const blocker of this.#byMissing.get(key) ?? []) {
+      const needed = blocker.missing.get(key);
+      if (needed === undefined || !isCached(needed)) continue;
+      this.#found(key, blocker);
+      if (blocker.missing.size > 0) continue;
+      freed.push(...blocker.waiting);
+      this.#drop(blocker);
     }
     return freed;
   }
 
-  #found(key: Key, unmet: Unmet): void {
-    unmet.missing.delete(key);
+  #found(key: Key, blocker: Blocker): void {
+    blocker.missing.delete(key);
     const others = this.#byMissing.get(key);
-    others?.delete(unmet);
+    others?.delete(blocker);
     if (others?.size === 0) this.#byMissing.delete(key);
   }
 
   #leave(key: Key): void {
-    const unmet = this.#outside.get(key);
-    unmet?.waiting.delete(key);
-    if (unmet?.waiting.size === 0) this.#drop(unmet);
+    const blocker = this.#outside.get(key);
+    blocker?.waiting.delete(key);
+    if (blocker?.waiting.size === 0) this.#drop(blocker);
   }
 
-  #drop(unmet: Unmet): void {
-    for (const key of unmet.waiting) this.#outside.set(key, undefined);
-    unmet.waiting.clear();
-    for (const set of unmet.sets) this.#bySet.delete(set);
-    for (const key of [...unmet.missing.keys()]) this.#found(key, unmet);
+  #drop(blocker: Blocker): void {
+    for (const key of blocker.waiting) this.#outside.set(key, undefined);
+    blocker.waiting.clear();
+    for (const set of blocker.sets) this.#bySet.delete(set);
+    for (const key of [...blocker.missing.keys()]) this.#found(key, blocker);
   }
 }

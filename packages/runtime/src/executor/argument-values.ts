@@ -3,24 +3,27 @@
  * first (api.md).
  */
 import type { EncodedValue, Failure, Key, NodeId, Parameter } from '@stormglass/core';
-import type { Run } from './run.ts';
+import type { LocalAttempt } from './local-attempt.ts';
 import type { Trigger } from './trigger-inbox.ts';
 
 export type ArgumentSource =
   | { readonly parameter: string; readonly value: EncodedValue | undefined }
   | { readonly parameter: string; readonly ref: Key };
 
-/** In the order of the parameters. A parameter that nobody bound is left to its default. */
+/**
+ * Where each argument comes from, in parameter order: an upstream result, a literal, or a key to read
+ * first. An unbound parameter gets `undefined`, and so its default.
+ */
 export const argumentSources = (
-  run: Run,
+  local: LocalAttempt,
   node: NodeId,
   triggers: ReadonlyMap<NodeId, Trigger>,
 ): readonly ArgumentSource[] => {
-  const given = run.start.arguments.get(node);
-  return run.definitionOf(node).parameters.map(({ name: parameter }: Parameter) => {
-    const upstream = run.upstreamOf(node, parameter);
+  const args = local.start.arguments.get(node);
+  return local.definitionOf(node).parameters.map(({ name: parameter }: Parameter) => {
+    const upstream = local.upstreamOf(node, parameter);
     if (upstream !== undefined) return { parameter, value: triggers.get(upstream)?.value };
-    const argument = given?.get(parameter);
+    const argument = args?.get(parameter);
     if (argument === undefined) return { parameter, value: undefined };
     return 'ref' in argument
       ? { parameter, ref: argument.ref }
@@ -28,14 +31,14 @@ export const argumentSources = (
   });
 };
 
-/** A key without a value leaves a parameter to its default, so the parameter needs one. */
+/** The failure for a required parameter that refers to a key without a value, if there is one. */
 export function absentReference(
-  run: Run,
+  local: LocalAttempt,
   node: NodeId,
   sources: readonly ArgumentSource[],
   values: readonly (EncodedValue | undefined)[],
 ): Failure | undefined {
-  const { parameters } = run.definitionOf(node);
+  const { parameters } = local.definitionOf(node);
   for (const [index, source] of sources.entries()) {
     if (!('ref' in source) || values[index] !== undefined || parameters[index]?.required !== true)
       continue;

@@ -23,8 +23,8 @@ export class CacheLink {
   readonly #cache: Address;
   readonly #from: Address;
   readonly #executor: string;
-  readonly #gets = new InFlightMap<number, (got: Got) => void>();
-  readonly #writes = new InFlightMap<number, (wrote: Wrote) => void>();
+  readonly #gets = new InFlightMap<number, (result: Got) => void>();
+  readonly #writes = new InFlightMap<number, (writeResult: Wrote) => void>();
   #lastRequest = 0;
   #lastOfOtherKind: Key | undefined;
 
@@ -44,7 +44,7 @@ export class CacheLink {
   get(
     asker: Asker & { readonly together: number },
     keys: readonly Key[],
-    then: (got: Got) => void,
+    then: (result: Got) => void,
   ): void {
     this.#lastRequest += 1;
     this.#gets.set(this.#lastRequest, then);
@@ -65,7 +65,9 @@ export class CacheLink {
     then: (session: Session, failure: Failure | undefined) => void,
   ): void {
     this.#lastRequest += 1;
-    this.#writes.set(this.#lastRequest, (wrote) => then(wrote.session, wrote.failure));
+    this.#writes.set(this.#lastRequest, (writeResult) =>
+      then(writeResult.session, writeResult.failure),
+    );
     this.#transport.send(this.#cache, {
       type: 'cache.write',
       request: this.#lastRequest,
@@ -95,17 +97,17 @@ export class CacheLink {
   end(session: Session, then: (rest: Session) => void): void {
     this.#lastRequest += 1;
     const request = this.#lastRequest;
-    this.#writes.set(request, (wrote) => then(wrote.session));
+    this.#writes.set(request, (writeResult) => then(writeResult.session));
     this.#transport.send(this.#cache, { type: 'cache.end', request, from: this.#from, session });
   }
 
-  onGot(message: Got): void {
+  onGetResult(message: Got): void {
     const then = this.#gets.get(message.request);
     this.#gets.delete(message.request);
     then?.(message);
   }
 
-  onWrote(message: Wrote): void {
+  onWriteResult(message: Wrote): void {
     const then = this.#writes.get(message.request);
     this.#writes.delete(message.request);
     then?.(message);

@@ -1,4 +1,4 @@
-// What an executor does with what caches answer and the scheduler says of losses.
+// How an executor handles replies of its cache and the loss of other workers.
 import {
   type Capsule,
   clockOf,
@@ -115,13 +115,13 @@ class ExecutorStage extends RoleStage {
   }
 
   /** The cache answers a request with a version of its key. */
-  answer(asked: MessageOf<'cache.get'>, capsule: Capsule, closure = NO_DEPENDENCIES): void {
-    const [key = ''] = asked.keys;
+  answer(sent: MessageOf<'cache.get'>, capsule: Capsule, closure = NO_DEPENDENCIES): void {
+    const [key = ''] = sent.keys;
     this.executor.receive({
       type: 'cache.get-result',
-      request: asked.request,
+      request: sent.request,
       found: [capsule],
-      session: recordRead(asked.session, { key, capsule, self: 'w1', closure }),
+      session: recordRead(sent.session, { key, capsule, self: 'w1', closure }),
     });
   }
 }
@@ -157,30 +157,30 @@ test('[EXEC1] at causal the same reads are both answered', () => {
   expect(restarts).toEqual([]);
 });
 
-/** A function merges into k, does not wait for the answer, and returns. */
+/** A function merges into k and returns without awaiting the merge. */
 function returnEarly() {
   const stage = new ExecutorStage('w1', 'lww');
   stage.start();
   const operand = { kind: 'counter', add: 1 } as const;
   stage.calls[0]!.request({ type: 'merge', key: 'k', operand }, () => undefined);
   stage.calls[0]!.finished({ status: 'returned', value: '1' });
-  const [asked] = stage.take('cache.write');
-  return { stage, asked: asked! };
+  const [sent] = stage.take('cache.write');
+  return { stage, sent: sent! };
 }
 
 test('[EXEC4] a function that returns before its write is answered has written it', () => {
-  const { stage, asked } = returnEarly();
+  const { stage, sent } = returnEarly();
   expect(stage.take('executor.trigger')).toEqual([]);
-  const session = recordWrite(asked.session, { key: 'k', capsule: version('v') });
-  stage.executor.receive({ type: 'cache.write-result', request: asked.request, session });
+  const session = recordWrite(sent.session, { key: 'k', capsule: version('v') });
+  stage.executor.receive({ type: 'cache.write-result', request: sent.request, session });
   const [trigger] = stage.take('executor.trigger');
   expect([...(trigger?.session.writes.keys() ?? [])]).toEqual(['k']);
 });
 
 test('[EXEC4] a write that is refused after the function has returned fails it', () => {
-  const { stage, asked } = returnEarly();
+  const { stage, sent } = returnEarly();
   const failure = { type: 'lattice-mismatch', detail: 'k holds a register.' } as const;
-  const { request, session } = asked;
+  const { request, session } = sent;
   stage.executor.receive({ type: 'cache.write-result', request, session, failure });
   expect(stage.take('executor.trigger')).toEqual([]);
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure }]);
@@ -210,7 +210,7 @@ test('[EXEC2] an attempt that has not come yet has lost what it waits for', () =
 });
 
 test('[EXEC7] what an attempt hands in at its end does not grow with the keys that it has read', () => {
-  const handedInAfter = (reads: number): number | undefined => {
+  const reportedReadsAfter = (reads: number): number | undefined => {
     const stage = new ExecutorStage('w2', 'causal');
     stage.start();
     let { session } = stage;
@@ -222,7 +222,7 @@ test('[EXEC7] what an attempt hands in at its end does not grow with the keys th
     stage.calls[0]!.finished({ status: 'returned', value: '1' });
     return stage.take('scheduler.sink')[0]?.session.reads.size;
   };
-  expect(handedInAfter(5_000)).toBe(handedInAfter(200));
+  expect(reportedReadsAfter(5_000)).toBe(reportedReadsAfter(200));
 });
 
 test('[EXEC7] at single-key-causal the cache says what of them matters', () => {
@@ -235,11 +235,11 @@ test('[EXEC7] at single-key-causal the cache says what of them matters', () => {
   }
   stage.trigger(session);
   stage.calls[0]!.finished({ status: 'returned', value: '1' });
-  const [asked] = stage.take('cache.end');
+  const [sent] = stage.take('cache.end');
   expect(stage.take('scheduler.sink')).toEqual([]);
   const rest = {
     type: 'cache.write-result',
-    request: asked!.request,
+    request: sent!.request,
     session: stage.session,
   } as const;
   stage.executor.receive(rest);
@@ -254,7 +254,7 @@ function pipelinedCall() {
   const replies: CloudReply[] = [];
   const put = (key: string) =>
     call.request({ type: 'put', key, value: '1' }, (reply) => replies.push(reply));
-  /** Answers what the cache has been asked to write, and returns the keys. */
+  /** Replies to the pending writes and returns their keys. */
   const write = (failure?: MessageOf<'cache.write-result'>['failure']) =>
     stage.take('cache.write').map(({ request, session, key }) => {
       stage.executor.receive({ type: 'cache.write-result', request, session, failure });

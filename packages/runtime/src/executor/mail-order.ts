@@ -1,20 +1,19 @@
 /**
- * The messages of one sender to one recipient, in order again and each once, however the network
- * repeats and reorders them.
+ * A reorder buffer for one sender and one recipient: yields each message once and in sequence.
  */
 export interface NumberedMail {
   /** Counts from 1. */
   readonly sequence: number;
-  /** The sender waits for this one, and for those before it, no longer. */
+  /** The sender has stopped retrying all messages up to this sequence number. */
   readonly settled: number;
 }
 
 export class MailOrder<Mail extends NumberedMail> {
-  /** This one and those before it have been taken, or are not waited for. */
+  /** All messages up to this sequence number were delivered or given up. */
   #done = 0;
   readonly #early = new Map<number, Mail>();
 
-  /** Messages that came before an earlier one. */
+  /** The number of messages buffered behind a gap. */
   get early(): number {
     return this.#early.size;
   }
@@ -31,7 +30,7 @@ export class MailOrder<Mail extends NumberedMail> {
     }
   }
 
-  /** The next in order, which then is done. */
+  /** Removes and returns the next message in sequence, if it has arrived. */
   next(): Mail | undefined {
     const mail = this.#early.get(this.#done + 1);
     if (mail === undefined) return undefined;

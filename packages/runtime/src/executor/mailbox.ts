@@ -10,9 +10,12 @@ import { MailOrder, type NumberedMail } from './mail-order.ts';
 export interface Mail extends NumberedMail {
   readonly from: string;
   readonly message: EncodedValue;
-  /** Just before a `recv` may get it. Not for a repeated one. */
+  /** Called once, just before the message becomes available to `recv`. */
   readonly onFirst: () => void;
-  /** It is here, or has been. Not for one that waits for an earlier one, or has no room. */
+  /**
+   * Acknowledges the message; called again for duplicates. Not called behind a gap or when the inbox is
+   * full.
+   */
   readonly onTaken: () => void;
 }
 
@@ -30,7 +33,7 @@ export class Mailbox {
   readonly #timers: Timers;
   readonly #mail: Mail[] = [];
   readonly #receivers: Receiver[] = [];
-  /** Most calls get no mail. */
+  /** Created on first use: most calls get no mail. */
   #senders: Map<string, Sender> | undefined;
   #isClosed = false;
 
@@ -38,7 +41,7 @@ export class Mailbox {
     this.#timers = timers;
   }
 
-  /** Whether anything ever came. */
+  /** Whether any message has arrived. */
   get isUsed(): boolean {
     return this.#senders !== undefined;
   }
@@ -48,14 +51,14 @@ export class Mailbox {
     return this.#senders?.get(from)?.order.isDone(sequence) ?? false;
   }
 
-  /** It may come more than once, and before earlier ones of its sender. */
+  /** Accepts a message, which may be a duplicate or out of order. */
   take(mail: Mail): void {
     const sender = this.#senders?.get(mail.from) ?? { order: new MailOrder(), isTaking: false };
     if (sender.order.isDone(mail.sequence)) {
       mail.onTaken();
       return;
     }
-    // Without an answer the sender tries again, until there is room.
+    // Without a receipt the sender retries, and there may be room by then.
     if (this.#mail.length + sender.order.early >= INBOX_MESSAGES_MAX) return;
     this.#senders = (this.#senders ?? new Map()).set(mail.from, sender);
     sender.order.add(mail);
@@ -83,7 +86,7 @@ export class Mailbox {
     this.#receivers.push(receiver);
   }
 
-  /** Nothing is taken any more; what was is still known. */
+  /** Stops delivery. `hasTaken` keeps working, for duplicates that arrive later. */
   close(): void {
     this.#isClosed = true;
     for (const { cancel } of this.#receivers) cancel?.();
@@ -91,7 +94,7 @@ export class Mailbox {
     this.#mail.length = 0;
   }
 
-  /** A function that gets a message may cause the next one to come, before it returns. */
+  /** Delivers in sequence. `isTaking` guards against re-entry: a delivery can cause the next arrival. */
   #takeNext(sender: Sender): void {
     sender.isTaking = true;
     while (!this.#isClosed) {

@@ -1,4 +1,4 @@
-// Direct messages as an executor sends, repeats, takes and answers them.
+// How an executor sends, retries, delivers and acknowledges direct messages.
 import { callAddress, startSession } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { expect, test } from 'vitest';
@@ -62,11 +62,11 @@ class MailStage extends RoleStage {
   }
 
   send(message: string): void {
-    this.#ask({ type: 'send', to: THERE, message });
+    this.#request({ type: 'send', to: THERE, message });
   }
 
   recv(timeoutMs = 0): void {
-    this.#ask({ type: 'receive', timeoutMs });
+    this.#request({ type: 'receive', timeoutMs });
   }
 
   finish(): void {
@@ -77,8 +77,8 @@ class MailStage extends RoleStage {
     this.executor.receive({ type: 'executor.receipt', request, delivered });
   }
 
-  /** From g, in the order of its calls where it is not said otherwise. */
-  hear(sequence: number, { settled = 0, by }: { settled?: number; by?: string } = {}): void {
+  /** Delivers g's message with this sequence number. */
+  deliver(sequence: number, { settled = 0, by }: { settled?: number; by?: string } = {}): void {
     this.executor.receive({
       type: 'executor.deliver',
       request: 100 + sequence,
@@ -92,7 +92,7 @@ class MailStage extends RoleStage {
     });
   }
 
-  /** Those that `recv` gets now. */
+  /** The messages that `recv` returns now. */
   mail(): string[] {
     const before = this.replies.length;
     for (let number = 0; number < 5; number += 1) this.recv();
@@ -110,7 +110,7 @@ class MailStage extends RoleStage {
     ]);
   }
 
-  #ask(request: Parameters<CallListener['request']>[0]): void {
+  #request(request: Parameters<CallListener['request']>[0]): void {
     this.#call!.request(request, (reply) => this.replies.push(reply));
   }
 }
@@ -141,7 +141,7 @@ test('[EXEC3] what is not answered is sent again, directly and through the stora
   relayed(stage);
   stage.advance(RECEIPT_TIMEOUT_MS);
   expect(stage.take('executor.deliver')).toEqual([]);
-  // What failed once is not waited for again.
+  // Once the direct route has failed, messages are relayed from their first try.
   stage.send('"b"');
   expect(relayed(stage)).toMatchObject([{ message: { sequence: 2, settled: 1 } }]);
 });
@@ -167,17 +167,17 @@ test('[EXEC3] overlapping messages are numbered, and one that is given up holds 
 
 test('[EXEC3] mail is taken once and in order, and answered when it is, the way it came', () => {
   const stage = new MailStage();
-  stage.hear(2);
+  stage.deliver(2);
   expect(stage.receipts()).toEqual([]);
-  stage.hear(1);
-  stage.hear(1);
+  stage.deliver(1);
+  stage.deliver(1);
   expect(stage.receipts()).toEqual([
     [1, true],
     [2, true],
     [1, true],
   ]);
   expect(stage.mail()).toEqual(['1', '2']);
-  stage.hear(2, { by: 'storage/s2' });
+  stage.deliver(2, { by: 'storage/s2' });
   expect(stage.receipts()).toEqual([]);
   expect(relayed(stage)).toMatchObject([
     { to: 'executor/w2/e1', message: { request: 102, delivered: true } },
@@ -187,11 +187,11 @@ test('[EXEC3] mail is taken once and in order, and answered when it is, the way 
 
 test('[EXEC3] a message that the function had taken is answered so when it is over, no other is', () => {
   const stage = new MailStage();
-  stage.hear(1);
-  stage.hear(3);
+  stage.deliver(1);
+  stage.deliver(3);
   stage.finish();
   stage.receipts();
-  for (const sequence of [1, 2, 3]) stage.hear(sequence);
+  for (const sequence of [1, 2, 3]) stage.deliver(sequence);
   expect(stage.receipts()).toEqual([
     [1, true],
     [2, false],
@@ -201,11 +201,11 @@ test('[EXEC3] a message that the function had taken is answered so when it is ov
 
 test('[EXEC3] a full inbox does not answer until there is room', () => {
   const stage = new MailStage();
-  for (let mail = 1; mail <= INBOX_MESSAGES_MAX; mail += 1) stage.hear(mail);
+  for (let mail = 1; mail <= INBOX_MESSAGES_MAX; mail += 1) stage.deliver(mail);
   expect(stage.receipts()).toHaveLength(INBOX_MESSAGES_MAX);
-  stage.hear(INBOX_MESSAGES_MAX + 1);
+  stage.deliver(INBOX_MESSAGES_MAX + 1);
   expect(stage.receipts()).toEqual([]);
   expect(stage.mail()).toHaveLength(5);
-  stage.hear(INBOX_MESSAGES_MAX + 1);
+  stage.deliver(INBOX_MESSAGES_MAX + 1);
   expect(stage.receipts()).toEqual([[INBOX_MESSAGES_MAX + 1, true]]);
 });

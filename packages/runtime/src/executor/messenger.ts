@@ -1,8 +1,7 @@
 /**
- * `cloud.send` and `cloud.recv`: direct messages between running functions, by call address, each
- * once and in order of its sender, with an answer that says whether the recipient was there
- * (protocols.md 1.8, X7). What is not answered is sent again, directly and through a storage node,
- * because the workers may not reach each other.
+ * `cloud.send` and `cloud.recv`: messages between running functions, delivered once and in the sender's
+ * order. A receipt says whether the recipient was running (X7). Without a receipt the message is sent
+ * again, both directly and through a storage node, because the workers may not reach each other.
  */
 import {
   type EncodedValue,
@@ -25,14 +24,14 @@ import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import type { Mailbox } from './mailbox.ts';
-import type { Call } from './run.ts';
+import type { Call } from './local-attempt.ts';
 
-/** From one call to one recipient. */
+/** The messages from one call to one recipient. */
 interface Channel {
   sent: number;
-  /** The direct way has failed: storage forwards every further message too, from its first try. */
-  isDetoured: boolean;
-  /** Sequences without an answer, ascending. */
+  /** The direct route has failed once, so every further message is also relayed from its first try. */
+  isRelayed: boolean;
+  /** Sequence numbers without a receipt, ascending. */
   readonly waiting: Set<number>;
 }
 
@@ -56,7 +55,7 @@ export interface MessengerOptions {
   readonly ports: Ports;
   readonly from: Address;
   readonly incarnation: number;
-  /** Any of them forwards messages. */
+  /** The storage nodes, any of which can relay a message. */
   readonly storages: readonly StorageId[];
 }
 
@@ -64,7 +63,7 @@ export class Messenger {
   readonly #options: MessengerOptions;
   readonly #ports: Ports;
   readonly #calls = new InFlightMap<string, Call>();
-  /** Calls that are over: a message that comes again is answered as before. */
+  /** Mailboxes of ended calls, retained so that a duplicate gets the same receipt as the original. */
   readonly #ended = new Map<string, Ended>();
   readonly #channels = new Map<Call, Map<string, Channel>>();
   readonly #outgoing = new Map<number, Outgoing>();
@@ -120,7 +119,7 @@ export class Messenger {
       cancelRetry: () => undefined,
     };
     this.#outgoing.set(this.#lastRequest, outgoing);
-    this.#tell('message.sent', call, { from: call.id, ...mail });
+    this.#emit('message.sent', call, { from: call.id, ...mail });
     this.#try(this.#lastRequest, outgoing);
   }
 
@@ -129,7 +128,7 @@ export class Messenger {
     const call = this.#calls.get(recipient);
     if (call === undefined) {
       const before = this.#ended.get(recipient)?.mailbox.hasTaken(sender, sequence);
-      this.#answer(message, before ?? false);
+      this.#sendReceipt(message, before ?? false);
       return;
     }
     const mail = { from: sender, message: message.message };
@@ -138,9 +137,9 @@ export class Messenger {
       sequence,
       settled,
       onFirst: () => {
-        this.#tell('message.received', call, { ...mail, to: recipient });
+        this.#emit('message.received', call, { ...mail, to: recipient });
       },
-      onTaken: () => this.#answer(message, true),
+      onTaken: () => this.#sendReceipt(message, true),
     });
   }
 
@@ -170,9 +169,9 @@ export class Messenger {
       settled: oldest - 1,
       message: outgoing.message,
     };
-    channel.isDetoured ||= outgoing.tries > 1;
+    channel.isRelayed ||= outgoing.tries > 1;
     const storage = storages[outgoing.tries % storages.length];
-    const by = channel.isDetoured && storage !== undefined ? storageAddress(storage) : undefined;
+    const by = channel.isRelayed && storage !== undefined ? storageAddress(storage) : undefined;
     ports.transport.send(executorAddress(to.executor), message);
     if (by === undefined) return;
     ports.transport.send(by, {
@@ -188,7 +187,7 @@ export class Messenger {
     if (this.#calls.get(call.id) === call) reply(what);
   }
 
-  #answer({ from, request, by }: MessageOf<'executor.deliver'>, delivered: boolean): void {
+  #sendReceipt({ from, request, by }: MessageOf<'executor.deliver'>, delivered: boolean): void {
     const { transport } = this.#ports;
     const receipt = { type: 'executor.receipt', request, delivered } as const;
     if (by === undefined) transport.send(from, receipt);
@@ -198,21 +197,21 @@ export class Messenger {
   #channelOf(call: Call, to: string): Channel {
     const channels = this.#channels.get(call) ?? new Map<string, Channel>();
     this.#channels.set(call, channels);
-    const channel = channels.get(to) ?? { sent: 0, isDetoured: false, waiting: new Set() };
+    const channel = channels.get(to) ?? { sent: 0, isRelayed: false, waiting: new Set() };
     channels.set(to, channel);
     return channel;
   }
 
-  #tell(
+  #emit(
     kind: 'message.sent' | 'message.received',
     call: Call,
     mail: { readonly from: string; readonly to: string; readonly message: EncodedValue },
   ): void {
-    if (call.told?.take(kind) !== true) return;
+    if (call.traceBudget?.take(kind) !== true) return;
     this.#ports.events.emit({
       kind,
-      invocation: call.run.invocation,
-      attempt: call.run.attempt,
+      invocation: call.local.invocation,
+      attempt: call.local.attempt,
       node: call.node,
       worker: call.worker,
       executor: call.executor,

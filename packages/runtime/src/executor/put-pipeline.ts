@@ -14,9 +14,9 @@ const STEPS_PER_TURN_MAX = 100;
 type Step = (next: (failure?: Failure) => void) => void;
 
 export class PutPipeline {
-  /** Of the first put that was refused after its function had gone on. */
+  /** The first refusal of a put that had already been acknowledged to the function. */
   failure: Failure | undefined;
-  /** The function has returned: it cannot hear of any refused write any more. */
+  /** The function has returned, so any refused write now fails the call. */
   hasReturned = false;
   readonly #pieces: Pieces;
   /** A queue of two stacks: `shift` takes linear time on a long array. */
@@ -33,7 +33,7 @@ export class PutPipeline {
     return this.#added.length + this.#reversed.length;
   }
 
-  /** The next put is answered only when it is written, which holds back a function that awaits it. */
+  /** While the pipeline is full a put is acknowledged only when written, which applies back-pressure. */
   get isFull(): boolean {
     return this.#length >= FETCHES_AT_ONCE_MAX;
   }
@@ -58,7 +58,7 @@ export class PutPipeline {
     }
   }
 
-  /** The call is over. */
+  /** Drops the queued steps of an ended call. */
   clear(): void {
     this.#added = [];
     this.#reversed = [];

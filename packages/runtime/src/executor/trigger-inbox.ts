@@ -12,7 +12,7 @@ export class TriggerInbox {
   readonly #strategies: ProtocolStrategies;
   readonly #arrived = new Map<NodeId, Map<NodeId, Trigger>>();
 
-  /** @param expected node → those that trigger it */
+  /** @param expected the upstream nodes of each node */
   constructor(expected: ReadonlyMap<NodeId, ReadonlySet<NodeId>>, strategies: ProtocolStrategies) {
     this.#expected = expected;
     this.#strategies = strategies;
@@ -22,7 +22,7 @@ export class TriggerInbox {
     return this.#arrived.get(to)?.has(from) === true;
   }
 
-  /** The triggers of the node, by upstream node, when this was the last one; otherwise `undefined`. */
+  /** Returns all triggers of the node, by upstream node, once the last has arrived. */
   add(trigger: Trigger): ReadonlyMap<NodeId, Trigger> | undefined {
     const expected = this.#expected.get(trigger.to);
     if (expected === undefined || !expected.has(trigger.from)) return undefined;

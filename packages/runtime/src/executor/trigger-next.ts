@@ -20,7 +20,7 @@ import { executorAddress, SCHEDULER } from '../protocol/address.ts';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { CacheLink } from './cache-link.ts';
-import type { Call, Run } from './run.ts';
+import type { Call, LocalAttempt } from './local-attempt.ts';
 
 export const triggerNext = ({
   ports,
@@ -35,35 +35,35 @@ export const triggerNext = ({
   readonly call: Call;
   readonly value: EncodedValue | undefined;
 }): void => {
-  const { run, node } = call;
-  const { invocation, attempt } = run;
+  const { local, node } = call;
+  const { invocation, attempt } = local;
   const whole = strategies.sessionOfTrigger(call.session);
   const ofNode = { invocation, attempt, node };
-  if (run.isSink(node)) {
-    const isAlone = run.hasOneSink && whole.reportedBy === undefined;
+  if (local.isSink(node)) {
+    const isAlone = local.hasOneSink && whole.reportedBy === undefined;
     const end = (session: Session): void =>
       ports.transport.send(SCHEDULER, {
         type: 'scheduler.sink',
         ...ofNode,
         value,
-        ...(isAlone ? summaryOf(session, run) : { session }),
+        ...(isAlone ? summaryOf(session, local) : { session }),
       });
     if (isAlone && reportsAllReads(whole)) cache.end(whole, end);
     else end(isAlone ? sessionAtEnd(whole) : whole);
     return;
   }
-  const targets = [...run.outgoing(node).keys()].map((target) => {
-    const place = must(run.start.schedule.get(target), `${target} is placed`);
+  const targets = [...local.outgoing(node).keys()].map((target) => {
+    const place = must(local.start.schedule.get(target), `${target} is placed`);
     const isHere = place.worker === call.worker;
-    const session = isHere ? whole : sessionFor(run, { from: node, to: target }, whole);
+    const session = isHere ? whole : sessionFor(local, { from: node, to: target }, whole);
     return { target, executor: place.executor, session };
   });
   if (targets.some(({ session }) => session !== whole)) {
     ports.transport.send(SCHEDULER, { type: 'scheduler.session', ...ofNode, session: whole });
   }
-  // All events first: a trigger to a function beside this one starts it before `send` returns.
-  if (run.trace && ports.events.isListening('function.triggered')) {
-    for (const { target, session } of targets) tellTriggered(ports, call, target, session, value);
+  // Emit all events first: a trigger on this worker starts its function before `send` returns.
+  if (local.trace && ports.events.isListening('function.triggered')) {
+    for (const { target, session } of targets) emitTriggered(ports, call, target, session, value);
   }
   for (const { target, executor, session } of targets) {
     ports.transport.send(executorAddress(executor), {
@@ -78,10 +78,10 @@ export const triggerNext = ({
   }
 };
 
-/** Of a session that has only read the scheduler needs the token, which is far less to send than its maps. */
+/** For a read-only session the scheduler needs only the token, which is much smaller to send. */
 function summaryOf(
   session: Session,
-  { start: { clusterStart } }: Run,
+  { start: { clusterStart } }: LocalAttempt,
 ): { readonly session: Session; readonly sessionToken?: string } {
   const {
     invocation,
@@ -104,16 +104,16 @@ function summaryOf(
 }
 
 const sessionFor = (
-  run: Run,
+  local: LocalAttempt,
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
   whole: Session,
 ): Session => {
   if (whole.causalContext.size === 0) return whole;
-  const keys = run.keysReadAfter(from, to);
+  const keys = local.keysReadAfter(from, to);
   return keys === undefined ? whole : sessionForKeys(whole, keys, from);
 };
 
-const tellTriggered = (
+const emitTriggered = (
   ports: Ports,
   call: Call,
   target: NodeId,
@@ -124,24 +124,26 @@ const tellTriggered = (
     ([key, { version, holders }]) =>
       [key, { version: toVersionVector(version), cache: holders[0] ?? call.worker }] as const,
   );
-  const bounds = new Map([...session.readRequirements].map(([key, { clock }]) => [key, clock]));
+  const requirements = new Map(
+    [...session.readRequirements].map(([key, { clock }]) => [key, clock]),
+  );
   ports.events.emit({
     kind: 'function.triggered',
-    invocation: call.run.invocation,
-    attempt: call.run.attempt,
+    invocation: call.local.invocation,
+    attempt: call.local.attempt,
     worker: call.worker,
     executor: call.executor,
     from: call.node,
     to: target,
     bytes: (value?.length ?? 0) + metadataBytes(session),
     readSet: Object.fromEntries(readSet),
-    dependencies: toVersionVectors(bounds),
+    dependencies: toVersionVectors(requirements),
     writes: writtenVersionsOf(session),
     writeCount: session.writes.size > WRITES_SHOWN_MAX ? session.writes.size : undefined,
   });
 };
 
-/** Every trigger of a chain repeats them. */
+/** Writes listed in `function.triggered`. Bounded, because every trigger of a chain repeats them. */
 const WRITES_SHOWN_MAX = 64;
 
 function writtenVersionsOf({ writes }: Session): VersionVectors | undefined {
@@ -150,7 +152,7 @@ function writtenVersionsOf({ writes }: Session): VersionVectors | undefined {
   return toVersionVectors(new Map(shown.map(([key, capsule]) => [key, versionOf(capsule)])));
 }
 
-/** What the session costs on the wire, approximately: names as they are, 9 bytes a count. */
+/** Approximate wire size of the session's read metadata: the keys, and 9 bytes per clock entry. */
 const metadataBytes = (session: Session): number => {
   let bytes = 0;
   for (const [key, { version }] of session.reads) bytes += key.length + 9 * version.size;

@@ -4,7 +4,7 @@
 import { UTILISATION_PERIOD_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 
-/** Windows that somebody asked for are not much shorter than the period. */
+/** Shortest window over which the share is measured. */
 const WINDOW_US_MIN = (UTILISATION_PERIOD_MS * 1_000) / 2;
 
 export class Utilisation {
@@ -30,7 +30,7 @@ export class Utilisation {
     if (this.#calls === 0) this.#busyUs += this.#clock.nowUs() - this.#busySinceUs;
   }
 
-  /** 0 to 1, since it was asked for before, unless that was only just. */
+  /** The busy share, 0 to 1, since the last measurement. Repeats that measurement if it is too recent. */
   share(): number {
     const nowUs = this.#clock.nowUs();
     const { fromUs, busyUs: before } = this.#window;

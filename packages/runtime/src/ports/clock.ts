@@ -1,5 +1,5 @@
 /**
- * Time. Two methods, because they answer different questions.
+ * Monotonic time and wall time.
  */
 export interface Clock {
   /** Microseconds since the cluster started; never goes back. For durations and for `at` of events. */

@@ -1,6 +1,5 @@
 /**
- * Bytes for a value and back; equal values give equal bytes. `decode` throws on bytes that no
- * `encode` made.
+ * Converts a value to bytes and back; equal values give equal bytes. `decode` throws on invalid bytes.
  */
 export interface Codec<T> {
   readonly encode: (value: T) => Uint8Array;

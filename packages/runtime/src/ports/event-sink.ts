@@ -1,5 +1,5 @@
 /**
- * Where roles tell what they do. Never throws, never waits.
+ * Receives the events of roles. Never throws and never blocks.
  */
 import type { EmittedEvent } from '@stormglass/contract';
 
@@ -9,10 +9,7 @@ export interface EventSink {
    * an event is emitted after the events that caused it.
    */
   readonly emit: (event: EmittedEvent, at?: number) => void;
-  /**
-   * False when nobody can see an event of this kind, for ever or for now; lets roles skip building
-   * it.
-   */
+  /** False while an event of this kind would be dropped, so that roles can skip building it. */
   readonly isListening: (kind: EmittedEvent['kind']) => boolean;
   /** Events must not have a `preview` of stored values. */
   readonly omitsPreviews?: boolean | undefined;

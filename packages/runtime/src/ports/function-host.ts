@@ -1,6 +1,6 @@
 /**
- * Where user code runs: one call at a time in an instance of a function, no ambient authority, bytes
- * only across the border.
+ * Runs user code. An instance of a function serves one call at a time and has no ambient authority; only
+ * encoded values cross the boundary.
  */
 import type {
   EncodedValue,
@@ -10,7 +10,7 @@ import type {
   MergeOperand,
 } from '@stormglass/core';
 
-/** What user code asks of its surroundings through `cloud`. */
+/** A request that user code makes through `cloud`. */
 export type CloudRequest =
   /** `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. */
   | { readonly type: 'get'; readonly keys: readonly Key[]; readonly isWithPrevious?: true }
@@ -25,7 +25,7 @@ export type CloudRequest =
   | { readonly type: 'receive'; readonly timeoutMs: number | undefined };
 
 export type CloudReply =
-  /** get: one a key, `undefined` when absent; siblings: every value. */
+  /** For `get`, one value per key, `undefined` if absent. For `siblings`, every concurrent value. */
   | { readonly status: 'values'; readonly values: readonly (EncodedValue | undefined)[] }
   | { readonly status: 'done' }
   | { readonly status: 'message'; readonly from: string; readonly message: EncodedValue }
@@ -38,40 +38,39 @@ export type Outcome =
   /** `value` is absent when the function returned nothing. */
   | { readonly status: 'returned'; readonly value: EncodedValue | undefined }
   /**
-   * function-failed, timeout, memory-limit, value-too-large or syntax-error; the type of a refusal
-   * that the function did not catch; `unavailable` when another call broke the isolate that this
-   * one was running in: nothing is wrong with it, and it may run again.
+   * The type is `function-failed`, `timeout`, `memory-limit`, `value-too-large`, `syntax-error`, or that of
+   * an uncaught refusal. It is `unavailable` if another call broke the shared isolate; this call may then
+   * run again.
    */
   | { readonly status: 'failed'; readonly failure: Failure }
-  /** It computed for longer than its time slice at a time, and may run again without one. */
+  /** The call exceeded its time slice, and may run again without one. */
   | { readonly status: 'cut-off' };
 
 export interface FunctionCall {
-  /** Unique in the host: the invocation's address, what `cloud.id` gives. */
+  /** The call's address, as `cloud.id` returns it; unique in the host. */
   readonly id: string;
   readonly definition: FunctionDefinition;
   /** In the order of `definition.parameters`; `undefined` leaves a default to the function. */
   readonly arguments: readonly (EncodedValue | undefined)[];
-  /** Nobody waits for the result any longer than this, whatever the function itself may take. */
+  /** Time until the invocation's deadline; caps the function's own time-out. */
   readonly leftMs?: number | undefined;
-  /** It may compute for so long at a time; default as long as its own time-out lets it. */
+  /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */
   readonly sliceMs?: number | undefined;
 }
 
 export interface CallListener {
   /**
-   * User code asks; `reply` may be called before this returns (then nothing is awaited) or later,
-   * exactly once, and not after `finished`.
+   * Handles a `cloud` request. `reply` is called once, synchronously or later, and never after `finished`.
    */
   readonly request: (request: CloudRequest, reply: (reply: CloudReply) => void) => void;
   readonly log: (level: 'debug' | 'info' | 'warn' | 'error', text: string) => void;
-  /** Exactly once, possibly before `start` returns. Nothing of the call runs afterwards. */
+  /** Called exactly once, possibly before `start` returns. No code of the call runs afterwards. */
   readonly finished: (outcome: Outcome) => void;
 }
 
 export interface FunctionHost {
   readonly start: (call: FunctionCall, listener: CallListener) => void;
-  /** Ends a call that has not finished; its listener hears nothing more. */
+  /** Ends an unfinished call. Its listener is not called again. */
   readonly cancel: (id: string) => void;
   /** Names of the functions that are compiled and warm. */
   readonly pinnedFunctions: () => readonly string[];

@@ -1,5 +1,5 @@
 /**
- * Who owns a key. Every role of a cluster gets the same answer (the hash ring is the usual implementation).
+ * Maps each key to its storage node, identically for every role. Implemented by the hash ring.
  */
 import type { Key, StorageId } from '@stormglass/core';
 import type { Keyspace } from '../protocol/to-storage.ts';

@@ -1,5 +1,5 @@
 /**
- * What a role is given. Roles reach the world through nothing else.
+ * The ports that every role receives. Roles have no ambient access to time, randomness or the network.
  */
 import type { Clock } from './clock.ts';
 import type { EventSink } from './event-sink.ts';

@@ -4,8 +4,8 @@
 import type { Failure } from '@stormglass/core';
 
 /**
- * The store goes on working, and nothing has changed: a record is damaged, or a write has no room. After any
- * other rejection bytes may be lost.
+ * A recoverable rejection: a record is damaged, or a write has no room. Nothing has changed and the store
+ * remains usable. After any other rejection data may be lost.
  */
 export class StoreRefusal extends Error {
   override readonly name = 'StoreRefusal';
@@ -17,13 +17,13 @@ export class StoreRefusal extends Error {
   }
 }
 
-/** For `catch`: throws anything but a {@link StoreRefusal} again. */
+/** For `catch`: returns the failure of a {@link StoreRefusal} and rethrows anything else. */
 export function failureOfRefusal(error: unknown): Failure {
   if (error instanceof StoreRefusal) return error.failure;
   throw error;
 }
 
-/** For `catch`, where one can do without. */
+/** For `catch` on optional work: ignores a {@link StoreRefusal} and rethrows anything else. */
 export const ignoreRefusal = (error: unknown): undefined => void failureOfRefusal(error);
 
 export interface StoreEntry {
@@ -33,32 +33,32 @@ export interface StoreEntry {
 
 export interface StoreRange {
   readonly prefix: string;
-  /** Exclusive. */
+  /** The scan starts after this key. */
   readonly after?: string | undefined;
   readonly limit: number;
   /** The answer ends with the entry that reaches this many bytes; without it only `limit` counts. */
   readonly bytesMax?: number | undefined;
-  /** Whether the caller has what the key holds: its entry may come without bytes. */
+  /** Whether the caller already has the key's value; its entry may then come without bytes. */
   readonly isKnown?: ((key: string) => boolean) | undefined;
-  /** Is told of the damaged records, which are left out. */
+  /** Called for each damaged record, which the scan skips. */
   readonly onDamaged?: ((key: string) => void) | undefined;
 }
 
 export interface Store {
   readonly load: (key: string) => Promise<Uint8Array | undefined>;
-  /** All of it or nothing, removals included; durable when the promise resolves. */
+  /** Writes and removes atomically; durable when the promise resolves. */
   readonly save: (entries: readonly StoreEntry[], removed?: readonly string[]) => Promise<void>;
   readonly remove: (keys: readonly string[]) => Promise<void>;
   /** Entries whose key starts with `prefix`, in key order. Empty only when nothing is left. */
   readonly scan: (range: StoreRange) => Promise<readonly StoreEntry[]>;
-  /** How many keys start with `prefix`, without a look at what they hold. */
+  /** Counts the keys that start with `prefix`, without reading their values. */
   readonly count: (prefix: string) => Promise<number>;
-  /** What all entries take, approximately. */
+  /** Approximate size of all entries. */
   readonly bytes: () => number;
   /**
-   * Sets room aside for all that the caller has yet to save, or says why it cannot. With 0 bytes it asks
-   * whether anything can be written. Absent where the store has no limits.
-   * @param isBinding the caller will not be able to pass a later refusal on
+   * Reserves room for everything that the caller has yet to save, or returns why it cannot. With 0 bytes,
+   * checks whether the store is writable. Absent if the store has no limits.
+   * @param isBinding the caller could not report a later refusal
    */
   readonly reserve?: (bytes: number, isBinding?: boolean) => Failure | undefined;
   readonly close: () => Promise<void>;

@@ -1,5 +1,5 @@
 /**
- * Waking up later. `wake` runs as a turn of its own, never inside the call of `after`.
+ * One-shot timers. `wake` runs in a turn of its own, never inside `after`.
  */
 export type Cancel = () => void;
 

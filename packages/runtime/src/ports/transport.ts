@@ -13,10 +13,10 @@ export interface Transport {
   readonly send: (to: Address, message: RoleMessage) => void;
 }
 
-/** What every role is to its surroundings. */
+/** A synchronous state machine that receives the messages sent to its address. */
 export interface Role {
   readonly address: Address;
   readonly receive: (message: RoleMessage) => void;
-  /** Cancels its timers. Nothing may be sent to it afterwards. */
+  /** Cancels the role's timers. No message may be delivered afterwards. */
   readonly close: () => void;
 }

@@ -1,6 +1,6 @@
 /**
- * What concerns very many keys is done a piece at a time, so that others have a turn in between. Only for
- * what may be done a moment later, and in part.
+ * Splits long work over turns of the event loop, so that other messages are handled in between. Only for
+ * work that may be delayed, and observed half done.
  */
 import type { Timers } from '../ports/timers.ts';
 
@@ -12,14 +12,11 @@ export class Pieces {
     this.#timers = timers;
   }
 
-  /**
-   * Takes so many items at once, and each time as many in later turns until none is left; then `done`
-   * runs, in the turn of the last ones.
-   */
+  /** Visits `perTurn` items now and in each later turn. Calls `done` when the iterator is exhausted. */
   each<Item>(
     items: Iterator<Item>,
     perTurn: number,
-    take: (item: Item) => void,
+    visit: (item: Item) => void,
     done?: () => void,
   ): void {
     for (let left = perTurn; left > 0; left -= 1) {
@@ -28,20 +25,20 @@ export class Pieces {
         done?.();
         return;
       }
-      take(next.value);
+      visit(next.value);
     }
-    this.later(() => this.each(items, perTurn, take, done));
+    this.later(() => this.each(items, perTurn, visit, done));
   }
 
-  /** Takes the first item at once and each other one in a turn of its own; `done` runs with the last. */
-  eachAlone<Item>(items: readonly Item[], take: (item: Item) => void, done?: () => void): void {
+  /** Visits the first item now and each further one in its own turn. Calls `done` right after the last. */
+  eachAlone<Item>(items: readonly Item[], visit: (item: Item) => void, done?: () => void): void {
     const [first, ...others] = items;
-    if (first !== undefined) take(first);
+    if (first !== undefined) visit(first);
     if (others.length === 0) done?.();
-    else this.later(() => this.eachAlone(others, take, done));
+    else this.later(() => this.eachAlone(others, visit, done));
   }
 
-  /** In a later turn, unless the role is closed by then. */
+  /** Runs `step` in a later turn, unless the role has closed by then. */
   later(step: () => void): void {
     this.#timers.after(0, () => {
       if (!this.#isClosed) step();

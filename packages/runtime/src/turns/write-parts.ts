@@ -6,7 +6,7 @@ import { BYTES_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
 
 export type Writes = [Key, Capsule][];
 
-/** In their order. A value is never cut, so a part with one write may be larger than the limit. */
+/** Preserves order. A value is never split, so a part with one write may exceed the byte limit. */
 export function partsOfWrites(
   writes: Iterable<[Key, Capsule]>,
   writesPerPartMax = WRITES_PER_TURN_MAX,

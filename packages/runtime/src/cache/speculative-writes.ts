@@ -1,10 +1,10 @@
 /**
- * What calls have written that have returned, until it is durable. The next call of the same function on
- * this worker reads it already. It then has a commit dependency: it commits after them or with them, and
- * not at all when one of them does not, so nobody outside learns of a write that is lost.
+ * Writes of calls that have returned but are not durable yet. The next call of the same function on this
+ * worker may read them, and takes a commit dependency: it commits with or after their authors, and restarts
+ * if one of them fails. So no client observes a write that is lost.
  *
- * Only of calls that wrote one key, and have seen nothing besides that the causal cut lacks: such a version
- * fits whatever else is read here.
+ * A call qualifies if it wrote one register and the causal cut covers all its dependencies. Such a version
+ * is consistent with anything else that is read here.
  */
 import {
   type AttemptId,
@@ -21,32 +21,32 @@ import {
   writesToCommit,
 } from '@stormglass/core';
 
-/** Of one that depends on more nobody learns early. */
+/** A write with more dependencies is not exposed before its commit. */
 const DEPENDENCIES_MAX = 64;
 
-export interface EarlyVersion {
+export interface SpeculativeVersion {
   readonly capsule: Capsule;
   readonly node: NodeId;
-  /** Whoever reads it commits after these. */
+  /** The attempts after which a reader of this version must commit. */
   readonly last: readonly AttemptId[];
 }
 
-interface EarlyKey extends EarlyVersion {
-  /** All that wrote it and are not committed, `last` among them. */
+interface SpeculativeEntry extends SpeculativeVersion {
+  /** All uncommitted attempts that contributed to the version, including `last`. */
   readonly authors: Set<AttemptId>;
 }
 
-export class EarlyWrites {
-  readonly #byKey = new Map<Key, EarlyKey>();
+export class SpeculativeWrites {
+  readonly #byKey = new Map<Key, SpeculativeEntry>();
   readonly #keyOf = new Map<AttemptId, Key>();
 
-  of(key: Key): EarlyVersion | undefined {
+  of(key: Key): SpeculativeVersion | undefined {
     return this.#byKey.get(key);
   }
 
   /**
-   * The only call of an invocation has returned.
-   * @param isInCut whether the causal cut has the key, at least as new as this
+   * Exposes the write of an invocation whose only call has returned, if the write qualifies.
+   * @param isInCut whether the causal cut has a version of the key that covers the clock
    */
   add(node: NodeId, session: Session, isInCut: (key: Key, clock: VectorClock) => boolean): void {
     if (!isCausal(session.level) || session.writes.size !== 1) return;
@@ -68,19 +68,19 @@ export class EarlyWrites {
     }
   }
 
-  /** @param isCommitted and the cache has been told */
+  /** Removes an author. If it did not commit, the whole speculative version is withdrawn. */
   end(author: AttemptId, isCommitted: boolean): void {
     const key = this.#keyOf.get(author);
     if (key === undefined) return;
     this.#keyOf.delete(author);
-    const early = this.#byKey.get(key);
-    if (early?.authors.delete(author) !== true) return;
-    if (isCommitted && early.authors.size > 0) {
-      const last = early.last.filter((one) => one !== author);
-      this.#byKey.set(key, { ...early, last });
+    const speculative = this.#byKey.get(key);
+    if (speculative?.authors.delete(author) !== true) return;
+    if (isCommitted && speculative.authors.size > 0) {
+      const last = speculative.last.filter((one) => one !== author);
+      this.#byKey.set(key, { ...speculative, last });
       return;
     }
-    for (const other of early.authors) this.#keyOf.delete(other);
+    for (const other of speculative.authors) this.#keyOf.delete(other);
     this.#byKey.delete(key);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Runs one node: merges the sessions of its triggers, resolves its arguments, calls the function,
- * answers what it asks of `cloud`, and hands its result on.
+ * Takes one node from its triggers to its result: merges the incoming sessions, resolves the arguments,
+ * calls the function, and sends result and session to the next nodes, or from a sink to the scheduler.
  */
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import {
@@ -24,16 +24,16 @@ import type { Ports } from '../ports/ports.ts';
 import type { Address } from '../ports/transport.ts';
 import { absentReference, argumentSources, type ArgumentSource } from './argument-values.ts';
 import type { CacheLink } from './cache-link.ts';
-import { Library } from './library.ts';
+import { CloudApi } from './cloud-api.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Messenger } from './messenger.ts';
-import type { Call, Run } from './run.ts';
+import type { Call, LocalAttempt } from './local-attempt.ts';
 import type { Trigger } from './trigger-inbox.ts';
-import { ToldAccesses } from './told-accesses.ts';
+import { TraceBudget } from './trace-budget.ts';
 import { triggerNext } from './trigger-next.ts';
 import { Utilisation } from './utilisation.ts';
 
-export interface CallerOptions {
+export interface NodeRunnerOptions {
   readonly executor: ExecutorId;
   readonly worker: WorkerId;
   readonly address: Address;
@@ -42,42 +42,42 @@ export interface CallerOptions {
   readonly cache: CacheLink;
   readonly messenger: Messenger;
   readonly strategies: ProtocolStrategies;
-  /** Nothing of the attempt is left to do here. */
-  readonly onRunOver: (run: Run) => void;
+  /** Called when all of the attempt's nodes on this executor have finished. */
+  readonly onAttemptDone: (local: LocalAttempt) => void;
 }
 
-export class Caller {
-  readonly #options: CallerOptions;
-  readonly #library: Library;
+export class NodeRunner {
+  readonly #options: NodeRunnerOptions;
+  readonly #cloud: CloudApi;
   readonly #waiting: (() => void)[] = [];
   readonly #utilisation: Utilisation;
   #running = 0;
 
-  constructor(options: CallerOptions) {
+  constructor(options: NodeRunnerOptions) {
     this.#options = options;
     this.#utilisation = new Utilisation(options.ports.clock);
-    this.#library = new Library({
+    this.#cloud = new CloudApi({
       ports: options.ports,
       cache: options.cache,
       messenger: options.messenger,
       address: options.address,
       strategies: options.strategies,
-      restart: (call, reason) => this.#restart(call.run, call.node, call.session, reason),
+      restart: (call, reason) => this.#restart(call.local, call.node, call.session, reason),
     });
   }
 
   /** @param triggers by upstream node; empty for a source */
-  start(run: Run, node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): void {
-    if (run.isOver) return;
-    run.starting.add(node);
+  start(local: LocalAttempt, node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): void {
+    if (local.isCancelled) return;
+    local.starting.add(node);
     if (this.#running >= CALLS_PER_EXECUTOR_MAX) {
-      this.#waiting.push(() => this.start(run, node, triggers));
+      this.#waiting.push(() => this.start(local, node, triggers));
       return;
     }
     if (triggers.size === 0) {
-      const first = run.firstSession();
-      if (first.ok) this.#resolve(run, node, first.value, argumentSources(run, node, triggers));
-      else this.#fail(run, node, run.start.session, first.failure);
+      const first = local.firstSession();
+      if (first.ok) this.#resolve(local, node, first.value, argumentSources(local, node, triggers));
+      else this.#fail(local, node, local.start.session, first.failure);
       return;
     }
     const merged = this.#options.strategies.mergeSessions(
@@ -86,19 +86,19 @@ export class Caller {
     const [conflict] = merged.conflicts;
     if (conflict !== undefined) {
       const cause = `Two branches that meet at ${node} read ${conflict} in versions that do not go together.`;
-      this.#restart(run, node, merged.session, reasonOf(merged, cause));
+      this.#restart(local, node, merged.session, reasonOf(merged, cause));
       return;
     }
     const [mismatched] = merged.mismatches;
     if (mismatched !== undefined) {
-      this.#fail(run, node, merged.session, {
+      this.#fail(local, node, merged.session, {
         type: 'lattice-mismatch',
         key: mismatched,
         detail: `Two branches that meet at ${node} wrote ${mismatched} as lattices of different kinds.`,
       });
       return;
     }
-    this.#resolve(run, node, merged.session, argumentSources(run, node, triggers));
+    this.#resolve(local, node, merged.session, argumentSources(local, node, triggers));
   }
 
   /** The share of the last period in which calls ran or waited here. */
@@ -107,73 +107,78 @@ export class Caller {
   }
 
   close(): void {
-    this.#library.close();
+    this.#cloud.close();
   }
 
-  cancelAll(run: Run): void {
-    run.isOver = true;
-    for (const call of run.calls.values()) {
+  cancelAll(local: LocalAttempt): void {
+    local.isCancelled = true;
+    for (const call of local.calls.values()) {
       this.#options.host.cancel(call.id);
-      this.#tellFinished(call, { status: 'cancelled' });
+      this.#emitFinished(call, { status: 'cancelled' });
       this.#close(call);
     }
   }
 
   onFlushed(message: MessageOf<'executor.flushed'>): void {
-    this.#library.onFlushed(message);
+    this.#cloud.onFlushed(message);
   }
 
-  #resolve(run: Run, node: NodeId, session: Session, sources: readonly ArgumentSource[]): void {
+  #resolve(
+    local: LocalAttempt,
+    node: NodeId,
+    session: Session,
+    sources: readonly ArgumentSource[],
+  ): void {
     const keys = sources.flatMap((source) => ('ref' in source ? [source.ref] : []));
     if (keys.length === 0) {
       const values = sources.map((source) => ('ref' in source ? undefined : source.value));
-      this.#call(run, node, session, values);
+      this.#call(local, node, session, values);
       return;
     }
-    const asker = { node, session, trace: run.trace, isOnlyCall: run.isOneCall, together: 0 };
-    this.#options.cache.get(asker, keys, (got) => {
-      if (got.restart !== undefined) {
-        this.#restart(run, node, got.session, got.restart);
+    const asker = { node, session, trace: local.trace, isOnlyCall: local.isOneCall, together: 0 };
+    this.#options.cache.get(asker, keys, (result) => {
+      if (result.restart !== undefined) {
+        this.#restart(local, node, result.session, result.restart);
         return;
       }
-      if (got.failure !== undefined) {
-        this.#fail(run, node, got.session, got.failure);
+      if (result.failure !== undefined) {
+        this.#fail(local, node, result.session, result.failure);
         return;
       }
-      const found = got.found.values();
+      const found = result.found.values();
       const { valueFor } = this.#options.strategies;
       const values = sources.map((source) =>
         'ref' in source
-          ? valueFor(got.session, source.ref, found.next().value ?? 'absent')
+          ? valueFor(result.session, source.ref, found.next().value ?? 'absent')
           : source.value,
       );
-      const absent = absentReference(run, node, sources, values);
-      if (absent === undefined) this.#call(run, node, got.session, values);
-      else this.#fail(run, node, got.session, absent);
+      const absent = absentReference(local, node, sources, values);
+      if (absent === undefined) this.#call(local, node, result.session, values);
+      else this.#fail(local, node, result.session, absent);
     });
   }
 
   #call(
-    run: Run,
+    local: LocalAttempt,
     node: NodeId,
     session: Session,
     values: readonly (EncodedValue | undefined)[],
   ): void {
-    if (run.isOver) return;
+    if (local.isCancelled) return;
     const { executor, worker, ports, host, messenger } = this.#options;
-    const { invocation, attempt } = run;
+    const { invocation, attempt } = local;
     const place = { invocation, attempt, node, worker, executor };
     const call: Call = {
-      run,
+      local,
       node,
       worker,
       executor,
       id: callAddress({ executor, invocation, attempt, node }),
-      definition: run.definitionOf(node),
+      definition: local.definitionOf(node),
       mailbox: new Mailbox(ports.timers),
       startedUs: ports.clock.nowUs(),
       session,
-      told: run.trace ? new ToldAccesses(ports.events, place) : undefined,
+      traceBudget: local.trace ? new TraceBudget(ports.events, place) : undefined,
       readGroup: 0,
       writesWaiting: 0,
       waitedPuts: 0,
@@ -181,25 +186,25 @@ export class Caller {
       bulkShare: 0,
       onWritten: undefined,
     };
-    run.starting.delete(node);
-    run.calls.set(node, call);
+    local.starting.delete(node);
+    local.calls.set(node, call);
     this.#running += 1;
     this.#utilisation.begin();
     messenger.open(call);
-    if (run.trace) this.#tellStarted(call, values);
-    const leftMs = Math.max(1, (run.deadlineUs - call.startedUs) / 1_000);
+    if (local.trace) this.#emitStarted(call, values);
+    const leftMs = Math.max(1, (local.deadlineUs - call.startedUs) / 1_000);
     host.start(
       {
         id: call.id,
         definition: call.definition,
         arguments: values,
         leftMs,
-        sliceMs: run.start.sliceMs,
+        sliceMs: local.start.sliceMs,
       },
       {
-        request: (request, reply) => this.#library.onRequest(call, request, reply),
+        request: (request, reply) => this.#cloud.onRequest(call, request, reply),
         log: (level, text) => {
-          if (run.trace) ports.events.emit({ kind: 'log', ...placeOf(call), level, text });
+          if (local.trace) ports.events.emit({ kind: 'log', ...originOf(call), level, text });
         },
         finished: (outcome) => this.#onFinished(call, outcome),
       },
@@ -207,41 +212,41 @@ export class Caller {
   }
 
   #onFinished(call: Call, outcome: Outcome): void {
-    const { run, node } = call;
-    if (run.calls.get(node) !== call) return;
+    const { local, node } = call;
+    if (local.calls.get(node) !== call) return;
     if (outcome.status === 'cut-off') {
-      this.#tellFinished(call, { status: 'cancelled' });
+      this.#emitFinished(call, { status: 'cancelled' });
       this.#close(call);
       const cause = `${call.definition.name} computes for long: it gets a worker of its own.`;
-      this.#restart(run, node, call.session, lostReason(cause), true);
+      this.#restart(local, node, call.session, lostReason(cause), true);
       return;
     }
     if (outcome.status === 'failed') {
-      this.#tellFinished(call, outcome);
+      this.#emitFinished(call, outcome);
       this.#close(call);
       const { failure } = outcome;
-      // Nothing was thrown: another call took the isolate along, and this one may run again.
+      // The function threw nothing: another call broke the shared isolate, so the attempt may run again.
       const isLost = failure.type === 'unavailable' && failure.error === undefined;
-      if (isLost) this.#restart(run, node, call.session, lostReason(failure.detail));
-      else this.#fail(run, node, call.session, failure);
+      if (isLost) this.#restart(local, node, call.session, lostReason(failure.detail));
+      else this.#fail(local, node, call.session, failure);
       return;
     }
-    this.#library.whenWritten(call, (refused) => {
+    this.#cloud.whenWritten(call, (refused) => {
       if (refused === undefined) this.#onReturned(call, outcome.value);
       else this.#succeed(call, outcome.value, refused);
     });
   }
 
   #onReturned(call: Call, value: EncodedValue | undefined): void {
-    const { run, node, session } = call;
-    const { store } = run.start;
-    if (run.calls.get(node) !== call) return;
-    if (store === undefined || !run.isSink(node)) {
+    const { local, node, session } = call;
+    const { store } = local.start;
+    if (local.calls.get(node) !== call) return;
+    if (store === undefined || !local.isSink(node)) {
       this.#succeed(call, value, undefined);
       return;
     }
     const write = { type: 'put', value: value ?? 'null' } as const;
-    const asker = { node, session, trace: run.trace, isOnlyCall: run.isOneCall };
+    const asker = { node, session, trace: local.trace, isOnlyCall: local.isOneCall };
     this.#options.cache.write(asker, { key: store, write }, (after, failure) => {
       call.session = after;
       this.#succeed(call, value, failure);
@@ -249,57 +254,57 @@ export class Caller {
   }
 
   #succeed(call: Call, value: EncodedValue | undefined, failure: Failure | undefined): void {
-    const { run, node } = call;
-    if (run.calls.get(node) !== call) return;
+    const { local, node } = call;
+    if (local.calls.get(node) !== call) return;
     if (failure !== undefined) {
-      this.#tellFinished(call, { status: 'failed', failure });
+      this.#emitFinished(call, { status: 'failed', failure });
       this.#close(call);
-      this.#fail(run, node, call.session, failure);
+      this.#fail(local, node, call.session, failure);
       return;
     }
-    this.#tellFinished(call, { status: 'returned', value });
+    this.#emitFinished(call, { status: 'returned', value });
     this.#close(call);
     const { ports, strategies, cache } = this.#options;
-    if (run.isOneCall && isCausal(call.session.level)) cache.returned(node, call.session);
+    if (local.isOneCall && isCausal(call.session.level)) cache.returned(node, call.session);
     triggerNext({ ports, strategies, cache, call, value });
   }
 
   #close(call: Call): void {
-    if (!call.run.calls.delete(call.node)) return;
+    if (!call.local.calls.delete(call.node)) return;
     this.#running -= 1;
     this.#utilisation.end();
     this.#options.messenger.close(call);
-    this.#library.forget(call);
-    call.run.nodesLeft -= 1;
-    if (call.run.nodesLeft === 0) this.#options.onRunOver(call.run);
+    this.#cloud.forget(call);
+    call.local.nodesLeft -= 1;
+    if (call.local.nodesLeft === 0) this.#options.onAttemptDone(call.local);
     this.#waiting.shift()?.();
   }
 
-  #fail(run: Run, node: NodeId, session: Session, failure: Failure): void {
-    run.hasReported = true;
+  #fail(local: LocalAttempt, node: NodeId, session: Session, failure: Failure): void {
+    local.hasReported = true;
     this.#options.ports.transport.send(SCHEDULER, {
       type: 'scheduler.failed',
-      invocation: run.invocation,
-      attempt: run.attempt,
+      invocation: local.invocation,
+      attempt: local.attempt,
       node,
-      failure: { ...failure, node, function: run.definitionOf(node).name },
+      failure: { ...failure, node, function: local.definitionOf(node).name },
       participants: [...session.participants],
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
     });
   }
 
   #restart(
-    run: Run,
+    local: LocalAttempt,
     node: NodeId,
     session: Session,
     reason: RestartReason,
     isCutOff?: boolean,
   ): void {
-    run.hasReported = true;
+    local.hasReported = true;
     this.#options.ports.transport.send(SCHEDULER, {
       type: 'scheduler.restart',
-      invocation: run.invocation,
-      attempt: run.attempt,
+      invocation: local.invocation,
+      attempt: local.attempt,
       node,
       reason,
       participants: [...session.participants],
@@ -307,7 +312,7 @@ export class Caller {
     });
   }
 
-  #tellStarted(call: Call, values: readonly (EncodedValue | undefined)[]): void {
+  #emitStarted(call: Call, values: readonly (EncodedValue | undefined)[]): void {
     if (!this.#options.ports.events.isListening('function.started')) return;
     const previews: Record<string, string> = {};
     call.definition.parameters.forEach(({ name }, index) => {
@@ -316,20 +321,20 @@ export class Caller {
     });
     this.#options.ports.events.emit({
       kind: 'function.started',
-      ...placeOf(call),
+      ...originOf(call),
       function: call.definition.name,
       arguments: previews,
     });
   }
 
-  #tellFinished(call: Call, outcome: Parameters<typeof describeOutcome>[0]): void {
+  #emitFinished(call: Call, outcome: Parameters<typeof describeOutcome>[0]): void {
     const { events, clock } = this.#options.ports;
-    call.told?.close();
-    if (!call.run.trace || !events.isListening('function.finished')) return;
+    call.traceBudget?.close();
+    if (!call.local.trace || !events.isListening('function.finished')) return;
     const nowUs = clock.nowUs();
     events.emit({
       kind: 'function.finished',
-      ...placeOf(call),
+      ...originOf(call),
       function: call.definition.name,
       durationUs: nowUs - call.startedUs,
       ...describeOutcome(outcome),
@@ -367,9 +372,9 @@ const describeOutcome = (
   }
 };
 
-const placeOf = (call: Call) => ({
-  invocation: call.run.invocation,
-  attempt: call.run.attempt,
+const originOf = (call: Call) => ({
+  invocation: call.local.invocation,
+  attempt: call.local.attempt,
   node: call.node,
   worker: call.worker,
   executor: call.executor,

@@ -1,4 +1,4 @@
-// How many names write one key: a clock keeps each of them.
+// The number of writer ids of a key must stay small, because its clock keeps every one.
 import {
   type Capsule,
   isMismatch,
@@ -16,7 +16,7 @@ import type { WriteOperation } from '../protocol/to-cache.ts';
 import { expect, test } from 'vitest';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Cache } from './cache.ts';
-import { KeyWriters } from './key-writers.ts';
+import { WriterSlots } from './writer-slots.ts';
 
 const PUT = { type: 'put', value: '1' } as const;
 const ADD = { type: 'merge', operand: { kind: 'counter', add: 1 } } as const;
@@ -25,14 +25,14 @@ const INSERT = { type: 'merge', operand: { kind: 'set', elements: ['1'] } } as c
 const siblingsIn = (capsule: Capsule): number =>
   capsule.kind === 'register' ? siblingsOf(capsule).length : 0;
 
-/** A cache and what storage has of its keys. */
+/** A cache with a model of storage behind it. */
 class Writers extends RoleStage {
-  readonly #stored = new Map<Key, Capsule>();
+  readonly #durable = new Map<Key, Capsule>();
   #cache = this.#start(1);
   #requests = 0;
   #invocations = 0;
 
-  /** An invocation that writes the key, and is not over. */
+  /** Starts an invocation that writes the key, and leaves it uncommitted. */
   write(key: Key, write: WriteOperation, read = false, node = 'n'): Session {
     this.#invocations += 1;
     const by = { from: 'executor/w1/e1', executor: 'w1/e1', node, trace: false } as const;
@@ -57,7 +57,7 @@ class Writers extends RoleStage {
   }
 
   /** An invocation reads the key; the answer may come later. */
-  ask(key: Key, node = 'n', isOnlyCall = false): void {
+  sendGet(key: Key, node = 'n', isOnlyCall = false): void {
     this.#invocations += 1;
     this.#requests += 1;
     const invocation = `i${this.#invocations}`;
@@ -69,7 +69,7 @@ class Writers extends RoleStage {
     this.#answer();
   }
 
-  /** Who was answered goes on and writes the key. */
+  /** Writes the key in the session of a read's reply. */
   writeAfter({ session }: MessageOf<'cache.get-result'>, key: Key): Session {
     this.#requests += 1;
     const by = { from: 'executor/w1/e1', executor: 'w1/e1', node: 'n', trace: false } as const;
@@ -86,37 +86,37 @@ class Writers extends RoleStage {
 
   commit({ invocation, writes }: Session): void {
     for (const [key, made] of writes) {
-      const before = this.#stored.get(key);
+      const before = this.#durable.get(key);
       const joined = before === undefined ? made : joinCapsules(before, made);
       if (isMismatch(joined)) throw new Error(`${key} has another kind`);
-      this.#stored.set(key, joined);
+      this.#durable.set(key, joined);
     }
     this.#finish(invocation, [...writes], false);
   }
 
-  /** It is over, and nothing of it was committed, as far as the scheduler knows. */
+  /** Ends the attempt without a known commit. */
   fail({ invocation }: Session, isUncertain: boolean): void {
     this.#finish(invocation, [], isUncertain);
   }
 
-  /** The next process of the worker has the names of the one before. */
+  /** Starts the worker's next process, which reuses the writer ids. */
   restart(incarnation: number): void {
     this.#cache.close();
     this.#cache = this.#start(incarnation);
   }
 
-  /** The names in the version that storage has. */
-  namesOf(key: Key): readonly string[] {
-    const stored = this.#stored.get(key);
-    return stored === undefined ? [] : [...versionOf(stored).keys()].toSorted();
+  /** The writer ids in the stored version. */
+  writerIdsOf(key: Key): readonly string[] {
+    const durable = this.#durable.get(key);
+    return durable === undefined ? [] : [...versionOf(durable).keys()].toSorted();
   }
 
-  stored(key: Key): Capsule {
-    return must(this.#stored.get(key), 'it was written');
+  durable(key: Key): Capsule {
+    return must(this.#durable.get(key), 'it was written');
   }
 
   totalOf(key: Key): string | undefined {
-    return valueOf(this.stored(key));
+    return valueOf(this.durable(key));
   }
 
   #finish(invocation: string, committed: [Key, Capsule][], isUncertain: boolean): void {
@@ -126,14 +126,14 @@ class Writers extends RoleStage {
 
   #answer(): void {
     for (const { key, request } of this.take('storage.get')) {
-      const got = {
+      const result = {
         type: 'storage.get-result',
         request,
         from: 'storage/s1',
         space: 'user',
         key,
       } as const;
-      this.#cache.receive({ ...got, found: this.#stored.get(key) ?? 'absent' });
+      this.#cache.receive({ ...result, found: this.#durable.get(key) ?? 'absent' });
     }
   }
 
@@ -167,10 +167,10 @@ test.each([
       cache.write('k', operation, false, `n${caller}`),
     );
     for (const session of atOnce) cache.commit(session);
-    const names = cache.namesOf('k');
-    expect(names).toHaveLength(20);
+    const writerIds = cache.writerIdsOf('k');
+    expect(writerIds).toHaveLength(20);
     for (let later = 0; later < 50; later += 1) cache.commit(cache.write('k', operation, true));
-    expect(cache.namesOf('k')).toEqual(names);
+    expect(cache.writerIdsOf('k')).toEqual(writerIds);
     if (operation === ADD) expect(cache.totalOf('k')).toBe('70');
   },
 );
@@ -179,7 +179,7 @@ test('[CACHE4] what was never committed keeps no name', () => {
   const cache = new Writers();
   for (let failed = 0; failed < 20; failed += 1) cache.fail(cache.write('k', PUT), false);
   cache.commit(cache.write('k', PUT));
-  expect(cache.namesOf('k')).toEqual(['w1.1']);
+  expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
 });
 
 test('[CACHE8] a name whose last write may be durable is left alone until that is known', () => {
@@ -202,20 +202,24 @@ test('[CACHE8] a new process goes on under the names of the one before, and a co
     }
     cache.restart(incarnation);
   }
-  expect(['n', 's', 'k'].map((key) => cache.namesOf(key))).toEqual([['w1.1'], ['w1.1'], ['w1.1']]);
+  expect(['n', 's', 'k'].map((key) => cache.writerIdsOf(key))).toEqual([
+    ['w1.1'],
+    ['w1.1'],
+    ['w1.1'],
+  ]);
   expect([cache.totalOf('n'), cache.totalOf('s')]).toEqual(['4', '[1]']);
 });
 
 test('[CACHE29] a call waits while another one of its function is between its read and its end', () => {
   const cache = new Writers();
   const before = cache.write('k', PUT);
-  for (let caller = 0; caller < 3; caller += 1) cache.ask('k', 'n', true);
-  cache.ask('k', 'another function', true);
+  for (let caller = 0; caller < 3; caller += 1) cache.sendGet('k', 'n', true);
+  cache.sendGet('k', 'another function', true);
   const [first, ...others] = cache.take('cache.get-result');
   expect(others).toHaveLength(1);
   cache.returned(cache.writeAfter(must(first, 'it has its turn'), 'k'));
   expect(cache.take('cache.get-result')).toHaveLength(1);
-  // The one that has its turn now goes on for longer.
+  // The admitted call outlasts its exclusive access.
   cache.advance(20);
   expect(cache.take('cache.get-result')).toHaveLength(1);
   cache.commit(before);
@@ -226,9 +230,9 @@ test('[CACHE30] what a call has written the next one of its function reads befor
   cache.commit(cache.write('k', PUT));
   const sessions: Session[] = [];
   for (let caller = 0; caller < 5; caller += 1) {
-    cache.ask('k', 'n', true);
-    const [got] = cache.take('cache.get-result');
-    const session = cache.writeAfter(must(got, 'nobody else has its turn'), 'k');
+    cache.sendGet('k', 'n', true);
+    const [result] = cache.take('cache.get-result');
+    const session = cache.writeAfter(must(result, 'nobody else has its turn'), 'k');
     sessions.push(session);
     cache.returned(session);
   }
@@ -239,11 +243,11 @@ test('[CACHE30] what a call has written the next one of its function reads befor
     ['i4#1'],
     ['i5#1'],
   ]);
-  cache.ask('k', 'another function', true);
-  expect(cache.take('cache.get-result')[0]?.found).toEqual([cache.stored('k')]);
+  cache.sendGet('k', 'another function', true);
+  expect(cache.take('cache.get-result')[0]?.found).toEqual([cache.durable('k')]);
   for (const session of sessions) cache.commit(session);
-  expect(cache.namesOf('k')).toEqual(['w1.1']);
-  expect(siblingsIn(cache.stored('k'))).toBe(1);
+  expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
+  expect(siblingsIn(cache.durable('k'))).toBe(1);
 });
 
 test('[CACHE30] nobody reads any more what was not committed in the end', () => {
@@ -252,25 +256,25 @@ test('[CACHE30] nobody reads any more what was not committed in the end', () => 
   const lost = cache.write('k', PUT, true);
   cache.returned(lost);
   cache.fail(lost, false);
-  cache.ask('k', 'n', true);
-  const [got] = cache.take('cache.get-result');
-  expect([got?.found, got?.session.commitsAfter]).toEqual([[cache.stored('k')], undefined]);
+  cache.sendGet('k', 'n', true);
+  const [result] = cache.take('cache.get-result');
+  expect([result?.found, result?.session.commitsAfter]).toEqual([[cache.durable('k')], undefined]);
 });
 
 test('[CACHE29] of many callers in larger invocations twelve write at the same time', () => {
   const cache = new Writers();
   cache.commit(cache.write('k', PUT));
   const together = Array.from({ length: 13 }, () => cache.write('k', PUT));
-  cache.ask('k');
-  cache.ask('k');
+  cache.sendGet('k');
+  cache.sendGet('k');
   expect(cache.take('cache.get-result')).toEqual([]);
-  cache.ask('k', 'another function');
+  cache.sendGet('k', 'another function');
   expect(cache.take('cache.get-result')).toHaveLength(1);
   const [, first, second] = together;
   cache.commit(must(first, 'there are more'));
   const [next, ...others] = cache.take('cache.get-result');
   expect(others).toEqual([]);
-  expect(next?.found).toEqual([cache.stored('k')]);
+  expect(next?.found).toEqual([cache.durable('k')]);
   cache.fail(must(second, 'there are more'), false);
   expect(cache.take('cache.get-result')).toHaveLength(1);
 });
@@ -278,20 +282,24 @@ test('[CACHE29] of many callers in larger invocations twelve write at the same t
 test('[CACHE29] nobody waits for functions that go on for long after they have written', () => {
   const cache = new Writers();
   for (let caller = 0; caller < 13; caller += 1) cache.write('k', PUT);
-  cache.ask('k');
+  cache.sendGet('k');
   expect(cache.take('cache.get-result')).toEqual([]);
   cache.advance(250);
   expect(cache.take('cache.get-result')).toHaveLength(1);
-  cache.ask('k');
+  cache.sendGet('k');
   expect(cache.take('cache.get-result')).toHaveLength(1);
 });
 
 test.each(['forPut', 'forMerge'] as const)(
   '%s counts on where an earlier process made millions of writes',
   (take) => {
-    const writers = new KeyWriters('w1.1', 2);
-    const here = new Map([['w1.1', 7_000_000]]);
-    const use = writers[take]('k', { attempt: {}, node: 'f', sinceUs: 0 }, { known: here, here });
-    expect([use.writer, writers.count(use)]).toEqual(['w1.1', 7_000_001]);
+    const writers = new WriterSlots('w1.1', 2);
+    const cached = new Map([['w1.1', 7_000_000]]);
+    const slot = writers[take](
+      'k',
+      { attempt: {}, node: 'f', sinceUs: 0 },
+      { known: cached, cached },
+    );
+    expect([slot.writer, writers.count(slot)]).toEqual(['w1.1', 7_000_001]);
   },
 );

@@ -1,6 +1,6 @@
 /**
- * What a user function asks of `cloud`, answered: reads and writes by the cache beside this
- * executor, flush by the scheduler, messages by the messenger. Sessions grow here.
+ * Serves the `cloud` requests of user functions: reads and writes through the worker's cache, flushes
+ * through the scheduler, mail through the messenger. Each reply of the cache extends the call's session.
  */
 import {
   type CapsuleOrAbsent,
@@ -25,9 +25,9 @@ import { Pieces } from '../turns/pieces.ts';
 import type { CacheLink } from './cache-link.ts';
 import type { Messenger } from './messenger.ts';
 import { PutPipeline } from './put-pipeline.ts';
-import type { Call } from './run.ts';
+import type { Call } from './local-attempt.ts';
 
-/** No function may take as long; a timer cannot wait for much longer. */
+/** Longer than any function may run, and within the range of a timer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
 
 /** A function waits for the put of a longer value, so that a pipeline holds little memory. */
@@ -42,24 +42,24 @@ interface Flush {
   cancelRetry: Cancel;
 }
 
-export interface LibraryOptions {
+export interface CloudApiOptions {
   readonly ports: Ports;
   readonly cache: CacheLink;
   readonly messenger: Messenger;
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
-  /** The attempt cannot go on consistently; the call is never answered. */
+  /** Restarts an attempt that cannot continue consistently. The pending request gets no reply. */
   readonly restart: (call: Call, reason: RestartReason) => void;
 }
 
-export class Library {
-  readonly #options: LibraryOptions;
+export class CloudApi {
+  readonly #options: CloudApiOptions;
   readonly #flushes = new Map<number, Flush>();
   readonly #sleeps = new Map<Call, Set<Cancel>>();
   readonly #pieces: Pieces;
   #lastFlush = 0;
 
-  constructor(options: LibraryOptions) {
+  constructor(options: CloudApiOptions) {
     this.#options = options;
     this.#pieces = new Pieces(options.ports.timers);
   }
@@ -102,13 +102,13 @@ export class Library {
     if (call.waitedPuts === WAITED_PUTS_MAX) call.pipeline = new PutPipeline(this.#pieces);
   }
 
-  /** Tells the scheduler once, when the call turns out to be a bulk call. */
+  /** Notifies the scheduler once, when the call crosses the bulk threshold. */
   #reportIfBulk(call: Call, keys: number, bytes: number): void {
     if (call.bulkShare >= 1) return;
     call.bulkShare += keys / BULK_KEYS_MIN + bytes / BULK_BYTES_MIN;
     if (call.bulkShare < 1) return;
     const {
-      run: { invocation, attempt },
+      local: { invocation, attempt },
       node,
       worker,
     } = call;
@@ -168,7 +168,7 @@ export class Library {
 
   onFlushed(message: MessageOf<'executor.flushed'>): void {
     const flush = this.#flushes.get(message.flush);
-    if (flush === undefined || flush.call.run.invocation !== message.invocation) return;
+    if (flush === undefined || flush.call.local.invocation !== message.invocation) return;
     this.#flushes.delete(message.flush);
     flush.cancelRetry();
     flush.reply(doneOr(message.failure));
@@ -208,24 +208,24 @@ export class Library {
     valuesOf: (found: readonly CapsuleOrAbsent[]) => readonly (EncodedValue | undefined)[],
   ): void {
     const base = call.session;
-    const trace = call.told?.take('cache.read', keys.length) ?? false;
-    const { node, run } = call;
+    const trace = call.traceBudget?.take('cache.read', keys.length) ?? false;
+    const { node, local } = call;
     const asker = {
       node,
       session: base,
       trace,
-      isOnlyCall: run.isOneCall,
+      isOnlyCall: local.isOneCall,
       together: call.readGroup,
     };
     this.#reportIfBulk(call, keys.length, 0);
-    this.#options.cache.get(asker, keys, (got) => {
-      // Nobody waits for it, and what it adds goes nowhere.
-      if (call.run.calls.get(call.node) !== call) return;
-      if (!this.#absorb(call, base, got.session)) return;
-      if (got.restart !== undefined) this.#options.restart(call, got.restart);
-      else if (got.failure !== undefined) reply({ status: 'refused', failure: got.failure });
+    this.#options.cache.get(asker, keys, (result) => {
+      // The call has ended, so the reply and its session are discarded.
+      if (call.local.calls.get(call.node) !== call) return;
+      if (!this.#joinSession(call, base, result.session)) return;
+      if (result.restart !== undefined) this.#options.restart(call, result.restart);
+      else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
       else {
-        const values = valuesOf(got.found);
+        const values = valuesOf(result.found);
         this.#reportIfBulk(
           call,
           0,
@@ -238,14 +238,14 @@ export class Library {
 
   #write(call: Call, key: Key, write: WriteOperation, reply: Reply): void {
     const base = call.session;
-    const trace = call.told?.take('cache.write') ?? false;
-    const { node, run } = call;
-    const asker = { node, session: base, trace, isOnlyCall: run.isOneCall };
+    const trace = call.traceBudget?.take('cache.write') ?? false;
+    const { node, local } = call;
+    const asker = { node, session: base, trace, isOnlyCall: local.isOneCall };
     this.#reportIfBulk(call, 1, write.type === 'put' ? write.value.length : 0);
     call.writesWaiting += 1;
     this.#options.cache.write(asker, { key, write }, (session, failure) => {
       call.writesWaiting -= 1;
-      if (!this.#absorb(call, base, session)) return;
+      if (!this.#joinSession(call, base, session)) return;
       const { onWritten, pipeline } = call;
       if (pipeline?.hasReturned === true) pipeline.failure ??= failure;
       if (onWritten === undefined) reply(doneOr(failure));
@@ -256,7 +256,7 @@ export class Library {
     });
   }
 
-  /** A function may return before what it has written is answered: that counts all the same. */
+  /** Calls `then` once all writes of a returned function, awaited or not, are done, or one is refused. */
   whenWritten(call: Call, then: (failure: Failure | undefined) => void): void {
     const { pipeline } = call;
     const afterOthers = (): void => {
@@ -271,10 +271,10 @@ export class Library {
   }
 
   /**
-   * Requests of one function may overlap; what each of them added is joined. False when what they
-   * read does not go together.
+   * Joins a reply's session into the call's; requests of one function may overlap. If their reads conflict,
+   * restarts the attempt and returns false.
    */
-  #absorb(call: Call, base: Session, next: Session): boolean {
+  #joinSession(call: Call, base: Session, next: Session): boolean {
     if (next === base || next === call.session) return true;
     if (call.session === base) {
       call.session = next;
@@ -290,7 +290,7 @@ export class Library {
   }
 
   #flush(call: Call, reply: Reply): void {
-    const { invocation, attempt } = call.run;
+    const { invocation, attempt } = call.local;
     const { ports, address } = this.#options;
     this.#lastFlush += 1;
     const message: MessageOf<'scheduler.flush'> = {

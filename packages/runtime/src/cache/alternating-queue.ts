@@ -1,8 +1,8 @@
 /**
- * What waits for its turn, taken from both ends by turns. So neither what came last waits for thousands
- * before it, nor does what came first wait for ever.
+ * A queue that alternates between its newest and its oldest item. A new item does not wait behind
+ * thousands, and an old one does not starve.
  */
-export class BothEnds<Item> {
+export class AlternatingQueue<Item> {
   #items: Item[] = [];
   #first = 0;
   #isLastNext = true;
@@ -11,7 +11,6 @@ export class BothEnds<Item> {
     this.#items.push(item);
   }
 
-  /** `undefined` when nothing waits. */
   take(): Item | undefined {
     if (this.#first === this.#items.length) {
       this.#items = [];

@@ -1,6 +1,6 @@
 /**
- * One attempt of an invocation as one executor sees it: the schedule, the triggers, the calls that
- * run here.
+ * One attempt of an invocation as one executor sees it: the DAG with its arguments and placement, the
+ * triggers received, and the calls running here.
  */
 import {
   type DagEdge,
@@ -27,12 +27,12 @@ import {
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PutPipeline } from './put-pipeline.ts';
-import type { ToldAccesses } from './told-accesses.ts';
+import type { TraceBudget } from './trace-budget.ts';
 import { TriggerInbox } from './trigger-inbox.ts';
 
 /** A function of the attempt that runs on this executor. */
 export interface Call {
-  readonly run: Run;
+  readonly local: LocalAttempt;
   readonly node: NodeId;
   readonly worker: WorkerId;
   readonly executor: ExecutorId;
@@ -41,18 +41,18 @@ export interface Call {
   readonly mailbox: Mailbox;
   readonly startedUs: number;
   session: Session;
-  /** Absent where the invocation has no trace. */
-  readonly told: ToldAccesses | undefined;
+  /** `undefined` if the invocation is not traced. */
+  readonly traceBudget: TraceBudget | undefined;
   /** Counts the groups of reads that the function asked for together. */
   readGroup: number;
-  /** Writes that its cache has not answered. */
+  /** Writes that await the cache's reply. */
   writesWaiting: number;
-  /** Puts that its cache could not answer at once. After enough of them it gets a pipeline. */
+  /** Puts that the cache could not answer at once. At `WAITED_PUTS_MAX` the call gets a pipeline. */
   waitedPuts: number;
   pipeline: PutPipeline | undefined;
-  /** What it has read and written, as a share of what makes a bulk call. */
+  /** Keys and bytes accessed so far, as a fraction of the bulk threshold. */
   bulkShare: number;
-  /** The function has returned, and this is told when they are answered, or when one is refused. */
+  /** Set when the function returns with writes pending; called when all are done or one is refused. */
   onWritten: ((failure: Failure | undefined) => void) | undefined;
 }
 
@@ -63,11 +63,11 @@ interface Neighbours {
   readonly upstream: ReadonlyMap<NodeId, ReadonlySet<NodeId>>;
 }
 
-/** Attempts of one plan have the same edges. */
-const known = new WeakMap<readonly DagEdge[], Neighbours>();
+/** Memoised by edge list, which the attempts of one plan share. */
+const neighboursByEdges = new WeakMap<readonly DagEdge[], Neighbours>();
 
 const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
-  const before = known.get(edges);
+  const before = neighboursByEdges.get(edges);
   if (before !== undefined) return before;
   const outgoing = new Map<NodeId, Map<NodeId, DagEdge[]>>();
   const incoming = new Map<NodeId, Map<string, NodeId>>();
@@ -80,11 +80,11 @@ const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
     upstream.set(edge.to, (upstream.get(edge.to) ?? new Set()).add(edge.from));
   }
   const neighbours = { outgoing, incoming, upstream };
-  known.set(edges, neighbours);
+  neighboursByEdges.set(edges, neighbours);
   return neighbours;
 };
 
-export class Run {
+export class LocalAttempt {
   readonly start: MessageOf<'executor.start'>;
   readonly inbox: TriggerInbox;
   readonly calls = new Map<NodeId, Call>();
@@ -92,11 +92,11 @@ export class Run {
   nodesLeft: number;
   /** Nodes whose triggers are complete and whose call has not begun. */
   readonly starting = new Set<NodeId>();
-  /** The scheduler was told that the attempt cannot go on: what still runs is for nothing. */
+  /** A failure or restart was sent to the scheduler, so remaining calls do not count as progress. */
   hasReported = false;
-  /** Cancelled: nothing begins any more. */
-  isOver = false;
-  /** Nobody waits for it any longer. Microseconds since the cluster started. */
+  /** The attempt was cancelled; no further call starts. */
+  isCancelled = false;
+  /** When the invocation times out, in microseconds since the cluster started. */
   readonly deadlineUs: number;
   readonly #definitions: ReadonlyMap<NodeId, FunctionDefinition>;
   readonly #outgoing: Neighbours['outgoing'];
@@ -129,7 +129,7 @@ export class Run {
     return this.start.session.attempt;
   }
 
-  /** What sources begin with; fails where the session token cannot be read. */
+  /** The session of the source nodes. Fails if the session token cannot be decoded. */
   firstSession(): Result<Session> {
     const { session, sessionToken, clusterStart } = this.start;
     if (sessionToken === undefined) return succeed(session);
@@ -187,20 +187,23 @@ export class Run {
     );
   }
 
-  /** What can still be read once `from` has triggered `to`; `undefined`: any key, or it is written to. */
+  /**
+   * The keys that can still be read once `from` has triggered `to`. `undefined` if any key can, or if the
+   * result is stored.
+   */
   keysReadAfter(from: NodeId, to: NodeId): ReadonlySet<Key> | undefined {
-    const { edges, arguments: given, withoutCloud, store, session } = this.start;
+    const { edges, arguments: args, withoutCloud, store, session } = this.start;
     if (store !== undefined) return undefined;
     const keysOf = (node: NodeId): readonly Key[] | undefined =>
       withoutCloud.includes(node)
-        ? [...(given.get(node)?.values() ?? [])].flatMap((one) => ('ref' in one ? [one.ref] : []))
+        ? [...(args.get(node)?.values() ?? [])].flatMap((one) => ('ref' in one ? [one.ref] : []))
         : undefined;
-    // Where branches meet, what one has read is held against what bounds the other.
+    // Where branches join, the reads of each are checked against the requirements of the others.
     const withBranches = levelTraits[session.level].readsFormCut;
     return keysReadAfter({ edges }, { from, to }, { keysOf, withBranches });
   }
 
-  /** Whether the session that comes out at the end is that of one node. */
+  /** Whether the final session comes from a single node. */
   get hasOneSink(): boolean {
     return this.isOneCall || this.start.nodes.filter(({ id }) => this.isSink(id)).length === 1;
   }

@@ -1,0 +1,198 @@
+/**
+ * The cached keys, in least-recently-used order. Each has its `latest` known version and the version in the
+ * `causalCut`, which lags while dependencies are fetched (docs/protocol.md#caches).
+ */
+import {
+  type CapsuleOrAbsent,
+  type Dependencies,
+  EMPTY_CLOCK,
+  encodedBytes,
+  joinCopies,
+  type Key,
+  type ProtocolStrategies,
+  rememberVersion,
+  type VectorClock,
+  versionOf,
+  withDependencies,
+  withoutEmptyMaps,
+} from '@stormglass/core';
+import { DependencyIndex } from './dependency-index.ts';
+
+export interface CacheEntry {
+  readonly latest: CapsuleOrAbsent;
+  /** `undefined` until a version is admitted, and after the key's registration has expired. */
+  readonly causalCut: CapsuleOrAbsent | undefined;
+  readonly bytes: number;
+  /** The clock of `latest`. */
+  readonly version: VectorClock;
+  /** The clock of `causalCut`; empty if the key is outside the cut. */
+  readonly cutVersion: VectorClock;
+}
+
+/** Estimated overhead of an entry beyond key and value: objects, clocks and slots in maps. */
+const ENTRY_BYTES = 1_000;
+/** Estimated overhead of a non-empty clock beyond its entries. */
+const CLOCK_BYTES = 200;
+
+/** Among this most recently used share of the keys, the order is only approximate. */
+const NEWEST_SHARE = 1 / 8;
+/** Candidates for eviction that are collected at a time. */
+const OLDEST_COUNT = 256;
+
+function bytesOf(key: Key, capsule: CapsuleOrAbsent): number {
+  const bytes = ENTRY_BYTES + key.length;
+  if (capsule === 'absent') return bytes;
+  const clocks =
+    capsule.kind === 'register' ? capsule.writes.filter(({ context }) => context.size > 0) : [];
+  return bytes + encodedBytes(capsule) + CLOCK_BYTES * clocks.length;
+}
+
+export class CachedVersions {
+  readonly #strategies: ProtocolStrategies;
+  readonly #onLeft: (key: Key, causalCut: CapsuleOrAbsent) => void;
+  readonly #entries = new Map<Key, CacheEntry>();
+  /**
+   * Recently used keys, which another use does not move. Each move leaves a hole in the Map, and every
+   * look-up of a hot key would walk over all of its holes.
+   */
+  readonly #newest = new Set<Key>();
+  /** Eviction candidates. Collected in batches, because iterating from the start walks over the holes. */
+  #oldest = new Set<Key>();
+  readonly dependencies: DependencyIndex;
+  #bytes = 0;
+
+  /** @param onLeft called with a version that is replaced in the cut or evicted from it */
+  constructor(
+    strategies: ProtocolStrategies,
+    onLeft: (key: Key, causalCut: CapsuleOrAbsent) => void = () => undefined,
+  ) {
+    this.#strategies = strategies;
+    this.#onLeft = onLeft;
+    this.dependencies = new DependencyIndex({
+      isCached: (key) => this.#entries.has(key),
+      isInCut: (key) => this.#entries.get(key)?.causalCut !== undefined,
+    });
+  }
+
+  get keys(): number {
+    return this.#entries.size;
+  }
+
+  get bytes(): number {
+    return this.#bytes + this.dependencies.bytes;
+  }
+
+  /** Least recently used first. */
+  all(): readonly Key[] {
+    return [...this.#entries.keys()];
+  }
+
+  peek(key: Key): CacheEntry | undefined {
+    return this.#entries.get(key);
+  }
+
+  /** As {@link peek}, and the key counts as used now. */
+  use(key: Key): CacheEntry | undefined {
+    const entry = this.#entries.get(key);
+    if (entry === undefined || this.#newest.has(key)) return entry;
+    this.#entries.delete(key);
+    this.#entries.set(key, entry);
+    this.#noteNewest(key);
+    return entry;
+  }
+
+  #noteNewest(key: Key): void {
+    if (this.#newest.size >= this.#entries.size * NEWEST_SHARE) this.#newest.clear();
+    this.#newest.add(key);
+    this.#oldest.delete(key);
+  }
+
+  /** Joins a version into the latest one; true if the latest changed. */
+  merge(key: Key, incoming: CapsuleOrAbsent): boolean {
+    const entry = this.#entries.get(key);
+    const latest = this.#joined(entry?.latest, incoming);
+    if (entry !== undefined && latest === entry.latest) return false;
+    const { causalCut, cutVersion = EMPTY_CLOCK } = entry ?? {};
+    const version = versionOf(latest);
+    this.#set(key, { latest, causalCut, bytes: bytesOf(key, latest), version, cutVersion });
+    return true;
+  }
+
+  /** Moves the latest versions of these keys into the cut, in one step. */
+  admit(keys: readonly Key[]): void {
+    for (const key of keys) {
+      const entry = this.#entries.get(key);
+      if (entry === undefined || entry.causalCut === entry.latest) continue;
+      if (entry.causalCut !== undefined) this.#onLeft(key, entry.causalCut);
+      this.#set(key, { ...entry, causalCut: entry.latest, cutVersion: entry.version });
+    }
+  }
+
+  remove(key: Key): CacheEntry | undefined {
+    const entry = this.#entries.get(key);
+    if (entry === undefined) return undefined;
+    this.#entries.delete(key);
+    this.#oldest.delete(key);
+    this.#bytes -= entry.bytes;
+    this.dependencies.remove(key);
+    if (entry.causalCut !== undefined) this.#onLeft(key, entry.causalCut);
+    return entry;
+  }
+
+  /** Takes the key out of the cut; its latest version stays. */
+  demote(key: Key): void {
+    const entry = this.#entries.get(key);
+    if (entry !== undefined)
+      this.#set(key, { ...entry, causalCut: undefined, cutVersion: EMPTY_CLOCK });
+  }
+
+  /** Replaces each dependency set of the key's versions by its unstable part. */
+  pruneDependencies(key: Key, prune: (dependencies: Dependencies) => Dependencies): void {
+    const entry = this.#entries.get(key);
+    if (entry === undefined) return;
+    const without = (capsule: CapsuleOrAbsent): CapsuleOrAbsent =>
+      capsule === 'absent' ? capsule : withDependencies(capsule, prune);
+    const latest = without(entry.latest);
+    let causalCut = entry.causalCut;
+    if (causalCut === entry.latest) causalCut = latest;
+    else if (causalCut !== undefined) causalCut = without(causalCut);
+    if (latest !== entry.latest || causalCut !== entry.causalCut)
+      this.#set(key, { ...entry, latest, causalCut });
+  }
+
+  /** The least recently used key that may be evicted. */
+  leastRecentlyUsed(mayLeave: (key: Key) => boolean): Key | undefined {
+    const known = this.#oldest.values().find(mayLeave);
+    if (known !== undefined) return known;
+    this.#oldest = new Set(this.#entries.keys().filter(mayLeave).take(OLDEST_COUNT));
+    return this.#oldest.values().next().value;
+  }
+
+  #joined(entry: CapsuleOrAbsent | undefined, incoming: CapsuleOrAbsent): CapsuleOrAbsent {
+    const isFirst = (entry ?? 'absent') === 'absent' && incoming !== 'absent';
+    return isFirst
+      ? withoutEmptyMaps(incoming)
+      : joinCopies(entry, incoming, this.#strategies.joinCapsules);
+  }
+
+  #set(key: Key, entry: CacheEntry): void {
+    const before = this.#entries.get(key);
+    this.#bytes += entry.bytes - (before?.bytes ?? 0);
+    if (entry.latest !== before?.latest && entry.latest !== 'absent') {
+      rememberVersion(entry.latest, entry.version);
+    }
+    this.#entries.set(key, entry);
+    if (before === undefined) this.#noteNewest(key);
+    const ofCut = this.#setsOf(entry.causalCut);
+    this.dependencies.set(
+      key,
+      entry.causalCut === entry.latest ? ofCut : this.#setsOf(entry.latest),
+      ofCut,
+    );
+  }
+
+  #setsOf(capsule: CapsuleOrAbsent | undefined): readonly Dependencies[] {
+    if (capsule === undefined || capsule === 'absent') return [];
+    return this.#strategies.requirementsOf(capsule);
+  }
+}

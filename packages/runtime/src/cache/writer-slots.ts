@@ -1,0 +1,219 @@
+/**
+ * Chooses the writer id of each dotted write. A key's clock has an entry for every id that ever wrote it,
+ * so a write takes the first id that it safely can, and an uncontended key needs only one.
+ *
+ * A clock entry implies all earlier writes of that writer to the key (docs/protocol.md#writes). So two
+ * concurrent uncommitted writes of one key never share an id.
+ */
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  type CounterShare,
+  COUNTS_PER_INCARNATION,
+  encodedBytes,
+  type HybridTimestamp,
+  InFlightMap,
+  joinCopies,
+  type Key,
+  type NodeId,
+  type VectorClock,
+  versionOf,
+  type WriterId,
+} from '@stormglass/core';
+import { PUBLISHED_BYTES_MAX } from '../limits.ts';
+
+/** The node of an attempt that holds a slot. */
+export interface WriteOwner {
+  readonly attempt: object;
+  readonly node: NodeId;
+  /** When the slot was taken, in microseconds since the cluster started. */
+  readonly sinceUs: number;
+}
+
+/** The clocks of a key: `known` to the writing session, and `cached`. */
+export interface KeyView {
+  readonly known: VectorClock;
+  readonly cached: VectorClock;
+}
+
+/** A reusable writer id on one key. Tracked while the cached version may lack some of its writes. */
+export interface WriterSlot {
+  readonly key: Key;
+  readonly writer: WriterId;
+  /** The author of the slot's last dot. */
+  owner: WriteOwner;
+  /** Counter of the last dot while it is uncommitted; 0 once it is committed or abandoned. */
+  pending: number;
+  /** Counter of a dot whose commit has an unknown outcome; otherwise 0. */
+  uncertain: number;
+  /** The writer's share of a counter as of its last dot. */
+  counter: { readonly epoch: HybridTimestamp; readonly share: CounterShare } | undefined;
+}
+
+const ZERO_SHARE: CounterShare = { up: 0, down: 0 };
+
+export class WriterSlots {
+  readonly #writerIds: WriterId[];
+  #lastCounter: number;
+  /** Slots by key, indexed like `#writerIds`. */
+  readonly #slots = new InFlightMap<Key, (WriterSlot | undefined)[]>();
+  /** By key and writer, the join of all committed merges into a set, a map or a maximum. */
+  readonly #published = new Map<Key, Map<WriterId, Capsule>>();
+  #publishedBytes = 0;
+
+  /** @param writer the first id, which an earlier process may have used */
+  constructor(writer: WriterId, incarnation: number) {
+    this.#writerIds = [writer];
+    this.#lastCounter = incarnation * COUNTS_PER_INCARNATION;
+  }
+
+  /** Counts the uncommitted writes of the key that calls of `node` made after `afterUs`. */
+  pendingCount(key: Key, node: NodeId, afterUs: number): number {
+    let count = 0;
+    for (const slot of this.#slots.get(key) ?? []) {
+      if (slot === undefined || slot.pending === 0) continue;
+      if (slot.owner.node === node && slot.owner.sinceUs > afterUs) count += 1;
+    }
+    return count;
+  }
+
+  /** Takes a slot for a put. The put overwrites the slot's earlier writes, so it must know them all. */
+  forPut(key: Key, owner: WriteOwner, view: KeyView): WriterSlot {
+    const { known, cached } = view;
+    return this.#take(key, owner, view, (id, slot) => {
+      const seen = known.get(id) ?? 0;
+      return lastOf(id, slot, cached) <= seen && isFree(slot, owner, seen);
+    });
+  }
+
+  /** Takes a slot for a merge. The merge includes the slot's earlier ones, so they must all be cached. */
+  forMerge(key: Key, owner: WriteOwner, view: KeyView): WriterSlot {
+    const { known, cached } = view;
+    return this.#take(
+      key,
+      owner,
+      view,
+      (id, slot) =>
+        lastOf(id, slot, cached) <= (cached.get(id) ?? 0) &&
+        isFree(slot, owner, known.get(id) ?? 0),
+    );
+  }
+
+  /** Issues the counter of the next dot for a slot that was just taken. */
+  count(slot: WriterSlot): number {
+    this.#lastCounter += 1;
+    slot.pending = this.#lastCounter;
+    return this.#lastCounter;
+  }
+
+  /** The writer's share of a counter in this epoch. Each delete starts a new epoch. */
+  totalOf(
+    { counter, writer }: WriterSlot,
+    epoch: HybridTimestamp,
+    held: CapsuleOrAbsent | undefined,
+  ): CounterShare {
+    if (counter !== undefined) return counter.epoch === epoch ? counter.share : ZERO_SHARE;
+    if (held === undefined || held === 'absent' || held.kind !== 'counter') return ZERO_SHARE;
+    return (held.epoch === epoch ? held.shares.get(writer) : undefined) ?? ZERO_SHARE;
+  }
+
+  /** A capsule that includes the writer's earlier merges into a set, a map or a maximum. */
+  published({ key, writer }: WriterSlot, held: CapsuleOrAbsent | undefined): Capsule | undefined {
+    const published = this.#published.get(key)?.get(writer);
+    if (published !== undefined) return published;
+    // Merges of an earlier process, or dropped for memory, are contained in the cached version.
+    if (held === undefined || held === 'absent') return undefined;
+    return versionOf(held).has(writer) ? held : undefined;
+  }
+
+  /** Records that the attempt's write of the key is durable. */
+  publish(attempt: object, key: Key, capsule: Capsule): void {
+    for (const slot of this.#slots.get(key) ?? []) {
+      if (slot === undefined || slot.owner.attempt !== attempt) continue;
+      const count = versionOf(capsule).get(slot.writer) ?? 0;
+      if (count === 0) continue;
+      if (capsule.kind !== 'register' && capsule.kind !== 'counter') this.#remember(slot, capsule);
+      if (count >= slot.pending) slot.pending = 0;
+    }
+  }
+
+  /**
+   * Frees the slots that an ended attempt holds on the key.
+   * @param isUncertain its unpublished writes may be durable
+   */
+  leave(attempt: object, key: Key, isUncertain: boolean): void {
+    const slots = this.#slots.get(key);
+    if (slots === undefined) return;
+    let isOver = true;
+    for (const slot of slots) {
+      if (slot?.owner.attempt === attempt && slot.pending > 0) {
+        if (isUncertain) {
+          slot.uncertain = slot.pending;
+          this.#published.get(key)?.delete(slot.writer);
+        }
+        slot.pending = 0;
+      }
+      if (slot !== undefined && slot.pending + slot.uncertain > 0) isOver = false;
+    }
+    if (isOver) this.#slots.delete(key);
+  }
+
+  #take(
+    key: Key,
+    owner: WriteOwner,
+    view: KeyView,
+    fits: (id: WriterId, slot: WriterSlot | undefined) => boolean,
+  ): WriterSlot {
+    const slots = this.#slots.get(key) ?? [];
+    let index = 0;
+    while (!fits(this.#writerIdAt(index), slots[index])) index += 1;
+    const writer = this.#writerIdAt(index);
+    // An earlier process with this id may have counted past this process's first counter.
+    this.#lastCounter = Math.max(
+      this.#lastCounter,
+      view.cached.get(writer) ?? 0,
+      view.known.get(writer) ?? 0,
+    );
+    const known = slots[index];
+    if (known !== undefined) {
+      // The previous owner's share, if committed, is in the cached version.
+      if (known.pending === 0) known.counter = undefined;
+      known.owner = owner;
+      return known;
+    }
+    const taken: WriterSlot = { key, writer, owner, pending: 0, uncertain: 0, counter: undefined };
+    slots[index] = taken;
+    this.#slots.set(key, slots);
+    return taken;
+  }
+
+  #writerIdAt(index: number): WriterId {
+    const known = this.#writerIds[index];
+    if (known !== undefined) return known;
+    const id = `${this.#writerIds[0]}-${index + 1}`;
+    this.#writerIds.push(id);
+    return id;
+  }
+
+  #remember({ key, writer }: WriterSlot, capsule: Capsule): void {
+    const byWriter = this.#published.get(key) ?? new Map<WriterId, Capsule>();
+    this.#published.set(key, byWriter);
+    const before = byWriter.get(writer);
+    const after = joinCopies(before, capsule);
+    byWriter.set(writer, after);
+    this.#publishedBytes += encodedBytes(after) - (before === undefined ? 0 : encodedBytes(before));
+    if (this.#publishedBytes <= PUBLISHED_BYTES_MAX) return;
+    this.#published.clear();
+    this.#publishedBytes = 0;
+  }
+}
+
+/** The counter of the writer's last dot that may be visible anywhere. */
+const lastOf = (id: WriterId, slot: WriterSlot | undefined, cached: VectorClock): number =>
+  Math.max(slot?.uncertain ?? 0, cached.get(id) ?? 0);
+
+/** Whether the slot has no uncommitted write that is unknown to `owner`. */
+const isFree = (slot: WriterSlot | undefined, owner: WriteOwner, seen: number): boolean => {
+  if (slot === undefined || slot.pending === 0 || slot.pending <= seen) return true;
+  return slot.owner.attempt === owner.attempt && slot.owner.node === owner.node;
+};

@@ -1,0 +1,59 @@
+// The trace of a call with very many accesses.
+import type { EmittedEvent } from '@stormglass/contract';
+import { expect, test } from 'vitest';
+import { ACCESSES_TRACED_MAX } from '../limits.ts';
+import { TraceBudget } from './trace-budget.ts';
+
+const place = { invocation: 'i1', attempt: 1, node: 'f', worker: 'w1', executor: 'w1/e1' };
+
+function stage(isListening: (kind: EmittedEvent['kind']) => boolean = () => true) {
+  const events: EmittedEvent[] = [];
+  const sink = { emit: (event: EmittedEvent) => events.push(event), isListening: isListening };
+  return { events, traceBudget: new TraceBudget(sink, place) };
+}
+const omitted = (reads: number, writes = 0, messages = 0) => ({
+  kind: 'events.omitted',
+  ...place,
+  reads,
+  writes,
+  messages,
+});
+
+test('[EXEC5] the first accesses of a call are told; that the rest is not is told at once and in the end', () => {
+  const { events, traceBudget } = stage();
+  for (let n = 0; n < ACCESSES_TRACED_MAX; n += 1)
+    expect(traceBudget.take('cache.read')).toBe(true);
+  expect(events).toEqual([]);
+  for (let n = 0; n < 3; n += 1) expect(traceBudget.take('cache.read')).toBe(false);
+  expect(traceBudget.take('cache.write')).toBe(false);
+  expect(traceBudget.take('message.sent')).toBe(false);
+  expect(events).toEqual([omitted(1)]);
+  traceBudget.close();
+  traceBudget.close();
+  expect(events).toEqual([omitted(1), omitted(3, 1, 1)]);
+});
+
+test('[EXEC5] of one get of very many keys the first reads are told', () => {
+  const { events, traceBudget } = stage();
+  expect(traceBudget.take('cache.read', ACCESSES_TRACED_MAX + 5)).toBe(true);
+  expect(traceBudget.take('cache.read', 2)).toBe(false);
+  traceBudget.close();
+  expect(events).toEqual([omitted(5), omitted(7)]);
+});
+
+test('[EXEC5] what nobody can take for a while is left out and counted, too', () => {
+  let hasRoom = false;
+  const { events, traceBudget } = stage((kind) => hasRoom || kind === 'events.omitted');
+  expect(traceBudget.take('cache.read')).toBe(false);
+  hasRoom = true;
+  expect(traceBudget.take('cache.read')).toBe(true);
+  traceBudget.close();
+  expect(events).toEqual([omitted(1)]);
+});
+
+test('a call that does little leaves nothing out', () => {
+  const { events, traceBudget } = stage();
+  traceBudget.take('cache.read', 7);
+  traceBudget.close();
+  expect(events).toEqual([]);
+});

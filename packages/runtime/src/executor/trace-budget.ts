@@ -1,0 +1,66 @@
+/**
+ * Limits the reads, writes and messages that one call adds to its trace, and reports the number of the
+ * others as `events.omitted`. Affects only the trace.
+ */
+import type { RuntimeEvent } from '@stormglass/contract';
+import { ACCESSES_TRACED_MAX } from '../limits.ts';
+import type { EventSink } from '../ports/event-sink.ts';
+
+type OmittedEvent = Extract<RuntimeEvent, { kind: 'events.omitted' }>;
+type AccessKind = 'cache.read' | 'cache.write' | 'message.sent' | 'message.received';
+
+const countOf = {
+  'cache.read': 'reads',
+  'cache.write': 'writes',
+  'message.sent': 'messages',
+  'message.received': 'messages',
+} as const satisfies Readonly<Record<AccessKind, keyof OmittedEvent>>;
+
+export type CallOrigin = Pick<
+  OmittedEvent,
+  'invocation' | 'attempt' | 'node' | 'worker' | 'executor'
+>;
+
+export class TraceBudget {
+  readonly #events: EventSink;
+  readonly #origin: CallOrigin;
+  readonly #omitted = { reads: 0, writes: 0, messages: 0 };
+  #left = ACCESSES_TRACED_MAX;
+  /** Accesses were omitted since the last `events.omitted`. */
+  #hasUnreported = false;
+  #hasBegun = false;
+
+  constructor(events: EventSink, origin: CallOrigin) {
+    this.#events = events;
+    this.#origin = origin;
+  }
+
+  /** Charges a request to the budget; true if it is traced. A very large request is traced only in part. */
+  take(kind: AccessKind, accesses = 1): boolean {
+    const isTraced = this.#left > 0 && this.#events.isListening(kind);
+    const traced = isTraced ? Math.min(accesses, ACCESSES_TRACED_MAX) : 0;
+    this.#left -= traced;
+    if (traced < accesses) this.#omit(kind, accesses - traced);
+    return isTraced;
+  }
+
+  /** Emits the final counts when the call ends. */
+  close(): void {
+    if (this.#hasUnreported) this.#emit();
+  }
+
+  #omit(kind: AccessKind, accesses: number): void {
+    this.#omitted[countOf[kind]] += accesses;
+    this.#hasUnreported = true;
+    if (this.#hasBegun) return;
+    // Report the first omission at once, for live viewers.
+    this.#hasBegun = true;
+    this.#emit();
+  }
+
+  #emit(): void {
+    this.#hasUnreported = false;
+    if (!this.#events.isListening('events.omitted')) return;
+    this.#events.emit({ kind: 'events.omitted', ...this.#origin, ...this.#omitted });
+  }
+}
