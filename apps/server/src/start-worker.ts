@@ -15,14 +15,9 @@ export async function startWorker(): Promise<void> {
     start: readWorkerStart(),
     log: lineLog,
     exit: (code) => process.exit(code),
-    createRoles: ({ worker, incarnation, family, executors, storageNodes, ports, guard }) => {
+    createRoles: (setup, guard) => {
       const roles = createWorkerRoles({
-        worker,
-        incarnation,
-        family,
-        executors,
-        storages: storageNodes,
-        ports,
+        ...setup,
         createHost: (executor) => guard(createIsolateHost({ executor, watch: watchdog.watch })),
       });
       return {

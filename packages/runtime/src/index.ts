@@ -8,7 +8,7 @@ export {
   type ServerRoles,
   startServerRoles,
 } from './cluster/server-roles.ts';
-export { createWorkerRoles } from './cluster/worker-roles.ts';
+export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
 export { Gateway, type RegistryChange } from './gateway/gateway.ts';
 export type { KeyWrite, WrittenKey } from './gateway/key-writer.ts';

@@ -26,7 +26,7 @@ async function openWithLog(socketDirectory: string): Promise<{
 }> {
   const warnings: string[] = [];
   const log: Log = { ...SILENT_LOG, warn: (_, text) => warnings.push(text) };
-  return { jail: await openJail({ socketDirectory, log }), warnings };
+  return { jail: await openJail({ socketDirectory, codePaths: [], log }), warnings };
 }
 
 const RUNS_THE_COMMAND = '#!/bin/sh\nwhile [ "$1" != -- ]; do shift; done; shift; exec "$@"\n';

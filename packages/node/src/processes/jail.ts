@@ -6,7 +6,6 @@
 import { execFile } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import type { Log } from '../log.ts';
 
@@ -23,18 +22,10 @@ export interface Jail {
 export interface JailOptions {
   /** Shared with the server and the other workers, writable. */
   readonly socketDirectory: string;
-  /**
-   * Code that workers run, besides Node itself. Default: the server, the packages, and what they
-   * depend on.
-   */
-  readonly codePaths?: readonly string[] | undefined;
+  /** Absolute paths of the code that workers load, besides Node itself. Mounted read-only. */
+  readonly codePaths: readonly string[];
   readonly log: Log;
 }
-
-const repositoryPath = (name: string): string =>
-  fileURLToPath(new URL(`../../../../${name}`, import.meta.url));
-
-const CODE_PATHS = ['apps/server', 'packages', 'node_modules'];
 
 /** What the dynamic linker needs; the paths that do not exist are left out. */
 const LIBRARY_PATHS = ['/lib', '/lib64', '/usr/lib', '/usr/lib64', '/etc/ld.so.cache'];
@@ -57,8 +48,7 @@ function findBubblewrap(): string | undefined {
 }
 
 function jailWith(bubblewrap: string, user: readonly string[], options: JailOptions): Jail {
-  const { socketDirectory } = options;
-  const codePaths = options.codePaths ?? CODE_PATHS.map(repositoryPath);
+  const { socketDirectory, codePaths } = options;
   const binds = [
     ...LIBRARY_PATHS.flatMap((path) => ['--ro-bind-try', path, path]),
     ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/tmp'],

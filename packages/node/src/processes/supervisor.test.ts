@@ -1,3 +1,4 @@
+import { FIXTURE_JAIL } from '../testkit/fixture-jail.ts';
 import type { RuntimeEvent } from '@stormglass/contract';
 import { callAddress } from '@stormglass/core';
 import { cacheAddress, type MessageOf, SCHEDULER } from '@stormglass/runtime';
@@ -206,7 +207,7 @@ test('workers talk directly, the log is in causal order, a killed worker is repl
 });
 
 test('the same in a jail, where there is one: no environment, no network, its own process ids', async () => {
-  const cluster = await startCluster(2, { jail: true });
+  const cluster = await startCluster(2, { jail: FIXTURE_JAIL });
   const { supervisor, answers, lines, tell } = cluster;
   await expectToLiveThrough(cluster);
   const [worker] = supervisor.workers();
@@ -273,7 +274,7 @@ test.each([false, true])('no worker has a file of the store open (jail: %s)', as
   onTestFinished(() => rm(path, { recursive: true }));
   const store = openLmdbStore({ path });
   onTestFinished(() => store.close());
-  const { supervisor } = await startCluster(1, { jail });
+  const { supervisor } = await startCluster(1, { jail: jail && FIXTURE_JAIL });
   const own = openFiles(process.pid);
   expect(own === undefined || own.some((file) => file.startsWith(path))).toBe(true);
   const files = openFiles(supervisor.workers()[0]!.pid) ?? [];
@@ -386,7 +387,7 @@ test('where no worker ever starts in the jail, workers run without it', async ()
     '#!/bin/sh\nwhile [ "$1" != -- ]; do [ "$1" = --info-fd ] && exit 1; shift; done; shift; exec "$@"\n';
   await writeFile(join(directory, 'bwrap'), program, { mode: 0o755 });
   vi.stubEnv('PATH', directory);
-  const { supervisor, lines } = await startCluster(2, { jail: true });
+  const { supervisor, lines } = await startCluster(2, { jail: FIXTURE_JAIL });
   expect(supervisor.workers().map(({ jailed }) => jailed)).toEqual([false, false]);
   const warnings = lines.filter((line) => line.startsWith('no worker ever started in the jail'));
   expect(warnings).toHaveLength(1);

@@ -11,7 +11,7 @@ import type { LinkFrame, MessageOf, ThreadReport } from '@stormglass/runtime';
 import { randomUUID } from 'node:crypto';
 import { workerSource } from '@stormglass/runtime';
 import { Heartbeat } from './heartbeat.ts';
-import { openJail } from './jail.ts';
+import { type JailOptions, openJail } from './jail.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../node-timers.ts';
 import { ProcessPool, type ProcessPoolOptions, type ReadyProcess } from './process-pool.ts';
@@ -70,8 +70,8 @@ export interface SupervisorOptions {
    * milliseconds, default 15,000.
    */
   readonly silenceMs?: number | undefined;
-  /** False: never start workers in a jail. Default: where bubblewrap works. */
-  readonly jail?: boolean | undefined;
+  /** The code that a jailed worker may read, or `false` to start workers without a jail. */
+  readonly jail: Pick<JailOptions, 'codePaths'> | false;
 }
 
 export class Supervisor {
@@ -109,7 +109,9 @@ export class Supervisor {
     const { log, entry, spares = 0, onFailedStarts } = options;
     const directory = await makeSocketDirectory();
     const jail =
-      (options.jail ?? true) ? await openJail({ socketDirectory: directory.path, log }) : undefined;
+      options.jail === false
+        ? undefined
+        : await openJail({ ...options.jail, socketDirectory: directory.path, log });
     const processes = new ProcessPool({ entry, directory, jail, spares, log, onFailedStarts });
     const supervisor = new Supervisor(options, directory, processes);
     supervisor.#door = await WorkerDoor.open({

@@ -2,7 +2,7 @@
  * A worker process from inside: its link to the server, its links to other workers, and the ports
  * of its roles. Nothing of it outlives the link to the server.
  */
-import type { ExecutorId, StorageId, WorkerId } from '@stormglass/core';
+import type { WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
   type LinkFrame,
@@ -14,7 +14,7 @@ import {
   PROTOCOL_VERSION,
 } from '@stormglass/runtime';
 import { createConnection, type Server, type Socket } from 'node:net';
-import type { FunctionHost, Ports, Role } from '@stormglass/runtime';
+import type { FunctionHost, Role, WorkerSetup } from '@stormglass/runtime';
 import { BusyWait } from '../links/busy-wait.ts';
 import { CallGuard } from './call-guard.ts';
 import { EventOutbox } from '../links/event-outbox.ts';
@@ -40,18 +40,6 @@ export interface WorkerStart {
   readonly token: string;
 }
 
-/** What the roles of a worker are made from. */
-export interface WorkerContext {
-  readonly worker: WorkerId;
-  readonly incarnation: number;
-  readonly executors: readonly ExecutorId[];
-  readonly storageNodes: readonly StorageId[];
-  readonly family: number;
-  readonly ports: Ports;
-  /** Wrap every function host that runs user code on this thread ({@link CallGuard}). */
-  readonly guard: (host: FunctionHost) => FunctionHost;
-}
-
 export interface HostedRoles {
   readonly all: readonly Role[];
   readonly stats: () => Pick<WorkerStats, 'executors' | 'cache'>;
@@ -59,7 +47,11 @@ export interface HostedRoles {
 
 export interface WorkerOptions {
   readonly start: WorkerStart;
-  readonly createRoles: (context: WorkerContext) => HostedRoles;
+  /** Every function host that runs user code on this thread must be wrapped with `guard`. */
+  readonly createRoles: (
+    setup: WorkerSetup,
+    guard: (host: FunctionHost) => FunctionHost,
+  ) => HostedRoles;
   readonly log: Log;
   /** The worker is over: end the process. Code 0 when the server asked for it. */
   readonly exit: (code: number) => void;
@@ -123,21 +115,23 @@ class WelcomedWorker {
       hasMessages: () => this.#peers.hasPending || this.#server.hasPending,
       flush: () => this.#flush(),
     });
-    this.#roles = createRoles({
-      worker,
-      incarnation,
-      executors: welcome.executors,
-      storageNodes: welcome.storageNodes,
-      family: welcome.family,
-      ports: {
-        clock,
-        timers: nodeTimers,
-        random: systemRandom(),
-        transport: this.#transport,
-        events: this.#outbox,
+    this.#roles = createRoles(
+      {
+        worker,
+        incarnation,
+        executors: welcome.executors,
+        storages: welcome.storageNodes,
+        family: welcome.family,
+        ports: {
+          clock,
+          timers: nodeTimers,
+          random: systemRandom(),
+          transport: this.#transport,
+          events: this.#outbox,
+        },
       },
-      guard: (host) => this.#guard.wrap(host),
-    });
+      (host) => this.#guard.wrap(host),
+    );
     for (const role of this.#roles.all) this.#transport.add(role);
   }
 

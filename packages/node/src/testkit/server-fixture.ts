@@ -3,6 +3,7 @@
  * line of JSON, then waits to be killed. Arguments: `jail` or `no-jail`, and a command for the
  * first worker (worker-fixture.ts).
  */
+import { FIXTURE_JAIL } from './fixture-jail.ts';
 import { cacheAddress } from '@stormglass/runtime';
 import { fileURLToPath } from 'node:url';
 import { SILENT_LOG } from '../log.ts';
@@ -25,7 +26,7 @@ const supervisor = await Supervisor.open({
   nextIncarnation: async () => 1,
   report: () => undefined,
   log: SILENT_LOG,
-  jail: jail === 'jail',
+  jail: jail === 'jail' && FIXTURE_JAIL,
 });
 await Promise.all([supervisor.addWorker(), supervisor.addWorker()]);
 if (command !== '') {

@@ -8,12 +8,10 @@ import { cacheAddress, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import { readdirSync, writeSync } from 'node:fs';
 import { connect } from 'node:net';
 import { startWatchdog } from '@stormglass/functions';
-import type { FunctionHost } from '@stormglass/runtime';
+import type { FunctionHost, WorkerSetup } from '@stormglass/runtime';
 import { SILENT_LOG } from '../log.ts';
-import { readWorkerStart } from '../processes/worker-start.ts';
-import { runWorker, type HostedRoles, type WorkerContext } from '../processes/worker.ts';
-
-const WATCHDOG_FD = 3;
+import { readWorkerStart, WATCHDOG_FD } from '../processes/worker-start.ts';
+import { runWorker, type HostedRoles } from '../processes/worker.ts';
 
 function spinFor(durationMs: number): void {
   const endMs = performance.now() + durationMs;
@@ -56,13 +54,10 @@ function describeProcess(port: number, report: (text: string) => void): void {
   socket.on('error', (error) => tell('code' in error ? String(error.code) : error.message));
 }
 
-function createRoles({
-  worker,
-  ports,
-  guard,
-  executors,
-  storageNodes,
-}: WorkerContext): HostedRoles {
+function createRoles(
+  { worker, ports, executors, storages }: WorkerSetup,
+  guard: (host: FunctionHost) => FunctionHost,
+): HostedRoles {
   const report = (text: string): void =>
     ports.transport.send(SCHEDULER, {
       type: 'scheduler.report',
@@ -122,7 +117,7 @@ function createRoles({
         state: 'idle',
         calls: 0,
         utilisation: 0.5,
-        pinnedFunctions: [...storageNodes],
+        pinnedFunctions: [...storages],
       })),
       cache: { keys: 1, bytes: 2, pinned: 0, hits: 3, misses: 4, upstream: 5 },
     }),
