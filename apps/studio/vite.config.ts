@@ -10,7 +10,7 @@ import type { Plugin } from 'vite';
 const server = { target: 'http://127.0.0.1:4600', ws: true };
 const proxy = { '/api': server };
 
-// The studio speaks English; the accessible words of its components come in thirty languages.
+// Drops React Aria's translations, since the studio is English only.
 const englishOnly: Plugin = {
   name: 'english-only',
   load: (id) =>
@@ -20,8 +20,8 @@ const englishOnly: Plugin = {
 };
 
 /**
- * Parts of libraries that the studio never calls, replaced by functions that answer nothing: how zod
- * describes schemas to others (the server's matter), and how d3 fades colours (here nothing does).
+ * Library modules that the studio never calls, replaced by empty functions to save bytes: zod's JSON Schema
+ * output and d3's colour parsing.
  */
 const neverCalled =
   /\/(?:zod\/v4\/core\/(?:to-json-schema|json-schema-processors)\.js|d3-color\/dist\/d3-color\.mjs)$/u;
@@ -38,7 +38,7 @@ const withoutNeverCalled: Plugin = {
   },
 };
 
-/** Small, and shared by the editor and most other screens. What they import goes with them. */
+/** Small modules that the editor and most other screens share. Their imports join the same chunk. */
 const commonModules = [
   /\/src\/api\/(?:dags|examples|functions|invocations)\.ts$/u,
   /\/(?:open-document|function-store|run-store|question-store|fill-form)\.ts$/u,
@@ -48,10 +48,10 @@ const commonModules = [
   /\/icons\/(?:chevron-down|play|plus|trash)\.m?js$/u,
 ];
 
-/** The two levels above it take seconds, and the first start waits for this build. */
+/** Qualities 10 and 11 take seconds, and the first start waits for this build. */
 const BROTLI_OPTIONS = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
 
-/** The server sends these as they are. Over plain HTTP browsers accept gzip only. */
+/** Writes compressed copies for the server to send. Over plain HTTP browsers accept only gzip. */
 const precompressed: Plugin = {
   name: 'precompressed',
   async writeBundle({ dir = '' }, bundle) {
@@ -78,7 +78,7 @@ export default defineConfig({
       treeshake: {
         moduleSideEffects: (id) => (/\/packages\/\w+\/src\//u.test(id) ? false : undefined),
       },
-      // What every screen needs compresses better as one file than as many.
+      // Shared modules compress better as one file than as many.
       output: {
         codeSplitting: {
           groups: [

@@ -1,5 +1,5 @@
 /**
- * `/api/v1/cluster` (api.md, "Cluster").
+ * `/api/v1/cluster`.
  */
 import { clusterStatus } from '@stormglass/contract';
 import type { ClusterStatus } from '@stormglass/contract';

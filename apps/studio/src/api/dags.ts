@@ -1,5 +1,5 @@
 /**
- * `/api/v1/dags` (api.md, "DAGs").
+ * `/api/v1/dags`.
  */
 import { dagDetail, dagList, versionList } from '@stormglass/contract';
 import type { DagBody, DagDetail, VersionList } from '@stormglass/contract';

@@ -1,5 +1,5 @@
 /**
- * `/api/v1/…/invocations` (api.md, "Invocations").
+ * `/api/v1/…/invocations`.
  */
 import {
   invocationAccepted,

@@ -1,5 +1,5 @@
 /**
- * `/api/v1/keys` (api.md, "Keys").
+ * `/api/v1/keys`.
  */
 import { keyDetail, keyHistory, keyList } from '@stormglass/contract';
 import type { KeyDetail, KeyHistory } from '@stormglass/contract';

@@ -1,9 +1,9 @@
-/** Who the server takes this browser for. Any refused request can change it. */
+/** The sign-in state of this browser. Any request that is refused as unauthorized signs it out. */
 import type { PersonDetail } from '@stormglass/contract';
 import { createStore } from 'zustand/vanilla';
 
 interface PersonState {
-  /** `admitted` also while the server does not answer: what this browser kept can still be opened. */
+  /** Also `signed-in` while the server is unreachable, so that local drafts can still be opened. */
   readonly status: 'unknown' | 'stranger' | 'admitted';
   readonly person?: PersonDetail;
 }

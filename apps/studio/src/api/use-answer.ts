@@ -1,15 +1,15 @@
 /**
- * Answers of the server as the state of a component, whole or page by page.
+ * Hooks that load a backend's data into a component, whole or page by page.
  */
 import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { Answer, ApiProblem } from './request.ts';
 
-/** Everything that the answer depends on. */
+/** The cache key of a request: every value that its result depends on. */
 export type Question = readonly unknown[];
 
 export const POLL_INTERVAL_MS = 2_000;
 
-// Nothing outlives its screen, and a server on this computer answers without a network.
+// Results are dropped with their screen. Requests also go out offline, since the server may be local.
 const client = new QueryClient({
   defaultOptions: { queries: { gcTime: 0, retry: false, networkMode: 'always' } },
 });
@@ -33,7 +33,7 @@ function problemOf(error: Error | null): ApiProblem | undefined {
   return error?.problem;
 }
 
-/** After a change, or to retry: everything on the screen is asked for again. */
+/** Reloads every query on the screen, after a write or to retry. */
 export const askAgain = (): Promise<void> => client.invalidateQueries();
 
 /** The last good value stays while there is a problem. */
@@ -64,7 +64,7 @@ export interface Paging {
   readonly loadMore: () => void;
 }
 
-/** The pages of the previous question stay until the first one of this question is there. */
+/** When the key changes, the previous pages stay until the first new page has loaded. */
 export function usePages<Page extends Paged>(
   question: Question,
   ask: (cursor?: string) => Promise<Answer<Page>>,

@@ -1,5 +1,5 @@
 /**
- * What floats over the top of the canvas: the panels at its sides, and between them what the picture is of.
+ * The controls over the top of the canvas: the toggles of the side panels, and the band of the shown run.
  */
 import { PanelLeftOpen, PanelRightClose, PanelRightOpen } from 'lucide-react';
 import { IconButton } from '../design/primitives/Button.tsx';

@@ -22,7 +22,7 @@ import styles from './StartScreen.module.css';
 
 interface Row {
   readonly name: DagName;
-  /** `undefined` where only this browser has it. */
+  /** `undefined` for a DAG that was never saved. */
   readonly dag: DagDetail | undefined;
   readonly last: LastRun | undefined;
 }
@@ -30,7 +30,7 @@ interface Row {
 const EPOCH = '1970-01-01T00:00:00Z';
 const NOTHING_DRAWN = { nodes: [], edges: [] };
 
-/** What only this browser has, as far as it can be read. */
+/** The local draft of a DAG; empty if the draft cannot be parsed. */
 function storedDag(name: DagName) {
   const stored = readStored(name);
   return stored === undefined
@@ -80,7 +80,7 @@ function DagRow({ name, dag, last }: Row) {
 }
 
 interface DagListProps {
-  /** `undefined` until they are known. */
+  /** `undefined` while the list is loading. */
   readonly dags: readonly DagDetail[] | undefined;
   readonly localNames: readonly DagName[];
   readonly onChanged: () => void;

@@ -18,7 +18,7 @@ type Drawn = Pick<DagDetail, 'layout' | 'edges' | 'nodes'>;
 const COLUMN = 264;
 const ROW = 150;
 
-/** Columns by the longest way there: what a DAG looks like that nobody has placed. */
+/** A rough layout for a DAG without one: a node's column is its longest path from a source. */
 function columnsOf({ nodes, edges }: Drawn): readonly (readonly [string, Point])[] {
   const column = new Map(nodes.map(({ id }) => [id, 0]));
   for (let round = 1; round < nodes.length; round += 1) {
@@ -44,7 +44,7 @@ function pointsOf(dag: Drawn): ReadonlyMap<string, Point> {
   const [left, top] = [Math.min(...xs), Math.min(...ys)];
   const [width, height] = [Math.max(...xs) - left, Math.max(...ys) - top];
   const room = { x: WIDTH - 2 * MARGIN - BOX.width, y: HEIGHT - 2 * MARGIN - BOX.height };
-  // Boxes are drawn larger than they are: the places alone are to scale, and no sparse DAG is blown up.
+  // Only positions are to scale, not boxes. The minimum extent keeps a small DAG from being stretched.
   const scale = Math.min(room.x / Math.max(width, 528), room.y / Math.max(height, 184));
   const start = {
     x: (WIDTH - BOX.width - width * scale) / 2,

@@ -1,5 +1,5 @@
 /**
- * The name of the open DAG; pressing it changes it.
+ * The name of the open DAG, as a button that starts renaming.
  */
 import { Suspense, lazy, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';

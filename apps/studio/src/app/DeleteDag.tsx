@@ -11,7 +11,7 @@ import { dagText } from '../versions/dag-changes.ts';
 
 interface DeleteDagProps {
   readonly name: DagName;
-  /** `undefined` where only this browser has it. */
+  /** `undefined` for a DAG that was never saved. */
   readonly dag: DagDetail | undefined;
   readonly onClose: () => void;
   readonly onDeleted: () => void;

@@ -21,7 +21,7 @@ const EventsPanel = lazy(loadEventsPanel);
 
 const HEADER_HEIGHT = 36;
 const OPEN_HEIGHT = 192;
-/** Below this height of the window the canvas needs the room more. */
+/** In a window lower than this, in CSS pixels, the dock starts collapsed. */
 const ROOMY_HEIGHT = 800;
 
 export function Dock({ children }: { readonly children: ReactNode }) {

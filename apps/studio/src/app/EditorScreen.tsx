@@ -1,7 +1,7 @@
 /**
  * The main screen: the DAG in the middle, functions on the left, the inspector on the right, events below.
  */
-// First, so that the studio's own styles win over it.
+// Imported first, so that the studio's styles override React Flow's.
 import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';
@@ -36,7 +36,7 @@ import { loadPaste } from '../canvas/interactions/PasteTarget.tsx';
 import messageStyles from './Message.module.css';
 import styles from './EditorScreen.module.css';
 
-/** Functions may be registered by others: asked for again whenever the page is looked at again. */
+/** Reloads the functions whenever the page becomes visible, since other clients may have changed them. */
 function useFreshFunctions(): void {
   useEffect(() => {
     void loadFunctions();
@@ -73,10 +73,10 @@ const panelLoaders = [
   loadPaste,
 ];
 
-/** Large and soon wanted: loaded once the screen has been there for a moment. */
+/** Prefetches the lazy panels shortly after the editor appears, and the code editor on hover or focus. */
 function usePrefetchedEditor(): void {
   useEffect(() => {
-    // When the server is away just then, nothing is lost: it is loaded when it is first shown.
+    // A failed prefetch is ignored: the panel is requested again when it is first shown.
     const load = () => void Promise.allSettled(panelLoaders.map((loadPanel) => loadPanel()));
     const timer = setTimeout(load, IDLE_AFTER_MS);
     const left = new AbortController();
@@ -89,7 +89,7 @@ function usePrefetchedEditor(): void {
   }, []);
 }
 
-/** A third of all bytes, which somebody who only watches never needs. */
+/** CodeMirror is a third of the studio's code, so it loads only once a node or the library is approached. */
 function prefetchCodeEditor({ target }: Event): void {
   if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
     loadCodeEditor().catch(() => undefined);
@@ -151,7 +151,7 @@ function Editor({ name }: { readonly name: string }) {
   useExampleArguments(name);
   usePrefetchedEditor();
   useEffect(() => {
-    // A rename changes the address of what is open already.
+    // After a rename the address changes, but the document is already open.
     if (openName !== name) void openDocument(name, placeNodes);
     // eslint-disable-next-line react/exhaustive-deps
   }, [name]);
@@ -189,7 +189,7 @@ function Editor({ name }: { readonly name: string }) {
   );
 }
 
-/** The editor, unless the address has a run that ran something else than the editor would show. */
+/** The editor, or a read-only view if the run in the address used another graph or other code. */
 export function EditorScreen({ name }: { readonly name: string }) {
   const invocation = useRoute('/d/:dag/r/:run')[1]?.run;
   const decision = usePastRun(invocation, name);

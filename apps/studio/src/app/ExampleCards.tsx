@@ -84,9 +84,9 @@ function ExampleCard({ example }: { readonly example: Example }) {
 }
 
 interface ExampleCardsProps {
-  /** `undefined` until they are known. */
+  /** `undefined` while the examples are loading. */
   readonly examples: readonly Example[] | undefined;
-  /** They could not be asked for; the reason is said elsewhere. */
+  /** Loading failed. The start screen shows the reason. */
   readonly isMissing: boolean;
 }
 

@@ -1,5 +1,5 @@
 /**
- * A small picture of an example's shape: boxes and links, nothing that pretends to be data.
+ * A decorative sketch of an example's graph.
  */
 interface Box {
   readonly x: number;

@@ -1,5 +1,5 @@
 /**
- * The right side: what is selected, or the runs of this DAG.
+ * The right panel: the selected node or function, or else the runs of this DAG.
  */
 import type { DagName } from '@stormglass/core';
 import { lazy } from 'react';

@@ -1,5 +1,5 @@
 /**
- * Every key, from the same list that binds them.
+ * The dialog that lists the keyboard shortcuts, generated from the command table.
  */
 import { Button } from '../design/primitives/Button.tsx';
 import { Dialog } from '../design/primitives/Dialog.tsx';
@@ -31,7 +31,7 @@ function KeyList({ title, scope }: { readonly title: string; readonly scope: Com
   );
 }
 
-/** What the pointer does that cannot be seen. */
+/** Pointer gestures that no visible control hints at. */
 const pointer: readonly (readonly [string, string])[] = [
   ['Pan', 'Space or right button + drag'],
   ['Zoom', 'Wheel'],

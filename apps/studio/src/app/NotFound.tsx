@@ -1,5 +1,5 @@
 /**
- * For an address that means nothing here.
+ * The screen for an address that matches no route.
  */
 import { Link } from 'wouter';
 import { Wordmark } from './Wordmark.tsx';

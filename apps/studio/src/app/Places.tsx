@@ -1,5 +1,5 @@
 /**
- * The places of what is open, side by side in the top bar.
+ * The navigation links of the top bar.
  */
 import { Link } from 'wouter';
 import styles from './TopBar.module.css';

@@ -1,5 +1,6 @@
 /**
- * A part of the screen that may still have to be loaded, and whose failure stays its own: the rest goes on.
+ * An error and suspense boundary: a panel that is loading or has failed leaves the rest of the screen
+ * usable.
  */
 import { Component, Suspense } from 'react';
 import type { ReactNode } from 'react';

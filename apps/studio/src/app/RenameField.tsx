@@ -1,5 +1,5 @@
 /**
- * The name of the DAG while it is being changed; loaded when that is asked for.
+ * The input that renames the open DAG. Loaded lazily.
  */
 import { useState } from 'react';
 import { Field } from '../design/primitives/Field.tsx';

@@ -22,7 +22,7 @@ import styles from './EditorScreen.module.css';
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? value : undefined;
 
-/** The refusal of the last save; that of a function's source goes as soon as the source is edited. */
+/** The problem of the last save. A problem in a function's source disappears once that source is edited. */
 function useSaveProblem(): ApiProblem | undefined {
   const problem = useOpenDocument((open) => open.saveProblem);
   const refused = useFunctions((state) => state.problems);

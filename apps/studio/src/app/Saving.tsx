@@ -1,4 +1,7 @@
-/** What the editor says and asks about saving, kept current with what others save. */
+/**
+ * Shows the notices and dialogs of saving, and checks for other clients' changes when the cluster reports
+ * any.
+ */
 import { useEffect } from 'react';
 import { paced } from '../live/pace.ts';
 import { liveStore } from '../live/stream.ts';

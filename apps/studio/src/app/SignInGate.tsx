@@ -1,4 +1,4 @@
-/** Asks a stranger who is there, at whatever address they came to, and then shows that place. */
+/** Shows the sign-in screen in place of its children while the browser is signed out. The address stays. */
 import { Activity, lazy, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { personStore } from '../api/person-store.ts';
@@ -15,7 +15,7 @@ export function SignInGate({ children }: { readonly children: ReactNode }) {
   if (status === 'admitted' && !wasAdmitted) setWasAdmitted(true);
   return (
     <>
-      {/* Only hidden, so that a cookie that expires takes nothing away that was typed. */}
+      {/* Hidden rather than unmounted, so that typed text survives an expired cookie. */}
       {wasAdmitted && (
         <Activity mode={status === 'admitted' ? 'visible' : 'hidden'}>{children}</Activity>
       )}

@@ -1,4 +1,4 @@
-/** Who is there? The page that exchanges the server's token for a cookie. */
+/** The sign-in screen: exchanges the server's token for a cookie. */
 import { useEffect, useState } from 'react';
 import type { ApiProblem } from '../api/request.ts';
 import { refreshPerson, signIn } from '../api/sign-in.ts';

@@ -54,7 +54,7 @@ function useOffer() {
   return { offer, load };
 }
 
-/** `onIdle` is called once there is nothing left to do here. */
+/** `onIdle` is called once, shortly after the screen appears, as the time to prefetch. */
 export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
   usePageTitle();
   const whenIdle = useEffectEvent(onIdle);

@@ -1,5 +1,5 @@
 /**
- * The sign of the product: a storm glass, its crystals half risen.
+ * The logo: a storm glass.
  */
 export function StormGlass({ size }: { readonly size: number }) {
   return (

@@ -1,5 +1,5 @@
 /**
- * Light, dark, or as the system. Its menu comes after the first picture.
+ * The theme button. Its menu is loaded after the first paint.
  */
 import { Moon, Sun } from 'lucide-react';
 import { Suspense, lazy } from 'react';
@@ -12,7 +12,7 @@ async function loadThemeMenu(): Promise<{ default: ComponentType<{ children: Rea
     const { ThemeMenu: component } = await import('./ThemeMenu.tsx');
     return { default: component };
   } catch {
-    // The server went away just then: a button without a menu is better than no page.
+    // The chunk failed to load. Show the button without a menu rather than fail the page.
     return { default: ({ children }) => children };
   }
 }

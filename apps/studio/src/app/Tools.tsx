@@ -1,5 +1,5 @@
 /**
- * What every screen has at the end of its bar, with the keys for it: find, the list of keys, the theme.
+ * The buttons at the end of every top bar, with their shortcuts: palette, shortcut list, theme, sign-out.
  */
 import { Keyboard, Search } from 'lucide-react';
 import { Suspense, lazy, useState } from 'react';

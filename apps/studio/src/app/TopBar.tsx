@@ -1,5 +1,5 @@
 /**
- * The bar at the top of a place: what is open, its places, the connection, what can be done here, the tools.
+ * The top bar: title, navigation, connection state, the screen's own buttons, and the common tools.
  */
 import type { ReactNode } from 'react';
 import { ConnectionBadge } from '../live/ConnectionBadge.tsx';
@@ -10,9 +10,9 @@ import type { ScreenEntries } from './palette/palette-entries.ts';
 import styles from './TopBar.module.css';
 
 interface TopBarProps {
-  /** Text becomes the page's heading; anything else brings its own. */
+  /** A string becomes the page's heading. An element must contain its own heading. */
   readonly title?: ReactNode;
-  /** Stands after the places, so that they stay where they are when it changes. */
+  /** Shown after the navigation, so that a change of its width does not move the links. */
   readonly note?: ReactNode;
   readonly places: readonly Place[];
   readonly entries?: ScreenEntries;

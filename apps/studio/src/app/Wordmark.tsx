@@ -1,11 +1,11 @@
 /**
- * Sign and name, leading home.
+ * Logo and product name, as a link to the start screen.
  */
 import { Link } from 'wouter';
 import { StormGlass } from './StormGlass.tsx';
 import styles from './Wordmark.module.css';
 
-/** `isCompact`: the name gives way when the window is narrow. */
+/** With `isCompact` the name is hidden in a narrow window. */
 export function Wordmark({ isCompact = false }: { readonly isCompact?: boolean }) {
   return (
     <Link href="/" className={styles['wordmark'] ?? ''} aria-label="Stormglass, all DAGs">

@@ -26,14 +26,14 @@ const Library = lazy(async () => {
 
 const INSPECTOR_MAX = 720;
 
-/** The picture needs the room first; a wide screen has some to spare. */
+/** Default widths of the side panels in CSS pixels; narrower in small windows, in favour of the canvas. */
 function columnWidths(): { readonly library: number; readonly inspector: number } {
   const { innerWidth } = window;
   if (innerWidth < 1_200) return { library: 208, inspector: 280 };
   return { library: 240, inspector: innerWidth < 1_600 ? 344 : 376 };
 }
 
-/** Room for lines of code as people write them, while the picture keeps the larger half. */
+/** Wide enough for ordinary lines of code, but less than half of the window. */
 const wideInspector = (): number => Math.min(INSPECTOR_MAX, Math.round(window.innerWidth * 0.46));
 
 export function Workspace({ dag }: { readonly dag: DagName }) {

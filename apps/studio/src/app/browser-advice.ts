@@ -1,5 +1,5 @@
 /**
- * What to tell somebody whose browser lacks parts of the language that the studio uses.
+ * A message that names the supported browsers, if this one lacks JavaScript features that the studio uses.
  */
 export function browserAdvice(): string | undefined {
   const isRecent = 'groupBy' in Map && 'union' in Set.prototype && 'take' in [].values();

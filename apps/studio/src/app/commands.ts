@@ -1,5 +1,6 @@
 /**
- * Every command with its name and keys: what binds keys, labels tooltips and fills the list of keys.
+ * The table of commands with their titles and keys. Key bindings, tooltips and the shortcut list derive
+ * from it.
  */
 import { tinykeys } from 'tinykeys';
 import { useEffect, useRef } from 'react';
@@ -97,10 +98,10 @@ const staysWithText: ReadonlySet<CommandId> = new Set(['undo', 'redo', 'keys']);
 
 const offered = new Map<CommandId, () => void>();
 
-/** What can be done on the screen as it is now. */
+/** The commands that mounted components currently handle. */
 export const offeredCommands = (): ReadonlyMap<CommandId, () => void> => offered;
 
-/** Offers commands to the palette while the component is there; which ones must not change. */
+/** Offers commands to the palette while the component is mounted. The set of ids must not change. */
 export function useOfferedCommands(runs: CommandRuns): void {
   const latest = useRef(runs);
   useEffect(() => {
@@ -117,7 +118,7 @@ export function useOfferedCommands(runs: CommandRuns): void {
 
 type Within = () => HTMLElement | null;
 
-/** Keys of the canvas count while it, or nothing at all, has the keyboard. */
+/** Canvas shortcuts apply while the focus is in the canvas, or on the body with no dialog open. */
 function isHere(event: KeyboardEvent, within: Within): boolean {
   const { target } = event;
   if (target === document.body) return document.querySelector('[role="dialog"]') === null;
@@ -144,13 +145,16 @@ const signCodes: Readonly<Partial<Record<string, string>>> = {
   ']': 'BracketRight',
 };
 
-/** `Shift+p` becomes `Shift+KeyP`: the key in that place, whatever it writes. */
+/** `Shift+p` becomes `Shift+KeyP`: the physical key, whatever the keyboard layout. */
 const byCode = (key: string): string =>
   key
     .replace(/^\d$/u, 'Digit$&')
     .replace(/(?<=^|\+)[a-z,.[\]]$/u, (last) => signCodes[last] ?? `Key${last.toUpperCase()}`);
 
-/** Hebrew has signs on some letter keys, and French has letters on its digit keys. */
+/**
+ * Whether to match the physical key: non-Latin layouts have no Latin letters, and French has no plain
+ * digits.
+ */
 const goesByCode = ({ key, code }: KeyboardEvent): boolean =>
   code.startsWith('Digit') ||
   (code.startsWith('Key') ? !/^\p{sc=Latin}$/u.test(key) : /[^\p{ASCII}\p{sc=Latin}]/u.test(key));
@@ -179,8 +183,8 @@ function bindingsOf(runs: () => CommandRuns, within: Within) {
 const nowhere: Within = () => null;
 
 /**
- * Binds the keys of the given commands while the component is there. Which commands are given must
- * not change. `within` is where the keys of the canvas count.
+ * Binds the commands' keys while the component is mounted. The set of ids must not change. `within` returns
+ * the element in which canvas shortcuts apply.
  */
 export function useCommandKeys(runs: CommandRuns, within: Within = nowhere): void {
   useOfferedCommands(runs);

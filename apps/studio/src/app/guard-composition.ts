@@ -1,18 +1,18 @@
-/** Keys pressed while an input method composes text belong to it: no field, list or dialog sees them. */
+/** Hides key presses from the page's handlers while an input method (IME) is composing text. */
 
-/** Safari ends the composition before the Enter that accepts it, and tells only by this code. */
+/** Safari ends a composition before the Enter that accepts it; only this key code marks that Enter. */
 const COMPOSITION_KEY_CODE = 229;
 
-/** Call it before anything else listens to keys. */
+/** Must be called before any other key listener is added. */
 export function guardComposition(): void {
   window.addEventListener(
     'keydown',
     (event) => {
       if (!event.isComposing && event.keyCode !== COMPOSITION_KEY_CODE) return;
-      // Ctrl+S would be left to the browser.
+      // Let shortcuts through, or the browser would handle Ctrl+S itself.
       if ((event.ctrlKey || event.metaKey) && event.code.startsWith('Key')) return;
       event.stopImmediatePropagation();
-      // It would submit the field's form.
+      // Enter would otherwise submit the field's form.
       if (event.key === 'Enter' && event.target instanceof HTMLInputElement) event.preventDefault();
     },
     { capture: true },

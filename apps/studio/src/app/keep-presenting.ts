@@ -1,4 +1,4 @@
-/** A presentation goes on when a link leads to another place, and ends at the start screen. */
+/** Keeps `present=1` in the address across navigation, except to the start screen. */
 import type { AroundNavHandler } from 'wouter';
 
 export const keepPresenting: AroundNavHandler = (navigate, to, options) => {

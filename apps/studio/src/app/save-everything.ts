@@ -1,7 +1,7 @@
-/** Saving is no part of the first script: it arrives with its notices, right after the editor shows. */
+/** Loads the saving code lazily, to keep it out of the first script. */
 export const loadSaving = () => import('../saving/save.ts');
 
-/** Whether everything that is open is on the server now. */
+/** Saves the open DAG and its functions. Resolves to whether everything was saved. */
 export async function saveEverything(): Promise<boolean> {
   const { saveOpen } = await loadSaving();
   return saveOpen();

@@ -1,4 +1,3 @@
-/** The places that belong to no DAG. */
 import { runsAddress } from '../runs/runs-address.ts';
 import type { Place } from './Places.tsx';
 

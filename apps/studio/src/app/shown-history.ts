@@ -1,5 +1,5 @@
 /**
- * Undo and redo that say what they did: the change may be out of view.
+ * Undo and redo with a note that names the change, since it may be out of view.
  */
 import { tell } from '../canvas/interactions/interaction-store.ts';
 import {

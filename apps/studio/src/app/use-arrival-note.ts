@@ -1,4 +1,4 @@
-/** Says, once the canvas is there, the sentence that a link has left as the state of the history entry. */
+/** Shows, once, the note that the previous screen passed in `history.state`. */
 import { useEffect } from 'react';
 import { tell } from '../canvas/interactions/interaction-store.ts';
 

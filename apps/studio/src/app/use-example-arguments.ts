@@ -1,6 +1,6 @@
 /**
- * An example that is opened by its address runs at once, like one opened from the start screen: its
- * arguments are asked for where nothing was ever typed.
+ * Fills an empty run form with the example's arguments, so that an example opened by a link is ready to
+ * run.
  */
 import type { DagName } from '@stormglass/core';
 import { useEffect } from 'react';

@@ -10,11 +10,11 @@ const REFRESH_INTERVAL_MS = 1_000;
 
 export interface LastRun {
   readonly run?: InvocationStatus | undefined;
-  /** Without a run: the history may have had one. */
+  /** The DAG may have had runs that the history no longer holds. */
   readonly mayBeForgotten: boolean;
 }
 
-/** A DAG is missing while the server has not said. */
+/** A DAG has no entry until its lookup has succeeded. */
 type LastRuns = ReadonlyMap<DagName, LastRun>;
 
 async function findLastRun(dag: DagName, cursor?: string): Promise<LastRun | undefined> {
@@ -25,12 +25,12 @@ async function findLastRun(dag: DagName, cursor?: string): Promise<LastRun | und
     history,
     cursor: next,
   } = answer.value;
-  // A long search answers with empty pages on its way.
+  // A long search can return empty pages before the first match.
   if (run === undefined && next !== undefined) return findLastRun(dag, next);
   return { run, mayBeForgotten: history?.forgottenUntil !== undefined || history?.bytesMax === 0 };
 }
 
-/** Tabs share six connections, so there are few requests at a time. */
+/** Three requests at a time, because all tabs share the browser's six connections. */
 async function findLastRuns(dags: readonly DagName[], signal: AbortSignal): Promise<LastRuns> {
   const found = new Map<DagName, LastRun>();
   const waiting = dags.values();
@@ -75,7 +75,10 @@ function followLastRuns(dags: readonly DagName[], show: (found: LastRuns) => voi
   };
 }
 
-/** `first` is what was found at first: a list that is ordered by it does not move under the pointer. */
+/**
+ * `first` is the first result and `now` the latest. Sorting by `first` keeps rows from moving under the
+ * pointer.
+ */
 export function useLastRuns(dags: readonly DagDetail[] | undefined) {
   const [known, setKnown] = useState<{ readonly first: LastRuns; readonly now: LastRuns }>();
   useEffect(

@@ -1,6 +1,6 @@
 /**
- * The library stands open where functions are being put together, and makes room for the picture where a
- * DAG is there already. What a person chose wins over both, and is remembered.
+ * Whether the library is open: yes for an empty DAG or a wide window, otherwise collapsed in favour of the
+ * canvas. The user's own choice overrides this and is remembered.
  */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { getDocument } from '../document/document-store.ts';
@@ -9,7 +9,7 @@ import { useSidePanel } from './use-side-panel.ts';
 import { browserStorage } from '../storage/safe-storage.ts';
 
 const STORAGE_KEY = 'stormglass.library';
-/** From here on there is room for both. */
+/** From this window width, in CSS pixels, the library stays open. */
 const ROOMY_WIDTH = 1_600;
 
 function chosen(): boolean | undefined {

@@ -1,5 +1,5 @@
 /**
- * The title of the page: what is open, then the product.
+ * Sets the document title to `title`, followed by the product name.
  */
 import { useEffect } from 'react';
 

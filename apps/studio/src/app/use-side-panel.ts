@@ -8,7 +8,7 @@ interface SidePanelOptions {
   readonly isOpenAtStart: boolean;
   /** CSS pixels. */
   readonly width: number;
-  /** The person folded it or brought it back. */
+  /** Called when the user collapses or expands the panel. */
   readonly onToggle?: ((isOpen: boolean) => void) | undefined;
 }
 

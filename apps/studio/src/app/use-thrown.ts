@@ -1,6 +1,6 @@
 /**
- * Where a node's code threw in the run that is shown. It is said about the code that ran: a newer
- * version of the function may be right.
+ * The source position at which a node threw in the shown run; none if another version of the code is on
+ * screen.
  */
 import type { FunctionName, NodeId } from '@stormglass/core';
 import { useMemo } from 'react';

@@ -1,5 +1,5 @@
 /**
- * F6: from one region of the screen to the next, to the first thing in it that takes the keyboard.
+ * F6 navigation: moves the focus to the first focusable element of the next or previous region.
  */
 const FOCUSABLE =
   'a[href], button:not([disabled]), input:not([disabled]), [tabindex]:not([tabindex="-1"]), [contenteditable="true"]';

@@ -1,6 +1,5 @@
 /**
- * React Flow wiring, and only that: what is drawn comes from the flow model, what is done goes to the
- * document.
+ * Wires React Flow up: nodes and edges come from the flow model, and edits go to the document.
  */
 import { Background, BackgroundVariant, MiniMap, ReactFlow, SelectionMode } from '@xyflow/react';
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
@@ -38,7 +37,7 @@ export const edgeTypes = { function: FunctionEdge };
 /** Below this many nodes an overview would only repeat the picture. */
 const MINIMAP_NODES_MIN = 16;
 
-/** A plain click means this node, also where it was one of many. */
+/** A click without Shift reduces a multiple selection to the clicked node. */
 function pickOne({ shiftKey }: { readonly shiftKey: boolean }, { id }: FlowNode): void {
   if (!shiftKey && selectionStore.getState().nodes.size > 1) selectNode(id);
 }
@@ -49,7 +48,7 @@ const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 
 const minimapColor = () => 'var(--edge)';
 
-/** The view moves by itself without an event. */
+/** Stops auto-fitting when the user pans or zooms. Programmatic moves have no event. */
 export const isMovedByHand = (event: MouseEvent | TouchEvent | null): void => {
   if (event !== null) keepFitted(false);
 };

@@ -43,7 +43,7 @@ function focusNode(region: HTMLElement | null, node: NodeId): void {
   if (element instanceof HTMLElement) element.focus({ preventScroll: true });
 }
 
-/** The node that has the keyboard without being selected, as after Tab. */
+/** The focused node, which need not be selected, as after Tab. */
 function focusedNode(region: HTMLElement | null): NodeId | undefined {
   const { activeElement } = document;
   if (activeElement === null || region?.contains(activeElement) !== true) return undefined;
@@ -82,7 +82,7 @@ function renameSelected(): void {
   if (selectedNode !== undefined) interact({ is: 'renaming', node: selectedNode });
 }
 
-/** Puts the keyboard where the code of the selected function is. */
+/** Opens the code tab and focuses its editor. */
 function enterCode(): void {
   openTab('code');
   requestAnimationFrame(() => {
@@ -91,7 +91,7 @@ function enterCode(): void {
   });
 }
 
-/** Walking moves the keyboard too, and the view follows only when the node is out of it. */
+/** Arrow-key navigation: selects and focuses the next node, and pans only if that node is out of view. */
 function useWalk(region: Region) {
   const reveal = useReveal();
   return (direction: WalkDirection) => {
@@ -101,7 +101,7 @@ function useWalk(region: Region) {
     if (start === undefined) return;
     const isHere = selectedNode !== undefined || focused !== undefined;
     const there = isHere ? walk(getDocument(), start, direction) : start;
-    // Where there is no way, the node that has the keyboard is at least selected.
+    // With no neighbour in that direction, select the focused node.
     const next = there ?? (selectedNode === undefined ? start : undefined);
     if (next === undefined) return;
     selectNode(next);
@@ -110,7 +110,7 @@ function useWalk(region: Region) {
   };
 }
 
-/** Back to the canvas when a list or a field on it goes away. */
+/** Returns the focus to the selected node when the quick-add list or the rename field closes. */
 function useFocusReturn(region: Region): void {
   useEffect(
     () =>

@@ -1,5 +1,5 @@
 /**
- * What an empty canvas says: the two ways to begin.
+ * The hint on an empty canvas.
  */
 import { Plus } from 'lucide-react';
 import { Button } from '../design/primitives/Button.tsx';

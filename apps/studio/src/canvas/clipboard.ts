@@ -32,7 +32,6 @@ export interface Paste {
   readonly ids: readonly NodeId[];
 }
 
-/** How far a copy stands aside of what is there. */
 const ASIDE = 4 * GRID;
 
 function freeOffset(document: DagDocument, part: DagDocument): number {
@@ -50,8 +49,8 @@ function freeOffset(document: DagDocument, part: DagDocument): number {
 }
 
 /**
- * Commands that add a copied part under unused names, aside of what is there. Connections that the rule
- * refuses, as text written by hand may have, are left out.
+ * The commands that add a copied part under unused ids, at a free place. Invalid connections, which
+ * hand-written text may have, are left out.
  */
 export function pasteOf(
   document: DagDocument,

@@ -1,5 +1,5 @@
 /**
- * Which connections are refused, and the sentence that says why: core's rule, asked about the open document.
+ * Applies core's `canConnect` to a document, to explain why a connection is refused.
  */
 import type { FunctionSummary } from '@stormglass/contract';
 import { canConnect } from '@stormglass/core';

@@ -1,10 +1,9 @@
 /**
- * How much a node shows at a zoom (studio.md 3.6), and the zoom as the style sheets know it, so that print
- * keeps a legible size on the screen.
+ * The level of detail at which nodes are drawn.
  */
 export type Detail = 'near' | 'far' | 'farthest';
 
-/** Below this the chips of reads and writes cannot be read: their counts are shown, larger. */
+/** Below this zoom, chips are unreadable and are replaced by counts. */
 const FAR_ZOOM = 0.75;
 const FARTHEST_ZOOM = 0.4;
 
@@ -13,9 +12,9 @@ export function detailAt(zoom: number): Detail {
   return zoom < FAR_ZOOM ? 'far' : 'near';
 }
 
-/** In steps, so that a zoom gesture does not lay out every node sixty times a second. */
+/** `--zoom` is quantised, so that a zoom gesture does not lay out every node on every frame. */
 const STEPS = 50;
-/** Below this nothing is print any more. */
+/** Below this zoom, text is no longer enlarged to stay legible. */
 const PRINT_ZOOM_MIN = 0.25;
 
 export function setPrintZoom(element: HTMLElement | null, zoom: number): void {

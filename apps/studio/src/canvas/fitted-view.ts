@@ -1,6 +1,5 @@
 /**
- * The view that shows everything: with room for what a run adds to the nodes, and at a zoom that
- * never enlarges.
+ * The canvas viewport: fitting nodes into view, revealing a node, and the level of detail at each zoom.
  */
 import { getViewportForBounds } from '@xyflow/react';
 import type { Viewport } from '@xyflow/react';
@@ -8,7 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import type { FlowNode } from './flow-model.ts';
 import { NODE_WIDTH, heightWithRun } from './node-geometry.ts';
 
-/** Above: what is shown of the run. Below: the zoom controls. */
+/** Leaves room for the run's band above and the zoom controls below. */
 const PADDING = { top: '60px', bottom: '64px', x: '20px' } as const;
 export const MIN_ZOOM = 0.1;
 
@@ -31,10 +30,7 @@ export function fittedViewport(nodes: readonly FlowNode[], { width, height }: Si
   return getViewportForBounds(bounds, width, height, MIN_ZOOM, 1, PADDING);
 }
 
-/**
- * Everything is in view and stays so when the canvas grows or shrinks, until the person moves
- * something.
- */
+/** While `isFitted`, the view is refitted on every resize. Panning, zooming or dragging ends that. */
 export const fittedStore = createStore<{ readonly isFitted: boolean }>(() => ({ isFitted: false }));
 
 export const keepFitted = (isFitted: boolean): void => fittedStore.setState({ isFitted });

@@ -27,7 +27,7 @@ export interface FunctionNodeData extends Record<string, unknown> {
   readonly ports: readonly PortModel[];
   readonly isSink: boolean;
   readonly usesCloud: boolean;
-  /** What is wrong with this node before any run, in one sentence. */
+  /** A problem that is known without a run, such as a missing function. */
   readonly problem: string | undefined;
 }
 
@@ -40,7 +40,7 @@ export type FlowEdge = Edge<{
 
 export interface FlowInput {
   readonly document: DagDocument;
-  /** `undefined` while they are being loaded. */
+  /** `undefined` while the functions are loading. */
   readonly functions: ReadonlyMap<string, FunctionSummary> | undefined;
   readonly selectedNodes: ReadonlySet<NodeId>;
   readonly selectedEdges: ReadonlySet<EdgeKey>;
@@ -161,10 +161,7 @@ function buildNode(
   };
 }
 
-/**
- * A function from input to flow that remembers what it answered, so that React Flow sees what did not
- * change.
- */
+/** Returns a memoising converter: unchanged nodes and edges keep their identity, so React Flow skips them. */
 export function createFlowModel(): (input: FlowInput) => Flow {
   let entries = new Map<NodeId, NodeEntry>();
   let edges = new Map<EdgeKey, FlowEdge>();

@@ -1,5 +1,5 @@
 /**
- * What one gesture on the canvas does to the document, with the name it has in the history.
+ * The edits that canvas gestures make to the document, each with its undo label.
  */
 import type { DagEdge, FunctionName, NodeId, NodePlace } from '@stormglass/core';
 import { getDocument, performGesture } from '../document/document-store.ts';
@@ -17,10 +17,9 @@ const onGrid = ({ x, y }: NodePlace): NodePlace => ({
   y: Math.round(y / GRID) * GRID,
 });
 
-/** With a few ports, and room for what a run shows. */
+/** The height of a typical node with a run shown, in canvas pixels. */
 const NODE_HEIGHT_USUAL = 176;
 
-/** How far a new node steps aside when its place is taken. */
 const ASIDE = 4 * GRID;
 
 function freePlace(wanted: NodePlace): NodePlace {
@@ -35,7 +34,7 @@ function freePlace(wanted: NodePlace): NodePlace {
 /** How far apart the columns of a DAG stand. */
 const COLUMN = NODE_WIDTH + 7 * GRID;
 
-/** Here, or as far to the right as nothing is covered. */
+/** `wanted`, or the first place to its right at which a node overlaps no other. */
 export function clearPlace(wanted: NodePlace): NodePlace {
   const taken = [...getDocument().places.values()];
   const covered = ({ x, y }: NodePlace) =>
@@ -73,7 +72,7 @@ export function addFunctionNode(
   return id;
 }
 
-/** Right of what is there: where a node goes that nobody placed. */
+/** The default place of a new node: right of all others. */
 export function nextPlace(): NodePlace {
   const places = [...getDocument().places.values()];
   if (places.length === 0) return { x: 0, y: 0 };
@@ -108,7 +107,7 @@ export function removeSelected(nodes: ReadonlySet<NodeId>, edges: ReadonlySet<Ed
   tell(`${label}. Undo brings it back.`);
 }
 
-/** Takes away what feeds the given nodes. */
+/** Removes the incoming edges of the nodes. */
 export function disconnectInputs(nodes: ReadonlySet<NodeId>): void {
   const edges = getDocument().edges.filter((edge) => nodes.has(edge.to));
   if (edges.length === 0) return;

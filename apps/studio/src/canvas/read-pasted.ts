@@ -1,4 +1,4 @@
-/** What pasted or dropped text is: a DAG, a function as the API answers it, or why it is neither. Pure. */
+/** Parses pasted or dropped text as a DAG or a function, or explains why it is neither. Pure. */
 import { dagBody, type DagBody, functionBody, type FunctionBody } from '@stormglass/contract';
 import { parseJsonText } from '@stormglass/core';
 import { isRecord } from '../document/stored-document.ts';

@@ -1,5 +1,5 @@
 /**
- * The Tidy command: one gesture that places everything anew.
+ * Automatic layout of a document: the Tidy command, and places for a DAG that has none.
  */
 import type { FunctionSummary } from '@stormglass/contract';
 import type { NodeId, NodePlace } from '@stormglass/core';

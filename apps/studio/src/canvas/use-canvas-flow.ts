@@ -1,6 +1,5 @@
 /**
- * The flow that React Flow shows, and what its changes mean: a drag is transient until it ends, then one
- * command.
+ * React Flow's nodes, edges and change handlers. A drag is local state until it ends as one command.
  */
 import type { NodeId, NodePlace } from '@stormglass/core';
 import type { EdgeChange, NodeChange } from '@xyflow/react';

@@ -1,6 +1,3 @@
-/**
- * Brings everything into view, and keeps the picture where it is when the canvas changes its size.
- */
 import { useReactFlow } from '@xyflow/react';
 import type { NodeId } from '@stormglass/core';
 import type { Viewport } from '@xyflow/react';
@@ -14,7 +11,7 @@ import { fittedStore, fittedViewport, keepFitted } from './fitted-view.ts';
 
 const FIT_MS = 160;
 
-/** All of it, or only the given nodes where there are any. */
+/** Returns a function that fits the nodes in `only` into view, or all nodes if there are none in it. */
 export function useFit(): (only?: ReadonlySet<NodeId>) => void {
   const { getNodes, setViewport } = useReactFlow<FlowNode, FlowEdge>();
   return useCallback(
@@ -30,8 +27,8 @@ export function useFit(): (only?: ReadonlySet<NodeId>) => void {
 }
 
 /**
- * The view that a canvas starts with; `undefined` until its size is known. What is there at the start is
- * fitted; a first node must stay where it was dropped.
+ * The initial viewport; `undefined` until the canvas is measured. An empty canvas does not auto-fit, so
+ * that its first node stays where it is dropped.
  */
 export function useStartViewport(
   region: RefObject<HTMLElement | null>,
@@ -48,7 +45,7 @@ export function useStartViewport(
   return viewport;
 }
 
-/** How large nodes are is known when their functions are: fitted once more then. */
+/** Fits again once the functions have loaded, because node heights depend on their parameters. */
 export function useFitWhenKnown(): void {
   const isKnown = useFunctions((state) => state.functions !== undefined);
   const { getNodes } = useReactFlow<FlowNode, FlowEdge>();
@@ -60,8 +57,7 @@ export function useFitWhenKnown(): void {
 }
 
 /**
- * While everything is in view it stays in view; else what is on the screen stays at its place there, also
- * when a panel beside it opens.
+ * On resize, refits a fitted view. Any other view keeps its position on the screen, even if a panel opens.
  */
 export function useSteadyView(region: RefObject<HTMLElement | null>): void {
   const { getNodes, getViewport, setViewport } = useReactFlow<FlowNode, FlowEdge>();

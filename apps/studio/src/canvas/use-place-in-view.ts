@@ -1,6 +1,3 @@
-/**
- * Places that the person sees: where a node goes that nobody placed, and bringing a node into view.
- */
 import { useReactFlow } from '@xyflow/react';
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { useCallback, useMemo } from 'react';
@@ -14,10 +11,13 @@ const REVEAL_MS = 160;
 
 const canvasElement = (): Element | null => document.querySelector('[data-canvas]');
 
-/** Kept free around a node that was brought into view; above it is what tells of the run. */
+/** Pixels left free around a revealed node. The top margin clears the run's band. */
 const MARGIN = { x: 24, top: 64, bottom: 72 };
 
-/** How far a span has to move to lie within another; its beginning matters more. */
+/**
+ * The shift that brings `start`..`end` inside `from`..`to`. If the span is too long, its start stays
+ * visible.
+ */
 function shiftInto(start: number, end: number, from: number, to: number): number {
   if (start < from) return from - start;
   return end > to ? Math.max(to - end, from - start) : 0;
@@ -46,9 +46,9 @@ export function useReveal(): (node: NodeId) => void {
 }
 
 export interface PlaceInView {
-  /** Top left corner of a node in the upper middle of the canvas, or right of what is there. */
+  /** A free place near the upper middle of the view, and the anchor for the quick-add list. */
   readonly middle: () => { readonly place: NodePlace; readonly anchor: NodePlace };
-  /** After what is there, or in the middle when nothing is. */
+  /** Right of all nodes, or the middle of an empty canvas. */
   readonly next: () => NodePlace;
 }
 

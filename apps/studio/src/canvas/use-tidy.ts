@@ -1,5 +1,5 @@
 /**
- * Tidy with the heights as they are drawn now, then everything in view.
+ * Returns the Tidy command: lays the nodes out with their measured heights, then fits the view.
  */
 import { useReactFlow } from '@xyflow/react';
 import { useCallback } from 'react';

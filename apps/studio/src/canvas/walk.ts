@@ -21,7 +21,7 @@ function column(document: DagDocument, node: NodeId): readonly NodeId[] {
 const isAlone = (document: DagDocument, node: NodeId): boolean =>
   document.edges.every(({ from, to }) => from !== node && to !== node);
 
-/** What is not connected yet is reached by its place: the nearest one on that side. */
+/** The nearest node on one side, for moving to or from a node that has no edges. */
 function beside(document: DagDocument, node: NodeId, side: 1 | -1): NodeId | undefined {
   const here = document.places.get(node) ?? { x: 0, y: 0 };
   const distances = document.nodes.flatMap(({ id }) => {

@@ -1,6 +1,5 @@
 /**
- * A version, everywhere one is named: the inline form, and the whole table on hover or focus (studio.md
- * 3.6).
+ * A version, everywhere one is named: the inline form, and the whole table on hover or focus.
  */
 import type { VersionVector } from '@stormglass/contract';
 import { Button, Tooltip, TooltipTrigger } from 'react-aria-components';
@@ -11,9 +10,9 @@ import styles from './ClockGlyph.module.css';
 
 interface ClockGlyphProps {
   readonly version: VersionVector;
-  /** The version that this one replaced: what is larger now is underlined. */
+  /** The version that this one replaced. Entries that have grown are underlined. */
   readonly before?: VersionVector | undefined;
-  /** What the table compares with, and what to call it. */
+  /** The version that the table compares with; `referenceName` labels it. */
   readonly reference?: VersionVector | undefined;
   readonly referenceName?: string | undefined;
 }

@@ -1,4 +1,7 @@
-/** `w1·3 w2·1`: at most four writers, the newest underlined. Decorative: its owner says the words. */
+/**
+ * A version as `w1·3 w2·1`, the newest entry underlined. Hidden from screen readers: the parent supplies
+ * the text.
+ */
 import type { VersionVector } from '@stormglass/contract';
 import {
   clockEntriesOf,
@@ -10,7 +13,7 @@ import type { ClockEntry } from './clock-entries.ts';
 import styles from './ClockGlyph.module.css';
 
 const WRITERS_INLINE_MAX = 4;
-/** A worker that was replaced has a long name in each version: room for one, and the key beside it. */
+/** Full writer ids are long, so the short form has room for only one of them. */
 const shortMax = (entries: readonly ClockEntry[]): number =>
   entries.some(({ label }) => label.includes('.')) ? 1 : 2;
 

@@ -1,4 +1,4 @@
-/** Versions above each other, a column for each writer. The count that decides is boxed. */
+/** Versions as rows, with a column for each writer. The largest count of a column is boxed. */
 import { joinVersions, type VersionVector } from '@stormglass/contract';
 import { clockEntriesOf, shortCountText, wallTimeText } from './clock-entries.ts';
 import styles from './ClockRows.module.css';

@@ -9,7 +9,7 @@ import {
 } from './clock-entries.ts';
 import styles from './ClockGlyph.module.css';
 
-/** What fits into a tooltip; the writers that decide come first where there are more. */
+/** The rows that fit in a tooltip. If there are more, writers whose counts differ come first. */
 const ROWS_MAX = 40;
 
 interface ClockTableProps {

@@ -7,17 +7,16 @@ import { COUNTS_PER_INCARNATION, LWW_WRITER, type Ordering, type WriterId } from
 
 export interface ClockEntry {
   readonly writer: WriterId;
-  /** The worker's name when it says enough within this version, else the whole writer id. */
+  /** The worker's name if it is unique within this version, otherwise the full writer id. */
   readonly label: string;
   readonly count: number;
   /** The count as text; an LWW entry's is the time of the write. */
   readonly countText: string;
   readonly isLww: boolean;
-  /** Larger than in the version before it: what this write added. */
+  /** The count is larger than in the previous version. */
   readonly isNewest: boolean;
 }
 
-/** A hybrid timestamp is wall milliseconds × 4096 plus a logical part. */
 const TICKS_PER_MS = 4_096;
 
 export const wallMsOf = (timestamp: number): number => Math.floor(timestamp / TICKS_PER_MS);
@@ -37,10 +36,7 @@ export function hybridTimeText(timestamp: number): string {
 /** `10:41:58.744`, without the logical part. */
 export const wallTimeText = (timestamp: number): string => hybridTimeText(timestamp).slice(0, 12);
 
-/**
- * The same without the hour and the logical part, for narrow places whose owner shows the rest on
- * hover.
- */
+/** `41:58.744`, without the hour, for narrow places. */
 export const shortHybridTimeText = (timestamp: number): string => wallTimeText(timestamp).slice(3);
 
 /** A recorded sentence names versions as `{lww:7354125807329219,w1.2:6}`; says the time instead of the number. */
@@ -50,13 +46,13 @@ export const sentenceWithTimes = (sentence: string): string =>
     (_, timestamp: string) => `last write ${hybridTimeText(Number(timestamp))}`,
   );
 
-/** `w2.5-2` is lane 2 of incarnation 5 of worker `w2`. */
+/** `w2.5-2` is writer slot 2 of incarnation 5 of worker `w2`. */
 const workerOf = (writer: WriterId): string => /^[^.]+/u.exec(writer)?.[0] ?? writer;
 
 const countOf = (version: VersionVector | undefined, writer: WriterId): number =>
   version !== undefined && Object.hasOwn(version, writer) ? (version[writer] ?? 0) : 0;
 
-/** Made once: a clock may have a thousand writers, and most of the time it would be made again. */
+/** Shared, because creating a collator for each comparison would dominate sorting a large clock. */
 const inCountingOrder = new Intl.Collator('en', { numeric: true });
 
 /** LWW first, then writers in the order a person counts (`w2` before `w10`). Zeros are left out. */
@@ -88,8 +84,8 @@ export function clockEntriesOf(
 }
 
 /**
- * Where there is room for few: what was added first, then counts rather than the time of an older LWW
- * write, then the writers who wrote most; in the usual order.
+ * The `max` most informative entries, in their original order. Entries that grew are preferred, then counts
+ * over an LWW time, then larger counts.
  */
 export function tellingEntries(entries: readonly ClockEntry[], max: number): readonly ClockEntry[] {
   if (entries.length <= max) return entries;
@@ -103,10 +99,10 @@ export function tellingEntries(entries: readonly ClockEntry[], max: number): rea
   return entries.filter((entry) => kept.has(entry));
 }
 
-/** Nobody listens to more than this. */
+/** The most writers that are read out to a screen reader. */
 const WRITERS_SAID_MAX = 12;
 
-/** What a screen reader says for the glyph. */
+/** The version as text for screen readers. */
 export function clockWords(version: VersionVector): string {
   const entries = clockEntriesOf(version);
   if (entries.length === 0) return 'absent, no version';
@@ -132,7 +128,7 @@ export function compareVersions(a: VersionVector, b: VersionVector): Ordering {
   return isAhead ? 'after' : 'same';
 }
 
-/** The four words of the studio, with their sign, for "a is … b". */
+/** The sign and wording of each ordering, for "a is … b". */
 export const orderingWords: Readonly<
   Record<Ordering, { readonly sign: string; readonly words: string }>
 > = {

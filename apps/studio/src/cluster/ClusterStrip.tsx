@@ -25,7 +25,7 @@ export function ClusterStrip() {
   const workers = workerRowsOf(status, view);
   const spares = status?.spares ?? [];
   const failed = status?.failedStarts;
-  // The strip itself tells of failed starts.
+  // Failed starts have their own entry in the strip.
   const conditions = status?.conditions?.filter(({ type }) => type !== 'worker-start-failed') ?? [];
   return (
     <>

@@ -1,6 +1,6 @@
 /**
- * The cluster as the server reports it, asked for gently: when the stream says that something changed
- * or ran, at most once a second, and every few seconds while somebody looks.
+ * Polls the cluster's status while the page is visible and connected: every few seconds, and at most once a
+ * second when the stream reports activity.
  */
 import type { ClusterStatus } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
@@ -12,7 +12,7 @@ import { paced } from '../live/pace.ts';
 
 export interface ClusterState {
   readonly status: ClusterStatus | undefined;
-  /** Why the last question was not answered; `status` is then of before. */
+  /** Why the last request failed. `status` is then the last one received. */
   readonly problem: ApiProblem | undefined;
 }
 

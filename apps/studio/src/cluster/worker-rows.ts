@@ -1,6 +1,5 @@
 /**
- * The workers to draw: what the server last reported, brought up to date by what the stream has told
- * since. Pure.
+ * The rows of the cluster strip: the last polled status, updated with the stream's view. Pure.
  */
 import type {
   ClusterStatus,
@@ -14,12 +13,12 @@ export interface WorkerRow {
   readonly state: 'starting' | 'running' | 'draining' | 'crashed' | 'left';
   readonly pid: number | undefined;
   readonly isJailed: boolean;
-  /** One call has kept its thread for more than a second: nothing else runs there. */
+  /** One call has blocked the worker's thread for more than a second. */
   readonly isStuck: boolean;
   readonly executors: readonly ExecutorRow[];
   readonly keys: number | undefined;
   readonly bytes: number | undefined;
-  /** 0 to 1, upstream reads counting as neither; `undefined` before the first read. */
+  /** Hits divided by all reads, upstream ones included; `undefined` before the first read. */
   readonly hitRate: number | undefined;
   readonly reads: number;
 }
@@ -27,9 +26,9 @@ export interface WorkerRow {
 export interface ExecutorRow {
   readonly id: string;
   readonly isBusy: boolean;
-  /** The nodes that run here, as `node`. */
+  /** The ids of the nodes running on this executor. */
   readonly running: readonly string[];
-  /** The call that keeps the thread of the worker, as the server last said. */
+  /** The call that blocks the worker's thread, as of the last poll. */
   readonly computing: ComputingStatus | undefined;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Durations of motion that is not CSS: none where the person asked for less motion.
+ * Durations of scripted animations: zero if the user prefers reduced motion.
  */
 const reduced = matchMedia('(prefers-reduced-motion: reduce)');
 

@@ -1,5 +1,5 @@
 /**
- * Every edit of a document, as plain data: what undo replays and what survives a reload.
+ * Document edits as plain data, so that they can be stored and replayed.
  */
 import { addNode } from './commands/add-node.ts';
 import type { AddNode } from './commands/add-node.ts';
@@ -16,7 +16,7 @@ import { configure, type Configure } from './commands/configure.ts';
 
 export type Command = AddNode | Configure | Connect | MoveNodes | Remove | RenameNode;
 
-/** What one gesture did: a name for the history and its commands in order. */
+/** One undo step: its label and its commands in order. */
 export interface Gesture {
   readonly label: string;
   readonly commands: readonly Command[];
@@ -39,6 +39,6 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
   }
 }
 
-/** Answers with the same reference when the gesture changes nothing. */
+/** Returns the same reference if the gesture changes nothing. */
 export const applyGesture = (document: DagDocument, gesture: Gesture): DagDocument =>
   gesture.commands.reduce(applyCommand, document);

@@ -1,6 +1,6 @@
 /**
- * The open document: its command log, what the server has of it, and what went wrong the last time it was
- * saved.
+ * The document that the page is editing: its undo history, its last saved revision, and the state of
+ * saving.
  */
 import type { DagDetail } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
@@ -39,7 +39,7 @@ export interface OpenDocument {
   readonly isSaving: boolean;
   /** Why the last save was refused; cleared by the next edit or save. */
   readonly saveProblem: ApiProblem | undefined;
-  /** What the server has when someone else saved after this browser last did. */
+  /** The server's version, if another client has saved since this browser last did. */
   readonly newer: DagDetail | undefined;
 }
 
@@ -55,7 +55,7 @@ export const closedDocument: OpenDocument = {
 
 export const documentStore = createStore<OpenDocument>(() => closedDocument);
 
-/** The editor then asks the server anew; unsaved changes stay in the browser. */
+/** The editor reloads the DAG when it next opens it. Unsaved changes stay in browser storage. */
 export const closeDocument = (): void => documentStore.setState(closedDocument, true);
 
 export const useOpenDocument = <T>(select: (open: OpenDocument) => T): T =>
@@ -75,7 +75,7 @@ export function hasUnsavedChanges(open: OpenDocument): boolean {
 export const undoLabelOf = (open: OpenDocument): string | undefined => undoLabel(open.history);
 export const redoLabelOf = (open: OpenDocument): string | undefined => redoLabel(open.history);
 
-/** Called after every change. */
+/** Writes the document to browser storage. Must be called after every change. */
 export function keepDocument(open: OpenDocument): void {
   if (open.phase.is === 'open') writeStored(open.name, open);
 }
@@ -94,14 +94,14 @@ function change(step: (history: History) => History): void {
 export const performGesture = (label: string, ...commands: readonly Command[]): void =>
   change((history) => perform(history, { label, commands }));
 
-/** Goes on with the last gesture instead of beginning another: what it did is done anew by these commands. */
+/** Replaces the last gesture with these commands, so that both make one undo step. */
 export const amendGesture = (label: string, ...commands: readonly Command[]): void =>
   change((history) => perform(undo(history), { label, commands }));
 
 export const undoGesture = (): void => change(undo);
 export const redoGesture = (): void => change(redo);
 
-/** Gives up what this browser has and starts over from what the server has. */
+/** Resolves a conflict by discarding the local changes and undo history for the server's version. */
 export function takeNewer(): void {
   const { newer } = documentStore.getState();
   if (newer === undefined) return;
@@ -112,7 +112,7 @@ export function takeNewer(): void {
   keepDocument(documentStore.getState());
 }
 
-/** Keeps what this browser has: the next save replaces what the server has. */
+/** Resolves a conflict for the local version: the next save overwrites the server's. */
 export function keepMine(): void {
   const { newer } = documentStore.getState();
   if (newer === undefined) return;

@@ -1,4 +1,7 @@
-/** A renamed function in all that this tab keeps: its draft, unsaved documents, and their undo. */
+/**
+ * Applies a function's rename to this tab's state: its draft, the stored documents and their undo
+ * histories.
+ */
 import type { FunctionName } from '@stormglass/core';
 import { forgetFunction, functionStore, setDraft } from '../library/function-store.ts';
 import { documentStore } from './document-store.ts';

@@ -43,7 +43,10 @@ export function restoreHistory(
   return { base, gestures, done: Math.max(0, Math.min(done, gestures.length)), documents };
 }
 
-/** The same log as if it had always had other names. `inCommand` gets the document that the command met. */
+/**
+ * Rewrites every command and replays the log on a new base. `inCommand` also receives the document to which
+ * the command was originally applied.
+ */
 export function rewriteHistory(
   history: History,
   base: DagDocument,

@@ -1,4 +1,4 @@
-/** What lets typed arguments and the shown run follow a renamed node. */
+/** Tracks node renames, so that typed arguments and the shown run stay attached to their node. */
 import type { DagName, NodeId } from '@stormglass/core';
 import { fieldId } from '../run/invocation-form.ts';
 import { renameFields } from '../run/run-form-store.ts';
@@ -16,7 +16,9 @@ const functionOf = ({ nodes }: Nodes, node: NodeId) =>
 const swapName = (renames: ReadonlyMap<NodeId, NodeId>, node: NodeId): NodeId =>
   renames.get(node) ?? [...renames].find(([, to]) => to === node)?.[0] ?? node;
 
-/** Compares documents, so it also covers undo and a version that somebody else has saved. */
+/**
+ * Moves typed arguments to renamed nodes. It compares documents, so it also covers undo and remote changes.
+ */
 export function followNodeRenames(dag: DagName, before: Nodes, after: Nodes): void {
   const renames = new Map(
     [...renamedNames(idsOf(before), idsOf(after))].filter(

@@ -15,7 +15,7 @@ import { renameDocument } from './rename-document.ts';
 import { saveDocument } from './save-document.ts';
 import { memoryStorage } from '../storage/testkit/memory-storage.ts';
 
-/** The DAG resource of a server, as api.md says it behaves. */
+/** A fake of the server's DAG routes (docs/http.md). */
 function dagServer() {
   const dags = new Map<string, DagDetail>();
   let isUp = true;

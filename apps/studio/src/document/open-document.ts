@@ -1,5 +1,5 @@
 /**
- * Opening: what the server has and what this browser kept, put together without losing either.
+ * Opens a DAG by reconciling the server's version with the local draft, losing neither.
  */
 import type { DagBody, DagDetail } from '@stormglass/contract';
 import type { DagName, NodeId, NodePlace } from '@stormglass/core';
@@ -33,7 +33,7 @@ export function hasDraft(name: DagName): boolean {
   return kept !== undefined && hasChanges(kept);
 }
 
-/** The DAG was renamed elsewhere: what this browser kept goes along, unless it would replace a draft. */
+/** Moves the local state of a DAG that was renamed elsewhere, unless that would overwrite a draft. */
 function followRename(from: DagName, to: DagName): Partial<OpenDocument> {
   const kept = readStored(from);
   if (kept !== undefined && !hasOwnDraft(to)) {
@@ -44,7 +44,10 @@ function followRename(from: DagName, to: DagName): Partial<OpenDocument> {
   return { phase: { is: 'moved', from, to } };
 }
 
-/** By content: version numbers begin anew on another cluster, and go up when a function is renamed. */
+/**
+ * Compares by content, because version numbers restart on another cluster and rise when a function is
+ * renamed.
+ */
 export function isOf(saved: SavedRevision, detail: DagDetail): boolean {
   const there = fromDagBody(detail);
   const places = lacksPlaces(detail) ? saved.document.places : there.places;
@@ -71,7 +74,7 @@ const nobodyHas = (name: DagName): ApiProblem => ({
   detail: `There is no DAG called ${name}.`,
 });
 
-/** A document that was never saved is most likely not on the server, so it is looked for, not asked for. */
+/** Fetches a DAG. One that was never saved is looked up in the list, to avoid a 404 in the console. */
 export async function askFor(
   name: DagName,
   kept: StoredDocument | undefined,
@@ -115,14 +118,14 @@ export async function openDocument(name: DagName, placeNodes: PlaceNodes): Promi
     answer.ok && answer.value.name !== name
       ? followRename(name, answer.value.name)
       : await combine(answer, kept, placeNodes);
-  // The person may have gone elsewhere meanwhile.
+  // The user may have navigated away during the request.
   const current = documentStore.getState();
   if (current.name !== name || current.phase.is !== 'loading') return;
   documentStore.setState(next);
   keepDocument(documentStore.getState());
 }
 
-/** Makes an empty document that only this browser knows, and answers with its name. */
+/** Creates an empty local document under an unused name, and returns that name. */
 export function createDocument(taken: ReadonlySet<DagName>, wanted = 'untitled'): DagName {
   const names = new Set([...taken, ...storedNames()]);
   let name = wanted;

@@ -1,5 +1,5 @@
 /**
- * Giving a DAG another name: here and, when the server has it, there. A name that is taken is refused.
+ * Renames the open DAG locally and, if it was ever saved, on the server. A taken name is refused.
  */
 import { NAME_PATTERN } from '@stormglass/core';
 import type { DagName } from '@stormglass/core';
@@ -9,7 +9,7 @@ import { readStored, removeStored } from './stored-document.ts';
 import { isConflict } from '../api/precondition.ts';
 import { copyForm } from '../run/run-form-store.ts';
 
-/** Answers with what is wrong, or `undefined` when the document has its new name. */
+/** Resolves to an error message, or to `undefined` on success. */
 export async function renameDocument(name: DagName): Promise<string | undefined> {
   const { name: before, saved } = documentStore.getState();
   if (name === before) return undefined;

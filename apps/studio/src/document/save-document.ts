@@ -17,7 +17,7 @@ import { askFor, isOf } from './open-document.ts';
 
 type SaveOutcome = 'saved' | 'refused' | 'changed-elsewhere' | 'deleted-elsewhere';
 
-/** Sets `newer` if the server has neither what the editing began with nor what is on the screen. */
+/** Sets `newer` if the server's DAG differs from both the last saved revision and the current document. */
 export function compareWithServer(current: DagDetail): void {
   const { saved } = documentStore.getState();
   const isShown = sameDocument(fromDagBody(current), getDocument());
@@ -36,7 +36,7 @@ function refuse(saveProblem: ApiProblem): SaveOutcome {
   return 'refused';
 }
 
-/** Nothing to save is a success. */
+/** Saves the open document. Resolves to `saved` also if there were no changes. */
 export async function saveDocument(): Promise<SaveOutcome> {
   const open = documentStore.getState();
   const { name, saved } = open;

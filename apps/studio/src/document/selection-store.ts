@@ -1,5 +1,5 @@
 /**
- * What the person has selected on the canvas, shared by canvas, inspector and run views. Never part of undo.
+ * The selection, shared by canvas, inspector and run views. It is not part of the undo history.
  */
 import type { FunctionName, NodeId } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
@@ -36,7 +36,10 @@ export function selectFunction(name: FunctionName): void {
   selectionStore.setState({ ...nothing, openFunction: name }, true);
 }
 
-/** `focus` becomes the inspected node when it is among `nodes`, else the only one does. */
+/**
+ * The inspected node is `focus` if that is among `nodes`; otherwise the single selected node, if there is
+ * one.
+ */
 export function selectMany(
   nodes: ReadonlySet<NodeId>,
   edges: ReadonlySet<EdgeKey>,

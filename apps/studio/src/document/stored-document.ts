@@ -1,6 +1,5 @@
 /**
- * What is kept in the browser of a document: its whole command log, so that a reload loses nothing, not
- * even undo.
+ * A document in browser storage. The whole command log is stored, so that undo survives a reload.
  */
 import { dagBody } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
@@ -106,7 +105,7 @@ export const hasChanges = ({ history, saved }: StoredDocument): boolean =>
 export const readStored = (name: DagName): StoredDocument | undefined =>
   parseStored(draftStorage.peek(PREFIX + name) ?? '');
 
-/** Reads it in order to edit it in this tab. */
+/** Reads a document and makes this tab's own copy of it, for editing. */
 export const openStored = (name: DagName): StoredDocument | undefined =>
   parseStored(draftStorage.open(PREFIX + name) ?? '');
 
@@ -116,12 +115,12 @@ export function writeStored(name: DagName, stored: StoredDocument): void {
 }
 
 export function removeStored(name: DagName): void {
-  // What the list of DAGs shows may be the draft of a closed tab.
+  // Adopt the draft first: it may belong to a closed tab, whose backup must be removed too.
   draftStorage.open(PREFIX + name);
   draftStorage.remove(PREFIX + name);
 }
 
-/** Names of the documents kept here. */
+/** The names of the documents in browser storage. */
 export const storedNames = (): readonly DagName[] => draftStorage.names(PREFIX);
 
 /** Whether writing under this name would replace unsaved work of this tab. */

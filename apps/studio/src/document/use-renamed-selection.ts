@@ -1,4 +1,4 @@
-/** Selects a node under its id of now, where a run or an undone rename has selected it under another. */
+/** Moves the selection to a node's current id, if a run or an undone rename selected it under another. */
 import { useLayoutEffect } from 'react';
 import { useOpenDocument } from './document-store.ts';
 import { currentDocument } from './history.ts';

@@ -46,18 +46,18 @@ import styles from './CodeEditor.module.css';
 export interface CodeEditorProps {
   /** Names the text for screen readers. */
   readonly label: string;
-  /** A text other than the one last reported replaces it; undo brings that one back. */
+  /** A value that differs from the editor's text replaces that text, as one undo step. */
   readonly source: string;
   readonly language: 'javascript' | 'typescript';
   readonly problem: SourceProblem | undefined;
-  /** Without it the text is read-only. */
+  /** Omit for a read-only editor. */
   readonly onChange?: (source: string) => void;
 }
 
 const languageOf = (language: CodeEditorProps['language']): Extension =>
   javascript({ typescript: language === 'typescript' });
 
-/** How long after Esc, unless another key is pressed first. */
+/** How long after Esc the Tab key leaves the editor, unless another key is pressed first. */
 const TAB_LEAVES_MS = 10_000;
 
 const behaviour: Extension = [
@@ -78,7 +78,7 @@ const behaviour: Extension = [
   }),
   hoverTypes,
   dropFile,
-  // Also where Esc has closed a list or dropped a selection, which CodeMirror does not count.
+  // CodeMirror does not release Tab if Esc closed a list or cleared a selection, so do it here.
   EditorView.domEventObservers({
     keydown: ({ key }, editor) => {
       if (key === 'Escape') editor.setTabFocusMode(TAB_LEAVES_MS);
@@ -124,7 +124,7 @@ export function CodeEditor({ label, source, language, problem, onChange }: CodeE
           behaviour,
           EditorState.readOnly.of(report.current === undefined),
           languageSlot.current.of(languageOf(start.current.language)),
-          // The tab stop is said, so that the scrolled text counts as reachable by keyboard.
+          // An explicit tab index lets accessibility checks see the scroll area as focusable.
           EditorView.contentAttributes.of({
             'aria-label': start.current.label,
             'aria-describedby': start.current.hintId,

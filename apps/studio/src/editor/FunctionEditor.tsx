@@ -1,5 +1,5 @@
 /**
- * The code of a function: the editor, its language, whether it is saved, and what the server says against it.
+ * The code panel of a function: editor, language, save state and errors.
  */
 import type { FunctionName } from '@stormglass/core';
 import { Check } from 'lucide-react';
@@ -53,7 +53,7 @@ function useSource(name: FunctionName): {
   return { source: draft ?? detail, problem };
 }
 
-/** Code never changes under somebody's eyes: a newer version is offered. */
+/** Offers a newer version from the server, rather than replacing code that is on the screen. */
 function NewerCode({ name }: { readonly name: FunctionName }) {
   const summary = useFunctions((state) => state.functions?.get(name));
   const detail = useFunctions((state) => state.details.get(name));
@@ -114,7 +114,7 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
   const { source, problem: loadProblem } = useSource(name);
   const refused = useFunctions((state) => state.problems.get(name));
   const isDirty = useFunctions((state) => state.drafts.has(name));
-  // What the code threw is said about the code that ran, not about what is being typed.
+  // A thrown error's position refers to the code that ran, so it is hidden once there is a draft.
   const thrownHere = isDirty ? undefined : thrown;
   const inSource = useMemo(() => sourceProblemOf(refused) ?? thrownHere, [refused, thrownHere]);
   if (source === undefined) {

@@ -1,6 +1,5 @@
 /**
- * What user code finds in `cloud` (api.md, "Functions"): names, types and one sentence each, for
- * completion and hover.
+ * The members of the `cloud` API with their types and descriptions, for completion and hover.
  */
 export interface ApiMember {
   readonly name: string;

@@ -1,5 +1,5 @@
 /**
- * What the editor offers while typing: the `cloud` API, parameters, locals, and the language's own objects.
+ * Completion sources: the `cloud` API, parameters, locals and globals.
  */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { localCompletionSource, scopeCompletionSource } from '@codemirror/lang-javascript';
@@ -29,7 +29,7 @@ export function completeCloud(context: CompletionContext): CompletionResult | nu
   return { from, options: lattice === null ? cloudOptions : latticeOptions, validFor: WORD };
 }
 
-/** Only where a name of its own may stand: not after a dot. */
+/** Completes the function's parameters, except after a dot. */
 export function completeParameters(context: CompletionContext): CompletionResult | null {
   const word = context.matchBefore(/[\w$]+/u);
   if (word === null) return null;
@@ -44,7 +44,7 @@ export function completeParameters(context: CompletionContext): CompletionResult
   return { from: word.from, options, validFor: /^[\w$]*$/u };
 }
 
-/** What a function has: the language and globals of the web, and nothing of a machine. */
+/** The globals of the sandbox: JavaScript built-ins and some web APIs, but no Node API. */
 const scope = {
   AbortController,
   AbortSignal,

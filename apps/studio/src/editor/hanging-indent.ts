@@ -6,7 +6,7 @@ import { Decoration, EditorView, ViewPlugin } from '@codemirror/view';
 import type { DecorationSet, ViewUpdate } from '@codemirror/view';
 
 const STEP = 2;
-/** Of a very deep line something must be left to write on. */
+/** Caps the indent, in columns, so that a deeply nested line still has room for text. */
 const INDENT_MAX = 24;
 
 function hangingLines({ state, visibleRanges }: EditorView): DecorationSet {

@@ -1,5 +1,5 @@
 /**
- * CodeMirror is large: it comes when code is shown first, or a moment after a DAG was opened.
+ * Loads CodeMirror lazily, because it is large.
  */
 export async function loadCodeEditor() {
   const { CodeEditor: component } = await import('./CodeEditor.tsx');

@@ -1,7 +1,7 @@
 /** The text of a dropped or pasted file. */
 import { decodeText } from '@stormglass/core';
 
-/** More than any DAG or function has; a dropped film must not be read into memory. */
+/** Larger than any DAG or function. It keeps a huge file from being read into memory. */
 const FILE_MB_MAX = 16;
 
 export async function readTextFile(file: File): Promise<ReturnType<typeof decodeText>> {

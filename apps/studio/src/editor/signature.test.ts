@@ -7,7 +7,7 @@ import { parametersOf } from './signature.ts';
 function parametersIn(doc: string) {
   const state = EditorState.create({ doc, extensions: javascript({ typescript: true }) });
   ensureSyntaxTree(state, doc.length, 5_000);
-  // A state keeps the tree of its first milliseconds; only the next one has the finished tree.
+  // A state keeps the partial tree from its creation; only the next state has the complete tree.
   return parametersOf(state.update().state).map(({ name, type, defaultText }) => [
     name,
     type,

@@ -6,12 +6,12 @@ import type { EditorState } from '@codemirror/state';
 
 export interface WrittenParameter {
   readonly name: string;
-  /** The TypeScript annotation or the default, as written, or nothing. */
+  /** The TypeScript annotation as written, if any. */
   readonly type: string | undefined;
   readonly defaultText: string | undefined;
 }
 
-/** The text between two named positions, without the sign that begins it. */
+/** The trimmed text after a leading `sign`; `undefined` if the text does not begin with it. */
 const after = (text: string, sign: string): string | undefined => {
   const trimmed = text.trim();
   return trimmed.startsWith(sign) ? trimmed.slice(sign.length).trim() : undefined;

@@ -1,5 +1,5 @@
 /**
- * A problem that has a place in a source text: where the server found it, in words for a person.
+ * Errors that point at a position in a function's source.
  */
 import type { ApiProblem } from '../api/request.ts';
 

@@ -1,4 +1,4 @@
-/** What went into the node, where each argument came from, what came out, and who it was sent to. */
+/** The Inputs tab: a node's arguments with their sources, its result, its triggers and its log. */
 import { thrownError } from '@stormglass/contract';
 import type { LogRecord, NodeRun, TriggerRecord } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';

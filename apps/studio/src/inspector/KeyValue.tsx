@@ -1,6 +1,6 @@
 /**
- * The value of a key at one version: events carry only its start, so it is asked for, and shown only as what
- * it is — the store's present value, of this version or of a later one.
+ * Fetches a key's full value, since events hold only a preview. The store has only the current version, so
+ * the caption says whether that is the one the run saw.
  */
 import type { KeyDetail, VersionVector } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';

@@ -1,4 +1,4 @@
-/** What a tab says of a node that the shown run knows nothing about. */
+/** The placeholder of a tab when no run is shown, or the shown run does not include the node. */
 import { useRun } from '../run/run-store.ts';
 import styles from './Inspector.module.css';
 

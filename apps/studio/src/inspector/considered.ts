@@ -15,7 +15,7 @@ export interface Considered {
   readonly mark: MarkKind;
   readonly isTaken: boolean;
   readonly words: string;
-  /** Left out where the place had none, or exactly the one returned. */
+  /** `undefined` if the place had no version, or exactly the one returned. */
   readonly version: VersionVector | undefined;
 }
 

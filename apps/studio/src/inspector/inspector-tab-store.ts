@@ -1,5 +1,5 @@
 /**
- * Which tab of the inspector is open; anything that points at a read opens it there.
+ * The inspector's open tab. Like the selection, it is set from the canvas and the run views too.
  */
 import { createStore, useStore } from 'zustand';
 import { selectNode } from '../document/selection-store.ts';
@@ -18,7 +18,7 @@ export function openTab(tab: InspectorTab): void {
   inspectorTabStore.setState({ tab });
 }
 
-/** A read or a write was pointed at: select its node and explain it. */
+/** Selects a read or write and its node, and opens the tab that explains it. */
 export function explainAccess(access: Access): void {
   if (access.node !== undefined) selectNode(access.node);
   runStore.selectRecord(access.seq);

@@ -1,4 +1,4 @@
-/** The present of a key: its value in the store, and which version each place holds. */
+/** The current state of a key: its stored value, and the version that each place holds. */
 import type { KeyDetail, KeyHistory } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';

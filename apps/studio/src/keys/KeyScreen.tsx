@@ -1,4 +1,4 @@
-/** The page of one key: its versions over time beside its present. */
+/** The page of one key: its version history beside its current state. */
 import type { KeyVersion } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { Link, useLocation } from 'wouter';
@@ -23,7 +23,7 @@ import { SEARCHING, keyOfPath } from './key-address.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
-/** How far back the page looks by itself; further on request. */
+/** How many versions are loaded automatically in search of the chosen one. */
 const SEARCHED_VERSIONS_MAX = 1_000;
 
 const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stale);
@@ -39,7 +39,7 @@ function KeyPage({ name }: { readonly name: Key }) {
   );
   const isStaleOnly = stale === '1';
   const shown = isStaleOnly ? rows.filter((entry) => staleReadsOf(entry).length > 0) : rows;
-  // What a run wrote may have been joined with another write before it was stored, under another tag.
+  // A run's write may have been merged with another before it was stored, and then has another etag.
   const written = run === undefined ? undefined : rows.find(({ invocation }) => invocation === run);
   const isUnlisted =
     version === undefined || (!paging.hasMore && !rows.some(({ etag }) => etag === version));

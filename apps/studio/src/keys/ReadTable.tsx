@@ -22,7 +22,7 @@ interface ReadTableProps {
 }
 
 export function ReadTable({ name, etag, reads }: ReadTableProps) {
-  // What a run was given says who it was for; its id does not.
+  // Load the readers' inputs, which identify a run to a person better than its id does.
   const { value: readers } = useAnswer(['readers', name, etag, reads.length], () =>
     listInvocations({ read: `${name}@${etag}`, limit: READERS_MAX }),
   );

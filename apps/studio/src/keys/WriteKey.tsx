@@ -1,4 +1,4 @@
-/** Writes a value: of a new key, or in place of the one that is there. */
+/** The dialog that creates a key or replaces its value. */
 import { type KeyDetail, keyDetail } from '@stormglass/contract';
 import { isKey, type Key, KEY_LENGTH_MAX, parseJsonText } from '@stormglass/core';
 import { useState } from 'react';

@@ -1,4 +1,3 @@
-/** The address of a key's page. */
 import type { InvocationId, Key } from '@stormglass/core';
 import { queryText } from '../api/query.ts';
 
@@ -11,7 +10,7 @@ export const SEARCHING = 'searching';
 export const keyAddress = (key: Key, etag?: string, run?: InvocationId): string =>
   `${PREFIX}${encodeURIComponent(key)}${queryText({ version: etag, run })}`;
 
-/** `path` as the browser has it: the router's is half decoded, and confuses `%2F` with `%252F`. */
+/** Takes the raw `location.pathname`: the router's path is partly decoded and confuses `%2F` with `%252F`. */
 export function keyOfPath(path: string): Key {
   const text = path.slice(PREFIX.length);
   try {

@@ -1,4 +1,4 @@
-/** What a key holds, as text to compare: concurrent values one below the other. */
+/** A key's value as text for a diff, with concurrent values one below the other. */
 import type { KeyDetail } from '@stormglass/contract';
 
 export const valueText = (detail: KeyDetail): string =>

@@ -1,4 +1,4 @@
-/** What can be done with a function besides editing its code: its versions, and renaming it. */
+/** A function's menu: versions and rename. */
 import type { FunctionName } from '@stormglass/core';
 import { Ellipsis } from 'lucide-react';
 import { useState } from 'react';

@@ -1,5 +1,5 @@
 /**
- * A name for a new function; it is registered as soon as the name is good.
+ * The form that creates a function from a name.
  */
 import { useState } from 'react';
 import { Button } from '../design/primitives/Button.tsx';
@@ -7,7 +7,7 @@ import { Field } from '../design/primitives/Field.tsx';
 import { createFunction } from './create-function.ts';
 import styles from './Library.module.css';
 
-/** `onDone` gets the name, or nothing when the person thought better of it. */
+/** `onDone` receives the new function's name, or nothing if the user cancelled. */
 export function NewFunction({ onDone }: { readonly onDone: (name?: string) => void }) {
   const [name, setName] = useState('');
   const [error, setError] = useState<string>();

@@ -19,7 +19,7 @@ export function nameErrorOf(name: string): string | undefined {
   return isTaken ? takenText(name) : undefined;
 }
 
-/** Answers with what went wrong, or `undefined` when the function is there. */
+/** Resolves to an error message, or to `undefined` on success. */
 export async function createFunction(
   name: FunctionName,
   body: FunctionBody = { source: functionTemplate(name) },

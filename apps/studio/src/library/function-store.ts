@@ -17,7 +17,7 @@ export interface FunctionCode {
 }
 
 export interface FunctionDraft extends FunctionCode {
-  /** What the server had when the editing began; absent where that is not known. */
+  /** The server's code when editing began, for conflict detection. Absent if unknown. */
   readonly base?: FunctionCode | undefined;
 }
 
@@ -25,7 +25,7 @@ export const sameCode = (a: FunctionCode | undefined, b: FunctionCode | undefine
   a?.source === b?.source && a?.language === b?.language;
 
 export interface FunctionState {
-  /** `undefined` until the first answer. */
+  /** `undefined` until the list has loaded. */
   readonly functions: ReadonlyMap<FunctionName, FunctionSummary> | undefined;
   /** Why the list could not be loaded. */
   readonly listProblem: ApiProblem | undefined;
@@ -80,7 +80,7 @@ function readDrafts(): ReadonlyMap<FunctionName, FunctionDraft> {
   return drafts;
 }
 
-/** A refusal was of the text before, so it goes. */
+/** Stores or removes a draft, and clears the save problem, which referred to the previous text. */
 export function setDraft(name: FunctionName, draft: FunctionDraft | undefined): void {
   if (draft === undefined) draftStorage.remove(DRAFT_PREFIX + name);
   else
@@ -94,7 +94,7 @@ export function setDraft(name: FunctionName, draft: FunctionDraft | undefined): 
   }));
 }
 
-/** Leaves the code that is on the screen as it is. */
+/** Reloads the summaries only, so that code on the screen does not change. */
 export async function loadFunctionList(): Promise<void> {
   const answer = await listFunctions();
   if (!answer.ok) {
@@ -112,7 +112,7 @@ export async function loadFunctionList(): Promise<void> {
   functionStore.setState({ functions: new Map(entries), listProblem: undefined });
 }
 
-/** Also forgets the sources of which there is a newer version. */
+/** Reloads the summaries, and drops cached sources that are out of date. */
 export async function loadFunctions(): Promise<void> {
   await loadFunctionList();
   functionStore.setState(({ functions, details }) => ({
@@ -122,7 +122,7 @@ export async function loadFunctions(): Promise<void> {
   }));
 }
 
-/** Notes what the server has. */
+/** Caches the server's version of a function, and drops a draft that equals it. */
 export function rememberFunction(detail: FunctionDetail): void {
   const { name } = detail;
   const { functions, details, drafts } = functionStore.getState();

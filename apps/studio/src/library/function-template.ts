@@ -1,6 +1,3 @@
-/**
- * What a new function starts with: something that runs and shows where the arguments come from.
- */
 import type { FunctionName } from '@stormglass/core';
 
 const RESERVED = new Set(
@@ -13,7 +10,7 @@ const RESERVED = new Set(
 
 const IDENTIFIER = /^[A-Za-z_$][A-Za-z0-9_$]*$/u;
 
-/** A name that JavaScript does not allow for a function is left out: the default export may be anonymous. */
+/** The source of a new function. It is anonymous if `name` is not a valid JavaScript identifier. */
 export function functionTemplate(name: FunctionName): string {
   const own = IDENTIFIER.test(name) && !RESERVED.has(name) ? ` ${name}` : '';
   return `export default function${own}(x) {

@@ -1,6 +1,6 @@
 /**
- * Always visible: whether what is on the screen is of now. Shape, word and number; errors of the stream
- * are said here.
+ * The state of the live stream in the top bar: latency when live, otherwise the age of the data and the
+ * next retry.
  */
 import { useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
@@ -60,7 +60,7 @@ export function ConnectionBadge() {
   );
 }
 
-/** Without numbers that count: said once per change, not once per second. */
+/** The text for screen readers. It has no countdown, so it is announced only when the state changes. */
 function announcementOf(connection: Connection): string {
   if (connection.status === 'live') return 'Connected. What is shown is live.';
   if (connection.status !== 'reconnecting' || connection.lostAtMs === undefined) return '';

@@ -1,7 +1,6 @@
 /**
- * What the studio knows of the cluster, built from the stream alone: the view of core's reducer and the
- * records of recent invocations. Messages are gathered and applied in one commit per animation frame
- * (house.md 3.6).
+ * The state folded from a backend's live stream: the cluster view and the records of recent invocations.
+ * Messages are batched into one store update per animation frame.
  */
 import {
   type ClusterView,
@@ -16,24 +15,21 @@ import type { LiveSource } from './live-source.ts';
 /** The records of one invocation that came over the stream, in order. */
 export interface StreamedInvocation {
   readonly records: readonly EventRecord[];
-  /**
-   * False when its beginning was before this page looked, or a gap may have swallowed a part: ask for
-   * the trace.
-   */
+  /** False if the stream missed the start, or had a gap during the run. The trace is then needed. */
   readonly isComplete: boolean;
 }
 
 export interface LiveState {
-  /** Which start of which server this is about; absent before the first hello. */
+  /** Identifies one start of one server; `undefined` before the first hello. */
   readonly cluster: string | undefined;
   readonly seq: number;
   readonly view: ClusterView;
   readonly invocations: ReadonlyMap<string, StreamedInvocation>;
-  /** The id of the newest invocation started for each DAG, as told by the stream. */
+  /** The id of the newest streamed invocation of each DAG. */
   readonly newestOf: ReadonlyMap<string, string>;
-  /** How many events this page was skipped past. */
+  /** The number of events lost in gaps. */
   readonly skipped: number;
-  /** Counts `cluster.changed` events: a reason to ask for the cluster again. */
+  /** Counts `cluster.changed` events. Subscribers reload when it changes. */
   readonly clusterChanges: number;
 }
 
@@ -58,7 +54,7 @@ export interface LiveStoreSurroundings {
 const HIDDEN_INTERVAL_MS = 1_000;
 
 const pageFrames: LiveStoreSurroundings = {
-  // A hidden page gets no animation frames, and must not gather records for ever.
+  // A hidden page gets no animation frames, so a timer keeps the batch from growing without bound.
   nextFrame: (draw) => {
     let isDrawn = false;
     const once = () => {
@@ -73,7 +69,7 @@ const pageFrames: LiveStoreSurroundings = {
   },
 };
 
-/** Pure: everything that came since the last frame, in one step. */
+/** Folds a batch of messages into the state. Pure. */
 export function applyMessages(state: LiveState, messages: readonly Down[]): LiveState {
   let next = state;
   for (const message of messages) {
@@ -135,7 +131,7 @@ function applyRecords(state: LiveState, records: readonly EventRecord[]): LiveSt
   };
 }
 
-/** What started among the events that this page was skipped past counts as well. */
+/** Takes the newest invocations from an image, since they may have started during a gap. */
 const withNewestIn = (
   { invocations }: ClusterView,
   known: ReadonlyMap<string, string>,
@@ -145,7 +141,7 @@ const withNewestIn = (
 const invocationOf = (record: EventRecord): string | undefined =>
   'invocation' in record ? record.invocation : undefined;
 
-/** Appends, moving invocations with news to the end; then drops the ones without news for longest. */
+/** Appends the records, then evicts the least recently updated invocations beyond the limits. */
 function keep(
   known: ReadonlyMap<string, StreamedInvocation>,
   arrived: ReadonlyMap<string, readonly EventRecord[]>,

@@ -1,9 +1,8 @@
 /**
- * Lets something happen at most once per interval: at once when it was quiet, else at the end of the
- * interval.
+ * Throttles an action to once per interval: immediately if the interval has passed, otherwise at its end.
  */
 
-/** The world's time, so that a test can drive it. */
+/** A monotonic clock and timers, replaceable in tests. */
 export interface PaceSurroundings {
   readonly nowMs: () => number;
   readonly after: (delayMs: number, wake: () => void) => void;

@@ -1,7 +1,7 @@
 /**
- * The live stream over a WebSocket (api.md, "The live stream"): parses every frame at the door,
- * reconnects with back-off, and resumes after the last record it handed on. Records are handed on
- * exactly once and without holes; a hole is answered by reconnecting.
+ * The live stream over a WebSocket: parses every frame at the door, reconnects with back-off, and resumes
+ * after the last record it handed on. Records are handed on exactly once and without holes; a hole is
+ * answered by reconnecting.
  */
 import { down, type Down, PROTOCOL_VERSION, type Up } from '@stormglass/contract';
 import { createStore, type StoreApi } from 'zustand/vanilla';

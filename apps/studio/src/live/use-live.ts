@@ -1,4 +1,4 @@
-/** A part of what the stream told, drawn again at most ten times a second however much arrives. */
+/** The live state for components, throttled to ten renders a second. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { LiveState } from './live-store.ts';
@@ -6,11 +6,11 @@ import { paced } from './pace.ts';
 import { liveStore } from './stream.ts';
 
 const DRAW_INTERVAL_MS = 100;
-/** With so many events since the last drawing, the page needs its time to take them in. */
+/** After this many events between two renders, rendering pauses for `FLOOD_INTERVAL_MS`. */
 const FLOOD_EVENTS = 500;
 const FLOOD_INTERVAL_MS = 1_000;
 
-/** One copy for all readers, so that they change in the same frame. */
+/** One throttled copy for all components, so that they update in the same frame. */
 const drawnStore = createStore(() => liveStore.getState());
 let restsUntilMs = 0;
 
@@ -26,5 +26,5 @@ const drawSoon = paced(DRAW_INTERVAL_MS, () => {
 });
 liveStore.subscribe(drawSoon);
 
-/** `select` answers with the same value while nothing changed. */
+/** `select` must return the same reference for the same state. */
 export const useLive = <T>(select: (state: LiveState) => T): T => useStore(drawnStore, select);

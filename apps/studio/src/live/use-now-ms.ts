@@ -1,4 +1,4 @@
-/** The server's time, drawn again every `intervalMs` while `isTicking`; it stands still otherwise. */
+/** The backend's time in milliseconds, updated every `intervalMs` while `isTicking`. */
 import { useEffect, useState } from 'react';
 import { serverNowMs } from './server-clock.ts';
 

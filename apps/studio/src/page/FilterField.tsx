@@ -1,4 +1,4 @@
-/** A text field whose meaning is held in the address; it applies when the typing pauses. */
+/** A text filter that is stored in the address. It applies when typing pauses. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { Query } from '../api/query.ts';
 import { Field } from '../design/primitives/Field.tsx';
@@ -10,9 +10,9 @@ interface FilterFieldProps {
   readonly label: string;
   readonly placeholder?: string;
   readonly autoFocus?: boolean;
-  /** What the address says, as text. */
+  /** The filter's current value in the address, as text. */
   readonly value: string | undefined;
-  /** The fields of the address that a text stands for, or what is wrong with it. */
+  /** Converts typed text to query fields, or returns an error message. */
   readonly parse: (text: string) => Query | string;
 }
 

@@ -1,4 +1,4 @@
-/** A table row that leads somewhere as a whole. For the keyboard one of its cells has the same link. */
+/** A table row that is clickable as a whole. One cell must contain the same link, for the keyboard. */
 import type { MouseEvent, ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import styles from './Page.module.css';

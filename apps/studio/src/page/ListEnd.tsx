@@ -1,4 +1,4 @@
-/** The end of a paged list: the way to the next page, or why there is nothing. */
+/** The footer of a paged list: a button for the next page, a problem, or the empty state. */
 import { useEffect, type ReactNode } from 'react';
 import type { Paging } from '../api/use-answer.ts';
 import { Button } from '../design/primitives/Button.tsx';
@@ -9,7 +9,7 @@ interface ListEndProps {
   readonly paging: Paging;
   readonly more: string;
   readonly isEmpty: boolean;
-  /** Goes on to the next page by itself; a search may answer with empty pages before it finds something. */
+  /** Loads further pages automatically, since a search can return empty pages before a match. */
   readonly isSearching?: boolean;
   /** Shown when the whole list is empty. */
   readonly children: ReactNode;

@@ -1,4 +1,4 @@
-/** Says how many rows wait above a list, and lets them in. */
+/** A button that counts the newer rows of a list, and loads them. */
 import { ArrowUp } from 'lucide-react';
 import { askAgain } from '../api/use-answer.ts';
 import { Button } from '../design/primitives/Button.tsx';

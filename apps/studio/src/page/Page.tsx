@@ -1,4 +1,4 @@
-/** The frame of a place that is read from top to bottom: runs, keys, versions. */
+/** The frame of the scrolling screens: runs, keys, versions. */
 import type { ReactNode } from 'react';
 import type { Place } from '../app/Places.tsx';
 import { TopBar } from '../app/TopBar.tsx';
@@ -10,7 +10,7 @@ import styles from './Page.module.css';
 
 interface PageProps {
   readonly title: string;
-  /** What the places are of; absent for those of the whole server. */
+  /** The DAG or function that the page is about; absent for server-wide pages. */
   readonly subject?: string;
   readonly places: readonly Place[];
   readonly children: ReactNode;

@@ -10,7 +10,7 @@ const parseQuery = (search: string): AddressQuery =>
 
 export const useAddressQuery = (): AddressQuery => parseQuery(useSearch());
 
-/** Fields that are not named stay; Back leaves the place instead of undoing each keystroke. */
+/** Merges fields into the query. It replaces the history entry, so that Back does not undo each keystroke. */
 export function changeQuery(change: Query): void {
   navigate(location.pathname + queryText({ ...parseQuery(location.search), ...change }), {
     replace: true,

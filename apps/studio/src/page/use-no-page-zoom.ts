@@ -1,4 +1,4 @@
-/** A pinch over a picture, or over what lies on it, never zooms the whole page. */
+/** Prevents a pinch over the region from zooming the whole page. */
 import { useEffect, type RefObject } from 'react';
 
 /** Browsers report a pinch on a touchpad as Ctrl + wheel. */

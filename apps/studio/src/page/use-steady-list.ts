@@ -20,7 +20,7 @@ export function useSteadyList<Page extends Paged, Row>(
   idOf: (row: Row) => string,
 ) {
   const { pages, paging } = usePages(question, ask);
-  // Polled, because the stream tells nothing of untraced runs and cannot apply the filters.
+  // Polled, because the stream omits untraced runs and cannot apply the filters.
   const { value: newest } = useAnswer([...question, 'newest'], ask, POLL_INTERVAL_MS);
   const rows = new Map(pages.flatMap(rowsOf).map((row) => [idOf(row), row]));
   const fresh = newest === undefined ? [] : rowsOf(newest);

@@ -1,4 +1,4 @@
-/** Says that something was saved since the run under the editor, and leads to what changed. */
+/** A link to the changes, shown if the DAG or its functions were saved after the shown run. */
 import { Link } from 'wouter';
 import { useOpenDocument } from '../document/document-store.ts';
 import { useFunctions } from '../library/function-store.ts';

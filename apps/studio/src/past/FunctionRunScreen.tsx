@@ -1,4 +1,4 @@
-/** A run of a function alone. */
+/** The screen for a run of a single function, without a DAG. */
 import type { InvocationId } from '@stormglass/core';
 import { useAnswer } from '../api/use-answer.ts';
 import { serverPlaces } from '../app/server-places.ts';

@@ -1,4 +1,4 @@
-/** Says which run and version this is, what has become of it, and leads to today's. */
+/** The band above a past run: its time and version, later changes, and a link to the current version. */
 import { History } from 'lucide-react';
 import { Link } from 'wouter';
 import { Button } from '../design/primitives/Button.tsx';

@@ -1,4 +1,4 @@
-/** The inspector of a node of an old run, with the code of then. */
+/** The inspector for a node of a past run, with the code that ran. */
 import type { FunctionDetail } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { X } from 'lucide-react';

@@ -1,5 +1,5 @@
 /** A run on the graph and code that it ran. Nothing here changes the document that is being edited. */
-// First, so that the studio's own styles win over it.
+// Imported first, so that the studio's styles override React Flow's.
 import '@xyflow/react/dist/style.css';
 import type { InvocationProgram } from '@stormglass/contract';
 import { ReactFlowProvider } from '@xyflow/react';

@@ -1,4 +1,4 @@
-/** What has changed between a run and today: the graph, and the code of each function. */
+/** The differences between the graph and code that a run used and their current versions. */
 import type { DagDetail, InvocationProgram } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { Link } from 'wouter';

@@ -18,7 +18,7 @@ export async function loadPastRun(invocation: InvocationId): Promise<Answer<Past
     : program;
 }
 
-/** The later versions of its DAG and of its functions together. */
+/** How many versions of the DAG and its functions have been saved since the run, in total. */
 export const versionsBehind = ({ record, program }: PastRun): number =>
   program.functions.reduce(
     (sum, { version, current }) => sum + (current?.version ?? version) - version,

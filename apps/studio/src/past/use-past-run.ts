@@ -20,7 +20,7 @@ function differsFromEditor(run: PastRun): boolean {
   return hasDraft(record.dag) || program.functions.some(({ name }) => drafts.has(name));
 }
 
-/** The run may be of versions that somebody else has saved since the editor looked. */
+/** Reloads the DAG or functions if the run used versions that the editor has not loaded yet. */
 function catchUpWith({ record, program }: PastRun): void {
   const { name, saved } = documentStore.getState();
   const { functions } = functionStore.getState();
@@ -35,13 +35,13 @@ interface Decision {
   /** Absent where the address has no run, or the server does not know it. */
   readonly run?: PastRun;
   readonly isPast: boolean;
-  /** The name that the address gave the DAG then. */
+  /** The DAG's name in the address when the decision was made. */
   readonly askedAs?: string;
 }
 
 const EDITOR: Decision = { isPast: false };
 
-/** `undefined` until the first decision; a later one replaces its predecessor when it is made. */
+/** `undefined` until the first decision. While another run loads, the previous decision stays. */
 export function usePastRun(
   invocation: InvocationId | undefined,
   dag: string,

@@ -1,6 +1,5 @@
 /**
- * One argument of the next run: JSON or plain text, with what it will be taken for, and its error
- * beside it.
+ * The input for one argument: JSON or plain text, with the detected type and any error.
  */
 import { FieldError, Input, Label, TextField } from 'react-aria-components';
 import { readTyped, typedHint, type ArgumentField as Field } from './invocation-form.ts';

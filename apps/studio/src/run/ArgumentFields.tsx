@@ -1,6 +1,5 @@
 /**
- * The arguments of the next run in one line: the required ones and those that were given. What does not
- * fit, and what is optional, unfolds over the canvas.
+ * The argument fields in one line: the required and the filled ones. The full form expands over the canvas.
  */
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useLayoutEffect, useRef, useState } from 'react';
@@ -19,10 +18,10 @@ interface ArgumentFieldsProps {
   readonly onChange: (field: Field, text: string) => void;
 }
 
-/** Up to this many fields nothing is worth hiding. */
+/** With at most this many fields, optional ones are shown too. */
 const FIELDS_PLAIN_MAX = 4;
 
-/** Whether the line is too short for what is in it. */
+/** Whether the line's content overflows it. */
 function useOverflow(line: RefObject<HTMLElement | null>, content: unknown): boolean {
   const [isOver, setIsOver] = useState(false);
   useLayoutEffect(() => {
@@ -42,7 +41,7 @@ function useOverflow(line: RefObject<HTMLElement | null>, content: unknown): boo
 
 export function ArgumentFields({ fields, texts, errors, isEmpty, onChange }: ArgumentFieldsProps) {
   const [isOpen, setIsOpen] = useState(false);
-  // A field that was typed in stays, also when it was emptied again.
+  // An edited field stays visible, even after it is emptied.
   const [touched, setTouched] = useState<ReadonlySet<string>>(new Set());
   const [shownErrors, setShownErrors] = useState(errors);
   const line = useRef<HTMLDivElement>(null);
@@ -61,7 +60,7 @@ export function ArgumentFields({ fields, texts, errors, isEmpty, onChange }: Arg
       </p>
     );
   }
-  // What is missing may stand where the line is cut: all of it is shown.
+  // Expand on new errors, which the single line could hide.
   if (errors !== shownErrors) {
     setShownErrors(errors);
     const hasSentence = [...errors.keys()].some((id) => (texts.get(id) ?? '').trim() !== '');

@@ -1,4 +1,4 @@
-/** All of a log entry or an error that one row of the table cannot hold. */
+/** The full text of a log entry or error that is too long for its table row. */
 import type { EventRecord } from '@stormglass/contract';
 import stripAnsi from 'strip-ansi';
 import { Button } from '../design/primitives/Button.tsx';

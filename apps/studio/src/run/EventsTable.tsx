@@ -1,7 +1,5 @@
 /**
- * The events of a run, in order, as a real table: the accessible form of everything
- * drawn elsewhere. Only the rows in view are in the page; how many are hidden by a filter is always
- * said.
+ * A run's events as a virtualised, filterable table. It is the accessible form of the canvas and the lanes.
  */
 import type { EventRecord, NodeRun } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
@@ -46,7 +44,7 @@ interface EventsTableProps {
   readonly isRunning?: boolean;
   readonly selectedSeq: number | undefined;
   readonly selectedNode?: NodeId | undefined;
-  /** While two events are compared: how each stands to A. */
+  /** While comparing: an event's causal relation to event A. */
   readonly relationOf?: ((record: EventRecord) => string) | undefined;
   readonly onSelect: (record: EventRecord, withShift: boolean) => void;
 }

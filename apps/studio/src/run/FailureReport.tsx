@@ -46,7 +46,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
   );
 }
 
-/** Where it happened, when the user's code threw; else the server's sentence. */
+/** The position of a thrown error, or the problem's detail for any other failure. */
 function placeWords({ detail, node, function: name, thrown, line, column }: RunFailure): string {
   if (thrown === undefined) return detail;
   const parts = [
@@ -64,7 +64,7 @@ interface SourceLinesProps {
   readonly line: number;
 }
 
-/** The source that ran, whatever has become of it. */
+/** The lines around the failure, from the version of the source that ran. */
 function SourceLines({ name, line }: SourceLinesProps) {
   const invocation = useRun((run) => run.invocation) ?? '';
   const program = useAnswer(['program', invocation], () => getProgram(invocation)).value;

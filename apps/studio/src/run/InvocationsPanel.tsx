@@ -41,12 +41,12 @@ export function InvocationsPanel({ dag }: InvocationsPanelProps) {
   const invocations = useMemo(
     () =>
       earlierInvocationsOf(dag, listed.invocations, view, clusterStartMs).filter(
-        // The stream knows only names: an earlier run that is not listed may be of another DAG of this name.
+        // Events name a DAG only by name, so an unlisted older run may belong to a former DAG of that name.
         ({ record, startedAtMs = 0 }) => record !== undefined || startedAtMs > askedAtMs + offsetMs,
       ),
     [dag, listed.invocations, view, clusterStartMs, askedAtMs, offsetMs],
   );
-  // That nobody answers is said at the top of the page already, beside the age of what is shown.
+  // The connection badge already reports an unreachable server.
   const isTold = problem?.type === 'unreachable' && invocations.length > 0;
   return (
     <section aria-label="Runs of this DAG" className={styles['panel']}>
@@ -82,7 +82,7 @@ interface Listed {
 
 const NOTHING_LISTED: Listed = { invocations: [], cursor: undefined, problem: undefined };
 
-/** Older pages stay where the newest one joins up with them. */
+/** Replaces the first page. Older pages stay if the new page overlaps the rows already loaded. */
 function withNewest(before: Listed, page: InvocationPage): Listed {
   const last = page.invocations.at(-1)?.invocation;
   const index = before.invocations.findIndex(({ invocation }) => invocation === last);
@@ -93,7 +93,7 @@ function withNewest(before: Listed, page: InvocationPage): Listed {
     : { ...page, problem: undefined };
 }
 
-/** The server's list, asked for again, at most once a second, when the stream tells of a newer run. */
+/** The list of a DAG's runs. Reloads at most once a second when the stream reports a newer run. */
 function useListed(dag: DagName) {
   const [listed, setListed] = useState(NOTHING_LISTED);
   const [askedAtMs, setAskedAtMs] = useState(0);
@@ -104,7 +104,7 @@ function useListed(dag: DagName) {
       const answer = await listInvocations({ dag });
       if (!isMounted) return;
       if (answer.ok) setAskedAtMs(sentAtMs);
-      // Its result comes with a later answer.
+      // Poll until the running invocations have their results.
       if (answer.ok && answer.value.invocations.some(({ status }) => status === 'running'))
         askSoon();
       setListed((before) =>

@@ -1,6 +1,6 @@
 /**
- * What the shown invocation did at one node, inside its box on the canvas: state, executor, duration,
- * reads and writes, and on sinks the result. Draws nothing when no invocation is shown.
+ * A node's part of the shown run, inside its box on the canvas: status, executor, duration, reads and
+ * writes, and a sink's result. Renders nothing without a run.
  */
 import { type NodeRun, type NodeStatus, outcomeCountsOf, outcomeKinds } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
@@ -55,10 +55,10 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
   );
 }
 
-/** Its shape and its duration say it where there is no room for the word. */
+/** For these statuses the mark and duration suffice, so the word may be hidden. */
 const isTimed = (status: NodeStatus): boolean => status === 'running' || status === 'succeeded';
 
-/** What the chips show, for a look from far away. */
+/** Read and write counts, which replace the chips when zoomed out. */
 function Counts({ run }: { readonly run: NodeRun }) {
   const counts = outcomeCountsOf([run]);
   return (

@@ -1,6 +1,5 @@
 /**
- * A problem document where it belongs: what happened, in the server's words, and the way to the place
- * it is about.
+ * A problem document as a notice, with a button to the node or function that it names.
  */
 import { Button } from '../design/primitives/Button.tsx';
 import { Notice } from '../design/primitives/Notice.tsx';

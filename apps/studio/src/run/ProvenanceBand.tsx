@@ -1,6 +1,6 @@
 /**
- * What the picture is of, never hidden (studio.md 3.0): LIVE, RECORDED, LAST KNOWN STATE or EDITING,
- * with the run.
+ * The band over the canvas that names the shown run and its source: LIVE, RECORDED, LAST KNOWN STATE or
+ * EDITING.
  */
 import { outcomeCountsOf, outcomeKinds } from '@stormglass/contract';
 import { LocateFixed, X } from 'lucide-react';

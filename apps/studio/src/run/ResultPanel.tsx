@@ -1,4 +1,4 @@
-/** What the shown run answered, or how it failed with the user's own source line. */
+/** The result of the shown run, or its failure. */
 import { shownDurationUs, shownStatus, useRun } from './run-store.ts';
 import { CopyButton } from './CopyButton.tsx';
 import { FailureReport } from './FailureReport.tsx';

@@ -1,6 +1,5 @@
 /**
- * Everything about the next run in one bar: arguments, level, options, Run (⌘↵), and Cancel for the one
- * that runs.
+ * The form for the next run: arguments, level, options and the Run button.
  */
 import type { DagDetail, FunctionSummary } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
@@ -47,7 +46,7 @@ const RunOptions = lazy(async () => {
 const NO_ERRORS: FieldErrors = new Map();
 
 export function RunBar(props: RunBarProps) {
-  // Another DAG is another form.
+  // The key resets the form's state when the DAG changes.
   return <RunForm key={props.dag.name} {...props} />;
 }
 
@@ -67,7 +66,7 @@ function RunForm({ dag, functions, prepare }: RunBarProps) {
     openForm(name);
   }, [name]);
 
-  // In a browser that never ran this DAG: what the shown run was given.
+  // Fill an empty form with the arguments of the shown run.
   const nodes = useRun((shown) => (shown.dag === name ? shown.nodes : undefined));
   useEffect(() => {
     if (formOf(name).texts.size > 0 || nodes === undefined) return;
@@ -181,7 +180,7 @@ function RunForm({ dag, functions, prepare }: RunBarProps) {
   );
 }
 
-/** Why the last run did not start. That nobody answered is over once the server is back. */
+/** Why the last run did not start. An `unreachable` problem is cleared on reconnection. */
 function useRefusal() {
   const [problem, setProblem] = useState<ApiProblem | undefined>();
   const isLive = useStore(connectionStore, ({ status }) => status === 'live');
@@ -193,7 +192,7 @@ function useRefusal() {
   return [problem, setProblem] as const;
 }
 
-/** As large as what takes its place. */
+/** A placeholder of the same size as the lazily loaded controls. */
 function ControlsComing({ level }: { readonly level: ConsistencyLevel }) {
   return (
     <>

@@ -1,4 +1,4 @@
-/** What the shown run was given, and the keys that it used. */
+/** The input of the shown run, and the keys that it used. */
 import { useMemo } from 'react';
 import { KeyLink } from '../keys/KeyLink.tsx';
 import { inputText } from '../runs/run-texts.ts';

@@ -1,4 +1,4 @@
-/** What few runs need: continue a session, leave the trace out. */
+/** The less common run options: continuing a session, and running without a trace. */
 import { SlidersHorizontal } from 'lucide-react';
 import { Dialog, DialogTrigger, Popover, Switch } from 'react-aria-components';
 import { IconButton } from '../design/primitives/Button.tsx';

@@ -1,6 +1,5 @@
 /**
- * What the inspector shows while nothing is selected: the result of the shown run, and the runs of this
- * DAG.
+ * The inspector's content while nothing is selected: the shown run's result, and the runs of this DAG.
  */
 import type { DagName } from '@stormglass/core';
 import { InvocationsPanel } from './InvocationsPanel.tsx';

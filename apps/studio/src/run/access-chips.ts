@@ -1,5 +1,5 @@
 /**
- * Which reads and writes of a node stand on its strip: at most four, the rest counted. Pure.
+ * Selects the reads and writes that a node shows as chips: at most four, with the rest counted. Pure.
  */
 import type { NodeRun, ReadRecord, VersionVector, WriteRecord } from '@stormglass/contract';
 
@@ -32,7 +32,10 @@ export function accessStripOf(run: Accesses): AccessStrip {
   };
 }
 
-/** The version of the key that this node saw or wrote just before: what a newer version is drawn against. */
+/**
+ * The version of the key that this node last read or wrote before `access`, for highlighting the
+ * difference.
+ */
 export function versionBefore(
   run: Pick<NodeRun, 'reads' | 'writes'>,
   access: Access,
@@ -43,7 +46,7 @@ export function versionBefore(
   return (write?.seq ?? 0) > (read?.seq ?? 0) ? write?.version : read?.version;
 }
 
-/** Looks only at what came before: a strip is drawn often, and its chips are the first of many. */
+/** Stops at `seq`, which is cheap because chips are the first of possibly many accesses. */
 function lastBefore(accesses: readonly Access[], { key, seq }: Access): Access | undefined {
   let found: Access | undefined;
   for (const other of accesses) {
@@ -53,7 +56,7 @@ function lastBefore(accesses: readonly Access[], { key, seq }: Access): Access |
   return found;
 }
 
-/** With those that the trace only counted. */
+/** Totals, including the accesses that the trace omitted and only counted. */
 export const accessCountsOf = ({ reads, writes, omitted }: Accesses) => ({
   reads: reads.length + (omitted?.reads ?? 0),
   writes: writes.length + (omitted?.writes ?? 0),

@@ -1,4 +1,4 @@
-/** What a thrown error carries beside its message: `code`, `cause` and `errors`, a line each. Pure. */
+/** Formats a thrown error's `code`, `cause` and `errors`, one per line. Pure. */
 import type { ThrownError } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 
@@ -18,7 +18,7 @@ const linesOf = ({ code, errors = [], cause }: Thrown): readonly string[] => [
   ...(cause === undefined ? [] : nestedLines('Caused by', cause)),
 ];
 
-/** `undefined` where it has none of them. */
+/** `undefined` if the error has none of these fields. */
 export function causesText(error: Thrown | undefined): string | undefined {
   const lines = error === undefined ? [] : linesOf(error);
   return lines.length === 0 ? undefined : stripAnsi(lines.join('\n'));

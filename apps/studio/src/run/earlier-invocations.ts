@@ -1,6 +1,5 @@
 /**
- * The runs of one DAG, newest first: the server's list, and what the stream tells of those and newer
- * ones. Pure.
+ * The runs of one DAG, newest first: the fetched list merged with the stream's view. Pure.
  */
 import type { ClusterView, InvocationStatus, InvocationView } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
@@ -69,7 +68,7 @@ function fromList(status: InvocationStatus, known: InvocationView | undefined): 
   };
 }
 
-/** Of a run that the stream knows only the outline of, there are no nodes. */
+/** `undefined` for a run of which the view has only a summary, without nodes. */
 function readsOf(known: InvocationView): EarlierInvocation['reads'] {
   if (Object.keys(known.nodes).length === 0) return undefined;
   const sum = { hits: 0, misses: 0, upstream: 0 };

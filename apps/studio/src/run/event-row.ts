@@ -109,7 +109,7 @@ function luggageOf(record: RecordOf<'function.triggered'>): string {
   return parts.length === 0 ? '' : `, session carries ${parts.join(' and ')}`;
 }
 
-/** Bookkeeping of the caches: true, seldom the question. */
+/** Cache-internal events, hidden by default. */
 const housekeeping: ReadonlySet<EventKind> = new Set<EventKind>([
   'cache.pinned',
   'cache.released',
@@ -120,7 +120,7 @@ const housekeeping: ReadonlySet<EventKind> = new Set<EventKind>([
 export const isHousekeeping = (record: EventRecord): boolean =>
   record.kind === 'cache.update' ? record.via !== undefined : housekeeping.has(record.kind);
 
-/** `12 pins and releases`: what of the bookkeeping is left out. Empty when nothing is. */
+/** Describes the hidden cache-internal events, as in `12 pins and releases`. Empty if there are none. */
 export function housekeepingWords(records: readonly EventRecord[]): string {
   const left = records.filter(isHousekeeping);
   if (left.length === 0) return '';
@@ -130,7 +130,7 @@ export function housekeepingWords(records: readonly EventRecord[]): string {
     : countText(left.length, 'cache event');
 }
 
-/** What a person filters by: kinds that answer one question together. */
+/** The event kinds that each filter selects. */
 export const eventGroups = {
   reads: ['cache.read'],
   writes: ['cache.write', 'storage.merged'],

@@ -2,7 +2,7 @@
 import type { EventRecord } from '@stormglass/contract';
 import { eventRowOf } from './event-row.ts';
 
-/** Every key that is typed searches all records again. */
+/** Caches each record's search text, because every keystroke searches all records. */
 const texts = new WeakMap<EventRecord, string>();
 
 const comparable = (text: string): string => text.normalize().toLowerCase();
@@ -21,7 +21,7 @@ function textOf(record: EventRecord): string {
   return text;
 }
 
-/** Those that have every word of `query`, in any case. */
+/** The records that contain every word of `query`, ignoring case. */
 export function searchEvents(
   records: readonly EventRecord[],
   query: string,

@@ -1,13 +1,13 @@
 /**
- * One sentence for each event: what the events table, Step's headline and the screen reader say. Total
- * over event kinds, so a new kind does not compile until it can be told. Pure.
+ * One sentence for each event, for the events table, Step's headline and screen readers. A new event kind
+ * does not compile until it has a sentence. Pure.
  */
 import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/contract';
 import { parseCallAddress } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { countText, durationText } from './format-amount.ts';
 
-/** Keys stand apart, to be set in another type. */
+/** Keys are separate parts, so that they can be rendered as code. */
 export type Sentence = readonly (string | { readonly key: string })[];
 
 export const sentenceText = (sentence: Sentence): string =>

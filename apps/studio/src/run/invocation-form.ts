@@ -84,7 +84,7 @@ function kindOf(value: unknown): string {
   return typeof value;
 }
 
-/** What the field says about the text that is in it. */
+/** The detected type that the field shows beside its text. */
 export function typedHint(typed: Typed): string {
   switch (typed.is) {
     case 'empty':
@@ -139,7 +139,7 @@ export function argumentsOf(
   };
 }
 
-/** What was given to a run, as text for the fields; values that the trace holds cut short are left out. */
+/** A run's arguments as field texts. Values that the trace truncated are left out. */
 export function textsOfRun(
   fields: readonly ArgumentField[],
   nodes: ReadonlyMap<NodeId, Pick<NodeRun, 'arguments'>>,

@@ -1,6 +1,5 @@
 /**
- * The six consistency levels in words. A matrix, not a ladder: each promises something else
- * (correctness.md 4.2).
+ * Descriptions of the six consistency levels, which are not totally ordered (docs/protocol.md#levels).
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 
@@ -61,7 +60,7 @@ export const levels: readonly LevelWords[] = [
   },
 ];
 
-/** What a put replaces at the four levels that keep concurrent writes. */
+/** Explains which values a put replaces at the four levels that keep concurrent writes. */
 export const putRule =
   'Where concurrent writes are kept, a put replaces what its run has read of the key, else what its cache ' +
   'holds. Puts one after the other leave one value; only those made at the same time stand side by side.';

@@ -1,4 +1,4 @@
-/** The run that was started last from this tab. It stays under the editor while changes are unsaved. */
+/** The run that this tab started last. It is shown in the editor even if there are unsaved changes. */
 import type { InvocationId } from '@stormglass/core';
 import { tabStorage } from '../storage/safe-storage.ts';
 

@@ -27,7 +27,7 @@ export function outcomeWord(read: ReadRecord): string {
   }
 }
 
-/** `from cache w1`, `from storage s2`, or nothing when this cache served it. */
+/** `from cache w1`, `from storage s2`, or `from this cache`. */
 export function sourceWords(read: ReadRecord): string {
   const { from, outcome } = read;
   if (from === undefined || outcome === 'hit') return 'from this cache';
@@ -40,7 +40,7 @@ export const operationWord: Readonly<Record<WriteRecord['operation'], string>> =
   merge: 'merged into',
 };
 
-/** A key's family and what tells it apart in there, such as `weather:seattle:` and `2012`. */
+/** Splits a key at its last separator, as in `weather:seattle:` and `2012`. */
 export function keyParts(key: string): { readonly family: string; readonly own: string } {
   const end = key.length - 1;
   const at = Math.max(...[':', '/', '.'].map((separator) => key.lastIndexOf(separator, end - 1)));

@@ -1,4 +1,4 @@
-/** The address of a DAG and of one of its runs: the address bar is the state (studio.md 3.0). */
+/** The addresses of the studio's screens. */
 import type { DagName, InvocationId } from '@stormglass/core';
 
 export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag)}`;

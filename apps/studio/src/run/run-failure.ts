@@ -12,7 +12,7 @@ export interface RunFailure {
   readonly detail: string;
   readonly node?: NodeId | undefined;
   readonly function?: string | undefined;
-  /** What the user's code threw. */
+  /** The error that the user's code threw. */
   readonly thrown?:
     | (Omit<ThrownError, 'stack'> & { readonly stack?: string | undefined })
     | undefined;
@@ -27,15 +27,15 @@ export function runFailureOf(
   nodes: ReadonlyMap<NodeId, NodeRun>,
 ): RunFailure | undefined {
   const problem = outcome?.error;
-  // Somebody wanted it to end.
+  // A cancellation is not a failure.
   if (problem?.type === 'cancelled') return undefined;
   if (summary?.status !== 'failed' && problem === undefined) return undefined;
-  // Of several nodes that failed, the one that ended the run.
+  // If several nodes failed, report the one that ended the run.
   const node = textOf(problem?.['node']) ?? summary?.error?.node;
   const failed = [...nodes.values()].find(
     (run) => run.status === 'failed' && run.node === (node ?? run.node),
   );
-  // The problem comes later than the event, but also without a trace.
+  // Prefer the problem, which exists even without a trace. The event arrives earlier and is the fallback.
   const error = thrownError.safeParse(problem?.['error']).data ?? failed?.error;
   const type = problem?.type ?? summary?.error?.type ?? failed?.error?.type ?? 'failed';
   return {

@@ -1,5 +1,5 @@
 /**
- * What was typed and chosen for the next run, kept per DAG across reloads; never part of the document.
+ * The run form of each DAG, stored across reloads. It follows renames, but is not saved with the DAG.
  */
 import type { ConsistencyLevel, DagName, NodeId } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
@@ -10,7 +10,7 @@ import { splitFieldId } from './invocation-form.ts';
 export interface RunForm {
   /** Field id → what was typed. */
   readonly texts: ReadonlyMap<string, string>;
-  /** Absent: the DAG's own. */
+  /** `undefined` selects the DAG's default level. */
   readonly level: ConsistencyLevel | undefined;
   readonly continuesSession: boolean;
   readonly traces: boolean;
@@ -32,7 +32,7 @@ export function formOf(dag: DagName): RunForm {
   return runFormStore.getState().get(dag) ?? EMPTY_FORM;
 }
 
-/** Brings back what was typed in an earlier visit. */
+/** Loads a DAG's form from browser storage, unless it is already loaded. */
 export function openForm(dag: DagName): void {
   if (runFormStore.getState().has(dag)) return;
   put(dag, readKept(dag));
@@ -78,7 +78,7 @@ function readKept(dag: DagName): RunForm {
   }
 }
 
-/** Takes what it understands of something that an older page may have written. */
+/** Lenient, because an older release may have stored the form: invalid fields get their defaults. */
 function parseForm(kept: unknown): RunForm {
   if (typeof kept !== 'object' || kept === null) return EMPTY_FORM;
   const texts = 'texts' in kept && Array.isArray(kept.texts) ? kept.texts : [];

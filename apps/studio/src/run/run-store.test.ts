@@ -103,7 +103,7 @@ function start() {
       timers = timers.filter((timer) => timer.atMs > nowMs);
       for (const timer of due) timer.wake();
     },
-    /** Lets answers that are already there arrive. */
+    /** Waits until resolved promises have run their callbacks. */
     settle: () =>
       new Promise<void>((resolve) => {
         setTimeout(resolve, 0);

@@ -1,6 +1,6 @@
 /**
- * Which invocation the screen shows, and everything known of it: from the stream while the stream has
- * all of it, else from its trace. Views follow at most ten times a second.
+ * The invocation that the screen shows. Its records come from the stream if the stream has them all,
+ * otherwise from its trace. Streamed updates are throttled to ten a second.
  */
 import {
   type EventRecord,
@@ -35,14 +35,14 @@ export interface RunState {
   readonly records: readonly EventRecord[];
   readonly summary: InvocationSummary | undefined;
   readonly nodes: ReadonlyMap<NodeId, NodeRun>;
-  /** Asked for when the stream does not have all of it. */
+  /** Loaded only if the streamed records are incomplete. */
   readonly trace: InvocationTrace | undefined;
-  /** Whole results and the problem, once it has ended. */
+  /** The full result or problem, loaded once the invocation has ended. */
   readonly outcome: InvocationStatus | undefined;
   readonly isLoading: boolean;
   /** Why the invocation cannot be shown. */
   readonly problem: ApiProblem | undefined;
-  /** The record that a person points at, by `seq`. */
+  /** The `seq` of the selected record. */
   readonly selectedSeq: number | undefined;
 }
 
@@ -68,16 +68,13 @@ const INITIAL_RUN_STATE: RunState = {
 type RunStatus = InvocationStatus['status'];
 
 export const VIEW_INTERVAL_MS = 100;
-/** Another run redraws every node, so a large DAG that is followed stays with each run for a while. */
+/** Switching runs redraws every node, so following stays on each run for a time that grows with the DAG. */
 const DWELL_PER_NODE_MS = 10;
 const DWELL_MAX_MS = 2_000;
 
 type Known = Pick<RunState, 'summary' | 'outcome' | 'trace'>;
 
-/**
- * How the shown invocation stands; `undefined` while nobody knows. Whoever has seen its end knows
- * more than whoever has not.
- */
+/** The shown invocation's status, if known. A final status from any source wins over `running`. */
 export function shownStatus({ summary, outcome, trace }: Known): RunStatus | undefined {
   const known = [summary?.status, outcome?.status, trace?.status];
   return (
@@ -86,7 +83,9 @@ export function shownStatus({ summary, outcome, trace }: Known): RunStatus | und
   );
 }
 
-/** The record comes first: in runs that earlier releases kept, the event has a duration of its own. */
+/**
+ * Prefers the outcome's duration: in runs stored by earlier releases, the event's duration differs from it.
+ */
 export const shownDurationUs = ({ summary, outcome }: Omit<Known, 'trace'>): number | undefined =>
   outcome?.durationMs === undefined ? summary?.durationUs : Math.round(outcome.durationMs * 1_000);
 
@@ -96,7 +95,7 @@ export interface RunSurroundings extends PaceSurroundings {
   readonly source: LiveSource;
 }
 
-/** What was asked for already, so that a failure is not asked again ten times a second. */
+/** The requests already made for an invocation, so that a failed one is not repeated on every refresh. */
 interface Asked {
   readonly invocation: InvocationId | undefined;
   readonly trace: boolean;
@@ -113,9 +112,9 @@ export class RunStore {
   #shownSinceMs = 0;
   readonly #cursor = new RunCursor();
   #asked = NOTHING_ASKED;
-  /** With which the nodes were drawn last. */
+  /** The status from which `nodes` was last derived. */
   #drawnStatus: RunStatus | undefined;
-  /** What was on the screen when the server started anew: better than nothing until the trace answers. */
+  /** The records shown when the server restarted. They stay until the new server supplies any. */
   #kept: readonly EventRecord[] = [];
 
   constructor(live: StoreApi<LiveState>, world: RunSurroundings) {
@@ -131,7 +130,7 @@ export class RunStore {
     });
   }
 
-  /** The screen is about this DAG, and about this invocation when one is named. */
+  /** Shows the invocation `chosen`; without one, the newest of `dag` while following is on. */
   readonly show = (dag: DagName | undefined, chosen: InvocationId | undefined): void => {
     const state = this.state.getState();
     if (state.dag === dag && state.chosen === chosen) return;
@@ -154,10 +153,10 @@ export class RunStore {
     if (isNewCluster && before.cluster !== undefined) {
       this.#kept = this.state.getState().records;
       this.#asked = NOTHING_ASKED;
-      // Its numbers begin anew: what one start tells is never mixed with what another one told.
+      // Sequence numbers restart with the server, so the old trace must not be merged with new records.
       this.state.setState({ trace: undefined });
     }
-    // What was skipped has to be asked for.
+    // After a gap the trace must be loaded again.
     if (now.skipped !== before.skipped) this.#asked = { ...this.#asked, trace: false };
     return (
       isNewCluster ||
@@ -167,7 +166,7 @@ export class RunStore {
     );
   }
 
-  /** @param mayDwell false where a person has asked for the change */
+  /** @param mayDwell false for a change by the user, which must show immediately */
   #refresh(mayDwell = false): void {
     const invocation = this.#chooseInvocation(mayDwell);
     if (invocation === undefined) return;
@@ -214,7 +213,7 @@ export class RunStore {
   }
 
   #askFor(invocation: InvocationId, isStreamed: boolean): void {
-    // Before the first hello nobody knows what the stream will bring.
+    // Before the first hello it is unknown whether the stream will replay the invocation.
     const isStreamKnown = this.#live.getState().cluster !== undefined;
     if (isStreamKnown && !isStreamed && !this.#asked.trace) {
       this.#asked = { ...this.#asked, trace: true };
@@ -240,7 +239,7 @@ export class RunStore {
     this.#watchEnd();
   }
 
-  /** No event tells of the end of a run without a trace. Each connection is asked anew. */
+  /** An untraced run emits no end event, so ask the stream to report its end. Needed on every connection. */
   #watchEnd(): void {
     const state = this.state.getState();
     if (state.trace?.events.length === 0 && shownStatus(state) === 'running')

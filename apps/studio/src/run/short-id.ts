@@ -1,6 +1,5 @@
-/** A run's id where there is little room. */
 import type { InvocationId } from '@stormglass/core';
 
-/** The end of an id tells ids of one moment apart better than the beginning. */
+/** Abbreviates a run's id to its end, where ids of the same moment differ. */
 export const shortId = (invocation: InvocationId): string =>
   invocation.length <= 10 ? invocation : `…${invocation.slice(-8)}`;

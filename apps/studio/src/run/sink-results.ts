@@ -1,6 +1,5 @@
 /**
- * What the shown run answered, one entry per sink: whole values once they were fetched, before that
- * what the stream previewed. Pure.
+ * The results of a run, one per sink: the stream's previews until the full values have loaded. Pure.
  */
 import type { InvocationStatus, NodeRun } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';

@@ -1,6 +1,6 @@
 /**
- * From the form to a running invocation: what is open is saved, then what is missing is said at
- * its field, then the invocation starts. Nothing starts when any step refuses.
+ * Starts a run from the form: saves, validates the arguments, then invokes. It stops at the first step that
+ * fails.
  */
 import type { ConsistencyLevel, DagName, InvocationId } from '@stormglass/core';
 import { startInvocation } from '../api/invocations.ts';

@@ -1,5 +1,5 @@
 /**
- * The word for each state, next to its shape (studio.md 3.6). Pure.
+ * The word for each state, next to its shape. Pure.
  */
 import type { NodeRun, NodeStatus } from '@stormglass/contract';
 
@@ -12,7 +12,7 @@ export const statusWords: Readonly<Record<NodeStatus, string>> = {
   skipped: 'not reached',
 };
 
-/** What failed, in one or two words: the class of the error, or the kind of problem. */
+/** A short label for a failure: the error's class, or the problem's type. */
 export function failureWord(run: Pick<NodeRun, 'error'>): string {
   const { error } = run;
   if (error === undefined) return 'failed';

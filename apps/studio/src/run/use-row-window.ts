@@ -19,11 +19,11 @@ export interface RowWindow {
   readonly reveal: (index: number) => void;
 }
 
-/** `list` names what is listed: another list begins at its top. */
+/** `list` identifies the content. When it changes, the table scrolls to the top. */
 export function useRowWindow(list: string, count: number, follows: boolean): RowWindow {
   const element = useRef<HTMLElement | null>(null);
   const isAtEnd = useRef(true);
-  /** The last rows may come together with the end of what was followed. */
+  /** Remembered, because the last rows can arrive in the render in which `follows` turns false. */
   const hasFollowed = useRef(false);
   const [view, setView] = useState({ top: 0, height: 400 });
 

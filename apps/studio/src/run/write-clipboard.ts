@@ -7,7 +7,7 @@ export async function writeClipboard(text: string): Promise<void> {
   const fill = (event: ClipboardEvent) => {
     event.clipboardData?.setData('text/plain', text);
     event.preventDefault();
-    // The canvas would copy its selected nodes.
+    // Keep the event from the canvas, which would copy its selected nodes instead.
     event.stopImmediatePropagation();
   };
   window.addEventListener('copy', fill, true);

@@ -17,7 +17,7 @@ export function PinButton({ run }: { readonly run: InvocationStatus }) {
     else setProblem(answer.problem.detail);
   }
   return (
-    // React hands a dialog's clicks up to the row that this button stands in.
+    // React bubbles the dialog's clicks through the portal to the surrounding linked row.
     <span onClick={(event) => event.stopPropagation()}>
       <IconButton
         label="Pin: forget this run last"

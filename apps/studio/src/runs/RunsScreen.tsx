@@ -1,4 +1,4 @@
-/** Every run that is kept, to be found by anything that is known of it. */
+/** The searchable list of all runs in the history. */
 import type { HistoryStatus } from '@stormglass/contract';
 import { serverPlaces } from '../app/server-places.ts';
 import { Button } from '../design/primitives/Button.tsx';

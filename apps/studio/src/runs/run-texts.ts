@@ -1,4 +1,4 @@
-/** What came into a run and what came out, each on one line. Pure. */
+/** One-line texts about a run: its input, output and id. Pure. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { failureHeadline, runFailureOf } from '../run/run-failure.ts';
 
@@ -10,7 +10,7 @@ const cut = (text: string): string =>
 const pairsOf = (values: unknown): readonly string[] =>
   Object.entries(values ?? {}).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
 
-/** `user: 7, city: "Oslo"`. What several nodes were given alike is said once. */
+/** `user: 7, city: "Oslo"`. An argument that several nodes share appears once. */
 export function inputText(run: InvocationStatus): string {
   if (run.argumentsPreview !== undefined) return `${run.argumentsPreview}…`;
   const ofNodes = run.dag === undefined ? [run.arguments] : Object.values(run.arguments ?? {});

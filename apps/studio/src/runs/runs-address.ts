@@ -1,4 +1,3 @@
-/** The addresses of the list of runs, and of a run that the server has listed. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { queryText, type Query } from '../api/query.ts';
 import { runAddress } from '../run/run-address.ts';
@@ -7,7 +6,7 @@ export const runsAddress = (filters: Query): string => `/runs${queryText(filters
 
 export type ListedRun = Pick<InvocationStatus, 'invocation' | 'dag' | 'function'>;
 
-/** With `t` in the query it is Step. */
+/** The address of a run of a DAG or a function. With `t` in the query it opens Step. */
 export function listedRunAddress(run: ListedRun, query: Query = {}): string {
   const path =
     run.dag === undefined

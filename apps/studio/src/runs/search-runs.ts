@@ -1,4 +1,4 @@
-/** The server searches for a part of the input's text. Whoever asks for user 7 does not mean user 70. */
+/** Searches runs. The server matches substrings, so matches of `user: 7` on `user: 70` are dropped here. */
 import { listInvocations, type InvocationPage } from '../api/invocations.ts';
 import type { Query } from '../api/query.ts';
 import type { Answer } from '../api/request.ts';

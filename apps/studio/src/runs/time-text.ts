@@ -1,4 +1,4 @@
-/** Moments in the reader's own time zone. */
+/** Formats times in the browser's time zone. */
 import { serverNowMs } from '../live/server-clock.ts';
 
 const clock = { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' } as const;
@@ -6,7 +6,7 @@ const seconds = new Intl.DateTimeFormat('en', clock);
 const milliseconds = new Intl.DateTimeFormat('en', { ...clock, fractionalSecondDigits: 3 });
 const day = new Intl.DateTimeFormat('en', { month: 'short', day: 'numeric' });
 
-/** `10:42:07`; the day before it where that is not today, and the year where that is another. */
+/** `10:42:07`, preceded by the day and year if they differ from those of `now`. */
 export function timeText(
   at: string | number,
   { withMs = false, withDay = false, now = new Date(serverNowMs()) } = {},
@@ -19,5 +19,5 @@ export function timeText(
   return `${day.format(date)}${year}, ${time}`;
 }
 
-/** `Mar 3, 10:42:07`, also today: when a run started. */
+/** `Mar 3, 10:42:07`: always with the day. */
 export const dateTimeText = (at: string | number): string => timeText(at, { withDay: true });

@@ -1,4 +1,6 @@
-/** A dialog that writes under a precondition, and shows what is there when somebody else was faster. */
+/**
+ * A dialog for a conditional write. On a conflict it shows the server's version and offers to overwrite it.
+ */
 import { useState } from 'react';
 import { ANY_VERSION, isConflict, type Seen } from '../api/precondition.ts';
 import type { Answer } from '../api/request.ts';
@@ -6,16 +8,16 @@ import { ActionDialog, type ActionDialogProps } from '../design/primitives/Actio
 import { SideBySide, type Side } from '../versions/SideBySide.tsx';
 
 interface GuardedDialogProps<T> extends Omit<ActionDialogProps, 'perform'> {
-  /** Counts as it is when the dialog opens. */
+  /** The version that the write expects. Read once, when the dialog opens. */
   readonly seen: Seen;
   readonly schema: { safeParse(current: unknown): { readonly data?: T } };
   readonly textOf: (current: T) => string;
   readonly mine: Side | undefined;
-  /** Answers with a sentence where it refuses by itself. */
+  /** Performs the write, or resolves to a message if local validation fails. */
   readonly perform: (seen: Seen) => Promise<Answer<unknown> | string>;
 }
 
-/** A key that functions write all the time could otherwise never be edited or deleted. */
+/** After this many conflicts the write accepts any version, or a busy key could never be edited. */
 const CONFLICTS_MAX = 3;
 
 export function GuardedDialog<T extends NonNullable<Seen>>(props: GuardedDialogProps<T>) {

@@ -1,4 +1,4 @@
-/** The dialog for what a save has to ask. */
+/** The dialogs that a save may need: a version conflict, or DAGs that would break. */
 import { useStore } from 'zustand';
 import { Button } from '../design/primitives/Button.tsx';
 import { Dialog } from '../design/primitives/Dialog.tsx';

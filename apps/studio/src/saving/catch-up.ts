@@ -1,4 +1,4 @@
-/** What others have done meanwhile: renames are followed, changes are only noted for the person to decide. */
+/** Picks up other clients' changes. Renames are applied; other changes are only flagged for the user. */
 import type { DagName } from '@stormglass/core';
 import { navigate } from 'wouter/use-browser-location';
 import { getFunction } from '../api/functions.ts';
@@ -21,7 +21,7 @@ export function shownFunctions() {
   return openFunction === undefined ? names : names.add(openFunction);
 }
 
-/** The run that the address names stays. */
+/** Replaces a DAG's name in the address, and keeps the rest. */
 export function followInAddress(from: DagName, to: DagName): void {
   const { pathname, search } = location;
   if (!`${pathname}/`.startsWith(`${dagAddress(from)}/`)) return;
@@ -34,13 +34,14 @@ async function catchUpWithFunctions(): Promise<void> {
   if (listProblem !== undefined) return;
   for (const name of new Set([...shownFunctions(), ...drafts.keys()])) {
     if (functions?.has(name) === true) continue;
-    // A former name leads to the function.
+    // The server resolves a former name to the renamed function.
     const found = await getFunction(name);
     if (found.ok && found.value.name !== name) followFunctionRename(name, found.value.name);
   }
 }
 
-// Typed arguments follow renamed parameters, whichever answer brings the new signature.
+// Makes typed arguments follow renamed parameters, whichever response brings the signature. Subscribes
+// once.
 functionStore.subscribe(({ functions }, before) => {
   if (functions === before.functions) return;
   for (const name of shownFunctions()) {

@@ -61,7 +61,10 @@ function followInOpenDocument(renames: ParameterRenames): void {
   keepDocument(documentStore.getState());
 }
 
-/** Follows in this tab, and on the server in the open DAG and the `others`. Unsaved changes stay unsaved. */
+/**
+ * Applies the renames in this tab, and on the server to the open DAG and `others`. Unsaved changes stay
+ * unsaved.
+ */
 export async function followParameters(
   renames: ParameterRenames,
   others: readonly DagName[],

@@ -1,4 +1,4 @@
-/** Saving, renaming and catching up take turns, so that none takes another's write for somebody else's. */
+/** Serialises saving, renaming and catching up, so that none mistakes another's write for a remote change. */
 let last: Promise<unknown> = Promise.resolve();
 
 export function inTurn<T>(task: () => Promise<T>): Promise<T> {

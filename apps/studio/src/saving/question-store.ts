@@ -1,4 +1,4 @@
-/** What a save has to ask before it goes on. */
+/** The question to the user on which a save is waiting. */
 import type { DagName } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 
@@ -6,7 +6,7 @@ export interface ConflictQuestion {
   readonly is: 'conflict';
   readonly name: string;
   readonly mine: string;
-  /** `undefined` where it was deleted. */
+  /** The server's version; `undefined` if it was deleted. */
   readonly theirs: { readonly version: number; readonly text: string } | undefined;
 }
 

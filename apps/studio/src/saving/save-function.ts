@@ -1,4 +1,4 @@
-/** Saving a function's draft: never over code that the person has not seen, nor breaking a DAG unasked. */
+/** Saves a function's draft. Asks first if that would overwrite unseen code or break a DAG. */
 import type { FunctionDetail } from '@stormglass/contract';
 import type { DagName, FunctionName } from '@stormglass/core';
 import { getFunction, previewFunction, putFunction } from '../api/functions.ts';
@@ -41,7 +41,9 @@ async function mayReplace(
   return choice === 'save';
 }
 
-/** The open DAG follows renames by itself, so it only counts where a connection loses its port. */
+/**
+ * The broken DAGs to warn about. The open DAG follows renames, so it counts only if an edge loses its port.
+ */
 function worthAsking(
   breaks: readonly DagName[],
   renames: ParameterRenames,
@@ -57,7 +59,7 @@ function worthAsking(
   return breaks.filter((dag) => losesPort || dag !== documentStore.getState().name);
 }
 
-/** Whether the server has the draft now. A refusal is noted at the function. */
+/** Resolves to whether the draft is saved. A refusal is recorded in the function store. */
 export async function saveDraft(name: FunctionName): Promise<boolean> {
   const found = orAbsent(await getFunction(name));
   if (!found.ok) return refuse(name, found.problem);
@@ -81,7 +83,7 @@ export async function saveDraft(name: FunctionName): Promise<boolean> {
 
   const answer = await putFunction(target, body, current);
   if (!answer.ok) return isConflict(answer) ? saveDraft(name) : refuse(name, answer.problem);
-  // What was typed while the answer was on its way builds on this version.
+  // Text typed during the request becomes a draft on top of the version just saved.
   const typed = draftOf(name) ?? current ?? draft;
   rememberFunction({ ...answer.value, source });
   setDraft(name, sameCode(typed, draft) ? undefined : { ...typed, base: { source, language } });

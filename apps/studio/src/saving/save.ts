@@ -1,6 +1,6 @@
 /**
- * Saving what is open: first the functions that were changed, then the DAG that uses them. Each
- * export answers whether all is saved; what refused shows at the document and at the function.
+ * Saves the changed functions, then the DAG that uses them. Each export resolves to whether everything was
+ * saved; problems are recorded in the document and function stores.
  */
 import type { DagDetail } from '@stormglass/contract';
 import type { FunctionName } from '@stormglass/core';
@@ -50,7 +50,7 @@ async function saveAll(): Promise<boolean> {
   documentStore.setState({ isSaving: true, saveProblem: undefined });
   await catchUp();
   for (const name of shownDrafts()) {
-    // Opening another DAG ends the saving: its drafts were not meant.
+    // Stop if another DAG was opened meanwhile: the user did not ask to save its drafts.
     if (!documentStore.getState().isSaving) return false;
     if (await saveDraft(name)) continue;
     const problem = functionStore.getState().problems.get(name);

@@ -1,4 +1,4 @@
-/** What happens now, in one sentence, and where in the run that is. */
+/** The current step as one sentence, with its position in the run. */
 import type { InvocationTrace } from '@stormglass/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
@@ -75,7 +75,7 @@ export function Headline({
   );
 }
 
-/** Steps that come by themselves come faster than a screen reader speaks. */
+/** Samples the text, because playback and live steps change faster than a screen reader speaks. */
 function Sampled({ text }: { readonly text: string }) {
   const [spoken, setSpoken] = useState(text);
   const sample = useEffectEvent(() => setSpoken(text));

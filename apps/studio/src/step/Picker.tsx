@@ -1,5 +1,5 @@
 /**
- * One of many texts. Unlike a select, its closed button leaves arrows and letters to Step.
+ * A searchable picker. Unlike a select, its closed button leaves arrow and letter keys to Step.
  */
 import { Check, ChevronDown } from 'lucide-react';
 import { useState } from 'react';

@@ -1,4 +1,4 @@
-/** A sentence with its keys in the type of code. */
+/** Renders a sentence with its keys as code. */
 import type { Sentence } from '../run/event-sentence.ts';
 
 export function SentenceView({ sentence }: { readonly sentence: Sentence }) {

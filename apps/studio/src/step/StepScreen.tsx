@@ -1,5 +1,5 @@
 /**
- * Step: any moment of a run. This is the frame, and what it says while there is nothing to step through.
+ * The frame of Step, the screen that replays a run, with its loading and empty states.
  */
 import { type InvocationStatus, timelineOf } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
@@ -18,7 +18,7 @@ import messageStyles from '../app/Message.module.css';
 import styles from './Step.module.css';
 
 interface StepScreenProps {
-  /** Of the DAG or function, as the address has it. */
+  /** The name of the DAG or function in the address. */
   readonly name: string;
   readonly invocation: string | undefined;
 }

@@ -1,4 +1,4 @@
-/** Says what the picture lacks. */
+/** Warns when the trace or graph is incomplete. */
 import { callOf, type InvocationTrace } from '@stormglass/contract';
 import { memo } from 'react';
 import { Notice } from '../design/primitives/Notice.tsx';

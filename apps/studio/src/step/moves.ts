@@ -1,5 +1,5 @@
 /**
- * Everything that changes where Step stands, for keys, buttons and the pointer alike. Pure.
+ * The navigation actions of Step, shared by keys, buttons and the pointer. Pure.
  */
 import type { Moment, Timeline } from '@stormglass/contract';
 import { isConflict, isCrash, leadOf, stationsOf, type Scene } from './scene.ts';
@@ -54,12 +54,12 @@ export function movesOf(
     toStep: (index: number) => go(leadAt(index)),
     by: (direction: Direction) => go(leadAt(head.step + direction)),
     toLive: () => change({ t: 'live', ...alone }),
-    /** A click: one step selected, unless A waits for its B. */
+    /** Goes to a moment, or makes it event B if a comparison is being set up. */
     select: (moment: Moment, isComparing = false) => {
       if (isComparing || (anchor !== undefined && pair === undefined)) compare(moment);
       else change({ t: moment.record.seq, ...alone });
     },
-    /** Goes round at the ends, since a run opens at its last step. */
+    /** Wraps around at the ends, since a run opens at its last step. */
     jump: (kind: JumpKind, direction: Direction) => {
       const found =
         beside(landmarks[kind], direction) ?? landmarks[kind].at(direction > 0 ? 0 : -1);

@@ -1,5 +1,5 @@
 /**
- * What an address means in a timeline: the one moment that headline, graph, lanes and panel show. Pure.
+ * Resolves a position in a timeline to the scene that headline, graph, lanes and panel show. Pure.
  */
 import {
   callOf,
@@ -19,17 +19,17 @@ import type { Position } from './use-position.ts';
 export interface Pair {
   readonly a: Moment;
   readonly b: Moment;
-  /** `undefined`: neither knows the other. */
+  /** A causal chain from A to B; `undefined` if they are concurrent. */
   readonly chain: readonly Moment[] | undefined;
   readonly pastOfB: ReadonlySet<Moment>;
   readonly futureOfA: ReadonlySet<Moment>;
-  /** Where B is a read that lacks A's version. */
+  /** Set if B is a read that missed A's version. */
   readonly stale: Staleness | undefined;
 }
 
 export interface Scene {
   readonly timeline: Timeline;
-  /** The event on the line. */
+  /** The event that represents the current step. */
   readonly head: Moment;
   readonly followed: string | undefined;
   readonly threads: KeyThreads;
@@ -71,7 +71,7 @@ export const isConflict = (timeline: Timeline, moment: Moment): boolean =>
 
 export const isCrash = ({ record }: Moment): boolean => record.kind === 'cluster.changed';
 
-/** A conflict is not hidden among the keys that were read with it. */
+/** The event that represents a step. A conflicting read wins, so that a batch of reads does not hide it. */
 export const leadOf = (timeline: Timeline, step: Step, followed: string | undefined): Moment =>
   step.find(
     (moment) =>
@@ -121,7 +121,7 @@ export function pairOf(
   };
 }
 
-/** The links of a chain that are worth a line: its ends, and where it comes to another place. */
+/** The events of a chain that are listed: its ends, triggers, and each arrival at another place. */
 export const stationsOf = (chain: readonly Moment[]): readonly Moment[] =>
   chain.filter((moment, at) => {
     const [before, after] = [chain[at - 1], chain[at + 1]];

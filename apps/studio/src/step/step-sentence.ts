@@ -1,6 +1,6 @@
 /**
- * The sentence of a step, or of two events compared: that of the event, with what only the whole
- * timeline knows. Pure.
+ * The sentence for a step or a compared pair: the event's sentence, extended with facts from the timeline.
+ * Pure.
  */
 import { stalenessOf } from '@stormglass/contract';
 import type { EventKind, Moment, Timeline } from '@stormglass/contract';
@@ -74,7 +74,7 @@ export function timeText({ atUs, movedUs }: Moment): string {
   return movedUs > 0 ? `${time}, moved by ${spanText(movedUs)}` : time;
 }
 
-/** Whose event it is. */
+/** The node, worker or run that performed the event. */
 export function actorOf({ record, isOwn }: Moment): string {
   if (record.kind === 'cache.update') return record.worker;
   if (record.kind === 'cluster.changed') return record.id;

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import type { Moves } from './moves.ts';
 import type { Scene } from './scene.ts';
 
-/** With the time of one step. */
+/** Milliseconds per step; `undefined` plays in recorded time. */
 const speeds = new Map([
   ['½ step/s', 2_000],
   ['1 step/s', 1_000],

@@ -1,5 +1,5 @@
 /**
- * Where Step stands, as the query of its address says it: `t`, `key`, `a`, `b` and `present`.
+ * Step's position, stored in the query of the address: `t`, `key`, `a`, `b` and `present`.
  */
 import { useEffect, useRef, useState } from 'react';
 import { queryText } from '../api/query.ts';
@@ -31,7 +31,7 @@ export const searchOf = ({ t, key, a, b, isPresenting }: Position): string =>
 
 /** Safari refuses more than 100 changes of the address in 30 seconds, and a held key makes more. */
 const WRITE_INTERVAL_MS = 450;
-/** So many changes are written at once, so that Back returns to the very step that was left. */
+/** This many changes are written without delay, so that Back usually returns to the exact step. */
 const BURST = 20;
 
 export function usePosition(): readonly [Position, (position: Position) => void] {

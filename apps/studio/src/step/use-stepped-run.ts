@@ -1,6 +1,6 @@
 /**
- * Loads a run for Step. While it runs, the stream only says when to ask again: the trace alone has
- * crashes and other runs' writes, and it has no gaps.
+ * Loads a run for Step. While it runs, the stream only triggers reloads, because the trace has no gaps and
+ * includes crashes and other runs' writes.
  */
 import type { InvocationStatus, InvocationTrace } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
@@ -21,7 +21,7 @@ interface Loaded {
 }
 
 const PAUSE_MIN_MS = 150;
-/** Others' writes come without news of this run. */
+/** Reload at least this often, since other runs' writes cause no event of this run. */
 const QUIET_PAUSE_MS = 2_000;
 
 function followRun(invocation: string, show: (loaded: Loaded) => void): () => void {
@@ -44,7 +44,7 @@ function followRun(invocation: string, show: (loaded: Loaded) => void): () => vo
     if (isStopped) return;
     show(trace.ok ? { run } : { run, problem: trace.problem });
     if (trace.ok ? trace.value.status !== 'running' : trace.problem.status === 404) return;
-    // A long trace is asked for less often.
+    // The longer a trace takes to load, the longer the pause.
     wait(Math.max(PAUSE_MIN_MS, 2 * (performance.now() - startMs)), QUIET_PAUSE_MS);
   };
   const wait = (pauseMs: number, leftMs: number) => {

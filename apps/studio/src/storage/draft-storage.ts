@@ -9,7 +9,7 @@ import { browserStorage, tabStorage, type SafeStorage } from './safe-storage.ts'
 const BACKUP_OF = 'backup-of.';
 /** In the tab's storage: marks unsaved work that was done in this tab. */
 const EDITED = 'edited.';
-/** The copy of a tab that is done with a draft, and must not pick up another tab's. */
+/** A tombstone in the tab's storage, which keeps the tab from adopting another tab's backup. */
 const REMOVED = '';
 
 export class DraftStorage {
@@ -23,13 +23,13 @@ export class DraftStorage {
     this.#browser = browser;
   }
 
-  /** Looks without making it this tab's. */
+  /** Reads a draft without copying it into this tab. */
   peek(key: string): string | undefined {
     const text = this.#tab.getItem(key) ?? this.#browser.getItem(this.#newestBackup(key));
     return text === null || text === REMOVED ? undefined : text;
   }
 
-  /** From here on, what other tabs do with this key does not show in this one. */
+  /** Reads a draft and copies it into this tab, which isolates it from other tabs' later writes. */
   open(key: string): string | undefined {
     const text = this.peek(key);
     if (text !== undefined && this.#tab.getItem(key) === null) {
@@ -39,7 +39,7 @@ export class DraftStorage {
     return text;
   }
 
-  /** For work that exists nowhere else. */
+  /** Stores unsaved work, with a backup that outlives the tab. */
   writeUnsaved(key: string, text: string): void {
     if (this.#tab.getItem(key) === text) return;
     this.#tab.setItem(EDITED + key, '');
@@ -47,7 +47,7 @@ export class DraftStorage {
     this.#tab.setItem(key, text);
   }
 
-  /** For what is merely convenient to find again: the last tab to write decides what a new tab gets. */
+  /** Stores text that needs no backup. A new tab gets the last write of any tab. */
   write(key: string, text: string): void {
     this.remove(key);
     this.#tab.setItem(key, text);
@@ -66,7 +66,7 @@ export class DraftStorage {
     return this.#tab.getItem(EDITED + key) !== null;
   }
 
-  /** What follows the prefix, for every key that has a text. */
+  /** The keys under `prefix` that have a text, with the prefix removed. */
   names(prefix: string): readonly string[] {
     const keys = [...this.#tab.keys(prefix), ...this.#browser.keys(prefix)];
     return [...new Set(keys.map((key) => key.replace(/#.*/u, '')))]
@@ -74,7 +74,7 @@ export class DraftStorage {
       .map((key) => key.slice(prefix.length));
   }
 
-  /** A backup is missing where it was refused, or where another tab has carried on from it. */
+  /** Rewrites this tab's backups that storage refused, or that another tab adopted and removed. */
   renewBackups(): void {
     for (const marker of this.#tab.keys(EDITED)) {
       const key = marker.slice(EDITED.length);
@@ -112,7 +112,7 @@ export class DraftStorage {
 
 export const draftStorage = new DraftStorage(tabStorage, browserStorage);
 
-/** Lets the browser ask before a page goes whose unsaved work has no backup. */
+/** Makes the browser confirm leaving the page while unsaved work has no backup. */
 export function guardDrafts(): void {
   draftStorage.renewBackups();
   window.addEventListener('pagehide', () => draftStorage.renewBackups());

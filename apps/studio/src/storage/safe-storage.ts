@@ -1,4 +1,4 @@
-/** Web Storage that never throws: what a full or forbidden storage refuses lives as long as the page. */
+/** Web Storage that never throws. Writes that a full or blocked storage refuses stay in memory. */
 
 export class SafeStorage {
   readonly #open: () => Storage;
@@ -13,14 +13,14 @@ export class SafeStorage {
     return this.#refused.get(key) ?? this.#try((storage) => storage.getItem(key)) ?? null;
   }
 
-  /** Whether the browser has taken it. */
+  /** Returns whether the text was persisted. */
   setItem(key: string, text: string): boolean {
     try {
       this.#open().setItem(key, text);
       this.#refused.delete(key);
       return true;
     } catch {
-      // A reload must not take the older text for the newest.
+      // Remove the older text, which a reload would mistake for the latest.
       this.removeItem(key);
       this.#refused.set(key, text);
       return false;

@@ -8,7 +8,7 @@ import styles from './Diff.module.css';
 
 const NODE_HEIGHT = 56;
 const MARGIN = 20;
-/** Smaller print cannot be read: a larger graph scrolls. */
+/** Text is unreadable below this scale, so a larger graph scrolls. */
 const SCALE_MIN = 0.5;
 
 const changeWords: Readonly<Record<Change, string>> = {
@@ -35,7 +35,7 @@ export function GraphDiff({ changes: { nodes, edges } }: { readonly changes: Dag
       >
         {edges.map((edge) => {
           const [from, to] = [placeOf(edge.from), placeOf(edge.to)];
-          // Apart, so that an edge that went to another parameter does not hide its successor.
+          // Offset removed edges, so that one does not hide its replacement between the same nodes.
           const middle = NODE_HEIGHT / 2 + (edge.change === 'removed' ? 10 : 0);
           const [x, y, endY] = [from.x + NODE_WIDTH, from.y + middle, to.y + middle];
           return (

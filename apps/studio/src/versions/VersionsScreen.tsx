@@ -92,7 +92,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
               versions={versions}
               compared={{ from, to }}
               onRestore={setRestoring}
-              // A function's count includes the runs of DAGs, which no filter finds by it.
+              // No link for a function: its count includes DAG runs, which cannot be filtered by function.
               runsOf={(version) =>
                 of.kind === 'dag' ? runsAddress({ dag: name, version }) : undefined
               }

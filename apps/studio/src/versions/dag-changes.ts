@@ -1,4 +1,4 @@
-/** What differs between two versions of a DAG. Pure. */
+/** The differences between two versions of a DAG. Pure. */
 import type { DagDetail } from '@stormglass/contract';
 import { compareTexts, type DagEdge, type FunctionName, type NodeId } from '@stormglass/core';
 
@@ -7,7 +7,7 @@ export type Change = 'same' | 'added' | 'removed' | 'changed';
 interface NodeChange {
   readonly id: NodeId;
   readonly change: Change;
-  /** Its function, or what became of that. */
+  /** The node's function, or `old → new` if it was replaced. */
   readonly note: string;
 }
 

@@ -1,4 +1,4 @@
-/** What has versions, DAGs and functions, behind one shape. */
+/** One interface over the versions of DAGs and of functions. */
 import { dagDetail, functionDetail } from '@stormglass/contract';
 import type { DagDetail, FunctionDetail, VersionList } from '@stormglass/contract';
 import type { ComponentType } from 'react';
@@ -32,7 +32,7 @@ export interface Versioned<T> {
   ) => Promise<Answer<{ readonly breaks?: readonly string[] | undefined }>>;
   readonly schema: { safeParse(current: unknown): { readonly data?: T } };
   readonly textOf: (definition: T) => string;
-  /** What to know before restoring. */
+  /** A warning shown before restoring. */
   readonly caution: string;
   readonly Diff: ComponentType<Pair<T>>;
 }

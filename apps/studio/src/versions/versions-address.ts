@@ -1,4 +1,3 @@
-/** The address of the versions of a DAG or function. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { queryText, type Query } from '../api/query.ts';
 import type { Place } from '../app/Places.tsx';

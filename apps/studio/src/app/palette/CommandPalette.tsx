@@ -1,5 +1,5 @@
 /**
- * Everything by typing its name: commands, nodes, functions, DAGs, levels, runs, keys.
+ * The command palette: finds commands, nodes, functions, DAGs, levels, runs and keys by name.
  */
 import { Search } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
@@ -17,7 +17,7 @@ interface CommandPaletteProps {
   readonly onClose: () => void;
 }
 
-/** After the window has given the keyboard back, so that what runs may take it. */
+/** Waits until the dialog has restored the focus, so that the command can move it. */
 function afterClose(run: () => void): void {
   requestAnimationFrame(() => requestAnimationFrame(run));
 }
@@ -88,7 +88,6 @@ function PaletteBody({ entries, onClose }: CommandPaletteProps) {
       <div className={styles['search']}>
         <Search size={16} aria-hidden />
         <input
-          // The window is opened to type in it.
           ref={(input) => input?.focus()}
           className={styles['input']}
           data-testid="palette-input"

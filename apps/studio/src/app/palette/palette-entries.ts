@@ -1,5 +1,5 @@
 /**
- * What the palette finds: everything that can be done, opened or gone to by typing its name. Pure.
+ * The entries of the command palette, and how typed text ranks them. Pure.
  */
 
 export type EntryKind =
@@ -14,16 +14,16 @@ export type EntryKind =
   | 'key';
 
 export interface PaletteEntry {
-  /** Where titles may be alike. */
+  /** Distinguishes entries whose titles may be equal. */
   readonly id?: string;
   readonly kind: EntryKind;
   readonly title: string;
-  /** The key that does the same. */
+  /** The entry's keyboard shortcut. */
   readonly keys?: string | undefined;
   readonly run: () => void;
 }
 
-/** What only one screen has to find; called when the palette opens. */
+/** Returns a screen's own entries. Called when the palette opens. */
 export type ScreenEntries = () => readonly PaletteEntry[];
 
 const kindOrder: readonly EntryKind[] = [
@@ -46,7 +46,7 @@ function rankOf({ title, kind }: PaletteEntry, words: readonly string[]): number
   return text.includes(` ${first}`) ? 1 : 2;
 }
 
-/** Best first; of equal ones in the order of their kinds, then as they came. */
+/** The matching entries, best first. Ties are ordered by kind, then keep their order. */
 export function matchEntries(
   entries: readonly PaletteEntry[],
   text: string,

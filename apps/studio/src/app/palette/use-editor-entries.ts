@@ -1,5 +1,5 @@
 /**
- * What the palette finds in the editor: nodes, functions to add, levels.
+ * The editor's palette entries: nodes, functions to add, levels.
  */
 import type { DagName } from '@stormglass/core';
 import { addFunctionNode } from '../../canvas/gestures.ts';

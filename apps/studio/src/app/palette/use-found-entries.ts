@@ -1,5 +1,5 @@
 /**
- * What the server finds for the text in the palette: keys, and runs by id, input or result.
+ * Palette entries from a search on the backend: keys, and runs by id, input or result.
  */
 import type { InvocationStatus } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
@@ -17,9 +17,9 @@ import { keepPresenting } from '../keep-presenting.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
 const FOUND_MAX = 5;
-/** More than are shown, since some may only begin with the number that is sought. */
+/** More than are shown, because `searchRuns` drops matches on a mere prefix of a number. */
 const SEARCHED_RUNS = 50;
-/** Among how many of the newest runs the end of an id is looked for. */
+/** How many of the newest runs are searched for an id suffix. */
 const RECENT_RUNS = 200;
 
 type Found = readonly PaletteEntry[];
@@ -86,7 +86,7 @@ async function find(text: string): Promise<Found> {
   return [...new Map(found.flat().map((entry) => [entry.id, entry])).values()];
 }
 
-/** `undefined` while the server is being asked. */
+/** `undefined` until the search for this text has finished. */
 export function useFoundEntries(text: string): Found | undefined {
   const [last, setLast] = useState<{ readonly text: string; readonly found: Found }>();
   useEffect(() => {

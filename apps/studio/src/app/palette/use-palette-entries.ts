@@ -11,7 +11,7 @@ import { commandIds, commands, offeredCommands } from '../commands.ts';
 import type { CommandId } from '../commands.ts';
 import type { PaletteEntry, ScreenEntries } from './palette-entries.ts';
 
-/** What only makes sense from the keyboard, step by step. */
+/** Commands that make sense only as key presses; the palette omits them. */
 const STEPS: ReadonlySet<CommandId> = new Set<CommandId>([
   'palette',
   'downstream',

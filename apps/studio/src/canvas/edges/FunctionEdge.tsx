@@ -1,6 +1,6 @@
 /**
- * A link of the DAG: a plain curve, never animated. With a run it tells whether the result went over it.
- * Selected, it offers to be taken away.
+ * An edge of the DAG. It shows whether the run has sent a result along it, and a delete button while
+ * selected.
  */
 import { BaseEdge, EdgeLabelRenderer, getBezierPath } from '@xyflow/react';
 import type { EdgeProps } from '@xyflow/react';

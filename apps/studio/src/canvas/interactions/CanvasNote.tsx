@@ -1,5 +1,5 @@
 /**
- * What was just done, in one sentence at the foot of the canvas; it goes by itself.
+ * A short-lived note at the foot of the canvas that names the last action.
  */
 import { useInteraction } from './interaction-store.ts';
 import styles from './CanvasNote.module.css';
@@ -7,7 +7,7 @@ import styles from './CanvasNote.module.css';
 export function CanvasNote() {
   const note = useInteraction((state) => state.note);
   if (note === undefined) return null;
-  // Screen readers hear it as the announcement.
+  // Hidden from screen readers, which get the same text from the canvas's live region.
   return (
     <p key={note} aria-hidden className={styles['note']} data-testid="canvas-note">
       {note}

@@ -1,5 +1,5 @@
 /**
- * The reason why the port under the pointer refuses the link that is being drawn, right there.
+ * A hint at the pointer that explains why a port refuses the dragged link.
  */
 import { useConnection } from '@xyflow/react';
 import { Ban } from 'lucide-react';

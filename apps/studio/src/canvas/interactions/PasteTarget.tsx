@@ -1,4 +1,4 @@
-/** Takes what is pasted or dropped, and says why when that is no DAG. */
+/** Handles paste and drop on the canvas, and explains why content was refused. */
 import { useEffect, useEffectEvent, useState, type RefObject } from 'react';
 import { isTyping } from '../../app/commands.ts';
 import { Button } from '../../design/primitives/Button.tsx';

@@ -1,5 +1,5 @@
 /**
- * Connecting by keyboard: what is being connected and which keys choose.
+ * The hint while connecting by keyboard: source, current target, and the keys to use.
  */
 import { Panel } from '@xyflow/react';
 import { useInteraction } from './interaction-store.ts';

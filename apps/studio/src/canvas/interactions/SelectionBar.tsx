@@ -1,5 +1,5 @@
 /**
- * What can be done with several selected nodes together.
+ * The toolbar for a selection of several nodes.
  */
 import { Panel } from '@xyflow/react';
 import { CopyPlus, Scan, Trash2 } from 'lucide-react';

@@ -1,5 +1,5 @@
 /**
- * What the person is in the middle of on the canvas. One thing at a time; never part of the document.
+ * The interaction in progress on the canvas. There is one at a time, and it is not part of the document.
  */
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
@@ -47,9 +47,9 @@ interface CanvasState {
   /** The connection that the dragged link will replace. */
   readonly movedEdge: EdgeKey | undefined;
   readonly refusal: ShownRefusal | undefined;
-  /** The last thing said to screen readers. */
+  /** The text of the live region for screen readers. */
   readonly announcement: string;
-  /** The same for who looks, for a while: only what the picture does not show by itself. */
+  /** A visible, short-lived note, for actions whose effect is not obvious on the canvas. */
   readonly note: string | undefined;
 }
 
@@ -78,7 +78,7 @@ export const announce = (announcement: string): void => interactionStore.setStat
 const NOTE_SHOWN_MS = 4_000;
 let leaving: ReturnType<typeof setTimeout> | undefined;
 
-/** Says it to everybody. */
+/** Shows a note on the canvas and announces it to screen readers. */
 export function tell(sentence: string): void {
   clearTimeout(leaving);
   interactionStore.setState({ announcement: sentence, note: sentence });
@@ -95,7 +95,7 @@ export function clearRefusal(): void {
   interactionStore.setState({ refusal: undefined });
 }
 
-/** After the release the sentence stays long enough to be read, or until the person goes on. */
+/** Clears the refusal after a time to read it, or at the next pointer press. */
 export function letRefusalFade(): void {
   clearTimeout(forgetting);
   window.addEventListener('pointerdown', clearRefusal, { capture: true, once: true });

@@ -25,7 +25,7 @@ export function targetsOf(
   });
 }
 
-/** The edge between a drawn link's beginning and a node, at its first free place; none when nothing fits. */
+/** The first valid edge between the start of a dragged link and a node; `undefined` if there is none. */
 export function edgeToNode(
   document: DagDocument,
   functions: Functions,

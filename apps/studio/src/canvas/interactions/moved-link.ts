@@ -8,7 +8,7 @@ import { edgeKey, type EdgeKey } from '../../document/edge-key.ts';
 import { connectPorts } from '../gestures.ts';
 import { announce, interactionStore } from './interaction-store.ts';
 
-/** What a new link is checked against: one that is being moved is not in its own way. */
+/** The document that a dragged link is validated against: without the edge that is being moved. */
 export function documentForLink(): DagDocument {
   const { movedEdge } = interactionStore.getState();
   return movedEdge === undefined
@@ -31,7 +31,7 @@ export function finishLink(edge: DagEdge): void {
   }
 }
 
-/** React Flow's grip for the end of an edge lies beside the port, but people take hold of the port. */
+/** Forwards a press on a port to React Flow's reconnect handle, which lies beside the port. */
 export function grabEdgeEnd(event: ReactMouseEvent, edge: EdgeKey): void {
   const grip = document.querySelector(
     `.react-flow__edge[data-id="${CSS.escape(edge)}"] .react-flow__edgeupdater-target`,

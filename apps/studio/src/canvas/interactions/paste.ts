@@ -29,7 +29,10 @@ async function pasteDag(body: DagBody): Promise<undefined> {
   );
 }
 
-/** Answers with what went wrong. A function that exists is never replaced by a paste. */
+/**
+ * Creates a pasted function, or makes it a draft if the name exists. Resolves to an error message on
+ * failure.
+ */
 async function takeFunction(name: FunctionName, body: FunctionBody): Promise<string | undefined> {
   const { functions, drafts } = functionStore.getState();
   if (functions?.has(name) !== true) return createFunction(name, body);
@@ -38,7 +41,7 @@ async function takeFunction(name: FunctionName, body: FunctionBody): Promise<str
   const code = { source: body.source, language: body.language ?? 'javascript' };
   if (sameCode(code, current.value) || sameCode(code, drafts.get(name))) return undefined;
   if (drafts.has(name)) return 'You have unsaved changes to it. Save them first.';
-  // Without a base, saving shows both versions.
+  // A draft without a base counts as a conflict, so saving shows both versions.
   setDraft(name, code);
   return undefined;
 }
@@ -62,7 +65,7 @@ async function pasteOne(item: string | File): Promise<PasteRefusal | undefined> 
   return undefined;
 }
 
-/** Takes all that it can, and answers with the first refusal. */
+/** Pastes every valid item. Resolves to the first refusal, if any. */
 export async function paste(items: readonly (string | File)[]): Promise<PasteRefusal | undefined> {
   const refusals = [];
   for (const item of items) refusals.push(await pasteOne(item));

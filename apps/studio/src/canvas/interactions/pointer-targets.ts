@@ -1,12 +1,12 @@
 /**
- * What is under the pointer when a link ends: a port, a node, or nothing.
+ * Hit testing for the end of a dragged link: a port, a node, or the empty pane.
  */
 import type { DagEdge, NodeId } from '@stormglass/core';
 import type { LinkEnd } from './interaction-store.ts';
 
 export type PointerLike = MouseEvent | TouchEvent;
 
-/** Pixels of the window. */
+/** The pointer's position in client coordinates. */
 export function pointOf(event: PointerLike): { readonly x: number; readonly y: number } {
   const point = 'changedTouches' in event ? event.changedTouches[0] : event;
   return { x: point?.clientX ?? 0, y: point?.clientY ?? 0 };

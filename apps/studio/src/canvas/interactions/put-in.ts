@@ -1,4 +1,4 @@
-/** The gesture that pasting and duplicating share. */
+/** A single node's id, or the number of nodes. */
 import type { NodeId } from '@stormglass/core';
 import { getDocument, performGesture } from '../../document/document-store.ts';
 import type { DagDocument } from '../../document/document.ts';
@@ -12,7 +12,7 @@ export const nodesText = (ids: Iterable<NodeId>): string => {
   return more.length === 0 && only !== undefined ? only : countText(more.length + 1, 'node');
 };
 
-/** Puts a copied part into the open document and selects it; answers with the new nodes. */
+/** Inserts a copied part into the open document and selects it. Returns the new node ids. */
 export function putIn(part: DagDocument, verb: string): readonly NodeId[] {
   const { functions } = functionStore.getState();
   const { commands, ids } = pasteOf(getDocument(), part, functions);

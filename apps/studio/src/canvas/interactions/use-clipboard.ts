@@ -1,5 +1,5 @@
 /**
- * Copy and cut of nodes with the browser's own clipboard, wherever text is not meant.
+ * Copying, cutting, duplicating and inserting nodes.
  */
 import { useEffect, useEffectEvent } from 'react';
 import type { RefObject } from 'react';
@@ -9,7 +9,9 @@ import { copiedText, partOf } from '../clipboard.ts';
 import { nodesText, putIn } from './put-in.ts';
 import { tell } from './interaction-store.ts';
 
-/** The canvas, or nothing at all, has the keyboard, and no text is marked. */
+/**
+ * Whether a clipboard event is meant for nodes: the canvas or body has the focus, and no text is selected.
+ */
 export function isAboutNodes(region: HTMLElement | null): boolean {
   const { activeElement } = document;
   const isHere =
@@ -21,7 +23,7 @@ export function isAboutNodes(region: HTMLElement | null): boolean {
   return isHere && marked === '' && document.querySelector('[role="dialog"]') === null;
 }
 
-/** The selected nodes once more, with the connections among them. */
+/** Duplicates the selected nodes and the connections among them. */
 export function duplicateSelected(): void {
   const { nodes } = selectionStore.getState();
   const ids = putIn(partOf(getDocument(), nodes), 'Duplicate');

@@ -70,7 +70,7 @@ function refuse(region: Region, event: PointerLike, refusal: Refusal): void {
   letRefusalFade();
 }
 
-/** A link dropped on a node takes its first free place. */
+/** A link dropped on a node connects to the first port that fits. */
 function finishOnNode(region: Region, event: PointerLike, from: LinkEnd, node: string): void {
   const edge = edgeToNode(documentForLink(), functionsNow() ?? new Map(), from, node);
   if (edge !== undefined) finishLink(edge);
@@ -99,7 +99,7 @@ const isSame = (
 export function useConnecting(region: Region) {
   const { screenToFlowPosition } = useReactFlow();
   return useMemo(() => {
-    /** A link dropped in the void asks what to add there, its port where the pointer is. */
+    /** A link dropped on the empty pane opens quick add, placing the new node's port at the pointer. */
     function finishInVoid(event: PointerLike, link: LinkEnd): void {
       const point = screenToFlowPosition(pointOf(event));
       const left = link.at === 'result' ? point.x : point.x - NODE_WIDTH;

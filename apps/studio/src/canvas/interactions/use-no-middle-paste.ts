@@ -1,9 +1,9 @@
-/** On Linux the middle button pastes what is marked. Outside text fields it only moves the canvas. */
+/** Suppresses Linux's middle-click paste outside text fields, because that button pans the canvas. */
 import { useEffect } from 'react';
 import { isTyping } from '../../app/commands.ts';
 
 const MIDDLE_BUTTON = 1;
-/** The paste follows the release at once; one from the browser's menu takes a person longer. */
+/** A paste within this time of the button's release is attributed to the button. */
 const PASTE_DELAY_MAX_MS = 1_000;
 
 export function useNoMiddlePaste(): void {

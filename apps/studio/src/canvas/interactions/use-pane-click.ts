@@ -1,5 +1,5 @@
 /**
- * A click on the empty canvas lets go of everything; two quick ones ask what to add there.
+ * A click on the empty pane clears the selection; a double click opens quick add.
  */
 import { useReactFlow } from '@xyflow/react';
 import { useMemo } from 'react';

@@ -1,5 +1,5 @@
 /**
- * Runs the layout beside the page, so that a large DAG does not stop it.
+ * Runs the layout in a Web Worker, so that a large DAG does not block the page.
  */
 import { tidyLayout } from './tidy-layout.ts';
 import type { LayoutRequest } from './tidy-layout.ts';

@@ -1,5 +1,5 @@
 /**
- * Asks the layout worker for places. One worker an answer: layouts are rare and the thread is cheap.
+ * Runs a layout in a Web Worker. Each request starts its own, since layouts are rare.
  */
 import type { FunctionSummary } from '@stormglass/contract';
 import type { NodeId, NodePlace } from '@stormglass/core';
@@ -9,7 +9,7 @@ import type { LayoutRequest } from './tidy-layout.ts';
 
 type Places = ReadonlyMap<NodeId, NodePlace>;
 
-/** Heights as drawn win where they are larger than what ports and a run take. */
+/** A node's height is the larger of its measured height and the height expected with a run. */
 export function layoutRequestOf(
   document: DagDocument,
   functions: ReadonlyMap<string, FunctionSummary> | undefined,

@@ -26,8 +26,8 @@ const areApart = (a: Corner, b: Corner): boolean =>
   b.y >= a.y + a.height + NODE_GAP;
 
 /**
- * Dagre levels middles: a chain of boxes of different heights goes up and down. Where a node has one
- * way in from a node with one way out, its top is brought level, if nothing is in the way there.
+ * Aligns the tops of nodes along a chain, where there is room. Dagre aligns centres, which makes a chain of
+ * nodes with different heights zigzag.
  */
 function levelChains(corners: readonly Corner[], edges: readonly DagEdge[]): readonly Corner[] {
   const placed = new Map(corners.map((corner) => [corner.id, corner]));

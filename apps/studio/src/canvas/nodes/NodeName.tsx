@@ -1,5 +1,5 @@
 /**
- * The name of a node while it is being changed. Enter keeps it, Esc does not, an error stays under the field.
+ * The input that renames a node. Enter commits, Esc cancels, and errors appear below it.
  */
 import { NAME_PATTERN } from '@stormglass/core';
 import type { NodeId } from '@stormglass/core';

@@ -13,7 +13,7 @@ export interface ActionDialogProps {
   readonly cancel?: string;
   readonly isWide?: boolean;
   readonly variant?: 'primary' | 'danger';
-  /** Answers with what is wrong, or `undefined` when it is done. */
+  /** Resolves to an error message, or to `undefined` on success. */
   readonly perform: () => Promise<string | undefined>;
   readonly onClose: () => void;
   readonly children: ReactNode;

@@ -1,5 +1,5 @@
 /**
- * Buttons: one filled action a screen, the rest quiet.
+ * Text and icon buttons. A screen has at most one `primary` button.
  */
 import type { ReactNode } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
@@ -28,7 +28,7 @@ export function Button({ variant = 'outline', size = 'medium', ...rest }: Button
 interface IconButtonProps extends Omit<AriaButtonProps, 'className' | 'style' | 'children'> {
   /** The accessible name, also shown on hover and focus. */
   readonly label: string;
-  /** The key that does the same, as shown to people. */
+  /** The keyboard shortcut shown in the tooltip, in tinykeys notation. */
   readonly shortcut?: string | undefined;
   readonly children: ReactNode;
   readonly 'data-testid'?: string | undefined;

@@ -1,5 +1,5 @@
 /**
- * A question that has to be answered before going on. Esc and a click outside answer no.
+ * A modal dialog whose window is loaded lazily. Esc or a click outside closes it.
  */
 import { Suspense, lazy } from 'react';
 import type { DialogProps } from './DialogWindow.tsx';

@@ -11,7 +11,7 @@ export interface DialogProps {
   readonly isOpen: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
-  /** Buttons, the one that goes on last. */
+  /** The buttons, with the confirming one last. */
   readonly actions: ReactNode;
 }
 

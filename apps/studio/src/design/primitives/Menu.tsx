@@ -9,7 +9,7 @@ import styles from './Menu.module.css';
 interface MenuProps<T extends string> {
   readonly label: string;
   readonly items: readonly { readonly id: T; readonly title: string; readonly icon?: ReactNode }[];
-  /** The item that is on, where the items are a choice. */
+  /** The checked item, if the menu is a single choice. */
   readonly chosen?: T | undefined;
   readonly onChoose: (id: T) => void;
   /** The button that opens it. */

@@ -1,5 +1,5 @@
 /**
- * Something that has to be known, where it belongs: what happened and the way out. Never a toast.
+ * An inline message with optional actions, shown next to its subject.
  */
 import { CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';

@@ -1,5 +1,5 @@
 /**
- * Tabs under one another's names: a row of quiet words, the chosen one underlined.
+ * Tabs, with the selected one underlined.
  */
 import type { ReactNode } from 'react';
 import { Tab, TabList, TabPanel, Tabs as AriaTabs } from 'react-aria-components';

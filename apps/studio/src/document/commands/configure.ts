@@ -7,7 +7,7 @@ export interface Configure extends Pick<DagDocument, 'consistency' | 'timeoutMs'
   readonly type: 'configure';
 }
 
-/** What the command leaves out stays. */
+/** Settings that the command omits keep their value. */
 export function configure(document: DagDocument, command: Configure): DagDocument {
   const { consistency = document.consistency, timeoutMs = document.timeoutMs } = command;
   if (consistency === document.consistency && timeoutMs === document.timeoutMs) return document;

@@ -10,7 +10,7 @@ export interface Connect {
   readonly edge: DagEdge;
 }
 
-/** Binds a parameter to a result. A parameter that is bound changes nothing: the rule refuses it before. */
+/** Binds a parameter to a result. Does nothing if the parameter is bound or a node is missing. */
 export function connect(document: DagDocument, { edge }: Connect): DagDocument {
   const key = edgeKey(edge);
   if (document.edges.some((other) => edgeKey(other) === key)) return document;

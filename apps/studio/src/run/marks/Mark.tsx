@@ -1,6 +1,5 @@
 /**
- * Draws one mark. Decorative unless `words` is asked for: the words stand beside it or in its owner's
- * label.
+ * Draws one mark. It is hidden from screen readers unless `isSpoken` is set.
  */
 import { markShapes, type MarkKind } from './mark-shapes.ts';
 

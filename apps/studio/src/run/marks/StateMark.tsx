@@ -1,6 +1,5 @@
 /**
- * The shape of a node's or an invocation's state (studio.md 3.6). Decorative: the state's word stands
- * beside it.
+ * The shape of a node's or an invocation's state. Decorative: the state's word stands beside it.
  */
 import type { NodeStatus } from '@stormglass/contract';
 import styles from './StateMark.module.css';

@@ -1,4 +1,4 @@
-/** The graph of then, as it stood at the step. A click on a node goes to what it did. */
+/** The run's graph at the current step. A click on a node jumps to its call. */
 import { type Moment, RunCursor } from '@stormglass/contract';
 import { useMemo, useState, type MouseEvent } from 'react';
 import type { Moves } from '../moves.ts';
@@ -24,7 +24,7 @@ export function StepGraph({ graph, scene, moves }: StepGraphProps) {
   const [room, ref] = useBox();
   const fitted = useMemo(() => fitGraph(graph.nodes, graph.edges, room), [graph, room]);
   const [cursor] = useState(() => new RunCursor());
-  // A step back folds anew, and the state of a node does not depend on its reads and writes.
+  // Stepping back refolds from the start, so leave out key events, which do not affect a node's status.
   const progress = useMemo(
     () => timeline.moments.filter(({ isOwn, record }) => isOwn && !('key' in record)),
     [timeline],

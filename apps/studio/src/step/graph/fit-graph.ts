@@ -1,6 +1,6 @@
 /**
- * Fits a graph into its region without making text smaller: nodes move closer, then they say less, and
- * at last the region scrolls. Pure.
+ * Fits a graph into its region without shrinking text: first by closer spacing, then by smaller nodes, and
+ * finally by scrolling. Pure.
  */
 import type { DagEdge, DagNode, NodePlace } from '@stormglass/core';
 import { NODE_WIDTH } from '../../canvas/node-geometry.ts';

@@ -8,7 +8,7 @@ import { FULL_NODE } from './fit-graph.ts';
 export interface Graph {
   readonly nodes: readonly (DagNode & NodePlace)[];
   readonly edges: readonly DagEdge[];
-  /** The program of then was not to be had, and with it the places that the user gave. */
+  /** The run's program could not be loaded, so the graph comes from the trace, without the user's layout. */
   readonly isFromTrace: boolean;
 }
 

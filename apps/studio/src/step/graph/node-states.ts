@@ -1,4 +1,4 @@
-/** What nodes and wires say at a step. Pure. */
+/** The states and labels of nodes and wires at a step. Pure. */
 import { joinVersions } from '@stormglass/contract';
 import type {
   Call,

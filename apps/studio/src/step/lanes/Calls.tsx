@@ -1,4 +1,4 @@
-/** Calls as bars on their workers, and what breaks them: starts, crashes, the end. */
+/** Draws calls as bars on their workers' lanes, and marks attempt starts, crashes and the end of the run. */
 import type { Moment } from '@stormglass/contract';
 import { Skull } from 'lucide-react';
 import { isCrash } from '../scene.ts';

@@ -1,4 +1,7 @@
-/** Two events on the lanes: what could have reached B, what could know of A, and the chain between. */
+/**
+ * Draws a comparison on the lanes: the causal past of B, the causal future of A, and the chain between
+ * them.
+ */
 import type { Moment } from '@stormglass/contract';
 import { markOf, stationsOf, type Pair } from '../scene.ts';
 import { delayText } from '../step-sentence.ts';
@@ -19,7 +22,7 @@ export function Shades({ scene, layout, view, pair }: ComparisonProps) {
   const shade = (cone: ReadonlySet<Moment>) => {
     const ofCalls = bars.flatMap((bar) => {
       const { moments } = bar.call;
-      // A call knows all that it did before: a cone has its beginning, its end, or nothing of it.
+      // A call's events are totally ordered, so a cone contains a prefix, a suffix, or none of them.
       if (!cone.has(moments[0]) && !cone.has(moments.at(-1) ?? moments[0])) return [];
       const first = moments.find((one) => cone.has(one));
       const last = moments.findLast((one) => cone.has(one));

@@ -1,4 +1,7 @@
-/** Ruler and lanes: the machines over time, cut by the line. Only the steps in view are drawn. */
+/**
+ * The space-time diagram: a swimlane per machine, with a line at the current step. Draws only visible
+ * steps.
+ */
 import { heldAt, type Moment } from '@stormglass/contract';
 import { useMemo, useState, useSyncExternalStore, type MouseEvent } from 'react';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
@@ -54,7 +57,7 @@ export function Lanes({ scene, moves, landmarks, isPresenting }: LanesProps) {
       (best, one) => (distance(one) < distance(best) ? one : best),
       lead,
     );
-    // What was clicked stays under the pointer.
+    // Do not recentre, so that the clicked step stays under the pointer.
     setScroll({ ...scroll, step: nearest.step });
     moves.select(nearest, event.shiftKey);
   };

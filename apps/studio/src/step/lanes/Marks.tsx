@@ -131,7 +131,7 @@ export function Threads({ scene: { timeline, threads, followed, head }, layout, 
         isNow: to === head && y1 !== y2,
       };
     });
-  /** From the edge of one bar to the edge of the other, which may stand right behind a third. */
+  /** Runs between the edges of the two bars, so that it stays visible next to a third bar. */
   const messagePath = ([from, to]: Link) => {
     const [start, end] = [layout.barOf(from), layout.barOf(to)];
     if (start === undefined || end === undefined) return '';

@@ -14,7 +14,7 @@ const Y = 25;
 const TIME_JUMP_US = 3_000;
 const DIGIT_WIDTH = 7;
 
-/** A time stands where time has jumped, and where there is room. */
+/** Time labels, placed after jumps in time where there is room. */
 function timesOf(steps: readonly Step[], left: number, pitch: number) {
   const times: { x: number; text: string; atUs: number }[] = [];
   for (const [index, [{ atUs }]] of steps.entries()) {

@@ -1,4 +1,4 @@
-/** Which lanes a run has, and how high each stands. Pure. */
+/** The vertical layout of a run's swimlanes and call bars. Pure. */
 import { callOf } from '@stormglass/contract';
 import type { Call, Moment, Timeline } from '@stormglass/contract';
 
@@ -18,9 +18,9 @@ export interface Bar {
   readonly to: number;
   readonly y: number;
   readonly height: number;
-  /** The bottom of its worker's cache. */
+  /** The bottom edge of the worker's cache lane. */
   readonly bottom: number;
-  /** It shares its first or last step with a neighbour. */
+  /** The bar shares its first step with the previous bar; `handsOn`, its last with the next. */
   readonly isHandedTo: boolean;
   readonly handsOn: boolean;
 }

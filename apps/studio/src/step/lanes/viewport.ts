@@ -1,16 +1,16 @@
 /** Which steps the lanes show, and where. Pure. */
 import type { Bar } from './lane-layout.ts';
 
-/** Names and versions stand left of this. */
+/** The width of the label column, in SVG units. */
 export const GUTTER = 140;
-/** Room for what was settled before the run. */
+/** Room for writes that were stored before the run. */
 const LEAD = 26;
 const END_MARGIN = 16;
 const STEP_WIDTH_MIN = 22;
-/** Seeing all of a run is worth narrower steps. */
+/** Steps may shrink to this width if the whole run then fits. */
 const WHOLE_RUN_STEP_WIDTH_MIN = 12;
 const STEP_WIDTH_MAX = 96;
-/** What is far out of view is drawn this far out, so that no shape is huge. */
+/** Coordinates are clamped to this distance outside the view, so that no shape is huge. */
 const OVERHANG = 200;
 
 /** @param wanted the first step in view, as far as the ends of the run allow */
@@ -49,7 +49,7 @@ export type Viewport = ReturnType<typeof viewportOf>;
 export const firstAround = ({ first, shown }: Viewport, step: number): number =>
   Math.max(step - Math.floor((shown * 2) / 3), Math.min(step - Math.floor(shown / 3), first));
 
-/** Along its own lane for as long as it can, then over to the other. */
+/** An SVG path that follows the first point's lane, then curves to the second point. */
 export function bend(x1: number, y1: number, x2: number, y2: number): string {
   const turn = Math.min(52, x2 - x1);
   return `M${x1} ${y1}H${x2 - turn}C${x2 - turn / 2} ${y1} ${x2 - turn / 2} ${y2} ${x2} ${y2}`;

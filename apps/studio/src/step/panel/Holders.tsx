@@ -1,4 +1,4 @@
-/** Who has which version at this step: of one key, and of all. */
+/** Tables of the version that each place holds at this step, for one key and for all keys. */
 import { heldAt, type Holding, THIS_RUN, type Timeline } from '@stormglass/contract';
 import { useDeferredValue, useMemo } from 'react';
 import { machinesOf } from '../lanes/lane-layout.ts';

@@ -1,4 +1,4 @@
-/** Two events: the verdict, and what proves it. */
+/** The causal order of two compared events, with the evidence for it. */
 import { coversVersion, explainRead } from '@stormglass/contract';
 import type { Moment } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
@@ -133,7 +133,7 @@ function Explanation({ a, b, chain, stale }: Pair) {
   );
 }
 
-/** Shown only where they do say the same: timestamps order even what is concurrent. */
+/** Shown only if the versions agree with the causal order: LWW timestamps also order concurrent writes. */
 function Versions({ a, b, chain }: Pair) {
   if (
     a.key !== b.key ||

@@ -54,7 +54,7 @@ export function Panel({ run, scene, moves, keys, tab, onTab }: PanelProps) {
   );
 }
 
-/** Goes past the tabs, which force a layout whenever they render. */
+/** Passes content around the memoised tabs, which force a layout whenever they render. */
 const Content = createContext<ReactNode>(null);
 const ShownContent = () => use(Content);
 

@@ -23,7 +23,7 @@ interface TextsProps {
   readonly texts: readonly (readonly [name: string, text: string | undefined])[];
 }
 
-/** Messages, and values that were cut, are no JSON and only lose their colour codes. */
+/** Pretty-prints JSON. Other text, such as a truncated value, only loses its ANSI codes. */
 function indented(text = ''): string {
   try {
     return JSON.stringify(JSON.parse(text), undefined, 2);
@@ -32,7 +32,7 @@ function indented(text = ''): string {
   }
 }
 
-/** Values and messages. Nothing where there are none. */
+/** A section of named texts. Renders nothing if all are `undefined`. */
 export function Texts({ title, texts }: TextsProps) {
   const shown = texts.filter(([, text]) => text !== undefined);
   if (shown.length === 0) return null;

@@ -1,4 +1,4 @@
-/** Values side by side. What only one of them has stands out. */
+/** Values side by side, with differing lines highlighted. */
 import { Link } from 'wouter';
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
 import { Version } from '../Version.tsx';

@@ -1,4 +1,4 @@
-/** One step: its value, why it is this one, and who has what. */
+/** The Why tab: a step's value, the reason for it, and the version that each place holds. */
 import {
   describeCandidate,
   isTaken,
@@ -208,7 +208,7 @@ function Lost({ scene: { timeline, head }, moves }: WhyProps) {
   );
 }
 
-/** What a step without a key has to show. */
+/** The details of a step that involves no key. */
 function Facts({ head: { record, causes } }: { readonly head: Moment }) {
   switch (record.kind) {
     case 'function.started':

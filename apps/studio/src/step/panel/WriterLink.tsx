@@ -6,7 +6,7 @@ import { getInvocation } from '../../api/invocations.ts';
 import { listedRunAddress } from '../../runs/runs-address.ts';
 import styles from './Panel.module.css';
 
-/** Steps that are only passed ask the server nothing. */
+/** Debounces the request, so that stepping quickly past a write sends none. */
 const REST_MS = 80;
 
 export function WriterLink({ write: { record, key } }: { readonly write: Moment }) {

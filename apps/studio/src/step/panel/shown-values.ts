@@ -14,7 +14,7 @@ export interface ShownValue {
   readonly preview: string | undefined;
 }
 
-/** A push has the value of its merge. */
+/** An event's value preview. A cache update takes it from the merge that caused the update. */
 export function previewOf({ record, causes: [cause] }: Moment): string | undefined {
   if (record.kind === 'cache.update')
     return cause?.record.kind === 'storage.merged' ? previewOf(cause) : undefined;

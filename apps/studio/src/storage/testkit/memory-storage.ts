@@ -1,4 +1,4 @@
-/** What `localStorage` does, in memory. */
+/** An in-memory `Storage` for tests. */
 export function memoryStorage(): Storage {
   const entries = new Map<string, string>();
   return {
