@@ -54,7 +54,7 @@ const tooStrict = {
 } as const;
 
 const purePaths = ['packages/{core,contract,checker,runtime,simulator}/src/**'];
-const impurePaths = ['packages/simulator/src/commands/**'];
+const impurePaths = ['packages/{checker,simulator}/src/commands/**'];
 const testFiles = ['**/*.test.ts', '**/*.test.tsx', '**/testkit/**', 'e2e/**', 'tools/tidy/**'];
 
 export default defineConfig({

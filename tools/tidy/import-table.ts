@@ -34,9 +34,17 @@ const coreZones: readonly Zone[] = coreLayers.map((layer, index) => ({
 /** Checkers read recorded histories and have not seen what made them. */
 const checkerZone: Zone = {
   name: 'checker',
-  pattern: /^packages\/checker\/src\//u,
+  pattern: /^packages\/checker\/src\/(?!commands\/)/u,
   own: [],
   outside: [],
+};
+
+/** The command decodes its input file with core, as all commands do. The checks never import core. */
+const checkerCommandsZone: Zone = {
+  name: 'checker commands',
+  pattern: /^packages\/checker\/src\/commands\//u,
+  own: [checkerZone.pattern],
+  outside: ['@stormglass/core', 'node:'],
 };
 
 const roles = ['storage', 'cache', 'executor', 'scheduler', 'gateway'] as const;
@@ -174,6 +182,33 @@ const simulatorZone: Zone = {
   ],
 };
 
+/** Each folder of the simulator with the folders that it may import, lowest first. */
+const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
+  world: [],
+  history: [],
+  schedule: ['world'],
+  workload: ['world', 'schedule'],
+  trace: ['world', 'history', 'schedule'],
+  cluster: ['world', 'schedule', 'trace'],
+  checks: ['history', 'schedule', 'workload'],
+  shrink: ['world', 'schedule', 'checks'],
+  run: ['world', 'history', 'schedule', 'trace', 'cluster', 'checks'],
+  defects: ['schedule', 'workload', 'cluster', 'checks', 'shrink', 'run'],
+  scenarios: ['world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'run'],
+};
+
+const simulatorFolder = (name: string): RegExp =>
+  new RegExp(`^packages/simulator/src/${name}/`, 'u');
+
+const simulatorFolderZones: readonly Zone[] = Object.entries(simulatorFolders).map(
+  ([name, lower]) => ({
+    name: `simulator ${name}`,
+    pattern: simulatorFolder(name),
+    own: lower.map(simulatorFolder),
+    outside: simulatorZone.outside,
+  }),
+);
+
 const simulatorCommandsZone: Zone = {
   name: 'simulator commands',
   pattern: /^packages\/simulator\/src\/commands\//u,
@@ -295,8 +330,10 @@ const toolZones: readonly Zone[] = [
 const zones: readonly Zone[] = [
   ...coreZones,
   checkerZone,
+  checkerCommandsZone,
   ...runtimeZones,
   simulatorCommandsZone,
+  ...simulatorFolderZones,
   simulatorZone,
   functionsZone,
   nodeZone,
@@ -323,10 +360,6 @@ function testZone(path: string): Zone | undefined {
     outside: [
       ...testTools,
       ...(isChecker ? [] : testkits),
-      // The checker's command reads its file as all else does; nothing that judges has seen core.
-      ...(isChecker && path.endsWith('-main.ts')
-        ? ['@stormglass/core', '@stormglass/contract']
-        : []),
       ...(folder?.outside ?? []),
       ...(owner[0] === 'packages/core/' ? [] : ['node:']),
       ...(isRuntime

@@ -76,7 +76,7 @@ function chainsOf({ operations }: IndexedHistory, graph: HistoryGraph, order: In
   const lengths: number[] = [];
   for (const vertex of order) {
     const op = operations[vertex];
-    if (op?.isOut === true) continue;
+    if (op?.isExcluded === true) continue;
     let chain = -1;
     const end = from[vertex + 1] ?? 0;
     for (let at = from[vertex] ?? 0; at < end && chain < 0; at += 1) {

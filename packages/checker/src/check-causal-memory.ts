@@ -7,7 +7,7 @@ import { checkCausal, isInitialRead, wholeEvidence } from './check-causal.ts';
 import type { Evidence } from './evidence.ts';
 import type { RecordedHistory } from './history.ts';
 import type { Op } from './indexed-history.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export function checkCausalMemory(history: RecordedHistory): readonly Violation[] {
   const { cc } = checkCausal(history);
@@ -15,7 +15,7 @@ export function checkCausalMemory(history: RecordedHistory): readonly Violation[
   const evidence = wholeEvidence(history);
   if (!('order' in evidence)) return evidence.violations;
   for (const { operations } of evidence.indexed.sessions) {
-    const last = operations.findLast(({ isOut }) => !isOut);
+    const last = operations.findLast(({ isExcluded }) => !isExcluded);
     if (last === undefined) continue;
     const found = checkSession(evidence, last, operations);
     if (found !== undefined) return [found];
@@ -84,11 +84,11 @@ function checkSession(
         if (write.key !== read.key || write === source) continue;
         if (!before.has(at(read), at(write))) continue;
         if (isInitialRead(indexed, read) || source === undefined) {
-          const sentence = `${say(read)}, and its session has to put ${say(write)} before it`;
+          const sentence = `${describeOp(read)}, and its session has to put ${describeOp(write)} before it`;
           return violation('session-init-read', sentence, [write, read]);
         }
         if (before.has(at(write), at(source))) {
-          const sentence = `${say(read)}, and its session has to put ${say(write)} in between`;
+          const sentence = `${describeOp(read)}, and its session has to put ${describeOp(write)} in between`;
           return violation('session-order', sentence, [source, write, read]);
         }
         if (before.has(at(source), at(write))) continue;
@@ -101,6 +101,6 @@ function checkSession(
 }
 
 /** Sets of siblings keep what is concurrent: they leave nothing to arbitrate. */
-function isPick({ operation, isOut, sources }: Op): boolean {
-  return operation.kind === 'read' && !isOut && operation.isPick && sources.length < 2;
+function isPick({ operation, isExcluded, sources }: Op): boolean {
+  return operation.kind === 'read' && !isExcluded && operation.isPick && sources.length < 2;
 }

@@ -4,13 +4,13 @@
  * promised causality, whatever its level.
  */
 import { causalPast, type CausalPast } from './causal-past.ts';
-import { cycleViolation } from './check-well-formed.ts';
+import { cycleViolation, thinAirOf } from './check-well-formed.ts';
 import { isBelow, type Evidence } from './evidence.ts';
-import type { RecordedHistory } from './history.ts';
 import { graphOf, orderOf, type HistoryGraph } from './history-graph.ts';
+import type { RecordedHistory } from './history.ts';
 import { indexHistory, type IndexedHistory, type Op } from './indexed-history.ts';
 import { isDelete, Replacement } from './replacement.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export interface CausalVerdict {
   readonly cc: readonly Violation[];
@@ -28,7 +28,7 @@ export function checkCausal(history: RecordedHistory): CausalVerdict {
   const arbitrated = orderOf(withEdges(graph, conflicts));
   if ('order' in arbitrated) return { cc, ccv: [] };
   const cycle = arbitrated.cycle.flatMap((vertex) => indexed.operations[vertex] ?? []);
-  const sentence = `No order of the writes suits all reads: ${cycle.map(say).join(' → ')}`;
+  const sentence = `No order of the writes suits all reads: ${cycle.map(describeOp).join(' → ')}`;
   return { cc, ccv: [violation('cyclic-conflict', sentence, cycle)] };
 }
 
@@ -46,12 +46,6 @@ export function wholeEvidence(
   const { order } = result;
   const past = causalPast(indexed, graph, order);
   return { indexed, graph, order, past, replacement: new Replacement(indexed, past) };
-}
-
-export function thinAirOf({ thinAir }: IndexedHistory): readonly Violation[] {
-  return thinAir.map(({ read, value }) =>
-    violation('thin-air', `${say(read)}, and nobody wrote ${value} to ${read.key}`, [read]),
-  );
 }
 
 /** Whether it returned what was there before everything: nothing, or the initial value. */
@@ -75,8 +69,8 @@ function writesByChain(
   const found = new Map<string, ChainWrites[]>();
   for (const [key, writes] of writesOfKey) {
     const byChain = new Map<number, { place: number; id: number }[]>();
-    for (const { id, isOut, session } of writes) {
-      if (isOut || session < 0) continue;
+    for (const { id, isExcluded, session } of writes) {
+      if (isExcluded || session < 0) continue;
       const chain = chainOf[id] ?? -1;
       const placed = byChain.get(chain);
       const one = { place: placeOf[id] ?? 0, id };
@@ -119,7 +113,7 @@ function readsAgainstPast(evidence: Evidence): { cc: Violation[]; conflicts: Edg
   const conflicts: Edge[] = [];
   for (const read of indexed.operations) {
     const { operation } = read;
-    if (operation.kind === 'write' || read.isOut || operation.values === undefined) continue;
+    if (operation.kind === 'write' || read.isExcluded || operation.values === undefined) continue;
     if (operation.isPick || operation.values.length === 0) {
       cc.push(...pickAgainstPast(evidence, read, { chains, conflicts }));
     } else {
@@ -133,10 +127,11 @@ function readsAgainstPast(evidence: Evidence): { cc: Violation[]; conflicts: Edg
 }
 
 function overwritten(read: Op, write: Op): Violation {
-  return violation('overwritten-read', `${say(read)}, and has ${say(write)} in its past`, [
-    write,
-    read,
-  ]);
+  return violation(
+    'overwritten-read',
+    `${describeOp(read)}, and has ${describeOp(write)} in its past`,
+    [write, read],
+  );
 }
 
 function pickAgainstPast(
@@ -157,7 +152,10 @@ function pickAgainstPast(
     if (last === undefined || write === undefined || last === source) continue;
     if (isInitial || source === undefined) {
       return [
-        violation('init-read', `${say(read)}, and has ${say(write)} in its past`, [write, read]),
+        violation('init-read', `${describeOp(read)}, and has ${describeOp(write)} in its past`, [
+          write,
+          read,
+        ]),
       ];
     }
     if (past.includes(last, source)) return [overwritten(read, write)];
@@ -171,7 +169,7 @@ function isHiddenByDelete(
   { indexed, past }: Pick<Evidence, 'indexed' | 'past'>,
   read: Op,
 ): boolean {
-  const writes = (indexed.writesOfKey.get(read.key) ?? []).filter(({ isOut }) => !isOut);
+  const writes = (indexed.writesOfKey.get(read.key) ?? []).filter(({ isExcluded }) => !isExcluded);
   const known = writes.filter(({ id }) => past.includes(read.id, id));
   return writes.some(
     (one) =>

@@ -3,19 +3,19 @@
  * acknowledged and nothing else, no write is lost, and nothing is kept for what is over.
  */
 import { leavesOut, type Evidence } from './evidence.ts';
-import type { Held, Leftovers } from './history.ts';
+import type { KeyState, Leftovers } from './history.ts';
 import { NO_ATTEMPT, type Op } from './indexed-history.ts';
 import { canReplace, covers, isDelete } from './replacement.ts';
 import { versionText } from './requirement.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
-interface HeldAt {
+interface PlacedState {
   readonly place: string;
-  readonly held: Held;
+  readonly held: KeyState;
 }
 
 export function checkConvergence(evidence: Evidence): readonly Violation[] {
-  const byKey = new Map<string, HeldAt[]>();
+  const byKey = new Map<string, PlacedState[]>();
   for (const { place, held } of evidence.indexed.history.atRest) {
     for (const one of held) {
       const known = byKey.get(one.key);
@@ -30,21 +30,21 @@ export function checkConvergence(evidence: Evidence): readonly Violation[] {
 }
 
 export function checkLeftovers({ place, counts }: Leftovers): readonly Violation[] {
-  const kept = [...counts].filter(([, count]) => count > 0);
-  if (kept.length === 0) return [];
-  const list = kept.map(([name, count]) => `${count} ${name}`).join(', ');
+  const remaining = [...counts].filter(([, count]) => count > 0);
+  if (remaining.length === 0) return [];
+  const list = remaining.map(([name, count]) => `${count} ${name}`).join(', ');
   return [violation('leftovers', `In the end ${place} still has ${list}`)];
 }
 
-function disagreements(key: string, places: readonly HeldAt[]): readonly Violation[] {
+function disagreements(key: string, places: readonly PlacedState[]): readonly Violation[] {
   const found: Violation[] = [];
   for (const facet of [versionFacet, stateFacet, valuesFacet, pickFacet]) {
-    const told = places.flatMap(({ place, held }) => {
+    const described = places.flatMap(({ place, held }) => {
       const text = facet(held);
       return text === undefined ? [] : [{ place, text }];
     });
-    const [first] = told;
-    const other = told.find(({ text }) => text !== first?.text);
+    const [first] = described;
+    const other = described.find(({ text }) => text !== first?.text);
     if (first === undefined || other === undefined) continue;
     const sentence =
       `In the end ${first.place} has ${key} as ${first.text || 'absent'}, and ` +
@@ -55,13 +55,13 @@ function disagreements(key: string, places: readonly HeldAt[]): readonly Violati
   return found;
 }
 
-const versionFacet = ({ version }: Held): string | undefined =>
+const versionFacet = ({ version }: KeyState): string | undefined =>
   version === undefined ? undefined : versionText(new Map([...version].toSorted(byName)));
-const stateFacet = ({ state }: Held): string | undefined => state?.toString();
-const valuesFacet = ({ values, isPick }: Held): string | undefined =>
+const stateFacet = ({ state }: KeyState): string | undefined => state?.toString();
+const valuesFacet = ({ values, isPick }: KeyState): string | undefined =>
   isPick && values?.length !== 0 ? undefined : values?.toSorted().join(' | ');
 /** Which of the siblings a plain get returns is the same everywhere too. */
-const pickFacet = ({ values, isPick }: Held): string | undefined =>
+const pickFacet = ({ values, isPick }: KeyState): string | undefined =>
   isPick ? values?.join(' | ') : undefined;
 
 function byName([one]: readonly [string, number], [other]: readonly [string, number]): number {
@@ -69,10 +69,10 @@ function byName([one]: readonly [string, number], [other]: readonly [string, num
 }
 
 /** Of what is merged the values are not told apart: a version has to count every merge. */
-function uncovered(
+function missingMerges(
   { indexed }: Evidence,
   key: string,
-  places: readonly HeldAt[],
+  places: readonly PlacedState[],
 ): readonly Violation[] {
   const found: Violation[] = [];
   for (const { place, held } of places) {
@@ -81,7 +81,7 @@ function uncovered(
       const { operation, status } = write;
       if (operation.kind === 'read' || operation.dot === undefined || status !== 'ok') continue;
       if (covers(held.version, operation.dot)) continue;
-      const sentence = `In the end ${say(write)} is not in ${key} at ${place}`;
+      const sentence = `In the end ${describeOp(write)} is not in ${key} at ${place}`;
       found.push(violation('lost-write', sentence, [write]));
     }
   }
@@ -91,11 +91,11 @@ function uncovered(
 function wrongValues(
   evidence: Evidence,
   key: string,
-  places: readonly HeldAt[],
+  places: readonly PlacedState[],
 ): readonly Violation[] {
   const { indexed, replacement } = evidence;
   const shown = places.find(({ held }) => !held.isPick) ?? places[0];
-  if (shown?.held.values === undefined) return uncovered(evidence, key, places);
+  if (shown?.held.values === undefined) return missingMerges(evidence, key, places);
   const { place, held } = shown;
   const found: Violation[] = [];
   const sources: Op[] = [];
@@ -107,7 +107,7 @@ function wrongValues(
       found.push(violation('resurrected', sentence, write === undefined ? [] : [write], key));
     }
   }
-  const standing = {
+  const visible = {
     sources: sources.map(({ id }) => id),
     isComplete: !held.isPick || sources.length === 0,
     isExact: held.version !== undefined,
@@ -120,11 +120,13 @@ function wrongValues(
     const isReplaced = acknowledged.some((other) => replacement.replaces(other, write));
     const stale = sources.find((one) => replacement.replaces(write, one));
     if (stale !== undefined) {
-      const sentence = `In the end ${place} has ${say(stale)}, and ${say(write)} replaced it`;
+      const sentence = `In the end ${place} has ${describeOp(stale)}, and ${describeOp(write)} replaced it`;
       found.push(violation('stale-at-rest', sentence, [stale, write]));
-    } else if (!isReplaced && leavesOut(evidence, standing, write)) {
+    } else if (!isReplaced && leavesOut(evidence, visible, write)) {
       const name = sources.some(canReplace) && !isDelete(write) ? 'lost-update' : 'lost-write';
-      found.push(violation(name, `In the end ${say(write)} is not in ${key} at ${place}`, [write]));
+      found.push(
+        violation(name, `In the end ${describeOp(write)} is not in ${key} at ${place}`, [write]),
+      );
     }
   }
   return found;

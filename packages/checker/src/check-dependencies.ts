@@ -4,9 +4,9 @@
  * with all that came before it.
  */
 import type { Evidence } from './evidence.ts';
-import { isBefore, type Op } from './indexed-history.ts';
+import { type Op, isAfterOwnWrite } from './indexed-history.ts';
 import { isCovered, joinVersions, require, versionText, type Requirement } from './requirement.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 const checkedLevels: ReadonlySet<string> = new Set(['multi-key-causal', 'causal', 'causal-cut']);
 
@@ -29,7 +29,7 @@ export function checkDependencies(evidence: Evidence): readonly Violation[] {
 }
 
 function isChecked({ indexed }: Evidence, op: Op): boolean {
-  return !op.isOut && checkedLevels.has(indexed.sessions[op.session]?.level ?? '');
+  return !op.isExcluded && checkedLevels.has(indexed.sessions[op.session]?.level ?? '');
 }
 
 /** Shared with the predecessor where there is only one; never changed in place. */
@@ -72,15 +72,8 @@ function problemOf(
   const bound = inherited?.get(read.key);
   if (operation.kind === 'write' || operation.version === undefined || bound === undefined) return;
   if (isCovered(operation.version, bound) || isAfterOwnWrite(indexed, read)) return undefined;
-  const sentence = `${say(read)} as ${versionText(operation.version)}, below ${versionText(bound)}`;
+  const sentence = `${describeOp(read)} as ${versionText(operation.version)}, below ${versionText(bound)}`;
   return violation('below-dependency', sentence, [read]);
-}
-
-function isAfterOwnWrite(indexed: Evidence['indexed'], read: Op): boolean {
-  const own = indexed.attempts[read.attempt]?.operations ?? [];
-  return own.some(
-    (write) => write.isWrite && write.key === read.key && isBefore(indexed, write, read),
-  );
 }
 
 function afterwards(

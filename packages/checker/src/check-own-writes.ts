@@ -4,7 +4,7 @@
  */
 import { isBefore, type IndexedAttempt, type IndexedHistory, type Op } from './indexed-history.ts';
 import { canReplace, type Replacement } from './replacement.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export function checkOwnWrites(
   indexed: IndexedHistory,
@@ -12,16 +12,19 @@ export function checkOwnWrites(
   attempt: IndexedAttempt,
 ): readonly Violation[] {
   const found: Violation[] = [];
-  const writes = attempt.operations.filter(
-    ({ isWrite, status }) => isWrite && status !== undefined,
-  );
+  const writes = attempt.operations.filter(({ isWrite }) => isWrite);
   if (writes.length === 0) return found;
   for (const read of attempt.operations) {
-    if (read.operation.kind === 'write' || read.operation.values === undefined || read.isOut)
+    if (read.operation.kind === 'write' || read.operation.values === undefined || read.isExcluded)
       continue;
     for (const write of lastWrites(indexed, writes, read)) {
       if (isKept({ indexed, replacement, read, write })) continue;
-      found.push(violation('own-write-lost', `${say(read)} after ${say(write)}`, [write, read]));
+      found.push(
+        violation('own-write-lost', `${describeOp(read)} after ${describeOp(write)}`, [
+          write,
+          read,
+        ]),
+      );
     }
   }
   return found;

@@ -4,9 +4,9 @@
  * plain get; from values, and from recorded dependencies.
  */
 import { leavesOut, type Evidence } from './evidence.ts';
-import { isBefore, type IndexedAttempt, type Op } from './indexed-history.ts';
+import { isBefore, type IndexedAttempt, type Op, isAfterOwnWrite } from './indexed-history.ts';
 import { EMPTY_VERSION, isCovered, joinVersions, require, versionText } from './requirement.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export function checkReadCut(evidence: Evidence, attempt: IndexedAttempt): readonly Violation[] {
   const reads = foreignReads(evidence, attempt);
@@ -20,12 +20,7 @@ export function checkReadCut(evidence: Evidence, attempt: IndexedAttempt): reado
 /** The run's own writes contribute nothing, and neither does reading them. */
 function foreignReads({ indexed }: Evidence, { operations }: IndexedAttempt): readonly Op[] {
   return operations.filter(
-    (read) =>
-      !read.isWrite &&
-      !read.isOut &&
-      !operations.some(
-        (write) => write.isWrite && write.key === read.key && isBefore(indexed, write, read),
-      ),
+    (read) => !read.isWrite && !read.isExcluded && !isAfterOwnWrite(indexed, read),
   );
 }
 
@@ -65,30 +60,20 @@ function differs(one: Op, other: Op): boolean {
   );
 }
 
-function byKey(reads: readonly Op[]): ReadonlyMap<string, readonly Op[]> {
-  const grouped = new Map<string, Op[]>();
-  for (const read of reads) {
-    const group = grouped.get(read.key);
-    if (group === undefined) grouped.set(read.key, [read]);
-    else group.push(read);
-  }
-  return grouped;
-}
-
 function cutOfValues(evidence: Evidence, reads: readonly Op[]): readonly Violation[] {
   const { indexed, past } = evidence;
   const all = [...new Set(reads.flatMap(({ sources }) => sources))];
   const found: Violation[] = [];
-  for (const [key, group] of byKey(reads)) {
-    const standing = standingOf(evidence, group);
-    if (standing === undefined) continue;
+  for (const [key, group] of Map.groupBy(reads, (read) => read.key)) {
+    const visible = visibleWritesOf(evidence, group);
+    if (visible === undefined) continue;
     for (const write of indexed.writesOfKey.get(key) ?? []) {
       const because = all.find((id) => id !== write.id && past.includes(id, write.id));
-      if (because === undefined || !leavesOut(evidence, standing, write)) continue;
+      if (because === undefined || !leavesOut(evidence, visible, write)) continue;
       const reader = reads.find(({ sources }) => sources.includes(because)) ?? group[0];
       const [other] = group;
       if (reader === undefined || other === undefined) continue;
-      const sentence = `${say(reader)}, which depends on ${say(write)}, and ${say(other)}`;
+      const sentence = `${describeOp(reader)}, which depends on ${describeOp(write)}, and ${describeOp(other)}`;
       found.push(violation('read-set-cut', sentence, [write, reader, other]));
       break;
     }
@@ -97,7 +82,7 @@ function cutOfValues(evidence: Evidence, reads: readonly Op[]): readonly Violati
 }
 
 /** One version per key: the newest of what was read of it. */
-function standingOf({ indexed, replacement }: Evidence, group: readonly Op[]) {
+function visibleWritesOf({ indexed, replacement }: Evidence, group: readonly Op[]) {
   if (group.some(({ operation }) => operation.kind === 'read' && operation.values === undefined)) {
     return undefined;
   }
@@ -131,7 +116,7 @@ function cutOfVersions({ indexed }: Evidence, reads: readonly Op[]): readonly Vi
     const version = versions.get(read.key);
     const bound = requirement.get(read.key);
     if (version === undefined || bound === undefined || isCovered(version, bound)) continue;
-    const sentence = `${say(read)} as ${versionText(version)}, and the rest of what was read depends on `;
+    const sentence = `${describeOp(read)} as ${versionText(version)}, and the rest of what was read depends on `;
     found.push(violation('read-set-cut', `${sentence}${versionText(bound)}`, [read]));
   }
   return found;

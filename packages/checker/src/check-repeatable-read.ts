@@ -3,8 +3,14 @@
  * key, absence included; in an attempt that committed, one in all of it. Reads of different
  * attempts never mix.
  */
-import { isBefore, type IndexedAttempt, type IndexedHistory, type Op } from './indexed-history.ts';
-import { say, violation, type Violation } from './violation.ts';
+import {
+  isBefore,
+  type IndexedAttempt,
+  type IndexedHistory,
+  type Op,
+  isAfterOwnWrite,
+} from './indexed-history.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export function checkRepeatableRead(
   indexed: IndexedHistory,
@@ -13,7 +19,7 @@ export function checkRepeatableRead(
   const found: Violation[] = [];
   const foreign = new Map<string, Op[]>();
   for (const read of attempt.operations) {
-    if (read.isWrite || read.isOut || seesOwnWrite(indexed, attempt, read)) continue;
+    if (read.isWrite || read.isExcluded || isAfterOwnWrite(indexed, read)) continue;
     const earlier = foreign.get(read.key);
     if (earlier === undefined) {
       foreign.set(read.key, [read]);
@@ -28,13 +34,6 @@ export function checkRepeatableRead(
   return found;
 }
 
-/** After an own write it is that write which has to be read, and not what was read before it. */
-function seesOwnWrite(indexed: IndexedHistory, attempt: IndexedAttempt, read: Op): boolean {
-  return attempt.operations.some(
-    (write) => write.isWrite && write.key === read.key && isBefore(indexed, write, read),
-  );
-}
-
 function isBound(indexed: IndexedHistory, { status }: IndexedAttempt, one: Op, other: Op): boolean {
   return status === 'committed' || isBefore(indexed, one, other) || isBefore(indexed, other, one);
 }
@@ -43,7 +42,7 @@ function changed(indexed: IndexedHistory, one: Op, other: Op): Violation {
   const isJoin = !isBefore(indexed, one, other) && !isBefore(indexed, other, one);
   return violation(
     isJoin ? 'join-conflict' : 'non-repeatable-read',
-    `${say(one)} and ${say(other)} in one attempt`,
+    `${describeOp(one)} and ${describeOp(other)} in one attempt`,
     [one, other],
   );
 }

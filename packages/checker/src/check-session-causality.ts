@@ -3,10 +3,9 @@
  * is read is not below any write of its key that what the session knows of depends on, however
  * many steps away. From values alone.
  */
-import type { Evidence } from './evidence.ts';
-import { isBelow } from './evidence.ts';
-import { isBefore, NO_ATTEMPT, type Op } from './indexed-history.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { type Evidence, isBelow } from './evidence.ts';
+import { NO_ATTEMPT, type Op, isAfterOwnWrite } from './indexed-history.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 const checkedLevels: ReadonlySet<string> = new Set(['multi-key-causal', 'causal', 'causal-cut']);
 
@@ -16,27 +15,22 @@ export function checkSessionCausality(evidence: Evidence): readonly Violation[] 
   for (const { level, operations } of indexed.sessions) {
     if (!checkedLevels.has(level)) continue;
     for (const read of operations) {
-      if (read.isWrite || read.isOut || hasOwnWrite(evidence, read)) continue;
+      if (read.isWrite || read.isExcluded || isAfterOwnWrite(indexed, read)) continue;
       for (const write of indexed.writesOfKey.get(read.key) ?? []) {
         const isKnown = write.session < 0 || past.includes(read.id, write.id);
-        if (!isKnown || write.isOut || !isBelow(evidence, read, write)) continue;
+        if (!isKnown || write.isExcluded || !isBelow(evidence, read, write)) continue;
         const name = guaranteeOf(evidence, read, write);
         found.push(
-          violation(name, `${say(read)}, and has ${say(write)} in its past`, [write, read]),
+          violation(name, `${describeOp(read)}, and has ${describeOp(write)} in its past`, [
+            write,
+            read,
+          ]),
         );
         break;
       }
     }
   }
   return found;
-}
-
-/** After an own write it is that write which is read; another check is about it. */
-function hasOwnWrite({ indexed }: Evidence, read: Op): boolean {
-  const own = indexed.attempts[read.attempt]?.operations ?? [];
-  return own.some(
-    (write) => write.isWrite && write.key === read.key && isBefore(indexed, write, read),
-  );
 }
 
 /** The session guarantee that the read breaks, by the name under which it is taught. */

@@ -4,7 +4,7 @@
  */
 import { isBefore, type IndexedAttempt, type IndexedHistory, type Op } from './indexed-history.ts';
 import { isLaterStamp } from './replacement.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export function checkStamps(
   indexed: IndexedHistory,
@@ -20,7 +20,7 @@ export function checkStamps(
       for (const id of other.isWrite ? [other.id] : other.sources) {
         const earlier = indexed.operations[id];
         if (earlier === undefined || !isInverted(earlier, later)) continue;
-        const sentence = `${say(later)} with a stamp not above that of ${say(earlier)}`;
+        const sentence = `${describeOp(later)} with a stamp not above that of ${describeOp(earlier)}`;
         found.push(violation('clock-inversion', sentence, [earlier, later]));
       }
     }

@@ -3,6 +3,7 @@
  * Only reads of others' writes and last writes count. The orders that reads ask for are collected
  * once and never fed back into what is visible: that would be a stronger level.
  */
+import { thinAirOf } from './check-well-formed.ts';
 import type { RecordedHistory } from './history.ts';
 import {
   indexHistory,
@@ -11,8 +12,7 @@ import {
   type IndexedHistory,
   type Op,
 } from './indexed-history.ts';
-import { thinAirOf } from './check-causal.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export interface TransactionVerdict {
   readonly readAtomic: readonly Violation[];
@@ -93,7 +93,7 @@ function transactionsOf(indexed: IndexedHistory): {
     if (session.kind === 'function') continue;
     let before: Transaction | undefined;
     for (const op of operations) {
-      if (op.isOut) continue;
+      if (op.isExcluded) continue;
       const transaction = begin([op]);
       if (before !== undefined) transaction.sessionBefore.add(before.index);
       if (session.isContinued && op.status !== 'unknown') before = transaction;
@@ -123,7 +123,9 @@ function insideProblems(
   for (const read of operations) {
     const own = read.isWrite ? undefined : lastOwnWrite(indexed, operations, read);
     if (own !== undefined && !read.sources.includes(own.id)) {
-      found.push(violation('own-write-lost', `${say(read)} after ${say(own)}`, [own, read]));
+      found.push(
+        violation('own-write-lost', `${describeOp(read)} after ${describeOp(own)}`, [own, read]),
+      );
     }
   }
   for (const read of external) {
@@ -131,7 +133,7 @@ function insideProblems(
       const write = indexed.operations[source];
       const last = transactionOf.get(source)?.writes.get(read.key);
       if (write === undefined || last === undefined || last === write) continue;
-      const sentence = `${say(read)}, and ${say(last)} before it was over`;
+      const sentence = `${describeOp(read)}, and ${describeOp(last)} before it was over`;
       found.push(violation('intermediate-read', sentence, [write, last, read]));
     }
   }
@@ -167,7 +169,7 @@ function judgeOrder(of: {
           continue;
         }
         const write = other.writes.get(read.key);
-        const sentence = `${say(read)}, and its transaction sees ${write && say(write)}`;
+        const sentence = `${describeOp(read)}, and its transaction sees ${write && describeOp(write)}`;
         return [violation('fractured-read', sentence, write ? [write, read] : [read])];
       }
     }
@@ -175,7 +177,7 @@ function judgeOrder(of: {
   const cycle = closureOf(before).findIndex((all, index) => all.has(index));
   const looped = transactions[cycle]?.operations;
   if (looped === undefined) return [];
-  const sentence = `No order of the transactions suits all reads of ${looped.map(say).join(', ')}`;
+  const sentence = `No order of the transactions suits all reads of ${looped.map(describeOp).join(', ')}`;
   return [violation('commit-order', sentence, looped)];
 }
 

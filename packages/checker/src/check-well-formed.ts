@@ -4,18 +4,16 @@
  */
 import { isBefore, NO_ATTEMPT, type IndexedHistory, type Op } from './indexed-history.ts';
 import { canReplace } from './replacement.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export function checkWellFormed(indexed: IndexedHistory): readonly Violation[] {
   const found: Violation[] = [...badNames(indexed)];
   for (const write of indexed.repeated) {
-    found.push(violation('repeated-value', `${say(write)}, as another write did before`, [write]));
-  }
-  for (const { read, value } of indexed.thinAir) {
     found.push(
-      violation('thin-air', `${say(read)}, and nobody wrote ${value} to ${read.key}`, [read]),
+      violation('repeated-value', `${describeOp(write)}, as another write did before`, [write]),
     );
   }
+  for (const one of thinAirOf(indexed)) found.push(one);
   for (const read of indexed.operations) {
     for (const source of read.sources) {
       const write = indexed.operations[source];
@@ -26,29 +24,35 @@ export function checkWellFormed(indexed: IndexedHistory): readonly Violation[] {
 }
 
 export function cycleViolation(cycle: readonly Op[]): Violation {
-  const path = cycle.map(say).join(' → ');
+  const path = cycle.map(describeOp).join(' → ');
   return violation('cyclic-order', `Operations precede themselves: ${path}`, cycle);
 }
 
 function badSource(indexed: IndexedHistory, read: Op, write: Op): readonly Violation[] {
   const both = [write, read];
   if (write.session === read.session && write.index > read.index) {
-    return [violation('future-read', `${say(read)} before ${say(write)}`, both)];
+    return [violation('future-read', `${describeOp(read)} before ${describeOp(write)}`, both)];
   }
   if (write.attempt !== NO_ATTEMPT && write.attempt === read.attempt) {
     return isBefore(indexed, read, write)
-      ? [violation('future-read', `${say(read)} before ${say(write)}`, both)]
+      ? [violation('future-read', `${describeOp(read)} before ${describeOp(write)}`, both)]
       : [];
   }
   if (write.status === 'failed') {
     if (hasNoEffect(indexed, read)) return [];
     const name = write.attempt === NO_ATTEMPT ? 'failed-read' : 'dirty-read';
-    return [violation(name, `${say(read)}, of a write that did not take effect`, both)];
+    return [violation(name, `${describeOp(read)}, of a write that did not take effect`, both)];
   }
   const later = replacedBeforeCommit(indexed, write);
   return later === undefined
     ? []
-    : [violation('intermediate-read', `${say(read)}, and ${say(later)} before it committed`, both)];
+    : [
+        violation(
+          'intermediate-read',
+          `${describeOp(read)}, and ${describeOp(later)} before it committed`,
+          both,
+        ),
+      ];
 }
 
 /** What an attempt read that is not committed itself nobody learns of. */
@@ -93,4 +97,10 @@ function badNames({ history, sessions, invocations }: IndexedHistory): readonly 
     found.push(violation('bad-record', 'Two invocations have the same id'));
   }
   return found;
+}
+
+export function thinAirOf({ thinAir }: IndexedHistory): readonly Violation[] {
+  return thinAir.map(({ read, value }) =>
+    violation('thin-air', `${describeOp(read)}, and nobody wrote ${value} to ${read.key}`, [read]),
+  );
 }

@@ -3,12 +3,17 @@
  * levels: they explain a history, and are no substitute for checking it.
  */
 import { wholeEvidence } from './check-causal.ts';
+import { isInverted } from './check-stamps.ts';
 import type { Evidence } from './evidence.ts';
 import type { RecordedHistory } from './history.ts';
-import { isBefore, type IndexedAttempt, type IndexedHistory, type Op } from './indexed-history.ts';
-import { isInverted } from './check-stamps.ts';
+import {
+  type IndexedAttempt,
+  type IndexedHistory,
+  type Op,
+  isAfterOwnWrite,
+} from './indexed-history.ts';
 import { canReplace } from './replacement.ts';
-import { say, violation, type Violation } from './violation.ts';
+import { describeOp, violation, type Violation } from './violation.ts';
 
 export interface PatternOptions {
   /** More siblings than this in one read are reported. */
@@ -25,7 +30,7 @@ export function detectPatterns(
   if (!('order' in evidence)) return evidence.violations;
   const runs = evidence.indexed.attempts
     .filter(({ status }) => status !== 'abandoned')
-    .map((attempt) => runOf(evidence.indexed, attempt));
+    .map((attempt) => readWriteSetsOf(evidence.indexed, attempt));
   const found: Violation[] = [];
   for (const [index, one] of runs.entries()) {
     for (const other of runs.slice(index + 1)) {
@@ -39,28 +44,26 @@ export function detectPatterns(
   return [...found, ...clockInversions(evidence), ...siblingGrowth(evidence.indexed, siblingsMax)];
 }
 
-interface Run {
+interface ReadWriteSets {
   /** Reads of what others wrote. */
   readonly reads: readonly Op[];
   /** Key → the last put or delete. */
   readonly writes: ReadonlyMap<string, Op>;
 }
 
-function runOf(indexed: IndexedHistory, { operations }: IndexedAttempt): Run {
+function readWriteSetsOf(indexed: IndexedHistory, { operations }: IndexedAttempt): ReadWriteSets {
   const writes = new Map<string, Op>();
   for (const op of operations) if (op.isWrite && canReplace(op)) writes.set(op.key, op);
-  const reads = operations.filter(
-    (read) =>
-      !read.isWrite &&
-      !operations.some(
-        (write) => write.isWrite && write.key === read.key && isBefore(indexed, write, read),
-      ),
-  );
+  const reads = operations.filter((read) => !read.isWrite && !isAfterOwnWrite(indexed, read));
   return { reads, writes };
 }
 
 /** Both read one version of a key and wrote it, and only one of the writes is left. */
-function lostUpdates(evidence: Evidence, one: Run, other: Run): readonly Violation[] {
+function lostUpdates(
+  evidence: Evidence,
+  one: ReadWriteSets,
+  other: ReadWriteSets,
+): readonly Violation[] {
   const found: Violation[] = [];
   for (const [key, first] of one.writes) {
     const second = other.writes.get(key);
@@ -73,7 +76,7 @@ function lostUpdates(evidence: Evidence, one: Run, other: Run): readonly Violati
       [second, first],
     ] as const) {
       if (!isGoneFor(evidence, lost, kept)) continue;
-      const sentence = `${say(lost)} and ${say(kept)} replaced one version, and only the second is left`;
+      const sentence = `${describeOp(lost)} and ${describeOp(kept)} replaced one version, and only the second is left`;
       found.push(violation('lost-update', sentence, [lost, kept]));
     }
   }
@@ -108,17 +111,21 @@ function isGoneFor({ indexed, past }: Evidence, lost: Op, kept: Op): boolean {
 }
 
 /** Each read a key that the other wrote, and neither saw the other. */
-function writeSkew(evidence: Evidence, one: Run, other: Run): readonly Violation[] {
+function writeSkew(
+  evidence: Evidence,
+  one: ReadWriteSets,
+  other: ReadWriteSets,
+): readonly Violation[] {
   for (const key of one.writes.keys()) if (other.writes.has(key)) return [];
   const first = missedBy(evidence, one, other);
   const second = missedBy(evidence, other, one);
   if (first === undefined || second === undefined) return [];
-  const sentence = `${say(first.read)} without ${say(first.write)}, and ${say(second.read)} without ${say(second.write)}`;
+  const sentence = `${describeOp(first.read)} without ${describeOp(first.write)}, and ${describeOp(second.read)} without ${describeOp(second.write)}`;
   return [violation('write-skew', sentence, [first.read, first.write, second.read, second.write])];
 }
 
 /** A read of a key that the other run wrote, from before that write. */
-function missedBy({ past }: Evidence, reader: Run, writer: Run) {
+function missedBy({ past }: Evidence, reader: ReadWriteSets, writer: ReadWriteSets) {
   for (const read of reader.reads) {
     const write = writer.writes.get(read.key);
     if (write === undefined || past.includes(read.id, write.id)) continue;
@@ -128,8 +135,12 @@ function missedBy({ past }: Evidence, reader: Run, writer: Run) {
 }
 
 /** Each saw one of two independent writes and not the other. */
-function longFork({ indexed, past }: Evidence, one: Run, other: Run): readonly Violation[] {
-  const lacks = (run: Run, write: Op): boolean =>
+function longFork(
+  { indexed, past }: Evidence,
+  one: ReadWriteSets,
+  other: ReadWriteSets,
+): readonly Violation[] {
+  const lacks = (run: ReadWriteSets, write: Op): boolean =>
     run.reads.some(
       ({ key, sources }) =>
         key === write.key &&
@@ -138,14 +149,14 @@ function longFork({ indexed, past }: Evidence, one: Run, other: Run): readonly V
           (id) => past.includes(write.id, id) || indexed.operations[id]?.session === -1,
         ),
     );
-  const seen = (run: Run): readonly Op[] =>
+  const seen = (run: ReadWriteSets): readonly Op[] =>
     run.reads.flatMap(({ sources }) => sources).flatMap((id) => indexed.operations[id] ?? []);
   for (const first of seen(one)) {
     if (!lacks(other, first)) continue;
     for (const second of seen(other)) {
       if (second.key === first.key || !lacks(one, second)) continue;
       if (past.includes(first.id, second.id) || past.includes(second.id, first.id)) continue;
-      const sentence = `One run saw ${say(first)} without ${say(second)}, another the reverse`;
+      const sentence = `One run saw ${describeOp(first)} without ${describeOp(second)}, another the reverse`;
       return [violation('long-fork', sentence, [first, second])];
     }
   }
@@ -159,7 +170,7 @@ function clockInversions({ indexed, past }: Evidence): readonly Violation[] {
     for (const later of writes) {
       for (const earlier of writes) {
         if (!past.includes(later.id, earlier.id) || !isInverted(earlier, later)) continue;
-        const sentence = `${say(later)} knew of ${say(earlier)} and has a smaller stamp`;
+        const sentence = `${describeOp(later)} knew of ${describeOp(earlier)} and has a smaller stamp`;
         found.push(violation('clock-inversion', sentence, [earlier, later]));
       }
     }
@@ -171,6 +182,6 @@ function siblingGrowth({ operations }: IndexedHistory, siblingsMax: number): rea
   return operations
     .filter(({ sources }) => sources.length > siblingsMax)
     .map((read) =>
-      violation('sibling-growth', `${read.sources.length} siblings: ${say(read)}`, [read]),
+      violation('sibling-growth', `${read.sources.length} siblings: ${describeOp(read)}`, [read]),
     );
 }

@@ -62,7 +62,7 @@ export function isBelow({ indexed, replacement }: Evidence, read: Op, write: Op)
 }
 
 /** Values of one key that stand somewhere. */
-export interface Standing {
+export interface VisibleWrites {
   /** Ids of writes. */
   readonly sources: readonly number[];
   /** Nothing else stands beside them, but for tombstones. */
@@ -75,7 +75,7 @@ export interface Standing {
 
 export function leavesOut(
   { indexed, replacement }: Pick<Evidence, 'indexed' | 'replacement'>,
-  { sources, isComplete, isExact, attempt }: Standing,
+  { sources, isComplete, isExact, attempt }: VisibleWrites,
   write: Op,
 ): boolean {
   if (sources.includes(write.id)) return false;
@@ -99,7 +99,7 @@ function replacedBy(
   shown: readonly Op[],
   key: string,
 ): readonly Op[] {
-  const writes = (indexed.writesOfKey.get(key) ?? []).filter((write) => !write.isOut);
+  const writes = (indexed.writesOfKey.get(key) ?? []).filter((write) => !write.isExcluded);
   const replaced = new Set<Op>();
   const reached = [...shown];
   for (let later = reached.pop(); later !== undefined; later = reached.pop()) {

@@ -111,7 +111,7 @@ class GraphBuilder {
     const beforeLasts = lasts.slice();
     for (const op of operations) {
       const tracking = op.session < 0 ? 'key' : this.#trackingOf(op.session);
-      if (op.isOut || op.session < 0) this.#vertex();
+      if (op.isExcluded || op.session < 0) this.#vertex();
       else if (tracking === 'key') this.#addUntracked(op);
       else {
         const isTogether = op.operation.kind === 'read' && op.operation.isTogether === true;

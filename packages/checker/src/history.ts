@@ -132,7 +132,7 @@ export interface Attempt {
   readonly status: 'committed' | 'abandoned' | 'unknown';
 }
 
-export interface Answer {
+export interface RecordedAnswer {
   readonly status: 'ok' | 'failed';
   /** Of which attempt, where the answer says so. */
   readonly attempt?: number | undefined;
@@ -150,11 +150,11 @@ export interface Invocation {
   readonly attempts: readonly Attempt[];
   /** How often a client asked for it, under one idempotency key. */
   readonly asked: number;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly RecordedAnswer[];
 }
 
 /** What a place holds for a key. */
-export interface Held {
+export interface KeyState {
   readonly key: string;
   /** As in a read: the writes that it shows. */
   readonly values?: readonly string[] | undefined;
@@ -180,7 +180,7 @@ export interface CacheEntry {
 export interface RestingPlace {
   readonly place: string;
   /** A key that is absent here is listed with no values; one that is not listed was not looked at. */
-  readonly held: readonly Held[];
+  readonly held: readonly KeyState[];
 }
 
 /** What a place still keeps for invocations that are over; every count has to be 0. */

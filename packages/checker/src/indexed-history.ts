@@ -31,7 +31,7 @@ export interface Op {
   /** Of a read: a set of values that is all there was; absence always is. */
   readonly isComplete: boolean;
   /** It has no place in any order: it failed, or nobody can tell that it ever happened. */
-  isOut: boolean;
+  isExcluded: boolean;
 }
 
 export interface IndexedSession {
@@ -105,7 +105,7 @@ class Builder {
     for (const invocation of invocations) this.#invocations.set(invocation.id, invocation);
     this.#placeSessions();
     this.#addInitial(initial);
-    for (const { found } of successors) for (const write of found) this.#addOfNobody(write);
+    for (const { found } of successors) for (const write of found) this.#addInitialWrite(write);
     for (const session of this.#sessions) this.#fillSession(session);
     return {
       history: this.#history,
@@ -188,12 +188,12 @@ class Builder {
   /** Values from before the record. */
   #addInitial(initial: RecordedHistory['initial']): void {
     for (const [key, value] of initial) {
-      this.#addOfNobody({ kind: 'write', key, value, effect: { kind: 'put' } });
+      this.#addInitialWrite({ kind: 'write', key, value, effect: { kind: 'put' } });
     }
   }
 
   /** Everybody knows of it. */
-  #addOfNobody(operation: Operation): void {
+  #addInitialWrite(operation: Operation): void {
     this.#addOperation(operation, { session: NO_ATTEMPT, sessionId: 'before', index: 0 });
   }
 
@@ -235,13 +235,13 @@ class Builder {
       isComplete:
         operation.kind === 'read' && (!operation.isPick || operation.values?.length === 0),
       // A function's write is seen by its own attempt whatever becomes of it.
-      isOut:
+      isExcluded:
         attempt === undefined ? status === 'failed' || (isWrite && status === 'unknown') : false,
     };
     this.#operations.push(op);
     attempt?.operations.push(op);
     if (operation.kind === 'write') this.#addWrite(op, operation.value);
-    else if (status === 'failed') op.isOut = true;
+    else if (status === 'failed') op.isExcluded = true;
     return op;
   }
 
@@ -257,13 +257,13 @@ class Builder {
   #resolveReads(): IndexedHistory['thinAir'] {
     const thinAir: { read: Op; value: string }[] = [];
     for (const read of this.#operations) {
-      if (read.operation.kind === 'write' || read.isOut) continue;
+      if (read.operation.kind === 'write' || read.isExcluded) continue;
       for (const value of read.operation.values ?? []) {
         const write = this.#writeOfValue.get(value);
         if (write === undefined || write.key !== read.key) thinAir.push({ read, value });
         else {
           read.sources.push(write.id);
-          if (write.status === 'unknown') write.isOut = false;
+          if (write.status === 'unknown') write.isExcluded = false;
         }
       }
     }
@@ -321,4 +321,12 @@ export function isBefore(indexed: IndexedHistory, a: Op, b: Op): boolean {
   const to = indexed.sessions[b.session]?.session;
   if (from?.kind !== 'function' || to?.kind !== 'function') return false;
   return indexed.attempts[a.attempt]?.ancestors.get(to.node)?.has(from.node) === true;
+}
+
+/** Whether the read's own attempt wrote the key before it. `checkOwnWrites` judges such reads. */
+export function isAfterOwnWrite(indexed: IndexedHistory, read: Op): boolean {
+  const own = indexed.attempts[read.attempt]?.operations ?? [];
+  return own.some(
+    (write) => write.isWrite && write.key === read.key && isBefore(indexed, write, read),
+  );
 }

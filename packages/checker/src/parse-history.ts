@@ -4,7 +4,7 @@
  */
 import {
   levels,
-  type Answer,
+  type RecordedAnswer,
   type Attempt,
   type CacheEntry,
   type Effect,
@@ -139,7 +139,7 @@ const attempt: Reader<Attempt> = objectOf((fields) => ({
   status: fields.need('status', oneOf('committed', 'abandoned', 'unknown')),
 }));
 
-const answer: Reader<Answer> = objectOf((fields) => ({
+const answer: Reader<RecordedAnswer> = objectOf((fields) => ({
   status: fields.need('status', oneOf('ok', 'failed')),
   attempt: fields.optional('attempt', count),
   results: fields.optional('results', text),

@@ -95,7 +95,7 @@ export class Replacement {
     while (before !== undefined && !passed.has(before)) {
       passed.add(before);
       const operations = (attemptsOf.get(before) ?? []).flatMap((one) => one.operations);
-      seen.push(...operations.filter((op) => op.key === key && !op.isOut));
+      seen.push(...operations.filter((op) => op.key === key && !op.isExcluded));
       before = invocations.get(before)?.continues;
     }
     return seen;

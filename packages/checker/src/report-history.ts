@@ -48,11 +48,11 @@ function shown(violations: readonly Violation[]): readonly string[] {
 
 function models(history: RecordedHistory, isShort: boolean): readonly string[] {
   const { cc, ccv } = checkCausal(history);
-  const told = [verdict('causal (CC)', cc), verdict('causally convergent (CCv)', ccv)];
-  if (!isShort) return told;
+  const verdicts = [verdict('causal (CC)', cc), verdict('causally convergent (CCv)', ccv)];
+  if (!isShort) return verdicts;
   const { readAtomic, transactionalCausal } = checkTransactions(history);
   return [
-    ...told,
+    ...verdicts,
     verdict('causal memory (CM)', checkCausalMemory(history)),
     verdict('read atomic', readAtomic),
     verdict('transactional causal (TCC)', transactionalCausal),

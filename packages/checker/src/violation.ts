@@ -31,11 +31,11 @@ export function violation(
 }
 
 /** How an operation is named in a sentence: who did what. */
-export function say(op: Op): string {
+export function describeOp(op: Op): string {
   const { operation } = op;
   const shown =
     operation.kind === 'write'
-      ? `${operation.effect.kind === 'put' ? 'put' : operation.effect.kind} ${operation.value}`
+      ? `${operation.effect.kind} ${operation.value}`
       : `got ${operation.values?.join(' | ') || (operation.state ?? 'nothing')}`;
   const rule =
     operation.kind === 'read' && operation.rule !== undefined ? ` (${operation.rule})` : '';

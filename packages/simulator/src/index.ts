@@ -1,4 +1,4 @@
 /**
  * The simulator: a whole cluster from one seed, with the production roles, in Node or in a page.
  */
-export { runSimulation } from './run-simulation.ts';
+export { runSimulation } from './run/run-simulation.ts';

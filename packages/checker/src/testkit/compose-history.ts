@@ -55,7 +55,7 @@ export function operationsHistory(text: string): RecordedHistory {
 
 /** Runs of one function each; the runs of a session hand a token on. */
 export function runsHistory(text: string, level: Level = 'causal'): RecordedHistory {
-  const made: Run[] = [];
+  const made: RunSpec[] = [];
   for (const [session, runs] of text.split('|').entries()) {
     const found = [...runs.matchAll(/\[(?<operations>[^\]]*)\]/gu)];
     for (const [index, match] of found.entries()) {
@@ -70,7 +70,7 @@ export function runsHistory(text: string, level: Level = 'causal'): RecordedHist
   return historyOf(made);
 }
 
-export interface Run {
+export interface RunSpec {
   readonly id: string;
   readonly level: Level;
   /** Node → what it did; in a chain in this order unless there are edges. */
@@ -82,7 +82,7 @@ export interface Run {
 }
 
 export function historyOf(
-  runs: readonly Run[],
+  runs: readonly RunSpec[],
   rest: Partial<Omit<RecordedHistory, 'invocations'>> = {},
 ): RecordedHistory {
   const invocations = new Map<string, Invocation>();

@@ -25,7 +25,7 @@ const { values } = parseArgs({
 const schedulesMax = Number(values.schedules);
 const chosen = allDefects.filter(({ name }) => values.defect?.includes(name) ?? true);
 
-async function huntAll(defects: readonly Defect[]): Promise<readonly DefectReport[]> {
+async function searchAll(defects: readonly Defect[]): Promise<readonly DefectReport[]> {
   const waiting = [...defects];
   const reports: DefectReport[] = [];
   const entry = new URL('defects/defects-thread-main.ts', import.meta.url);
@@ -81,11 +81,11 @@ function table(reports: readonly DefectReport[]): string {
 }
 
 const startedMs = performance.now();
-const reports = await huntAll(chosen);
+const reports = await searchAll(chosen);
 if (values.tell) {
   for (const { name, found } of reports) {
     if (found === undefined) continue;
-    process.stdout.write(`${[name, ...found.told, found.sentence].join('\n  ')}\n\n`);
+    process.stdout.write(`${[name, ...found.description, found.sentence].join('\n  ')}\n\n`);
   }
 }
 const missing = reports.filter(({ found }) => found === undefined);

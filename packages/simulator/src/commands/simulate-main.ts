@@ -7,10 +7,15 @@
 import { type ConsistencyLevel, must } from '@stormglass/core';
 import { drawScenario } from '../workload/workload.ts';
 import { ProgressLine } from './simulate/progress-line.ts';
+import {
+  printTrace,
+  readSchedule,
+  replaySchedule,
+  shrinkAndReport,
+} from './simulate/schedule-reports.ts';
 import { sweepOptionsFrom, type SweepOptions } from './simulate/sweep-options.ts';
 import { brokenSeedText, levelSummary, SHOWN_SEEDS_MAX } from './simulate/sweep-summary.ts';
 import { SweepThreads } from './simulate/sweep-threads.ts';
-import { printTrace, readSchedule, replaySchedule, tellShrunk } from './tell-shrunk.ts';
 
 /** Whether no seed broke a rule. */
 async function sweepLevel(
@@ -41,7 +46,7 @@ async function sweepLevel(
   const [first] = tally.broken;
   if (options.isShrunk && first !== undefined) {
     const seed = `${first.seed}`;
-    await tellShrunk(`${level}-${seed}`, { seed, scenario: drawScenario(seed, level) });
+    await shrinkAndReport(`${level}-${seed}`, { seed, scenario: drawScenario(seed, level) });
   }
   return tally.broken.length === 0;
 }

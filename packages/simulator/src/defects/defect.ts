@@ -7,7 +7,7 @@ import {
   correctedProtocol,
   type ProtocolStrategies,
 } from '@stormglass/core';
-import type { Plant } from '../world/planted.ts';
+import type { Plant } from '../cluster/planted.ts';
 
 export interface Defect {
   /** Short, for tables and files: `early-return`. */

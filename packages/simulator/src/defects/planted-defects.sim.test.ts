@@ -1,13 +1,13 @@
 // A published defect that is put back breaks a rule within few schedules, and what breaks it shrinks
 // to something that a person can read.
 import { expect, test } from 'vitest';
-import { violationsOf } from '../run-schedule.ts';
+import { isSameClass } from '../checks/violation.ts';
+import { violationsOf } from '../run/run-schedule.ts';
+import { lengthOf } from '../schedule/describe-schedule.ts';
 import { innerPartsOf, outerPartsOf, scenarioOf } from '../shrink/schedule-parts.ts';
-import { lengthOf } from '../shrink/tell-schedule.ts';
-import { isSameClass } from '../history/violation.ts';
 import { drawScenario } from '../workload/workload.ts';
 import { allDefects } from './all-defects.ts';
-import { huntDefect, shrinkFound } from './hunt-defect.ts';
+import { searchForDefect, shrinkFound } from './search-for-defect.ts';
 
 /** Of the 20 000 that `npm run simulate:defects` has. */
 const SMOKE_SCHEDULES = 300;
@@ -19,7 +19,7 @@ test('no two defects have one name', () => {
 });
 
 test.each(allDefects.filter(({ isRare }) => isRare !== true))('$name is found', async (defect) => {
-  const { found } = await huntDefect(defect, SMOKE_SCHEDULES);
+  const { found } = await searchForDefect(defect, SMOKE_SCHEDULES);
   expect(found).toBeDefined();
 });
 
@@ -31,7 +31,7 @@ test(
   SHRINKING,
   async () => {
     const defect = allDefects.find(({ name }) => name === 'closure-without-itself')!;
-    const { found } = await huntDefect(defect, SMOKE_SCHEDULES);
+    const { found } = await searchForDefect(defect, SMOKE_SCHEDULES);
     const whole = { seed: found!.seed, scenario: drawScenario(found!.seed, defect.level) };
     const { schedule, violation, isMinimal } = await shrinkFound(defect, found!);
     expect(lengthOf(whole)).toBeGreaterThan(15);

@@ -9,74 +9,79 @@ import {
   requiredVersionOf,
   type Session,
   versionOf,
+  type CapsuleOrAbsent,
+  isMismatch,
+  joinCapsules,
+  type ReadRule,
+  type ReadSource,
+  type VectorClock,
 } from '@stormglass/core';
 import { type Defect, withDecisions } from './defect.ts';
-import { isCausalRead, isOlder, joined, serve } from './serving.ts';
 
-const withoutBound = (session: Session, key: string): Session => {
+const withoutRequirement = (session: Session, key: string): Session => {
   const readRequirements = new Map(session.readRequirements);
   readRequirements.delete(key);
   return { ...session, readRequirements };
 };
 
 /** Row 1: required ≥ local, where it has to be the other way round. */
-function reversedValidity(question: ReadInput): ReadDecision {
-  const need = requiredVersionOf(question.session, question.key);
-  const { local } = question;
+function reversedValidity(input: ReadInput): ReadDecision {
+  const need = requiredVersionOf(input.session, input.key);
+  const { local } = input;
   const isValid = local !== undefined && covers(need, versionOf(local));
-  return isCausalRead(question) && need.size > 0 && isValid
+  return isCausalRead(input) && need.size > 0 && isValid
     ? serve(local, 'local', 'causal/local-covers')
-    : decideRead(question);
+    : decideRead(input);
 }
 
 /** Row 2: no null test, so what a cold cache does not hold passes for a version. */
-function noNullTest(question: ReadInput): ReadDecision {
-  const need = requiredVersionOf(question.session, question.key);
-  return isCausalRead(question) && need.size > 0 && question.local === undefined
+function noNullTest(input: ReadInput): ReadDecision {
+  const need = requiredVersionOf(input.session, input.key);
+  return isCausalRead(input) && need.size > 0 && input.local === undefined
     ? serve('absent', 'local', 'causal/local-covers')
-    : decideRead(question);
+    : decideRead(input);
 }
 
 /** Row 3: a key in neither set returns nothing. */
-function noDefaultBranch(question: ReadInput): ReadDecision {
-  const need = requiredVersionOf(question.session, question.key);
-  return isCausalRead(question) && need.size === 0
+function noDefaultBranch(input: ReadInput): ReadDecision {
+  const need = requiredVersionOf(input.session, input.key);
+  return isCausalRead(input) && need.size === 0
     ? serve('absent', 'local', 'causal/first-local')
-    : decideRead(question);
+    : decideRead(input);
 }
 
 /** Row 4: a key that was read is compared with what was read, and dependencies are not looked at. */
-function earlyReturn(question: ReadInput): ReadDecision {
-  const { session, key } = question;
-  const isKnown = session.reads.has(key) && isCausalRead(question);
-  return decideRead(isKnown ? { ...question, session: withoutBound(session, key) } : question);
+function earlyReturn(input: ReadInput): ReadDecision {
+  const { session, key } = input;
+  const isKnown = session.reads.has(key) && isCausalRead(input);
+  return decideRead(isKnown ? { ...input, session: withoutRequirement(session, key) } : input);
 }
 
 /** Row 6: concurrent is good enough, and returned without merging. */
-function concurrentIsFine(question: ReadInput): ReadDecision {
-  const need = requiredVersionOf(question.session, question.key);
-  const { local } = question;
-  return isCausalRead(question) && local !== undefined && !isOlder(local, need)
+function concurrentIsFine(input: ReadInput): ReadDecision {
+  const need = requiredVersionOf(input.session, input.key);
+  const { local } = input;
+  return isCausalRead(input) && local !== undefined && !isOlder(local, need)
     ? serve(local, 'local', 'causal/local-covers')
-    : decideRead(question);
+    : decideRead(input);
 }
 
 /** Row 8: a key that was read is returned in whatever newer version is here by now. */
-function monotonicOnly(question: ReadInput): ReadDecision {
-  const { session, key, local } = question;
+function monotonicOnly(input: ReadInput): ReadDecision {
+  const { session, key, local } = input;
   const read = session.reads.get(key);
   const isNewer =
     read !== undefined && local !== undefined && covers(versionOf(local), read.version);
   return session.level === 'repeatable-read' && !session.writes.has(key) && isNewer
     ? serve(local, 'local', 'repeatable-read/local-same')
-    : decideRead(question);
+    : decideRead(input);
 }
 
 /** Row 9: one upstream address is asked, and what it answers is taken for all. */
-function oneUpstream(question: ReadInput): ReadDecision {
-  const { upstream, local } = question;
-  const decision = decideRead(question);
-  if (!isCausalRead(question)) return decision;
+function oneUpstream(input: ReadInput): ReadDecision {
+  const { upstream, local } = input;
+  const decision = decideRead(input);
+  if (!isCausalRead(input)) return decision;
   if (decision.kind === 'fetch-upstream') {
     return { ...decision, holders: decision.holders.slice(0, 1) };
   }
@@ -86,23 +91,23 @@ function oneUpstream(question: ReadInput): ReadDecision {
 }
 
 /** Row 10: what the invocation itself has written is not seen. */
-function noOverlay(question: ReadInput): ReadDecision {
-  return decideRead({ ...question, session: { ...question.session, writes: new Map() } });
+function noOverlay(input: ReadInput): ReadDecision {
+  return decideRead({ ...input, session: { ...input.session, writes: new Map() } });
 }
 
 /**
  * Row 14: the pin is taken a moment after the read, from what the cache holds then, and whoever
  * finds a pin trusts it.
  */
-function latePin(question: ReadInput): ReadDecision {
-  const { session, key, pinned, local, upstream } = question;
+function latePin(input: ReadInput): ReadDecision {
+  const { session, key, pinned, local, upstream } = input;
   if (session.level !== 'repeatable-read' || !session.reads.has(key) || session.writes.has(key)) {
-    return decideRead(question);
+    return decideRead(input);
   }
   if (pinned !== undefined) return serve(local ?? pinned, 'pin', 'repeatable-read/pinned');
   return upstream !== undefined && upstream !== 'unreachable'
     ? serve(upstream, 'upstream', 'repeatable-read/upstream')
-    : decideRead(question);
+    : decideRead(input);
 }
 
 export const readDefects: readonly Defect[] = [
@@ -175,3 +180,24 @@ export const readDefects: readonly Defect[] = [
     }),
   },
 ];
+
+/** Whether a version lacks something of `need` and has nothing beyond it. */
+const isOlder = (held: CapsuleOrAbsent, need: VectorClock): boolean =>
+  covers(need, versionOf(held)) && !covers(versionOf(held), need);
+
+const serve = (capsule: CapsuleOrAbsent, source: ReadSource, rule: ReadRule): ReadDecision => ({
+  kind: 'serve',
+  capsule,
+  source,
+  rule,
+});
+
+/** Reads of attempts at the causal levels, where the session has not written the key itself. */
+const isCausalRead = ({ session, key }: ReadInput): boolean =>
+  (session.level === 'causal' || session.level === 'causal-cut') && !session.writes.has(key);
+
+function joined(a: CapsuleOrAbsent, b: CapsuleOrAbsent | undefined): CapsuleOrAbsent {
+  if (a === 'absent' || b === undefined || b === 'absent') return a === 'absent' ? (b ?? a) : a;
+  const join = joinCapsules(a, b);
+  return isMismatch(join) ? a : join;
+}

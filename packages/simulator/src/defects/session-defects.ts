@@ -19,22 +19,22 @@ import {
 import { type Defect, withDecisions } from './defect.ts';
 
 /** Only whose pins have to be released in the end. */
-const onlyTouched = (session: Session, read: ReadToRecord): Session => ({
+export const recordParticipantsOnly = (session: Session, read: ReadToRecord): Session => ({
   ...session,
   participants: recordRead(session, read).participants,
 });
 
 /** Row 7: what is read for the first time is compared with bounds, not with what was read before. */
-const forwardOnly = (question: ReadInput): ReadDecision => {
-  const { session, key } = question;
+const forwardOnly = (input: ReadInput): ReadDecision => {
+  const { session, key } = input;
   const isFirst = session.level === 'causal-cut' && !session.reads.has(key);
   const judged: Session = isFirst ? { ...session, level: 'causal' } : session;
-  return decideRead({ ...question, session: judged });
+  return decideRead({ ...input, session: judged });
 };
 
 /** Row 12: being absent is not a version. */
 const absentNotRecorded = (session: Session, read: ReadToRecord): Session =>
-  read.capsule === 'absent' ? onlyTouched(session, read) : recordRead(session, read);
+  read.capsule === 'absent' ? recordParticipantsOnly(session, read) : recordRead(session, read);
 
 /** Row 15: what is handed on is the dependencies of a version without the version itself. */
 const withoutItself = (session: Session, read: ReadToRecord): Session => ({
@@ -43,7 +43,7 @@ const withoutItself = (session: Session, read: ReadToRecord): Session => ({
 });
 
 /** The keys themselves that were read, not what they depend on. */
-const directPast = (session: Session, read: ReadToRecord): Session => ({
+const recordDirectDependency = (session: Session, read: ReadToRecord): Session => ({
   ...recordRead(session, read),
   causalContext: addDependency(session.causalContext, read.key, versionOf(read.capsule)),
 });
@@ -60,7 +60,7 @@ export const sessionDefects: readonly Defect[] = [
     source: '2.3 row 5',
     what: 'a read leaves nothing in the session',
     level: 'repeatable-read',
-    plant: withDecisions({ recordRead: onlyTouched }),
+    plant: withDecisions({ recordRead: recordParticipantsOnly }),
   },
   {
     name: 'forward-checks-only',
@@ -105,7 +105,7 @@ export const sessionDefects: readonly Defect[] = [
     what: 'a version does not take over the dependencies of the one that it replaces',
     level: 'causal',
     isRare: true,
-    plant: withDecisions({ recordRead: directPast, registerWrite: withoutInherited }),
+    plant: withDecisions({ recordRead: recordDirectDependency, registerWrite: withoutInherited }),
   },
   {
     name: 'forgotten-commit-dependency',
@@ -122,7 +122,7 @@ export const sessionDefects: readonly Defect[] = [
     what: 'a trigger carries direct dependencies and not what those depend on',
     level: 'causal',
     isRare: true,
-    plant: withDecisions({ recordRead: directPast }),
+    plant: withDecisions({ recordRead: recordDirectDependency }),
   },
   {
     name: 'repeated-triggers',

@@ -8,11 +8,11 @@ import type { Defect } from './defect.ts';
 
 /** What the disk says of the last start reaches the node as `told` makes it. */
 const withStart =
-  (told: (start: number | undefined) => number | undefined) =>
+  (distort: (start: number | undefined) => number | undefined) =>
   (store: Store): Store => ({
     load: async (key) => {
       if (key !== startEntry(0).key) return store.load(key);
-      const start = told(await readStart(store));
+      const start = distort(await readStart(store));
       return start === undefined ? undefined : startEntry(start).bytes;
     },
     scan: (range) => store.scan(range),

@@ -12,7 +12,7 @@ import {
   versionOf,
 } from '@stormglass/core';
 import type { FunctionHost, Ports } from '@stormglass/runtime';
-import type { Surroundings } from '../world/planted.ts';
+import type { Interceptor } from '../cluster/planted.ts';
 import { type Defect, withDecisions } from './defect.ts';
 
 /**
@@ -65,7 +65,7 @@ function objectCache(host: FunctionHost): FunctionHost {
 const REGISTRATION_MS = 100;
 
 /** 1.4: a cache that reads a key is told of its updates only from its next registration on. */
-function lateRegistration(ports: Ports): Surroundings {
+function lateRegistration(ports: Ports): Interceptor {
   let isRegistering = false;
   return {
     ports: {
@@ -107,7 +107,7 @@ export const storeDefects: readonly Defect[] = [
     source: '1.4',
     what: 'a write between a read and the registration of its key is never pushed',
     level: 'lww',
-    plant: () => ({ aroundStorage: lateRegistration }),
+    plant: () => ({ interceptStorage: lateRegistration }),
   },
   {
     name: 'object-cache',

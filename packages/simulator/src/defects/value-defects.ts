@@ -5,13 +5,12 @@ import {
   type CapsuleOrAbsent,
   type EncodedValue,
   type Key,
-  type ReadToRecord,
-  recordRead,
   type Session,
   valueFor,
   valueOf,
 } from '@stormglass/core';
 import { type Defect, withDecisions } from './defect.ts';
+import { recordParticipantsOnly } from './session-defects.ts';
 
 /** Of the session's own writes only the last one counts, although a delete removed nothing of the others. */
 function lastWriteAlone(
@@ -49,12 +48,6 @@ function forgottenDelete(
   return isText || found === 'absent' ? valueFor(session, key, found) : valueOf(found);
 }
 
-/** What is read leaves no trace, so that a put has nothing to replace. */
-const forgottenRead = (session: Session, read: ReadToRecord): Session => ({
-  ...session,
-  participants: recordRead(session, read).participants,
-});
-
 export const valueDefects: readonly Defect[] = [
   {
     name: 'last-write-alone',
@@ -83,6 +76,6 @@ export const valueDefects: readonly Defect[] = [
     source: 'CACHE11',
     what: 'a put stands beside what its session has read',
     level: 'single-key-causal',
-    plant: withDecisions({ recordRead: forgottenRead }),
+    plant: withDecisions({ recordRead: recordParticipantsOnly }),
   },
 ];

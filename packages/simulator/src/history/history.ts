@@ -14,7 +14,7 @@ import type {
   WorkerId,
 } from '@stormglass/core';
 import type { WriteOperation } from '@stormglass/runtime';
-import { hashOfPlainData } from '../world/plain-data-hash.ts';
+import { hashOfPlainData } from './plain-data-hash.ts';
 
 interface OfNode {
   readonly atUs: number;
@@ -138,7 +138,7 @@ export interface LeftoverEntry {
   readonly calls: number;
 }
 
-export interface AtBorder {
+export interface CallSite {
   readonly atUs: number;
   readonly invocation: InvocationId;
   readonly attempt: number;
@@ -146,8 +146,8 @@ export interface AtBorder {
 }
 
 /** What a function was given for a key. */
-export interface GotEntry extends AtBorder {
-  readonly kind: 'got';
+export interface GetResultEntry extends CallSite {
+  readonly kind: 'get-result';
   /** Asked for together with the entry before it. */
   readonly isTogether: boolean;
   readonly key: Key;
@@ -155,15 +155,15 @@ export interface GotEntry extends AtBorder {
 }
 
 /** What a function wrote, and what its session then has of the key. */
-export interface WroteEntry extends AtBorder {
-  readonly kind: 'wrote';
+export interface WriteResultEntry extends CallSite {
+  readonly kind: 'write-result';
   readonly key: Key;
   readonly capsule: Capsule;
   readonly write: WriteOperation;
 }
 
 /** A node asked to commit what its session had written so far, or was told that this is done. */
-export interface FlushEntry extends AtBorder {
+export interface FlushEntry extends CallSite {
   readonly kind: 'flush';
   readonly isDone: boolean;
 }
@@ -216,27 +216,27 @@ export type HistoryEntry =
   | GetEntry
   | ServedEntry
   | LeftoverEntry
-  | GotEntry
-  | WroteEntry
+  | GetResultEntry
+  | WriteResultEntry
   | FlushEntry
   | SentEntry
   | HeldEntry
   | FaultEntry
   | StartEntry;
 
-export type History = readonly HistoryEntry[];
+export type SimHistory = readonly HistoryEntry[];
 
 /** What is at the border is what others say already: hashing it again would only take longer. */
 const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
-  'got',
-  'wrote',
+  'get-result',
+  'write-result',
   'sent',
   'held',
   'start',
 ]);
 
 /** 16 hexadecimal digits; equal histories have equal hashes on every machine. */
-export const hashOfHistory = (history: History): string =>
+export const hashOfHistory = (history: SimHistory): string =>
   hashOfPlainData(history.filter(({ kind }) => !repeating.has(kind)));
 
 /** What {@link entryOfEvent} makes entries of. */

@@ -8,13 +8,13 @@ import type { Address } from '@stormglass/runtime';
 import type { HistoryEntry } from './history.ts';
 
 /** One question to a cache that has not been answered yet. */
-type Asked = MessageOf<'cache.get'> | MessageOf<'cache.write'>;
+type CacheRequest = MessageOf<'cache.get'> | MessageOf<'cache.write'>;
 
 export class MessageRecorder {
   readonly #record: (entry: HistoryEntry) => void;
   readonly #nowUs: () => number;
   /** By who asked, and the number of the question. */
-  readonly #asked = new Map<Address, Map<number, Asked>>();
+  readonly #pending = new Map<Address, Map<number, CacheRequest>>();
 
   constructor(record: (entry: HistoryEntry) => void, nowUs: () => number) {
     this.#record = record;
@@ -26,13 +26,13 @@ export class MessageRecorder {
     switch (message.type) {
       case 'cache.get':
       case 'cache.write':
-        if (message.trace) this.#askedBy(message.from).set(message.request, message);
+        if (message.trace) this.#pendingOf(message.from).set(message.request, message);
         break;
       case 'cache.get-result':
-        this.#onGot(this.#take(to, message.request), message);
+        this.#onGetResult(this.#take(to, message.request), message);
         break;
       case 'cache.write-result':
-        this.#onWrote(this.#take(to, message.request), message);
+        this.#onWriteResult(this.#take(to, message.request), message);
         break;
       case 'storage.merge':
         if (message.from === CLIENT && message.space === 'user') this.#onSent(message.writes);
@@ -50,39 +50,48 @@ export class MessageRecorder {
     }
   }
 
-  #askedBy(from: Address): Map<number, Asked> {
-    const known = this.#asked.get(from);
+  #pendingOf(from: Address): Map<number, CacheRequest> {
+    const known = this.#pending.get(from);
     if (known !== undefined) return known;
-    const asked = new Map<number, Asked>();
-    this.#asked.set(from, asked);
-    return asked;
+    const pending = new Map<number, CacheRequest>();
+    this.#pending.set(from, pending);
+    return pending;
   }
 
-  #take(to: Address, request: number): Asked | undefined {
-    const ofRecipient = this.#asked.get(to);
-    const asked = ofRecipient?.get(request);
+  #take(to: Address, request: number): CacheRequest | undefined {
+    const ofRecipient = this.#pending.get(to);
+    const pending = ofRecipient?.get(request);
     ofRecipient?.delete(request);
-    return asked;
+    return pending;
   }
 
-  #onGot(
-    asked: Asked | undefined,
+  #onGetResult(
+    pending: CacheRequest | undefined,
     { found, failure, restart }: MessageOf<'cache.get-result'>,
   ): void {
     // The function gets nothing of an answer that is not complete.
-    if (asked?.type !== 'cache.get' || failure !== undefined || restart !== undefined) return;
-    const { invocation, attempt } = asked.session;
+    if (pending?.type !== 'cache.get' || failure !== undefined || restart !== undefined) return;
+    const { invocation, attempt } = pending.session;
     for (const [index, capsule] of found.entries()) {
-      const key = asked.keys[index];
+      const key = pending.keys[index];
       if (key === undefined) continue;
-      const of = { invocation, attempt, node: asked.node, key };
-      this.#record({ kind: 'got', atUs: this.#nowUs(), ...of, capsule, isTogether: index > 0 });
+      const of = { invocation, attempt, node: pending.node, key };
+      this.#record({
+        kind: 'get-result',
+        atUs: this.#nowUs(),
+        ...of,
+        capsule,
+        isTogether: index > 0,
+      });
     }
   }
 
-  #onWrote(asked: Asked | undefined, { session, failure }: MessageOf<'cache.write-result'>): void {
-    if (asked?.type !== 'cache.write' || failure !== undefined) return;
-    const { key, node, write } = asked;
+  #onWriteResult(
+    pending: CacheRequest | undefined,
+    { session, failure }: MessageOf<'cache.write-result'>,
+  ): void {
+    if (pending?.type !== 'cache.write' || failure !== undefined) return;
+    const { key, node, write } = pending;
     const made = session.writes.get(key);
     if (made === undefined) return;
     // What it will depend on at least.
@@ -91,7 +100,7 @@ export class MessageRecorder {
       : made;
     const { invocation, attempt } = session;
     const of = { invocation, attempt, node, key };
-    this.#record({ kind: 'wrote', atUs: this.#nowUs(), ...of, capsule, write });
+    this.#record({ kind: 'write-result', atUs: this.#nowUs(), ...of, capsule, write });
   }
 
   #onSent(writes: MessageOf<'storage.merge'>['writes']): void {

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
-import { violationsOf } from '../run-schedule.ts';
-import { parseSchedule } from '../schedule-text.ts';
+import { violationsOf } from '../run/run-schedule.ts';
+import { parseScheduleText } from '../schedule/schedule-text.ts';
 import { workloadFunctions } from '../workload/workload.ts';
 
 const schedulesIn = (folder: string) =>
@@ -14,7 +14,7 @@ const schedulesIn = (folder: string) =>
     .filter((file) => file.endsWith('.json'))
     .map((file) => ({
       name: file.replace(/\.json$/u, ''),
-      schedule: parseSchedule(readFileSync(join(folder, file), 'utf8'), workloadFunctions),
+      schedule: parseScheduleText(readFileSync(join(folder, file), 'utf8'), workloadFunctions),
     }));
 
 const planted = schedulesIn(join(import.meta.dirname, 'planted'));

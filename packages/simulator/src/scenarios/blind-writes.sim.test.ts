@@ -1,6 +1,6 @@
 // T4: one thread writes a key twice without having read it, on the simulated cluster.
 import { expect, test } from 'vitest';
-import { playAtEveryLevel } from './play-at-every-level.ts';
+import { playAtEveryLevel } from './play-schedule.ts';
 
 test('T4 blind writes one after the other leave the last one, on every replica', async () => {
   await playAtEveryLevel(

@@ -1,9 +1,9 @@
 // Example 1 on the simulated cluster: increment, then square.
 import { describe, expect, test } from 'vitest';
-import { checkHistory } from '../history/check-history.ts';
-import { runSimulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
-import { work } from '../workload/script.ts';
+import { checkHistory } from '../checks/check-history.ts';
+import { runSimulation } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { work } from '../world/script.ts';
 
 const composition: Scenario = {
   ...CALM_SCENARIO,

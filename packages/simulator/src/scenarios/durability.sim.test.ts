@@ -3,10 +3,10 @@
 // undo, none of k + 1 nodes, and no old replica that rejoins: a disk that goes back in time is S9c.
 import { consistencyLevels, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { runSimulation, type Helm } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
-import { get, put, remove } from '../workload/script.ts';
-import { playAtEveryLevel } from './play-at-every-level.ts';
+import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { get, put, remove } from '../world/script.ts';
+import { playAtEveryLevel } from './play-schedule.ts';
 
 /** Disks take far longer than messages, so an answer that did not wait for one is early. */
 const slowDisks: Scenario = {
@@ -28,7 +28,7 @@ const slowDisks: Scenario = {
   dags: [{ name: 'write', nodes: [{ id: 'write', function: 'writeAndDelete' }], edges: [] }],
 };
 
-async function crashAll({ cluster, wait }: Helm): Promise<void> {
+async function crashAll({ cluster, wait }: SimulationHandle): Promise<void> {
   for (const storage of slowDisks.storages) cluster.crashStorage(storage, 1);
   await wait(100);
 }
@@ -37,10 +37,10 @@ test('X6 what was acknowledged survives a crash of every storage node at once', 
   for (const level of consistencyLevels) {
     for (const seed of ['1', '2', '3']) {
       const { history } = await runSimulation(seed, slowDisks, {
-        steer: async (helm) => {
-          const { client } = helm.cluster;
+        steer: async (handle) => {
+          const { client } = handle.cluster;
           await client.put('c', '1');
-          await crashAll(helm);
+          await crashAll(handle);
           expect(valueOf((await client.get('c'))!)).toBe('1');
           const { failure } = await client.invoke({
             invocation: 'w',
@@ -50,7 +50,7 @@ test('X6 what was acknowledged survives a crash of every storage node at once', 
             trace: true,
           });
           expect(failure).toBeUndefined();
-          await crashAll(helm);
+          await crashAll(handle);
         },
       });
       const finals = history.flatMap((entry) =>

@@ -1,9 +1,14 @@
 // Calls of one function at one worker read what those before them have written, before it is durable.
 import { expect, test } from 'vitest';
-import { checkHistory } from '../history/check-history.ts';
-import { runSimulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep, type InvokeStep, type Scenario } from '../scenario.ts';
-import { get, merge, put } from '../workload/script.ts';
+import { checkHistory } from '../checks/check-history.ts';
+import { runSimulation } from '../run/run-simulation.ts';
+import {
+  CALM_SCENARIO,
+  type ClientStep,
+  type InvokeStep,
+  type Scenario,
+} from '../schedule/scenario.ts';
+import { get, merge, put } from '../world/script.ts';
 
 const SEEDS = ['1', '2', '3', '4', '5'];
 

@@ -2,7 +2,7 @@
 import { isTaken, type RuntimeEvent } from '@stormglass/contract';
 import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { runSimulation } from '../run-simulation.ts';
+import { runSimulation } from '../run/run-simulation.ts';
 import { drawScenario } from '../workload/workload.ts';
 
 const SEEDS = 15;

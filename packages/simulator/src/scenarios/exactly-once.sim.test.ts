@@ -1,13 +1,12 @@
 // The server dies at any moment of an invocation that its client has named: sent again, it takes
 // effect once, and whoever was answered is answered the same.
-import type { InvocationAnswer } from '@stormglass/runtime';
+import { type InvocationAnswer, HashRing } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
-import { HashRing } from '@stormglass/runtime';
-import { checkHistory } from '../history/check-history.ts';
-import type { History } from '../history/history.ts';
-import { runSimulation, type Helm } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
-import { get, merge, put } from '../workload/script.ts';
+import { checkHistory } from '../checks/check-history.ts';
+import type { SimHistory } from '../history/history.ts';
+import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { get, merge, put } from '../world/script.ts';
 
 const ring = new HashRing(CALM_SCENARIO.storages);
 const keysOn = (storage: string): readonly string[] =>
@@ -46,7 +45,7 @@ const world: Scenario = {
 
 /** How a client does it that wants an answer: again and again with the same key. */
 const callUntilAnswered = async (
-  { cluster }: Helm,
+  { cluster }: SimulationHandle,
   dag: string,
   key: string,
   tries = { count: 0 },
@@ -64,12 +63,12 @@ const callUntilAnswered = async (
     }),
     lost,
   ]);
-  if (answer === 'lost') return callUntilAnswered({ cluster } as Helm, dag, key, tries);
+  if (answer === 'lost') return callUntilAnswered({ cluster } as SimulationHandle, dag, key, tries);
   if (!answer.ok) throw new Error(answer.failure.detail);
   return answer.value;
 };
 
-const finalOf = (history: History, key: string): string | undefined =>
+const finalOf = (history: SimHistory, key: string): string | undefined =>
   history.flatMap((entry) => (entry.kind === 'final' && entry.key === key ? [entry.value] : []))[0];
 
 /** With slow links, what a dead server has sent arrives when the next one is up. */
@@ -90,14 +89,14 @@ describe('[STO7] the server dies in the middle, with its storage nodes or withou
           crashDetectionUs: { min: 100, max: 500 },
         };
         const tries = { count: 0 };
-        const steer = async (helm: Helm): Promise<void> => {
-          const call = callUntilAnswered(helm, 'transfer', 'order 7', tries);
-          await helm.wait(at * stepMs);
-          helm.cluster.crashServer(1, { withStorage });
+        const steer = async (handle: SimulationHandle): Promise<void> => {
+          const call = callUntilAnswered(handle, 'transfer', 'order 7', tries);
+          await handle.wait(at * stepMs);
+          handle.cluster.crashServer(1, { withStorage });
           const answer = await call;
           expect(answer.failure).toBeUndefined();
           expect(answer.results).toEqual(new Map([['it', '1']]));
-          expect(await callUntilAnswered(helm, 'transfer', 'order 7')).toEqual(answer);
+          expect(await callUntilAnswered(handle, 'transfer', 'order 7')).toEqual(answer);
         };
         const { history } = await runSimulation(`${at}`, scenario, { steer });
         if (tries.count > 1) interrupted += 1;
@@ -110,12 +109,12 @@ describe('[STO7] the server dies in the middle, with its storage nodes or withou
 });
 
 test('[STO7] what is only read is answered the same after a crash, too', async () => {
-  const steer = async (helm: Helm): Promise<void> => {
-    const before = await callUntilAnswered(helm, 'read', 'a question');
-    await callUntilAnswered(helm, 'transfer', 'a change');
-    helm.cluster.crashServer(1, { withStorage: true });
-    expect(await callUntilAnswered(helm, 'read', 'a question')).toEqual(before);
-    const now = await callUntilAnswered(helm, 'read', 'another question');
+  const steer = async (handle: SimulationHandle): Promise<void> => {
+    const before = await callUntilAnswered(handle, 'read', 'a question');
+    await callUntilAnswered(handle, 'transfer', 'a change');
+    handle.cluster.crashServer(1, { withStorage: true });
+    expect(await callUntilAnswered(handle, 'read', 'a question')).toEqual(before);
+    const now = await callUntilAnswered(handle, 'read', 'another question');
     expect(now.results).toEqual(new Map([['it', '1']]));
   };
   for (const seed of ['1', '2', '3']) await runSimulation(seed, world, { steer });

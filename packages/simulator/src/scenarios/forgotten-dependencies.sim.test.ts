@@ -1,7 +1,7 @@
 // X1: a dependency is forgotten when nobody can miss it, on the simulated cluster. A key has one owner, so
 // the places that may lag are caches. The writers are causal; the level is the reader's.
 import { expect, test } from 'vitest';
-import { playAtEveryLevel, type AtEveryLevel } from './play-at-every-level.ts';
+import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
 const readsCut: AtEveryLevel<boolean> = {
   lww: false,

@@ -3,9 +3,9 @@
 import { must, valueOf } from '@stormglass/core';
 import { type InvocationAnswer, SCHEDULER } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { runSimulation, type Helm } from '../run-simulation.ts';
-import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../scenario.ts';
-import { flush, merge, work } from '../workload/script.ts';
+import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
+import { flush, merge, work } from '../world/script.ts';
 
 const COUNT = { kind: 'counter', add: 1 } as const;
 
@@ -44,7 +44,11 @@ const calls: Scenario = {
   })),
 };
 
-const call = ({ cluster }: Helm, dag: string, invocation = dag): Promise<InvocationAnswer> =>
+const call = (
+  { cluster }: SimulationHandle,
+  dag: string,
+  invocation = dag,
+): Promise<InvocationAnswer> =>
   cluster.client.invoke({
     invocation,
     target: { dag },
@@ -58,17 +62,19 @@ async function attemptsBehindSlow(dag: string): Promise<{ attempts: number[]; to
   let attempts: number[] = [];
   let total: unknown;
   await runSimulation('1', calls, {
-    steer: async (helm) => {
-      const { cluster, wait } = helm;
-      const slow = call(helm, 'slow');
+    steer: async (handle) => {
+      const { cluster, wait } = handle;
+      const slow = call(handle, 'slow');
       await wait(1);
-      const others = ['a', 'b', 'c'].map((name) => call(helm, dag, name));
+      const others = ['a', 'b', 'c'].map((name) => call(handle, dag, name));
       await wait(20);
-      cluster.network.transportOf('supervisor', cluster.lifeOf(CONTROL_MACHINE)).send(SCHEDULER, {
-        type: 'scheduler.busy',
-        worker: 'w1',
-        computing: { invocation: 'slow', attempt: 1, node: 'slow', function: 'slow', forMs: 20 },
-      });
+      cluster.network
+        .transportOf('supervisor', cluster.lifetimeOf(CONTROL_MACHINE))
+        .send(SCHEDULER, {
+          type: 'scheduler.busy',
+          worker: 'w1',
+          computing: { invocation: 'slow', attempt: 1, node: 'slow', function: 'slow', forMs: 20 },
+        });
       attempts = (await Promise.all([...others, slow])).map((answer) => answer.attempts);
       total = valueOf(must(await cluster.client.get('n'), 'all have counted'));
     },

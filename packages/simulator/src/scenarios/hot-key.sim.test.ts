@@ -1,8 +1,8 @@
 // X3: a hot key is copied to further machines because its machine is busy, on the simulated cluster.
 import { expect, test } from 'vitest';
-import { runSimulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep, type Scenario } from '../scenario.ts';
-import { work } from '../workload/script.ts';
+import { runSimulation } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { work } from '../world/script.ts';
 
 const CALLS_PER_CLIENT = 200;
 

@@ -3,20 +3,20 @@
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
-import { runSchedule } from '../run-schedule.ts';
-import type { Helm } from '../run-simulation.ts';
+import { runSchedule } from '../run/run-schedule.ts';
+import type { SimulationHandle } from '../run/run-simulation.ts';
 import type {
   InvokeStep,
   Scenario,
   ScenarioArgument,
   ScenarioDag,
   ScenarioFunction,
-} from '../scenario.ts';
-import { work } from '../workload/script.ts';
+} from '../schedule/scenario.ts';
 import { NARROW, WIDE } from '../workload/workload-shapes.ts';
 import { DRAWN_STORAGES, drawScenario } from '../workload/workload.ts';
+import { work } from '../world/script.ts';
 import type { Outcome } from './outcome.ts';
-import { playAtEveryLevel } from './play-at-every-level.ts';
+import { playAtEveryLevel } from './play-schedule.ts';
 
 /** k depends on m, which only the token tells of; C3 has not seen it. */
 const kOverM = `
@@ -219,10 +219,10 @@ const lookingArguments = (
   looking: readonly string[],
 ): NonNullable<InvokeStep['arguments']> =>
   new Map(
-    [...(step.arguments ?? [])].map(([node, given]) => {
-      if (!looking.includes(node)) return [node, given] as const;
-      const [first, second] = keysIn(given.get('plan'));
-      const kept = [...given].filter(([name]) => name === 'home');
+    [...(step.arguments ?? [])].map(([node, args]) => {
+      if (!looking.includes(node)) return [node, args] as const;
+      const [first, second] = keysIn(args.get('plan'));
+      const kept = [...args].filter(([name]) => name === 'home');
       const refs = [
         ...(first === undefined ? [] : [['given', { ref: first }] as const]),
         ...(second === undefined ? [] : [['second', { ref: second }] as const]),
@@ -249,7 +249,7 @@ describe('drawn scenarios with functions that only look', () => {
     async (level) => {
       const broken: string[] = [];
       let leftOut = 0;
-      const steer = ({ cluster }: Helm): Promise<void> => {
+      const steer = ({ cluster }: SimulationHandle): Promise<void> => {
         cluster.network.setGate(({ message }) => {
           if (message.type === 'executor.trigger' && message.session.reportedBy !== undefined) {
             leftOut += 1;

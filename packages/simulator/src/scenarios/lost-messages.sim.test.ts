@@ -3,13 +3,18 @@
 import type { RuntimeEvent } from '@stormglass/contract';
 import { BUSY_REPORT_TTL_MS, HashRing, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
-import { checkHistory } from '../history/check-history.ts';
-import type { History } from '../history/history.ts';
-import { runSimulation, type Helm, type Simulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, CONTROL_MACHINE, type ClientStep, type Scenario } from '../scenario.ts';
-import { flush, get, merge, put, work } from '../workload/script.ts';
-import type { Passage } from '../world/sim-network.ts';
-import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/two-homes.ts';
+import { checkHistory } from '../checks/check-history.ts';
+import type { SimHistory } from '../history/history.ts';
+import { runSimulation, type SimulationHandle, type Simulation } from '../run/run-simulation.ts';
+import {
+  CALM_SCENARIO,
+  CONTROL_MACHINE,
+  type ClientStep,
+  type Scenario,
+} from '../schedule/scenario.ts';
+import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/home-keys.ts';
+import { flush, get, merge, put, work } from '../world/script.ts';
+import type { Envelope } from '../world/sim-network.ts';
 
 const ring = new HashRing(CALM_SCENARIO.storages);
 const keyOn = (storage: string): string =>
@@ -95,7 +100,7 @@ const lose = async (
 ): Promise<Simulation & { readonly lost: number }> => {
   let lost = 0;
   let seen = 0;
-  const keeps = ({ message, toMachine }: Passage): boolean => {
+  const keeps = ({ message, toMachine }: Envelope): boolean => {
     if (message.type !== what.type || toMachine !== what.to) return false;
     if ('invocation' in message && message.invocation !== 'it') return false;
     seen += 1;
@@ -111,8 +116,8 @@ const lose = async (
   const onEvent = (event: RuntimeEvent): void => {
     isSettled ||= event.kind === 'invocation.finished' && event.invocation === 'settle-homes';
   };
-  const steer = ({ cluster }: Helm): Promise<void> => {
-    cluster.network.setGate((passage) => isSettled && keeps(passage));
+  const steer = ({ cluster }: SimulationHandle): Promise<void> => {
+    cluster.network.setGate((envelope) => isSettled && keeps(envelope));
     return Promise.resolve();
   };
   const simulation = await runSimulation(seed, scenario, { steer, onEvent });
@@ -120,10 +125,10 @@ const lose = async (
   return { ...simulation, lost };
 };
 
-const answersOf = (history: History) =>
+const answersOf = (history: SimHistory) =>
   history.filter((entry) => entry.kind === 'answer' && entry.invocation === 'it');
 
-const finalOf = (history: History, key: string): string | undefined =>
+const finalOf = (history: SimHistory, key: string): string | undefined =>
   history.flatMap((entry) => (entry.kind === 'final' && entry.key === key ? [entry.value] : []))[0];
 
 const seeds = ['1', '2', '3'];
@@ -264,21 +269,21 @@ test('[SCHED3] a worker that says that user code runs there may be silent for lo
       ],
     ],
   };
-  const attemptsWith = async (says: (helm: Helm) => void): Promise<number> => {
+  const attemptsWith = async (report: (handle: SimulationHandle) => void): Promise<number> => {
     const { history } = await runSimulation('1', scenario, {
-      steer: async (helm) => {
-        for (let told = 0; told < 12; told += 1) {
-          says(helm);
-          await helm.wait(BUSY_REPORT_TTL_MS / 3);
+      steer: async (handle) => {
+        for (let reports = 0; reports < 12; reports += 1) {
+          report(handle);
+          await handle.wait(BUSY_REPORT_TTL_MS / 3);
         }
       },
     });
     const [answer] = answersOf(history);
     return answer?.kind === 'answer' ? answer.attempts : 0;
   };
-  const busy = ({ cluster }: Helm): void =>
+  const busy = ({ cluster }: SimulationHandle): void =>
     cluster.network
-      .transportOf('supervisor', cluster.lifeOf(CONTROL_MACHINE))
+      .transportOf('supervisor', cluster.lifetimeOf(CONTROL_MACHINE))
       .send(SCHEDULER, { type: 'scheduler.busy', worker: 'w2' });
   expect(await attemptsWith(busy)).toBe(1);
   expect(await attemptsWith(() => undefined)).toBe(2);

@@ -2,10 +2,10 @@
 // finished.
 import { describe, expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
-import { checkHistory } from '../history/check-history.ts';
-import { runSimulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
-import { put } from '../workload/script.ts';
+import { checkHistory } from '../checks/check-history.ts';
+import { runSimulation } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { put } from '../world/script.ts';
 
 const seeds = ['1', '2', '3', '4', '5', '6', '7', '8', '9', '10'];
 const ring = new HashRing(CALM_SCENARIO.storages);

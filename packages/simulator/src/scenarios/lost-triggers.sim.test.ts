@@ -2,11 +2,11 @@
 import { assert, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
-import { runSimulation, type Helm, type Simulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
-import { get, merge, work, type ScriptRun } from '../workload/script.ts';
-import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/two-homes.ts';
-import { playAtEveryLevel } from './play-at-every-level.ts';
+import { runSimulation, type SimulationHandle, type Simulation } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/home-keys.ts';
+import { get, merge, work, type ScriptRun } from '../world/script.ts';
+import { playAtEveryLevel } from './play-schedule.ts';
 
 const seeds = ['1', '2', '3', '4', '5'];
 
@@ -120,7 +120,7 @@ test('X4 an executor dies while it runs: the same', async () => {
 });
 
 test('X4 with a key of the client: two calls are one effect and one result', async () => {
-  const steer = async ({ cluster }: Helm): Promise<void> => {
+  const steer = async ({ cluster }: SimulationHandle): Promise<void> => {
     const call = async (invocation: string): Promise<unknown> => {
       const answered = await cluster.client.invokeOnce({
         invocation,

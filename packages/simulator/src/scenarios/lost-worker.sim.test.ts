@@ -1,10 +1,10 @@
 // A worker dies while a DAG runs on it: another attempt, one answer, the writes take effect once.
 import { describe, expect, test } from 'vitest';
-import { checkHistory } from '../history/check-history.ts';
-import { runSimulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
-import { get, merge, put, work } from '../workload/script.ts';
-import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/two-homes.ts';
+import { checkHistory } from '../checks/check-history.ts';
+import { runSimulation } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/home-keys.ts';
+import { get, merge, put, work } from '../world/script.ts';
 
 const lostWorker = (restartAfterMs: number): Scenario => ({
   ...CALM_SCENARIO,

@@ -5,11 +5,11 @@
 import { callAddress } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { RECEIPT_TIMEOUT_MS } from '@stormglass/runtime';
-import type { History } from '../history/history.ts';
-import { runSimulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, type ClientStep, type Scenario } from '../scenario.ts';
-import { receive, RefusedRequest, send, work } from '../workload/script.ts';
-import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/two-homes.ts';
+import type { SimHistory } from '../history/history.ts';
+import { runSimulation } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { placedOn, settleHomes, stayHome, stayHomeDag } from '../workload/home-keys.ts';
+import { receive, RefusedRequest, send, work } from '../world/script.ts';
 
 const MAILS = 20;
 
@@ -43,11 +43,11 @@ const talking = (clients: Scenario['clients']): Scenario => ({
       name: 'listen',
       parameters: ['home'],
       *script() {
-        const heard: unknown[] = [];
+        const received: unknown[] = [];
         for (;;) {
           const message = yield* receive(1_000);
-          if (message === undefined) return heard;
-          heard.push(message);
+          if (message === undefined) return received;
+          received.push(message);
         }
       },
     },
@@ -77,7 +77,7 @@ const talking = (clients: Scenario['clients']): Scenario => ({
 const resultsOf = async (scenario: Scenario, seed: string): Promise<ReadonlyMap<string, unknown>> =>
   resultsIn((await runSimulation(seed, scenario)).history);
 
-const resultsIn = (history: History): ReadonlyMap<string, unknown> =>
+const resultsIn = (history: SimHistory): ReadonlyMap<string, unknown> =>
   new Map(
     history.flatMap((entry) => {
       if (entry.kind !== 'answer') return [];
@@ -97,10 +97,10 @@ const speak = (name: string, listener: string): ClientStep =>
   invoke(name, 'speak', 'w2', listenerOn('w1/e1', listener));
 
 /** What each of them said, as the listener heard it. */
-function heardFrom(results: ReadonlyMap<string, unknown>, speaker: string): readonly unknown[] {
-  const heard = results.get('listener');
-  if (!Array.isArray(heard)) return [heard];
-  return heard.flatMap(([name, mail]: readonly unknown[]) => (name === speaker ? [mail] : []));
+function receivedFrom(results: ReadonlyMap<string, unknown>, speaker: string): readonly unknown[] {
+  const received = results.get('listener');
+  if (!Array.isArray(received)) return [received];
+  return received.flatMap(([name, mail]: readonly unknown[]) => (name === speaker ? [mail] : []));
 }
 
 const twoSpeakers = talking([
@@ -114,7 +114,7 @@ test('X7 mail to a running function arrives once, in order of each sender', asyn
     const results = await resultsOf(twoSpeakers, seed);
     for (const speaker of ['one', 'two']) {
       expect(results.get(speaker)).toBe('all delivered');
-      expect(heardFrom(results, speaker)).toEqual(inOrder);
+      expect(receivedFrom(results, speaker)).toEqual(inOrder);
     }
   }
 });
@@ -149,7 +149,7 @@ test('X7 the same while the network repeats mail, brings it late, and loses some
     expect(faults.get('lost message')).toBeGreaterThan(5);
     for (const speaker of ['one', 'two']) {
       expect(results.get(speaker)).toBe('all delivered');
-      expect(heardFrom(results, speaker)).toEqual(inOrder);
+      expect(receivedFrom(results, speaker)).toEqual(inOrder);
     }
   }
 });
@@ -186,7 +186,7 @@ test('X7 mail arrives through storage where the workers do not reach each other'
       history.find((entry) => entry.kind === 'answer' && entry.invocation === invocation)!.atUs /
       1000;
     expect(results.get('speaker')).toBe('all delivered');
-    expect(heardFrom(results, 'speaker')).toEqual(inOrder);
+    expect(receivedFrom(results, 'speaker')).toEqual(inOrder);
     expect(results.get('late')).toBe('receiver-gone');
     // By a receipt, not because there was none.
     const lateMs = answeredMs('late') - answeredMs('speaker') - 1_500;

@@ -1,7 +1,7 @@
 // T12 to T16: what one cache shows of several keys, on the simulated cluster. The writers are causal
 // where the page gives versions with dependencies; the level is the reader's.
 import { expect, test } from 'vitest';
-import { playAtEveryLevel, type AtEveryLevel } from './play-at-every-level.ts';
+import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
 /** Levels that read from a causal cut, and those that do not. */
 const byCut = <T>(cut: T, others: T): AtEveryLevel<T> => ({

@@ -10,20 +10,20 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import type { CacheStatistics, InvocationAnswer } from '@stormglass/runtime';
-import { checkHistory } from '../history/check-history.ts';
+import { checkHistory } from '../checks/check-history.ts';
 import type { ReadEntry, WriteEntry } from '../history/history.ts';
-import type { Simulation } from '../run-simulation.ts';
-import type { Scenario } from '../scenario.ts';
-import type { Passage } from '../world/sim-network.ts';
-import type { RunName } from './schedule.ts';
+import type { Simulation } from '../run/run-simulation.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import type { Envelope } from '../world/sim-network.ts';
 import type { ScheduledRun, Seen } from './schedule-cluster.ts';
+import type { RunName } from './schedule.ts';
 
 export interface OutcomeParts {
   readonly simulation: Simulation;
   readonly scenario: Scenario;
   readonly runs: readonly ScheduledRun[];
   readonly answers: ReadonlyMap<RunName, InvocationAnswer>;
-  readonly passages: readonly Passage[];
+  readonly envelopes: readonly Envelope[];
   readonly marks: ReadonlyMap<string, Mark>;
 }
 
@@ -102,8 +102,8 @@ export class Outcome {
     );
   }
 
-  messages(matches: (passage: Passage) => boolean): readonly Passage[] {
-    return this.#parts.passages.filter(matches);
+  messages(matches: (envelope: Envelope) => boolean): readonly Envelope[] {
+    return this.#parts.envelopes.filter(matches);
   }
 
   statistics(cache: WorkerId, mark: string = END_MARK): CacheStatistics {
@@ -150,7 +150,7 @@ export class Outcome {
     ).length;
   }
 
-  #count(matches: (passage: Passage) => boolean): number {
+  #count(matches: (envelope: Envelope) => boolean): number {
     return this.messages(matches).length;
   }
 

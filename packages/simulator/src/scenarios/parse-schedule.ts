@@ -2,7 +2,7 @@
  * Reads the lines of a schedule.
  */
 import { type Key, must, type NodeId, type StorageId } from '@stormglass/core';
-import type { Operation, RunName, Schedule, Step, WrittenValue } from './schedule.ts';
+import type { Operation, RunName, ScriptedSchedule, Step, WrittenValue } from './schedule.ts';
 
 type Groups = Readonly<Record<string, string>>;
 
@@ -13,64 +13,64 @@ const operations: readonly (readonly [RegExp, (groups: Groups) => Operation])[] 
     /^(?<operation>get|all|argument|delete) (?<key>\S+)$/u,
     ({ operation, key = '' }) =>
       operation === 'get' || operation === 'all' || operation === 'argument'
-        ? { operation, key }
-        : { operation: 'delete', key },
+        ? { kind: operation, key }
+        : { kind: 'delete', key },
   ],
   [
     /^put (?<key>[^\s=]+)=(?<value>.+)$/u,
-    ({ key = '', value = '' }) => ({ operation: 'put', key, value: writtenOf(value) }),
+    ({ key = '', value = '' }) => ({ kind: 'put', key, value: writtenOf(value) }),
   ],
   [
     /^count (?<key>\S+) (?<add>-?\d+)$/u,
-    ({ key = '', add }) => ({ operation: 'count', key, add: Number(add) }),
+    ({ key = '', add }) => ({ kind: 'count', key, add: Number(add) }),
   ],
-  [/^fail$/u, () => ({ operation: 'fail' })],
+  [/^fail$/u, () => ({ kind: 'fail' })],
 ];
 
 const stageSteps: readonly (readonly [RegExp, (groups: Groups) => Step])[] = [
   [
-    /^(?<what>init|write) (?<key>[^\s=]+)=(?<value>.+)$/u,
-    ({ what, key = '', value = '' }) => ({
-      what: what === 'init' ? 'init' : 'write',
+    /^(?<kind>init|write) (?<key>[^\s=]+)=(?<value>.+)$/u,
+    ({ kind, key = '', value = '' }) => ({
+      kind: kind === 'init' ? 'init' : 'write',
       key,
       value: literalOf(value),
     }),
   ],
-  [/^erase (?<key>\S+)$/u, ({ key = '' }) => ({ what: 'erase', key })],
+  [/^erase (?<key>\S+)$/u, ({ key = '' }) => ({ kind: 'erase', key })],
   [
-    /^(?<what>warm|evict) (?<cache>[^\s:]+):(?<keys>\S+)$/u,
-    ({ what, cache = '', keys = '' }) => ({
-      what: what === 'warm' ? 'warm' : 'evict',
+    /^(?<kind>warm|evict) (?<cache>[^\s:]+):(?<keys>\S+)$/u,
+    ({ kind, cache = '', keys = '' }) => ({
+      kind: kind === 'warm' ? 'warm' : 'evict',
       cache,
       keys: keys.split(','),
     }),
   ],
   [
     /^push(?: (?<key>\S+))?(?: to (?<cache>\S+))?$/u,
-    ({ key, cache }) => ({ what: 'push', key, cache }),
+    ({ key, cache }) => ({ kind: 'push', key, cache }),
   ],
   [
-    /^(?<what>hold|lose|heal) (?<from>[^\s>]+)>(?<to>\S+)$/u,
-    ({ what, from = '', to = '' }) => ({
-      what: what === 'hold' ? 'hold' : what === 'lose' ? 'lose' : 'heal',
+    /^(?<kind>hold|lose|heal) (?<from>[^\s>]+)>(?<to>\S+)$/u,
+    ({ kind, from = '', to = '' }) => ({
+      kind: kind === 'hold' ? 'hold' : kind === 'lose' ? 'lose' : 'heal',
       from,
       to,
     }),
   ],
   [
-    /^(?<what>keep|pass) (?<type>\S+) to (?<machine>\S+)$/u,
-    ({ what, type = '', machine = '' }) => ({
-      what: what === 'keep' ? 'keep' : 'pass',
+    /^(?<kind>keep|pass) (?<type>\S+) to (?<machine>\S+)$/u,
+    ({ kind, type = '', machine = '' }) => ({
+      kind: kind === 'keep' ? 'keep' : 'pass',
       type,
       machine,
     }),
   ],
   [
-    /^(?<what>crash|settle|backup|restore) (?<machine>\S+)$/u,
-    ({ what = '', machine = '' }) => ({ what: machineVerb(what), machine }),
+    /^(?<kind>crash|settle|backup|restore) (?<machine>\S+)$/u,
+    ({ kind = '', machine = '' }) => ({ kind: machineVerb(kind), machine }),
   ],
-  [/^mark (?<mark>\S+)$/u, ({ mark = '' }) => ({ what: 'mark', mark })],
-  [/^wait (?<ms>\d+)$/u, ({ ms }) => ({ what: 'wait', durationMs: Number(ms) })],
+  [/^mark (?<mark>\S+)$/u, ({ mark = '' }) => ({ kind: 'mark', mark })],
+  [/^wait (?<ms>\d+)$/u, ({ ms }) => ({ kind: 'wait', durationMs: Number(ms) })],
 ];
 
 const runLine = new RegExp(
@@ -81,7 +81,7 @@ const shapeLine = /^shape (?<run>\S+): (?<edges>.+)$/u;
 const ownerLine = /^owner (?<storage>[^\s:]+):(?<keys>\S+)$/u;
 const continuesLine = /^(?<run>\S+) continues (?<before>\S+)$/u;
 
-export function parseSchedule(text: string): Schedule {
+export function parseSchedule(text: string): ScriptedSchedule {
   const steps: Step[] = [];
   const edges = new Map<RunName, readonly (readonly [NodeId, NodeId])[]>();
   const continues = new Map<RunName, RunName>();
@@ -110,7 +110,7 @@ function stepOf(line: string): Step {
   const { run = '', node, cache = '', rest = '', background } = groups;
   const operation = must(firstMatch(operations, rest), `Not an operation: ${rest}`);
   const isAwaited = background === undefined;
-  return { what: 'run', run, node: node ?? cache, cache, operation, isAwaited };
+  return { kind: 'run', run, node: node ?? cache, cache, operation, isAwaited };
 }
 
 function firstMatch<T>(
@@ -124,8 +124,8 @@ function firstMatch<T>(
   return undefined;
 }
 
-function machineVerb(what: string): 'crash' | 'settle' | 'backup' | 'restore' {
-  return what === 'crash' || what === 'settle' || what === 'backup' ? what : 'restore';
+function machineVerb(kind: string): 'crash' | 'settle' | 'backup' | 'restore' {
+  return kind === 'crash' || kind === 'settle' || kind === 'backup' ? kind : 'restore';
 }
 
 const groupsOf = (pattern: RegExp, text: string): Groups | undefined => {

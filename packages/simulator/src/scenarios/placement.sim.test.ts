@@ -2,9 +2,9 @@
 // supervisor of a simulation tells nothing by itself; the test does.
 import { SCHEDULER, UTILISATION_PERIOD_MS } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { runSimulation, type Helm } from '../run-simulation.ts';
-import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../scenario.ts';
-import { work } from '../workload/script.ts';
+import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
+import { work } from '../world/script.ts';
 
 const calls: Scenario = {
   ...CALM_SCENARIO,
@@ -20,7 +20,7 @@ const calls: Scenario = {
   dags: [{ name: 'look', nodes: [{ id: 'look', function: 'look' }], edges: [] }],
 };
 
-const call = ({ cluster }: Helm, invocation: string): Promise<unknown> =>
+const call = ({ cluster }: SimulationHandle, invocation: string): Promise<unknown> =>
   cluster.client.invoke({
     invocation,
     target: { dag: 'look' },
@@ -32,19 +32,21 @@ const call = ({ cluster }: Helm, invocation: string): Promise<unknown> =>
 /** Where calls go that name a key which only w1 has, while one of them runs there. */
 async function placesAfterReport(utilisation: number): Promise<readonly string[]> {
   const { history } = await runSimulation('1', calls, {
-    steer: async (helm) => {
-      const { cluster, wait } = helm;
-      const first = call(helm, 'first');
+    steer: async (handle) => {
+      const { cluster, wait } = handle;
+      const first = call(handle, 'first');
       // The cache has told what it has by then.
       await wait(UTILISATION_PERIOD_MS);
-      cluster.network.transportOf('supervisor', cluster.lifeOf(CONTROL_MACHINE)).send(SCHEDULER, {
-        type: 'scheduler.utilisation',
-        executors: [['w1/e1', utilisation]],
-      });
+      cluster.network
+        .transportOf('supervisor', cluster.lifetimeOf(CONTROL_MACHINE))
+        .send(SCHEDULER, {
+          type: 'scheduler.utilisation',
+          executors: [['w1/e1', utilisation]],
+        });
       await wait(1);
-      const second = call(helm, 'second');
+      const second = call(handle, 'second');
       await wait(2 * UTILISATION_PERIOD_MS);
-      await Promise.all([first, second, call(helm, 'third')]);
+      await Promise.all([first, second, call(handle, 'third')]);
     },
   });
   return history.flatMap((entry) => (entry.kind === 'read' ? [entry.worker] : []));

@@ -9,19 +9,18 @@ import {
   type Key,
   must,
   type WorkerId,
+  consistencyLevels,
 } from '@stormglass/core';
-import { HashRing, type InvocationAnswer } from '@stormglass/runtime';
-import type { Ownership } from '@stormglass/runtime';
-import type { Plant } from '../world/planted.ts';
-import { runSimulation, type Helm } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
+import { HashRing, type InvocationAnswer, type Ownership } from '@stormglass/runtime';
+import type { Plant } from '../cluster/planted.ts';
+import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { homeOf, stayHome } from '../workload/home-keys.ts';
 import type { ClockError } from '../world/sim-clock.ts';
-import type { Passage } from '../world/sim-network.ts';
+import type { Envelope } from '../world/sim-network.ts';
 import type { SimDisk } from '../world/sim-store.ts';
-import { homeOf, stayHome } from '../workload/two-homes.ts';
 import { END_MARK, Outcome, type Mark } from './outcome.ts';
 import { parseSchedule } from './parse-schedule.ts';
-import type { RunLevels, RunName, Schedule, StageStep } from './schedule.ts';
 import {
   argumentsOf,
   clusterFor,
@@ -29,9 +28,10 @@ import {
   runsOf,
   settlingOf,
   workersOf,
-  type Prompter,
+  type StepGate,
   type ScheduledRun,
 } from './schedule-cluster.ts';
+import type { RunLevels, RunName, ScriptedSchedule, StageStep } from './schedule.ts';
 
 export interface PlayOptions {
   readonly level: ConsistencyLevel;
@@ -50,40 +50,40 @@ const STEP_TIMEOUT_MS = 120_000;
 
 /** @param text in the notation of `schedule.ts` */
 export async function playSchedule(text: string, options: PlayOptions): Promise<Outcome> {
-  const director = new Director(parseSchedule(text), options);
-  const simulation = await runSimulation(options.seed ?? '1', director.scenario, {
+  const player = new SchedulePlayer(parseSchedule(text), options);
+  const simulation = await runSimulation(options.seed ?? '1', player.scenario, {
     plant: options.plant,
-    ring: director.ring,
-    steer: (helm) => director.direct(helm),
+    ring: player.ring,
+    steer: (handle) => player.play(handle),
   });
   return new Outcome({
     simulation,
-    scenario: director.scenario,
-    runs: director.runs,
-    answers: director.answers,
-    passages: director.passages,
-    marks: director.marks,
+    scenario: player.scenario,
+    runs: player.runs,
+    answers: player.answers,
+    envelopes: player.envelopes,
+    marks: player.marks,
   });
 }
 
-class Director implements Prompter {
+class SchedulePlayer implements StepGate {
   readonly scenario: Scenario;
   readonly runs: readonly ScheduledRun[];
   readonly answers = new Map<RunName, InvocationAnswer>();
   /** Every message between machines from the first step on. */
-  readonly passages: Passage[] = [];
+  readonly envelopes: Envelope[] = [];
   readonly marks = new Map<string, Mark>();
   readonly ring: Ownership;
-  readonly #schedule: Schedule;
+  readonly #schedule: ScriptedSchedule;
   readonly #options: PlayOptions;
   readonly #begun = new Map<RunName, Promise<void>>();
   readonly #done = new Set<number>();
   readonly #disks = new Map<string, SimDisk>();
   /** As {@link kindOf} names them. */
-  readonly #kept = new Set<string>();
+  readonly #blockedRoutes = new Set<string>();
   #turn = -1;
 
-  constructor(schedule: Schedule, options: PlayOptions) {
+  constructor(schedule: ScriptedSchedule, options: PlayOptions) {
     this.#schedule = schedule;
     this.#options = options;
     this.runs = runsOf(schedule);
@@ -99,41 +99,44 @@ class Director implements Prompter {
     this.#done.add(step);
   }
 
-  async direct(helm: Helm): Promise<void> {
-    await this.#settleHomes(helm, stayHome.name);
-    helm.cluster.network.setGate((passage) => {
-      this.passages.push(passage);
-      return passage.message.type.startsWith('cache.update') || this.#kept.has(kindOf(passage));
+  async play(handle: SimulationHandle): Promise<void> {
+    await this.#settleHomes(handle, stayHome.name);
+    handle.cluster.network.setGate((envelope) => {
+      this.envelopes.push(envelope);
+      return (
+        envelope.message.type.startsWith('cache.update') ||
+        this.#blockedRoutes.has(routeOf(envelope))
+      );
     });
     for (const [number, step] of this.#schedule.steps.entries()) {
       this.#turn = number;
-      if (step.what !== 'run') {
-        await this.#stage(helm, step);
+      if (step.kind !== 'run') {
+        await this.#stage(handle, step);
         continue;
       }
       const run = must(
         this.runs.find(({ name }) => name === step.run),
         step.run,
       );
-      if (!this.#begun.has(run.name)) this.#begun.set(run.name, this.#invoke(helm, run));
+      if (!this.#begun.has(run.name)) this.#begun.set(run.name, this.#invoke(handle, run));
       if (!step.isAwaited) continue;
       const isOver = (): boolean =>
         this.answers.has(run.name) || (number !== run.lastStep && this.#done.has(number));
-      await waitUntil(helm, isOver, `step ${number + 1} of ${run.name}`);
-      await helm.wait(SETTLE_MS);
+      await waitUntil(handle, isOver, `step ${number + 1} of ${run.name}`);
+      await handle.wait(SETTLE_MS);
     }
     await Promise.all(this.#begun.values());
-    await helm.wait(SETTLE_MS);
-    this.#mark(helm, END_MARK, new Map());
+    await handle.wait(SETTLE_MS);
+    this.#mark(handle, END_MARK, new Map());
   }
 
-  #mark({ cluster }: Helm, mark: string, stored: ReadonlyMap<Key, Capsule>): void {
+  #mark({ cluster }: SimulationHandle, mark: string, stored: ReadonlyMap<Key, Capsule>): void {
     const workers = this.scenario.workers.map(({ id }) => id);
     const statistics = new Map(workers.map((id) => [id, cluster.statisticsOf(id)]));
     this.marks.set(mark, { statistics, answered: new Set(this.answers.keys()), stored });
   }
 
-  async #stored({ cluster }: Helm): Promise<ReadonlyMap<Key, Capsule>> {
+  async #stored({ cluster }: SimulationHandle): Promise<ReadonlyMap<Key, Capsule>> {
     const stored = new Map<Key, Capsule>();
     for (const key of keysOf(this.#schedule)) {
       const capsule = await cluster.client.get(key);
@@ -146,7 +149,7 @@ class Director implements Prompter {
    * One key for each worker that only its cache knows of, so that naming it places a function there.
    * The keys stay absent: what a run reads of them leaves no dependency on what it writes.
    */
-  async #settleHomes({ cluster, wait }: Helm, dag: string): Promise<void> {
+  async #settleHomes({ cluster, wait }: SimulationHandle, dag: string): Promise<void> {
     const workers = workersOf(this.#schedule);
     const { failure } = await cluster.client.invoke({
       invocation: `${dag} at ${this.#turn}`,
@@ -159,7 +162,7 @@ class Director implements Prompter {
     await wait(100);
   }
 
-  async #invoke({ cluster }: Helm, run: ScheduledRun): Promise<void> {
+  async #invoke({ cluster }: SimulationHandle, run: ScheduledRun): Promise<void> {
     const { level, levels } = this.#options;
     const before = this.#schedule.continues.get(run.name);
     const answer = await cluster.client.invoke({
@@ -181,9 +184,9 @@ class Director implements Prompter {
     this.answers.set(run.name, answer);
   }
 
-  async #stage(helm: Helm, step: StageStep): Promise<void> {
-    const { cluster, wait } = helm;
-    switch (step.what) {
+  async #stage(handle: SimulationHandle, step: StageStep): Promise<void> {
+    const { cluster, wait } = handle;
+    switch (step.kind) {
       case 'init':
       case 'write':
         await cluster.client.put(step.key, JSON.stringify(step.value));
@@ -192,7 +195,7 @@ class Director implements Prompter {
         await cluster.client.delete(step.key);
         break;
       case 'warm':
-        await this.#warm(helm, step.cache, step.keys);
+        await this.#warm(handle, step.cache, step.keys);
         break;
       case 'evict':
         for (const key of step.keys) cluster.evict(step.cache, key);
@@ -203,18 +206,18 @@ class Director implements Prompter {
       case 'hold':
       case 'lose':
       case 'heal':
-        this.#setLinks(helm, step);
+        this.#setLinks(handle, step);
         break;
       case 'keep':
         for (const machine of this.#machinesOf(step.machine)) {
-          this.#kept.add(`${step.type} to ${machine}`);
+          this.#blockedRoutes.add(`${step.type} to ${machine}`);
         }
         break;
       case 'pass':
         for (const machine of this.#machinesOf(step.machine)) {
           const kind = `${step.type} to ${machine}`;
-          this.#kept.delete(kind);
-          cluster.network.letPass((passage) => kindOf(passage) === kind);
+          this.#blockedRoutes.delete(kind);
+          cluster.network.letPass((envelope) => routeOf(envelope) === kind);
         }
         break;
       case 'crash':
@@ -225,7 +228,7 @@ class Director implements Prompter {
         await wait(100);
         break;
       case 'settle':
-        await this.#settleHomes(helm, settlingOf(step.machine));
+        await this.#settleHomes(handle, settlingOf(step.machine));
         break;
       case 'backup': {
         const [storage = ''] = this.#machinesOf(step.machine);
@@ -239,7 +242,7 @@ class Director implements Prompter {
         break;
       }
       case 'mark':
-        this.#mark(helm, step.mark, await this.#stored(helm));
+        this.#mark(handle, step.mark, await this.#stored(handle));
         break;
       case 'wait':
         await wait(step.durationMs);
@@ -249,13 +252,13 @@ class Director implements Prompter {
   }
 
   #setLinks(
-    { cluster }: Helm,
-    { what, from, to }: { what: 'hold' | 'lose' | 'heal'; from: string; to: string },
+    { cluster }: SimulationHandle,
+    { kind, from, to }: { kind: 'hold' | 'lose' | 'heal'; from: string; to: string },
   ): void {
     for (const sender of this.#machinesOf(from)) {
       for (const recipient of this.#machinesOf(to)) {
-        if (what === 'hold') cluster.network.hold(sender, recipient);
-        else if (what === 'lose') cluster.network.cut(sender, recipient);
+        if (kind === 'hold') cluster.network.hold(sender, recipient);
+        else if (kind === 'lose') cluster.network.cut(sender, recipient);
         else cluster.network.heal(sender, recipient);
       }
     }
@@ -268,7 +271,11 @@ class Director implements Prompter {
     return [owned === undefined ? name : this.ring.ownerOf('user', owned)];
   }
 
-  async #warm({ cluster }: Helm, cache: WorkerId, keys: readonly string[]): Promise<void> {
+  async #warm(
+    { cluster }: SimulationHandle,
+    cache: WorkerId,
+    keys: readonly string[],
+  ): Promise<void> {
     const { failure } = await cluster.client.invoke({
       invocation: `warm ${cache} at ${this.#turn}`,
       target: { dag: 'warm' },
@@ -288,26 +295,26 @@ class Director implements Prompter {
   }
 }
 
-const keysOf = ({ steps }: Schedule): readonly Key[] => {
+const keysOf = ({ steps }: ScriptedSchedule): readonly Key[] => {
   const keys = steps.flatMap((step) => {
-    if (step.what === 'run') return 'key' in step.operation ? [step.operation.key] : [];
-    return step.what === 'init' || step.what === 'write' ? [step.key] : [];
+    if (step.kind === 'run') return 'key' in step.operation ? [step.operation.key] : [];
+    return step.kind === 'init' || step.kind === 'write' ? [step.key] : [];
   });
   return [...new Set(keys)].toSorted();
 };
 
-const kindOf = ({ message, toMachine }: Passage): string => `${message.type} to ${toMachine}`;
+const routeOf = ({ message, toMachine }: Envelope): string => `${message.type} to ${toMachine}`;
 
 const isUpdate =
   (key: string | undefined, cache: WorkerId | undefined) =>
-  ({ message, toMachine }: Passage): boolean =>
+  ({ message, toMachine }: Envelope): boolean =>
     ((message.type === 'cache.update' && (key === undefined || message.key === key)) ||
       (message.type === 'cache.updates' &&
         (key === undefined || message.writes.some(([one]) => one === key)))) &&
     (cache === undefined || toMachine === cache);
 
 /** Keys belong where the schedule says, all others where the hash ring puts them. */
-function ringOf({ owners }: Schedule): Ownership {
+function ringOf({ owners }: ScriptedSchedule): Ownership {
   const ring = new HashRing(CALM_SCENARIO.storages);
   return {
     nodes: ring.nodes,
@@ -316,10 +323,31 @@ function ringOf({ owners }: Schedule): Ownership {
   };
 }
 
-async function waitUntil(helm: Helm, isTrue: () => boolean, what: string): Promise<void> {
-  const untilUs = helm.queue.nowUs + STEP_TIMEOUT_MS * 1_000;
+async function waitUntil(
+  handle: SimulationHandle,
+  isTrue: () => boolean,
+  label: string,
+): Promise<void> {
+  const untilUs = handle.queue.nowUs + STEP_TIMEOUT_MS * 1_000;
   while (!isTrue()) {
-    assert(helm.queue.nowUs < untilUs, `This never ended: ${what}`);
-    await helm.wait(1);
+    assert(handle.queue.nowUs < untilUs, `This never ended: ${label}`);
+    await handle.wait(1);
+  }
+}
+
+const SEEDS = ['1', '2', '3'];
+
+/** For each level what `check` has to find there. */
+export type AtEveryLevel<T> = Readonly<Record<ConsistencyLevel, T>>;
+
+/** @param check throws where the outcome is not as it has to be */
+export async function playAtEveryLevel(
+  schedule: string,
+  options: Omit<PlayOptions, 'level' | 'seed'>,
+  check: (outcome: Outcome, level: ConsistencyLevel) => void,
+): Promise<void> {
+  for (const level of consistencyLevels) {
+    for (const seed of SEEDS)
+      check(await playSchedule(schedule, { ...options, level, seed }), level);
   }
 }

@@ -19,7 +19,7 @@ interface DefectInScenario {
 const writers: PlayOptions['levels'] = { u0: 'causal', u1: 'causal', u2: 'causal', x: 'causal' };
 
 /** k depends on the new l, both in C1's cut; C2 has the old l. */
-const deckFigure = `
+const staleDependency = `
   u0@C1 put l=old
   warm C2:l
   u1@C1 get l
@@ -36,7 +36,7 @@ const rows: readonly DefectInScenario[] = [
   {
     defect: 'reversed-validity',
     level: 'causal',
-    schedule: `${deckFigure}
+    schedule: `${staleDependency}
       hold store>C2
       d.f@C1 get k
       d.g@C2 get l`,
@@ -47,7 +47,7 @@ const rows: readonly DefectInScenario[] = [
   {
     defect: 'no-null-test',
     level: 'causal',
-    schedule: `${deckFigure}
+    schedule: `${staleDependency}
       evict C2:l
       hold store>C2
       d.f@C1 get k

@@ -1,7 +1,7 @@
 // What a put replaces: what its session has seen of the key, and where it has seen nothing, what the
 // cache has.
 import { expect, test } from 'vitest';
-import { playAtEveryLevel, type AtEveryLevel } from './play-at-every-level.ts';
+import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
 /** Timestamps alone order writes that did not see each other; versions keep them side by side. */
 const bySiblings = <T>(kept: T, ordered: T): AtEveryLevel<T> => ({

@@ -3,9 +3,9 @@
 // are allowed. There is one scheduler at a time: S2 is the one after S1, which has died.
 import type { Failure } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { runSimulation, type Helm } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario, type ScenarioDag } from '../scenario.ts';
-import { put, work } from '../workload/script.ts';
+import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario, type ScenarioDag } from '../schedule/scenario.ts';
+import { put, work } from '../world/script.ts';
 
 const chain = (name: string, functions: readonly string[]): ScenarioDag => ({
   name,
@@ -30,7 +30,7 @@ const registered: Scenario = {
   dags: [chain('d1', ['f', 'g']), chain('d2', ['g', 'h']), chain('twice', ['f', 'f', 'g'])],
 };
 
-async function call({ cluster, queue }: Helm, dag: string): Promise<unknown> {
+async function call({ cluster, queue }: SimulationHandle, dag: string): Promise<unknown> {
   const answer = await cluster.client.invoke({
     invocation: `${dag} at ${queue.nowUs}`,
     target: { dag },
@@ -41,16 +41,16 @@ async function call({ cluster, queue }: Helm, dag: string): Promise<unknown> {
   return answer.failure?.type ?? Object.fromEntries(answer.results);
 }
 
-const play = (steer: (helm: Helm) => Promise<void>): Promise<unknown> =>
+const play = (steer: (handle: SimulationHandle) => Promise<void>): Promise<unknown> =>
   runSimulation('1', registered, { steer });
 
 test('X5 a deleted DAG leaves another one with the same function alone', async () => {
-  await play(async (helm) => {
-    const { client } = helm.cluster;
-    expect(await call(helm, 'd1')).toEqual({ n1: '"fg"' });
+  await play(async (handle) => {
+    const { client } = handle.cluster;
+    expect(await call(handle, 'd1')).toEqual({ n1: '"fg"' });
     expect((await client.register({ type: 'delete-dag', name: 'd1' })).failure).toBeUndefined();
-    expect(await call(helm, 'd1')).toBe('dag-not-found');
-    expect(await call(helm, 'd2')).toEqual({ n1: '"gh"' });
+    expect(await call(handle, 'd1')).toBe('dag-not-found');
+    expect(await call(handle, 'd2')).toEqual({ n1: '"gh"' });
     const inUse = await client.register({ type: 'delete-function', name: 'g' });
     expect(inUse.failure).toMatchObject({ type: 'function-in-use', function: 'g' });
     await client.register({ type: 'delete-dag', name: 'd2' });
@@ -60,17 +60,17 @@ test('X5 a deleted DAG leaves another one with the same function alone', async (
 });
 
 test('X5 one function at two nodes runs at both', async () => {
-  await play(async (helm) => {
-    expect(await call(helm, 'twice')).toEqual({ n2: '"ffg"' });
+  await play(async (handle) => {
+    expect(await call(handle, 'twice')).toEqual({ n2: '"ffg"' });
   });
 });
 
 test('X5 a cycle and an unknown function are refused with typed errors, two sinks are not', async () => {
-  await play(async (helm) => {
+  await play(async (handle) => {
     const refusal = async (dag: ScenarioDag): Promise<Failure['type'] | undefined> => {
       const { name, nodes, edges } = dag;
-      const given = { name, nodes: [...nodes], edges: [...edges], version: 0 };
-      return (await helm.cluster.client.register({ type: 'put-dag', dag: given })).failure?.type;
+      const args = { name, nodes: [...nodes], edges: [...edges], version: 0 };
+      return (await handle.cluster.client.register({ type: 'put-dag', dag: args })).failure?.type;
     };
     const nodes = [
       { id: 'a', function: 'f' },
@@ -85,37 +85,37 @@ test('X5 a cycle and an unknown function are refused with typed errors, two sink
     expect(
       await refusal({ name: 'sinks', nodes, edges: [edge('a', 'b'), edge('a', 'c')] }),
     ).toBeUndefined();
-    expect(await call(helm, 'sinks')).toEqual({ b: '"fg"', c: '"fh"' });
+    expect(await call(handle, 'sinks')).toEqual({ b: '"fg"', c: '"fh"' });
   });
 });
 
 test('X5 a key with the name of a DAG does not disturb it', async () => {
-  await play(async (helm) => {
-    const { client } = helm.cluster;
+  await play(async (handle) => {
+    const { client } = handle.cluster;
     await client.put('d1', '"a user"');
-    expect(await call(helm, 'd1')).toEqual({ n1: '"fg"' });
+    expect(await call(handle, 'd1')).toEqual({ n1: '"fg"' });
     await client.delete('d1');
-    expect(await call(helm, 'd1')).toEqual({ n1: '"fg"' });
+    expect(await call(handle, 'd1')).toEqual({ n1: '"fg"' });
   });
 });
 
 test('X5 what runs goes on when its DAG is deleted, and its functions stay where they are warm', async () => {
-  await play(async (helm) => {
-    const { cluster, wait } = helm;
+  await play(async (handle) => {
+    const { cluster, wait } = handle;
     const pinned = (): readonly string[] =>
       ['w1', 'w2'].filter((worker) => cluster.pinnedFunctionsOf(worker).has('g'));
-    expect(await call(helm, 'd1')).toEqual({ n1: '"fg"' });
+    expect(await call(handle, 'd1')).toEqual({ n1: '"fg"' });
     const before = pinned();
     expect(before).toHaveLength(1);
-    const running = call(helm, 'd2');
+    const running = call(handle, 'd2');
     await wait(1);
     for (const name of ['d1', 'd2']) {
       expect((await cluster.client.register({ type: 'delete-dag', name })).failure).toBeUndefined();
     }
-    expect(await call(helm, 'd2')).toBe('dag-not-found');
+    expect(await call(handle, 'd2')).toBe('dag-not-found');
     expect(await running).toEqual({ n1: '"gh"' });
     expect(pinned()).toEqual(before);
-    expect(await call(helm, 'twice')).toEqual({ n2: '"ffg"' });
+    expect(await call(handle, 'twice')).toEqual({ n2: '"ffg"' });
     expect(pinned()).toEqual(before);
   });
 });
@@ -124,15 +124,15 @@ test('X5 a DAG that one scheduler has registered is called at the next one at on
   for (const withStorage of [false, true]) {
     for (const seed of ['1', '2', '3']) {
       await runSimulation(seed, registered, {
-        steer: async (helm) => {
-          const { cluster } = helm;
+        steer: async (handle) => {
+          const { cluster } = handle;
           const { name, nodes, edges } = chain('d3', ['h', 'g', 'f']);
           const dag = { name, nodes: [...nodes], edges: [...edges], version: 0 };
           const { failure } = await cluster.client.register({ type: 'put-dag', dag });
           expect(failure).toBeUndefined();
           cluster.crashServer(1, { withStorage });
           await cluster.connect();
-          expect(await call(helm, 'd3')).toEqual({ n2: '"hgf"' });
+          expect(await call(handle, 'd3')).toEqual({ n2: '"hgf"' });
         },
       });
     }

@@ -1,7 +1,7 @@
 // T5 to T11: one version of a key in a whole run, on the simulated cluster. What every other level
 // shows with the same messages is stated and forced. The option `perPath` of T10 does not exist.
 import { expect, test } from 'vitest';
-import { playAtEveryLevel, type AtEveryLevel } from './play-at-every-level.ts';
+import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
 /** One version of a key is read at two levels; the others have no session of reads, or one that grows. */
 const byLevel = <T>(repeatable: T, causal: T, others: T): AtEveryLevel<T> => ({

@@ -1,11 +1,10 @@
 // Attempts that follow a conflict: what they are given, how many there are, and what the client hears
 // when there are too many.
 import { describe, expect, test } from 'vitest';
-import { runSimulation } from '../run-simulation.ts';
-import { drawScenario } from '../workload/workload.ts';
+import { runSimulation } from '../run/run-simulation.ts';
 import { WIDE } from '../workload/workload-shapes.ts';
-import { playAtEveryLevel, type AtEveryLevel } from './play-at-every-level.ts';
-import { playSchedule } from './play-schedule.ts';
+import { drawScenario } from '../workload/workload.ts';
+import { playAtEveryLevel, type AtEveryLevel, playSchedule } from './play-schedule.ts';
 
 /** Levels at which one attempt reads one version of each key, and the others. */
 const bySame = <T>(same: T, others: T): AtEveryLevel<T> => ({

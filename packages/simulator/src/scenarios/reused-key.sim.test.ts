@@ -1,10 +1,10 @@
 // A function takes a key for a counter while somebody else takes it for text: it is given what the key holds.
 import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { checkHistory } from '../history/check-history.ts';
-import { runSimulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, type Scenario } from '../scenario.ts';
-import { get, merge, put, remove, work } from '../workload/script.ts';
+import { checkHistory } from '../checks/check-history.ts';
+import { runSimulation } from '../run/run-simulation.ts';
+import { CALM_SCENARIO, type Scenario } from '../schedule/scenario.ts';
+import { get, merge, put, remove, work } from '../world/script.ts';
 
 const count = () => merge('k', { kind: 'counter', add: 1 });
 

@@ -11,7 +11,8 @@ import {
   type ScenarioDag,
   type ScenarioFunction,
   type ScenarioWorker,
-} from '../scenario.ts';
+} from '../schedule/scenario.ts';
+import { stayHome } from '../workload/home-keys.ts';
 import {
   get,
   merge,
@@ -21,13 +22,12 @@ import {
   siblings,
   work,
   type ScriptRun,
-} from '../workload/script.ts';
-import { stayHome } from '../workload/two-homes.ts';
+} from '../world/script.ts';
 import { EXACT_CLOCK, type ClockError } from '../world/sim-clock.ts';
-import type { RunName, RunStep, Schedule } from './schedule.ts';
+import type { RunName, RunStep, ScriptedSchedule } from './schedule.ts';
 
 /** Tells functions when they may go on, and hears what they have done. */
-export interface Prompter {
+export interface StepGate {
   isTurnOf(step: number): boolean;
   done(step: number): void;
 }
@@ -62,9 +62,9 @@ const EXECUTORS_PER_WORKER = 4;
  */
 const PACE: RegistrationPace = { intervalMs: 1_000, leaseMs: 30_000 };
 
-export function runsOf({ steps, edges }: Schedule): readonly ScheduledRun[] {
+export function runsOf({ steps, edges }: ScriptedSchedule): readonly ScheduledRun[] {
   const numbered = steps.flatMap((step, number) =>
-    step.what === 'run' ? [{ ...step, number }] : [],
+    step.kind === 'run' ? [{ ...step, number }] : [],
   );
   return [...Map.groupBy(numbered, ({ run }) => run)].map(([name, own]) => {
     const nodes = [...Map.groupBy(own, ({ node }) => node)].map(([id, ofNode]) => ({
@@ -83,7 +83,7 @@ export function runsOf({ steps, edges }: Schedule): readonly ScheduledRun[] {
   });
 }
 
-export function workersOf({ steps }: Schedule): readonly WorkerId[] {
+export function workersOf({ steps }: ScriptedSchedule): readonly WorkerId[] {
   const named = steps.flatMap((step) => ('cache' in step && step.cache ? [step.cache] : []));
   return [...new Set(named)].toSorted();
 }
@@ -102,8 +102,8 @@ const stayHomeDagOf = (name: string, workers: readonly WorkerId[]): ScenarioDag 
 
 /** @param clocks worker → how wrong its wall clock is */
 export function clusterFor(
-  schedule: Schedule,
-  prompter: Prompter,
+  schedule: ScriptedSchedule,
+  gate: StepGate,
   clocks: Readonly<Record<WorkerId, Partial<ClockError>>> = {},
 ): Scenario {
   const runs = runsOf(schedule);
@@ -119,7 +119,7 @@ export function clusterFor(
     functions: [
       stayHome,
       { name: 'warm', parameters: ['home', 'keys'], script: warm },
-      ...runs.flatMap((run) => run.nodes.map((node) => functionOf(run, node, prompter))),
+      ...runs.flatMap((run) => run.nodes.map((node) => functionOf(run, node, gate))),
     ],
     dags: [
       stayHomeDagOf(stayHome.name, workers),
@@ -153,19 +153,19 @@ function dagOf(run: ScheduledRun): ScenarioDag {
 /** The keys that a node is given as arguments, each as the parameter of its name. */
 export const argumentsOf = ({ steps }: ScheduledNode): readonly Key[] => [
   ...new Set(
-    steps.flatMap(({ operation }) => (operation.operation === 'argument' ? [operation.key] : [])),
+    steps.flatMap(({ operation }) => (operation.kind === 'argument' ? [operation.key] : [])),
   ),
 ];
 
-function functionOf(run: ScheduledRun, node: ScheduledNode, prompter: Prompter): ScenarioFunction {
+function functionOf(run: ScheduledRun, node: ScheduledNode, gate: StepGate): ScenarioFunction {
   const upstream = upstreamOf(run, node.id).map((from) => `from ${from}`);
   const keys = argumentsOf(node);
   return {
     name: functionNameOf(run.name, node.id),
     parameters: ['home', ...upstream, ...keys],
-    usesCloud: node.steps.some(({ operation }) => operation.operation !== 'argument'),
+    usesCloud: node.steps.some(({ operation }) => operation.kind !== 'argument'),
     *script(_home, ...values) {
-      const given = new Map(keys.map((key, index) => [key, values[upstream.length + index]]));
+      const args = new Map(keys.map((key, index) => [key, values[upstream.length + index]]));
       const seen: Record<string, unknown> = Object.assign({}, ...values.slice(0, upstream.length));
       const last = new Map<Key, unknown>();
       for (const step of run.nodes.flatMap(({ steps }) => steps)) {
@@ -173,10 +173,10 @@ function functionOf(run: ScheduledRun, node: ScheduledNode, prompter: Prompter):
         if (seen[step.number] !== undefined) last.set(step.operation.key, seen[step.number]);
       }
       for (const step of node.steps) {
-        while (!prompter.isTurnOf(step.number)) yield* work(LOOK_INTERVAL_MS);
-        const found = yield* tried(step, { last, given });
+        while (!gate.isTurnOf(step.number)) yield* work(LOOK_INTERVAL_MS);
+        const found = yield* tried(step, { last, args });
         if (found !== undefined) seen[step.number] = found;
-        prompter.done(step.number);
+        gate.done(step.number);
       }
       return seen;
     },
@@ -187,7 +187,7 @@ interface Known {
   /** What the run has last read of a key. */
   readonly last: Map<Key, unknown>;
   /** The values of its arguments. */
-  readonly given: ReadonlyMap<Key, unknown>;
+  readonly args: ReadonlyMap<Key, unknown>;
 }
 
 /** A function that is refused something tells so and goes on. */
@@ -201,8 +201,8 @@ function* tried(step: RunStep, known: Known): ScriptRun {
 }
 
 /** What the operation found, absent as `null`; nothing for a write. */
-function* perform({ operation }: RunStep, { last, given }: Known): ScriptRun {
-  switch (operation.operation) {
+function* perform({ operation }: RunStep, { last, args }: Known): ScriptRun {
+  switch (operation.kind) {
     case 'get': {
       const found = (yield* get(operation.key)) ?? null;
       last.set(operation.key, found);
@@ -225,7 +225,7 @@ function* perform({ operation }: RunStep, { last, given }: Known): ScriptRun {
       yield* merge(operation.key, { kind: 'counter', add: operation.add });
       return undefined;
     case 'argument':
-      return given.get(operation.key) ?? null;
+      return args.get(operation.key) ?? null;
     case 'fail':
       throw new Error('as the schedule says');
   }

@@ -38,10 +38,10 @@ import type { ConsistencyLevel, Key, NodeId, StorageId, WorkerId } from '@stormg
 export type RunName = string;
 
 export type Operation =
-  | { readonly operation: 'get' | 'all' | 'delete' | 'argument'; readonly key: Key }
-  | { readonly operation: 'put'; readonly key: Key; readonly value: WrittenValue }
-  | { readonly operation: 'count'; readonly key: Key; readonly add: number }
-  | { readonly operation: 'fail' };
+  | { readonly kind: 'get' | 'all' | 'delete' | 'argument'; readonly key: Key }
+  | { readonly kind: 'put'; readonly key: Key; readonly value: WrittenValue }
+  | { readonly kind: 'count'; readonly key: Key; readonly add: number }
+  | { readonly kind: 'fail' };
 
 /** Data, or what the run last read of a key plus a number. */
 export type WrittenValue =
@@ -49,7 +49,7 @@ export type WrittenValue =
   | { readonly key: Key; readonly plus: number };
 
 export interface RunStep {
-  readonly what: 'run';
+  readonly kind: 'run';
   readonly run: RunName;
   readonly node: NodeId;
   readonly cache: WorkerId;
@@ -59,31 +59,31 @@ export interface RunStep {
 }
 
 export type StageStep =
-  | { readonly what: 'init' | 'write'; readonly key: Key; readonly value: unknown }
-  | { readonly what: 'erase'; readonly key: Key }
+  | { readonly kind: 'init' | 'write'; readonly key: Key; readonly value: unknown }
+  | { readonly kind: 'erase'; readonly key: Key }
   | {
-      readonly what: 'warm' | 'evict';
+      readonly kind: 'warm' | 'evict';
       readonly cache: WorkerId;
       readonly keys: readonly Key[];
     }
   | {
-      readonly what: 'push';
+      readonly kind: 'push';
       readonly key: Key | undefined;
       readonly cache: WorkerId | undefined;
     }
   | {
-      readonly what: 'hold' | 'lose' | 'heal';
+      readonly kind: 'hold' | 'lose' | 'heal';
       readonly from: string;
       readonly to: string;
     }
-  | { readonly what: 'keep' | 'pass'; readonly type: string; readonly machine: string }
-  | { readonly what: 'crash' | 'settle' | 'backup' | 'restore'; readonly machine: string }
-  | { readonly what: 'wait'; readonly durationMs: number }
-  | { readonly what: 'mark'; readonly mark: string };
+  | { readonly kind: 'keep' | 'pass'; readonly type: string; readonly machine: string }
+  | { readonly kind: 'crash' | 'settle' | 'backup' | 'restore'; readonly machine: string }
+  | { readonly kind: 'wait'; readonly durationMs: number }
+  | { readonly kind: 'mark'; readonly mark: string };
 
 export type Step = RunStep | StageStep;
 
-export interface Schedule {
+export interface ScriptedSchedule {
   readonly steps: readonly Step[];
   readonly edges: ReadonlyMap<RunName, readonly (readonly [NodeId, NodeId])[]>;
   /** Run → the one whose session it goes on in. */

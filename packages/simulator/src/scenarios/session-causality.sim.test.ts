@@ -6,10 +6,10 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { canonicalText } from '@stormglass/runtime';
 import type { Outcome } from './outcome.ts';
-import { playAtEveryLevel, type AtEveryLevel } from './play-at-every-level.ts';
+import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
 /** Levels whose reads are bound by what the session has seen, and the others. */
-const byBounds = <T>(bound: T, others: T): AtEveryLevel<T> => ({
+const byRequirements = <T>(bound: T, others: T): AtEveryLevel<T> => ({
   lww: others,
   'repeatable-read': others,
   'single-key-causal': others,
@@ -23,7 +23,7 @@ const writers = {
 } as const;
 
 /** k depends on the new l, both in C1's cut; C2 has the old l. */
-const deckFigure = `
+const staleDependency = `
   owner s1:k
   owner s2:l
   u0@C1 put l=old
@@ -34,10 +34,10 @@ const deckFigure = `
   warm C1:k,l`;
 
 test('T17 deck figure: l covers what k depends on, fetched from the cache where k was read', async () => {
-  const seen = byBounds(['new'], ['old']);
-  const fetches = byBounds(1, 0);
+  const seen = byRequirements(['new'], ['old']);
+  const fetches = byRequirements(1, 0);
   await playAtEveryLevel(
-    `${deckFigure}
+    `${staleDependency}
      hold store>C2
      d.f@C1 get k
      d.g@C2 get l`,
@@ -54,7 +54,7 @@ test('T17 deck figure: l covers what k depends on, fetched from the cache where 
 
 test('T18 direction of validity: a newer local version is served without a fetch', async () => {
   await playAtEveryLevel(
-    `${deckFigure}
+    `${staleDependency}
      u2@C3 get l
      u2@C3 put l=newer
      push l to C2
@@ -72,7 +72,7 @@ test('T18 direction of validity: a newer local version is served without a fetch
 
 test('T18 with nothing local, upstream answers; without a session there is nobody to ask', async () => {
   await playAtEveryLevel(
-    `${deckFigure}
+    `${staleDependency}
      evict C2:l
      wait 20
      hold store>C2
@@ -80,15 +80,15 @@ test('T18 with nothing local, upstream answers; without a session there is nobod
      d.g@C2 get l`,
     writers,
     (outcome, level) => {
-      const seen = byBounds(['new'], ['refused: unavailable'])[level];
+      const seen = byRequirements(['new'], ['refused: unavailable'])[level];
       expect(outcome.saw('d', 'l'), level).toEqual(seen);
-      expect(outcome.fetches('l'), level).toBe(byBounds(1, 0)[level]);
+      expect(outcome.fetches('l'), level).toBe(byRequirements(1, 0)[level]);
     },
   );
 });
 
 test('T19 concurrent: both, for this run alone (strict)', async () => {
-  const seen = byBounds([['new', 'other']], [['other']]);
+  const seen = byRequirements([['new', 'other']], [['other']]);
   await playAtEveryLevel(
     `warm C1:l
      warm C2:l
@@ -105,7 +105,7 @@ test('T19 concurrent: both, for this run alone (strict)', async () => {
     (outcome, level) => {
       expect(outcome.saw('d', 'k'), level).toEqual(['v']);
       expect(outcome.saw('d', 'l'), level).toEqual(seen[level]);
-      expect(outcome.fetches('l'), level).toBe(byBounds(1, 0)[level]);
+      expect(outcome.fetches('l'), level).toBe(byRequirements(1, 0)[level]);
       // C2's own copy is what it was.
       expect(outcome.saw('e', 'l'), level).toEqual([['other']]);
       expect(outcome.violations()).toEqual([]);
@@ -146,7 +146,7 @@ test('T20 early return: an old read of l does not hide what k requires of it', a
 });
 
 test('T21 transitive: through a key that nobody reads, by a dynamic get', async () => {
-  const seen = byBounds(['new'], ['old']);
+  const seen = byRequirements(['new'], ['old']);
   await playAtEveryLevel(
     `u0@C1 put l=old
      warm C2:l
@@ -162,7 +162,7 @@ test('T21 transitive: through a key that nobody reads, by a dynamic get', async 
     (outcome, level) => {
       expect(outcome.saw('d', 'k'), level).toEqual(['v']);
       expect(outcome.saw('d', 'l'), level).toEqual(seen[level]);
-      expect(outcome.fetches('l'), level).toBe(byBounds(1, 0)[level]);
+      expect(outcome.fetches('l'), level).toBe(byRequirements(1, 0)[level]);
       expect(outcome.violations()).toEqual([]);
     },
   );
@@ -185,11 +185,11 @@ const triggersOf = (outcome: Outcome, run: string): readonly string[] =>
     .messages(({ message }) => message.type === 'executor.trigger' && message.invocation === run)
     .map(({ message }) => canonicalText(message));
 
-const carriesPast = (level: ConsistencyLevel): boolean =>
+const carriesContext = (level: ConsistencyLevel): boolean =>
   level !== 'lww' && level !== 'single-key-causal';
 
 test('T21 declared keys: m is nowhere in the message, and the token still knows of it', async () => {
-  const seen = byBounds(['new'], ['old']);
+  const seen = byRequirements(['new'], ['old']);
   const afterwards: AtEveryLevel<unknown> = {
     lww: [null],
     'repeatable-read': [null],
@@ -208,7 +208,7 @@ test('T21 declared keys: m is nowhere in the message, and the token still knows 
     (outcome, level) => {
       const [trigger, ...more] = triggersOf(outcome, 'd');
       expect(more).toEqual([]);
-      expect(trigger?.includes('"l"'), level).toBe(carriesPast(level));
+      expect(trigger?.includes('"l"'), level).toBe(carriesContext(level));
       expect(trigger, level).not.toContain('"m"');
       expect(outcome.saw('d', 'k'), level).toEqual(['v']);
       expect(outcome.saw('d', 'l'), level).toEqual(seen[level]);
@@ -227,13 +227,13 @@ test('T21 where g may read anything, m is in the message at every level that dep
     writers,
     (outcome, level) => {
       const [trigger] = triggersOf(outcome, 'd');
-      expect(trigger?.includes('"m"'), level).toBe(carriesPast(level));
+      expect(trigger?.includes('"m"'), level).toBe(carriesContext(level));
     },
   );
 });
 
 test('T22 default branch: what g read of an unrelated key binds h', async () => {
-  const seen = byBounds(['new', 'new'], ['new', 'old']);
+  const seen = byRequirements(['new', 'new'], ['new', 'old']);
   await playAtEveryLevel(
     `init p=1
      u0@C1 put q=old
@@ -247,7 +247,7 @@ test('T22 default branch: what g read of an unrelated key binds h', async () => 
     writers,
     (outcome, level) => {
       // Repeatable read fetches the exact version; the causal levels one that covers it.
-      const isBound = level === 'repeatable-read' || byBounds(true, false)[level];
+      const isBound = level === 'repeatable-read' || byRequirements(true, false)[level];
       expect(outcome.saw('d', 'q'), level).toEqual(isBound ? ['new', 'new'] : seen[level]);
       expect(outcome.fetches('q'), level).toBe(isBound ? 1 : 0);
       expect(outcome.violations()).toEqual([]);
@@ -256,9 +256,9 @@ test('T22 default branch: what g read of an unrelated key binds h', async () => 
 });
 
 test('T23 upstream out of reach: storage has it, no restart', async () => {
-  const seen = byBounds(['new'], ['old']);
+  const seen = byRequirements(['new'], ['old']);
   await playAtEveryLevel(
-    `${deckFigure}
+    `${staleDependency}
      d.f@C1 get k
      lose C2>C1
      d.g@C2 get l`,
@@ -272,9 +272,9 @@ test('T23 upstream out of reach: storage has it, no restart', async () => {
 });
 
 test('[SCHED6] T23 upstream killed: storage has it, and the first attempt goes on', async () => {
-  const seen = byBounds(['new'], ['old']);
+  const seen = byRequirements(['new'], ['old']);
   await playAtEveryLevel(
-    `${deckFigure}
+    `${staleDependency}
      d.f@C1 get k
      crash C1
      d.g@C2 get l`,
@@ -307,7 +307,7 @@ test('T23 upstream out of reach and storage behind: unavailable, never k beside 
      d.g@C2 get l`,
     writers,
     (outcome, level) => {
-      expect(outcome.failure('d'), level).toBe(byBounds('unavailable', undefined)[level]);
+      expect(outcome.failure('d'), level).toBe(byRequirements('unavailable', undefined)[level]);
       if (outcome.failure('d') === undefined) expect(outcome.saw('d', 'l'), level).toEqual(['old']);
     },
   );

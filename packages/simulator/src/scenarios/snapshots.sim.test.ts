@@ -4,7 +4,7 @@
 // never sees half of a commit, and readers that finish a commit themselves.
 import { expect, test } from 'vitest';
 import { ordersAcrossKeys } from '@stormglass/core';
-import { playAtEveryLevel } from './play-at-every-level.ts';
+import { playAtEveryLevel } from './play-schedule.ts';
 
 const writers = { levels: { u0: 'causal', u1: 'causal' } } as const;
 

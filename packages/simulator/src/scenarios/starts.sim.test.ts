@@ -1,11 +1,16 @@
 // The server dies with all storage nodes, again and again: what they held goes on in a smaller form, and
 // nothing of it may be lost.
 import { expect, test } from 'vitest';
-import { findViolations } from '../history/check-history.ts';
-import type { History, HistoryEntry, StartEntry } from '../history/history.ts';
-import { runSimulation } from '../run-simulation.ts';
-import { CALM_SCENARIO, SERVER_MACHINE, type ClientStep, type Scenario } from '../scenario.ts';
-import { get, merge, put } from '../workload/script.ts';
+import { findViolations } from '../checks/check-history.ts';
+import type { SimHistory, HistoryEntry, StartEntry } from '../history/history.ts';
+import { runSimulation } from '../run/run-simulation.ts';
+import {
+  CALM_SCENARIO,
+  SERVER_MACHINE,
+  type ClientStep,
+  type Scenario,
+} from '../schedule/scenario.ts';
+import { get, merge, put } from '../world/script.ts';
 
 const invoke = (invocation: string): ClientStep => ({
   do: 'invoke',
@@ -51,7 +56,7 @@ const scenario: Scenario = {
 
 const isStart = (entry: HistoryEntry): entry is StartEntry => entry.kind === 'start';
 
-const classesOf = (history: History): readonly string[] => [
+const classesOf = (history: SimHistory): readonly string[] => [
   ...new Set(findViolations(history, scenario).map(({ kind, key }) => `${kind} of ${key}`)),
 ];
 
@@ -70,7 +75,7 @@ test('counters and registers go on over two starts in a row', async () => {
 test('what a start has lost, or counted twice, is found, and so is what is lost after it', async () => {
   const { history } = await runSimulation('1', scenario);
   const [first, second] = history.filter(isStart);
-  const withHeld = (held: StartEntry['held']): History =>
+  const withHeld = (held: StartEntry['held']): SimHistory =>
     history.map((entry) => (entry === second ? { ...entry, held } : entry));
   expect(classesOf(withHeld(new Map()))).toEqual(
     expect.arrayContaining(['lost-write of k', 'lost-write of n']),

@@ -9,14 +9,14 @@ import {
   type ProtocolStrategies,
 } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
-import { checkHistory } from '../history/check-history.ts';
-import { runSimulation } from '../run-simulation.ts';
+import { checkHistory } from '../checks/check-history.ts';
+import { runSimulation } from '../run/run-simulation.ts';
 import { drawScenario } from '../workload/workload.ts';
 
 /** Reads are decided as at another level. */
 const decidingAt = (level: ConsistencyLevel): ProtocolStrategies => ({
   ...correctedProtocol,
-  decideRead: (question) => decideRead({ ...question, session: { ...question.session, level } }),
+  decideRead: (input) => decideRead({ ...input, session: { ...input.session, level } }),
 });
 
 /** Branches that do not go together go on (2.3 row 11). */

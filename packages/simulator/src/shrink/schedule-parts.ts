@@ -10,7 +10,7 @@ import {
   type InvokeStep,
   type Scenario,
   type ScenarioArgument,
-} from '../scenario.ts';
+} from '../schedule/scenario.ts';
 import { EXACT_CLOCK } from '../world/sim-clock.ts';
 
 export type PartName = string;
@@ -75,8 +75,8 @@ export const innerPartsOf = (scenario: Scenario, isKept: IsKept): readonly PartN
   );
 
 const items = (step: InvokeStep, name: PartName): readonly PartName[] =>
-  [...(step.arguments ?? [])].flatMap(([node, given]) =>
-    [...given].flatMap(([parameter, argument]) =>
+  [...(step.arguments ?? [])].flatMap(([node, args]) =>
+    [...args].flatMap(([parameter, argument]) =>
       listIn(argument).map((_, index) => itemName(name, node, parameter, index)),
     ),
   );
@@ -109,7 +109,7 @@ export function scenarioOf(scenario: Scenario, isKept: IsKept): Scenario {
 
 function stepOf(step: ClientStep, name: PartName, isKept: IsKept): ClientStep {
   if (step.do !== 'invoke') return step;
-  const given = [...(step.arguments ?? [])].map(
+  const args = [...(step.arguments ?? [])].map(
     ([node, parameters]) =>
       [
         node,
@@ -122,7 +122,7 @@ function stepOf(step: ClientStep, name: PartName, isKept: IsKept): ClientStep {
       ] as const,
   );
   const continuesSession = step.continuesSession === true && isKept(sessionName(name));
-  return { ...step, arguments: new Map(given), continuesSession };
+  return { ...step, arguments: new Map(args), continuesSession };
 }
 
 const keptItems = (

@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import type { Violation } from '../checks/violation.ts';
+import { lengthOf, describeSchedule } from '../schedule/describe-schedule.ts';
+import type { SeededSchedule } from '../schedule/scenario.ts';
 import { drawScenario } from '../workload/workload.ts';
-import type { Violation } from '../history/violation.ts';
 import { leaveOut } from './leave-out.ts';
 import { innerPartsOf, outerPartsOf, scenarioOf } from './schedule-parts.ts';
-import { shrinkSchedule, type Schedule } from './shrink-schedule.ts';
-import { lengthOf, tellSchedule } from './tell-schedule.ts';
+import { shrinkSchedule } from './shrink-schedule.ts';
 
 const isEverything = () => true;
 const isNothing = () => false;
@@ -63,7 +64,8 @@ describe('the parts of a scenario', () => {
   });
 });
 
-const described = (scenario: Schedule['scenario']) => tellSchedule({ seed: '', scenario });
+const described = (scenario: SeededSchedule['scenario']) =>
+  describeSchedule({ seed: '', scenario });
 
 describe('shrinking', () => {
   const violation = { kind: 'causal-read', key: 'a', sentence: 'at first' } as const;
@@ -71,7 +73,7 @@ describe('shrinking', () => {
   const putsB = /: .*put b/u;
 
   /** Goes wrong as long as somebody gets `a` in a plan, somebody puts `b`, and the seed allows it. */
-  const goesWrong = ({ seed, scenario }: Schedule): Promise<readonly Violation[]> => {
+  const goesWrong = ({ seed, scenario }: SeededSchedule): Promise<readonly Violation[]> => {
     const lines = described(scenario);
     const isWrong =
       lines.some((line) => /get a/u.test(line)) && lines.some((line) => putsB.test(line));
@@ -108,7 +110,7 @@ describe('shrinking', () => {
 });
 
 test('a schedule in words names everything that happens', () => {
-  const lines = tellSchedule({ seed: '7', scenario: drawScenario('7', 'causal') });
+  const lines = describeSchedule({ seed: '7', scenario: drawScenario('7', 'causal') });
   expect(lines[0]).toBe('seed 7');
   expect(lines.join('\n')).toMatch(/client 0 .*\n.*\n.*calls stayHome as settle-homes at lww/u);
   expect(lines.join('\n')).toMatch(/n\d: (?:get|put|add|remove|siblings|workMs) /u);

@@ -6,20 +6,14 @@
  * Whatever is left out moves what a seed draws afterwards, so each smaller scenario is tried with a
  * few seeds.
  */
-import type { Scenario } from '../scenario.ts';
-import { isSameClass, type Violation } from '../history/violation.ts';
+import { isSameClass, type Violation } from '../checks/violation.ts';
+import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 import { leaveOut } from './leave-out.ts';
 import { innerPartsOf, outerPartsOf, scenarioOf, type PartName } from './schedule-parts.ts';
 
-/** What one run is made of. */
-export interface Schedule {
-  readonly seed: string;
-  readonly scenario: Scenario;
-}
-
 export interface ShrinkOptions {
   /** Runs it and says what is wrong; a run that fails is a violation of kind `crash`. */
-  readonly violationsOf: (schedule: Schedule) => Promise<readonly Violation[]>;
+  readonly violationsOf: (schedule: SeededSchedule) => Promise<readonly Violation[]>;
   /** Of which the class is kept. */
   readonly violation: Violation;
   /** Default 3000. */
@@ -29,7 +23,7 @@ export interface ShrinkOptions {
 }
 
 export interface ShrunkSchedule {
-  readonly schedule: Schedule;
+  readonly schedule: SeededSchedule;
   /** What is wrong with it. */
   readonly violation: Violation;
   readonly runs: number;
@@ -44,7 +38,7 @@ const RUNS_MAX = 3_000;
 const SEEDS = 8;
 
 export async function shrinkSchedule(
-  schedule: Schedule,
+  schedule: SeededSchedule,
   options: ShrinkOptions,
 ): Promise<ShrunkSchedule> {
   const shrinking = new Shrinking(schedule, options);
@@ -57,12 +51,12 @@ class Shrinking {
   readonly #options: ShrinkOptions;
   readonly #seeds: readonly string[];
   readonly #gone = new Set<PartName>();
-  #schedule: Schedule;
+  #schedule: SeededSchedule;
   #violation: Violation;
   #runs = 0;
   #isMinimal = false;
 
-  constructor(schedule: Schedule, options: ShrinkOptions) {
+  constructor(schedule: SeededSchedule, options: ShrinkOptions) {
     this.#whole = schedule.scenario;
     this.#options = options;
     this.#schedule = schedule;

@@ -2,21 +2,8 @@
  * What a trace of a run is made of.
  */
 import type { RuntimeEvent } from '@stormglass/contract';
-import type { RoleMessage } from '@stormglass/runtime';
 import type { HistoryEntry } from '../history/history.ts';
-
-/** A message between two machines has arrived, or never will. */
-export interface MessageStep {
-  readonly kind: 'message';
-  readonly atUs: number;
-  readonly outcome: 'arrived' | 'lost' | 'for the dead';
-  readonly sentUs: number;
-  readonly from: string;
-  readonly to: string;
-  readonly fromMachine: string;
-  readonly toMachine: string;
-  readonly message: RoleMessage;
-}
+import type { MessageStep } from '../world/sim-network.ts';
 
 export type TraceStep =
   | MessageStep

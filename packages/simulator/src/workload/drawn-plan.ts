@@ -3,8 +3,9 @@
  */
 import { type Key, parseCallAddress } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
+import type { ScenarioFunction } from '../schedule/scenario.ts';
+import { stepOfTry } from '../schedule/tries.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
-import type { ScenarioFunction } from '../scenario.ts';
 import {
   callId,
   get,
@@ -15,8 +16,7 @@ import {
   remove,
   siblings,
   work,
-} from './script.ts';
-import { stepOfTry } from '../history/tries.ts';
+} from '../world/script.ts';
 
 /** What a planned function does, in order. */
 type Action =

@@ -3,7 +3,7 @@
  * plan says.
  */
 import type { NodeId, WorkerId } from '@stormglass/core';
-import type { ScenarioDag } from '../scenario.ts';
+import type { ScenarioDag } from '../schedule/scenario.ts';
 
 export interface WorkloadShape {
   readonly workers: readonly WorkerId[];

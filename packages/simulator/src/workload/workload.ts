@@ -3,13 +3,9 @@
  * and writes, and a world that is bad in some ways and good in others, because where everything fails
  * nothing is learned.
  */
-import type { ConsistencyLevel, InvocationId, Key, StorageId } from '@stormglass/core';
+import type { ConsistencyLevel, Key, StorageId } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import { drawCacheBudget, drawFaults, drawNetwork } from '../faults/draw-faults.ts';
-import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
-import { additionsIn, COUNTER, drawKeys, drawPlan, drawTurn, perform } from './drawn-plan.ts';
-import type { History } from '../history/history.ts';
-import type { PlannedFault } from '../faults/planned-fault.ts';
+import type { PlannedFault } from '../schedule/planned-fault.ts';
 import type {
   ClientStep,
   InvokeStep,
@@ -17,10 +13,12 @@ import type {
   ScenarioArgument,
   ScenarioDag,
   ScenarioFunction,
-} from '../scenario.ts';
+} from '../schedule/scenario.ts';
+import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
-import { stepOfTry } from '../history/tries.ts';
-import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './two-homes.ts';
+import { drawCacheBudget, drawFaults, drawNetwork } from './draw-faults.ts';
+import { drawKeys, drawPlan, drawTurn, perform } from './drawn-plan.ts';
+import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 
 /** The storage nodes of every drawn scenario. */
@@ -132,14 +130,14 @@ function drawClient(random: Random, client: number, style: Style): readonly Clie
 function drawInvocation(random: Random, invocation: string, style: Style): InvokeStep {
   const { level, keys, shape, reusesKeys } = style;
   const drawn = shape.nodes.map((node) => {
-    const given = new Map<string, ScenarioArgument>([
+    const args = new Map<string, ScenarioArgument>([
       ['home', { ref: homeOf(drawOne(random, shape.workers)) }],
       ['plan', { value: drawPlan(random, { keys, reusesKeys }, `${invocation}.${node}`) }],
     ]);
     if (shape.givesReferences && drawChance(random, 0.4)) {
-      given.set('given', { ref: drawOne(random, keys) });
+      args.set('given', { ref: drawOne(random, keys) });
     }
-    return [node, given] as const;
+    return [node, args] as const;
   });
   const dag = drawOne(random, shape.dags);
   return {
@@ -181,37 +179,5 @@ function drawCrowd(random: Random, { level, keys }: Style): readonly (readonly C
     }),
   );
 }
-
-/**
- * Every invocation that succeeded counts with all that its plan adds, every other one with nothing;
- * one that was never answered with all or nothing.
- */
-export function checkCounter(history: History, scenario: Scenario): readonly string[] {
-  const answered = new Map<InvocationId, boolean>();
-  for (const entry of history) {
-    if (entry.kind !== 'answer') continue;
-    const step = stepOfTry(entry.invocation);
-    answered.set(step, entry.failure === undefined || answered.get(step) === true);
-  }
-  let possible = new Set([0]);
-  for (const step of scenario.clients.flat()) {
-    if (step.do !== 'invoke') continue;
-    const additions = additionsOf(step);
-    const succeeded = answered.get(step.invocation);
-    if (additions === 0 || succeeded === false) continue;
-    const more = [...possible].map((sum) => sum + additions);
-    possible = new Set(succeeded === true ? more : [...possible, ...more]);
-  }
-  const final = history.find((entry) => entry.kind === 'final' && entry.key === COUNTER);
-  const counted = final?.kind === 'final' ? Number(final.value ?? 0) : 0;
-  if (final === undefined || possible.has(counted)) return [];
-  return [`${[...possible].join(' or ')} was added up to ${counted}`];
-}
-
-const additionsOf = (step: InvokeStep): number =>
-  [...(step.arguments?.values() ?? [])].reduce((sum, given) => {
-    const plan = given.get('plan');
-    return sum + (plan !== undefined && 'value' in plan ? additionsIn(plan.value) : 0);
-  }, 0);
 
 const partSizes: readonly Pick<Scenario, 'writesPerPartMax'>[] = [{}, {}, { writesPerPartMax: 1 }];

@@ -2,9 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EventQueue } from './event-queue.ts';
-import { SimLife } from './sim-life.ts';
-import { EXACT_CLOCK, simClock, WallClock } from './sim-clock.ts';
-import { simTimers } from './sim-timers.ts';
+import { EXACT_CLOCK, simClock, WallClock, simTimers } from './sim-clock.ts';
+import { SimLifetime } from './sim-lifetime.ts';
 
 const runAll = (queue: EventQueue): void => {
   while (queue.runNext());
@@ -42,11 +41,11 @@ describe('event queue', () => {
 
   test('timers count virtual milliseconds and die with their process', () => {
     const queue = new EventQueue();
-    const life = new SimLife('w1');
-    const timers = simTimers(queue, life);
+    const lifetime = new SimLifetime('w1');
+    const timers = simTimers(queue, lifetime);
     const woken: number[] = [];
     timers.after(1.5, () => woken.push(queue.nowUs));
-    timers.after(2, () => life.end());
+    timers.after(2, () => lifetime.end());
     timers.after(3, () => woken.push(queue.nowUs));
     runAll(queue);
     expect(woken).toEqual([1_500]);

@@ -9,7 +9,7 @@ export interface MachinePair {
   /** When the last message under way arrives. */
   quietAtUs: number;
   /** Messages that are under way, or wait until the recipient's pause is over. */
-  underWay: number;
+  inFlight: number;
 }
 
 export class Link {
@@ -66,7 +66,7 @@ export class Links {
 
   pairOf(fromMachine: string, toMachine: string): MachinePair {
     const pairs = inner(this.#pairs, fromMachine);
-    const pair = pairs.get(toMachine) ?? { quietAtUs: 0, underWay: 0 };
+    const pair = pairs.get(toMachine) ?? { quietAtUs: 0, inFlight: 0 };
     pairs.set(toMachine, pair);
     return pair;
   }

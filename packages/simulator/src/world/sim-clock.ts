@@ -2,8 +2,9 @@
  * The Clock port over virtual time. Durations are exact; the wall clock of each machine is wrong in
  * its own way.
  */
-import type { Clock } from '@stormglass/runtime';
+import type { Clock, Timers } from '@stormglass/runtime';
 import type { EventQueue } from './event-queue.ts';
+import type { SimLifetime } from './sim-lifetime.ts';
 
 /** Wall time at the start of every simulation: 2026-01-01T00:00:00Z. */
 const WALL_START_MS = 1_767_225_600_000;
@@ -43,3 +44,20 @@ export const simClock = (queue: EventQueue, wall: WallClock): Clock => ({
   nowUs: () => queue.nowUs,
   wallMs: () => wall.nowMs(),
 });
+
+export function simTimers(queue: EventQueue, lifetime: SimLifetime): Timers {
+  return {
+    after: (delayMs, wake) => {
+      // A timer that is due while the process pauses can still be cancelled by what comes first.
+      let isCancelled = false;
+      const due = (): void => {
+        if (!isCancelled) wake();
+      };
+      const cancel = queue.after(delayMs * 1000, () => lifetime.run(queue, due));
+      return () => {
+        isCancelled = true;
+        cancel();
+      };
+    },
+  };
+}

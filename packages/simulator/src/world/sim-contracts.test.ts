@@ -4,9 +4,9 @@
 import type { Store } from '@stormglass/runtime';
 import { describeStoreContract, describeTransportContract } from '@stormglass/runtime/testkit';
 import { EventQueue } from './event-queue.ts';
-import { FaultCounter } from '../faults/faults.ts';
+import { FaultCounter } from './fault-counter.ts';
 import { seededRandom } from './seeded-random.ts';
-import { SimLife } from './sim-life.ts';
+import { SimLifetime } from './sim-lifetime.ts';
 import { SimNetwork } from './sim-network.ts';
 import { SimDisk, SimStore } from './sim-store.ts';
 
@@ -25,7 +25,7 @@ describeStoreContract('simulated disk', async () => {
   const store = new SimStore({
     queue,
     random: seededRandom('contract'),
-    life: new SimLife('s1'),
+    lifetime: new SimLifetime('s1'),
     disk: new SimDisk(),
     delayUs: { min: 10, max: 1_000 },
   });
@@ -64,8 +64,8 @@ for (const isLocalInline of [true, false]) {
       beforeDelivery: () => undefined,
     });
     const endpoint = (machine: string) => {
-      const life = new SimLife(machine);
-      const transport = network.transportOf(`process/${machine}`, life);
+      const lifetime = new SimLifetime(machine);
+      const transport = network.transportOf(`process/${machine}`, lifetime);
       return {
         transport: {
           send: (...[to, message]: Parameters<typeof transport.send>): void => {
@@ -73,7 +73,7 @@ for (const isLocalInline of [true, false]) {
             run();
           },
         },
-        add: (role: Parameters<typeof network.attach>[0]) => network.attach(role, life),
+        add: (role: Parameters<typeof network.attach>[0]) => network.attach(role, lifetime),
       };
     };
     return { a: endpoint('a'), b: endpoint('b'), dispose: async () => undefined };

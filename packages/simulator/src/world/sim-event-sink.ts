@@ -5,33 +5,33 @@
 import { publicEventOf, type RuntimeEvent, type TimedEvent } from '@stormglass/contract';
 import type { EventSink } from '@stormglass/runtime';
 import type { EventQueue } from './event-queue.ts';
-import type { SimLife } from './sim-life.ts';
+import type { SimLifetime } from './sim-lifetime.ts';
 
 export class SimEventLog {
   readonly #queue: EventQueue;
   readonly #events: TimedEvent[] = [];
-  readonly #heard: ReadonlySet<RuntimeEvent['kind']> | undefined;
+  readonly #kinds: ReadonlySet<RuntimeEvent['kind']> | undefined;
   readonly #watchers = new Set<(event: RuntimeEvent) => void>();
 
   /** @param heard only these kinds are told and nothing is kept; all are where this is left out */
-  constructor(queue: EventQueue, heard?: ReadonlySet<RuntimeEvent['kind']>) {
+  constructor(queue: EventQueue, kinds?: ReadonlySet<RuntimeEvent['kind']>) {
     this.#queue = queue;
-    this.#heard = heard;
+    this.#kinds = kinds;
   }
 
   get events(): readonly TimedEvent[] {
     return this.#events;
   }
 
-  sinkOf(life: SimLife): EventSink {
+  sinkOf(lifetime: SimLifetime): EventSink {
     return {
       emit: (emitted, at = this.#queue.nowUs) => {
-        if (!life.isAlive) return;
+        if (!lifetime.isAlive) return;
         const event = publicEventOf(emitted);
-        if (this.#heard === undefined) this.#events.push({ at, event });
+        if (this.#kinds === undefined) this.#events.push({ at, event });
         for (const watcher of this.#watchers) watcher(event);
       },
-      isListening: (kind) => this.#heard?.has(kind) ?? true,
+      isListening: (kind) => this.#kinds?.has(kind) ?? true,
     };
   }
 

@@ -3,10 +3,10 @@ import type { FunctionDefinition } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { CallListener, CloudReply, CloudRequest, Outcome } from '@stormglass/runtime';
 import { EventQueue } from './event-queue.ts';
-import { get, put, work, type Script } from '../workload/script.ts';
+import { get, put, work, type Script } from './script.ts';
 import { seededRandom } from './seeded-random.ts';
 import { SimFunctionHost } from './sim-function-host.ts';
-import { SimLife } from './sim-life.ts';
+import { SimLifetime } from './sim-lifetime.ts';
 
 const definitionOf = (name: string): FunctionDefinition => ({
   name,
@@ -22,11 +22,11 @@ const definitionOf = (name: string): FunctionDefinition => ({
 
 function hostOf(script: Script) {
   const queue = new EventQueue();
-  const life = new SimLife('w1');
+  const lifetime = new SimLifetime('w1');
   const host = new SimFunctionHost({
     queue,
     random: seededRandom('host'),
-    life,
+    lifetime,
     scripts: new Map([['f', script]]),
     startUs: { min: 0, max: 0 },
     observe: { called: () => undefined, replied: () => undefined },
@@ -49,7 +49,7 @@ function hostOf(script: Script) {
   const runAll = (): void => {
     while (queue.runNext());
   };
-  return { queue, life, host, outcomes, requests, waiting, start, runAll };
+  return { queue, lifetime, host, outcomes, requests, waiting, start, runAll };
 }
 
 const values = (...found: string[]): CloudReply => ({ status: 'values', values: found });
@@ -137,7 +137,7 @@ describe('scripted function host', () => {
     cancelled.host.cancel('c1');
     const crashed = hostOf(script);
     crashed.start();
-    crashed.life.end();
+    crashed.lifetime.end();
     for (const run of [cancelled, crashed]) {
       run.runAll();
       expect(run.outcomes).toEqual([]);

@@ -21,8 +21,8 @@ import type {
 } from '@stormglass/runtime';
 import { drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
-import { RefusedRequest, type Script, type ScriptRun } from '../workload/script.ts';
-import type { SimLife } from './sim-life.ts';
+import { RefusedRequest, type Script, type ScriptRun } from './script.ts';
+import type { SimLifetime } from './sim-lifetime.ts';
 
 /** Hears everything that user code gets. */
 export interface FunctionObserver {
@@ -33,7 +33,7 @@ export interface FunctionObserver {
 export interface SimFunctionHostOptions {
   readonly queue: EventQueue;
   readonly random: Random;
-  readonly life: SimLife;
+  readonly lifetime: SimLifetime;
   readonly scripts: ReadonlyMap<FunctionName, Script>;
   /** Drawn for each call; passes before its first step. */
   readonly startUs: Range;
@@ -115,12 +115,13 @@ export class SimFunctionHost implements FunctionHost {
         this.#later(step.value.durationMs * 1000, call, () => this.#advance(call, { reply: DONE }));
         return;
       }
-      resumption = step.value.type === 'id' ? { reply: idOf(call) } : this.#ask(call, step.value);
+      resumption =
+        step.value.type === 'id' ? { reply: idOf(call) } : this.#request(call, step.value);
     }
   }
 
   /** The reply if it came at once; otherwise the call goes on when it comes. */
-  #ask(call: Call, request: CloudRequest): Resumption | undefined {
+  #request(call: Call, request: CloudRequest): Resumption | undefined {
     const { name, cloudPosition } = call.definition;
     assert(cloudPosition !== undefined, `The function ${name} was declared without cloud`);
     let atOnce: Resumption | undefined;
@@ -129,7 +130,7 @@ export class SimFunctionHost implements FunctionHost {
       this.#options.observe.replied(call.id, request, reply);
       const resumption = resumptionOf(reply);
       if (isInside) atOnce = resumption;
-      else if (this.#options.life.isAlive) this.#advance(call, resumption);
+      else if (this.#options.lifetime.isAlive) this.#advance(call, resumption);
     });
     isInside = false;
     return atOnce;
@@ -184,9 +185,9 @@ export class SimFunctionHost implements FunctionHost {
   }
 
   #later(delayUs: number, call: Call, then: () => void): Cancel {
-    const { queue, life } = this.#options;
+    const { queue, lifetime } = this.#options;
     return queue.after(delayUs, () =>
-      life.run(queue, () => {
+      lifetime.run(queue, () => {
         if (this.#isRunning(call)) then();
       }),
     );

@@ -2,9 +2,9 @@
 import type { Role, RoleMessage } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { EventQueue } from './event-queue.ts';
-import { FaultCounter } from '../faults/faults.ts';
+import { FaultCounter } from './fault-counter.ts';
 import { seededRandom } from './seeded-random.ts';
-import { SimLife } from './sim-life.ts';
+import { SimLifetime } from './sim-lifetime.ts';
 import { SimNetwork, type NetworkOptions } from './sim-network.ts';
 
 const orderly: NetworkOptions = {
@@ -57,9 +57,9 @@ describe('simulated network', () => {
   test('messages of a pair stay in order, those of other pairs overtake', () => {
     const orders = Array.from({ length: 20 }, (_, seed) => {
       const { network, recorder, texts, runAll } = networkOf(`order ${seed}`);
-      network.attach(recorder('storage/s1'), new SimLife('s1'));
-      const a = network.transportOf('cache/w1', new SimLife('w1'));
-      const b = network.transportOf('cache/w2', new SimLife('w2'));
+      network.attach(recorder('storage/s1'), new SimLifetime('s1'));
+      const a = network.transportOf('cache/w1', new SimLifetime('w1'));
+      const b = network.transportOf('cache/w2', new SimLifetime('w2'));
       for (const turn of [1, 2, 3, 4]) {
         a.send('storage/s1', forget(`a${turn}`));
         b.send('storage/s1', forget(`b${turn}`));
@@ -75,8 +75,8 @@ describe('simulated network', () => {
 
   test('with a refresh interval, pushes arrive at its ticks and hold up nothing behind them', () => {
     const { network, received, recorder, runAll, queue } = networkOf('refresh', { refreshMs: 100 });
-    network.attach(recorder('cache/w1'), new SimLife('w1'));
-    const storage = network.transportOf('storage/s1', new SimLife('s1'));
+    network.attach(recorder('cache/w1'), new SimLifetime('w1'));
+    const storage = network.transportOf('storage/s1', new SimLifetime('s1'));
     for (const afterMs of [0, 1, 150]) {
       queue.at(afterMs * 1000, () => {
         storage.send('cache/w1', update('k'));
@@ -96,11 +96,11 @@ describe('simulated network', () => {
   test('a machine has no objects of another one where messages are checked, and as sent elsewhere', () => {
     for (const isStrict of [true, false]) {
       const { network, received, recorder, runAll } = networkOf('copies', {}, isStrict);
-      const w1 = new SimLife('w1');
+      const w1 = new SimLifetime('w1');
       network.attach(recorder('cache/w1'), w1);
       const sent = update('k');
-      network.transportOf('storage/s2', new SimLife('s2')).send('cache/w1', sent);
-      network.transportOf('storage/s1', new SimLife('s1')).send('cache/w1', sent);
+      network.transportOf('storage/s2', new SimLifetime('s2')).send('cache/w1', sent);
+      network.transportOf('storage/s1', new SimLifetime('s1')).send('cache/w1', sent);
       runAll();
       expect(received.map(({ message }) => message)).toEqual([sent, sent]);
       const parts = (message: RoleMessage): readonly unknown[] =>
@@ -116,7 +116,7 @@ describe('simulated network', () => {
 
   test('inside a process a message is handed over as it is', () => {
     const { network, received, recorder, runAll } = networkOf('copies');
-    const w1 = new SimLife('w1');
+    const w1 = new SimLifetime('w1');
     network.attach(recorder('cache/w1'), w1);
     const sent = update('k');
     network.transportOf('executor/w1/e1', w1).send('cache/w1', sent);
@@ -127,7 +127,7 @@ describe('simulated network', () => {
   test('roles of one machine answer inside send, or one turn later', () => {
     for (const isLocalInline of [true, false]) {
       const { network, recorder, texts, runAll } = networkOf('local', { isLocalInline });
-      const w1 = new SimLife('w1');
+      const w1 = new SimLifetime('w1');
       const cache = network.transportOf('cache/w1', w1);
       network.attach(recorder('executor/w1/e1'), w1);
       network.attach(
@@ -143,8 +143,8 @@ describe('simulated network', () => {
 
   test('a held link keeps its messages, a cut one loses them, each in one direction', () => {
     const { network, recorder, texts, runAll } = networkOf('links');
-    const s1 = new SimLife('s1');
-    const w1 = new SimLife('w1');
+    const s1 = new SimLifetime('s1');
+    const w1 = new SimLifetime('w1');
     network.attach(recorder('storage/s1'), s1);
     network.attach(recorder('cache/w1'), w1);
     const storage = network.transportOf('storage/s1', s1);
@@ -165,9 +165,9 @@ describe('simulated network', () => {
 
   test('a gate keeps what it is told to, until it lets some of it pass', () => {
     const { network, recorder, texts, runAll } = networkOf('gate');
-    const s1 = new SimLife('s1');
-    network.attach(recorder('cache/w1'), new SimLife('w1'));
-    network.attach(recorder('cache/w2'), new SimLife('w2'));
+    const s1 = new SimLifetime('s1');
+    network.attach(recorder('cache/w1'), new SimLifetime('w1'));
+    network.attach(recorder('cache/w2'), new SimLifetime('w2'));
     const storage = network.transportOf('storage/s1', s1);
     network.setGate(({ message }) => message.type === 'storage.forget' && message.cache !== 'free');
     for (const text of ['one', 'two', 'free']) storage.send('cache/w1', forget(text));
@@ -185,13 +185,13 @@ describe('simulated network', () => {
 
   test('a restarted role gets nothing that was meant for its predecessor, the dead send nothing', () => {
     const { network, recorder, texts, runAll } = networkOf('incarnations');
-    const first = new SimLife('w1');
-    const s1 = new SimLife('s1');
+    const first = new SimLifetime('w1');
+    const s1 = new SimLifetime('s1');
     network.attach(recorder('cache/w1'), first);
     const storage = network.transportOf('storage/s1', s1);
     storage.send('cache/w1', forget('to the first'));
     first.end();
-    network.attach(recorder('cache/w1'), new SimLife('w1'));
+    network.attach(recorder('cache/w1'), new SimLifetime('w1'));
     storage.send('cache/w1', forget('to the second'));
     network.transportOf('cache/w1', first).send('cache/w1', forget('from the dead'));
     runAll();
@@ -200,8 +200,8 @@ describe('simulated network', () => {
 
   test('only messages that may repeat are duplicated', () => {
     const { network, recorder, texts, runAll } = networkOf('twice', { duplicateShare: 1 });
-    network.attach(recorder('cache/w1'), new SimLife('w1'));
-    const storage = network.transportOf('storage/s1', new SimLife('s1'));
+    network.attach(recorder('cache/w1'), new SimLifetime('w1'));
+    const storage = network.transportOf('storage/s1', new SimLifetime('s1'));
     storage.send('cache/w1', update('k'));
     storage.send('cache/w1', forget('once'));
     runAll();
@@ -210,8 +210,8 @@ describe('simulated network', () => {
 
   test('a message that does not fit its schema stops a strict simulation', () => {
     const { network, recorder } = networkOf('schema', {}, true);
-    network.attach(recorder('cache/w1'), new SimLife('w1'));
-    const storage = network.transportOf('storage/s1', new SimLife('s1'));
+    network.attach(recorder('cache/w1'), new SimLifetime('w1'));
+    const storage = network.transportOf('storage/s1', new SimLifetime('s1'));
     expect(() => storage.send('cache/w1', forget(7 as unknown as string))).toThrow(
       'expected string',
     );
@@ -219,8 +219,8 @@ describe('simulated network', () => {
 
   test('a link that several hold goes on when the last of them is gone', () => {
     const { network, recorder, texts, runAll } = networkOf('holders');
-    network.attach(recorder('cache/w1'), new SimLife('w1'));
-    const storage = network.transportOf('storage/s1', new SimLife('s1'));
+    network.attach(recorder('cache/w1'), new SimLifetime('w1'));
+    const storage = network.transportOf('storage/s1', new SimLifetime('s1'));
     network.hold('s1', 'w1', 'one');
     network.hold('s1', 'w1', 'other');
     storage.send('cache/w1', forget('held'));
@@ -234,9 +234,9 @@ describe('simulated network', () => {
 
   test('a machine that pauses gets everything in order when it wakes', () => {
     const { network, queue, received, recorder, texts, runAll } = networkOf('pause');
-    const w1 = new SimLife('w1');
+    const w1 = new SimLifetime('w1');
     network.attach(recorder('cache/w1'), w1);
-    const storage = network.transportOf('storage/s1', new SimLife('s1'));
+    const storage = network.transportOf('storage/s1', new SimLifetime('s1'));
     w1.pauseUntil(50_000);
     for (const text of ['first', 'second', 'third']) storage.send('cache/w1', forget(text));
     queue.at(40_000, () => storage.send('cache/w1', forget('fourth')));
@@ -248,16 +248,16 @@ describe('simulated network', () => {
   test('a share of messages is lost, and one fault more does not move the delays', () => {
     const arrivals = (options: Partial<NetworkOptions>): ReadonlyMap<string, number> => {
       const { network, received, recorder, runAll } = networkOf('loss', options);
-      network.attach(recorder('cache/w1'), new SimLife('w1'));
-      const storage = network.transportOf('storage/s1', new SimLife('s1'));
+      network.attach(recorder('cache/w1'), new SimLifetime('w1'));
+      const storage = network.transportOf('storage/s1', new SimLifetime('s1'));
       storage.send('cache/w1', forget('first'));
       for (let index = 0; index < 200; index += 1) storage.send('cache/w1', update('k'));
       runAll();
       return new Map(received.map(({ message, us }) => [message.type, us]));
     };
     const { network, received, recorder, runAll } = networkOf('loss', { lossShare: 0.3 });
-    network.attach(recorder('cache/w1'), new SimLife('w1'));
-    const storage = network.transportOf('storage/s1', new SimLife('s1'));
+    network.attach(recorder('cache/w1'), new SimLifetime('w1'));
+    const storage = network.transportOf('storage/s1', new SimLifetime('s1'));
     for (let index = 0; index < 1_000; index += 1) storage.send('cache/w1', update('k'));
     runAll();
     expect(received.length).toBeGreaterThan(600);
@@ -268,8 +268,8 @@ describe('simulated network', () => {
 
   test('messages that may repeat may overtake each other; others keep their order', () => {
     const { network, received, recorder, runAll } = networkOf('loose', { reorderShare: 0.5 });
-    network.attach(recorder('cache/w1'), new SimLife('w1'));
-    const storage = network.transportOf('storage/s1', new SimLife('s1'));
+    network.attach(recorder('cache/w1'), new SimLifetime('w1'));
+    const storage = network.transportOf('storage/s1', new SimLifetime('s1'));
     const names = Array.from({ length: 30 }, (_, index) => `${index}`);
     for (const name of names) storage.send('cache/w1', update(name));
     for (const name of names) storage.send('cache/w1', forget(name));

@@ -6,16 +6,20 @@
  * cuts a link.
  */
 import { assert } from '@stormglass/core';
-import { roleMessage, type RoleMessage } from '@stormglass/runtime';
-import type { Address, Random, Role, Transport } from '@stormglass/runtime';
-import { Blockades } from './blockades.ts';
+import {
+  roleMessage,
+  type RoleMessage,
+  type Address,
+  type Random,
+  type Role,
+  type Transport,
+} from '@stormglass/runtime';
 import { drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
-import type { FaultCounter } from '../faults/faults.ts';
+import type { FaultCounter } from './fault-counter.ts';
 import { Links, type Link, type MachinePair } from './links.ts';
-import { mayRepeat } from './message-contracts.ts';
-import type { SimLife } from './sim-life.ts';
-import type { MessageStep, Tracer } from '../trace/trace-step.ts';
+import { Partitions } from './partitions.ts';
+import type { SimLifetime } from './sim-lifetime.ts';
 
 export interface NetworkOptions {
   /** Between machines. */
@@ -43,7 +47,7 @@ const LOCAL_DEPTH_MAX = 200;
 
 interface Attachment {
   readonly role: Role;
-  readonly life: SimLife;
+  readonly lifetime: SimLifetime;
 }
 
 interface Delivery {
@@ -51,13 +55,13 @@ interface Delivery {
   readonly to: Address;
   readonly message: RoleMessage;
   readonly sentUs: number;
-  readonly sender: SimLife;
+  readonly sender: SimLifetime;
   /** Only this incarnation of the recipient may get it. */
   readonly recipient: Attachment;
 }
 
 /** A message between two machines, as a gate sees it. */
-export interface Passage {
+export interface Envelope {
   readonly from: Address;
   readonly to: Address;
   readonly fromMachine: string;
@@ -65,16 +69,31 @@ export interface Passage {
   readonly message: RoleMessage;
 }
 
+/** A message between two machines has arrived, or never will. */
+export interface MessageStep {
+  readonly kind: 'message';
+  readonly atUs: number;
+  readonly outcome: 'arrived' | 'lost' | 'recipient-dead';
+  readonly sentUs: number;
+  readonly from: string;
+  readonly to: string;
+  readonly fromMachine: string;
+  readonly toMachine: string;
+  readonly message: RoleMessage;
+}
+
+type MessageTracer = (step: MessageStep) => void;
+
 const CALM_SHARES = { slowShare: 0, duplicateShare: 0, lossShare: 0, reorderShare: 0 };
 
 /** In the name of the scenario's steps. */
 const BY_STEP = 'a step';
 
-const passageOf = ({ from, to, message, sender, recipient }: Delivery): Passage => ({
+const envelopeOf = ({ from, to, message, sender, recipient }: Delivery): Envelope => ({
   from,
   to,
   fromMachine: sender.machine,
-  toMachine: recipient.life.machine,
+  toMachine: recipient.lifetime.machine,
   message,
 });
 
@@ -84,20 +103,20 @@ export class SimNetwork {
   #options: NetworkOptions;
   readonly #parse: (message: RoleMessage) => RoleMessage = (message) => message;
   readonly #faultCounter: FaultCounter;
-  readonly #trace: Tracer | undefined;
-  readonly #beforeDelivery: (to: Address, life: SimLife, message: RoleMessage) => void;
+  readonly #trace: MessageTracer | undefined;
+  readonly #beforeDelivery: (to: Address, lifetime: SimLifetime, message: RoleMessage) => void;
   readonly #roles = new Map<Address, Attachment>();
   readonly #links: Links;
-  readonly #blockades = new Blockades<Delivery>((waiting) => {
+  readonly #partitions = new Partitions<Delivery>((waiting) => {
     // A connection dies with the process that opened it, and with it what was held back.
     for (const delivery of waiting) if (delivery.sender.isAlive) this.#travel(delivery);
   });
   /** What every message to a machine takes longer. */
   readonly #slow = new Map<string, Range>();
   readonly #atGate: Delivery[] = [];
-  #gate: ((passage: Passage) => boolean) | undefined;
+  #gate: ((envelope: Envelope) => boolean) | undefined;
   /** Of each process: calls of `send` that stand inside each other, and messages that wait. */
-  readonly #local = new Map<SimLife, { depth: number; waiting: number }>();
+  readonly #local = new Map<SimLifetime, { depth: number; waiting: number }>();
 
   constructor(options: {
     readonly queue: EventQueue;
@@ -106,9 +125,9 @@ export class SimNetwork {
     /** Whether a message that does not fit its schema stops the run. */
     readonly isStrict: boolean;
     readonly faults: FaultCounter;
-    readonly trace?: Tracer | undefined;
+    readonly trace?: MessageTracer | undefined;
     /** Sees each message just before its recipient does; may end the recipient's life. */
-    readonly beforeDelivery: (to: Address, life: SimLife, message: RoleMessage) => void;
+    readonly beforeDelivery: (to: Address, lifetime: SimLifetime, message: RoleMessage) => void;
   }) {
     this.#queue = options.queue;
     this.#random = options.random;
@@ -120,25 +139,25 @@ export class SimNetwork {
     this.#beforeDelivery = options.beforeDelivery;
   }
 
-  attach(role: Role, life: SimLife): void {
+  attach(role: Role, lifetime: SimLifetime): void {
     assert(
-      this.#roles.get(role.address)?.life.isAlive !== true,
+      this.#roles.get(role.address)?.lifetime.isAlive !== true,
       `Two live roles have the address ${role.address}`,
     );
-    this.#roles.set(role.address, { role, life });
+    this.#roles.set(role.address, { role, lifetime });
   }
 
-  transportOf(from: Address, life: SimLife): Transport {
+  transportOf(from: Address, lifetime: SimLifetime): Transport {
     return {
       send: (to, message) => {
-        if (life.isAlive) this.#send({ from, to, life, message });
+        if (lifetime.isAlive) this.#send({ from, to, lifetime, message });
       },
     };
   }
 
   /** Whether no message is under way between these machines. */
   isQuiet(fromMachine: string, toMachine: string): boolean {
-    return this.#links.pairOf(fromMachine, toMachine).underWay === 0;
+    return this.#links.pairOf(fromMachine, toMachine).inFlight === 0;
   }
 
   /** When the last message under way between these machines has arrived. */
@@ -161,7 +180,7 @@ export class SimNetwork {
 
   /** Ends a hold or a cut; when nobody holds the link any more, what waited goes on its way. */
   heal(fromMachine: string, toMachine: string, by = BY_STEP): void {
-    this.#blockades.heal(fromMachine, toMachine, by);
+    this.#partitions.heal(fromMachine, toMachine, by);
   }
 
   /** Everything to this machine takes longer from now on, or as long as usual again. */
@@ -174,14 +193,14 @@ export class SimNetwork {
    * Asks `keeps` of every message between machines from now on; those that it keeps wait for {@link letPass}.
    * Unlike a held link this reorders what one sender tells one recipient.
    */
-  setGate(keeps: ((passage: Passage) => boolean) | undefined): void {
+  setGate(keeps: ((envelope: Envelope) => boolean) | undefined): void {
     this.#gate = keeps;
   }
 
   /** The messages at the gate that match go on their way; returns how many. */
-  letPass(matches: (passage: Passage) => boolean): number {
+  letPass(matches: (envelope: Envelope) => boolean): number {
     const waiting = this.#atGate.splice(0);
-    const passing = waiting.filter((delivery) => matches(passageOf(delivery)));
+    const passing = waiting.filter((delivery) => matches(envelopeOf(delivery)));
     this.#atGate.push(...waiting.filter((delivery) => !passing.includes(delivery)));
     for (const delivery of passing) if (delivery.sender.isAlive) this.#travel(delivery);
     return passing.length;
@@ -191,30 +210,30 @@ export class SimNetwork {
   healAll(): void {
     this.#slow.clear();
     this.#options = { ...this.#options, ...CALM_SHARES };
-    this.#blockades.healAll();
+    this.#partitions.healAll();
   }
 
-  #block(from: string, to: string, block: Parameters<Blockades<Delivery>['block']>[2]): void {
-    this.#blockades.block(from, to, block);
+  #block(from: string, to: string, block: Parameters<Partitions<Delivery>['block']>[2]): void {
+    this.#partitions.block(from, to, block);
     this.#faultCounter.count('partition');
   }
 
   #send(sent: {
     readonly from: Address;
     readonly to: Address;
-    readonly life: SimLife;
+    readonly lifetime: SimLifetime;
     readonly message: RoleMessage;
   }): void {
     const recipient = this.#roles.get(sent.to);
-    if (recipient === undefined || !recipient.life.isAlive) return;
-    const isLocal = recipient.life === sent.life;
+    if (recipient === undefined || !recipient.lifetime.isAlive) return;
+    const isLocal = recipient.lifetime === sent.lifetime;
     const message = this.#parse(sent.message);
     const delivery: Delivery = {
       from: sent.from,
       to: sent.to,
       message,
       sentUs: this.#queue.nowUs,
-      sender: sent.life,
+      sender: sent.lifetime,
       recipient,
     };
     if (isLocal) {
@@ -226,12 +245,12 @@ export class SimNetwork {
 
   #sendOut(delivery: Delivery): void {
     const { message, sender, recipient } = delivery;
-    const { machine } = recipient.life;
-    if (this.#blockades.loses(sender.machine, machine)) {
+    const { machine } = recipient.lifetime;
+    if (this.#partitions.loses(sender.machine, machine)) {
       this.#lose(delivery);
       return;
     }
-    if (this.#gate?.(passageOf(delivery)) === true) {
+    if (this.#gate?.(envelopeOf(delivery)) === true) {
       this.#atGate.push(delivery);
       return;
     }
@@ -241,7 +260,7 @@ export class SimNetwork {
       this.#lose(delivery);
       return;
     }
-    if (this.#blockades.keeps(sender.machine, machine, delivery)) return;
+    if (this.#partitions.keeps(sender.machine, machine, delivery)) return;
     this.#travel(delivery, link);
     if (!link.happens('duplicate', mayRepeat(message) ? duplicateShare : 0)) return;
     this.#faultCounter.count('duplicated message');
@@ -276,7 +295,7 @@ export class SimNetwork {
     const { pair } = link;
     const { delayUs, reorderShare = 0, refreshMs } = this.#options;
     const drawnUs = this.#queue.nowUs + drawInteger(link.drawsOf('delay'), delayUs);
-    const arrival = drawnUs + this.#extraUs(link, recipient.life.machine);
+    const arrival = drawnUs + this.#extraUs(link, recipient.lifetime.machine);
     if (message.type.startsWith('cache.update') && refreshMs !== undefined) {
       this.#queue.at(this.#nextRefreshUs(sender.machine, arrival, refreshMs), () =>
         this.#deliver(delivery),
@@ -290,35 +309,35 @@ export class SimNetwork {
       : Math.max(arrival, link.arrivedUntilUs);
     if (!isLoose) link.arrivedUntilUs = arrivalUs;
     pair.quietAtUs = Math.max(arrivalUs, pair.quietAtUs);
-    pair.underWay += 1;
+    pair.inFlight += 1;
     this.#queue.at(arrivalUs, () => this.#arrive(delivery, pair));
   }
 
   #arrive(delivery: Delivery, pair: MachinePair): void {
-    delivery.recipient.life.run(
+    delivery.recipient.lifetime.run(
       this.#queue,
       () => {
-        pair.underWay -= 1;
-        this.#tell(delivery, 'arrived');
+        pair.inFlight -= 1;
+        this.#traceMessage(delivery, 'arrived');
         this.#handOver(delivery);
       },
       () => {
-        pair.underWay -= 1;
-        this.#tell(delivery, 'for the dead');
+        pair.inFlight -= 1;
+        this.#traceMessage(delivery, 'recipient-dead');
       },
     );
   }
 
   #lose(delivery: Delivery): void {
     this.#faultCounter.count('lost message');
-    this.#tell(delivery, 'lost');
+    this.#traceMessage(delivery, 'lost');
   }
 
-  #tell(delivery: Delivery, outcome: MessageStep['outcome']): void {
+  #traceMessage(delivery: Delivery, outcome: MessageStep['outcome']): void {
     if (this.#trace === undefined) return;
     const { sentUs } = delivery;
     const atUs = this.#queue.nowUs;
-    this.#trace({ kind: 'message', atUs, outcome, sentUs, ...passageOf(delivery) });
+    this.#trace({ kind: 'message', atUs, outcome, sentUs, ...envelopeOf(delivery) });
   }
 
   /** What this message takes longer than usual. */
@@ -334,7 +353,7 @@ export class SimNetwork {
   #linkOf({ from, to, sender, recipient }: Delivery): Link {
     return this.#links.linkOf(
       { address: from, machine: sender.machine },
-      { address: to, machine: recipient.life.machine },
+      { address: to, machine: recipient.lifetime.machine },
     );
   }
 
@@ -345,11 +364,26 @@ export class SimNetwork {
   }
 
   #deliver(delivery: Delivery): void {
-    delivery.recipient.life.run(this.#queue, () => this.#handOver(delivery));
+    delivery.recipient.lifetime.run(this.#queue, () => this.#handOver(delivery));
   }
 
   #handOver({ to, message, recipient }: Delivery): void {
-    this.#beforeDelivery(to, recipient.life, message);
-    if (recipient.life.isAlive) recipient.role.receive(message);
+    this.#beforeDelivery(to, recipient.lifetime, message);
+    if (recipient.lifetime.isAlive) recipient.role.receive(message);
   }
 }
+
+/** Their recipients must take them more than once, and in any order among themselves. */
+const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
+  'executor.trigger',
+  'scheduler.session',
+  'executor.deliver',
+  'executor.receipt',
+  'storage.relay',
+  'cache.update',
+  'cache.updates',
+  'storage.merge',
+  'storage.commit',
+]);
+
+const mayRepeat = ({ type }: RoleMessage): boolean => repeatable.has(type);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { EventQueue } from './event-queue.ts';
 import { seededRandom } from './seeded-random.ts';
-import { SimLife } from './sim-life.ts';
+import { SimLifetime } from './sim-lifetime.ts';
 import { SimDisk, SimStore } from './sim-store.ts';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
@@ -11,15 +11,15 @@ const text = (found: Uint8Array | undefined): string | undefined =>
 
 function storeOn(disk: SimDisk, seed = 'disk') {
   const queue = new EventQueue();
-  const life = new SimLife('s1');
+  const lifetime = new SimLifetime('s1');
   const random = seededRandom(seed);
-  const store = new SimStore({ queue, random, life, disk, delayUs: { min: 100, max: 900 } });
+  const store = new SimStore({ queue, random, lifetime, disk, delayUs: { min: 100, max: 900 } });
   const finish = async <T>(promise: Promise<T>): Promise<T> => {
     while (queue.runNext());
     return await promise;
   };
   const crash = (): void => {
-    life.end();
+    lifetime.end();
     store.crash();
   };
   return { queue, store, finish, crash };

@@ -6,7 +6,7 @@
 import type { Random, Store, StoreEntry, StoreRange } from '@stormglass/runtime';
 import { drawChance, drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
-import type { SimLife } from './sim-life.ts';
+import type { SimLifetime } from './sim-lifetime.ts';
 
 /** What survives a crash. */
 export class SimDisk {
@@ -18,7 +18,7 @@ export class SimDisk {
 export interface SimStoreOptions {
   readonly queue: EventQueue;
   readonly random: Random;
-  readonly life: SimLife;
+  readonly lifetime: SimLifetime;
   readonly disk: SimDisk;
   readonly delayUs: Range;
 }
@@ -90,10 +90,10 @@ export class SimStore implements Store {
   }
 
   #read<T>(read: () => T): Promise<T> {
-    const { queue, life } = this.#options;
+    const { queue, lifetime } = this.#options;
     return new Promise((resolve) => {
       queue.after(this.#delayUs(), () =>
-        life.run(queue, () => {
+        lifetime.run(queue, () => {
           queue.notePromise();
           resolve(read());
         }),
@@ -102,14 +102,14 @@ export class SimStore implements Store {
   }
 
   #change(change: Change): Promise<void> {
-    const { queue, life } = this.#options;
+    const { queue, lifetime } = this.#options;
     this.#unsynced.push(change);
     this.#syncedUntilUs = Math.max(this.#syncedUntilUs, queue.nowUs) + this.#delayUs();
     return new Promise((resolve) => {
       queue.at(this.#syncedUntilUs, () => {
-        if (!life.isAlive) return;
+        if (!lifetime.isAlive) return;
         this.#applyOldest();
-        life.run(queue, () => {
+        lifetime.run(queue, () => {
           queue.notePromise();
           resolve();
         });

@@ -3,10 +3,10 @@
  * (protocols.md 4.1, E6; definitions of correctness.md 6.3 and 6.7). Knows versions and
  * happens-before, and nothing of levels, caches' contents or sessions.
  */
-import { type InvocationId, type Key, must, type NodeId } from '@stormglass/core';
-import { GroundTruth } from './ground-truth.ts';
+import { type InvocationId, type Key, must } from '@stormglass/core';
+import { nodeAndAncestors } from '../../schedule/scenario.ts';
+import { GroundTruth, type WriteSet } from './ground-truth.ts';
 import type { RecordedExecution, RecordedRead, RecordedRun } from './recorded-run.ts';
-import type { WriteSet } from './write-set.ts';
 
 export const anomalyKinds = [
   /** Its commit met a concurrent version of the key, and only one of the two remained. */
@@ -83,10 +83,8 @@ class ExecutionCheck {
   }
 
   session({ reads, plan }: RecordedExecution): boolean {
-    const upstream = ancestorsIn(plan.dag.edges);
-    return this.#isOutOfOrder(
-      reads,
-      (earlier, later) => earlier.node === later.node || upstream(later.node).has(earlier.node),
+    return this.#isOutOfOrder(reads, (earlier, later) =>
+      nodeAndAncestors(later.node, plan.dag.edges).has(earlier.node),
     );
   }
 
@@ -134,18 +132,4 @@ class ExecutionCheck {
       return visible.every((seen) => past.has(seen));
     });
   }
-}
-
-/** Node → every node that finished before it started. */
-function ancestorsIn(
-  edges: readonly { readonly from: NodeId; readonly to: NodeId }[],
-): (node: NodeId) => ReadonlySet<NodeId> {
-  return (node) => {
-    const found = new Set<NodeId>([node]);
-    for (const reached of found) {
-      for (const { from, to } of edges) if (to === reached) found.add(from);
-    }
-    found.delete(node);
-    return found;
-  };
 }

@@ -7,7 +7,7 @@ import {
   must,
   type ProtocolStrategies,
 } from '@stormglass/core';
-import { runSimulation } from '../../run-simulation.ts';
+import { runSimulation } from '../../run/run-simulation.ts';
 import {
   countAnomalies,
   readersOfLossy,

@@ -8,7 +8,6 @@
 import type { VersionVector } from '@stormglass/contract';
 import { assert, type InvocationId, type Key, must } from '@stormglass/core';
 import type { RecordedMerge, RecordedRead, RecordedRun } from './recorded-run.ts';
-import { WriteSet } from './write-set.ts';
 
 /** The write of one execution; executions and writes have the same numbers. */
 interface Write {
@@ -134,5 +133,31 @@ export class GroundTruth {
     const visible = this.#coveredBy(key, version);
     assert(visible.includes(seen), `The version of ${key} includes ${value}, which was seen`);
     return visible;
+  }
+}
+
+const WORD_BITS = 32;
+
+export class WriteSet {
+  readonly #words: Uint32Array;
+
+  /** Empty, for writes 0 to `size - 1`. */
+  constructor(size: number) {
+    this.#words = new Uint32Array(Math.ceil(size / WORD_BITS));
+  }
+
+  add(write: number): void {
+    const word = write >>> 5;
+    this.#words[word] = (this.#words[word] ?? 0) | (1 << (write & 31));
+  }
+
+  addAll(other: WriteSet): void {
+    for (const [word, bits] of other.#words.entries()) {
+      this.#words[word] = (this.#words[word] ?? 0) | bits;
+    }
+  }
+
+  has(write: number): boolean {
+    return ((this.#words[write >>> 5] ?? 0) & (1 << (write & 31))) !== 0;
   }
 }

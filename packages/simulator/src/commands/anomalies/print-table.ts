@@ -2,7 +2,7 @@
  * The anomaly table as text, with everything that it depends on.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../schedule/scenario.ts';
 import type { LevelResult } from './evaluate-level.ts';
 import { VALUE_BYTES, type WorkloadOptions } from './published-workload.ts';
 

@@ -6,7 +6,6 @@
  */
 import { type ConsistencyLevel, type Key, must, type NodeId } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import { drawInteger, drawOne } from '../../world/draws.ts';
 import {
   CALM_SCENARIO,
   type InvokeStep,
@@ -14,8 +13,9 @@ import {
   type ScenarioArgument,
   type ScenarioDag,
   type ScenarioFunction,
-} from '../../scenario.ts';
-import { put } from '../../workload/script.ts';
+} from '../../schedule/scenario.ts';
+import { drawInteger, drawOne } from '../../world/draws.ts';
+import { put } from '../../world/script.ts';
 import { seededRandom } from '../../world/seeded-random.ts';
 import { EXACT_CLOCK } from '../../world/sim-clock.ts';
 import { Zipf } from './zipf.ts';
@@ -173,7 +173,7 @@ const keyOf = (rank: number): Key => `k${rank}`;
 function invocationOf(execution: PlannedExecution, level: ConsistencyLevel): InvokeStep {
   const { dag, references, writes, value } = execution;
   const sink = must(dag.nodes.at(-1), 'a DAG has nodes').id;
-  const given = dag.nodes.map(({ id }) => {
+  const args = dag.nodes.map(({ id }) => {
     const taken = new Map<string, ScenarioArgument>();
     for (const [parameter, ref] of references.get(id) ?? []) taken.set(parameter, { ref });
     if (id === sink) taken.set('key', { value: writes }).set('value', { value });
@@ -183,7 +183,7 @@ function invocationOf(execution: PlannedExecution, level: ConsistencyLevel): Inv
     do: 'invoke',
     invocation: execution.invocation,
     dag: dag.name,
-    arguments: new Map(given),
+    arguments: new Map(args),
     level,
   };
 }

@@ -3,9 +3,9 @@
  */
 import { must } from '@stormglass/core';
 import { allDefects } from '../../defects/all-defects.ts';
-import { huntDefect, shrinkFound } from '../../defects/hunt-defect.ts';
-import { scheduleText } from '../../schedule-text.ts';
-import { lengthOf, tellSchedule } from '../../shrink/tell-schedule.ts';
+import { searchForDefect, shrinkFound } from '../../defects/search-for-defect.ts';
+import { lengthOf, describeSchedule } from '../../schedule/describe-schedule.ts';
+import { scheduleText } from '../../schedule/schedule-text.ts';
 
 export interface DefectTask {
   readonly name: string;
@@ -27,7 +27,7 @@ interface FoundReport {
   readonly length: number;
   /** Whether nothing more can be left out of it. */
   readonly isMinimal: boolean;
-  readonly told: readonly string[];
+  readonly description: readonly string[];
   /** For a file that can be run again. */
   readonly text: string;
 }
@@ -35,7 +35,7 @@ interface FoundReport {
 export async function reportDefect({ name, schedulesMax }: DefectTask): Promise<DefectReport> {
   const known = allDefects.find((candidate) => candidate.name === name);
   const defect = must(known, `There is no defect ${name}`);
-  const { schedules, found } = await huntDefect(defect, schedulesMax);
+  const { schedules, found } = await searchForDefect(defect, schedulesMax);
   if (found === undefined) return { name, schedules, found };
   const { schedule, violation, isMinimal } = await shrinkFound(defect, found);
   const { kind, key, sentence } = violation;
@@ -47,7 +47,7 @@ export async function reportDefect({ name, schedulesMax }: DefectTask): Promise<
       sentence,
       length: lengthOf(schedule),
       isMinimal,
-      told: tellSchedule(schedule),
+      description: describeSchedule(schedule),
       text: scheduleText(schedule),
     },
   };

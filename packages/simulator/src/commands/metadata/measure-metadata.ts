@@ -5,9 +5,9 @@
  */
 import type { Capsule, ConsistencyLevel } from '@stormglass/core';
 import type { MessageOf, RegistrationPace, RoleMessage } from '@stormglass/runtime';
-import type { Planted } from '../../world/planted.ts';
-import { runSimulation } from '../../run-simulation.ts';
-import type { Scenario } from '../../scenario.ts';
+import type { Planted } from '../../cluster/planted.ts';
+import { runSimulation } from '../../run/run-simulation.ts';
+import type { Scenario } from '../../schedule/scenario.ts';
 import { publishedWorkload, type WorkloadOptions } from '../anomalies/published-workload.ts';
 import { MetadataMeter, type MetadataSize } from './metadata-of.ts';
 
@@ -53,7 +53,7 @@ export async function measureMetadata(options: MeasureOptions): Promise<Measured
     isStrict: false,
     turnsMax: TURNS_MAX,
     recordsRest: false,
-    plant: () => ({ aroundStorage: watched }),
+    plant: () => ({ interceptStorage: watched }),
     onEvent: (event) => {
       if (event.kind !== 'invocation.finished') return;
       left -= 1;
@@ -77,7 +77,7 @@ function watchStorage(watch: {
   readonly onSent: (capsule: Capsule) => void;
   readonly onScanned: (scanned: MessageOf<'storage.scan-result'>) => void;
   readonly scans: (() => void)[];
-}): NonNullable<Planted['aroundStorage']> {
+}): NonNullable<Planted['interceptStorage']> {
   const scan: RoleMessage = {
     type: 'storage.scan',
     request: 0,

@@ -56,9 +56,9 @@ function progressText(progress: Progress, withBar: boolean): string {
   const filled = Math.round(share * BAR_WIDTH);
   const bar = `[${'#'.repeat(filled)}${'-'.repeat(BAR_WIDTH - filled)}] `;
   const left = perSecond > 0 ? `, ${Math.ceil((total - done) / perSecond)} s left` : '';
-  const told = broken === undefined ? '' : `, ${broken} broken`;
+  const brokenText = broken === undefined ? '' : `, ${broken} broken`;
   return (
     `${label} ${withBar ? bar : ''}${Math.floor(share * 100)} %  ${done} of ${total}, ` +
-    `${Math.round(perSecond)} a second${left}${told}`
+    `${Math.round(perSecond)} a second${left}${brokenText}`
   );
 }

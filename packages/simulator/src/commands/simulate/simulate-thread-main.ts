@@ -4,9 +4,9 @@
 import { parentPort } from 'node:worker_threads';
 import { must } from '@stormglass/core';
 import { HashRing } from '@stormglass/runtime';
-import { runSchedule } from '../../run-schedule.ts';
+import { runSchedule } from '../../run/run-schedule.ts';
 import { DRAWN_STORAGES, drawScenario } from '../../workload/workload.ts';
-import type { SeedRange } from './seed-range.ts';
+import type { SeedRange } from './sweep-threads.ts';
 import { countSchedule, emptyTally, type Tally } from './tally.ts';
 
 /** The share of schedules in which every message is parsed with its schema. */

@@ -6,7 +6,6 @@ import { once } from 'node:events';
 import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import type { ConsistencyLevel } from '@stormglass/core';
-import type { SeedRange } from './seed-range.ts';
 import type { SweepOptions } from './sweep-options.ts';
 import { addTally, emptyTally, type Tally } from './tally.ts';
 
@@ -56,7 +55,7 @@ export class SweepThreads {
           isStrict,
         };
         next += range.schedules;
-        addTally(sum, await this.#ask(worker, range));
+        addTally(sum, await this.#request(worker, range));
         onProgress(sum);
       }
     };
@@ -69,11 +68,19 @@ export class SweepThreads {
     await Promise.all(this.#workers.map((worker) => worker.terminate()));
   }
 
-  async #ask(worker: Worker, range: SeedRange): Promise<Tally> {
+  async #request(worker: Worker, range: SeedRange): Promise<Tally> {
     worker.postMessage(range);
     // Rejects when the thread fails meanwhile.
     const [tally]: Tally[] = await once(worker, 'message');
     if (tally === undefined) throw new Error('A thread answered without a tally');
     return tally;
   }
+}
+
+export interface SeedRange {
+  readonly level: ConsistencyLevel;
+  readonly firstSeed: number;
+  readonly schedules: number;
+  readonly isTwice: boolean;
+  readonly isStrict: boolean;
 }

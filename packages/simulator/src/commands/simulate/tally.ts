@@ -1,9 +1,9 @@
 /**
  * What a sweep has seen so far: plain data, so that threads can hand theirs in.
  */
-import type { History } from '../../history/history.ts';
-import type { ScheduleRun } from '../../run-schedule.ts';
-import type { Violation } from '../../history/violation.ts';
+import type { Violation } from '../../checks/violation.ts';
+import type { SimHistory } from '../../history/history.ts';
+import type { ScheduleRun } from '../../run/run-schedule.ts';
 
 export interface BrokenSeed {
   readonly seed: number;
@@ -46,7 +46,7 @@ export function countSchedule(
   countHistory(tally, simulation.history);
 }
 
-function countHistory(tally: Tally, history: History): void {
+function countHistory(tally: Tally, history: SimHistory): void {
   for (const entry of history) {
     switch (entry.kind) {
       case 'read':

@@ -44,8 +44,8 @@ export class GroundTruth {
     return names.reduce((all, name) => all | (this.#known.get(name) ?? 0n), 0n);
   }
 
-  #learn(name: string, news: bigint): bigint {
-    this.#known.set(name, this.#of(name) | news);
+  #learn(name: string, knowledge: bigint): bigint {
+    this.#known.set(name, this.#of(name) | knowledge);
     return this.#of(name);
   }
 

@@ -5,14 +5,14 @@ import {
   causalFutureOf,
   causalPastOf,
   timelineOf,
+  type EventRecord,
+  type RuntimeEvent,
 } from '@stormglass/contract';
-import type { EventRecord, RuntimeEvent } from '@stormglass/contract';
-import { consistencyLevels } from '@stormglass/core';
-import type { ConsistencyLevel } from '@stormglass/core';
+import { consistencyLevels, type ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
-import { runSimulation } from '../../run-simulation.ts';
-import { CALM_SCENARIO } from '../../scenario.ts';
+import { runSimulation } from '../../run/run-simulation.ts';
+import { CALM_SCENARIO } from '../../schedule/scenario.ts';
 import { GroundTruth, type Observation } from './ground-truth.ts';
 import { WITNESSED_KEYS, witnessScenario } from './witness-scenario.ts';
 

@@ -4,17 +4,17 @@
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import { drawChance, drawInteger, drawOne } from '../../world/draws.ts';
 import {
   CALM_SCENARIO,
   type InvokeStep,
   type Scenario,
   type ScenarioArgument,
   type ScenarioDag,
-} from '../../scenario.ts';
-import { callId, put, send, siblings, work, type ScriptRun } from '../../workload/script.ts';
+} from '../../schedule/scenario.ts';
+import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from '../../workload/home-keys.ts';
+import { drawChance, drawInteger, drawOne } from '../../world/draws.ts';
+import { callId, put, send, siblings, work, type ScriptRun } from '../../world/script.ts';
 import { seededRandom } from '../../world/seeded-random.ts';
-import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from '../../workload/two-homes.ts';
 
 /** For each read, write and send of a call in turn, the labels that it got. */
 export type Testimony = (readonly unknown[])[];
@@ -57,18 +57,18 @@ export function witnessScenario(seed: string, level: ConsistencyLevel) {
   const testimonies = new Map<string, Testimony>();
   function* witness(): ScriptRun {
     const call = yield* callId();
-    const got: Testimony = [];
-    testimonies.set(call, got);
+    const observed: Testimony = [];
+    testimonies.set(call, observed);
     for (let left = drawInteger(random, { min: 1, max: 3 }); left > 0; left -= 1) {
       const key = drawOne(random, WITNESSED_KEYS);
       const action = drawOne(random, ['read', 'read', 'change', 'change', 'read', 'send']);
       yield* work(drawInteger(random, { min: 0, max: 3 }));
-      if (action === 'read' || action === 'change') got.push(yield* siblings(key));
-      if (action === 'change') yield* put(key, labelOf(call, got.push([]) - 1));
+      if (action === 'read' || action === 'change') observed.push(yield* siblings(key));
+      if (action === 'change') yield* put(key, labelOf(call, observed.push([]) - 1));
       if (action === 'send')
         yield* send(
           drawOne(random, [...testimonies.keys()].slice(-2)),
-          labelOf(call, got.push([]) - 1),
+          labelOf(call, observed.push([]) - 1),
         );
     }
     if (drawChance(random, 0.01)) throw new Error('drawn');

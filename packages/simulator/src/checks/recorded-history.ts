@@ -1,0 +1,255 @@
+/**
+ * A simulation's history in the form that the independent checkers read: what every function and
+ * client was given and handed over, who triggers whom, and what was left at rest.
+ */
+import {
+  EMPTY_HISTORY,
+  type FunctionSession,
+  type KeyState,
+  type Operation,
+  type RecordedHistory,
+  type RestingPlace,
+  type Session,
+  type Status,
+  type Successor,
+  type WriteOperation as RecordedWrite,
+} from '@stormglass/checker';
+import {
+  type CapsuleOrAbsent,
+  type Key,
+  type RegisterCapsule,
+  valueOf,
+  versionOf,
+} from '@stormglass/core';
+import type {
+  CallSite,
+  AttemptEntry,
+  FlushEntry,
+  SimHistory,
+  PutEntry,
+} from '../history/history.ts';
+import { type Scenario, dagEdges, nodeAndAncestors } from '../schedule/scenario.ts';
+import { RecordedDeletes, withLastWrites, withoutAbsorbed } from './recorded-deletes.ts';
+import { invocationsOf } from './recorded-invocations.ts';
+import { RecordedWrites } from './recorded-writes.ts';
+import { ReturnedValues, sessionName, type OpenRead } from './returned-values.ts';
+import { nameIn, startsIn, type StartHistory } from './starts-in-history.ts';
+
+export function recordedHistory(history: SimHistory, scenario: Scenario): RecordedHistory {
+  const dots = new Set<string>();
+  const starts = startsIn(history).map((start, index, all) =>
+    recordStart(start, { history, scenario, dots, before: all[index - 1]?.start }),
+  );
+  const clients = starts.flatMap(({ clientWrites }) => clientWrites);
+  return {
+    ...EMPTY_HISTORY,
+    isComplete: true,
+    successors: starts.flatMap(({ successors }) => successors),
+    invocations: invocationsOf(history, scenario),
+    sessions: [
+      ...starts.flatMap(({ sessions }) => sessions),
+      { kind: 'client', id: 'client', level: 'lww', isContinued: false, operations: clients },
+    ],
+    atRest: starts.flatMap(({ atRest }) => atRest),
+    leftovers: history
+      .filter((entry) => entry.kind === 'leftover')
+      .map(({ worker: place, pinned: pins, calls }) => ({
+        place,
+        counts: new Map(Object.entries({ pins, calls })),
+      })),
+  };
+}
+
+interface RecordedStart {
+  readonly successors: readonly Successor[];
+  readonly sessions: readonly Session[];
+  readonly clientWrites: readonly RecordedWrite[];
+  readonly atRest: readonly RestingPlace[];
+}
+
+interface StartContext {
+  readonly history: SimHistory;
+  readonly scenario: Scenario;
+  /** Of all writes until now. */
+  readonly dots: Set<string>;
+  /** The start before this one. */
+  readonly before: number | undefined;
+}
+
+function recordStart(
+  { start, found, entries }: StartHistory,
+  { history, scenario, dots, before }: StartContext,
+): RecordedStart {
+  const deletes = new RecordedDeletes();
+  const writes = new RecordedWrites(start, dots, deletes);
+  const returned = new ReturnedValues(scenario, writes.nameOf);
+  const sessions = new Map<string, OpenSession>();
+  const clientWrites = new Map<string, RecordedWrite>();
+  const places = new Map<string, KeyState[]>();
+  const puts: PutEntry[] = [];
+  const foundWrites = Array.from(found, ([key, capsule]) => ({
+    key,
+    found: capsule === 'absent' ? [] : writes.find(key, capsule),
+  }));
+  const show = (key: Key, capsule: CapsuleOrAbsent, reader?: string): Shown =>
+    shown(capsule, (register) => deletes.standing(key, register, writes.nameOf, reader));
+  for (const entry of entries) {
+    switch (entry.kind) {
+      case 'get-result': {
+        const { id, operations } = sessionAt(sessions, entry);
+        const { atUs, key, capsule, isTogether } = entry;
+        const reader = `${entry.invocation}.${entry.attempt}`;
+        const read: OpenRead = {
+          kind: 'read',
+          atUs,
+          key,
+          isTogether,
+          ...show(key, capsule, reader),
+        };
+        operations.push(read);
+        returned.onAnswer(id, read);
+        returned.noteNames(capsule);
+        break;
+      }
+      case 'called':
+        returned.onCalled(entry);
+        break;
+      case 'seen':
+        for (const [place, read] of returned.onSeen(entry)) {
+          sessionAt(sessions, place).operations.push(read);
+        }
+        break;
+      case 'write-result': {
+        const { id, operations } = sessionAt(sessions, entry);
+        operations.push(writes.recordWrite(entry, `${id}[${operations.length}]`));
+        returned.noteNames(entry.capsule);
+        break;
+      }
+      case 'flush':
+        noteFlush(sessions, scenario, history, entry);
+        break;
+      case 'sent':
+        for (const write of writes.sent(entry)) clientWrites.set(write.value, write);
+        break;
+      case 'put':
+        puts.push(entry);
+        break;
+      case 'held': {
+        deletes.noteRest(entry.key, entry.capsule);
+        const held = places.get(entry.place);
+        const one = { key: nameIn(start, entry.key), ...show(entry.key, entry.capsule) };
+        if (held === undefined) places.set(entry.place, [one]);
+        else held.push(one);
+        break;
+      }
+      default:
+        break;
+    }
+  }
+  const undelivered = returned.undelivered();
+  const named = <One extends Operation>(operation: One): One => inStart(start, operation);
+  return {
+    successors: foundWrites.map(({ key, found: written }) => ({
+      key: nameIn(start, key),
+      of: nameIn(before ?? start, key),
+      found: written.map(named),
+    })),
+    sessions: withoutAbsorbed(withLastWrites([...sessions.values()]), deletes.absorbed()).map(
+      (session) => {
+        const whole = withoutReads(session, undelivered);
+        return before === undefined ? whole : { ...whole, operations: whole.operations.map(named) };
+      },
+    ),
+    clientWrites: Array.from(clientWrites.values(), (write) => ({
+      ...named(write),
+      status: isAcknowledged(write, puts) ? ('ok' as const) : ('unknown' as const),
+    })),
+    atRest: Array.from(places, ([place, held]) => ({ place, held })),
+  };
+}
+
+/** With its keys as they are called since that start. */
+function inStart<One extends Operation>(start: number, operation: One): One {
+  const key = nameIn(start, operation.key);
+  if (key === operation.key) return operation;
+  if (operation.kind === 'read' || operation.dependencies === undefined) {
+    return { ...operation, key };
+  }
+  const dependencies = new Map(
+    Array.from(operation.dependencies, ([other, version]) => [nameIn(start, other), version]),
+  );
+  return { ...operation, key, dependencies };
+}
+
+interface OpenSession extends FunctionSession {
+  readonly operations: Operation[];
+}
+
+const withoutReads = (session: FunctionSession, reads: ReadonlySet<Operation>): FunctionSession =>
+  session.operations.some((one) => reads.has(one))
+    ? { ...session, operations: session.operations.filter((one) => !reads.has(one)) }
+    : session;
+
+function sessionAt(sessions: Map<string, OpenSession>, entry: CallSite): OpenSession {
+  const id = sessionName(entry);
+  const known = sessions.get(id);
+  if (known !== undefined) return known;
+  const { invocation, attempt, node } = entry;
+  const session: OpenSession = {
+    kind: 'function',
+    id,
+    invocation,
+    attempt,
+    node,
+    operations: [],
+  };
+  sessions.set(id, session);
+  return session;
+}
+
+type Shown = Pick<KeyState, 'values' | 'state' | 'version' | 'isPick'>;
+
+/** What it shows: the writes side by side, tombstones too; what was merged shows as a state. */
+function shown(
+  capsule: CapsuleOrAbsent,
+  standing: (capsule: RegisterCapsule) => readonly string[],
+): Shown {
+  if (capsule === 'absent') return { values: [], version: new Map(), isPick: false };
+  const version = versionOf(capsule);
+  if (capsule.kind === 'register') return { values: standing(capsule), version, isPick: false };
+  const state = Number(valueOf(capsule) ?? 0);
+  return Number.isFinite(state) ? { state, version, isPick: false } : { version, isPick: false };
+}
+
+/** Storage told a client of a version that contains it. */
+function isAcknowledged({ key, dot }: RecordedWrite, puts: readonly PutEntry[]): boolean {
+  return puts.some(
+    (put) =>
+      put.key === key &&
+      put.failure === undefined &&
+      dot !== undefined &&
+      (put.version[dot.writer] ?? 0) >= dot.count,
+  );
+}
+
+/** From when it is asked for, what was written until then may be visible; when it is done, it is. */
+function noteFlush(
+  sessions: ReadonlyMap<string, OpenSession>,
+  scenario: Scenario,
+  history: SimHistory,
+  { invocation, attempt, node, isDone }: FlushEntry,
+): void {
+  const start = history.find(
+    (entry): entry is AttemptEntry => entry.kind === 'attempt' && entry.invocation === invocation,
+  );
+  const before = nodeAndAncestors(node, dagEdges(scenario, start?.dag));
+  for (const session of sessions.values()) {
+    if (session.invocation !== invocation || session.attempt !== attempt) continue;
+    if (!before.has(session.node)) continue;
+    for (const [index, operation] of session.operations.entries()) {
+      if (operation.kind === 'read' || operation.status === 'ok') continue;
+      const status: Status = isDone ? 'ok' : 'unknown';
+      session.operations[index] = { ...operation, status };
+    }
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * The invocations of a simulation for the checkers: what was asked, how often it was tried, and what came
+ * of it.
+ */
+import type { Attempt, Invocation } from '@stormglass/checker';
+import type { InvocationId } from '@stormglass/core';
+import type { AttemptEntry, SimHistory } from '../history/history.ts';
+import { type Scenario, dagEdges } from '../schedule/scenario.ts';
+import { stepOfTry } from '../schedule/tries.ts';
+
+/** Those that clients were to ask for, answered or not, and those that somebody else asked for. */
+export function invocationsOf(history: SimHistory, scenario: Scenario): readonly Invocation[] {
+  const starts = new Map<InvocationId, AttemptEntry[]>();
+  const answers = new Map<InvocationId, (Invocation['answers'][number] & { attempt: number })[]>();
+  for (const entry of history) {
+    if (entry.kind === 'attempt') {
+      const known = starts.get(entry.invocation);
+      if (known === undefined) starts.set(entry.invocation, [entry]);
+      else known.push(entry);
+    } else if (entry.kind === 'answer') {
+      const { invocation, attempts: attempt, results, failure } = entry;
+      const status = failure === undefined ? ('ok' as const) : ('failed' as const);
+      const answer = { status, attempt, results: JSON.stringify([results, failure]) };
+      const known = answers.get(invocation);
+      if (known === undefined) answers.set(invocation, [answer]);
+      else known.push(answer);
+    }
+  }
+  const tries = triesIn(history);
+  const excused = new Set(
+    history.flatMap((entry) => (entry.kind === 'unanswered' ? [entry.invocation] : [])),
+  );
+  const invocations = new Map<InvocationId, Invocation>();
+  for (const steps of scenario.clients) {
+    let last: InvocationId | undefined;
+    for (const step of steps) {
+      if (step.do !== 'invoke') continue;
+      const continues = step.continuesSession === true ? last : undefined;
+      const ids = [step.invocation, ...(tries.get(step.invocation) ?? [])];
+      // A later try may be told what an earlier one has come to.
+      const isAnswered = ids.some((id) => answers.has(id));
+      const done = ids.find((id) => answers.get(id)?.[0]?.status === 'ok');
+      for (const id of ids) {
+        const received = answers.get(id) ?? [];
+        const hasLost = done !== undefined && done !== id;
+        invocations.set(id, {
+          id,
+          level: step.level,
+          continues,
+          edges: edgesOf(scenario, step.dag),
+          // One try takes effect, and the answer names it.
+          attempts: attemptsOf(starts.get(id) ?? [], hasLost ? 'none' : received[0]),
+          // Whoever gave up, or lost the server, may be answered or not.
+          asked: received.length === 0 && (isAnswered || excused.has(id)) ? 0 : 1,
+          answers: received,
+        });
+        // Nobody can tell whether a client that lost the server got the token of this answer.
+        if (received[0]?.status === 'ok') last = excused.has(id) ? undefined : id;
+      }
+    }
+  }
+  for (const [id, attempts] of starts) {
+    const [first] = attempts;
+    if (invocations.has(id) || first === undefined) continue;
+    const received = answers.get(id) ?? [];
+    invocations.set(id, {
+      id,
+      level: first.level,
+      edges: edgesOf(scenario, first.dag),
+      attempts: attemptsOf(attempts, received[0]),
+      asked: received.length,
+      answers: received,
+    });
+  }
+  return [...invocations.values()];
+}
+
+/** First try → those after it that anything is known of. */
+function triesIn(history: SimHistory): ReadonlyMap<InvocationId, ReadonlySet<InvocationId>> {
+  const tries = new Map<InvocationId, Set<InvocationId>>();
+  for (const entry of history) {
+    if (entry.kind !== 'attempt' && entry.kind !== 'answer' && entry.kind !== 'unanswered')
+      continue;
+    const { invocation } = entry;
+    const first = invocation === undefined ? undefined : stepOfTry(invocation);
+    if (invocation === undefined || first === undefined || first === invocation) continue;
+    const known = tries.get(first);
+    if (known === undefined) tries.set(first, new Set([invocation]));
+    else known.add(invocation);
+  }
+  return tries;
+}
+
+/** The attempt that was answered as done has taken effect, and no other has; of `none`, none has. */
+function attemptsOf(
+  starts: readonly AttemptEntry[],
+  answer: { readonly status: 'ok' | 'failed'; readonly attempt: number } | 'none' | undefined,
+): readonly Attempt[] {
+  const last = starts.at(-1)?.attempt;
+  return starts.map(({ attempt: number }) => {
+    if (answer === 'none') return { number, status: 'abandoned' };
+    const isCommitted = answer?.status === 'ok' && answer.attempt === number;
+    // Where another one began, the one before has not committed.
+    const isOpen = answer === undefined && number === last;
+    return { number, status: isCommitted ? 'committed' : isOpen ? 'unknown' : 'abandoned' };
+  });
+}
+
+const edgesOf = (scenario: Scenario, dag: string): Invocation['edges'] =>
+  dagEdges(scenario, dag).map(({ from, to }) => [from, to] as const);

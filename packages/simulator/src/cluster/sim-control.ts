@@ -1,0 +1,84 @@
+/**
+ * The control machine: scheduler and client in one process, and the supervisor that tells the
+ * scheduler of workers. A crash loses what was under way and whoever waits for an answer.
+ */
+import { CLIENT, Gateway, SCHEDULER, Scheduler } from '@stormglass/runtime';
+import { CONTROL_MACHINE, type ScenarioWorker } from '../schedule/scenario.ts';
+import { SimLifetime } from '../world/sim-lifetime.ts';
+import { executorsOf } from './sim-worker.ts';
+import type { SimEnvironment } from './sim-environment.ts';
+
+const SUPERVISOR = 'supervisor';
+const FAMILIES_PER_SERVER = 100;
+
+export class SimControl {
+  readonly lifetime = new SimLifetime(CONTROL_MACHINE);
+  readonly client: Gateway;
+  /** Resolves when the process dies. */
+  readonly lost: Promise<'lost'>;
+  readonly #deps: SimEnvironment;
+  /** Starts of this machine alone since everything started together. */
+  readonly #startsAlone: number;
+  readonly #scheduler: Scheduler;
+  #isStarted = false;
+  readonly #lose: (lost: 'lost') => void;
+
+  /** @param clusterStart the incarnation with which everything started together the last time */
+  constructor(deps: SimEnvironment, incarnation: number, clusterStart: number) {
+    const { ring, planted, network } = deps;
+    this.#deps = deps;
+    this.#startsAlone = incarnation - clusterStart;
+    const { promise, resolve } = Promise.withResolvers<'lost'>();
+    this.lost = promise;
+    this.#lose = resolve;
+    const ports = deps.portsOf(SCHEDULER, this.lifetime);
+    this.#scheduler = new Scheduler({
+      ports,
+      ring,
+      strategies: planted?.strategies,
+      incarnation,
+      clusterStart,
+      writesPerPartMax: deps.scenario.writesPerPartMax,
+    });
+    this.client = new Gateway({
+      ports: deps.portsOf(CLIENT, this.lifetime),
+      ring,
+      incarnation,
+      writer: `client.${incarnation}`,
+    });
+    network.attach(this.#scheduler, this.lifetime);
+    network.attach(this.client, this.lifetime);
+  }
+
+  /** Whether it has not been told yet to begin. */
+  get isWaiting(): boolean {
+    return this.lifetime.isAlive && !this.#isStarted;
+  }
+
+  start(): void {
+    if (!this.isWaiting) return;
+    this.#isStarted = true;
+    this.#scheduler.start();
+  }
+
+  /** Of a worker's writers; a scheduler that died alone may have left commits under way. */
+  takeFamily(worker: string): number {
+    return this.#startsAlone * FAMILIES_PER_SERVER + this.#scheduler.takeFamily(worker);
+  }
+
+  crash(): void {
+    this.lifetime.end();
+    this.#deps.queue.notePromise();
+    this.#lose('lost');
+  }
+
+  /** As the supervisor of the worker processes, which is part of the server. */
+  reportWorker(worker: ScenarioWorker, status: 'joined' | 'lost'): void {
+    this.#deps.network.transportOf(SUPERVISOR, this.lifetime).send(SCHEDULER, {
+      type: 'scheduler.worker',
+      worker: worker.id,
+      executors: [...executorsOf(worker)],
+      status,
+    });
+  }
+}

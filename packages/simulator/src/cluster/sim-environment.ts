@@ -1,0 +1,82 @@
+/**
+ * What all machines of a simulation share, and the ports that it gives to their roles.
+ */
+import {
+  type Ownership,
+  type Ports,
+  type Random,
+  diskCodecs,
+  type DiskCodecs,
+} from '@stormglass/runtime';
+import type { Scenario } from '../schedule/scenario.ts';
+import type { EventQueue } from '../world/event-queue.ts';
+import type { FaultCounter } from '../world/fault-counter.ts';
+import { EXACT_CLOCK, simClock, WallClock, simTimers } from '../world/sim-clock.ts';
+import type { SimEventLog } from '../world/sim-event-sink.ts';
+import type { FunctionObserver } from '../world/sim-function-host.ts';
+import type { SimLifetime } from '../world/sim-lifetime.ts';
+import type { SimNetwork } from '../world/sim-network.ts';
+import type { Planted } from './planted.ts';
+
+export interface SimEnvironmentOptions {
+  readonly queue: EventQueue;
+  readonly random: Random;
+  readonly log: SimEventLog;
+  readonly scenario: Scenario;
+  readonly ring: Ownership;
+  readonly faults: FaultCounter;
+  readonly planted: Planted | undefined;
+  readonly observe: FunctionObserver;
+  readonly network: SimNetwork;
+  /** Whether everything is checked by its schema that crosses a border. */
+  readonly isStrict: boolean;
+}
+
+export class SimEnvironment {
+  readonly queue: EventQueue;
+  readonly random: Random;
+  readonly scenario: Scenario;
+  readonly ring: Ownership;
+  readonly faults: FaultCounter;
+  readonly planted: Planted | undefined;
+  readonly observe: FunctionObserver;
+  readonly network: SimNetwork;
+  readonly codecs: DiskCodecs;
+  readonly #log: SimEventLog;
+  /** By machine: a clock is as wrong after a restart as before. */
+  readonly #walls = new Map<string, WallClock>();
+
+  constructor(options: SimEnvironmentOptions) {
+    this.queue = options.queue;
+    this.random = options.random;
+    this.scenario = options.scenario;
+    this.ring = options.ring;
+    this.faults = options.faults;
+    this.planted = options.planted;
+    this.observe = options.observe;
+    this.network = options.network;
+    this.codecs = diskCodecs(options.isStrict);
+    this.#log = options.log;
+  }
+
+  portsOf(address: string, lifetime: SimLifetime): Ports {
+    const { queue, network } = this;
+    return {
+      clock: simClock(queue, this.wallOf(lifetime.machine)),
+      timers: simTimers(queue, lifetime),
+      random: this.random.fork(`${address} from ${queue.nowUs}`),
+      transport: network.transportOf(address, lifetime),
+      events: this.#log.sinkOf(lifetime),
+    };
+  }
+
+  wallOf(machine: string): WallClock {
+    const known = this.#walls.get(machine);
+    if (known !== undefined) return known;
+    const error = this.scenario.workers.find(({ id }) => id === machine)?.clock ?? EXACT_CLOCK;
+    if (error.skewMs !== 0 || error.driftPpm !== 0) this.faults.count('wrong clock');
+    const wall = new WallClock(this.queue, error);
+    this.#walls.set(machine, wall);
+    return wall;
+  }
+}

@@ -1,0 +1,124 @@
+/**
+ * A worker on its simulated machine: a cache and its executors, all of which a crash loses.
+ */
+import { type CapsuleOrAbsent, type FunctionName, type Key, startSession } from '@stormglass/core';
+import {
+  Cache,
+  cacheAddress,
+  Executor,
+  executorAddress,
+  type RoleMessage,
+} from '@stormglass/runtime';
+import type { ScenarioWorker } from '../schedule/scenario.ts';
+import type { Script } from '../world/script.ts';
+import { SimFunctionHost } from '../world/sim-function-host.ts';
+import { SimLifetime } from '../world/sim-lifetime.ts';
+import type { SimEnvironment } from './sim-environment.ts';
+
+export class SimWorker {
+  readonly lifetime: SimLifetime;
+  readonly incarnation: number;
+  readonly cache: Cache;
+  readonly #executors: readonly Executor[];
+  readonly #worker: ScenarioWorker;
+  readonly #deps: SimEnvironment;
+
+  constructor(deps: SimEnvironment, worker: ScenarioWorker, incarnation: number, family: number) {
+    const { id } = worker;
+    const { ring, planted } = deps;
+    this.#deps = deps;
+    this.#worker = worker;
+    this.lifetime = new SimLifetime(id);
+    this.incarnation = incarnation;
+    this.cache = new Cache({
+      worker: id,
+      incarnation,
+      family,
+      ports: deps.portsOf(cacheAddress(id), this.lifetime),
+      ring,
+      bytesMax: worker.cacheBytesMax,
+      attemptLeaseMs: deps.scenario.attemptLeaseMs,
+      keysPerTurnMax: deps.scenario.writesPerPartMax,
+      pace: deps.scenario.pace,
+      strategies: planted?.strategies,
+      // Few clients write at once. On one worker some are to wait, on the others all write together.
+      writersTogetherMax: id === 'w2' ? 1 : undefined,
+    });
+    const scripts = new Map<FunctionName, Script>(
+      deps.scenario.functions.map(({ name, script }) => [name, script]),
+    );
+    this.#executors = executorsOf(worker).map((executor) => this.#executorOf(executor, scripts));
+    for (const role of [this.cache, ...this.#executors]) deps.network.attach(role, this.lifetime);
+  }
+
+  /** What it keeps and runs. */
+  leftovers(): { readonly pinned: number; readonly calls: number } {
+    const calls = this.#executors.reduce((sum, executor) => sum + executor.statistics().calls, 0);
+    return { pinned: this.cache.statistics().pinned, calls };
+  }
+
+  /** Functions that are compiled and warm on any of its executors. */
+  pinnedFunctions(): ReadonlySet<FunctionName> {
+    return new Set(this.#executors.flatMap((role) => role.statistics().pinnedFunctions));
+  }
+
+  /**
+   * What the cache serves for a key to someone who knows nothing, as an executor would ask it.
+   */
+  probeCache(key: Key): Promise<CapsuleOrAbsent> {
+    const { network, queue } = this.#deps;
+    const { id } = this.#worker;
+    const address = `executor/${id}/probe ${key}`;
+    const transport = network.transportOf(address, this.lifetime);
+    const probeCache = (): void =>
+      transport.send(cacheAddress(id), {
+        type: 'cache.get',
+        request: 1,
+        from: address,
+        executor: address,
+        node: 'probe',
+        session: startSession({ invocation: address, attempt: 1, level: 'lww' }),
+        trace: false,
+        keys: [key],
+      });
+    return new Promise((resolve) => {
+      const receive = (message: RoleMessage): void => {
+        if (message.type !== 'cache.get-result') return;
+        // Messages may be lost for ever, so storage may stay silent for as long as a read waits.
+        if (message.failure !== undefined) {
+          probeCache();
+          return;
+        }
+        queue.notePromise();
+        resolve(message.found[0] ?? 'absent');
+      };
+      network.attach({ address, receive, close: () => undefined }, this.lifetime);
+      probeCache();
+    });
+  }
+
+  #executorOf(executor: string, scripts: ReadonlyMap<FunctionName, Script>): Executor {
+    const { queue, random, scenario, observe, planted } = this.#deps;
+    const host = new SimFunctionHost({
+      queue,
+      random: random.fork(`host ${executor}.${this.incarnation}`),
+      lifetime: this.lifetime,
+      scripts,
+      startUs: scenario.functionStartUs,
+      observe,
+    });
+    const ports = this.#deps.portsOf(executorAddress(executor), this.lifetime);
+    return new Executor({
+      id: executor,
+      incarnation: this.incarnation,
+      worker: this.#worker.id,
+      ports,
+      storages: scenario.storages,
+      host: planted?.host?.(host) ?? host,
+      strategies: planted?.strategies,
+    });
+  }
+}
+
+export const executorsOf = (worker: ScenarioWorker): readonly string[] =>
+  Array.from({ length: worker.executors }, (_, index) => `${worker.id}/e${index + 1}`);

@@ -1,0 +1,91 @@
+/**
+ * What `npm run simulate` does with a schedule that breaks a rule: shrinks it, prints it and what
+ * happens in it, and keeps it in a file that `--replay` runs again.
+ */
+import { mkdirSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { decodeJsonFile } from '@stormglass/core';
+import { runSchedule, violationsOf } from '../../run/run-schedule.ts';
+import { lengthOf, describeSchedule } from '../../schedule/describe-schedule.ts';
+import type { SeededSchedule } from '../../schedule/scenario.ts';
+import { parseScheduleText, scheduleText } from '../../schedule/schedule-text.ts';
+import { shrinkSchedule } from '../../shrink/shrink-schedule.ts';
+import { describeTrace } from '../../trace/describe-trace.ts';
+import type { TraceStep } from '../../trace/trace-step.ts';
+import { workloadFunctions } from '../../workload/workload.ts';
+
+const FOLDER = '.cache/simulate';
+/** Lines; all of it is in a file. */
+const SHOWN_TRACE_MAX = 150;
+
+/** Shrinks a schedule that breaks a rule, and writes it to a file named `name`. */
+export async function shrinkAndReport(name: string, schedule: SeededSchedule): Promise<void> {
+  const [violation] = await violationsOf(schedule);
+  if (violation === undefined) {
+    process.stdout.write(`${name} breaks no rule when it is run again\n`);
+    return;
+  }
+  const shrunk = await shrinkSchedule(schedule, {
+    violation,
+    violationsOf: (smaller) => violationsOf(smaller),
+  });
+  const minimal = shrunk.isMinimal ? 'nothing more can be left out' : 'all runs are used up';
+  mkdirSync(FOLDER, { recursive: true });
+  const path = join(FOLDER, `${name}.json`);
+  writeFileSync(path, scheduleText(shrunk.schedule));
+  const trace = await traceOf(shrunk.schedule);
+  writeFileSync(join(FOLDER, `${name}.trace.txt`), textOf(trace));
+  process.stdout.write(
+    [
+      `${name} shrunk from ${lengthOf(schedule)} to ${lengthOf(shrunk.schedule)} operations and ` +
+        `faults in ${shrunk.runs} runs, ${minimal}:`,
+      ...describeSchedule(shrunk.schedule).map((line) => `  ${line}`),
+      `  ${shrunk.violation.kind}: ${shrunk.violation.sentence}`,
+      `  Again: npm run simulate -- --replay ${path}`,
+      '',
+      ...trace.slice(0, SHOWN_TRACE_MAX),
+      ...(trace.length > SHOWN_TRACE_MAX ? [`The rest is in ${FOLDER}/${name}.trace.txt`] : []),
+      '',
+    ].join('\n'),
+  );
+}
+
+/** Prints everything that happens in a schedule; true when it breaks no rule. */
+export async function printTrace(schedule: SeededSchedule): Promise<boolean> {
+  process.stdout.write(textOf([...describeSchedule(schedule), '', ...(await traceOf(schedule))]));
+  const violations = await violationsOf(schedule);
+  const sentences = violations.map(({ kind, sentence }) => `${kind}: ${sentence}`);
+  process.stdout.write(textOf(['', ...(sentences.length === 0 ? ['breaks no rule'] : sentences)]));
+  return violations.length === 0;
+}
+
+async function traceOf(schedule: SeededSchedule): Promise<readonly string[]> {
+  const steps: TraceStep[] = [];
+  await runSchedule(schedule, { trace: (step) => steps.push(step) });
+  return describeTrace(schedule.scenario, steps);
+}
+
+const textOf = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
+
+/** A file that {@link tellShrunk} has written; `undefined`, with a message, where it is none. */
+export function readSchedule(path: string): SeededSchedule | undefined {
+  // npm runs scripts in the root of the repository, wherever they were called.
+  const called = resolve(process.env['INIT_CWD'] ?? '', path);
+  try {
+    const decoded = decodeJsonFile(readFileSync(existsSync(called) ? called : path), TextDecoder);
+    if (decoded.ok) return parseScheduleText(decoded.text, workloadFunctions);
+    process.stderr.write(`${path} ${decoded.reason}\n`);
+  } catch (error) {
+    process.stderr.write(`${path}: ${error instanceof Error ? error.message : String(error)}\n`);
+  }
+  return undefined;
+}
+
+/** True when it breaks no rule. */
+export async function replaySchedule(schedule: SeededSchedule): Promise<boolean> {
+  const violations = await violationsOf(schedule);
+  const sentences = violations.map(({ kind, sentence }) => `  ${kind}: ${sentence}`);
+  const verdict = violations.length === 0 ? ['  breaks no rule'] : sentences;
+  process.stdout.write(`${[...describeSchedule(schedule), ...verdict].join('\n')}\n`);
+  return violations.length === 0;
+}
