@@ -1,5 +1,5 @@
 /**
- * The structured log, in the shape of pino's methods. `fields` go beside the text.
+ * Writes one line of the structured log. Compatible with pino's methods.
  */
 export type WriteLog = (fields: Readonly<Record<string, unknown>>, text: string) => void;
 
@@ -23,7 +23,7 @@ const writeLine =
     stream.write(`${JSON.stringify({ text, ...fields })}\n`);
   };
 
-/** For a process whose output somebody else logs: a line of JSON each, what is wrong on stderr. */
+/** The log of a child process: JSON lines on stdout, warnings and errors on stderr. */
 export const lineLog: Log = {
   debug: () => undefined,
   info: writeLine(process.stdout),
@@ -31,7 +31,7 @@ export const lineLog: Log = {
   error: writeLine(process.stderr),
 };
 
-/** Puts the fields beside those of every line. */
+/** Returns a log that adds `fields` to every line. */
 export function withFields(log: Log, fields: Readonly<Record<string, unknown>>): Log {
   const write =
     (level: keyof Log): WriteLog =>

@@ -1,9 +1,9 @@
 /**
- * MessagePack with room for a header in front, without a copy.
+ * Packs MessagePack behind space for a header, without copying.
  *
- * All packers of msgpackr share one buffer that grows to several times what was packed last. The next
- * large value does not fit into its rest, and then the whole rest is copied, 50 MB after a value of 8 MB.
- * So whoever has packed something large leaves a small buffer behind.
+ * All msgpackr packers share one buffer, which grows to several times the last value. When the next
+ * large value does not fit, the whole remainder is copied (50 MB after a value of 8 MB). The buffer is
+ * therefore replaced with a small one after each large value.
  */
 import { RESERVE_START_SPACE, type Packr } from 'msgpackr';
 

@@ -1,24 +1,25 @@
 /**
- * The Clock port on the machine's clocks. Every process of a machine that is given the same start
- * agrees on `nowUs`: the monotonic clock is the machine's, not the process's.
+ * The Clock, Timers and Random ports on the operating system.
  */
 import type { Clock } from '@stormglass/runtime';
 
-/** The machine's monotonic clock now, in nanoseconds: the start of a cluster. */
+/** Reads the machine's monotonic clock, in nanoseconds. */
 export const monotonicNs = (): bigint => process.hrtime.bigint();
 
-/** @param startedAtWallMs with it they agree on `wallMs` too, however the machine's clock is set meanwhile */
+/**
+ * Processes on one machine that share `startedAtNs` agree on `nowUs`. If they also share
+ * `startedAtWallMs`, they agree on `wallMs` even when the system time is changed.
+ */
 export function systemClock(startedAtNs: bigint, startedAtWallMs?: number): Clock {
-  // `performance.now` reads the same clock and makes no BigInt; only its zero differs from process
-  // to process. The first use of `performance` loads it, which takes milliseconds: not between the
-  // two readings.
+  // `performance.now` reads the same clock without allocating a BigInt, but from a per-process origin.
+  // Its first call takes milliseconds, which must not fall between the two readings below.
   performance.now();
   const offsetUs = Number(monotonicNs() - startedAtNs) / 1_000 - performance.now() * 1_000;
   const originMs =
     startedAtWallMs === undefined ? performance.timeOrigin : startedAtWallMs + offsetUs / 1_000;
   return {
     nowUs: () => Math.floor(performance.now() * 1_000 + offsetUs),
-    // With its fraction: two writes in one millisecond still have an order.
+    // Fractional, so that two writes in one millisecond are still ordered.
     wallMs: () => originMs + performance.now(),
   };
 }

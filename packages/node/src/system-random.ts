@@ -1,6 +1,5 @@
 /**
- * The Random port on the operating system's generator. Its forks are independent by nature,
- * whatever their label.
+ * Draws from the system's generator. All draws are independent, so `fork` returns the same stream.
  */
 import { randomFillSync } from 'node:crypto';
 import type { Random } from '@stormglass/runtime';
@@ -20,7 +19,7 @@ export function systemRandom(): Random {
       const high = words[next] ?? 0;
       const low = words[next + 1] ?? 0;
       next += 2;
-      // 26 and 27 bits: as many as the mantissa of a number below 1 holds.
+      // 26 + 27 bits fill the 53-bit mantissa.
       return ((high >>> 6) + (low >>> 5) / 2 ** 27) / HIGH_BITS;
     },
     fork: () => random,

@@ -1,24 +1,22 @@
 /**
- * Staying awake for a moment in which something is likely to come. Waking a thread that sleeps takes
- * some 50 µs on a virtual machine, which is more than an invocation computes, and one invocation
- * wakes two. So the event loop turns instead of sleeping, for a bounded time.
+ * Spins the event loop for a bounded time when a message is likely to arrive soon. Waking a sleeping
+ * thread takes about 50 µs on a virtual machine, more than a short invocation computes, and every
+ * invocation wakes two threads.
  *
- * Where nothing came in that time, the thread that it waited for may have needed this very core. So
- * the next moments are slept through, twice as many each time that it happens again; and half as
- * many each time that something comes in time after all.
- *
- * With several callers at a time the loop has other work anyway, and the cores are theirs.
+ * A fruitless spin may have occupied the core that the sender needed, so spinning backs off
+ * exponentially; each message that arrives in time halves the back-off. With concurrent callers there
+ * is no spinning, because they need the cores.
  */
 import { availableParallelism } from 'node:os';
 
 const SKIPPED_MAX = 64;
-/** So long after several callers were seen at a time, one that comes alone is taken for one of them. */
+/** How long spinning stays off after concurrent callers were seen. */
 const COMPANY_MS = 10;
 
 export interface BusyWaitWorld {
   readonly cores: number;
   readonly nowMs: () => number;
-  /** Calls back when the event loop has looked for news without sleeping. */
+  /** Calls back after the event loop has polled for I/O without sleeping. */
   readonly afterTurn: (callback: () => void) => void;
 }
 
@@ -32,11 +30,11 @@ const thisThread: BusyWaitWorld = {
 
 export class BusyWait {
   readonly #world: BusyWaitWorld;
-  /** 0 when nothing is waited for. */
+  /** When the current wait ends; 0 if there is none. */
   #untilMs = 0;
   #isAwake = false;
   #isTurning = false;
-  /** Moments that are slept through after the next one in vain. */
+  /** Back-off: how many spins to skip after the next fruitless one. */
   #skipNext = 1;
   #toSkip = 0;
   #companyUntilMs = 0;
@@ -45,10 +43,10 @@ export class BusyWait {
     this.#world = world;
   }
 
-  /** What was waited for has come. Waits for so long from now on for the next. */
+  /** Ends the current wait as successful and begins a new one. */
   start(durationMs: number): void {
     this.stop();
-    // With one core, whoever stays awake keeps the other from answering.
+    // On a single core, spinning would keep the sender from running.
     if (this.#world.cores === 1) return;
     const nowMs = this.#world.nowMs();
     if (nowMs < this.#companyUntilMs) return;
@@ -63,13 +61,13 @@ export class BusyWait {
     this.#world.afterTurn(this.#turn);
   }
 
-  /** Several are waited for, or have come: nobody waits awake for a while. */
+  /** Turns spinning off for a while, because several requests are in flight. */
   noteCompany(): void {
     this.stop();
     this.#companyUntilMs = this.#world.nowMs() + COMPANY_MS;
   }
 
-  /** What was waited for has come. */
+  /** Ends the current wait, because the expected message has arrived. */
   stop(): void {
     if (this.#untilMs === 0) return;
     if (this.#isAwake) this.#skipNext = Math.max(1, this.#skipNext / 2);

@@ -25,8 +25,9 @@ const outcomes = new Map<string, ReadOutcome>([
 ]);
 
 /**
- * `at kind invocation text`, for a read `at cache.read=outcome …`; JSON text has no line breaks, the
- * others have no blanks.
+ * Encodes an event as `at kind invocation json`, where the kind of a read is `cache.read=outcome`. The
+ * prefix lets the server index the event without parsing its JSON. The prefix fields contain no spaces,
+ * and JSON contains no line breaks.
  */
 function lineOf({ at, event }: TimedEvent<EmittedEvent>): string {
   const invocation = 'invocation' in event ? event.invocation : undefined;
@@ -63,7 +64,7 @@ function readLine(line: string, worker: WorkerId): LogEntry | undefined {
   );
 }
 
-/** `undefined` unless it is exactly so many events. */
+/** Decodes a batch at the server. Returns `undefined` unless it has exactly `count` valid lines. */
 export function readEventLines(
   lines: string,
   count: number,

@@ -1,10 +1,9 @@
 /**
- * The EventSink port of a worker: events are numbered, kept until the end of the turn, and sent to
- * the server together.
+ * The EventSink port of a worker, and the format of the batches that it sends to the server.
  *
- * They leave together with the messages of the turn and behind them: a message says how many events
- * came before it. They leave earlier when the worker learns of events of others, so that what it
- * emitted before does not wait for them.
+ * Events are numbered and sent at the end of the event-loop turn, behind that turn's messages; each
+ * message carries the count of events before it. The batch is sent early when the worker learns of
+ * other processes' events, so that its earlier events do not appear to depend on those.
  */
 import type { EmittedEvent, EventKind, TimedEvent } from '@stormglass/contract';
 import type { CausalKnowledge, Causes, Clock, EventSink } from '@stormglass/runtime';
@@ -13,26 +12,23 @@ export interface EventOutboxOptions {
   readonly knowledge: CausalKnowledge;
   readonly clock: Clock;
   readonly omitsPreviews?: boolean | undefined;
-  /**
-   * Hands over events with the number of those before them. They are not changed afterwards.
-   * Returns how many characters they take.
-   */
+  /** Sends a batch of `count` events, one per line. `first` is the number of events sent before. */
   readonly send: (first: number, events: readonly TimedEvent<EmittedEvent>[]) => number;
-  /** Runs the callback when the messages of the current turn are about to leave. */
+  /** Runs the callback just before the messages of the current turn are written. */
   readonly atTurnEnd: (callback: () => void) => void;
 }
 
 /**
- * Characters of events that the server has not taken into its log. Beyond it, what functions do with
- * their keys is not told, because the server has more to do than to write that down.
+ * Back-pressure: above this many characters of events that the server has not acknowledged, the
+ * high-volume kinds are dropped.
  */
 export const UNTAKEN_LENGTH_MAX = 16 * 1024 * 1024;
-/** Beyond this one nothing is told at all: a trace says so, and memory has an end. */
+/** Above this backlog all events are dropped, which bounds memory. */
 const UNTAKEN_LENGTH_LIMIT = 2 * UNTAKEN_LENGTH_MAX;
-/** Most events take about as much. */
+/** Estimated length of an event that is not encoded yet, in characters. */
 const USUAL_LENGTH = 300;
 
-/** Of these there is no end; of the others there are some for each call. */
+/** High-volume kinds, dropped first when the server lags. The others are bounded per call. */
 const endless: ReadonlySet<EventKind> = new Set([
   'cache.read',
   'cache.write',
@@ -70,10 +66,7 @@ export class EventOutbox implements EventSink {
     });
   };
 
-  /**
-   * The server keeps every event in its log, whether somebody watches or not, unless it is far
-   * behind.
-   */
+  /** True unless the server lags: the server logs every event, with or without viewers. */
   readonly isListening = (kind: EventKind): boolean => {
     const untaken = this.#untaken();
     return untaken < (endless.has(kind) ? UNTAKEN_LENGTH_MAX : UNTAKEN_LENGTH_LIMIT);
@@ -83,12 +76,11 @@ export class EventOutbox implements EventSink {
     return this.#sentLength - this.#takenLength + this.#pending.length * USUAL_LENGTH;
   }
 
-  /** @param length characters of all that was handed over so far */
+  /** @param length characters that the server has processed since this worker started */
   onTaken(length: number): void {
     this.#takenLength = length;
   }
 
-  /** Hands over what is pending. */
   flush(): void {
     if (this.#pending.length === 0) return;
     const events = this.#pending;
@@ -98,7 +90,7 @@ export class EventOutbox implements EventSink {
     this.#sentLength += this.#options.send(first, events);
   }
 
-  /** What a message brought along; call it before the message is delivered. */
+  /** Records the causes that a message carried. Call this before delivering the message. */
   learn(causes: Causes): void {
     const { knowledge } = this.#options;
     if (!knowledge.isNew(causes)) return;

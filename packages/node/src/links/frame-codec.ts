@@ -1,10 +1,9 @@
 /**
- * Frames of a link as bytes: a header of four bytes, then MessagePack. The header's top bit says
- * that the sender starts a new dictionary of record structures, the rest is the length of the body.
+ * Encodes link frames as a four-byte header followed by MessagePack. The header's top bit starts a new
+ * dictionary of record structures; the other bits are the length of the body.
  *
- * Objects of a fixed shape travel as records: their field names are sent once a connection. Maps
- * and Sets stay Maps and Sets, so a dictionary whose keys come from users is a Map. A field that is
- * `undefined` arrives as `undefined`.
+ * Objects travel as records, whose field names are sent once per connection. Maps and Sets keep their
+ * type, so use a Map wherever keys come from users. `undefined` fields are preserved.
  */
 import { assert } from '@stormglass/core';
 import { Packr, Unpackr, type Options } from 'msgpackr';
@@ -28,8 +27,8 @@ export class FrameTooLarge extends Error {
   }
 }
 
-// `sequential` keeps the record structures from frame to frame. A fresh object each: msgpackr
-// writes into it.
+// `sequential` keeps record structures across frames. msgpackr mutates its options, so each codec gets
+// a new object.
 const codecOptions = (): Options => ({
   sequential: true,
   mapsAsObjects: false,
@@ -37,7 +36,7 @@ const codecOptions = (): Options => ({
   copyBuffers: true,
 });
 
-/** One a connection and direction: what it sends depends on what it has sent. */
+/** Stateful: use one encoder per connection and direction. */
 export class FrameEncoder {
   readonly #bytesMax: number;
   #packr = new Packr(codecOptions());
@@ -48,8 +47,8 @@ export class FrameEncoder {
   }
 
   /**
-   * Throws {@link FrameTooLarge}, or what a value throws that is no plain data; the next frame is
-   * not affected.
+   * Throws {@link FrameTooLarge}, or msgpackr's error if the frame is not plain data. The encoder
+   * remains usable.
    */
   encode(frame: unknown): Buffer {
     try {
@@ -60,13 +59,13 @@ export class FrameEncoder {
       this.#isNewDictionary = false;
       return bytes;
     } catch (cause) {
-      // The structures of this frame are noted here, but the other end will never hear of them.
+      // The dictionary now has structures that the receiver will never see.
       this.#startAnew();
       throw cause;
     }
   }
 
-  /** Frames that are sent all or not at all, and share the limit of one. Throws as {@link encode} does. */
+  /** Encodes all frames or none, within the size limit of one frame. Throws like {@link encode}. */
   encodeTogether(frames: readonly unknown[]): readonly Buffer[] {
     const encoded = frames.map((frame) => this.encode(frame));
     const bytes = encoded.reduce((sum, { length }) => sum + length, 0);
@@ -81,11 +80,11 @@ export class FrameEncoder {
   }
 }
 
-/** The other end of a {@link FrameEncoder}. After an error it is of no use any more. */
+/** The counterpart of {@link FrameEncoder}. Unusable after it has thrown. */
 export class FrameDecoder {
   readonly #bytesMax: number;
   #unpackr = new Unpackr(codecOptions());
-  /** Room for the frame, or the header, that has come in part. Each chunk is copied as it comes. */
+  /** Buffer for an incomplete frame or header, filled as chunks arrive. */
   #partial: Buffer | undefined;
   #partialLength = 0;
 
@@ -94,9 +93,8 @@ export class FrameDecoder {
   }
 
   /**
-   * The frames that this chunk completes, in order. Throws {@link FrameTooLarge} as soon as a
-   * header announces too much, and an `Error` for bytes that are no frame. Nothing returned refers
-   * to the chunk.
+   * Returns the frames that the chunk completes, in order; they share no memory with the chunk. Throws
+   * {@link FrameTooLarge} as soon as a header exceeds the limit, and an `Error` for malformed bytes.
    */
   decode(chunk: Buffer): unknown[] {
     const frames: unknown[] = [];
@@ -112,7 +110,7 @@ export class FrameDecoder {
     return frames;
   }
 
-  /** @param bytes begin with a header; what follows the last whole frame is kept */
+  /** `bytes` starts with a header. An incomplete frame at its end is buffered. */
   #decodeInto(frames: unknown[], bytes: Buffer): void {
     let position = 0;
     let needed = HEADER_BYTES;

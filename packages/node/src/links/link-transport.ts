@@ -1,17 +1,14 @@
 /**
- * The Transport port of one process: roles of this process get a message before `send` returns,
- * others over a link. A message whose recipient is unknown or gone is dropped and counted.
+ * The Transport port of one process. Messages to local roles are delivered synchronously; all others go
+ * over a link. A message without a live recipient is dropped and counted.
  */
 import { assert } from '@stormglass/core';
 import type { Address, Role, RoleMessage, Transport } from '@stormglass/runtime';
 
-/**
- * Deliveries inside one another; more wait in a queue, so that a long chain does not exhaust the
- * stack.
- */
+/** Limit on nested deliveries. Deeper ones are queued, so a long chain cannot overflow the stack. */
 const DEPTH_MAX = 64;
 
-/** Hands a message to the process of `to`; false when there is none. */
+/** Sends a message to the process that hosts `to`. Returns false if there is no such process. */
 export type SendOut = (to: Address, message: RoleMessage) => boolean;
 
 export interface LinkTransportOptions {
@@ -39,7 +36,7 @@ export class LinkTransport implements Transport {
     this.#roles.set(role.address, role);
   }
 
-  /** Messages to it are dropped from now on. The caller closes it. */
+  /** Drops further messages to the address. The caller closes the role. */
   remove(address: Address): void {
     this.#roles.delete(address);
   }
@@ -50,7 +47,7 @@ export class LinkTransport implements Transport {
     else if (!this.#sendOut(to, message)) this.#dropped += 1;
   };
 
-  /** A message that came in over a link; it is not sent on. */
+  /** Delivers a message that arrived over a link. Such a message is never forwarded. */
   receive(to: Address, message: RoleMessage): void {
     const role = this.#roles.get(to);
     if (role === undefined) this.#dropped += 1;
@@ -71,7 +68,7 @@ export class LinkTransport implements Transport {
     if (this.#depth === 0) this.#deliverWaiting();
   }
 
-  /** In the order they were sent; what is sent meanwhile joins the end. */
+  /** Drains the queue in order, including messages that are queued meanwhile. */
   #deliverWaiting(): void {
     if (this.#waiting.length === 0) return;
     this.#depth += 1;

@@ -1,7 +1,6 @@
 /**
- * A worker's links to other workers: opened when the first message goes out, or accepted when
- * another one opens it. The link that exists is used in both directions; two that were opened at
- * the same moment are both read.
+ * A worker's links to other workers. The first message opens a link, which then serves both directions.
+ * If two workers connect to each other simultaneously, both links are read.
  */
 import type { WorkerId } from '@stormglass/core';
 import {
@@ -20,13 +19,12 @@ import { SocketLink, type LinkListener } from './socket-link.ts';
 export interface PeerLinksOptions {
   readonly worker: WorkerId;
   readonly incarnation: number;
-  /** What a `hello` has to carry. */
+  /** The token that a peer's `hello` must carry. */
   readonly token: string;
   readonly knowledge: CausalKnowledge;
   readonly log: Log;
-  /** Called before the message's causes count as told back. */
   readonly receive: (frame: LinkFrameOf<'message'>) => void;
-  /** A frame that could not be encoded and was not sent. */
+  /** Called for a frame that could not be encoded and was not sent. */
   readonly refused: LinkListener['refused'];
 }
 
@@ -38,7 +36,7 @@ interface OpenLink {
 export class PeerLinks {
   readonly #options: PeerLinksOptions;
   readonly #peers = new Map<WorkerId, Peer>();
-  /** The link that messages to a worker go over. */
+  /** The link used for sending, by worker. */
   readonly #links = new Map<WorkerId, OpenLink>();
   /** Every socket, those without a `hello` included. */
   readonly #sockets = new Set<SocketLink>();
@@ -52,7 +50,7 @@ export class PeerLinks {
     this.#peers.set(peer.worker, peer);
   }
 
-  /** This incarnation, and those before it, are gone. */
+  /** Forgets this incarnation of the worker and all earlier ones, and closes their link. */
   leave(worker: WorkerId, incarnation: number): void {
     const peer = this.#peers.get(worker);
     if (peer !== undefined && peer.incarnation <= incarnation) this.#peers.delete(worker);
@@ -62,7 +60,7 @@ export class PeerLinks {
     open.link.socket.close('The worker left');
   }
 
-  /** Opens the link when there is none; `undefined` for a worker that nobody announced. */
+  /** Opens the link if needed. Returns `undefined` for a worker that the server has not announced. */
   linkTo(worker: WorkerId): RoleLink | undefined {
     const open = this.#links.get(worker);
     if (open !== undefined) return open.link;
@@ -70,7 +68,7 @@ export class PeerLinks {
     return peer === undefined ? undefined : this.#open(peer);
   }
 
-  /** Another worker connected. It has to say `hello` before anything else. */
+  /** Takes a connection from another worker, whose first frame must be `hello`. */
   accept(socket: Socket): void {
     let link: RoleLink | undefined;
     const socketLink: SocketLink = this.#follow(socket, (frame) => {

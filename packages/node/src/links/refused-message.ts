@@ -1,13 +1,16 @@
 /**
- * A message that is too large for a link is not sent. Where an attempt waits for it, the attempt has
- * failed: run again, it would only become as large.
+ * A message that is too large for a link is not sent. An attempt that needs the message fails without a
+ * retry, because the retry would produce the same size.
  */
 import type { LinkFrame, RoleMessage } from '@stormglass/runtime';
 import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';
 
 const MEGABYTE = 1024 * 1024;
 
-/** What the scheduler has to know; `undefined` where nothing waits for the message. */
+/**
+ * The failure to report to the scheduler, or `undefined` if the frame is no oversized part of an
+ * attempt.
+ */
 export function failureOfRefused(frame: LinkFrame, cause: unknown): RoleMessage | undefined {
   if (!(cause instanceof FrameTooLarge) || frame.type !== 'message') return undefined;
   const { message } = frame;

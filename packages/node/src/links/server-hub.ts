@@ -22,37 +22,37 @@ import { RoleLink } from './role-link.ts';
 import type { SocketLink } from './socket-link.ts';
 import { workerOfAddress } from './worker-of-address.ts';
 
-/** How long events wait before they go into the log; a viewer does not see the difference. */
+/** Events are logged after this delay, so that replies go first. Viewers do not notice it. */
 const LOG_DELAY_MS = 5;
-/** A worker that computes may keep its events back for long. */
+/** Time-out of `whenLogged`: a worker that is computing can hold its events back for a long time. */
 const LOG_WAIT_MS_MAX = 2_000;
-/** Whenever so many more characters of its events are dealt with, a worker gets to know. */
+/** A worker's events are acknowledged in steps of this many characters. */
 const TAKEN_LENGTH_STEP = UNTAKEN_LENGTH_MAX / 16;
-/** How long the log may keep the thread at a time, */
+/** Time slice for logging when there is no backlog. */
 const LOG_SLICE_MS_MIN = 1;
 /**
- * and how long when much waits: new requests then wait a little for the log, instead of the log
- * falling behind them for ever.
+ * Time slice for logging under a large backlog. Requests then wait briefly, so that the log can catch
+ * up.
  */
 const LOG_SLICE_MS_MAX = 10;
-/** Characters of events for which a slice gets a millisecond more. */
+/** The slice grows by one millisecond per this many characters of backlog. */
 const LENGTH_PER_SLICE_MS = 512 * 1024;
 
 export interface ServerHubOptions {
   readonly clock: Clock;
   readonly log: Log;
-  /** For the roles of the server and of every worker. */
+  /** Leaves value previews out of events, in the server and in every worker. */
   readonly omitsPreviews?: boolean | undefined;
-  /** Every event of the cluster, in an order in which no event comes before one that caused it. */
+  /** Receives every event of the cluster in causal order. */
   readonly onEvent: (told: LogEntry) => void;
 }
 
-/** A worker at the other end of a link. */
+/** The hub's state for one attached worker. */
 export interface Attachment {
   readonly worker: WorkerId;
   readonly source: Source;
   readonly link: RoleLink;
-  /** Characters of event lines that were dealt with, and how many of them the worker knows of. */
+  /** Characters of the worker's events that have been processed, and that have been acknowledged. */
   taken: number;
   toldTaken: number;
 }
@@ -65,10 +65,10 @@ export class ServerHub {
   readonly #merge: CausalMerge;
   readonly #links = new Map<string, Attachment>();
   #steps: (() => void)[] = [];
-  /** Characters of events that wait in the steps. */
+  /** Characters of events in the queued steps. */
   #waitingLength = 0;
   #emitted = 0;
-  /** How many of the server's own events are in the log, and who waits for which count. */
+  /** How many of the server's own events are in the log. */
   #logged = 0;
   readonly #waiters: { readonly count: number; readonly wake: () => void }[] = [];
 
@@ -95,7 +95,10 @@ export class ServerHub {
     };
   }
 
-  /** Resolves when the server's events so far are in the log, and so all that caused them. */
+  /**
+   * Resolves when the server's events so far, and hence their causes, are in the log, or after {@link
+   * LOG_WAIT_MS_MAX}.
+   */
   async whenLogged(): Promise<void> {
     if (this.#logged >= this.#emitted) return;
     const { promise, resolve } = Promise.withResolvers<void>();
@@ -110,7 +113,10 @@ export class ServerHub {
     while ((this.#waiters[0]?.count ?? Infinity) <= this.#logged) this.#waiters.shift()?.wake();
   }
 
-  /** From now on messages to the worker's roles go over this link. */
+  /**
+   * Takes over the link: routes messages in both directions and logs the worker's events. All other
+   * frames go to `onControl`.
+   */
   attach(worker: WorkerId, source: Source, socket: SocketLink): Attachment {
     const link = new RoleLink(socket, this.#knowledge);
     const attachment: Attachment = { worker, source, link, taken: 0, toldTaken: 0 };
@@ -120,8 +126,8 @@ export class ServerHub {
   }
 
   /**
-   * The link is closed: the worker's events that are not here are lost. `drained` is called when
-   * those that are here are in the log, so that nobody has to remember this source any more.
+   * Call after the link has closed; events that have not arrived are lost. `drained` is called once the
+   * received events are in the log, after which all processes may forget the source.
    */
   detach(worker: string, { source }: Attachment, drained: () => void): void {
     if (this.#links.get(worker)?.source === source) this.#links.delete(worker);
@@ -143,7 +149,7 @@ export class ServerHub {
     this.transport.receive(frame.to, frame.message);
   }
 
-  /** `refused` hears of events that are not the next ones: this worker cannot be followed. */
+  /** Queues a batch for the log. Calls `refused` if the batch is malformed or out of sequence. */
   onEvents(from: Attachment, frame: LinkFrameOf<'events'>, refused: () => void): void {
     const { worker, source, link } = from;
     const { first, count, lines, causes } = frame;
@@ -168,16 +174,13 @@ export class ServerHub {
     from.link.socket.send({ type: 'events-taken', length: from.taken });
   }
 
-  /**
-   * What concerns the log waits until the messages that came with it are dealt with, so that nobody's
-   * answer waits for it. In the order it came.
-   */
+  /** Defers work on the log, in arrival order, so that no reply waits for it. */
   #later(step: () => void): void {
     this.#steps.push(step);
     if (this.#steps.length === 1) setTimeout(this.#takeSteps, LOG_DELAY_MS);
   }
 
-  /** A slice at a time: a busy log must not keep requests waiting. */
+  /** Runs queued steps for one time slice, then yields to requests. */
   readonly #takeSteps = (): void => {
     const wantedMs = LOG_SLICE_MS_MIN + this.#waitingLength / LENGTH_PER_SLICE_MS;
     const untilMs = performance.now() + Math.min(LOG_SLICE_MS_MAX, wantedMs);

@@ -1,6 +1,6 @@
 /**
- * A large session crosses a link in parts, ahead of its message, so that the receiver decodes and checks it
- * over many turns instead of one.
+ * A large session crosses a link in parts, ahead of its message, so that the receiver can spread
+ * decoding and validation over many event-loop turns.
  */
 import { encodedBytes, emptySession, type Session } from '@stormglass/core';
 import {
@@ -37,8 +37,8 @@ export const isLargeSession = (session: Session): boolean =>
   (session.writes.size > 1 && writtenBytes(session) > BYTES_PER_TURN_MAX);
 
 /**
- * The frames with the entries of the session, and the session without them.
- * @throws FrameTooLarge where its values alone are over the limit, before anything is encoded
+ * Returns frames that carry the session's entries, and the session without those entries.
+ * @throws FrameTooLarge before anything is encoded, if the written values alone exceed the limit
  */
 export function splitSession(session: Session): {
   readonly frames: readonly object[];

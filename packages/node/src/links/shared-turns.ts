@@ -1,10 +1,9 @@
 /**
- * Runs short pieces of work one after another, and lets others use the thread as soon as those, and
- * what their callers did with the results, have taken some milliseconds.
+ * Runs short synchronous tasks in order, and yields to the event loop once the tasks and their callers'
+ * continuations have used up a time slice.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
-/** What a turn may take before others have theirs. */
 const TURN_MS = 5;
 
 const SETTLED = Promise.resolve();
@@ -17,7 +16,7 @@ export class SharedTurns {
   #waiting: Piece[] = [];
   #isRunning = false;
 
-  /** Runs `work` at once when nothing waits. */
+  /** Runs `work` immediately if the queue is idle. */
   run<T>(work: () => T): Promise<T> {
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     const run = (): void => {
@@ -40,7 +39,7 @@ export class SharedTurns {
       this.#waiting = [];
       for (const { run } of pieces) {
         run();
-        // The caller goes on with the result first, so that its time counts.
+        // Let the caller's continuation run first, so that its time counts towards the slice.
         await SETTLED;
         await SETTLED;
         await SETTLED;

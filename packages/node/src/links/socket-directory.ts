@@ -1,6 +1,5 @@
 /**
- * Where the processes of one cluster find each other: a fresh directory for Unix sockets that only
- * this user can enter.
+ * A private temporary directory for the Unix sockets of one cluster.
  */
 import { assert } from '@stormglass/core';
 import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
@@ -10,19 +9,19 @@ import { join } from 'node:path';
 
 /** `sockaddr_un` has room for 108 bytes with the final zero on Linux, for 104 on macOS. */
 const SOCKET_PATH_BYTES_MAX = 103;
-/** What is left of it for the name of a socket. */
+/** The part of the path limit that is reserved for a socket's name. */
 const SOCKET_NAME_LENGTH_MAX = 32;
 
 const PREFIX = 'stormglass-';
-/** The socket of the server, without which a directory is of no use to anybody. */
+/** Name of the server's socket. A directory is stale if nothing listens there. */
 export const SERVER_SOCKET = 'server';
-/** Long enough for a server to make its directory and listen in it. */
+/** A younger directory is never stale, because its server may still be starting. */
 const START_MS_MAX = 60_000;
 
 export interface SocketDirectory {
   readonly path: string;
   readonly socketPath: (name: string) => string;
-  /** Removes it with everything in it. */
+  /** Removes the directory and its contents. */
   readonly remove: () => Promise<void>;
 }
 
@@ -38,14 +37,14 @@ function isDead(path: string): Promise<boolean> {
   });
 }
 
-/** A server that was killed could not remove its directory. */
+/** Removes the directories that killed servers left behind. */
 async function removeDead(parent: string, nowMs: number): Promise<void> {
   for (const name of await readdir(parent)) {
     if (!name.startsWith(PREFIX) || name.length !== `${PREFIX}XXXXXX`.length) continue;
     const path = join(parent, name);
     const { uid, mtimeMs } = await stat(path);
     if (uid !== process.getuid?.() || nowMs - mtimeMs < START_MS_MAX) continue;
-    // People call their own folders so too.
+    // A user's own folder may match the name, so only directories of sockets are removed.
     const entries = await readdir(path, { withFileTypes: true }).catch(() => []);
     if (entries.length === 0 || !entries.every((entry) => entry.isSocket())) continue;
     if (await isDead(join(path, SERVER_SOCKET))) await rm(path, { recursive: true, force: true });
@@ -53,14 +52,14 @@ async function removeDead(parent: string, nowMs: number): Promise<void> {
 }
 
 /**
- * `mkdtemp` makes it with mode 0700. In /tmp where the temporary directory has a long path. Removes
- * those of servers that are dead.
+ * Creates the directory with mode 0700 and removes stale ones. Falls back to /tmp if the system's
+ * temporary directory has too long a path.
  */
 export async function makeSocketDirectory(): Promise<SocketDirectory> {
   const suffixLength = `/${PREFIX}XXXXXX/`.length + SOCKET_NAME_LENGTH_MAX;
   const isShort = Buffer.byteLength(tmpdir()) + suffixLength <= SOCKET_PATH_BYTES_MAX;
   const parent = isShort ? tmpdir() : '/tmp';
-  // Another process may be removing the same one; what is left is found the next time.
+  // Another server may be cleaning up concurrently; the next start removes any leftovers.
   await removeDead(parent, Date.now()).catch(() => undefined);
   const path = await mkdtemp(join(parent, PREFIX));
   return {

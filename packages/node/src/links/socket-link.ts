@@ -1,7 +1,6 @@
 /**
- * A link: frames over one Unix domain socket, in order, in both directions. What is sent in one
- * turn of the event loop leaves in one write when the turn ends; `flush` sends it before that.
- * Whatever breaks the protocol ends the link.
+ * A link: ordered frames in both directions over one Unix domain socket. The frames of one event-loop
+ * turn are written together at its end, or earlier by `flush`. Any protocol violation closes the link.
  */
 import {
   type LinkFrame,
@@ -19,51 +18,47 @@ import { isLargeSession, SessionAssembly, splitSession } from './session-parts.t
 import { DependencyHearer, DependencyTeller } from './told-dependencies.ts';
 import { isShortStart, PlanHearer, PlanTeller, type ShortStart } from './told-plans.ts';
 
-/**
- * Bytes that wait for the other end to read them; a process that is this far behind is given up.
- */
+/** The link is closed when more bytes than this wait for the peer to read them. */
 const LINK_BACKLOG_BYTES_MAX = 256 * 1024 * 1024;
 /** Frames of a turn up to this size are copied together; larger ones are written one by one. */
 const JOINED_WRITE_BYTES_MAX = 64 * 1024;
-/** What has come may keep the thread for so long before others have a turn. */
+/** Time slice for handling incoming frames, after which the link yields to the event loop. */
 const TURN_MS = 5;
-/** What takes less than this is done before anybody notices, and is not counted. */
+/** A chunk that is handled faster than this does not start a time slice. */
 const NOTED_MS = 0.5;
 
 export interface LinkListener {
-  /** Frames in order. None comes after `closed`. */
+  /** Called for each frame, in order, and never after `closed`. */
   readonly received: (frame: LinkFrame) => void;
-  /** Exactly once, with the reason in words. */
+  /** Called exactly once, with a readable reason. */
   readonly closed: (reason: string) => void;
-  /** A frame that could not be encoded and was not sent. */
+  /** Called for a frame that could not be encoded and was not sent. */
   readonly refused: (frame: LinkFrame, cause: unknown) => void;
 }
 
-/** How long to stay awake, in milliseconds; 0 sleeps at once. */
+/** How long to spin ({@link BusyWait}) before sleeping, in milliseconds; 0 disables spinning. */
 export interface LinkPatience {
-  /** For the answer to a message that was sent alone. */
+  /** After sending a single request, in expectation of the reply. */
   readonly afterSendMs: number;
-  /** For the next question, after one that came alone. */
+  /** After receiving a single request, in expectation of the next. */
   readonly afterReceiveMs: number;
 }
 
 /**
- * A worker believes what the server says, which started it and runs no user code; the server checks what
- * workers say. Between workers nobody is trusted.
+ * This process's end of a link between server and worker. The worker skips validation, because the
+ * server runs no user code. The server validates every frame, as do both ends of a link between
+ * workers.
  */
 export type LinkTrust = 'trusts' | 'is trusted';
 
-/** What only the server says: starts that only a worker which believes it understands. */
+/** A frame from the server. Its `executor.start` has a compact form that the schema does not cover. */
 type TrustedFrame =
   | Exclude<LinkFrame, { type: 'message' }>
   | (Omit<LinkFrameOf<'message'>, 'message'> & { readonly message: RoleMessage | ShortStart });
 
 const SLEEP_AT_ONCE: LinkPatience = { afterSendMs: 0, afterReceiveMs: 0 };
 
-/**
- * Somebody waits for what follows from it. Nobody answers the news that an attempt is over or that a key
- * has changed, nor what is no message.
- */
+/** Whether a caller waits for the frame's outcome. False for notifications and control frames. */
 const isQuestion = (frame: LinkFrame): boolean =>
   frame.type === 'message' && !news.has(frame.message.type);
 
@@ -88,7 +83,7 @@ export class SocketLink {
   readonly #heard = new PlanHearer();
   readonly #toldDependencies = new DependencyTeller();
   readonly #heardDependencies = new DependencyHearer();
-  /** The session whose parts are coming, and how many bytes the socket had read at the first. */
+  /** The session that is arriving in parts, and the socket's byte count at its first part. */
   #incoming: { readonly assembly: SessionAssembly; readonly fromByte: number } | undefined;
   #isAwaitingAnswer = false;
   #outgoing: Buffer[] = [];
@@ -96,9 +91,9 @@ export class SocketLink {
   #outgoingQuestions = 0;
   #isScheduled = false;
   #beforeLeaving: (() => void)[] = [];
-  /** Frames that have come and wait for the next turn; nothing more is read meanwhile. */
+  /** Decoded frames deferred to the next turn. The socket is paused meanwhile. */
   #unread: unknown[] = [];
-  /** When this turn of the event loop began to deal with what has come; `undefined` when it has not. */
+  /** Start of the current time slice for incoming frames, if one has begun. */
   #turnBeganMs: number | undefined;
   #isOpen = true;
   #reason = 'The other end closed the connection';
@@ -132,7 +127,7 @@ export class SocketLink {
     return this.#isOpen;
   }
 
-  /** Frames wait for the end of the turn. */
+  /** Whether frames are buffered for the end of the turn. */
   get hasPending(): boolean {
     return this.#outgoing.length > 0;
   }
@@ -158,13 +153,13 @@ export class SocketLink {
     this.#schedule();
   }
 
-  /** Runs the callback when the frames of this turn are about to leave; it may add to them. */
+  /** Runs the callback once, just before the next write. The callback may send more frames. */
   beforeLeaving(callback: () => void): void {
     this.#beforeLeaving.push(callback);
     this.#schedule();
   }
 
-  /** Hands everything to the socket now, because the thread is about to be busy. */
+  /** Writes the buffered frames now. Call this before blocking the thread. */
   flush(): void {
     if (this.#beforeLeaving.length > 0) {
       for (const callback of this.#beforeLeaving.splice(0)) callback();
@@ -190,7 +185,7 @@ export class SocketLink {
     }
   }
 
-  /** Sends what is pending and ends the link; `closed` is told when it has. */
+  /** Flushes and closes gracefully. `closed` is called once the socket has closed. */
   end(reason: string): void {
     if (!this.#isOpen) return;
     this.flush();
@@ -201,7 +196,7 @@ export class SocketLink {
     this.#socket.resume();
   }
 
-  /** Ends the link at once; `closed` is told before this returns. */
+  /** Closes immediately and discards buffered frames. `closed` is called before this returns. */
   close(reason: string): void {
     if (!this.#isOpen) return;
     this.#isOpen = false;
@@ -209,10 +204,7 @@ export class SocketLink {
     this.#listener.closed(reason);
   }
 
-  /**
-   * One message at a time means that one caller waits. With several under way the loop is awake anyway,
-   * and the time belongs to the others.
-   */
+  /** Spins for the reply only if a single request is in flight. */
   #noteSent(questions: number): void {
     if (this.#patience.afterSendMs === 0 || questions === 0) return;
     if (questions === 1 && !this.#isAwaitingAnswer) {
@@ -226,7 +218,7 @@ export class SocketLink {
     this.#busyWait.stop();
   }
 
-  /** The server sends sessions whole: workers do not check its frames, which is the slow step. */
+  /** Only workers split large sessions: validation is the slow step, and the server's frames skip it. */
   #encode(frame: LinkFrame): readonly Buffer[] {
     if (this.#trust !== 'is trusted' && frame.type === 'message') {
       const { message } = frame;
@@ -296,7 +288,7 @@ export class SocketLink {
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    // While others are under way, what this turn of the event loop still brings leaves in the same write.
+    // While a reply is outstanding, wait for the whole turn, so that more frames share the write.
     if (this.#isAwaitingAnswer) setImmediate(this.#onTurnEnd);
     else process.nextTick(this.#onTurnEnd);
   }
@@ -318,10 +310,10 @@ export class SocketLink {
     this.#takeInTurn(frames, beganMs);
   };
 
-  /** Thousands of frames may come at once: when these take long, the others wait for the next turn. */
+  /** Delivers frames until the time slice ends, and defers the rest: thousands may arrive at once. */
   #takeInTurn(frames: readonly unknown[], beganMs: number): void {
     const untilMs = (this.#turnBeganMs ?? beganMs) + TURN_MS;
-    // To read a large one may have taken all of the turn.
+    // Decoding a large frame may already have used up the slice.
     const taken = performance.now() < untilMs ? this.#takeAll(frames, untilMs) : 0;
     const nowMs = performance.now();
     if (this.#turnBeganMs === undefined && nowMs - beganMs > NOTED_MS) {
@@ -342,7 +334,7 @@ export class SocketLink {
     this.#takeInTurn(unread, performance.now());
   };
 
-  /** @returns how many frames were dealt with until then */
+  /** @returns how many frames were delivered before the deadline */
   #takeAll(frames: readonly unknown[], untilMs = Infinity): number {
     let taken = 0;
     let messages = 0;
@@ -351,7 +343,7 @@ export class SocketLink {
       const frame =
         this.#trust === 'trusts' ? this.#trustedFrame(received) : this.#checkedFrame(received);
       if (frame === undefined) return taken;
-      // Heartbeats and events say nothing of whether somebody waits.
+      // Only messages affect spinning; heartbeats and events do not indicate a waiting caller.
       if (frame.type === 'message') {
         if (messages === 0) this.#noteArrival();
         messages += 1;

@@ -1,8 +1,8 @@
 /**
- * What very many versions depend on crosses a link once, in whatever messages they come: the first
- * brings the set with a number, the others bring the number. Both ends live as long as the link.
+ * Interns dependency sets per link. A set shared by many versions is sent once with a number, and
+ * afterwards as that number alone. Encoder and decoder live as long as the link.
  *
- * The number stands among the dependencies, under the empty key, which no user can have.
+ * The number travels inside the set, under the empty key, which is not a valid user key.
  */
 import {
   type Capsule,
@@ -16,16 +16,16 @@ import type { RoleMessage } from '@stormglass/runtime';
 
 const MARK: Key = '';
 const NUMBER = 'number';
-/** The receiver forgets all sets before this one: the sender does not know any more which it has. */
+/** Makes the decoder drop all earlier sets. Sent after a failed send has put the two ends out of step. */
 const ANEW = 'anew';
 
-/** A smaller set is sent each time. */
+/** Sets with fewer keys are not interned. */
 const SET_SIZE_MIN = 16;
-/** Entries of all clocks in the sets that both ends remember; the oldest sets go first. */
+/** Limit on the clock entries of all interned sets. The oldest sets are evicted first. */
 const ENTRIES_MAX = 100_000;
-/** A set with fewer entries is of an ordinary commit, and is not sent again once its pushes are through. */
+/** A set with fewer entries is small: it comes from an ordinary commit and is soon not needed again. */
 const LARGE_ENTRIES_MIN = 1_000;
-/** Such a set is forgotten when so many others have followed it. */
+/** A small set is evicted after this many newer sets. */
 const SMALL_SET_AGE_MAX = 64;
 
 function entriesOf(set: Dependencies): number {
@@ -34,7 +34,7 @@ function entriesOf(set: Dependencies): number {
   return entries;
 }
 
-/** The same sets at both ends: each adds what is told, and drops the oldest beyond the bound. */
+/** The table of interned sets. Both ends add and evict by the same rule, so their tables agree. */
 class KnownSets {
   readonly #sets = new Map<number, { readonly set: Dependencies; readonly entries: number }>();
   #entries = 0;
@@ -43,7 +43,7 @@ class KnownSets {
     return this.#sets.get(number)?.set;
   }
 
-  /** @returns the sets that went for it */
+  /** @returns the sets that were evicted */
   add(number: number, set: Dependencies): readonly Dependencies[] {
     const entries = entriesOf(set);
     this.#sets.set(number, { set, entries });
@@ -70,10 +70,9 @@ class KnownSets {
   }
 }
 
-/** At the sender. */
 export class DependencyTeller {
   readonly #known = new KnownSets();
-  /** Set → what is told in its place. */
+  /** Interned set → the reference that is sent in its place. */
   readonly #marks = new Map<Dependencies, Dependencies>();
   #last = 0;
   #isAnew = false;
@@ -82,7 +81,7 @@ export class DependencyTeller {
     return withEachCapsule(message, (capsule) => withDependencies(capsule, this.#tell));
   }
 
-  /** A message was not sent after all: what the other end knows is told anew. */
+  /** Clears the table at both ends. Call this when an encoded message was not sent. */
   forget(): void {
     this.#known.clear();
     this.#marks.clear();
@@ -103,7 +102,7 @@ export class DependencyTeller {
   };
 }
 
-/** At the receiver: what is the same set is the same object. */
+/** Decodes all references to one set into the same object. */
 export class DependencyHearer {
   readonly #known = new KnownSets();
 
@@ -124,7 +123,7 @@ export class DependencyHearer {
   };
 }
 
-/** Of what storage and the scheduler tell caches; other messages stay as they are. */
+/** Maps the capsules in messages from storage or the scheduler to a cache. Other messages are unchanged. */
 function withEachCapsule(message: RoleMessage, change: (capsule: Capsule) => Capsule): RoleMessage {
   const inPlace = (found: CapsuleOrAbsent): CapsuleOrAbsent =>
     found === 'absent' ? found : change(found);

@@ -1,9 +1,9 @@
 /**
- * `executor.start` in few bytes. What is the same in every start of a plan crosses a link once: the first
- * message brings it with a number, later ones bring the number. A schedule that puts everything on one
- * executor is told as that executor, and a session that has seen nothing as its level.
+ * A compact form of `executor.start`. A plan is sent once per link with a number, and afterwards as
+ * that number alone. A schedule that uses a single executor is sent as that executor, and an empty
+ * session as its invocation, attempt and level.
  *
- * Both ends live as long as the link, and both forget the plan whose number is given to another.
+ * Encoder and decoder live as long as the link. Reusing a number evicts its plan at both ends.
  */
 import {
   type ConsistencyLevel,
@@ -16,22 +16,22 @@ import {
 } from '@stormglass/core';
 import type { MessageOf, RoleMessage } from '@stormglass/runtime';
 
-/** Plans that are known by a number. */
+/** Size of the table of interned plans. */
 const PLANS_MAX = 1_024;
 
 type Start = MessageOf<'executor.start'>;
 type Plan = Pick<Start, 'dag' | 'nodes' | 'edges' | 'withoutCloud' | 'versions' | 'clusterStart'>;
 
-/** What crosses the link instead. */
+/** The wire form of `executor.start`. */
 export interface ShortStart extends Pick<
   Start,
   'type' | 'arguments' | 'sessionToken' | 'timeoutMs' | 'sliceMs' | 'isUntried' | 'store' | 'trace'
 > {
   readonly number: number;
-  /** Where the other end does not know it. */
+  /** Present only if the decoder does not have the plan yet. */
   readonly plan: Plan | undefined;
   readonly schedule: Schedule | Placement;
-  /** `undefined` when there is none. */
+  /** `undefined` stands for an empty list. */
   readonly definitions: Start['definitions'] | undefined;
   readonly session: Start['session'] | readonly [string, number, ConsistencyLevel];
 }
@@ -39,10 +39,10 @@ export interface ShortStart extends Pick<
 export const isShortStart = (message: RoleMessage | ShortStart): message is ShortStart =>
   message.type === 'executor.start';
 
-/** At the sender. A plan is known by its nodes, which are the same object at every start. */
+/** Identifies a plan by its `nodes` array, which is the same object in every start of the plan. */
 export class PlanTeller {
   readonly #numbers = new WeakMap<Plan['nodes'], number>();
-  /** By number, for whom it is now. */
+  /** The plan that each number currently stands for. */
   readonly #told: (Plan['nodes'] | undefined)[] = [];
   #next = 0;
 
@@ -77,18 +77,17 @@ export class PlanTeller {
     };
   }
 
-  /** It was not sent after all. */
+  /** Call this when an encoded start was not sent, so that its plan is sent again. */
   forget({ nodes }: Start): void {
     this.#numbers.delete(nodes);
   }
 }
 
 interface HeardPlan extends Plan {
-  /** Executor → the schedule with everything there. */
+  /** Executor → the cached schedule that places every node on it. */
   readonly schedules: Map<ExecutorId, Schedule>;
 }
 
-/** At the receiver. */
 export class PlanHearer {
   readonly #plans: HeardPlan[] = [];
 

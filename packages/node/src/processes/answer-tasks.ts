@@ -1,11 +1,11 @@
 /**
- * The inside of a thread of a `ThreadPool`: its module calls `answerTasks` once.
+ * The thread side of a `ThreadPool`. The thread's module calls `answerTasks` once.
  */
 import { parentPort, type Transferable } from 'node:worker_threads';
 
 /**
- * @param answer ends the thread when it throws
- * @param transferOf parts of an answer that are handed over instead of copied
+ * @param answer handles one task; an exception ends the thread
+ * @param transferOf the parts of a result to transfer instead of copying
  */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- nothing from a port has a type
 export function answerTasks<Task, Answer>(

@@ -1,21 +1,22 @@
 /**
- * Around a FunctionHost: what a worker sends before user code may keep its thread busy.
+ * Flushes a worker's links before a call that may block the thread.
  *
- * Frames leave when a turn of the event loop ends, and a call is part of a turn: what came before a
- * long call, its `function.started` for one, would wait for its end.
+ * Frames are normally written at the end of the event-loop turn, and calls run inside a turn. Without
+ * the flush, everything sent before a long call, such as its `function.started`, would wait for the
+ * call.
  */
 import type { FunctionHost } from '@stormglass/runtime';
 
-/** A call that took no longer than this last time does not make others wait. */
+/** A function whose previous call took at most this long starts without a flush. */
 const SHORT_CALL_MS = 2;
-/** So long messages wait for short calls, so that the answers to many questions leave in one write. */
+/** How long messages may wait behind short calls, so that many replies share one write. */
 const GATHER_MS = 0.5;
 /** Functions whose last duration is remembered. */
 const REMEMBERED_MAX = 4_096;
 
 export interface CallGuardOptions {
   readonly nowMs: () => number;
-  /** Whether another process waits for a message. */
+  /** Whether any link has buffered frames. */
   readonly hasMessages: () => boolean;
   /** Hands everything that is pending to the sockets. */
   readonly flush: () => void;
@@ -25,7 +26,7 @@ export class CallGuard {
   readonly #options: CallGuardOptions;
   /** Function and version → how long its last call took. */
   readonly #durations = new Map<string, number>();
-  /** When messages were first seen to wait; `undefined` when none do. */
+  /** When buffered frames were first seen; `undefined` if there are none. */
   #waitingSinceMs: number | undefined;
 
   constructor(options: CallGuardOptions) {
@@ -45,7 +46,7 @@ export class CallGuard {
         host.start(call, {
           request: listener.request,
           log: listener.log,
-          // Not when `start` returns: a call that starts inside another one waits for it.
+          // Measured here because `start` may return early: a call started inside another is queued.
           finished: (outcome) => {
             if (this.#durations.size >= REMEMBERED_MAX) this.#durations.clear();
             this.#durations.set(id, this.#options.nowMs() - startedAtMs);

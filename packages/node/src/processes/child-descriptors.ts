@@ -1,28 +1,28 @@
 /**
- * What a child process gets as its file descriptors. LMDB opens its data files so that every child
- * inherits them, writable; whoever runs user code must not have them.
+ * Keeps the server's open files from child processes. LMDB opens its data files inheritable and
+ * writable, and a process that runs user code must not have them.
  */
 import type { StdioOptions } from 'node:child_process';
 import { closeSync, existsSync, fstatSync, openSync, readdirSync } from 'node:fs';
 import { devNull } from 'node:os';
 
-/** On Linux and macOS. A child would not inherit every file that is listed here, which does no harm. */
+/** Lists this process's descriptors on Linux and macOS. Masking one that is not inheritable is harmless. */
 const OWN_DESCRIPTORS = '/dev/fd';
 
 function isFile(descriptor: number): boolean {
   try {
     return fstatSync(descriptor).isFile();
   } catch {
-    // Closed by now, as the one that the list was read with.
+    // Already closed, like the descriptor that read the directory.
     return false;
   }
 }
 
-/** Throws when no descriptor is left to look with: a child must not start with files that nobody saw. */
+/** Throws if the list cannot be read, so that no child starts with unmasked files. */
 const ownFiles = (): readonly number[] =>
   existsSync(OWN_DESCRIPTORS) ? readdirSync(OWN_DESCRIPTORS).map(Number).filter(isFile) : [];
 
-/** Calls `start` with `pipes` pipes from descriptor 0 on, and nothing where this process has files. */
+/** Calls `start` with pipes as the first `pipes` descriptors, and /dev/null in place of each open file. */
 export function withoutOwnFiles<Child>(
   pipes: number,
   start: (stdio: Extract<StdioOptions, readonly unknown[]>) => Child,

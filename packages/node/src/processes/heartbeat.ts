@@ -1,9 +1,9 @@
 /**
- * Whether workers live, and their figures, once a second or when somebody wants to know.
+ * Detects dead workers, and collects workers' statistics once a second or on demand.
  *
- * The sign of life comes from the watchdog of a worker, a thread that nothing can keep busy: neither
- * user code, nor a large message, nor the collection of garbage. The thread that does the work may
- * take long over it. It is given up only when it has said nothing for a minute in which no call ran.
+ * Liveness comes from a worker's watchdog thread, which user code, large messages and garbage
+ * collection cannot block. The main thread is declared dead only after a minute without a frame and
+ * without a computing call.
  */
 import type { WorkerId } from '@stormglass/core';
 import type { LinkFrameOf } from '@stormglass/runtime';
@@ -13,21 +13,21 @@ import type { Connection, SupervisedWorker } from './supervised-worker.ts';
 
 const INTERVAL_MS = UTILISATION_PERIOD_MS;
 const SILENCE_MS_DEFAULT = 15_000;
-/** No message takes this long; the thread waits for something that does not come. */
+/** No message takes this long to handle, so a main thread that is silent for longer is stuck. */
 const THREAD_SILENCE_MS = 60_000;
 /**
- * How long figures are waited for before older ones do. A worker that has nothing to do answers within a
- * millisecond; one that computes need not keep whoever looks at the cluster waiting.
+ * How long `refresh` waits for statistics. An idle worker replies within a millisecond, and a busy one
+ * must not delay the request for the cluster's status.
  */
 const REFRESH_TIMEOUT_MS = 25;
-/** The number of pings whose answer nobody waits for. */
+/** The ping number used when no caller waits for the pong. */
 const UNAWAITED = 0;
 
 export interface HeartbeatOptions {
   readonly workers: ReadonlyMap<WorkerId, SupervisedWorker>;
   /** In milliseconds; default {@link SILENCE_MS_DEFAULT}. */
   readonly silenceMs: number | undefined;
-  /** The worker has been silent for too long. */
+  /** Called for a worker that has exceeded a time-out at two checks in a row. */
   readonly onSilent: (worker: SupervisedWorker) => void;
 }
 
@@ -42,7 +42,7 @@ export class Heartbeat {
     this.#timer = setInterval(() => this.#beat(), INTERVAL_MS);
   }
 
-  /** Figures come soon after. */
+  /** Requests the first statistics of a new worker. */
   begin({ socket }: Connection): void {
     socket.send({ type: 'ping', number: UNAWAITED });
   }
@@ -57,10 +57,7 @@ export class Heartbeat {
     this.#answers.get(number)?.();
   }
 
-  /**
-   * Resolves when every worker has told its figures, or soon; those that are busy keep their old
-   * ones.
-   */
+  /** Resolves when all workers have replied, or at the time-out; busy workers keep their old statistics. */
   async refresh(): Promise<void> {
     const asked = [...this.#options.workers.values()].flatMap(({ connection }) =>
       connection === undefined ? [] : [this.#ask(connection)],
@@ -94,8 +91,8 @@ export class Heartbeat {
       if (connection.computing !== undefined) connection.heardAtMs = nowMs;
       const isSilent =
         nowMs - process.heardAtMs > silenceMs || nowMs - connection.heardAtMs > THREAD_SILENCE_MS;
-      // Twice in a row: after the server itself was away, what workers said meanwhile is read in
-      // between.
+      // Require two checks in a row: if the server itself was stalled, it reads the workers' pending
+      // reports in between.
       if (isSilent && connection.isSuspect) onSilent(worker);
       connection.isSuspect = isSilent;
       connection.socket.send({ type: 'ping', number: UNAWAITED });

@@ -1,11 +1,11 @@
 /**
- * The messages of a worker, in order. When dealing with one has kept the thread for a while, those
- * behind it are old by now: what has come meanwhile is read first, and what says that something is over
- * goes before what would begin it. What may take as long again goes last.
+ * Delivers a worker's messages in order, except after a delivery that blocked the thread. The queued
+ * messages may be stale by then, so the inbox first reads the sockets again, then delivers
+ * cancellations first and starts of untried functions, which may block again, last.
  */
 import type { LinkFrameOf } from '@stormglass/runtime';
 
-/** Dealing with a message that takes no longer keeps nobody waiting. */
+/** A delivery that takes longer than this has blocked the thread. */
 const HELD_MS = 25;
 
 export interface HeldInboxOptions {
@@ -15,7 +15,7 @@ export interface HeldInboxOptions {
   readonly deliver: (frame: LinkFrameOf<'message'>) => void;
 }
 
-/** Lower ones go first. */
+/** Lower ranks are delivered first. */
 const rankOf = ({ message }: LinkFrameOf<'message'>): number => {
   if (message.type === 'executor.cancel') return 0;
   return message.type === 'executor.start' && message.isUntried === true ? 2 : 1;
@@ -52,7 +52,7 @@ export class HeldInbox {
       const next = frames.shift();
       if (next !== undefined) this.#deliver(next);
     }
-    // What came while these were dealt with is behind them.
+    // Messages that arrived during this loop go behind the remaining ones.
     this.#held = [...frames, ...this.#held];
   };
 }

@@ -7,9 +7,9 @@ import { readFileSync } from 'node:fs';
 const childPid = /"child-pid": (?<pid>\d+)/u;
 
 /**
- * `jailInfo` is what bubblewrap wrote to its info descriptor: the first process of the namespace,
- * bubblewrap itself, whose only child is the worker. `undefined` while there is none, or where
- * /proc does not tell.
+ * Finds a jailed worker's pid outside its namespace. `jailInfo`, the output on bubblewrap's info
+ * descriptor, names the namespace's first process, whose only child is the worker. Returns `undefined`
+ * before the worker exists, or if /proc does not list children.
  */
 export function readHostPid(jailInfo: string): number | undefined {
   const first = childPid.exec(jailInfo)?.groups?.['pid'];

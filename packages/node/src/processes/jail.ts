@@ -1,7 +1,6 @@
 /**
- * The jail around a worker process: bubblewrap with no network, no environment, no capabilities,
- * and of the file system only what running the worker takes, read-only. The socket directory is the
- * one thing that it shares with the server.
+ * Confines a worker process with bubblewrap: no network, environment or capabilities, and read-only
+ * access to just the code that it runs. Only the socket directory is shared with the server.
  */
 import { execFile } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
@@ -12,7 +11,7 @@ import type { Log } from '../log.ts';
 const PROBE_TIMEOUT_MS = 5_000;
 
 export interface Jail {
-  /** The command line that runs `command` inside. `infoFd` is where bubblewrap writes about it. */
+  /** The command line that runs `command` in the jail. Bubblewrap reports the child's pid on `infoFd`. */
   readonly wrap: (
     command: readonly string[],
     inside: { readonly infoFd?: number; readonly environment: Readonly<Record<string, string>> },
@@ -27,11 +26,11 @@ export interface JailOptions {
   readonly log: Log;
 }
 
-/** What the dynamic linker needs; the paths that do not exist are left out. */
+/** Paths that the dynamic linker needs. Missing ones are skipped. */
 const LIBRARY_PATHS = ['/lib', '/lib64', '/usr/lib', '/usr/lib64', '/etc/ld.so.cache'];
 
 const ISOLATION = ['--unshare-all', '--die-with-parent', '--clearenv', '--cap-drop', 'ALL'];
-/** `nobody`. Needs a user namespace, which not every machine allows. */
+/** Runs as `nobody`. Requires a user namespace, which not every machine allows. */
 const UNPRIVILEGED = ['--unshare-user', '--uid', '65534', '--gid', '65534'];
 
 function findBubblewrap(): string | undefined {
@@ -41,7 +40,7 @@ function findBubblewrap(): string | undefined {
       accessSync(path, constants.X_OK);
       return path;
     } catch {
-      // Not here; the next directory may have it.
+      // Try the next directory.
     }
   }
   return undefined;
@@ -70,7 +69,7 @@ function jailWith(bubblewrap: string, user: readonly string[], options: JailOpti
   };
 }
 
-/** Whether Node starts in this jail; the reason when it does not. */
+/** Starts Node in the jail. Returns the reason for a failure, or `undefined` on success. */
 async function probe(jail: Jail): Promise<string | undefined> {
   const [command = '', ...rest] = jail.wrap([process.execPath, '--version'], { environment: {} });
   try {
@@ -81,7 +80,7 @@ async function probe(jail: Jail): Promise<string | undefined> {
   }
 }
 
-/** The strictest jail that works here; `undefined` where none does, which the log then says. */
+/** Returns the strictest jail that works on this machine. If none does, warns and returns `undefined`. */
 export async function openJail(options: JailOptions): Promise<Jail | undefined> {
   const { log } = options;
   const bubblewrap = process.platform === 'linux' ? findBubblewrap() : undefined;

@@ -1,6 +1,6 @@
 /**
- * Worker processes that are ready and belong to no worker yet. Starting one takes a second of a core;
- * so some stand by as spares, and whoever needs a process has it at once. A new spare starts after that.
+ * Starts worker processes and keeps spares. A start costs about a second of CPU time, so a new worker
+ * takes a spare, and the pool replaces the spare in the background.
  */
 import type { FailedStarts, SpareStatus } from '@stormglass/contract';
 import type { LinkFrame } from '@stormglass/runtime';
@@ -17,11 +17,11 @@ import { describeExit, startErrorOf } from './worker-exit.ts';
 import { WorkerProcess } from './worker-process.ts';
 
 const START_TIMEOUT_MS = 30_000;
-/** One that is not ready by then, as others have the cores, gets as much of them as they do. */
+/** A process that starts at low priority gets full priority if it is not ready after this time. */
 const LEAVING_CORES_MS = 5_000;
-/** After the first processes were begun: by then they have started, and the first calls have the cores. */
+/** Delay before the first spares start, so that they do not compete with the first workers. */
 const FIRST_SPARE_MS = 2_000;
-/** Whoever waits for its first process is told after this many failed starts in a row. */
+/** After this many failed starts in a row, `take` rejects unless its caller waits indefinitely. */
 const STARTS_MAX = 3;
 
 export interface ProcessPoolOptions {
@@ -32,24 +32,24 @@ export interface ProcessPoolOptions {
   /** How many processes stand by. */
   readonly spares: number;
   readonly log: Log;
-  /** After every start; with `undefined` when it went well. */
+  /** Called after every start, with `undefined` if the start succeeded. */
   readonly onFailedStarts?: ((failed: FailedStarts | undefined) => void) | undefined;
 }
 
-/** A process that said `ready`. Whoever takes it sets the listeners. */
+/** A process that has sent `ready`. Its new owner takes over the link and sets `onClosed`. */
 export interface ReadyProcess {
   readonly process: WorkerProcess;
   readonly link: SocketLink;
-  /** Where it listens for other workers. */
+  /** The socket on which the process listens for other workers. */
   readonly listenPath: string;
   readonly isJailed: boolean;
-  /** Resolves when the link is closed and all that came over it was read. */
+  /** Resolves when the link has closed and all its frames have been delivered. */
   readonly closed: Promise<void>;
   received: (frame: LinkFrame) => void;
   onClosed: (reason: string) => void;
 }
 
-/** Started, and taken by nobody. */
+/** A process that has been started but not taken. */
 interface Standby {
   readonly name: string;
   readonly token: string;
@@ -62,9 +62,9 @@ interface Standby {
 
 interface Taker {
   readonly taken: PromiseWithResolvers<ReadyProcess>;
-  /** It waits for as long as it takes. */
+  /** Keep waiting however many starts fail. */
   readonly isPatient: boolean;
-  /** Calls may have nowhere to go without it: processes start as fast as they can. */
+  /** Calls may have no other worker to run on, so processes start at full priority. */
   readonly isUrgent: boolean;
 }
 
@@ -72,9 +72,9 @@ export class ProcessPool {
   readonly #options: ProcessPoolOptions;
   readonly #standbys = new Set<Standby>();
   readonly #takers: Taker[] = [];
-  /** Of those who took one, or wait for one. */
+  /** Whether the latest `take` was urgent. */
   #isNewestUrgent = true;
-  /** One for every process that lives: resolves when it has ended. */
+  /** One promise per live process, resolved when the process has ended. */
   readonly #lives = new Set<Promise<void>>();
   #jail: Jail | undefined;
   #hasJailWorked = false;
@@ -91,7 +91,7 @@ export class ProcessPool {
     this.#spares = options.spares;
   }
 
-  /** Called first, if at all: starts as many processes as are going to be taken at once. */
+  /** Starts `count` processes for the first workers and postpones the spares. Optional; call it first. */
   begin(count: number): void {
     this.#spares = 0;
     this.#cancelSpares = nodeTimers.after(FIRST_SPARE_MS, () => {
@@ -102,8 +102,8 @@ export class ProcessPool {
   }
 
   /**
-   * Resolves at once while a spare is ready. Rejects with the reason when none can be started, unless
-   * the caller is patient.
+   * Resolves immediately if a spare is ready. Rejects when the pool closes, or after repeated failed
+   * starts unless `waitsIndefinitely` is set.
    */
   take(wish: Pick<Taker, 'isPatient' | 'isUrgent'>): Promise<ReadyProcess> {
     const taker = { ...wish, taken: Promise.withResolvers<ReadyProcess>() };
@@ -127,12 +127,12 @@ export class ProcessPool {
     }));
   }
 
-  /** `undefined` when the newest start went well. */
+  /** `undefined` if the latest start succeeded. */
   failedStarts(): FailedStarts | undefined {
     return this.#failedStarts;
   }
 
-  /** The process with this token is ready; `undefined` when there is none. */
+  /** Marks the process with this token as ready. Returns `undefined` for an unknown or used token. */
   admit(token: string, link: SocketLink): Guest | undefined {
     const standby = [...this.#standbys].find((one) => one.token === token);
     if (standby === undefined || standby.ready !== undefined) return undefined;
@@ -163,7 +163,7 @@ export class ProcessPool {
     };
   }
 
-  /** Ends the spares; resolves when those that were taken have ended, too. */
+  /** Kills the spares. Resolves when all processes have ended, including those that were taken. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#cancelRetry?.();
@@ -186,7 +186,7 @@ export class ProcessPool {
     this.#fill();
   }
 
-  /** Spares start when nobody waits: a start takes time from the one that is waited for. */
+  /** Starts the missing processes. Spares wait until no `take` is pending, which they would slow down. */
   #fill(): void {
     if (this.#isClosed || this.#cancelRetry !== undefined) return;
     const wanted = this.#takers.length > 0 ? this.#takers.length : this.#spares;
@@ -195,7 +195,7 @@ export class ProcessPool {
     for (const { process } of this.#standbys) process.prioritise('full');
   }
 
-  /** False where calls compute for long, which is what further workers are for. */
+  /** False if processes are only wanted as extra workers beside long-running calls. */
   get #isUrgent(): boolean {
     return this.#isNewestUrgent || this.#takers.some(({ isUrgent }) => isUrgent);
   }
@@ -217,7 +217,7 @@ export class ProcessPool {
         log,
       });
     } catch (error) {
-      // No file descriptor or no memory is left: there may be some later.
+      // Out of file descriptors or memory, which may be temporary.
       const startError = startErrorOf(error);
       log.error({ error: startError }, 'a worker process could not be started');
       const exit = { code: null, signal: null, lastWords: undefined, startError };
@@ -225,7 +225,7 @@ export class ProcessPool {
       return;
     }
     launched.name({ process: name });
-    // It takes a second of a core, which short calls need more.
+    // Leave the CPU to running calls.
     if (!this.#isUrgent) launched.prioritise('starting');
     const timers = [
       nodeTimers.after(LEAVING_CORES_MS, () => launched.prioritise('full')),
@@ -260,7 +260,7 @@ export class ProcessPool {
     if (!this.#standbys.delete(standby) || this.#isClosed) return;
     const reason = describeExit(exit);
     this.#options.log.warn({ process: standby.name, reason }, 'a spare worker process ended');
-    // The jail is not to blame for a process that the system did not start.
+    // If the system refused to spawn the process, the jail is not the cause.
     const hadJail = standby.isJailed && exit.startError === undefined;
     if (standby.ready === undefined) this.#onFailed(reason, hadJail);
     else this.#fill();

@@ -1,16 +1,16 @@
 /**
- * Who gets the cores first, where more wants to run than there are cores.
+ * CPU priorities of worker processes.
  *
- * Each worker process leads a session of its own. Linux usually gives every session the same share
- * (`sched_autogroup_enabled`), and then the priority of a thread counts only among those of its session:
- * it is the session that has to leave the cores to others. Elsewhere the threads have to.
+ * Each worker leads its own session. Linux usually shares the CPU equally among sessions
+ * (`sched_autogroup_enabled`), and a thread's priority then counts only within its session. So both the
+ * session's and the thread's niceness are set.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { setPriority } from 'node:os';
 
 /**
- * As `nice` counts: 0 is what other programs have, 19 the lowest. A call that computes keeps half a share
- * of a crowded machine, so that it ends before its time is up.
+ * `nice` values: 0 is normal, 19 the lowest priority. A computing call keeps about half a normal share,
+ * so that it can still finish within its time limit.
  */
 const NICENESS = { full: 0, computing: 3, starting: 5 } as const;
 
@@ -19,7 +19,7 @@ export type ProcessPriority = keyof typeof NICENESS;
 const CAP_SYS_NICE = 23n;
 const capabilities = /^CapEff:\s*(?<bits>[0-9a-f]+)$/mu;
 
-/** Anybody may lower the priority of a thread. Who may not raise it again leaves it alone. */
+/** Whether this process may raise priorities. If not, threads are never lowered, as that would be final. */
 function findWhetherRaising(): boolean {
   try {
     const bits = capabilities.exec(readFileSync('/proc/self/status', 'latin1'))?.groups?.['bits'];
@@ -31,7 +31,7 @@ function findWhetherRaising(): boolean {
 
 const canRaise = findWhetherRaising();
 
-/** False: not now. Linux changes sessions for ordinary users ten times a second at most. */
+/** Returns false if rate-limited: Linux allows unprivileged users ten such changes a second. */
 function changeSession(member: number, niceness: number): boolean {
   try {
     writeFileSync(`/proc/${member}/autogroup`, String(niceness));
@@ -52,18 +52,19 @@ function threadsOf(pid: number): readonly number[] {
 function changeThreads(pid: number, niceness: number): void {
   if (!canRaise) return;
   try {
-    // On Linux this is about one thread, and those that it starts later. User code runs on the first.
+    // On Linux a priority applies to one thread and to threads that it starts later. User code runs on
+    // the main thread.
     for (const thread of niceness === NICENESS.full ? threadsOf(pid) : [pid]) {
       setPriority(thread, niceness);
     }
   } catch {
-    // It has just ended, or the system does not let us: then it computes as others do.
+    // The process has ended, or the change is not permitted. Priorities are best effort.
   }
 }
 
 /**
- * @param pid leads a session, or is alone in one with who leads it
- * @returns false when it has to be tried again
+ * @param pid a session leader, or the worker inside a jail that leads the session
+ * @returns false if the change must be retried
  */
 export function prioritise(pid: number, priority: ProcessPriority): boolean {
   const niceness = NICENESS[priority];

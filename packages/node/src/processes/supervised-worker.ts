@@ -1,6 +1,5 @@
 /**
- * What the supervisor knows of one worker slot: it survives a crash, its process and incarnation do
- * not.
+ * The supervisor's state for one worker. A worker outlives crashes; its process and incarnation change.
  */
 import type { WorkerStatus } from '@stormglass/contract';
 import { type CallPlace, type ExecutorId, parseCallAddress, type WorkerId } from '@stormglass/core';
@@ -9,49 +8,48 @@ import type { Attachment } from '../links/server-hub.ts';
 import type { SocketLink } from '../links/socket-link.ts';
 import type { WorkerProcess } from './worker-process.ts';
 
-/** A call that has kept the thread for so long leaves nothing to the others there. */
+/** A thread that one call has blocked for this long is reported as `stuck`. */
 const STUCK_MS = 1_000;
 
-/** The call that keeps the thread of a worker for itself. */
+/** The call that is occupying a worker's thread. */
 export interface ComputingCall extends CallPlace {
   readonly function: string;
-  /** As `performance.now` counts. */
+  /** On the `performance.now` clock. */
   readonly sinceMs: number;
 }
 
-/** A process that was welcomed as this worker. */
+/** The link to the worker's current process. */
 export interface Connection {
   readonly socket: SocketLink;
   readonly attachment: Attachment;
   readonly peer: Peer;
   readonly sinceMs: number;
-  /** Resolves when the link is closed and all that came over it was read. */
+  /** Resolves when the link has closed and all its frames have been delivered. */
   readonly closed: Promise<void>;
-  /** When its thread last said something. */
   heardAtMs: number;
   computing: ComputingCall | undefined;
-  /** It was silent for too long at the last look; so it is not the server that was away. */
+  /** The worker had exceeded a heartbeat time-out at the previous check. */
   isSuspect: boolean;
 }
 
 export interface SupervisedWorker {
   readonly id: WorkerId;
   readonly executors: readonly ExecutorId[];
-  /** The scheduler has asked for it, and may let it go. */
+  /** The scheduler requested this worker and may release it. */
   readonly isExtra: boolean;
   readonly joined: PromiseWithResolvers<WorkerId>;
   hasJoined: boolean;
   isDraining: boolean;
-  /** It was told to end; it is not replaced. */
+  /** The worker was asked to stop and will not be replaced. */
   isStopping: boolean;
   incarnation: number;
   isJailed: boolean;
   process: WorkerProcess | undefined;
   connection: Connection | undefined;
   stats: WorkerStats | undefined;
-  /** Why its process was ended on purpose, if it was. */
+  /** The reason passed to `killWorker`, if any. */
   killedBecause: string | undefined;
-  /** Lives in a row that ended early. */
+  /** How many incarnations in a row ended soon after their start. */
   shortLives: number;
   cancelTimer: (() => void) | undefined;
 }
@@ -91,7 +89,7 @@ const IDLE_EXECUTOR = { state: 'idle' as const, calls: 0, utilisation: 0, pinned
 
 type ExecutorStatus = WorkerStatus['executors'][number];
 
-/** What a thread that computes cannot tell itself: its last figures are of before. */
+/** Adds the watchdog's report to an executor's statistics, which are stale while its thread is blocked. */
 function withComputing(status: ExecutorStatus, call: ComputingCall): ExecutorStatus {
   if (status.id !== call.executor) return status;
   const { function: name, invocation, node, attempt, sinceMs } = call;
@@ -112,7 +110,7 @@ const threadOf = (call: ComputingCall | undefined): WorkerStatus['thread'] => {
   return performance.now() - call.sinceMs > STUCK_MS ? 'stuck' : 'computing';
 };
 
-/** As the HTTP contract shows it; the figures are those of the last pong. */
+/** The worker's status in the public contract, with the statistics of the last pong. */
 export function statusOf(worker: SupervisedWorker): WorkerStatus {
   const running = worker.isDraining ? 'draining' : 'running';
   const call = worker.connection?.computing;

@@ -1,9 +1,8 @@
 /**
- * Makes workers of the processes that stand by, watches them, replaces those that crash, and ends all
- * of them.
+ * Turns pooled processes into workers, monitors them, replaces those that crash, and stops them.
  *
- * It tells the scheduler who is there (`report`) and everybody who else is there, so that workers
- * open links among themselves. It never looks into messages.
+ * The supervisor reports membership to the scheduler, and announces workers to each other so that they
+ * can open direct links. Messages and events bypass it (links/server-hub.ts).
  */
 import type { FailedStarts, RuntimeEvent, SpareStatus, WorkerStatus } from '@stormglass/contract';
 import type { StorageId, WorkerId } from '@stormglass/core';
@@ -34,41 +33,35 @@ import { culpritOf, describeExit, type WorkerExit } from './worker-exit.ts';
 
 const EXECUTORS_PER_WORKER_DEFAULT = 2;
 const STOP_TIMEOUT_MS = 1_000;
-/** A call that has computed for so long leaves the cores to shorter ones. */
+/** A worker's priority is lowered once a call has computed for this long. */
 const YIELD_MS = 200;
 
 type SupervisorReport = 'scheduler.worker' | 'scheduler.utilisation' | 'scheduler.busy';
 
 export interface SupervisorOptions {
   readonly hub: ServerHub;
-  /**
-   * Path of the module that a worker process runs; it gets its {@link WorkerStart} from
-   * `readWorkerStart`.
-   */
+  /** Path of the module that a worker process runs. The module calls `readWorkerStart` and `runWorker`. */
   readonly entry: string;
   readonly storageNodes: readonly StorageId[];
   /** When the cluster started, on the machine's monotonic clock. */
   readonly startedAtNs: bigint;
-  /** The cluster's wall time then; default each worker reads the machine's. */
+  /** The wall time at `startedAtNs`. By default each worker reads the system time. */
   readonly startedAtWallMs?: number | undefined;
-  /** In the names of its writers; default the incarnation. */
+  /** Allocates the number that is part of the worker's writer ids. Defaults to the incarnation. */
   readonly takeFamily?: ((worker: WorkerId) => number) | undefined;
-  /** Durable before it resolves; never the same number twice for one worker. */
+  /** Allocates a number that the worker has never had, and resolves once that is durable. */
   readonly nextIncarnation: (worker: WorkerId) => Promise<number>;
-  /** For the scheduler. Of a worker's status called after the other workers were told. */
+  /** Sends to the scheduler. A new worker is reported after it has been announced to its peers. */
   readonly report: (message: MessageOf<SupervisorReport>) => void;
   readonly log: Log;
   readonly onFailedStarts?: ProcessPoolOptions['onFailedStarts'];
   /** Default {@link EXECUTORS_PER_WORKER_DEFAULT}. */
   readonly executorsPerWorker?: number | undefined;
-  /** So many workers are going to be added next: their processes start at once, and spares later. */
+  /** How many workers are about to be added. Their processes start immediately, spares later. */
   readonly expected?: number | undefined;
   /** Processes that stand by, beside those of the workers. Default none. */
   readonly spares?: number | undefined;
-  /**
-   * A worker whose watchdog says nothing for this long is killed, whatever its functions do. In
-   * milliseconds, default 15,000.
-   */
+  /** A worker is killed if its watchdog is silent for this many milliseconds. Default 15,000. */
   readonly silenceMs?: number | undefined;
   /** The code that a jailed worker may read, or `false` to start workers without a jail. */
   readonly jail: Pick<JailOptions, 'codePaths'> | false;
@@ -78,7 +71,7 @@ export class Supervisor {
   readonly #options: SupervisorOptions;
   readonly #directory: SocketDirectory;
   readonly #workers = new Map<WorkerId, SupervisedWorker>();
-  /** One for every process under way: resolves when its end was dealt with. */
+  /** One promise per incarnation, resolved when its exit has been handled. */
   readonly #lives = new Set<Promise<void>>();
   readonly #heartbeat: Heartbeat;
   readonly #processes: ProcessPool;
@@ -104,7 +97,7 @@ export class Supervisor {
     });
   }
 
-  /** Looks for a jail and opens the door; no worker yet, but the processes of those that are expected. */
+  /** Probes the jail, listens for workers and starts the expected processes. Adds no worker. */
   static async open(options: SupervisorOptions): Promise<Supervisor> {
     const { log, entry, spares = 0, onFailedStarts } = options;
     const directory = await makeSocketDirectory();
@@ -124,9 +117,9 @@ export class Supervisor {
   }
 
   /**
-   * Resolves with its name when the worker has joined. Rejects when it could not be started.
+   * Resolves with the worker's id when it has joined. Rejects if it could not be started.
    *
-   * @param isExtra for the scheduler: it may let it go again
+   * @param isExtra whether the scheduler may release the worker again
    */
   addWorker({ isExtra = false } = {}): Promise<WorkerId> {
     if (this.#isClosed) return Promise.reject(new Error('The server stops'));
@@ -139,8 +132,8 @@ export class Supervisor {
   }
 
   /**
-   * Takes no new work from now on; {@link stopWorker} follows when what it runs has ended. False:
-   * no such worker.
+   * Stops new work from being placed on the worker. Call {@link stopWorker} once its calls have ended.
+   * Returns false for an unknown worker.
    */
   drainWorker(id: WorkerId): boolean {
     const worker = this.#workers.get(id);
@@ -156,7 +149,7 @@ export class Supervisor {
     return true;
   }
 
-  /** Ends its process and does not replace it. False: no such worker. */
+  /** Ends the worker without a replacement. Returns false for an unknown worker. */
   stopWorker(id: WorkerId): boolean {
     const worker = this.#workers.get(id);
     if (worker === undefined) return false;
@@ -172,9 +165,10 @@ export class Supervisor {
   }
 
   /**
-   * SIGKILL, as a crash would be: it is replaced. False: no such worker, or no process of it now.
+   * Kills the worker's process, which is replaced as after a crash. Returns false if there is no
+   * process.
    *
-   * @param reason for the log and the cluster view
+   * @param reason shown in the log and the cluster view
    */
   killWorker(id: WorkerId, reason?: string): boolean {
     const worker = this.#workers.get(id);
@@ -184,14 +178,14 @@ export class Supervisor {
     return true;
   }
 
-  /** Figures are as old as the last heartbeat, or {@link refresh}. */
+  /** The statistics date from the last heartbeat or {@link refresh}. */
   workers(): readonly WorkerStatus[] {
     return [...this.#workers.values()].map(statusOf);
   }
 
   /**
-   * How many workers are not there and come by themselves: they replace those that were lost, or join for
-   * the first time, unless it was the scheduler that asked for them.
+   * How many workers are being replaced or are starting. An extra worker counts only once it has joined
+   * for the first time.
    */
   missing(): number {
     const isMissing = ({ connection, isStopping, hasJoined, isExtra }: SupervisedWorker): boolean =>
@@ -204,17 +198,17 @@ export class Supervisor {
     return this.#processes.spares();
   }
 
-  /** Why no further process starts at the moment, if none does. */
+  /** The current series of failed process starts, if any. */
   failedStarts(): FailedStarts | undefined {
     return this.#processes.failedStarts();
   }
 
-  /** Asks every worker for its figures; those that do not answer soon keep their old ones. */
+  /** Updates the statistics of all workers that reply promptly. */
   refresh(): Promise<void> {
     return this.#heartbeat.refresh();
   }
 
-  /** Ends every process it started, by force after a second. */
+  /** Stops all processes, and kills those that have not exited after a second. */
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -385,7 +379,7 @@ export class Supervisor {
   #remove(worker: SupervisedWorker): void {
     worker.cancelTimer?.();
     this.#workers.delete(worker.id);
-    // Nobody may be waiting for it; then this is not an unhandled rejection.
+    // Avoid an unhandled rejection if no caller is waiting.
     worker.joined.promise.catch(() => undefined);
     worker.joined.reject(new Error(`The worker ${worker.id} was stopped`));
   }

@@ -1,9 +1,8 @@
 /**
- * Work that may take long, on threads of its own. The thread that asks stays free, and a task that
- * takes too long, or breaks its thread, costs that thread only.
+ * Runs potentially long tasks on worker threads. A task that times out or crashes ends only its thread.
  *
- * The usual libraries count a time limit from when a task is handed in. Here it counts from when a
- * thread takes the task, so that nobody is refused for the time that somebody else's task took.
+ * Unlike in the common pool libraries, the time limit starts when a thread takes the task, so that time
+ * spent queued behind other callers' tasks does not count.
  */
 import { Worker, type ResourceLimits, type Transferable } from 'node:worker_threads';
 
@@ -21,7 +20,7 @@ export interface ThreadPoolOptions {
 export type TaskOutcome<Answer> =
   | { readonly ok: true; readonly answer: Answer }
   | { readonly ok: false; readonly reason: 'time-limit' }
-  /** The task threw, used up the memory of its thread, or its stack. */
+  /** The task threw, or exhausted its thread's memory or stack. */
   | { readonly ok: false; readonly reason: 'thread-ended'; readonly error: unknown };
 
 interface Pending<Task, Answer> {
@@ -32,7 +31,7 @@ interface Pending<Task, Answer> {
 
 interface Thread<Task, Answer> {
   readonly worker: Worker;
-  /** What it works on; `undefined` while it starts and while it has nothing to do. */
+  /** The running task; `undefined` while the thread is starting or idle. */
   pending: Pending<Task, Answer> | undefined;
   timer: NodeJS.Timeout | undefined;
 }
@@ -47,7 +46,7 @@ export class ThreadPool<Task, Answer> {
     this.#options = options;
   }
 
-  /** @param transfer parts of the task that the thread takes over instead of a copy */
+  /** @param transfer the parts of the task to transfer instead of copying */
   run(task: Task, transfer: readonly Transferable[] = []): Promise<TaskOutcome<Answer>> {
     return new Promise((resolve) => {
       this.#waiting.push({ task, transfer, resolve });
@@ -65,7 +64,7 @@ export class ThreadPool<Task, Answer> {
     });
     const thread: Thread<Task, Answer> = { worker, pending: undefined, timer: undefined };
     this.#threads.add(thread);
-    // The first message says that the module is loaded; each other one is the answer to a task.
+    // The first message signals that the module has loaded; each later one is a task's result.
     worker.once('message', () => {
       worker.on('message', (answer: Answer) => {
         this.#settle(thread, { ok: true, answer });
@@ -109,7 +108,7 @@ export class ThreadPool<Task, Answer> {
     if (place >= 0) this.#idle.splice(place, 1);
     if (outcome === undefined) clearTimeout(thread.timer);
     else if (thread.pending !== undefined) this.#settle(thread, outcome);
-    // It never came to a task, so none ever will: whoever waits has to know.
+    // The only thread failed before taking a task. Fail a queued task, or restarts would never end.
     else if (this.#threads.size === 0) this.#waiting.shift()?.resolve(outcome);
     void thread.worker.terminate();
     if (this.#waiting.length > 0) this.#start();

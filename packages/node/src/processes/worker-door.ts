@@ -1,6 +1,6 @@
 /**
- * Where worker processes knock: the server's Unix socket. Whoever connects says `ready` with the
- * token that it was started with, once and soon, or is shown out.
+ * The server's Unix socket for worker processes. A connection must promptly send `ready` with the token
+ * that its process was started with, or it is closed.
  */
 import { type LinkFrame, type LinkFrameOf, protocolMismatch } from '@stormglass/runtime';
 import { BusyWait } from '../links/busy-wait.ts';
@@ -9,11 +9,11 @@ import type { Log } from '../log.ts';
 import { listenAt } from '../links/socket-directory.ts';
 import { SocketLink, type LinkListener } from '../links/socket-link.ts';
 
-/** A short invocation is over in this time; for a longer one, the time to wake up does not matter. */
+/** A short invocation finishes within this time; for a longer one the wake-up cost is negligible. */
 const PATIENCE = { afterSendMs: 1, afterReceiveMs: 0 };
 const READY_TIMEOUT_MS = 10_000;
 
-/** Who takes over a link after its first frame. */
+/** Handles a link after the handshake. */
 export interface Guest {
   readonly received: (frame: LinkFrame) => void;
   readonly closed: (reason: string) => void;
@@ -22,7 +22,7 @@ export interface Guest {
 export interface WorkerDoorOptions {
   readonly path: string;
   readonly log: Log;
-  /** `undefined` when nobody is expected with that token. */
+  /** Returns `undefined` if no process with that token is expected. */
   readonly admit: (ready: LinkFrameOf<'ready'>, link: SocketLink) => Guest | undefined;
 }
 
@@ -41,7 +41,7 @@ export class WorkerDoor {
     return door;
   }
 
-  /** Closes every link, too. */
+  /** Stops listening and closes every link. */
   close(): void {
     this.#server?.close();
     for (const link of this.#links) link.close('The server stops');
@@ -66,7 +66,7 @@ export class WorkerDoor {
         clearTimeout(timer);
         this.#links.delete(link);
         if (guest !== undefined) guest.closed(reason);
-        // Another server that starts looks in like this whether anybody lives here.
+        // A silent connection is normal: another server probes whether this socket directory is stale.
         else
           log[hasSpoken ? 'warn' : 'debug'](
             { reason },

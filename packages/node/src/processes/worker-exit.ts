@@ -1,5 +1,5 @@
 /**
- * How a worker process ended, and whose fault it was.
+ * How a worker process ended, and which call caused that.
  */
 import { parseCallAddress } from '@stormglass/core';
 import { type MessageOf, workerStatusMessage } from '@stormglass/runtime';
@@ -8,13 +8,13 @@ import { getSystemErrorMessage } from 'node:util';
 export interface WorkerExit {
   readonly code: number | null;
   readonly signal: string | null;
-  /** The last line that the worker wrote to its last-words descriptor. */
+  /** The last line on the watchdog's descriptor that was not a thread report. */
   readonly lastWords: string | undefined;
-  /** Why there never was a process: see {@link startErrorOf}. */
+  /** Why the process could not be spawned ({@link startErrorOf}). */
   readonly startError?: string | undefined;
 }
 
-/** What the system says of a process that it does not start: `too many open files`. */
+/** The system's message for a failed spawn, such as `too many open files`. */
 export function startErrorOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return 'errno' in error && typeof error.errno === 'number'
@@ -22,7 +22,7 @@ export function startErrorOf(error: unknown): string {
     : error.message;
 }
 
-/** In words, for the log and the cluster view. */
+/** Describes the exit for the log and the cluster view. */
 export function describeExit({ code, signal, lastWords, startError }: WorkerExit): string {
   if (startError !== undefined) return `The system refused: ${startError}`;
   const how =
@@ -45,7 +45,7 @@ export function culpritOf({ lastWords }: WorkerExit): MessageOf<'scheduler.worke
 const stringOr = (value: unknown, otherwise: string): string =>
   typeof value === 'string' ? value : otherwise;
 
-/** A `WatchdogReport`, as far as it can be trusted: the process that wrote it ran user code. */
+/** Parses a `WatchdogReport`. Its fields are untrusted, because the process ran user code. */
 function parseReport(
   text: string,
 ): { readonly culprit?: unknown; readonly type?: unknown; readonly detail?: unknown } | undefined {

@@ -1,6 +1,6 @@
 /**
- * One worker process from outside: started with an empty environment, in a jail where there is one,
- * its output in the log, and its last words kept.
+ * The server's handle on one worker process. Spawns it with an empty environment, in the jail if there
+ * is one, logs its output, and reads its watchdog's reports.
  */
 import { threadReport, type ThreadReport } from '@stormglass/runtime';
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -14,18 +14,19 @@ import { prioritise, type ProcessPriority } from './process-priority.ts';
 import { startErrorOf, type WorkerExit } from './worker-exit.ts';
 import { WATCHDOG_FD } from './worker-start.ts';
 
-/** The file descriptor on which bubblewrap tells the process that it started. */
+/** The file descriptor on which bubblewrap reports its child's pid. */
 const JAIL_INFO_FD = 4;
 const LINE_LENGTH_MAX = 64 * 1024;
 
 /**
- * Isolates do not go together with Node's own start-up snapshot. The last three let V8 optimise a
- * function after fewer calls, so that a new worker is fast sooner.
+ * isolated-vm is incompatible with Node's start-up snapshot. The last three flags make V8 optimise
+ * after fewer calls, so that a new worker warms up sooner.
  */
 const NODE_FLAGS = [
   '--no-node-snapshot',
   '--disable-warning=ExperimentalWarning',
-  // By default a heap grows to four times what lives in it: with a full cache, past the watchdog's limit.
+  // By default the heap grows to four times its live size, which with a full cache exceeds the
+  // watchdog's limit.
   '--heap-growing-percent=50',
   // `Uint8Array.toBase64`, for session tokens.
   '--js-base-64',
@@ -41,13 +42,13 @@ export interface WorkerProcessOptions {
   /** The module that a worker runs. */
   readonly entry: string;
   readonly arguments: readonly string[];
-  /** Written to its standard input, which then ends. */
+  /** Written to the process's standard input, which is then closed. */
   readonly input: string;
   readonly jail: Jail | undefined;
   readonly log: Log;
 }
 
-/** `undefined` for what is no report of the thread: last words, or anything that user code wrote. */
+/** Returns `undefined` for any other line, such as the watchdog's exit report. */
 function threadReportOf(line: string): ThreadReport | undefined {
   try {
     return threadReport.safeParse(JSON.parse(line)).data;
@@ -60,11 +61,11 @@ const isReadable = (stream: Readable | Writable | null | undefined): stream is R
   stream !== null && stream !== undefined && 'read' in stream;
 
 export class WorkerProcess {
-  /** Resolves when the process and everything it wrote are over. Never rejects. */
+  /** Resolves when the process has exited and its output has been read. Never rejects. */
   readonly exited: Promise<WorkerExit>;
-  /** Told of every report of its watchdog. */
+  /** Called for every thread report of the watchdog. */
   onThread: (report: ThreadReport) => void = () => undefined;
-  /** When its watchdog was last heard; milliseconds as `performance.now` counts. */
+  /** When the watchdog last reported, on the `performance.now` clock. */
   heardAtMs = performance.now();
   readonly #child: ChildProcess;
   readonly #isJailed: boolean;
@@ -91,40 +92,37 @@ export class WorkerProcess {
         env: ENVIRONMENT,
         cwd: '/',
         stdio,
-        // A session of its own: Ctrl-C in a terminal is for the server, which then stops its workers.
+        // Start a new session, so that Ctrl-C reaches only the server, which then stops its workers.
         detached: true,
       }),
     );
-    // First: without anybody who listens to it, the error of a failed start would end the server.
+    // Attach the error listener first: an unhandled spawn error would end the server.
     this.exited = this.#watchExit();
     this.#follow();
-    // Whoever is gone before it reads this is seen by its exit.
+    // A process that dies before reading its input is reported through `exited`.
     this.#child.stdin?.on('error', () => undefined);
     this.#child.stdin?.end(input);
   }
 
-  /**
-   * Of the worker itself, as this machine counts; of its jail while the worker in it is not known
-   * yet.
-   */
+  /** The worker's pid outside the jail, or the jail's own pid until the worker's is known. */
   get pid(): number {
     if (!this.#isJailed) return this.#child.pid ?? 0;
     this.#jailedPid ??= readHostPid(this.#jailInfo);
     return this.#jailedPid ?? this.#child.pid ?? 0;
   }
 
-  /** SIGKILL. A jail takes its worker along. */
+  /** Sends SIGKILL. Killing a jail also kills the worker inside. */
   kill(): void {
     if (this.#child.pid !== undefined) this.#child.kill('SIGKILL');
   }
 
-  /** May be called again and again: what the system refuses for the moment is tried anew. */
+  /** Idempotent. A change that the system rate-limits is retried by the next call. */
   prioritise(priority: ProcessPriority): void {
     if (priority === this.#priority || this.#child.pid === undefined) return;
     if (prioritise(this.pid, priority)) this.#priority = priority;
   }
 
-  /** From now on these stand beside what it prints. */
+  /** Sets the fields that are logged with the process's output. */
   name(fields: Readonly<Record<string, unknown>>): void {
     this.#fields = fields;
   }

@@ -1,18 +1,18 @@
 /**
- * What a worker process is started with: two paths on the command line, its token on standard input.
- * Which worker it is it learns later, from the server.
+ * The start parameters of a worker process: two socket paths as arguments and a token on standard
+ * input. The worker's identity comes later, in the server's `welcome`.
  */
 import { assert } from '@stormglass/core';
 import { readFileSync } from 'node:fs';
 import type { WorkerStart } from './worker.ts';
 
 /**
- * The file descriptor on which the watchdog of a worker says what its thread does, and why the process
- * is about to end: lines of JSON.
+ * The file descriptor on which a worker's watchdog writes thread reports and its exit report, as JSON
+ * lines.
  */
 export const WATCHDOG_FD = 3;
 
-/** In the process that a supervisor started; reads standard input to its end. */
+/** Call this in the worker process. Reads standard input to its end. */
 export function readWorkerStart(): WorkerStart {
   const [, , serverPath, listenPath] = process.argv;
   assert(

@@ -1,6 +1,6 @@
 /**
- * A worker process from inside: its link to the server, its links to other workers, and the ports
- * of its roles. Nothing of it outlives the link to the server.
+ * The inside of a worker process: connects to the server, gives the roles their ports, and delivers
+ * their messages. The process exits when its link to the server closes.
  */
 import type { WorkerId } from '@stormglass/core';
 import {
@@ -53,14 +53,14 @@ export interface WorkerOptions {
     guard: (host: FunctionHost) => FunctionHost,
   ) => HostedRoles;
   readonly log: Log;
-  /** The worker is over: end the process. Code 0 when the server asked for it. */
+  /** Ends the process. The code is 0 if the server requested the stop. */
   readonly exit: (code: number) => void;
 }
 
-/** About as long as a client takes that calls again as soon as it has its answer. */
+/** Roughly the time until a sequential client's next invocation arrives. */
 const PATIENCE = { afterSendMs: 0, afterReceiveMs: 1 };
 
-/** Time for the server to answer what a long call has come to, before the next one begins. */
+/** Time for the server to react to the outcome of a long call before the next call begins. */
 const ANSWER_MS = 1;
 const afterReading = (callback: () => void): void => {
   setTimeout(() => setImmediate(callback), ANSWER_MS);
@@ -68,7 +68,7 @@ const afterReading = (callback: () => void): void => {
 
 const EXIT_CODES = { stopped: 0, linkLost: 1 } as const;
 
-/** Everything that exists once the server has said `welcome`. */
+/** The state that exists once the server has sent `welcome`. */
 class WelcomedWorker {
   readonly #server: SocketLink;
   readonly #serverLink: RoleLink;
@@ -139,7 +139,7 @@ class WelcomedWorker {
     this.#peers.accept(socket);
   }
 
-  /** False for a frame that the server must not send now. */
+  /** Returns false for a frame that the protocol does not allow at this point. */
   receive(frame: LinkFrame): boolean {
     switch (frame.type) {
       case 'message':
@@ -163,14 +163,14 @@ class WelcomedWorker {
     }
   }
 
-  /** A frame that cannot be sent, on whatever link. */
+  /** Handles a frame that could not be encoded, on any link. */
   refused(frame: LinkFrame, cause: unknown): void {
     this.#log.error({ frame: frame.type, cause: String(cause) }, 'not sent');
     const failed = failureOfRefused(frame, cause);
     if (failed !== undefined) this.#serverLink.sendMessage(SCHEDULER, failed);
   }
 
-  /** What was emitted and sent so far still goes out. */
+  /** Closes the roles and flushes their last messages and events. */
   close(): void {
     for (const role of this.#roles.all) {
       this.#transport.remove(role.address);
@@ -211,11 +211,11 @@ class WelcomedWorker {
   }
 }
 
-/** Resolves when the worker listens; from then on everything happens in turn with the server. */
+/** Resolves once the process listens for peers and has queued `ready`. The server drives the rest. */
 export async function runWorker(options: WorkerOptions): Promise<void> {
   const { start, log, exit } = options;
   let welcomed: WelcomedWorker | undefined;
-  /** Other workers that knew of this one before the welcome was read. */
+  /** Peers that connected before this process had read its `welcome`. */
   const early: Socket[] = [];
   const door: Server = await listenAt(start.listenPath, (socket) => {
     if (welcomed === undefined) early.push(socket);

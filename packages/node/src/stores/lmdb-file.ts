@@ -1,6 +1,6 @@
 /**
- * Looks at an LMDB file before LMDB does. LMDB trusts its file: it takes an empty one for a new database,
- * and ends the process with a signal where a page is missing or overwritten.
+ * Validates an LMDB file before it is opened. LMDB trusts its file: it treats an empty one as a new
+ * database, and crashes the process on a missing or overwritten page.
  *
  * Offsets are those of `MDB_page`, `MDB_meta` and `MDB_node` in mdb.c, for 64 bits, little-endian.
  */
@@ -24,7 +24,7 @@ const LEAF_PAGE = 2;
 const OVERFLOW_NODE = 1;
 const PAGE_NUMBER_BYTES = 6;
 const PAGE_SIZES = new Set([4_096, 8_192, 16_384, 32_768, 65_536]);
-/** Pages of keys that a start looks at where nothing is suspicious; that takes a few milliseconds. */
+/** How many tree pages a quick check reads, which takes a few milliseconds. */
 const QUICK_PAGES_MAX = 500;
 
 export const dataFileOf = (directory: string): string => join(directory, 'data.mdb');
@@ -43,7 +43,7 @@ function metaAt(fd: number, position: number): Buffer {
   return meta;
 }
 
-/** The pages below this one. Throws a RangeError where something points out of the page or the file. */
+/** The child pages of a tree page. Throws a RangeError if a pointer leaves the page or the file. */
 function childrenOf(page: Buffer, file: OpenFile): readonly number[] {
   const kind = page.readUInt16LE(PAGE.flags) & (BRANCH_PAGE | LEAF_PAGE);
   if (kind !== BRANCH_PAGE && kind !== LEAF_PAGE) throw new RangeError('Not a page of a tree');
@@ -68,7 +68,7 @@ function childrenOf(page: Buffer, file: OpenFile): readonly number[] {
 function faultOfTrees(file: OpenFile, meta: Buffer, isThorough: boolean): string | undefined {
   const { fd, bytes, pageBytes } = file;
   const expectedBytes = (numberAt(meta, META.lastPage) + 1) * pageBytes;
-  // That alone is no fault: the last pages may be free ones that were never written.
+  // A short file can be intact: its last pages may be free pages that were never written.
   const isShort = bytes < expectedBytes;
   const roots = [numberAt(meta, META.freeRoot), numberAt(meta, META.root)];
   const pages = new Set(roots.filter((root) => root !== -1));
@@ -89,8 +89,9 @@ function faultOfTrees(file: OpenFile, meta: Buffer, isThorough: boolean): string
 }
 
 /**
- * What is wrong with it, to follow its name in a sentence. Throws where it cannot be opened for writing.
- * @param isThorough looks at every page of keys, also in a large file
+ * Describes the damage as a predicate, such as `is empty`, or returns `undefined` if none is found.
+ * Throws if the file cannot be opened for writing.
+ * @param isThorough check every tree page, however large the file is
  */
 export function faultOfLmdbFile(path: string, isThorough: boolean): string | undefined {
   const fd = openSync(path, 'r+');

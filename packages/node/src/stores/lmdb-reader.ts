@@ -4,7 +4,7 @@
 import type { RootDatabase } from 'lmdb';
 import { keyOfStored, unpackRecord, type RecordCheck } from './lmdb-record.ts';
 
-/** What one step of a scrub checks: a few milliseconds of work. */
+/** Limits of one scrub step, which takes a few milliseconds. */
 const SCRUB_STEP = { records: 500, bytes: 2 * 1024 * 1024 };
 
 type Unpacked = ReturnType<typeof unpackRecord>;
@@ -14,7 +14,7 @@ export class LmdbReader {
   readonly #check: RecordCheck | undefined;
   /** The stored key as Latin-1 → the key. */
   readonly #damaged = new Map<string, string>();
-  /** Where the scrub goes on; `undefined` when it is over. */
+  /** The key at which the scrub resumes; `undefined` once it has finished. */
   #scrubFrom: Buffer | undefined = Buffer.of(0);
 
   constructor(database: RootDatabase<Buffer, Buffer>, check: RecordCheck | undefined) {
@@ -46,12 +46,15 @@ export class LmdbReader {
     return key === undefined ? undefined : { key };
   }
 
-  /** Of a key from {@link keysFrom}. A search misses it where a damaged key stands out of order. */
+  /**
+   * Reads a key listed by {@link keysFrom}. If the lookup misses it, keys are out of order, which
+   * counts as damage.
+   */
   listed(storedKey: Buffer): Unpacked {
     return this.find(storedKey) ?? this.#noted(storedKey, { key: keyOfStored(storedKey) });
   }
 
-  /** False when all records have been checked. */
+  /** Checks the next records. Returns false once all have been checked. */
   scrub(): boolean {
     const start = this.#scrubFrom;
     if (start === undefined) return false;

@@ -1,24 +1,26 @@
 /**
- * A record as LMDB holds it: a tag, a CRC-32 of the stored key and of what follows, then the bytes. Under a
- * cut key (store-key-bytes.ts) those start with the length of the encoded key and the encoded key itself.
- * Records of data formats 1 to 3 have neither tag nor checksum.
+ * The byte layout of keys and records in LMDB.
+ *
+ * A record is a tag, a CRC-32 over the stored key and the payload, and the payload. Under a truncated
+ * key the payload starts with the length and the bytes of the full key. Records of data formats 1 to 3
+ * have neither tag nor checksum.
  */
 import { crc32 } from 'node:zlib';
 import { decodeKey, isCut } from './store-key-bytes.ts';
 
-/** Begins with a byte that neither MessagePack nor UTF-8 has. */
+/** Starts with 0xc1, which starts no valid MessagePack or UTF-8, so no older record looks tagged. */
 const TAG = 0xc1_53_47_34;
 const TAG_BYTES = 4;
 const HEADER_BYTES = 8;
 const LENGTH_BYTES = 4;
 
-/** Throws on a record without a checksum that cannot be read. */
+/** Validates a record that has no checksum. Throws if the record is unreadable. */
 export type RecordCheck = (key: string, bytes: Uint8Array) => void;
 
 const checksumOf = (storedKey: Buffer, record: Buffer): number =>
   crc32(record.subarray(HEADER_BYTES), crc32(storedKey));
 
-/** The copy is needed as well: LMDB reads the value on another thread after `put` has returned. */
+/** Always copies `bytes`, because LMDB reads the value on another thread after `put` has returned. */
 export function packRecord(encodedKey: Buffer, storedKey: Buffer, bytes: Uint8Array): Buffer {
   const start = HEADER_BYTES + (isCut(storedKey) ? LENGTH_BYTES + encodedKey.length : 0);
   const record = Buffer.allocUnsafe(start + bytes.length);
@@ -32,7 +34,7 @@ export function packRecord(encodedKey: Buffer, storedKey: Buffer, bytes: Uint8Ar
   return record;
 }
 
-/** The bytes of a key may be damaged as well. */
+/** Decodes a stored key, tolerating damaged bytes. */
 export function keyOfStored(storedKey: Buffer): string {
   try {
     return decodeKey(storedKey);
@@ -41,7 +43,7 @@ export function keyOfStored(storedKey: Buffer): string {
   }
 }
 
-/** Without `bytes` it is damaged. They are a view of `record`. */
+/** `bytes` is a view of `record`, and is absent if the record is damaged. */
 export function unpackRecord(
   storedKey: Buffer,
   record: Buffer,

@@ -1,21 +1,24 @@
 /**
- * Room in an LMDB file, taken from the disk before it is needed by appending zeros (ADR 19). So a full disk
- * shows before a write is accepted, and a reserve stays for deletes and for the next start.
+ * Preallocates space in an LMDB file by appending zeros (ADR 19). A full disk is thus detected before a
+ * write is accepted, and a reserve remains for deletes and for the next start.
  */
 import { closeSync, fstatSync, openSync, statfsSync, writeSync } from 'node:fs';
 
 const STEP_BYTES = 128 * 1024;
 const ZEROS = Buffer.alloc(STEP_BYTES);
-/** A transaction copies every page that it changes, and a larger file has more to change. */
+/** The reserve grows with the file, because a transaction copies every page that it changes. */
 const RESERVE = { share: 1 / 16, bytesMin: 256 * 1024, bytesMax: 8 * 1024 * 1024 };
 
-/** Freed pages may lie scattered. What cannot be refused later needs so many times its size of them. */
+/**
+ * Free pages may be fragmented. A write that cannot be refused later counts on them only if they total
+ * this many times its size.
+ */
 const BINDING_MARGIN = 8;
 
 export interface FileUse {
-  /** Up to where LMDB has used the file. */
+  /** The end of the last page that LMDB has allocated. */
   readonly endBytes: number;
-  /** Of that, what is not free again. */
+  /** Bytes in allocated pages that are not free. */
   readonly usedBytes: number;
 }
 
@@ -23,10 +26,10 @@ export class LmdbRoom {
   readonly #path: string;
   readonly #fd: number;
   readonly #measure: () => FileUse;
-  /** Behind LMDB's end, at least. It is measured again when that is not enough. */
+  /** A lower bound on the preallocated bytes after LMDB's last page. Measured again when too small. */
   #tailBytes = 0;
   #reserveBytes = RESERVE.bytesMin;
-  /** Free pages were counted on, and lay too scattered for a write of this size. */
+  /** The last write that failed because the free pages were too fragmented. */
   #scattered: { readonly bytes: number; readonly usedBytes: number } | undefined;
   #cause: string | undefined;
 
@@ -37,22 +40,22 @@ export class LmdbRoom {
     this.#measure = measure;
   }
 
-  /** Why the file could not grow when it last had to. */
+  /** Why the last attempt to grow the file failed; `undefined` if it succeeded. */
   get cause(): string | undefined {
     return this.#cause;
   }
 
-  /** Whether so much can be written and leaves the reserve. */
+  /** Whether `bytes` can be written without using the reserve. */
   hasSpare(bytes: number, isBinding = false): boolean {
     return this.#has(bytes, this.#reserveBytes, isBinding ? BINDING_MARGIN : 1);
   }
 
-  /** Whether so much can be written, if need be into the reserve. */
+  /** Whether `bytes` can be written, using the reserve if necessary. */
   has(bytes: number): boolean {
     return this.hasSpare(bytes) || this.#has(bytes, 0);
   }
 
-  /** @param bytes at most */
+  /** @param bytes an upper bound on the space that the write used */
   noteWritten(bytes: number): void {
     this.#tailBytes -= bytes;
   }
@@ -83,13 +86,13 @@ export class LmdbRoom {
       scattered !== undefined &&
       2 * bytes > scattered.bytes &&
       usedBytes + bytes > scattered.usedBytes;
-    // A value lies in one piece: in pages that were freed, or behind the end.
+    // A value needs contiguous space: either in freed pages or after the last page.
     const freedBytes = isHopeless ? 0 : endBytes - usedBytes;
     return this.#tailBytes + (freedBytes >= margin * bytes ? freedBytes : 0) >= neededBytes;
   }
 
   #growTo(tailBytes: number): boolean {
-    // A write that is refused anyway must not take what is left for the other files.
+    // Do not grow partially: the write is refused anyway, and other files need the remaining space.
     if (this.#availableBytes() < tailBytes - this.#tailBytes) {
       this.#cause = 'no space left on device';
       return false;

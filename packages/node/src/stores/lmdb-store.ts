@@ -15,15 +15,15 @@ import { SharedTurns } from '../links/shared-turns.ts';
 import { encodeKey, isCut, storedKeyOf, WHOLE_KEY_BYTES_MAX } from './store-key-bytes.ts';
 
 export interface LmdbStoreOptions {
-  /** A directory; made when it is not there. */
+  /** The database's directory. Created if it is missing. */
   readonly path: string;
   readonly check?: RecordCheck | undefined;
-  /** What whoever loads a damaged record is told. */
+  /** Words the failure with which `load` rejects for a damaged record. */
   readonly describeDamage?: ((key: string) => string) | undefined;
 }
 
 export interface LmdbStore extends Required<Store> {
-  /** The keys of the damaged records that have been met, until they are replaced or removed. */
+  /** The keys of the damaged records found so far that have not been replaced or removed. */
   readonly damaged: () => readonly string[];
   /** Checks the next few records. False when all have been checked. */
   readonly scrub: () => boolean;
@@ -32,8 +32,8 @@ export interface LmdbStore extends Required<Store> {
 }
 
 /**
- * One transaction a turn, begun at its end. `eventTurnBatching` does the same, but with it a failed commit
- * rejects a promise that nobody can hold.
+ * One transaction per event-loop turn, started at its end. `eventTurnBatching` does the same, but turns
+ * a failed commit into an unhandled rejection.
  */
 const BATCHING = { eventTurnBatching: false, txnStartThreshold: Infinity };
 
@@ -43,16 +43,16 @@ const LOCK_FILE_BYTES = 12 * 1024;
 
 const startOf = (storedKey: Buffer): Buffer => storedKey.subarray(0, WHOLE_KEY_BYTES_MAX);
 
-/** A key of a range. To read what it holds copies that, so it is done when somebody wants it. */
+/** A key found by a scan. Its value is read lazily, because reading copies it. */
 interface Found {
   readonly key: string;
-  /** `undefined` where it is damaged. */
+  /** Returns `undefined` if the record is damaged. */
   readonly read: () => Uint8Array | undefined;
 }
 
 /**
- * What there is from the place of `after` or `prefix` on; keys of one cut start are brought into order
- * first.
+ * Yields keys in order from the start of the range. LMDB orders truncated keys with the same prefix by
+ * digest, so each such group is sorted here.
  */
 function* foundFrom(reader: LmdbReader, range: StoreRange): Generator<Found> {
   const first =
@@ -107,7 +107,7 @@ function endOf(prefix: Buffer): Buffer {
   return end;
 }
 
-/** One of the figures that LMDB keeps up to date. */
+/** Reads one field of LMDB's statistics. */
 function figureOf(figures: object, name: string): number {
   const figure: unknown = Reflect.get(figures, name);
   assert(typeof figure === 'number', `LMDB does not tell its ${name}`);
@@ -121,7 +121,7 @@ function bytesOf(figures: object): number {
   return pages * figureOf(figures, 'pageSize');
 }
 
-/** The number of all entries is known, and few are outside of a prefix that most have. */
+/** Subtracts the keys outside the prefix from the total, which is fast when most keys have the prefix. */
 function countOf(database: RootDatabase<Buffer, Buffer>, prefix: string): number {
   const total = figureOf(database.getStats(), 'entryCount');
   if (prefix === '') return total;
@@ -133,7 +133,8 @@ function countOf(database: RootDatabase<Buffer, Buffer>, prefix: string): number
 
 function openDatabase(path: string): RootDatabase<Buffer, Buffer> {
   mkdirSync(path, { recursive: true });
-  // LMDB would map a file with holes, and on a full disk the first write to it ends the process.
+  // LMDB would map a sparse lock file, and on a full disk the first write to it would crash the
+  // process.
   const lockFile = join(path, 'lock.mdb');
   if ((statSync(lockFile, { throwIfNoEntry: false })?.size ?? 0) === 0)
     writeFileSync(lockFile, Buffer.alloc(LOCK_FILE_BYTES));

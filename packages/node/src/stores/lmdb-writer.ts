@@ -1,22 +1,23 @@
 /**
- * Writes to an LMDB database, and tells a write that was refused from one that may be lost.
+ * Writes to an LMDB database. A write that certainly had no effect rejects with `StoreRefusal`; any
+ * other error means that the state on disk is unknown.
  */
 import type { Failure } from '@stormglass/core';
 import type { RootDatabase } from 'lmdb';
 import { ignoreRefusal, StoreRefusal } from '@stormglass/runtime';
 import { LmdbRoom, type FileUse } from './lmdb-room.ts';
 
-/** A stored key, and its record; without one it is removed. */
+/** A put, or a removal if `record` is absent. */
 export type Change = readonly [storedKey: Buffer, record?: Buffer];
 
-/** With less room than this the store is short of it, also before a write is refused. */
+/** With less space than this, a shortage is reported even before a write is refused. */
 const SHORTAGE_BYTES = 64 * 1024;
 const PAGE_BYTES = 4_096;
 /** Copied by every transaction: the path from the root, and the list of free pages. */
 const TRANSACTION_PAGES = 4;
-/** LMDB uses a freed page again only after so many further transactions. */
+/** LMDB reuses a freed page only after this many further transactions. */
 const REUSE_TRANSACTIONS = 3;
-/** No text is encoded like this. */
+/** Cannot collide with a real key, because no encoded key contains 0xff. */
 const SCRATCH_KEY = Buffer.of(0xff);
 const NO_EFFECT: readonly Change[] = [[SCRATCH_KEY, Buffer.of(0)], [SCRATCH_KEY]];
 
@@ -24,7 +25,7 @@ export class LmdbWriter {
   readonly #database: RootDatabase<Buffer, Buffer>;
   readonly #path: string;
   readonly #room: LmdbRoom;
-  /** Of the last write that was refused, until there is room for it. */
+  /** Size of the last refused write, until there is space for it. */
   #refusedBytes: number | undefined;
   #commitError: string | undefined;
   #isOpen = true;
@@ -40,7 +41,7 @@ export class LmdbWriter {
     return bytes === 0 || this.#room.hasSpare(bytes, isBinding) ? undefined : this.#refuse(bytes);
   }
 
-  /** Why the last write that was refused would be refused now. */
+  /** The failure that the last refused write, or any small write, would get now. */
   shortage(): Failure | undefined {
     const bytes = Math.max(this.#refusedBytes ?? 0, SHORTAGE_BYTES);
     this.#refusedBytes = undefined;
@@ -61,7 +62,7 @@ export class LmdbWriter {
     }
   }
 
-  /** After the last write. */
+  /** Call this after the last write. */
   async close(): Promise<void> {
     this.#isOpen = false;
     // LMDB would wait for ever for the flush of a transaction that failed.
@@ -99,7 +100,7 @@ export class LmdbWriter {
     this.#room.noteWritten(bytes + (changes.length + TRANSACTION_PAGES) * PAGE_BYTES);
   }
 
-  /** Then it was the fsync that failed, and nobody knows what the disk has. */
+  /** Whether a failed commit is readable. If so, the fsync failed and the state on disk is unknown. */
   #isVisible(changes: readonly Change[]): boolean {
     this.#database.resetReadTxn();
     const written = changes.flatMap(([key, record]) =>

@@ -1,6 +1,6 @@
 /**
- * Values as they lie on disk: a format byte, then MessagePack with field names, so that a later
- * version can read them. What is read is parsed: what has another shape is an error.
+ * Encodes values for the disk: a format byte, then MessagePack with field names, so that later versions
+ * can read them. Decoding validates the value and throws on any other shape.
  */
 import { assert } from '@stormglass/core';
 import { Packr } from 'msgpackr';

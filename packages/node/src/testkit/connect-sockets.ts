@@ -1,4 +1,6 @@
-/** Both ends of a connection over a Unix socket, for tests of what stands on one. */
+/**
+ * Both ends of a connection over a Unix socket, for tests of links.
+ */
 import { once } from 'node:events';
 import { createConnection, type Socket } from 'node:net';
 import { listenAt, makeSocketDirectory } from '../links/socket-directory.ts';

@@ -1,7 +1,6 @@
 /**
- * A worker process for tests: instead of a cache and executors it has one role that does what a
- * message says, at `cache/<worker>`. The text of a `storage.forget` is the command; answers come as
- * `scheduler.report`.
+ * A worker process for tests. Its only role, at `cache/<worker>`, executes the command in the `cache`
+ * field of a `storage.forget` and replies with `scheduler.report`.
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import { cacheAddress, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
@@ -29,7 +28,7 @@ const busyFunction: FunctionDefinition = {
   memoryMb: 8,
 };
 
-/** Runs a call by keeping the thread for as long as its id says. */
+/** Blocks the thread for as many milliseconds as the call's id says. */
 const busyHost: FunctionHost = {
   start: (call, listener) => {
     spinFor(Number(call.id));
@@ -40,10 +39,7 @@ const busyHost: FunctionHost = {
   close: () => undefined,
 };
 
-/**
- * What the process is, has and reaches; `port` is one of this machine's loopback that somebody
- * listens on.
- */
+/** Reports the process's environment, ids and root directory, and whether it reaches the loopback port. */
 function describeProcess(port: number, report: (text: string) => void): void {
   const tell = (reached: string): void => {
     const { env, pid } = process;
@@ -70,8 +66,8 @@ function createRoles(
     echo: report,
     emit: (id) => ports.events.emit({ kind: 'cluster.changed', change: 'storage-joined', id }),
     /**
-     * `<worker>,<worker>,…;<event>`: each on the way emits `<event>@<worker>` and passes it on; the
-     * last reports.
+     * `<worker>,<worker>,…;<event>`: each worker emits `<event>@<worker>` and forwards; the last one
+     * reports.
      */
     relay: (text) => {
       const [way = '', event = ''] = text.split(';');
@@ -84,7 +80,7 @@ function createRoles(
       }
     },
     spin: (durationMs) => spinFor(Number(durationMs)),
-    /** A call of user code that takes so long. */
+    /** Runs a guarded call of this duration. */
     call: (durationMs) => {
       report('before the call');
       host.start(
@@ -124,7 +120,7 @@ function createRoles(
   };
 }
 
-// As in a real worker: it ends the process when the server is gone, in a jail or not.
+// As in a real worker, the watchdog ends the process when the server is gone.
 startWatchdog({ reportFd: WATCHDOG_FD });
 
 await runWorker({

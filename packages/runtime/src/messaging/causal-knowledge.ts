@@ -1,10 +1,9 @@
 /**
- * What one process knows of the events of all: for each source, how many of them it has emitted or
- * seen.
+ * A vector clock over events: for each process, how many of its events this process knows to have
+ * happened.
  *
- * Every message carries this knowledge, so whoever receives it knows which events came before what
- * it does next. With that the server puts events into a causal order although they reach it over
- * links that race (causal-merge.ts).
+ * Messages carry the clock as their `causes`. The server uses it to restore causal order among events
+ * that arrive over independent links (causal-merge.ts).
  */
 
 /** A process that emits events: the server, or a worker and its incarnation. */
@@ -50,7 +49,7 @@ export class CausalKnowledge {
     }
   }
 
-  /** The source is gone, and all it ever sent is in the log. */
+  /** Drops a source that has ended and whose events are all in the log. */
   forget(source: Source): void {
     this.#counts.delete(source);
   }
@@ -63,23 +62,23 @@ export class CausalKnowledge {
 }
 
 /**
- * What the other end of one link was told of this process's knowledge. On a worker's link to the
- * server that is also what the log waits for before it takes this worker's next events.
+ * Delta-encodes the vector clock for one link. On a worker's link to the server, the deltas are also
+ * the causes that the log waits for before it admits the worker's next events.
  */
 export class SentCauses {
   readonly #knowledge: CausalKnowledge;
   readonly #told = new Map<Source, number>();
   #revision = 0;
 
-  /** `implied`: a source that the other end counts by itself on this link. */
+  /** @param implied a source that the receiver counts itself, so that it is never sent */
   constructor(knowledge: CausalKnowledge, implied?: Source) {
     this.#knowledge = knowledge;
     if (implied !== undefined) this.#told.set(implied, Infinity);
   }
 
   /**
-   * What it was not told yet; the caller tells it with the next frame. `undefined` when there is
-   * nothing.
+   * The entries that the receiver lacks, or `undefined` if none. The caller must send them with the
+   * next frame.
    */
   next(): Map<Source, number> | undefined {
     if (this.#revision === this.#knowledge.revision) return undefined;
@@ -94,8 +93,8 @@ export class SentCauses {
   }
 
   /**
-   * The other end knows these: it said so. Never on a link to the server, which has to be told what
-   * to wait for.
+   * Records entries that the peer sent, so that they are not echoed. A worker must not call this for
+   * its link to the server, which needs every cause in order to sort the log.
    */
   heard(causes: Causes): void {
     for (const [source, count] of causes) {

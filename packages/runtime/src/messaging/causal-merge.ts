@@ -1,32 +1,28 @@
 /**
- * Puts the events of all processes into one order in which no event comes before one that caused
- * it.
+ * Merges the events of all processes into one causal order.
  *
- * Each source's events stay in its own order; they wait while one of their causes has not been
- * admitted. A source that is lost took its unsent events with it, so nobody waits for those.
+ * Each source's events keep their order and are buffered until their causes have been admitted. The
+ * unsent events of a lost source will never arrive, so nothing waits for them.
  */
 import type { LogEntry } from '@stormglass/contract';
 import { assert, must } from '@stormglass/core';
 import type { Causes, Source } from './causal-knowledge.ts';
 
-/**
- * Events that wait at a time. Beyond it a cause is not coming, and order gives way to bounded
- * memory.
- */
+/** Limit on buffered events. Above it, all are admitted regardless of order, to bound memory. */
 const HELD_EVENTS_MAX = 50_000;
 
 export interface CausalMergeOptions {
   readonly admit: (told: LogEntry) => void;
-  /** Told when events were admitted out of order because too many waited. */
+  /** Called when events were admitted out of order because the buffer was full. */
   readonly overflowed?: ((events: number) => void) | undefined;
   /** Default {@link HELD_EVENTS_MAX}. */
   readonly heldMax?: number | undefined;
 }
 
-/** Events that share their causes. Without events it only raises what later ones wait for. */
+/** Events with the same causes. An empty segment only adds causes for the source's later events. */
 interface Segment {
   readonly events: readonly LogEntry[];
-  /** Only what the source learnt since its segment before. */
+  /** The causes that the source has learnt since its previous segment. */
   readonly causes: Causes | undefined;
 }
 
@@ -49,12 +45,12 @@ export class CausalMerge {
     this.#options = options;
   }
 
-  /** Events that wait for a cause. */
+  /** How many events wait for a cause. */
   get held(): number {
     return this.#held;
   }
 
-  /** Before the first offer of a source, and before anybody can learn of it. */
+  /** Registers a source. Call this before its first offer, and before any cause can name it. */
   open(source: Source): void {
     assert(!this.#sources.has(source), `${source} is open already`);
     this.#sources.set(source, {
@@ -72,7 +68,7 @@ export class CausalMerge {
     return must(this.#sources.get(source), `${source} is not open`).offered;
   }
 
-  /** The next events of an open source; `first` is how many it had emitted before. */
+  /** Adds the next events of an open source. `first` is the number of events that it emitted before. */
   offer(source: Source, first: number, events: readonly LogEntry[], causes?: Causes): void {
     const state = must(this.#sources.get(source), `${source} is not open`);
     assert(first === state.offered, `${source} goes on at ${first} instead of ${state.offered}`);
@@ -80,15 +76,12 @@ export class CausalMerge {
     this.#enqueue(state, { events, causes });
   }
 
-  /** What the source learns now: its later events wait for these. */
+  /** Makes all later events of the source wait for these causes. */
   require(source: Source, causes: Causes): void {
     this.#enqueue(must(this.#sources.get(source), `${source} is not open`), { events: [], causes });
   }
 
-  /**
-   * Nothing more comes from this source. `drained` is called when its last event was admitted,
-   * maybe at once.
-   */
+  /** Ends a source. `drained` is called, possibly synchronously, once its last event is admitted. */
   lose(source: Source, drained?: () => void): void {
     const state = must(this.#sources.get(source), `${source} is not open`);
     state.isLost = true;
@@ -103,7 +96,7 @@ export class CausalMerge {
     if (this.#held > (this.#options.heldMax ?? HELD_EVENTS_MAX)) this.#admitAll();
   }
 
-  /** Admits every head that may go, until none may. An event emitted meanwhile waits its turn. */
+  /** Admits segments until none is ready. Events offered from within `admit` are queued. */
   #advance(): void {
     if (this.#isAdmitting) return;
     this.#isAdmitting = true;

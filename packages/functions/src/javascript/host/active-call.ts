@@ -8,11 +8,11 @@ import { directReply, parseRequest } from './library-exchange.ts';
 import type { FunctionInstances } from './function-instances.ts';
 import type { Instance } from './instance.ts';
 
-/** Log lines of one call; what comes after is dropped with a word about it. */
+/** Log lines per call. Further lines are dropped after one warning. */
 const LOG_LINES_MAX = 1_000;
 /**
- * A function whose requests are all answered at once never leaves its isolate. After so long, and so
- * many, an answer waits for the next turn, so that messages, events and other calls have theirs.
+ * A function whose requests are all answered synchronously never leaves its isolate. Once an entry has
+ * passed both of these limits, replies are deferred to the next turn so that other work can run.
  */
 const ENTRY_MS_MAX = 10;
 const ENTRY_REQUESTS_MIN = 100;
@@ -23,23 +23,23 @@ export class ActiveCall {
   readonly slot: number;
   readonly call: FunctionCall;
   readonly listener: CallListener;
-  /** Requests that are not answered yet. */
+  /** The tickets of unanswered requests. */
   readonly tickets = new Set<number>();
-  /** Where it runs, or waits for an instance. */
+  /** The instances of the call's function. */
   readonly instances: FunctionInstances;
-  /** `undefined` while it waits for one. */
+  /** `undefined` while the call waits for an instance. */
   instance: Instance | undefined;
   deadlineMs = Number.POSITIVE_INFINITY;
-  /** Known as soon as user code settled; told to the listener after the entry. */
+  /** Set as soon as user code settles, and reported to the listener after the entry. */
   outcome: Outcome | undefined;
-  /** Ended from outside, while it waited for something. */
+  /** The call timed out while it was suspended. */
   isInterrupted = false;
-  /** The listener hears nothing more. */
+  /** The listener must not be called any more. */
   isOver = false;
   lastRefusal: Failure | undefined;
   #timer: NodeJS.Timeout | undefined;
   #logLines = 0;
-  /** When the isolate was entered last for this call, and what was asked since. */
+  /** Start of the call's current entry, and the number of requests made since. */
   #enteredMs = 0;
   #requests = 0;
 
@@ -54,8 +54,8 @@ export class ActiveCall {
   }
 
   /**
-   * Asks the listener. `later` gets an answer that comes after this has returned, unless the call
-   * is over by then.
+   * Passes a request to the listener. Returns the reply, or `ticket` if the reply is deferred. A
+   * deferred reply goes to `later` unless the call has ended.
    */
   request(
     operation: unknown,
@@ -99,7 +99,7 @@ export class ActiveCall {
     }
   }
 
-  /** For a call that waits: its time runs out although nothing of it is running. */
+  /** Sets the time-out of a waiting call, replacing any earlier one. */
   wakeAfter(delayMs: number, expire: () => void): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(expire, delayMs);
@@ -111,7 +111,6 @@ export class ActiveCall {
     );
   }
 
-  /** After this the listener hears nothing more. */
   end(): void {
     this.isOver = true;
     clearTimeout(this.#timer);

@@ -7,7 +7,7 @@ import { stripTypeScriptTypes } from 'node:module';
 
 const folder = new URL('bridge/', import.meta.url);
 
-/** By the specifier that the modules import each other with, for example `./encode.ts`. */
+/** Module sources by import specifier, such as `./encode.ts`. */
 export type BridgeSource = ReadonlyMap<string, string>;
 
 export const BRIDGE_ENTRY = './entries.ts';

@@ -1,5 +1,5 @@
 /**
- * Why an entry into an isolate did not come back normally.
+ * Turns the ways in which a call can fail into `Failure` values: thrown errors, limits, lost isolates.
  */
 import type { Failure, FunctionDefinition, ThrownError } from '@stormglass/core';
 import { fileNameOf, thrownError } from './thrown-error.ts';
@@ -23,7 +23,7 @@ export function timeoutFailure(definition: FunctionDefinition): Failure {
   return { type: 'timeout', detail, function: name };
 }
 
-/** For a call that waited in vain for one of so many instances. */
+/** The failure of a call that timed out waiting for a free instance. */
 export function busyFailure({ name }: FunctionDefinition, instances: number): Failure {
   const all = instances === 1 ? 'The only instance' : `All ${instances} instances`;
   const detail =
@@ -37,9 +37,7 @@ function memoryFailure({ name, memoryMb }: FunctionDefinition): Failure {
   return { type: 'memory-limit', detail, function: name };
 }
 
-/**
- * For the other calls of an isolate that one call broke; they did nothing wrong and may run again.
- */
+/** The retryable failure of a call whose isolate was broken by another call. */
 export function lostFailure({ name }: FunctionDefinition): Failure {
   const detail =
     `Another call of the function ${name} broke the isolate that this call was running in; ` +
@@ -47,7 +45,7 @@ export function lostFailure({ name }: FunctionDefinition): Failure {
   return { type: 'unavailable', detail, function: name };
 }
 
-/** What the allocator of an isolate throws at its memory limit; user code can catch it. */
+/** Recognises the catchable error that an isolate's allocator throws at the memory limit. */
 const isOutOfMemory = ({ name, message }: ThrownError): boolean =>
   name === 'RangeError' && message === 'Array buffer allocation failed';
 
@@ -71,7 +69,10 @@ function syntaxFailure(definition: FunctionDefinition, message: string): Failure
 const isTimeout = (error: Error, end: EntryEnd): boolean =>
   error.message === 'Script execution timed out.' && end.elapsedMs > end.timeoutMs - 2;
 
-/** `thrown` is what isolated-vm threw: its own error, or a copy of a user's that nothing caught. */
+/**
+ * Explains an entry that threw. `thrown` is isolated-vm's own error, or a copy of an uncaught user
+ * error.
+ */
 export function entryFailure(
   definition: FunctionDefinition,
   thrown: unknown,

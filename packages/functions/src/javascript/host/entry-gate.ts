@@ -1,7 +1,7 @@
 /**
- * One entry into an isolate at a time on this thread. User code asks the host from inside an entry,
- * and a role may answer by starting another call at once; entering a second isolate there would run
- * it on the first one's time and stack. So what arrives meanwhile waits until the entry has ended.
+ * Serialises the entries into isolates on this thread. A role may react to a request from user code by
+ * starting another call, which would run on the first call's stack and time limit. Such actions are
+ * queued until the current entry has ended.
  */
 export interface EntryGate {
   readonly run: (action: () => void) => void;
@@ -17,7 +17,7 @@ export function createEntryGate(): EntryGate {
       for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) next();
     } finally {
       isRunning = false;
-      // A bug in a role ends this turn, not the calls that wait behind it.
+      // If an action threw, the remaining ones still run in the next turn.
       if (waiting.length > 0) setImmediate(drain);
     }
   }

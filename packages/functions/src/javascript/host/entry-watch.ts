@@ -1,6 +1,6 @@
 /**
- * Told of every entry into an isolate, so that another thread can end what the entry's own time
- * limit cannot.
+ * Notified of every entry into an isolate, so that the watchdog can end one that ignores its time
+ * limit.
  */
 export interface EntryWatch {
   readonly enter: (callId: string, budgetMs: number, functionName: string) => void;

@@ -1,9 +1,9 @@
 /**
- * The instances of one version of one function on one executor, and the calls that wait for one.
+ * The instances of one function version on one executor, and the calls that wait for an instance.
  *
- * Instances share isolates, which makes a further one six times cheaper. Where one call breaks an
- * isolate (an endless loop, too much memory) the others in it are run again, and from then on each
- * instance of this function has an isolate of its own.
+ * Instances share isolates, which makes an additional one six times cheaper. If a call breaks a shared
+ * isolate (endless loop, out of memory), the other calls in it are retried, and each new instance of
+ * the function gets its own isolate.
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import type { ActiveCall } from './active-call.ts';
@@ -12,19 +12,19 @@ import type { Sandbox } from './sandbox.ts';
 
 const SHARED_BY_MAX = 16;
 const SANDBOXES_MAX = 8;
-/** What the heaps of one function may take together, each at its limit. */
+/** Limit on the sum of the heap limits of one function's isolates. */
 const HEAPS_MB_MAX = 768;
 
 export class FunctionInstances {
   readonly definition: FunctionDefinition;
-  /** In the order in which they came. */
+  /** In arrival order. */
   readonly waiting = new Set<ActiveCall>();
-  /** Grows with every use of any function. */
+  /** The pool's use counter at this function's last use, for LRU eviction. */
   lastUse = 0;
-  /** The next turn looks whether those who wait get another instance. */
+  /** An attempt to open another instance is scheduled for the next turn. */
   isGrowing = false;
   readonly #sandboxes = new Set<Sandbox>();
-  /** The oldest first: the first ones are used most, and the last ones become idle. */
+  /** Oldest first. Calls take the first idle instance, so the newest isolates fall out of use. */
   readonly #instances: Instance[] = [];
   #isSeparate = false;
 
@@ -54,7 +54,7 @@ export class FunctionInstances {
     return undefined;
   }
 
-  /** Where a further instance may be opened; `new`: in an isolate of its own. */
+  /** The sandbox for another instance: an existing one, `new`, or `undefined` at the limit. */
   roomFor(): Sandbox | 'new' | undefined {
     if (!this.#isSeparate) {
       for (const sandbox of this.#sandboxes) {
@@ -71,7 +71,7 @@ export class FunctionInstances {
     this.#instances.push(instance);
   }
 
-  /** Its call was ended in the middle, and may have left its variables so. */
+  /** Drops an instance whose call was interrupted and may have left module variables inconsistent. */
   discard(instance: Instance): void {
     const index = this.#instances.indexOf(instance);
     if (index !== -1) this.#instances.splice(index, 1);

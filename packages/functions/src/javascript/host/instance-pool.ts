@@ -1,13 +1,13 @@
 /**
- * The instances of all functions of one executor. Isolates that nobody uses go: those of replaced
- * versions, those beyond a number, and what a function needed for many calls at once.
+ * The instances of all functions of one executor. Idle isolates are disposed of when their version is
+ * replaced, when the pool is full, or after a burst of concurrent calls.
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import { FunctionInstances } from './function-instances.ts';
 
-/** An isolate that a function has beside others goes when it was not used for this to twice this long. */
+/** A function's additional isolates are disposed of after one to two such periods without use. */
 const REST_MS = 10_000;
-/** Where so many times the isolates that are kept warm are busy, calls wait. */
+/** Busy isolates may exceed the pool's size by this factor; beyond that, calls wait. */
 const BUSY_FACTOR_MAX = 4;
 
 const labelOf = ({ name, version }: FunctionDefinition): string => `${name}@${version}`;
@@ -34,7 +34,7 @@ export class InstancePool {
     return instances;
   }
 
-  /** For one more isolate of the function; false when too many are busy. */
+  /** Evicts idle isolates to fit one more. Returns false if too many are busy. */
   makeRoom(instances: FunctionInstances): boolean {
     const { definition } = instances;
     let size = 0;
@@ -52,7 +52,7 @@ export class InstancePool {
     return size < this.#sandboxesMax * BUSY_FACTOR_MAX;
   }
 
-  /** To be called when a call of the function has ended. */
+  /** Schedules the disposal of unused isolates. Call this whenever a call has ended. */
   sweepLater(instances: FunctionInstances): void {
     if (this.#sweep !== undefined || instances.sandboxes.size < 2) return;
     this.#sweep = setTimeout(() => {
@@ -79,7 +79,7 @@ export class InstancePool {
     this.#functions.clear();
   }
 
-  /** How many went. */
+  /** @returns how many isolates were disposed of */
   #disposeIdle(instances: FunctionInstances): number {
     let disposed = 0;
     for (const sandbox of instances.sandboxes) {
@@ -91,7 +91,7 @@ export class InstancePool {
     return disposed;
   }
 
-  /** The first isolate stays: it is the one that is used most. */
+  /** Keeps the first isolate, which is used most. */
   #disposeRested(instances: FunctionInstances): void {
     for (const sandbox of [...instances.sandboxes].slice(1)) {
       if (!sandbox.isUsed && !instances.isBusy(sandbox)) instances.dispose(sandbox);

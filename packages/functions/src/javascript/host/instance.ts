@@ -1,7 +1,7 @@
 /**
- * One instance of a function: its module, run once in a realm of its own, which serves one call at
- * a time. Entered on the calling thread. User code gets plain values and functions of the bridge;
- * never a handle of isolated-vm, whose methods reach out of the isolate.
+ * A function's module, evaluated once in its own realm, serving one call at a time on the calling
+ * thread. User code receives only plain values and bridge functions, never an isolated-vm handle, whose
+ * methods reach outside the isolate.
  */
 import { must } from '@stormglass/core';
 import type ivm from 'isolated-vm';
@@ -22,7 +22,7 @@ export interface InstanceOptions {
   readonly calls: HostCalls;
 }
 
-/** What {@link BRIDGE_ENTRY} exports. */
+/** The exports of {@link BRIDGE_ENTRY}. */
 interface Entries {
   readonly connect: typeof connect;
   readonly install: typeof install;
@@ -35,7 +35,7 @@ type Entry<Name extends keyof Entries> = ivm.Reference<Entries[Name]>;
 
 export class Instance {
   readonly sandbox: Sandbox;
-  /** A call runs or waits in it. */
+  /** A call is running or suspended in this instance. */
   isBusy = false;
   readonly #isolate: ivm.Isolate;
   readonly #context: ivm.Context;
@@ -64,7 +64,7 @@ export class Instance {
     this.#loadWebGlobals();
   }
 
-  /** Compiles a module of the bridge and what it imports, where they are not here yet, and runs them. */
+  /** Compiles and evaluates a bridge module and its imports, each at most once. */
   #loadBridge(specifier: string): ivm.Module {
     const module = this.#compile(specifier);
     module.instantiateSync(this.#context, (imported) => this.#compile(imported));
@@ -83,7 +83,7 @@ export class Instance {
     return module;
   }
 
-  /** Before the function's module, which may use them at once. */
+  /** Must run before the function's module, which may use the globals at its top level. */
   #loadWebGlobals(): void {
     const { webModules } = this.sandbox;
     if (webModules.length === 0) return;
@@ -97,10 +97,7 @@ export class Instance {
     for (const specifier of webModules) this.#loadBridge(specifier);
   }
 
-  /**
-   * Runs the user's module once. Throws what V8 throws: a SyntaxError, an error of the user's, a
-   * time-out.
-   */
+  /** Evaluates the user's module. Throws a SyntaxError, the user's own error, or a time-out. */
   load(timeoutMs: number): void {
     const { definition } = this.sandbox;
     const { javascript, cloudPosition = -1 } = definition;
@@ -138,7 +135,7 @@ export class Instance {
     this.#drop.applySync(undefined, [...tickets], { timeout: timeoutMs });
   }
 
-  /** Nothing enters it any more. */
+  /** Frees the realm. The instance must not be entered afterwards. */
   release(): void {
     if (this.sandbox.isDisposed) return;
     for (const entry of [this.#install, this.#start, this.#deliver, this.#drop]) entry.release();

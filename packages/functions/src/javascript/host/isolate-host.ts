@@ -1,19 +1,18 @@
 /**
- * The function host on V8 isolates, entered on the calling thread, so that a cache hit is a
- * synchronous call out of the isolate and back.
+ * The FunctionHost port on V8 isolates. Isolates are entered on the calling thread, so a cache hit is a
+ * synchronous call out of the isolate and back. An *entry* is one synchronous run inside an isolate; a
+ * *slot* is the number by which the bridge identifies a call.
  *
- * A call has an instance of its function to itself until it ends: nobody else sees its module
- * variables while it waits. Where all are busy another one is opened, one a turn of the event loop;
- * where there is no room for one the call waits.
+ * A call has an instance of its function to itself until it ends, so no other call sees its module
+ * variables. If all instances are busy, one more is opened per event-loop turn; at the limit, calls
+ * wait.
  *
- * What ends a call:
- * - CPU time: every entry into the isolate has what is left of the function's time as its limit. V8
- *   then stops the code wherever it is, which leaves the isolate in an unknown state, so it is
- *   replaced. Its other calls fail as `unavailable`.
- * - waiting: a timer; the isolate stays, the instance does not.
- * - memory: V8 disposes of the isolate; its other calls fail as `unavailable`. Other functions
- *   notice nothing.
- * - built-ins that V8 does not interrupt, and memory outside the isolate's heap: start-watchdog.ts.
+ * Limits are enforced in four ways:
+ * - Computing: each entry is limited to the call's remaining time. V8 stops the code at an arbitrary
+ *   point, so the isolate is replaced and its other calls fail as `unavailable`.
+ * - Waiting: a timer ends the call and discards its instance. The isolate survives.
+ * - Heap: V8 disposes of the isolate, and its other calls fail as `unavailable`.
+ * - Uninterruptible built-ins and memory outside the heap: see start-watchdog.ts.
  */
 import { setFlagsFromString } from 'node:v8';
 import { assert, InFlightMap } from '@stormglass/core';
@@ -33,21 +32,17 @@ import { Sandbox } from './sandbox.ts';
 import { settledOutcome } from './settled-outcome.ts';
 
 /**
- * For every isolate made after they are set; V8 knows no flags of one isolate.
+ * V8 flags are process-wide and apply to isolates created afterwards.
  *
- * Kilobytes of stack for user code: half of what Node gives a thread. The host's code runs on the
- * same stack when user code asks for something, however deep it recursed, and must never be the one
- * that runs out.
- *
- * Unrolling loops, V8 removes the checks through which a time limit and a memory limit end a loop
- * that calls built-ins: `for (;;) new Array(1000).fill(0)` would run for ever (seen with V8 13.6;
- * with this flag it ends in time).
- *
- * V8 13.6 has `Uint8Array.fromBase64` behind a flag; later ones have it anyway.
+ * - User code gets half of Node's stack, in kilobytes. The host handles requests on the same stack and
+ *   must never be the one to overflow it.
+ * - Loop unrolling removes the interrupt checks that enforce time and memory limits: in V8 13.6, `for
+ *   (;;) new Array(1000).fill(0)` would never end.
+ * - V8 13.6 has `Uint8Array.fromBase64` only behind a flag.
  */
 const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-base-64'];
 const ISOLATES_MAX_DEFAULT = 64;
-/** For entries that run no user code. */
+/** Time limit of entries that run no user code. */
 const HOUSEKEEPING_MS = 1_000;
 /** How long a call waits for a free instance. */
 const INSTANCE_WAIT_MS_DEFAULT = 10_000;
@@ -58,15 +53,13 @@ const gate = createEntryGate();
 export interface IsolateHostOptions {
   readonly executor: ExecutorId;
   /**
-   * Isolates kept warm; idle ones beyond it are disposed of, the longest unused first. Default 64.
+   * How many isolates stay warm. Idle ones beyond that are evicted, least recently used first. Default
+   * 64.
    */
   readonly maxIsolates?: number | undefined;
   /** How long a call waits for a free instance before it fails as `overloaded`. Default 10,000. */
   readonly instanceWaitMs?: number | undefined;
-  /**
-   * The thread that ends the process when an entry does not end. Without it, such an entry blocks
-   * its caller.
-   */
+  /** Connects the watchdog. Without it, an entry that V8 cannot interrupt blocks the thread indefinitely. */
   readonly watch?: EntryWatch | undefined;
 }
 
@@ -80,20 +73,18 @@ interface EntryTime {
 class IsolateHost implements FunctionHost {
   readonly #pool: InstancePool;
   readonly #instanceWaitMs: number;
-  /** They wait for room that calls of other functions take. */
+  /** Functions that wait for an isolate because other functions' calls fill the pool. */
   readonly #crowded = new Set<FunctionInstances>();
   readonly #bridge = loadBridge();
   readonly #hostCalls: HostCalls;
   readonly #watch: EntryWatch | undefined;
   readonly #calls = new InFlightMap<number, ActiveCall>();
   readonly #slots = new Map<string, number>();
-  /** Calls whose outcome is known; their listeners hear of it once the isolate is left. */
+  /** Calls whose outcome is known. Their listeners are notified after the entry has ended. */
   readonly #decided: ActiveCall[] = [];
   #lastSlot = 0;
   #lastTicket = 0;
-  /**
-   * A bug of a role, thrown while user code was waiting for it; thrown again outside the isolate.
-   */
+  /** An exception that a role threw while handling a request. It is rethrown outside the isolate. */
   #bug: { readonly error: unknown } | undefined;
   #isClosed = false;
 
@@ -192,7 +183,7 @@ class IsolateHost implements FunctionHost {
     this.#growLater(instances);
   }
 
-  /** Opening an instance takes milliseconds, in which no other call goes on: so one a turn. */
+  /** Opens at most one instance per turn, because opening one blocks the thread for milliseconds. */
   #growLater(instances: FunctionInstances): void {
     if (instances.isGrowing || instances.waiting.size === 0) return;
     instances.isGrowing = true;
@@ -214,8 +205,8 @@ class IsolateHost implements FunctionHost {
   }
 
   /**
-   * Another instance: compiles the function and runs its module; when that fails, so does the call.
-   * `undefined` also where there is no room for one.
+   * Opens an instance and evaluates the function's module. Returns `undefined` if a limit is reached,
+   * or if the module fails, which also fails the call.
    */
   #open(active: ActiveCall): Instance | undefined {
     const { instances, call } = active;
@@ -245,7 +236,7 @@ class IsolateHost implements FunctionHost {
       definition,
       bridge: this.#bridge,
       calls: this.#hostCalls,
-      // With a watch the process is ended, and the culprit named, from outside.
+      // The watchdog ends the process and names the call, so the process must not abort first.
       onCatastrophe: this.#watch === undefined ? undefined : () => {},
     });
   }
@@ -256,7 +247,7 @@ class IsolateHost implements FunctionHost {
     this.#enter(active, (timeoutMs) => instance.deliver(ticket, texts, timeoutMs));
   }
 
-  /** One entry into the isolate, and all that follows from it. */
+  /** Runs one entry under the call's time limit, then reports the calls that have finished. */
   #enter(active: ActiveCall, action: (timeoutMs: number) => void, { isSliced = true } = {}): void {
     const { definition, id, sliceMs = Number.POSITIVE_INFINITY } = active.call;
     const enteredMs = performance.now();
@@ -268,8 +259,8 @@ class IsolateHost implements FunctionHost {
     }
     const isCutOff = isSliced && sliceMs < leftMs;
     const timeoutMs = isCutOff ? sliceMs : leftMs;
-    // The watchdog ends what is beyond the function's own limit: being late to end a time slice costs
-    // the caller nothing, and an isolate full of requests takes its time to be disposed of.
+    // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
+    // disposing of an isolate with many pending requests is slow.
     this.#watch?.enter(id, leftMs, definition.name);
     try {
       action(timeoutMs);
@@ -300,8 +291,7 @@ class IsolateHost implements FunctionHost {
       if (sandbox !== undefined) this.#abandon(active.instances, sandbox);
       return;
     }
-    // A promise that nobody awaited was rejected. Even when the function went on to return, what it
-    // asked for failed.
+    // An unhandled rejection fails the call, even if the function has returned.
     const isRefusal = lastRefusal !== undefined && lastRefusal.detail === failure.error?.message;
     this.#decide(active, {
       status: 'failed',
@@ -310,8 +300,8 @@ class IsolateHost implements FunctionHost {
   }
 
   /**
-   * Memory that ran out in an isolate with other calls in it may be theirs. Then this one is run
-   * again like them, and is alone with its memory from then on.
+   * In a shared isolate, another call may have used up the memory. The failure then becomes retryable,
+   * and the function's new instances get their own isolates.
    */
   #blame(active: ActiveCall, failure: Failure): Failure {
     if (failure.type !== 'memory-limit') return failure;
@@ -325,7 +315,7 @@ class IsolateHost implements FunctionHost {
     return [...this.#calls.values()].filter(({ instance }) => instance?.sandbox === sandbox);
   }
 
-  /** The isolate is lost, and with it every call in it. */
+  /** Disposes of a broken isolate and fails every undecided call in it. */
   #abandon(instances: FunctionInstances, sandbox: Sandbox): void {
     const calls = this.#callsIn(sandbox);
     if (calls.length > 1) instances.separate();
@@ -367,7 +357,7 @@ class IsolateHost implements FunctionHost {
     this.#slots.delete(active.call.id);
   }
 
-  /** Who waits for an instance gets this one, or the place of one that was interrupted. */
+  /** Frees the call's instance, or discards it if the call was interrupted, and wakes waiting calls. */
   #leave(active: ActiveCall, end: 'ended' | 'interrupted'): void {
     const { instances, instance } = active;
     instances.waiting.delete(active);
@@ -383,7 +373,7 @@ class IsolateHost implements FunctionHost {
     this.#crowded.clear();
   }
 
-  /** Lets the isolate collect what was waiting for answers that nobody wants any more. */
+  /** Drops an ended call's pending requests, so that the isolate can collect their promises. */
   #dropTickets(active: ActiveCall, instance: Instance): void {
     const tickets = [...active.tickets];
     active.tickets.clear();
@@ -423,7 +413,7 @@ class IsolateHost implements FunctionHost {
   }
 }
 
-/** One host an executor; all hosts of a thread take turns. */
+/** Create one host per executor. The hosts of a thread run one entry at a time. */
 export function createIsolateHost(options: IsolateHostOptions): FunctionHost {
   return new IsolateHost(options);
 }

@@ -1,5 +1,5 @@
 /**
- * Library requests and replies in the form in which they cross into an isolate: texts and numbers.
+ * Converts `cloud` requests and replies from and to the strings and numbers that the bridge exchanges.
  */
 import { assert, must } from '@stormglass/core';
 import type { MergeOperand } from '@stormglass/core';
@@ -85,10 +85,7 @@ export function replyTexts(reply: CloudReply): [string, ...(string | undefined)[
   }
 }
 
-/**
- * The answer to a request that is answered at once. One value crosses as a plain text, which costs
- * half as much.
- */
+/** Encodes a synchronous reply. A single value crosses as a plain string, at half the cost of an array. */
 export function directReply(reply: CloudReply): DirectReply {
   if (reply.status === 'values' && reply.values.length === 1) return reply.values[0];
   if (reply.status === 'done' || reply.status === 'none') return undefined;

@@ -1,5 +1,5 @@
 /**
- * What to do instead of a name that exists elsewhere and not in a function.
+ * Advice for users whose function uses a global that exists only on other platforms.
  */
 const FILES = 'There are no files here. Keep what is in one in a key: cloud.get("template").';
 const PAGE = 'This runs on a server, where there is no page. Return what the page should show.';
@@ -45,7 +45,7 @@ const insteadOf: ReadonlyMap<string, string> = new Map([
   ['cloud', 'Name it as a parameter of the function: (x, cloud) => …'],
 ]);
 
-/** The message of an error about a missing name, with the sentence where there is one. */
+/** Appends advice to the message if the error is about a known missing name. */
 export function explainMissing(name: string, message: string): string {
   if (name === 'TypeError' && /^cloud\.\w+ is not a function$/u.test(message))
     return `${message}. ${CLOUD}`;

@@ -1,6 +1,6 @@
 /**
- * One V8 isolate for one version of one function: a heap with a limit of its own. Holds instances,
- * each a realm of its own, that share the heap and what V8 ends it for.
+ * The binding to isolated-vm. A sandbox is one V8 isolate for one function version. Its instances are
+ * separate realms that share the heap and its limit, and that end together with the isolate.
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import ivm from 'isolated-vm';
@@ -9,7 +9,7 @@ import type { HostCalls } from './bridge/host.ts';
 import { Instance } from './instance.ts';
 import { webModulesFor } from './web-globals.ts';
 
-/** What the heap of an isolate may take for realms and the bridge, beside what the function uses. */
+/** Heap for the realms and the bridge, added to the function's own limit. */
 const PLATFORM_MB = 4;
 /** Beyond this share of the heap another instance gets an isolate of its own. */
 const HEAP_SHARE_MAX = 0.5;
@@ -19,16 +19,17 @@ export interface SandboxOptions {
   readonly bridge: BridgeSource;
   readonly calls: HostCalls;
   /**
-   * When V8 gives up on the isolate its thread never comes back; without this the process aborts.
+   * Called when V8 gives up on the isolate; the thread never returns. Without a handler the process
+   * aborts.
    */
   readonly onCatastrophe?: (() => void) | undefined;
 }
 
 export class Sandbox {
   readonly definition: FunctionDefinition;
-  /** Since somebody last looked. */
+  /** Whether a call has used the sandbox since the last sweep. */
   isUsed = true;
-  /** What its instances load beside the bridge. */
+  /** The optional bridge modules that the function needs. */
   readonly webModules: readonly string[];
   readonly #isolate: ivm.Isolate;
   readonly #options: SandboxOptions;
@@ -45,10 +46,7 @@ export class Sandbox {
     });
   }
 
-  /**
-   * Instances that were ever opened here. V8 frees the realm of a discarded one late, so none is
-   * taken for free before the isolate is disposed of.
-   */
+  /** How many instances were ever opened. Discarded ones still count, because V8 frees realms late. */
   get instances(): number {
     return this.#instances;
   }
@@ -62,7 +60,7 @@ export class Sandbox {
     return used < limit * HEAP_SHARE_MAX;
   }
 
-  /** A realm without the function; {@link Instance.load} brings that in. */
+  /** Creates a realm with only the bridge. {@link Instance.load} adds the function. */
   open(): Instance {
     this.#instances += 1;
     const { bridge, calls } = this.#options;

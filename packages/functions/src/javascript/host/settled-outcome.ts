@@ -8,7 +8,8 @@ import { functionFailure } from './entry-failure.ts';
 import { fileNameOf, parseThrown, thrownError } from './thrown-error.ts';
 
 /**
- * `texts` of `threw`: what was thrown and, when the platform made the error, the problem's type.
+ * Decodes the arguments of the bridge's `settle`. For `threw`, `texts` holds the thrown value as JSON
+ * and, if the platform created the error, the problem type.
  */
 export function settledOutcome(
   active: ActiveCall,

@@ -1,17 +1,11 @@
 /**
- * Ends the whole process when user code cannot be ended alone. V8's time limit does not reach into
- * a long built-in (a huge sort, a BigInt power), its memory limit counts only part of what a
- * function can make a process use, and some shortages leave the thread lost for good. A thread of
- * its own sees all three, names the call on `reportFd`, and kills the process; whoever started it
- * reads the line, answers for the call, and starts another process.
+ * Kills the process when user code cannot be stopped otherwise. V8's time limit does not interrupt a
+ * long built-in (a huge sort, a BigInt power), its memory limit misses some allocations, and some
+ * out-of-memory errors park the thread permanently. A separate thread detects all three, names the call
+ * on `reportFd`, and kills the process; the supervisor reports the call and starts a replacement. The
+ * watchdog also kills the process within a second of its parent's death.
  *
- * It also kills the process within a second when its parent is gone.
- *
- * Use, once in a worker process, on the main thread:
- *
- *     const watchdog = startWatchdog({ reportFd: 3 });
- *     await watchdog.started;
- *     const host = createIsolateHost({ executor: 'w1/e1', watch: watchdog.watch });
+ * Start it once, on the main thread, await `started`, and pass `watch` to every `createIsolateHost`.
  */
 import { Worker } from 'node:worker_threads';
 import { assert } from '@stormglass/core';
@@ -21,19 +15,16 @@ import { createEntryWatch, createWatchedMemory } from './watched-entry.ts';
 export interface WatchdogOptions {
   /** An open file descriptor, for example a pipe to the parent: gets a report as a line of JSON. */
   readonly reportFd: number;
-  /**
-   * How far an entry may be beyond its time limit, more where the machine gives it no CPU. Default
-   * 100.
-   */
+  /** How long an entry may overrun its time limit; up to ten times as long without CPU time. Default 100. */
   readonly graceMs?: number | undefined;
   /**
-   * How far the resident memory of the process may grow beyond what it is now. Default 1,024 MB: a
-   * function may have 512 MB, and beside it there are the cache and what was not collected yet.
+   * How far resident memory may grow from its current size. The default of 1,024 MB covers a function's
+   * 512 MB, the cache, and uncollected garbage.
    */
   readonly growthMb?: number | undefined;
 }
 
-/** The last words of a process that was killed with SIGKILL right after. */
+/** The line that the watchdog writes just before it kills the process. */
 export interface WatchdogReport {
   /** The call that was running; null when memory grew while none was. */
   readonly culprit: string | null;
@@ -53,7 +44,7 @@ export interface WatchdogThreadData {
 export interface Watchdog {
   /** For every host on this thread. */
   readonly watch: EntryWatch;
-  /** Resolves when it sees what this thread does. */
+  /** Resolves once the watchdog thread is polling. */
   readonly started: Promise<void>;
   readonly close: () => Promise<void>;
 }
@@ -73,7 +64,7 @@ export function startWatchdog(options: WatchdogOptions): Watchdog {
   const thread = new Worker(new URL('watchdog-main.ts', import.meta.url), { workerData });
   const started = new Promise<void>((resolve) => {
     thread.once('message', () => {
-      // Until now it keeps the process from ending, which waits for nothing else.
+      // Unreferenced only now, or the process could exit while it awaits `started`.
       thread.unref();
       resolve();
     });

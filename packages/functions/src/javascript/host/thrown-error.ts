@@ -1,5 +1,5 @@
 /**
- * What user code threw, with the lines of its own source only.
+ * Describes an error of user code, keeping only the stack frames of the function's own source.
  */
 import type { ThrownError } from '@stormglass/core';
 import type { ThrownText } from './bridge/thrown.ts';
@@ -13,13 +13,13 @@ export function fileNameOf(definition: {
   return `${definition.name}.${definition.language === 'typescript' ? 'ts' : 'js'}`;
 }
 
-/** The bridge wrote it, and user code cannot change how. */
+/** Needs no validation: the bridge wrote the JSON, and user code cannot change its shape. */
 export function parseThrown(text: string): ThrownText {
   const thrown: ThrownText = JSON.parse(text);
   return thrown;
 }
 
-/** A line for each error that brought another one, as in its own stack. */
+/** Builds the stack text, followed by the stacks of aggregated errors and of the cause. */
 function stackOf(head: string, frames: readonly string[], inner: Partial<ThrownError>): string {
   const { cause, errors = [] } = inner;
   return [

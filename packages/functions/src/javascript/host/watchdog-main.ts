@@ -9,23 +9,20 @@ import { entryNumber, readEntry } from './watched-entry.ts';
 import type { WatchedEntry } from './watched-entry.ts';
 
 const POLL_MS = 10;
-/**
- * A call that is seen to run for this long, and to take as much CPU time, keeps others waiting: the server
- * gets to know at once,
- */
+/** An entry that has used this much wall time and CPU time is reported as computing, immediately. */
 const COMPUTING_MS = 20;
-/** and again this often, as long as user code runs; */
+/** Interval between reports while the main thread is busy. */
 const BUSY_REPORT_MS = 250;
-/** otherwise a sign of life is enough. */
+/** Interval between reports while the main thread is idle. These serve as heartbeats. */
 const IDLE_REPORT_MS = 1_000;
-/** A call that leaves its isolate between polls gives others turns; it is reported after this long. */
+/** A call that computes in many short entries lets others run, so it is reported only after this long. */
 const COMPUTING_IN_TURNS_MS = 2_000;
-/** Such a call has stopped computing when no poll has found it for this long. */
+/** A call with short entries has stopped computing when no poll has seen it for this long. */
 const UNSEEN_MS_MAX = 150;
 const PARENT_POLL_MS = 250;
 /**
- * An open entry computes; a thread that sleeps this long inside one is where V8 parks it after a
- * fatal shortage.
+ * A thread that sleeps this long inside an entry has been parked by V8 after a fatal out-of-memory
+ * error.
  */
 const ASLEEP_MS = 300;
 const WRITE_ATTEMPTS = 50;
@@ -34,7 +31,7 @@ function isThreadData(data: unknown): data is WatchdogThreadData {
   return typeof data === 'object' && data !== null && 'memory' in data && 'reportFd' in data;
 }
 
-/** A full pipe must not keep the process alive: after a while it goes without a word. */
+/** Writes the exit report. Gives up if the pipe stays full, so that the kill is not delayed. */
 function report(fd: number, line: WatchdogReport): void {
   const pause = new Int32Array(new SharedArrayBuffer(4));
   for (let attempt = 0; attempt < WRITE_ATTEMPTS; attempt += 1) {
@@ -49,7 +46,7 @@ function report(fd: number, line: WatchdogReport): void {
   }
 }
 
-/** Tries once: the next report says everything again. */
+/** Does not retry, because the next report supersedes this one. */
 function tell(fd: number, thread: ThreadReport): void {
   try {
     writeSync(fd, `${JSON.stringify(thread)}\n`);
@@ -66,16 +63,16 @@ interface Sighting {
 }
 
 /**
- * Tells the server what the thread does. One call that is found open at every poll computes; many
- * short ones, one after the other, do not. A thread that answers thousands of requests of a function is
- * busy as well: it answers nobody else meanwhile, and is not lost.
+ * Reports the main thread's activity to the server. One call seen at every poll is computing; a series
+ * of short calls is only busy. A thread that is awake outside any entry, for example serving a
+ * function's requests, is busy too.
  */
 class ThreadTeller {
   readonly #memory: SharedArrayBuffer;
   readonly #fd: number;
   #open = { callId: '', functionName: '', sinceMs: 0 };
   #entry = { number: 0, sinceMs: 0, sinceCpuMs: 0 };
-  /** The open call has kept the thread in one entry. */
+  /** The current call has blocked the thread within a single entry. */
   #hasKeptThread = false;
   /** Calls that polls have found lately, by id, oldest first. */
   readonly #sightings = new Map<string, Sighting>();
@@ -135,7 +132,8 @@ class ThreadTeller {
       this.#entry = { number, sinceMs: nowMs, sinceCpuMs: mainThreadCpuMs() };
     }
     const { sinceMs, sinceCpuMs } = this.#entry;
-    // A short call waits for the CPU on a crowded machine; more workers would make that longer.
+    // Require CPU time too: on an overloaded machine short calls also take long, and more workers would
+    // not help.
     return nowMs - sinceMs >= COMPUTING_MS && mainThreadCpuMs() - sinceCpuMs >= COMPUTING_MS;
   }
 }
@@ -144,7 +142,7 @@ function die(): void {
   process.kill(process.pid, 'SIGKILL');
 }
 
-/** What Linux says of the main thread, from its state on; elsewhere nothing. */
+/** The main thread's /proc stat line, from the state field on. `undefined` outside Linux. */
 function mainThreadStat(): string | undefined {
   try {
     const stat = readFileSync(`/proc/self/task/${process.pid}/stat`, 'latin1');
@@ -166,8 +164,8 @@ const MS_PER_TICK = 10;
 const [USER_FIELD, SYSTEM_FIELD] = [11, 12];
 
 /**
- * Without V8's own threads, which collect and compile while a short call waits for its turn. Elsewhere
- * that of the whole process.
+ * CPU time of the main thread, without V8's collector and compiler threads. Outside Linux, the whole
+ * process's.
  */
 function mainThreadCpuMs(): number {
   const fields = mainThreadStat()?.split(' ');
@@ -175,7 +173,7 @@ function mainThreadCpuMs(): number {
   return (Number(fields[USER_FIELD]) + Number(fields[SYSTEM_FIELD])) * MS_PER_TICK;
 }
 
-/** Of the whole process, all threads. */
+/** CPU time of all threads of the process. */
 function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000;
@@ -191,8 +189,8 @@ interface Seen {
 }
 
 /**
- * On a crowded machine V8 may get no turn to end the entry itself. So the grace is over when the
- * process used half of it to compute; whether it did or not, after ten times as long.
+ * On an overloaded machine V8 may get no CPU time to end the entry. So after the grace period an entry
+ * is overdue only if the process has computed for half of that period, or ten periods have passed.
  */
 function isOverdue(seen: Seen, budgetMs: number, graceMs: number, nowMs: number): boolean {
   const lateMs = nowMs - seen.sinceMs - budgetMs;

@@ -1,17 +1,17 @@
 /**
- * The entry that is open, in memory that the host's thread and the watchdog's share. One writer,
- * one reader.
+ * Publishes the current entry in shared memory, as a seqlock: the host's thread writes, the watchdog
+ * reads.
  */
 import type { EntryWatch } from './entry-watch.ts';
 
-/** Odd while an entry is open; every entry has a number of its own. */
+/** Index of the sequence number, which is odd while an entry is open. */
 const NUMBER = 0;
 const BUDGET_MS = 1;
 const TEXT_BYTES = 2;
 const HEAD_BYTES = 12;
-/** The call id and the name of the function; what is longer is cut. */
+/** Space for the call id and the function name. Longer text is truncated. */
 const TEXT_BYTES_MAX = 1_024;
-/** Between the two; neither has one. */
+/** Separates the call id from the function name; neither contains a line break. */
 const SEPARATOR = '\n';
 
 export interface WatchedEntry {

@@ -1,7 +1,7 @@
 /**
- * What the web's globals inside an isolate ask of the worker's own Node. User code may get hold of
- * this door and send through it what it likes: so each of these takes copied values only, keeps
- * nothing, reaches nothing but its arguments, takes time in proportion to them, and never throws.
+ * The host functions behind the web globals of an isolate. Assume that user code can call them with any
+ * arguments: each takes only copied values, keeps no state, accesses nothing but its arguments, and
+ * runs in time proportional to them. `callWebService` never throws.
  */
 import { createHash, getRandomValues, randomUUID } from 'node:crypto';
 
@@ -102,7 +102,7 @@ export type WebDoor = (name: WebDoorName, ...values: readonly unknown[]) => unkn
 const byName: ReadonlyMap<unknown, Door> = new Map(Object.entries(doors));
 
 export const openWebDoor: WebDoor = (name, ...values) => {
-  // Whatever comes is a copy already, and is copied again on its way back.
+  // Crossing the isolate's boundary already makes a structured clone.
   if (name === 'copy') return values[0];
   try {
     return byName.get(name)?.(...values);

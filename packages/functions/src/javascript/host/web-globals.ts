@@ -1,6 +1,6 @@
 /**
- * Which of the web's globals a function names, and the module of `bridge/` that each comes with. A
- * function that names none gets none, and pays nothing for them.
+ * Maps web globals to the bridge modules that define them. A module is loaded only if the function's
+ * source mentions one of its globals.
  */
 export const CONSOLE = './console.ts';
 

@@ -1,6 +1,6 @@
 /**
- * From what an author wrote to a function definition: types erased, syntax checked, ports read off
- * the signature. Nothing of the source runs here.
+ * Turns source text into a function definition: erases types, checks the syntax, and reads the ports
+ * from the signature. The source is never executed.
  */
 import { FUNCTION_MEMORY_MB_DEFAULT, FUNCTION_TIMEOUT_MS_DEFAULT } from '@stormglass/contract';
 import { fail, NAME_PATTERN, succeed } from '@stormglass/core';

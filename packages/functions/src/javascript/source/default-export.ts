@@ -20,7 +20,7 @@ function isFunctionNode(node: Node): node is FunctionNode {
   );
 }
 
-/** What the name stands for at the top level of the module. */
+/** The declaration or initialiser bound to a name at the top level of the module. */
 function bindingOf(program: Program, name: string): Node | undefined {
   for (const item of program.body) {
     const statement =

@@ -59,7 +59,7 @@ interface Found {
   readonly detail: string;
 }
 
-/** What parses as a module but cannot be part of a function. */
+/** Finds syntax that is valid in a module but not allowed in a function's source. */
 function findUnsupported(program: Program): Found | undefined {
   const open: { readonly node: Node; readonly isInFunction: boolean }[] = [
     { node: program, isInFunction: false },

@@ -1,6 +1,5 @@
 /**
- * Parameters are ports: their names and whether a default makes them optional (api.md,
- * "Functions").
+ * Reads a function's ports from its parameters. A default value makes a port optional.
  */
 import { fail, succeed } from '@stormglass/core';
 import type { Parameter, Result } from '@stormglass/core';
@@ -12,7 +11,7 @@ export interface Signature {
   readonly cloudPosition: number | undefined;
 }
 
-/** The parameter that is no port: it receives the state API. */
+/** The parameter that receives the state API and is not a port. */
 const CLOUD = 'cloud';
 
 function refuse(pattern: Pattern): Result<never> {
@@ -23,7 +22,7 @@ function refuse(pattern: Pattern): Result<never> {
   return fail({ type: 'unsupported-signature', detail, ...placeOf(pattern) });
 }
 
-/** `source` is what the author wrote: TypeScript's `name?: type` makes a parameter optional too. */
+/** `source` is the text before type erasure, where `name?: type` also marks a parameter as optional. */
 export function readSignature(node: FunctionNode, source: string): Result<Signature> {
   const parameters: Parameter[] = [];
   let cloudPosition: number | undefined;

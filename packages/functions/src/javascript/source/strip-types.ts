@@ -1,7 +1,6 @@
 /**
- * TypeScript to JavaScript with every line and column in place: types become blanks (Node's own
- * stripper). What needs code instead of blanks (enum, namespace, parameter property) is a syntax
- * error.
+ * Erases TypeScript types with Node's stripper, preserving lines and columns. Constructs that need
+ * generated code (enum, namespace, parameter property) are syntax errors.
  */
 import { stripTypeScriptTypes } from 'node:module';
 import { fail, succeed } from '@stormglass/core';
@@ -11,8 +10,8 @@ import type { Failure, Result } from '@stormglass/core';
 const TAB_WIDTH = 4;
 
 /**
- * Node tells the place of the error only in the stack: `:<line>`, the source, and carets under the
- * culprit. Tabs of the source are printed wider than they are.
+ * Node reports an error's position only in the stack: `:<line>`, a source excerpt with expanded tabs,
+ * and carets under the offending code.
  */
 function placeIn(stack: string, source: string): Pick<Failure, 'line' | 'column'> {
   const printed = stack.split('\n');
@@ -20,7 +19,7 @@ function placeIn(stack: string, source: string): Pick<Failure, 'line' | 'column'
   if (Number.isNaN(line)) return {};
   const text = source.split('\n')[line - 1] ?? '';
   const carets = printed.find((row) => /^ *\^+$/u.test(row));
-  // A culprit of several lines is marked by its lines only.
+  // An error that spans several lines has no carets.
   if (carets === undefined) return { line, column: text.search(/\S/u) + 1 };
   let column = 0;
   for (let width = carets.indexOf('^'); width > 0; column += 1) {

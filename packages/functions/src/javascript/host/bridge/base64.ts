@@ -1,5 +1,5 @@
 /**
- * Bytes as base64 text and back, by V8 itself; isolate-host.ts switches it on.
+ * Base64 with the engine's `Uint8Array` methods, which the host must enable if they are behind a flag.
  */
 import { apply, Bytes, charCodeAt, lengthOf } from './primordials.ts';
 
@@ -10,7 +10,7 @@ const { toBase64: write } = Bytes.prototype as unknown as { toBase64: () => stri
 
 export const toBase64 = (bytes: Uint8Array): string => apply(write, bytes, []);
 
-/** Only what {@link toBase64} could have written. */
+/** Accepts only the canonical form that {@link toBase64} writes. */
 const STRICT = { __proto__: null, lastChunkHandling: 'strict' };
 const PADDING = 61;
 
@@ -25,7 +25,7 @@ function bytesIn(text: string): number {
 export function fromBase64(text: string): Uint8Array | undefined {
   try {
     const bytes = apply(parse, Bytes, [text, STRICT]);
-    // V8 reads over blanks.
+    // The engine skips whitespace; the length check rejects such input.
     return lengthOf(bytes) === bytesIn(text) ? bytes : undefined;
   } catch {
     return undefined;

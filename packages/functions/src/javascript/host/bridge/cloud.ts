@@ -1,6 +1,6 @@
 /**
- * The state API of one call (api.md, "Functions"). Wrong arguments throw at once; what the platform
- * refuses rejects.
+ * The `cloud` object of one call (docs/http.md). Invalid arguments throw synchronously; a request that
+ * the platform refuses rejects its promise.
  */
 import { encode } from './encode.ts';
 import { lattice } from './lattice.ts';
@@ -17,10 +17,10 @@ import {
 import { ask, readAll, readMessage, readNothing, readOne } from './requests.ts';
 import type { Message } from './requests.ts';
 
-/** Characters, as `KEY_LENGTH_MAX` of core. */
+/** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
 const KEY_LENGTH_MAX = 1024;
 
-/** Keys of one get: all of them are arguments of one call into the host. */
+/** Bounded because all keys of a get are arguments of one call into the host. */
 const KEYS_PER_GET_MAX = 10_000;
 
 function checkKey(call: string, key: unknown): asserts key is string {
@@ -52,7 +52,7 @@ function encodeDefined(call: string, subject: string, value: unknown): string {
 /** The call that has read since user code last awaited something. */
 let readingSlot: number | undefined;
 
-/** Its continuation is queued before that of any code that awaits the read. */
+/** Resets `readingSlot` in a microtask that is queued before any code that awaits the read. */
 async function endReading(): Promise<void> {
   // oxlint-disable-next-line typescript/await-thenable -- user code can change `Promise`
   await undefined;
@@ -142,7 +142,7 @@ function sleep(slot: number, delayMs: unknown): Promise<void> {
   throw new TypeErrorConstructor('cloud.sleep takes a number of milliseconds, 0 or more.');
 }
 
-/** Belongs to one call: the slot inside the closures is what the host knows the call by. */
+/** Creates `cloud` for one call, which the host identifies by `slot`. */
 export function makeCloud(slot: number, id: string): object {
   return {
     id,

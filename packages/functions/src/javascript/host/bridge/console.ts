@@ -1,6 +1,6 @@
 /**
- * `console`, with what browsers have: lines that appear in the trace. What it remembers (groups,
- * counts, timers) ends with the call.
+ * A browser-like `console` whose lines appear in the trace. Groups, counts and timers are reset for
+ * each call.
  */
 import { format, inspect } from './inspect.ts';
 import { currentSlot, writeLine, writeText } from './log.ts';
@@ -63,7 +63,7 @@ const writer = (level: string) =>
 
 const labelOf = (label: unknown): string => (label === undefined ? 'default' : toText(label));
 
-/** The stack where it was called, without the lines of the platform. */
+/** The caller's stack, without the platform's frames. */
 function trace(values: Values): string {
   const error = new ErrorConstructor(format(values));
   const stack = inspect(error);
@@ -104,7 +104,7 @@ function cellOf(value: unknown): string {
   return first.length > CELL_LENGTH_MAX ? `${slice(first, 0, CELL_LENGTH_MAX - 1)}…` : first;
 }
 
-/** Rows by column name; the columns in the order in which they first come. */
+/** Formats `console.table`. Columns are ordered by first appearance. */
 function tableOf(data: object, wanted: unknown): string {
   const names = keys(data);
   if (names.length === 0) return inspect(data);

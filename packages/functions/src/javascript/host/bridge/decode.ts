@@ -10,10 +10,7 @@ function asBytesObject(value: Record<string, unknown>, names: string[]): Uint8Ar
   return typeof text === 'string' ? fromBase64(text) : undefined;
 }
 
-/**
- * What `JSON.parse` made has own properties only, `__proto__` included, so assigning replaces in
- * place.
- */
+/** Replaces byte markers in place. Safe for `__proto__`, which `JSON.parse` creates as an own property. */
 function revive(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (isArray(value)) {
@@ -37,7 +34,7 @@ function revive(value: unknown): unknown {
 const BYTES_START = '{"$bytes":"';
 const BYTES_END = '"}';
 
-/** The largest values are bytes alone. They need no parser: what is in between is base64, or not. */
+/** Fast path for a value that is only bytes, as the largest values are: skips the JSON parser. */
 function asBytesText(text: string): Uint8Array | undefined {
   if (!startsWith(text, BYTES_START) || !endsWith(text, BYTES_END)) return undefined;
   return fromBase64(slice(text, BYTES_START.length, text.length - BYTES_END.length));

@@ -1,7 +1,6 @@
 /**
- * Values leave the isolate as JSON text. What JSON would drop or distort in silence (functions,
- * NaN, a Map, a forgotten promise) is an error that says where it sits; bytes become `{"$bytes":
- * base64}`.
+ * Encodes values that leave the isolate as JSON, with bytes as `{"$bytes": base64}`. A value that JSON
+ * would silently drop or distort (a function, NaN, a Map, a promise) is an error that names its path.
  */
 import { toBase64 } from './base64.ts';
 import { operandOf } from './operand.ts';
@@ -31,7 +30,7 @@ import { refusal } from './refusal.ts';
 /** Characters of JSON text. */
 const VALUE_LENGTH_MAX = 16 * 1024 * 1024;
 const DEPTH_MAX = 500;
-/** A longer path says nothing to a reader. */
+/** A longer path is left out of the error message. */
 const PATH_LENGTH_MAX = 200;
 
 const mapPrototype = Map.prototype;
@@ -39,7 +38,7 @@ const setPrototype = Set.prototype;
 
 interface Problem {
   readonly what: string;
-  /** Where it sits, built while the search returns. */
+  /** The path to the offending value, built as the recursion unwinds. */
   path: string;
   readonly isTooLarge: boolean;
 }
@@ -54,10 +53,7 @@ function problem(what: string, isTooLarge = false): Problem {
   return { what, path: '', isTooLarge };
 }
 
-/**
- * Where a value refers to itself, the search ends at the depth limit; only then is it worth finding
- * out which.
- */
+/** A cycle also ends at the depth limit, so the costly check for cycles runs only here. */
 function tooDeep(value: object): Problem {
   const isCyclic = refersToItself(value, list());
   return problem(
@@ -102,7 +98,7 @@ function problemOfPrimitive(value: unknown, search: Search): Problem | undefined
   }
 }
 
-/** Objects of a class: bytes are fine, what JSON would write as `{}` is not. */
+/** Checks a class instance. Accepts bytes, and rejects objects that JSON would write as `{}`. */
 function inspectInstance(value: object, search: Search): Problem | 'bytes' | undefined {
   if (isPrototypeOf(promisePrototype, value)) {
     return problem('is a promise: await it first');
@@ -135,7 +131,7 @@ function inspectInstance(value: object, search: Search): Problem | 'bytes' | und
   return problemOfKind(value);
 }
 
-/** What keeps its content where JSON does not look. */
+/** Rejects built-in objects whose content is in internal slots, which JSON cannot see. */
 function problemOfKind(value: object): Problem | undefined {
   const kind = describeKind(value);
   switch (kind) {
@@ -187,7 +183,7 @@ function problemOfProperties(value: object, depth: number, search: Search): Prob
   return undefined;
 }
 
-/** `isReplaced`: the value came out of `toJSON`, which JSON asks once. */
+/** @param isReplaced the value is a result of `toJSON`, which JSON does not apply twice */
 function findProblem(
   value: unknown,
   depth: number,
@@ -232,7 +228,7 @@ function copyObject(value: object, search: Search, depth: number): unknown {
   return copy;
 }
 
-/** The value with bytes and `toJSON` written out; problems behind a `toJSON` come to light here. */
+/** Copies the value with bytes encoded and `toJSON` applied. Throws if a `toJSON` result is invalid. */
 function copyPlain(value: unknown, search: Search, depth: number, isReplaced = false): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (isArray(value)) return copyArray(value, search, depth + 1);
@@ -251,10 +247,7 @@ function fail(subject: string, { what, path, isTooLarge }: Problem): never {
   throw new TypeErrorConstructor(`${subject}${place} ${what}.`);
 }
 
-/**
- * `subject` starts the sentence of an error, for example `The result`. `undefined` only for
- * `undefined`.
- */
+/** Returns `undefined` only for `undefined`. `subject` starts an error's sentence, such as `The result`. */
 export function encode(subject: string, value: unknown): string | undefined {
   if (value === undefined) return undefined;
   const search: Search = { length: 0, needsCopy: false };

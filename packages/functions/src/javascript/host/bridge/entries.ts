@@ -1,6 +1,5 @@
 /**
- * Where the host enters the isolate: to start a call, to answer what a call asked, to forget
- * answers.
+ * The functions through which the host enters the realm: set up, start a call, deliver or drop replies.
  */
 import { makeCloud } from './cloud.ts';
 import { decode } from './decode.ts';
@@ -22,12 +21,12 @@ import { refusalType } from './refusal.ts';
 import { answerTicket, dropTicket, slotOf } from './requests.ts';
 import { thrownText } from './thrown.ts';
 
-/** Frames of the bridge are cut from what users see, so more are taken than V8's ten. */
+/** More than V8's default of ten, because the bridge's frames are removed before users see a stack. */
 const STACK_FRAMES = 20;
 
 /**
- * Compiled code and shared memory reach past the limits of the isolate; callbacks of the collector
- * would run user code on another thread, in no entry and under no limit.
+ * WebAssembly and shared memory escape the isolate's limits. Garbage-collection callbacks would run
+ * user code outside any entry, without a time limit.
  */
 const REMOVED_GLOBALS = [
   'WebAssembly',
@@ -53,7 +52,7 @@ export function connect(
   for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(globalThis, name);
 }
 
-/** `position` is that of `cloud` in the signature, -1 when it is not there. */
+/** @param position the index of `cloud` among the parameters, or -1 */
 export function install(entry: UserFunction, position: number): void {
   userFunction = entry;
   cloudPosition = position;
@@ -112,8 +111,8 @@ function callArguments(slot: number, id: string, texts: readonly (string | undef
 }
 
 /**
- * The text of the result when the function returned at once, `true` when it returned nothing at
- * once; otherwise `undefined`, and the host hears of it through `settle`.
+ * Starts a call. Returns the JSON of a synchronous result, or `true` if that result is `undefined`.
+ * Otherwise returns `undefined` and reports the outcome through `settle`.
  */
 export function start(
   slot: number,
@@ -140,7 +139,7 @@ export function start(
   }
 }
 
-/** Answers a request that was given a ticket. */
+/** Delivers the deferred reply for a ticket. */
 export function deliver(
   ticket: number,
   tag: string,

@@ -1,15 +1,16 @@
 /**
- * The host's side as the bridge sees it. Only primitives, and arrays of them that were copied,
- * cross in either direction.
+ * The bridge's calls to the host: requests with their pending replies, log lines, and outcomes. Only
+ * primitives and copied arrays of primitives cross in either direction.
  */
 import { apply, list } from './primordials.ts';
 import { refusal } from './refusal.ts';
 
 /**
- * - a number: the answer comes later, under this ticket
- * - `undefined`: done, or nothing there
- * - a text: one value
- * - an array: a tag and its texts
+ * The host's synchronous reply to a request:
+ * - a number: the ticket under which the reply will be delivered
+ * - `undefined`: done, or no value
+ * - a string: one value
+ * - an array: a tag and its strings
  */
 export type DirectReply =
   | number
@@ -24,7 +25,7 @@ export interface HostCalls {
     ...texts: readonly (number | string | undefined)[]
   ) => DirectReply;
   readonly log: (slot: number, level: string, text: string) => void;
-  /** `returned` and the result's text, or `threw`, what was thrown as JSON, and the problem's type. */
+  /** Ends a call: `returned` with the result's JSON, or `threw` with the error's JSON and problem type. */
   readonly settle: (slot: number, tag: string, ...texts: readonly (string | undefined)[]) => void;
 }
 
@@ -39,7 +40,7 @@ function call<Name extends keyof HostCalls>(name: Name): HostCalls[Name] {
   return host[name];
 }
 
-/** Never shows what went wrong on the host's side: that text is not for user code. */
+/** Replaces any exception from the host, whose details user code must not see. */
 export function request(
   slot: number,
   operation: string,
@@ -63,7 +64,7 @@ export function log(slot: number, level: string, text: string): void {
   try {
     call('log')(slot, level, text);
   } catch {
-    // A line of the log is not worth the call.
+    // A lost log line must not fail the call.
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Any value as text, as a console shows it: what JSON can say as JSON, and in the notation of
- * browsers what it cannot. Runs user code only where `JSON.stringify` or `String` would.
+ * Formats any value for the console: as JSON where possible, otherwise in the notation of browsers.
+ * Runs user code only where `JSON.stringify` or `String` would.
  */
 import {
   arrayBufferLengthOf,
@@ -26,19 +26,19 @@ import {
   typedArrayName,
 } from './primordials.ts';
 
-/** Beyond this nobody reads on; callers cut the rest. */
+/** Formatting stops after this many characters; callers truncate the result. */
 const LENGTH_MAX = 5_000;
 const DEPTH_MAX = 20;
-/** A line of a stack that shows code of the platform. */
+/** Substrings that identify the platform's stack frames. */
 const PLATFORM_FRAMES = ['stormglass:', '<isolated-vm'] as const;
 
 interface Page {
   text: string;
-  /** The objects around the one that is written. */
+  /** The ancestors of the current value, for detecting cycles. */
   readonly around: object[];
 }
 
-/** `''` when reading it throws or gives something that is no text. */
+/** Returns `''` if the property is not a string or its getter throws. */
 export function readText(value: object, property: 'message' | 'name' | 'stack'): string {
   try {
     const text = (value as Record<string, unknown>)[property];
@@ -61,7 +61,7 @@ function stackOf(error: Error): string {
   const stack = readText(error, 'stack');
   const head = message === '' ? name : `${name}: ${message}`;
   let text = head;
-  // V8 begins the stack with what the error was called when it was made.
+  // Skip V8's header, which has the name and message from when the error was created.
   let start = indexOf(stack, '\n    at ');
   while (start !== -1) {
     const next = indexOf(stack, '\n', start + 1);
@@ -242,7 +242,7 @@ function write(page: Page, value: unknown): void {
   around.length -= 1;
 }
 
-/** A text inside another value has quotes; on its own it is shown as it is. */
+/** Nested strings are quoted; a top-level string is returned unchanged. */
 export function inspect(value: unknown): string {
   if (typeof value === 'string') return value;
   const page: Page = { text: '', around: list() };
@@ -273,7 +273,7 @@ function convert(directive: keyof typeof SHORT, value: unknown): string {
   }
 }
 
-/** What one call of `console.log` shows: `%s` and the like take what follows the first text. */
+/** Formats the arguments of `console.log`, including directives such as `%s` in the first one. */
 export function format(values: readonly unknown[]): string {
   const pattern = values[0];
   let next = 0;

@@ -1,5 +1,5 @@
 /**
- * `cloud.lattice`: what makes operands for `cloud.merge`.
+ * `cloud.lattice`: constructors of the operands of `cloud.merge`.
  */
 import { encode } from './encode.ts';
 import { makeOperand } from './operand.ts';
@@ -24,7 +24,7 @@ function finite(call: string, value: unknown): readonly number[] {
   throw new TypeErrorConstructor(`${call} takes a finite number.`);
 }
 
-/** So much, or less: a sum of larger ones would soon be no number that can be stored. */
+/** 2^53 - 1. Sums of larger addends could soon overflow to a number that cannot be stored. */
 const ADDEND_MAX = 9_007_199_254_740_991;
 
 function addend(value: unknown): readonly number[] {
@@ -71,7 +71,7 @@ const map = freeze((fields: unknown): object => {
   return makeOperand('map', texts);
 });
 
-/** Shared by all calls in this isolate, hence frozen to the bottom. */
+/** Deeply frozen, because all calls of the instance share it. */
 export const lattice = freeze({
   counter: freeze((add: unknown) => makeOperand('counter', addend(add))),
   set,

@@ -9,7 +9,7 @@ import { shorten, TEXT_LENGTH_MAX } from './shorten.ts';
 /** 0 while no call has run. */
 let slotNow = 0;
 
-/** What belongs to an instance, such as its console, works for the call that the host entered for. */
+/** Sets the call on whose behalf per-instance globals, such as `console`, act during this entry. */
 export function enterSlot(slot: number): void {
   slotNow = slot;
 }

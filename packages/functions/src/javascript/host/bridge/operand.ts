@@ -1,11 +1,10 @@
 /**
- * Operands of `cloud.merge`. User code holds opaque frozen objects; what they stand for is kept here.
+ * Operands of `cloud.merge`. User code holds opaque frozen handles; the contents stay in a private
+ * table.
  */
 import { freeze, privateTable } from './primordials.ts';
 
-/**
- * The kind of lattice and its content as texts: a number, elements, or names and values in turn.
- */
+/** A lattice kind and its content: one number, a list of elements, or alternating names and values. */
 export interface Operand {
   readonly kind: 'counter' | 'set' | 'map' | 'max';
   readonly texts: readonly (number | string)[];

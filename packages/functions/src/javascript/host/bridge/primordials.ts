@@ -1,9 +1,8 @@
 /**
- * The language as it is before user code runs. The files of this folder run inside every isolate,
- * in the same realm as the user's function, which may replace `Array.prototype.map`, `JSON.parse`
- * or `Promise.prototype.then`. So they use these copies only, and no syntax that looks a method up
- * behind their back: no `for…of`, spread, destructured arrays, `await`, `instanceof` or template on
- * objects.
+ * Built-ins captured before user code runs. The bridge shares its realm with the user's function, which
+ * may replace `Array.prototype.map`, `JSON.parse` or `Promise.prototype.then`. So the bridge, except
+ * for the web globals, uses only these copies and avoids syntax that looks up methods implicitly:
+ * `for…of`, spread, array destructuring, `instanceof`, and `await` or templates on objects.
  */
 /* oxlint-disable typescript/unbound-method -- every method here is called through `apply` with its receiver */
 export const { apply } = Reflect;
@@ -68,10 +67,7 @@ export const toIsoText = (date: Date): string =>
   isInvalidDate(date) ? 'Invalid Date' : isoText(date);
 export const subscribe = uncurry(Promise.prototype.then<void, void>);
 
-/**
- * `Uint8Array` and so on for typed arrays, `undefined` for everything else, whatever the value
- * claims.
- */
+/** The type name of a typed array, otherwise `undefined`. User code cannot spoof it. */
 export const typedArrayName = getterOf(getPrototypeOf(Uint8Array.prototype), Symbol.toStringTag);
 const typedArrayLength = getterOf(getPrototypeOf(Uint8Array.prototype), 'length');
 export const arrayBufferLengthOf = getterOf(ArrayBuffer.prototype, 'byteLength');
@@ -94,7 +90,7 @@ export function lengthOf(bytes: Uint8Array): number {
 const weakGet = uncurry(WeakMap.prototype.get);
 const weakSet = uncurry(WeakMap.prototype.set);
 
-/** What the bridge knows of an object that user code holds. */
+/** Attaches data to objects in a way that user code can neither read nor forge. */
 export function privateTable<Value>(): {
   readonly get: (key: unknown) => Value | undefined;
   readonly set: (key: object, value: Value) => void;
@@ -108,12 +104,12 @@ export function privateTable<Value>(): {
   };
 }
 
-/** An array that writes to itself only, whatever was put on `Array.prototype`. */
+/** An array without a prototype, so that setters on `Array.prototype` cannot intercept writes. */
 export function list<Element>(): Element[] {
   return setPrototypeOf([] as Element[], null) as Element[];
 }
 
-/** Gives a {@link list} to user code. */
+/** Turns a {@link list} into an ordinary array for user code. */
 export function asArray<Element>(elements: Element[]): Element[] {
   return setPrototypeOf(elements, arrayPrototype) as Element[];
 }

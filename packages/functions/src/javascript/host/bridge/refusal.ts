@@ -1,13 +1,13 @@
 /**
- * Errors that user code gets from the platform. They carry the problem's type as `code`, and keep
- * it when nobody catches them; user code cannot make one.
+ * Errors that the platform throws into user code. Their `code` is the problem type, which becomes the
+ * call's failure type if the error is not caught. User code cannot forge one.
  */
 import { defineProperty, ErrorConstructor, privateTable } from './primordials.ts';
 
 const types = privateTable<string>();
 
 function define(target: object, property: string, value: unknown): void {
-  // A descriptor with `Object.prototype` behind it could be given a getter by user code.
+  // No prototype: user code could add `get` to `Object.prototype`.
   defineProperty(target, property, {
     __proto__: null,
     value,
@@ -17,7 +17,7 @@ function define(target: object, property: string, value: unknown): void {
   } as PropertyDescriptor);
 }
 
-/** Fills in an error made earlier, so that its stack shows where the user asked. */
+/** Fills in an error created earlier, so that its stack shows where the request was made. */
 export function asRefusal(error: Error, type: string, detail: string): Error {
   define(error, 'message', detail);
   define(error, 'code', type);

@@ -8,7 +8,7 @@ import { asRefusal } from './refusal.ts';
 
 type Texts = readonly (string | undefined)[];
 
-/** Makes of a tag and its texts what user code gets. */
+/** Converts a reply to the value that user code receives. */
 export type Read<Value> = (tag: string, texts: Texts) => Value;
 
 interface Pending {
@@ -33,7 +33,7 @@ function one(text: string): Texts {
   return texts;
 }
 
-/** A refusal rejects with an error whose stack shows where the user asked. */
+/** Sends a request. A refusal rejects with an error whose stack shows where the request was made. */
 export function ask<Value>(
   slot: number,
   operation: string,

@@ -1,6 +1,5 @@
 /**
- * What user code threw, as text for the host: with what caused it, the errors of an
- * `AggregateError`, and a `code`.
+ * Serialises a thrown value for the host, with its `cause`, `code` and aggregated `errors`.
  */
 import { inspect, isError, readText } from './inspect.ts';
 import { isArray, list, stringify, toText } from './primordials.ts';
@@ -8,10 +7,10 @@ import { shorten, TEXT_LENGTH_MAX } from './shorten.ts';
 
 const NAME_LENGTH_MAX = 200;
 const STACK_LENGTH_MAX = 20_000;
-/** Errors that one thrown error may bring, itself included. */
+/** Limit on the errors serialised for one thrown error, including itself. */
 const ERRORS_MAX = 20;
 
-/** As JSON on its way to the host. */
+/** The JSON form of a thrown error. */
 export interface ThrownText {
   readonly name: string;
   readonly message: string;

@@ -1,6 +1,6 @@
 /**
- * `structuredClone`. What crosses to the worker and back is copied by the algorithm of the standard,
- * the one that V8 has: so a value is cloned by going there and back.
+ * `structuredClone` as a round trip to the host: crossing the boundary applies the standard's
+ * algorithm.
  */
 import { door, provide } from './web-door.ts';
 import { DOMException } from './web-exception.ts';
@@ -17,7 +17,7 @@ function structuredClone(value: unknown, options?: CloneOptions): unknown {
     const isRefused = error instanceof TypeError && error.message.endsWith('could not be cloned.');
     throw isRefused ? new DOMException(error.message, 'DataCloneError') : error;
   }
-  // The copy has the bytes; who gives a buffer away has it no longer.
+  // Detach transferred buffers; the copy already has their bytes.
   for (const given of options?.transfer ?? []) {
     if (given instanceof ArrayBuffer) given.transfer();
   }

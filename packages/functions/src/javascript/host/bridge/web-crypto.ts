@@ -1,5 +1,5 @@
 /**
- * `crypto`: random values and digests of the worker's own Node.
+ * `crypto`: random values and digests, computed by the host.
  */
 import { door, provide } from './web-door.ts';
 import { DOMException } from './web-exception.ts';

@@ -1,7 +1,7 @@
 /**
- * What the web's globals ask of the worker's own Node: texts, numbers and copied values out, the
- * same back. Nothing behind this door belongs to a call, so the globals may use the language as user
- * code has left it: whoever patches it spoils what is his own.
+ * Shared by the web globals: their channel to the host's services, and helpers that define them. The
+ * services hold no state of any call, so the web globals need no primordials: a function that patches
+ * built-ins harms only itself.
  */
 import type { WebDoor } from '../web-doors.ts';
 
@@ -11,10 +11,10 @@ export function connectWeb(given: WebDoor): void {
   openDoor = given;
 }
 
-/** `undefined` where the worker refuses what it was given. */
+/** Returns `undefined` if the host rejects the arguments. */
 export const door: WebDoor = (name, ...values) => openDoor?.(name, ...values);
 
-/** As the web's globals are: writable, and not listed. */
+/** Defines globals as browsers do: writable and not enumerable. */
 export function provide(values: Record<string, unknown>): void {
   for (const [name, value] of Object.entries(values)) {
     Object.defineProperty(globalThis, name, {
@@ -26,7 +26,7 @@ export function provide(values: Record<string, unknown>): void {
   }
 }
 
-/** What a class of the web calls itself in `Object.prototype.toString`. */
+/** Sets the name that `Object.prototype.toString` shows for instances of the class. */
 export function label(constructor: { readonly prototype: object }, name: string): void {
   Object.defineProperty(constructor.prototype, Symbol.toStringTag, {
     value: name,

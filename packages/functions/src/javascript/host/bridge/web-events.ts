@@ -12,7 +12,7 @@ interface EventInit {
   readonly detail?: unknown;
 }
 
-/** What only its target may change. */
+/** The state of an event that only `dispatchEvent` and the event itself may change. */
 interface Dispatch {
   target: EventTarget | null;
   isRunning: boolean;
@@ -135,7 +135,7 @@ class EventTarget {
     dispatch.isRunning = true;
     for (const listener of this.#listeners) {
       if (dispatch.isStopped) break;
-      // One that ran before may have removed it.
+      // An earlier listener may have removed this one.
       if (listener.type !== event.type || !this.#listeners.includes(listener)) continue;
       if (listener.isOnce) this.#remove(listener);
       const { handler } = listener;

@@ -3,7 +3,7 @@
  */
 import { label, provide } from './web-door.ts';
 
-/** Those that still have a number (Web IDL). */
+/** The legacy numeric codes of Web IDL, by error name. */
 const CODES: Readonly<Record<string, number>> = {
   IndexSizeError: 1,
   NotFoundError: 8,

@@ -54,7 +54,7 @@ function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
   return bytes;
 }
 
-/** How many bytes at the end begin a character of UTF-8 that goes on in what comes next. */
+/** The length of an incomplete UTF-8 sequence at the end of `bytes`. */
 function unfinished(bytes: Uint8Array): number {
   for (let back = 1; back <= Math.min(3, bytes.length); back += 1) {
     const byte = bytes[bytes.length - back] ?? 0;
@@ -69,7 +69,10 @@ class TextDecoder {
   readonly #encoding: string;
   readonly #fatal: boolean;
   readonly #ignoreBOM: boolean;
-  /** Of a stream: bytes that are looked at again, and how much text was made of them. */
+  /**
+   * While streaming: bytes to decode again with the next chunk, and the characters already returned for
+   * them.
+   */
   #kept: Uint8Array = NO_BYTES;
   #keptText = 0;
   #isBegun = false;
@@ -118,7 +121,7 @@ class TextDecoder {
     return text.slice(before);
   }
 
-  /** Only of UTF-8 is it known here where a character ends; of others everything is kept. */
+  /** For UTF-8, retains only an incomplete last character. For other encodings, retains all bytes. */
   #keep(bytes: Uint8Array, text: string): void {
     const isUtf8 = this.#encoding === 'utf-8';
     this.#kept = bytes.slice(isUtf8 ? bytes.length - unfinished(bytes) : 0);

@@ -1,6 +1,6 @@
 /**
- * `setTimeout` and its family. One wake-up of the host serves all timers of a call; what is left of
- * them when the function returns is dropped, and so are timers that the module itself sets.
+ * `setTimeout` and related globals. One `sleep` request serves all timers of a call. Timers still
+ * pending when the function returns are dropped, as are timers set at the module's top level.
  */
 import { currentSlot } from './log.ts';
 import { subscribe } from './primordials.ts';
@@ -14,7 +14,7 @@ interface Timer {
   readonly act: Action;
   readonly values: readonly unknown[];
   dueMs: number;
-  /** Of `setInterval`. */
+  /** The period of a `setInterval` timer. */
   readonly everyMs: number | undefined;
 }
 
@@ -22,10 +22,10 @@ const timers = new Map<number, Timer>();
 let lastId = 0;
 /** The call that the timers belong to. */
 let slot = 0;
-/** The next wake-up; earlier ones that were asked for are ignored. */
+/** The next wake-up. Replies to superseded `sleep` requests are ignored. */
 let wakeUp = { atMs: Number.POSITIVE_INFINITY };
 
-/** What Node returns, of which programs use `unref`; as a number it is the timer's. */
+/** Mimics Node's timer handle, because programs call `unref`. Converts to the timer's id. */
 class Timeout {
   readonly #id: number;
 
@@ -61,7 +61,7 @@ class Timeout {
   }
 }
 
-/** Ends the call like any error that nobody catches. */
+/** Fails the call with an unhandled rejection. */
 export function report(error: unknown): void {
   void Promise.reject(error);
 }
@@ -85,7 +85,7 @@ function runDue(): void {
   const nowMs = Date.now();
   const due = [...timers].filter(([, { dueMs }]) => dueMs <= nowMs);
   for (const [id, timer] of due.toSorted(([, a], [, b]) => a.dueMs - b.dueMs)) {
-    // One that ran before may have cleared it.
+    // An earlier callback may have cleared this timer.
     if (timers.get(id) !== timer) continue;
     if (timer.everyMs === undefined) timers.delete(id);
     else timer.dueMs = nowMs + timer.everyMs;

@@ -1,5 +1,5 @@
 /**
- * `URL` and `URLSearchParams`. The worker's own URL parses, so the rules are those of the standard.
+ * `URL` and `URLSearchParams`. The host does the parsing, so the rules are those of the standard.
  */
 import { door, label, provide } from './web-door.ts';
 
@@ -46,7 +46,7 @@ function readInit(init: unknown): Pair[] {
   return Object.entries(init).map(([name, value]) => [wellFormed(name), wellFormed(value)]);
 }
 
-/** Set by `URL`, whose query the parameters write to. */
+/** Private hooks with which `URL` keeps its query and its `searchParams` in step. */
 let followQuery: (parameters: URLSearchParams, change: (query: string) => void) => void;
 let replaceQuery: (parameters: URLSearchParams, query: string) => void;
 
@@ -223,7 +223,7 @@ class URL {
     replaceQuery(this.#parameters, this.#parts[PARTS.indexOf('search')] ?? '');
   }
 
-  /** What cannot be set leaves the URL as it is; a new `href` has to be one. */
+  /** An invalid value leaves the URL unchanged, except that an invalid `href` throws. */
   #take(name: string, value: unknown): void {
     const parts = door('changeUrl', this.toString(), name, wellFormed(value));
     if (parts === undefined) throw invalid(value);
