@@ -1,8 +1,8 @@
-// A thread that stays awake for a moment, and does not where that was in vain before.
+// Spinning for an expected message, and its back-off.
 import { expect, test } from 'vitest';
 import { BusyWait } from './busy-wait.ts';
 
-/** A thread that looks for news every tenth of a millisecond while it is awake. */
+/** A simulated thread that polls every 0.1 ms while it spins. */
 class Thread {
   readonly #wait: BusyWait;
   #nowMs = 100;
@@ -22,7 +22,7 @@ class Thread {
     return this.#turns.length > 0;
   }
 
-  /** Waits a millisecond for something; whether it was awake when that came. */
+  /** Starts a wait of 1 ms. Returns whether the thread was spinning when the message arrived. */
   waitsAwake(comesAfterMs: number): boolean {
     this.#wait.start(1);
     const comesAtMs = this.#nowMs + comesAfterMs;
@@ -34,7 +34,7 @@ class Thread {
     return wasAwake;
   }
 
-  /** Others were seen at work, so long ago. */
+  /** Reports concurrent callers and advances the clock. */
   hasCompany(agoMs: number): void {
     this.#wait.noteCompany();
     this.#nowMs += agoMs;
@@ -46,27 +46,27 @@ class Thread {
   }
 }
 
-/** How often in a row it waits asleep for what comes soon, before it is awake for it again. */
+/** Counts the waits for prompt messages that are slept through before spinning resumes. */
 function sleepsOf(thread: Thread): number {
   let sleeps = 0;
   while (!thread.waitsAwake(0.5)) sleeps += 1;
   return sleeps;
 }
 
-test('it is awake for what comes in time, and no longer than it was told', () => {
+test('spins until a timely message arrives, and no longer than requested', () => {
   const thread = new Thread();
   expect(thread.waitsAwake(0.5)).toBe(true);
   expect(thread.waitsAwake(0.5)).toBe(true);
   expect(thread.waitsAwake(5)).toBe(false);
 });
 
-test('after a wait in vain it sleeps the next time, and more often each time that it happens again', () => {
+test('each fruitless spin increases the number of skipped spins', () => {
   const thread = new Thread();
   const sleeps: number[] = [];
   for (let waits = 0; waits < 9; waits += 1) {
     expect(thread.waitsAwake(5)).toBe(false);
     let slept = 0;
-    // What comes late tells a thread that is asleep nothing.
+    // A late message does not shorten the back-off.
     while (slept < 2 ** waits && slept < 64) {
       expect(thread.waitsAwake(5)).toBe(false);
       slept += 1;
@@ -77,14 +77,14 @@ test('after a wait in vain it sleeps the next time, and more often each time tha
   expect(thread.waitsAwake(0.5)).toBe(true);
 });
 
-test('what comes in time while it sleeps halves the moments that it still sleeps through', () => {
+test('a timely message during a skipped spin halves the remaining back-off', () => {
   const thread = new Thread();
-  // 1 + 2 + 4 + 8 + 16 + 32 moments, each after one in vain, and the one after which it is 64.
+  // 1 + 2 + 4 + 8 + 16 + 32 skips, each after a fruitless spin; the last spin raises it to 64.
   for (let waits = 0; waits < 63 + 7; waits += 1) expect(thread.waitsAwake(5)).toBe(false);
   expect(sleepsOf(thread)).toBe(6);
 });
 
-test('waits that were worth it count against those in vain', () => {
+test('successful spins reduce the back-off', () => {
   const thread = new Thread();
   for (let waits = 0; waits < 3; waits += 1) {
     thread.waitsAwake(5);
@@ -95,13 +95,13 @@ test('waits that were worth it count against those in vain', () => {
   expect(sleepsOf(thread)).toBe(1);
 });
 
-test('with one core nobody stays awake', () => {
+test('never spins on a single core', () => {
   const thread = new Thread(1);
   expect(thread.waitsAwake(0.1)).toBe(false);
   expect(thread.isAwake).toBe(false);
 });
 
-test('for a while after several callers were seen at work it sleeps, and that counts for nothing', () => {
+test('concurrent callers suspend spinning without changing the back-off', () => {
   const thread = new Thread();
   thread.hasCompany(1);
   expect(thread.waitsAwake(0.5)).toBe(false);

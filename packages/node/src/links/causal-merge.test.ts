@@ -33,7 +33,7 @@ describe('CausalMerge', () => {
     expect(merge.held).toBe(0);
   });
 
-  test('what a source learns holds up its later events, not its earlier ones', () => {
+  test('new causes delay a source’s later events, not its earlier ones', () => {
     const admitted: string[] = [];
     const merge = mergeInto(admitted);
     for (const source of ['w1.1', 'w2.1']) merge.open(source);
@@ -45,7 +45,7 @@ describe('CausalMerge', () => {
     expect(admitted).toEqual(['before', 'cause', 'after']);
   });
 
-  test('nobody waits for what a lost source never sent, but still for what it did send', () => {
+  test('events wait for the sent events of a lost source, but not for its unsent ones', () => {
     const admitted: string[] = [];
     const merge = mergeInto(admitted);
     for (const source of ['w1.1', 'w2.1', 'w3.1']) merge.open(source);
@@ -57,7 +57,7 @@ describe('CausalMerge', () => {
     expect(admitted).toEqual(['second', 'third']);
   });
 
-  test('a source that was never here is no reason to wait', () => {
+  test('causes from an unknown source are ignored', () => {
     const admitted: string[] = [];
     const merge = mergeInto(admitted);
     merge.open('w1.2');
@@ -89,7 +89,7 @@ describe('CausalMerge', () => {
   });
 });
 
-/** What a process puts on a link, in order. */
+/** A frame on a simulated link. */
 type Sent =
   | {
       readonly type: 'events';
@@ -159,7 +159,7 @@ class TestProcess {
 
   hear(from: string, message: Extract<Sent, { type: 'message' }>): void {
     if (message.causes !== undefined) {
-      // Not for the server: what its log waits for is told there, and nowhere else.
+      // Except on the link to the server, whose log needs every cause.
       if (from !== 'server') this.links.get(from)!.told.heard(message.causes);
       this.outbox.learn(message.causes);
     }
@@ -273,7 +273,7 @@ test('however links race and workers die, causes come first and no event is held
         else if (action === 'send') process.send(to);
         else if (action === 'turn') process.turnEnds();
         else {
-          // What is on the way still arrives; what is pending is lost.
+          // Frames in flight still arrive; unsent events are lost.
           process.isAlive = false;
         }
       }

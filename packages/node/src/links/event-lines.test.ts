@@ -34,6 +34,6 @@ test.each([
   ['no time', 'x log i1 {}', 1],
   ['no such kind', '1 toString i1 {}', 1],
   ['a line that breaks off', '1 log i1', 1],
-])('%s: none of it is taken', (_what, lines, count) => {
+])('%s: the whole batch is refused', (_what, lines, count) => {
   expect(readEventLines(lines, count, 'w1')).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-// What a worker still tells when the server is far behind.
+// Back-pressure on a worker's events when the server lags.
 import type { RuntimeEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { CausalKnowledge } from '@stormglass/runtime';
@@ -6,7 +6,7 @@ import { EventOutbox, UNTAKEN_LENGTH_MAX } from './event-outbox.ts';
 
 const EVENT: RuntimeEvent = { kind: 'cluster.changed', change: 'worker-joined', id: 'w9' };
 
-test('[EXEC5] what has no end is not told while too much of it is under way', () => {
+test('[EXEC5] high-volume events are dropped while the backlog is too large', () => {
   let length = 0;
   const ends: (() => void)[] = [];
   const sent: number[] = [];
@@ -26,7 +26,7 @@ test('[EXEC5] what has no end is not told while too much of it is under way', ()
   };
   tell(UNTAKEN_LENGTH_MAX - 1);
   expect(outbox.isListening('cache.read')).toBe(true);
-  // Events that have not left count as well.
+  // Unsent events count towards the backlog.
   outbox.emit(EVENT);
   expect(outbox.isListening('cache.read')).toBe(false);
   expect(outbox.isListening('message.sent')).toBe(false);

@@ -82,7 +82,7 @@ test('a field that is undefined or missing arrives as undefined', () => {
   }
 });
 
-test('what was received does not change with the buffer it came in', () => {
+test('a decoded frame shares no memory with its chunk', () => {
   const frame = { text: 'a text of some length', bytes: new Uint8Array([1, 2, 3]) };
   const chunk = Buffer.from(new FrameEncoder().encode(frame));
   const decoder = new FrameDecoder();

@@ -90,7 +90,7 @@ test('an announced frame over the limit ends the link before its body comes', as
   await vi.waitFor(() => expect(closed).toEqual([expect.stringContaining('over the limit')]));
 });
 
-test('what was sent before the end arrives before the end', async () => {
+test('frames sent before a graceful end arrive before the link closes', async () => {
   const { near, closed, link } = await openLink();
   const received: unknown[] = [];
   const ended = Promise.withResolvers<string>();

@@ -73,7 +73,7 @@ test('a link is opened by the first message and used in both directions', async 
   expect(a.peers.linkTo('nobody')).toBeUndefined();
 });
 
-test('two that open at the same moment hear each other, once and in order', async () => {
+test('workers that connect simultaneously receive each message once and in order', async () => {
   const directory = await newDirectory();
   const [a, b] = [await newWorker(directory, 'w1'), await newWorker(directory, 'w2')];
   a.peers.join(b.peer);
@@ -98,7 +98,7 @@ test('messages go to the newest incarnation', async () => {
   a.peers.join(young.peer);
   a.peers.linkTo('w2')?.sendMessage('cache/w2', text('to the new'));
   await vi.waitFor(() => expect(young.received).toEqual(['to the new']));
-  // The end of the old one is told late, and must not touch the new one.
+  // A late notice that the old incarnation has left must not affect the new one.
   a.peers.leave('w2', 1);
   a.peers.linkTo('w2')?.sendMessage('cache/w2', text('still to the new'));
   await vi.waitFor(() => expect(young.received).toEqual(['to the new', 'still to the new']));
@@ -112,7 +112,7 @@ test.each([
     'the token of somebody else',
     [{ type: 'hello', protocol: PROTOCOL_VERSION, worker: 'w9', incarnation: 1, token: 'guess' }],
   ],
-] as const)('%s: the connection ends unheard', async (_, hellos) => {
+] as const)('%s: the connection is closed and nothing is delivered', async (_, hellos) => {
   const directory = await newDirectory();
   const { peer, received } = await newWorker(directory, 'w1');
   const closed = Promise.withResolvers<string>();

@@ -27,7 +27,7 @@ test.each([sink, trigger])(
   },
 );
 
-test('what nobody waits for, and what is no plain data, only goes to the log', () => {
+test('a frame outside an attempt, or one that is not plain data, fails no attempt', () => {
   const forget = frame({ type: 'storage.forget', cache: 'w1' });
   expect(failureOfRefused(forget, tooLarge)).toBeUndefined();
   expect(failureOfRefused(frame(sink), new TypeError('a function'))).toBeUndefined();

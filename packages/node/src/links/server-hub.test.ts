@@ -24,7 +24,7 @@ const frame = (first: number, events: EncodedEntry[]): LinkFrameOf<'events'> => 
     .join('\n'),
 });
 
-/** Whether the hub took the frame, once its time has come. */
+/** Offers a frame, runs the deferred logging, and returns whether the hub accepted it. */
 function offer(hub: ServerHub, worker: Attachment, offered: LinkFrameOf<'events'>): boolean {
   let isTaken = true;
   vi.useFakeTimers({ toFake: ['setTimeout', 'setImmediate'] });
@@ -79,7 +79,7 @@ test('events of a worker are logged as they are, a dictionary entry named __prot
   expect(text).toContain('"dependencies":{"__proto__":{"w1.1":2}}');
 });
 
-test('events that are not the next ones are refused and change nothing', async () => {
+test('events out of sequence are refused and change nothing', async () => {
   const { hub, worker, logged } = await newHub();
   expect(offer(hub, worker, frame(1, [joined('too early')]))).toBe(false);
   expect(offer(hub, worker, frame(0, [joined('first')]))).toBe(true);
@@ -87,7 +87,7 @@ test('events that are not the next ones are refused and change nothing', async (
   expect(logged.map((told) => told.text())).toEqual([joined('first').text]);
 });
 
-test('[EXEC5] a worker gets to know how much of what it told is in the log', async () => {
+test('[EXEC5] the server acknowledges the events that it has logged', async () => {
   const { hub, worker, heard } = await newHub();
   const long = joined('x'.repeat(UNTAKEN_LENGTH_MAX / 64));
   let length = 0;

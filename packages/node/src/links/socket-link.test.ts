@@ -1,4 +1,4 @@
-// Which frames keep a link awake for the next one.
+// When a link spins, and how it delivers frames.
 import { emptySession } from '@stormglass/core';
 import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -44,7 +44,7 @@ interface WatchedLink {
   readonly hears: (...frames: readonly LinkFrame[]) => Promise<void>;
 }
 
-/** A link on a clock that stands still: once awake, it stays so until something comes. */
+/** A link with a frozen clock, so that a spin lasts until a message arrives. */
 async function watchedLink(patience: LinkPatience): Promise<WatchedLink> {
   const { near, far, dispose } = await connectSockets();
   onTestFinished(dispose);
@@ -86,7 +86,7 @@ test.each<[string, readonly LinkFrame[], boolean]>([
   ['the end of an attempt, a new value and the next question', [finish, update, question], true],
   ['two questions', [question, question], false],
   ['no message', [ping], false],
-])('who answers is awake for the next question after %s', async (_, frames, isExpected) => {
+])('whether the receiver spins for the next request after %s', async (_, frames, isExpected) => {
   const { hears, isAwake } = await watchedLink({ afterSendMs: 0, afterReceiveMs: 1 });
   await hears(...frames);
   expect(isAwake()).toBe(isExpected);
@@ -97,14 +97,14 @@ test.each<[string, readonly LinkFrame[], boolean]>([
   ['the end of an attempt', [finish], false],
   ['two questions', [question, question], false],
   ['no message', [ping], false],
-])('who asks is awake for the answer to %s', async (_, frames, isExpected) => {
+])('whether the sender spins for the reply to %s', async (_, frames, isExpected) => {
   const { link, isAwake } = await watchedLink({ afterSendMs: 1, afterReceiveMs: 0 });
   for (const frame of frames) link.send(frame);
   link.flush();
   expect(isAwake()).toBe(isExpected);
 });
 
-test('who asks sleeps when the answer is there, and after a second question before the first answer', async () => {
+test('the sender stops spinning at the reply, or at a second request in flight', async () => {
   const { link, isAwake, hears } = await watchedLink({ afterSendMs: 1, afterReceiveMs: 0 });
   link.send(question);
   link.flush();
@@ -121,7 +121,7 @@ test('who asks sleeps when the answer is there, and after a second question befo
 test.each([
   ['nothing', emptySession('i', 1, 'causal')],
   ['a key', { ...emptySession('i', 1, 'causal'), participants: ['w1'] }],
-])('what a function answers that has seen %s arrives as it was sent', async (_, session) => {
+])('the result of a function that has seen %s arrives unchanged', async (_, session) => {
   const { near, far, dispose } = await connectSockets();
   onTestFinished(dispose);
   const received: LinkFrame[] = [];
@@ -150,7 +150,7 @@ test.each([
   expect(hearing.isOpen).toBe(true);
 });
 
-test('many frames that come at once leave turns to others, and all arrive before the end of the link', async () => {
+test('a burst of frames yields to the event loop, and is delivered before the link closes', async () => {
   const { near, far, dispose } = await connectSockets();
   onTestFinished(dispose);
   const numbers = Array.from({ length: 50 }, (_, index) => index + 1);

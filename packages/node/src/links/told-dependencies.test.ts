@@ -29,7 +29,7 @@ test('a set crosses once, and is one object for all versions that have it', () =
   expect(new Set(heard).size).toBe(1);
 });
 
-test('beyond what both ends remember, a set is told again', () => {
+test('an evicted set is sent again', () => {
   const [teller, hearer] = [new DependencyTeller(), new DependencyHearer()];
   const sets = Array.from({ length: 5 }, () => setOf(30_000));
   for (const set of [...sets, ...sets]) {
@@ -37,7 +37,7 @@ test('beyond what both ends remember, a set is told again', () => {
   }
 });
 
-test('sets of a few keys that many have written are not remembered by the thousand', () => {
+test('the table is bounded by clock entries, not by keys', () => {
   const teller = new DependencyTeller();
   const sizesTold = (set: Dependencies): number => setIn(teller.shorten(got('a', set))).size;
   const first = setOf(20, 100);
@@ -46,7 +46,7 @@ test('sets of a few keys that many have written are not remembered by the thousa
   expect(sizesTold(first)).toBe(21);
 });
 
-test('after a message that could not be sent, all is told anew', () => {
+test('after a failed send, all sets are sent again', () => {
   const [teller, hearer] = [new DependencyTeller(), new DependencyHearer()];
   const [first, second] = [setOf(100), setOf(200)];
   hearer.restore(teller.shorten(got('a', first)));

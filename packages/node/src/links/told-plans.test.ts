@@ -1,4 +1,4 @@
-// Starts of attempts cross a link in few bytes, and arrive as what they were.
+// The compact form of `executor.start` decodes to the original.
 import { emptySession, type Schedule } from '@stormglass/core';
 import type { MessageOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
@@ -39,7 +39,7 @@ const start = (invocation: string, differences: Partial<Start> = {}): Start => (
   ...differences,
 });
 
-test('a plan is told once, and what is heard is what was said', () => {
+test('a plan is sent once, and every start decodes to the original', () => {
   const teller = new PlanTeller();
   const hearer = new PlanHearer();
   const other = planCalled('e');
@@ -69,14 +69,14 @@ test('a session that has seen something, several executors and definitions arriv
   expect(new PlanHearer().restore(new PlanTeller().shorten(sent))).toEqual(sent);
 });
 
-test('a plan whose message could not be sent is told again', () => {
+test('after a failed send, the plan is sent again', () => {
   const teller = new PlanTeller();
   teller.shorten(start('1'));
   teller.forget(start('1'));
   expect(teller.shorten(start('2')).plan).toBeDefined();
 });
 
-test('of very many plans the oldest is told again, and neither end keeps more than so many', () => {
+test('the table of plans is bounded, and an evicted plan is sent again', () => {
   const teller = new PlanTeller();
   const hearer = new PlanHearer();
   const numbers = new Set<number>();

@@ -15,7 +15,7 @@ const definition: FunctionDefinition = {
 };
 
 interface Scene {
-  /** Runs a call that keeps the thread for so long; what was said before it, in order. */
+  /** Runs a call of this duration and returns the actions before it, in order. */
   readonly call: (durationMs: number, change?: Partial<FunctionDefinition>) => readonly string[];
   readonly world: { nowMs: number; hasMessages: boolean };
 }
@@ -49,7 +49,7 @@ function newScene(): Scene {
   return { call, world };
 }
 
-test('first calls and calls after a long one are told before they run, short ones are not', () => {
+test('links are flushed before a first call and after a long one, but not before a short one', () => {
   const { call } = newScene();
   expect(call(1)).toEqual(['flush']);
   expect(call(1)).toEqual([]);
@@ -59,7 +59,7 @@ test('first calls and calls after a long one are told before they run, short one
   expect(call(1, { version: 2 })).toEqual(['flush']);
 });
 
-test('a message that another process waits for waits for short calls, but only for a moment', () => {
+test('a buffered message waits only briefly behind short calls', () => {
   const { call, world } = newScene();
   call(1);
   world.hasMessages = true;

@@ -27,7 +27,7 @@ const start = (invocation: string, isUntried?: true): Frame => {
   return { type: 'message', to: 'executor/w1/e1', message };
 };
 
-/** Dealing with a message takes as long as its invocation is called; `log` has what was dealt with. */
+/** A delivery takes as many milliseconds as its invocation id says; `log` lists the deliveries. */
 function newScene() {
   let nowMs = 0;
   const log: string[] = [];
@@ -48,17 +48,17 @@ function newScene() {
   return { inbox, log, read: () => readings.shift()?.() };
 }
 
-test('[POOL5] what was cancelled while a call kept the thread does not begin', () => {
+test('[POOL5] a call that was cancelled while the thread was blocked does not begin', () => {
   const { inbox, log, read } = newScene();
   for (const frame of [begin('a'), begin('500'), begin('b'), begin('c')]) inbox.receive(frame);
   expect(log).toEqual(['a', '500']);
-  // Read only now.
+  // This message arrives during the extra read.
   inbox.receive(cancel('c'));
   read();
   expect(log).toEqual(['a', '500', 'end c', 'b', 'c']);
 });
 
-test('[POOL5] after each long call there is another look, and nothing changes its order otherwise', () => {
+test('[POOL5] sockets are read again after each long call, and other messages keep their order', () => {
   const { inbox, log, read } = newScene();
   for (const name of ['100', 'a', '200', 'b', 'c']) inbox.receive(begin(name));
   read();
@@ -71,7 +71,7 @@ test('[POOL5] after each long call there is another look, and nothing changes it
   expect(log.at(-1)).toBe('e');
 });
 
-test('[POOL5] of several functions that nobody knows yet, one at a time is ahead of the others', () => {
+test('[POOL5] other messages wait for at most one untried function at a time', () => {
   const { inbox, log, read } = newScene();
   for (const name of ['75 a', '75 b', '75 c']) inbox.receive(start(name, true));
   inbox.receive(start('short'));

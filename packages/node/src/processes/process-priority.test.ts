@@ -4,10 +4,10 @@ import { getPriority } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
 import { prioritise } from './process-priority.ts';
 
-/** Linux shares the cores among sessions, and has told so here. */
+/** Whether Linux schedules by session on this machine. */
 const hasShares = existsSync('/proc/self/autogroup');
 
-test.skipIf(!hasShares)('[POOL2] a session leaves the cores to others, and gets them back', () => {
+test.skipIf(!hasShares)('[POOL2] a session’s priority is lowered and restored', () => {
   const child = spawn('sleep', ['60'], { detached: true, stdio: 'ignore' });
   onTestFinished(() => void child.kill('SIGKILL'));
   const { pid = 0 } = child;
@@ -21,6 +21,6 @@ test.skipIf(!hasShares)('[POOL2] a session leaves the cores to others, and gets 
   expect(getPriority(pid)).toBe(0);
 });
 
-test('a process that has ended has no priority, which is no failure', () => {
+test('prioritising a process that has ended does not fail', () => {
   expect(prioritise(2 ** 30, 'computing')).toBe(true);
 });

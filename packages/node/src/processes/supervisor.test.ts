@@ -24,7 +24,7 @@ interface TestCluster {
   readonly supervisor: Supervisor;
   readonly hub: ServerHub;
   readonly reports: MessageOf<'scheduler.worker'>[];
-  /** By executor, as the scheduler is told. */
+  /** By executor, as reported to the scheduler. */
   readonly utilisations: ReadonlyMap<string, number>;
   /** Ids of the events in the log, in order. */
   readonly events: string[];
@@ -180,11 +180,11 @@ async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
   await eventually(() => expect(events.slice(-3)).toEqual(['after@w1', 'after@w2', 'after@w1']));
 }
 
-test('workers join and tell their figures', async () => {
+test('workers join and report their statistics', async () => {
   const { supervisor, reports, utilisations, events } = await startCluster(2);
   expect(reports.map(told).toSorted()).toEqual(['w1 joined', 'w2 joined']);
   expect(events.toSorted()).toEqual(['worker-joined w1', 'worker-joined w2']);
-  // A busy machine may take longer than figures are waited for.
+  // On a busy machine a refresh can time out.
   await eventually(async () => {
     await supervisor.refresh();
     expect(supervisor.workers()[0]).toMatchObject({
@@ -227,7 +227,7 @@ test('the same in a jail, where there is one: no environment, no network, its ow
   expect(inside.root).not.toContain('var');
 });
 
-test('what a worker said last names the call that brought it down', async () => {
+test('a worker’s exit report names the call that brought it down', async () => {
   const { reports, lines, tell } = await startCluster(1);
   const place = { executor: 'w1/e2', invocation: 'i1', attempt: 3, node: 'sum' };
   const report = { culprit: callAddress(place), type: 'timeout', detail: 'too long' };
@@ -281,7 +281,7 @@ test.each([false, true])('no worker has a file of the store open (jail: %s)', as
   expect(files.filter((file) => file.startsWith(path))).toEqual([]);
 });
 
-test('what a worker prints is in the log, with its name', async () => {
+test('a worker’s output is logged with its name', async () => {
   const { lines, tell } = await startCluster(1);
   tell('w1', 'print:a line of text');
   await eventually(() =>
@@ -292,7 +292,7 @@ test('what a worker prints is in the log, with its name', async () => {
 test('[POOL1] a worker is dead when its watchdog is silent, not when a call keeps its thread', async () => {
   const { answers, reports, supervisor, tell } = await startCluster(2, { silenceMs: 2_000 });
   tell('w1', 'call:6000');
-  // What was sent before the call is here long before it ends.
+  // The message sent before the call arrives long before the call ends.
   await eventually(() => expect(answers).toEqual(['w1: before the call']));
   process.kill(supervisor.workers()[1]!.pid, 'SIGSTOP');
   await eventually(() => expect(reports.slice(2).map(told)).toContain('w2 lost'));
@@ -301,7 +301,7 @@ test('[POOL1] a worker is dead when its watchdog is silent, not when a call keep
   expect(reports.map(told)).not.toContain('w1 lost');
 });
 
-test('[POOL2] a spare is a worker at once: in place of one that is lost, and as one more', async () => {
+test('[POOL2] a spare immediately replaces a lost worker or becomes an extra one', async () => {
   const { supervisor, events } = await startCluster(1, { spares: 1 });
   const spare = (): string => {
     const [one] = supervisor.spares();
@@ -314,7 +314,7 @@ test('[POOL2] a spare is a worker at once: in place of one that is lost, and as 
   supervisor.killWorker('w1');
   await eventually(() => expect(supervisor.workers()[0]).toMatchObject({ incarnation: 2 }));
   expect(first).toContain(String(supervisor.workers()[0]!.pid));
-  // Another one stands by, and becomes a worker of its own.
+  // A new spare starts, and becomes the next worker.
   await eventually(() => expect(spare()).not.toBe(''));
   const second = spare();
   expect(second).not.toBe(first);
@@ -329,7 +329,7 @@ test.skipIf(!existsSync('/proc/self/autogroup'))(
   '[POOL2] a process leaves the cores to calls while it starts, unless a worker is lost',
   async () => {
     const { supervisor } = await startCluster(1, { spares: 1 });
-    /** What the newest process leaves to others: 0 is nothing. */
+    /** The niceness of the newest process's session; 0 is full priority. */
     const niceness = (): number => {
       const { pid } = supervisor.spares().at(-1)!;
       return Number(readFileSync(`/proc/${pid}/autogroup`, 'utf8').replace(/.*nice/su, ''));
@@ -345,7 +345,7 @@ test.skipIf(!existsSync('/proc/self/autogroup'))(
   },
 );
 
-test('[POOL6] a worker is missing until it is back; one that the scheduler asks for never was', async () => {
+test('[POOL6] a lost worker counts as missing until replaced; a starting extra worker does not', async () => {
   const { supervisor } = await startCluster(1);
   expect(supervisor.missing()).toBe(0);
   supervisor.killWorker('w1');

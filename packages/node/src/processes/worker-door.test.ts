@@ -46,7 +46,7 @@ async function openDoor(): Promise<OpenDoor> {
 const ready = { type: 'ready', protocol: PROTOCOL_VERSION, token: 'right' } as const;
 const next = { type: 'ping', number: 1 } as const;
 
-test('whoever is ready with the right token is let in with what follows', async () => {
+test('a process with the right token is admitted, and its later frames are delivered', async () => {
   const { knock, admitted } = await openDoor();
   knock(ready, next);
   await vi.waitFor(() => expect(admitted).toEqual([next]));

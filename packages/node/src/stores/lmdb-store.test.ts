@@ -35,7 +35,7 @@ describeStoreContract('LMDB', async () => {
   };
 });
 
-test('what was saved is there after closing and opening again', async () => {
+test('saved entries survive closing and reopening', async () => {
   const path = await newDirectory();
   const long = `user/${'k'.repeat(1_950)}`;
   const first = openLmdbStore({ path });
@@ -111,7 +111,7 @@ test('every flipped bit of a record or its key is noticed', () => {
   expect(unpackRecord(key, record, undefined).bytes).toHaveLength(7);
 });
 
-/** The limit comes when the room has been taken, so it is LMDB's own write that fails. */
+/** The limit is set after preallocation, so that LMDB's own write fails. */
 const failingWriter = `
   import { execFileSync } from 'node:child_process';
   import { openLmdbStore } from ${JSON.stringify(new URL('lmdb-store.ts', import.meta.url).href)};

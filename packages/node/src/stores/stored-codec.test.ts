@@ -8,7 +8,7 @@ import { storedCodec } from './stored-codec.ts';
 const kinds = ['register', 'counter', 'set', 'map', 'max'] as const;
 const codec = storedCodec<Capsule>((value) => capsule.parse(value));
 
-test('whatever a key can hold comes back as it was', () => {
+test('every capsule survives a round trip', () => {
   fc.assert(
     fc.property(fc.constantFrom(...kinds), historyArbitrary, (kind, history) => {
       for (const written of playHistory(kind, history).capsules) {

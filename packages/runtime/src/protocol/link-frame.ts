@@ -1,7 +1,6 @@
 /**
- * What the processes of one cluster say to each other over a link: worker to server, worker to
- * worker. Every frame is parsed by this schema at the door. A process of another protocol version
- * is refused at its `hello`.
+ * The frames that the processes of a cluster exchange over links. Frames from workers are validated
+ * against this schema on arrival. The protocol version is checked in `ready` and `hello`.
  */
 import * as z from 'zod';
 import { compiledOnUse } from '@stormglass/contract';
@@ -12,9 +11,9 @@ import { packedWrites } from './values/packed-writes.ts';
 import { session as sessionSchema } from './values/session.ts';
 
 /**
- * Source of events → how many of them the sender has emitted or seen, its own included. Only what
- * changed since the last frame on the link; absent when nothing did. A source is a process:
- * `server`, or a worker and its incarnation, `w2.5`.
+ * The sender's vector clock over events (messaging/causal-knowledge.ts), as a delta since the previous
+ * frame on the link; absent if unchanged. Keys are `server`, or a worker and its incarnation, such as
+ * `w2.5`.
  */
 const causes = z.map(z.string(), z.number()).optional();
 
@@ -22,9 +21,9 @@ const causes = z.map(z.string(), z.number()).optional();
 export const peer = z.object({
   worker: z.string(),
   incarnation: z.number(),
-  /** The Unix socket on which it listens. */
+  /** The Unix socket on which the worker listens. */
   path: z.string(),
-  /** What it asks for in the `hello` of other workers. */
+  /** The token that other workers must present in their `hello`. */
   token: z.string(),
 });
 export type Peer = z.infer<typeof peer>;
@@ -58,11 +57,11 @@ export const workerStats = z.object({
 });
 export type WorkerStats = z.infer<typeof workerStats>;
 
-/** A process that the server has started is ready: its first frame there. */
+/** The first frame from a worker process to the server. */
 const linkReady = z.object({
   type: z.literal('ready'),
   protocol: z.number(),
-  /** What the server gave this process: good once. */
+  /** The single-use token that the process was started with. */
   token: z.string(),
 });
 
@@ -76,34 +75,29 @@ const linkHello = z.object({
   token: z.string(),
 });
 
-/**
- * Makes a worker of a process that is ready, which may have waited for it as a spare. From now on it
- * has roles.
- */
+/** Gives a ready process, possibly a spare, its identity as a worker. The process then creates its roles. */
 const linkWelcome = z.object({
   type: z.literal('welcome'),
   worker: z.string(),
   incarnation: z.number(),
-  /** The token that this worker asks of other workers. */
+  /** The token that this worker requires in a peer's `hello`. */
   token: z.string(),
   executors: z.array(z.string()),
   storageNodes: z.array(z.string()),
   omitsPreviews: z.boolean().optional(),
-  /** In the names of its writers. */
+  /** A number that is part of the worker's writer ids. */
   family: z.number(),
   /**
    * When the cluster started, as a decimal number of nanoseconds of this machine's monotonic clock.
    */
   startedAtNs: z.string().regex(/^\d{1,20}$/u),
-  /** The cluster's wall time at that moment; without it the worker reads the machine's. */
+  /** The wall time at `startedAtNs`. If absent, the worker reads the system time. */
   startedAtWallMs: z.number().optional(),
   peers: z.array(peer),
 });
 
 const linkPeerJoined = z.object({ type: z.literal('peer-joined'), peer });
-/**
- * This incarnation is gone, and all events it ever sent are in the log: nobody has to remember it.
- */
+/** The incarnation has ended and its events are in the log, so peers may forget it. */
 const linkPeerLeft = z.object({
   type: z.literal('peer-left'),
   worker: z.string(),
@@ -118,8 +112,8 @@ const linkMessage = z.object({
 });
 
 /**
- * A `scheduler.sink` of an attempt that has neither read nor written: what most calls answer, without
- * the session, which says nothing more than its level.
+ * A compact `scheduler.sink` for the common attempt that has neither read nor written. Its session is
+ * empty, so only the level is sent.
  */
 const linkResult = z
   .object({
@@ -146,7 +140,7 @@ const linkResult = z
   }));
 type LinkResult = z.input<typeof linkResult>;
 
-/** The frame as it crosses a link, where that is shorter; the schema makes it what it was. */
+/** The compact form of a frame, if it has one. Parsing restores the original. */
 export function shortFrame(frame: LinkFrame): LinkFrame | LinkResult {
   if (frame.type !== 'message' || frame.message.type !== 'scheduler.sink') return frame;
   const { invocation, attempt, node, value, session } = frame.message;
@@ -168,12 +162,12 @@ const linkEvents = z.object({
   /** How many events the worker emitted before the first of these. */
   first: z.number(),
   count: z.number(),
-  /** One each, for the log to read when it has the time: as text, because most are never looked at. */
+  /** One event per line. Sent as text, because the server never parses most events. */
   lines: z.string(),
   causes,
 });
 
-/** So many characters of event lines of this worker, since its start, are in the log or gone. */
+/** Acknowledges events: the total characters of the worker's lines that the server has processed. */
 const linkEventsTaken = z.object({ type: z.literal('events-taken'), length: z.number() });
 
 const linkPing = z.object({ type: z.literal('ping'), number: z.number() });
@@ -183,7 +177,7 @@ const linkPong = z.object({
   stats: workerStats,
 });
 
-/** The server's last word: cancel what runs, and exit. */
+/** Asks the worker to cancel its calls and exit. */
 const linkStop = z.object({ type: z.literal('stop') });
 
 export const linkFrame = z.discriminatedUnion('type', [
@@ -223,7 +217,7 @@ function typeOfSchema(schema: z.core.$ZodType): unknown {
 const fieldOf = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 
-/** Each type is compiled when it first comes: all at once would keep the thread for a fifth of a second. */
+/** Compiles each frame type's schema on first use; compiling all at once blocks for about 200 ms. */
 export function schemaOfFrame(received: unknown): z.ZodType<LinkFrame> {
   const type = fieldOf(received, 'type');
   const compiled =

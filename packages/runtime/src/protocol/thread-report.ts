@@ -1,18 +1,17 @@
 /**
- * What the watchdog of a worker says of the thread that runs user code: one line of JSON each, on a
- * pipe of its own, which neither user code nor a large message can hold up. So it is also the sign by
- * which the server knows that the process lives.
+ * A watchdog's report on the thread that runs user code. Reports are JSON lines on a separate pipe,
+ * which neither user code nor a large message can delay, so they also serve as the worker's heartbeat.
  */
 import * as z from 'zod';
 
 export const threadReport = z.object({
   type: z.literal('thread'),
-  /** User code has run since the last report. */
+  /** User code has run since the last report, or the thread is awake. */
   isBusy: z.boolean(),
-  /** The call that has kept the thread for a while, and still does. */
+  /** The call that is occupying the thread. */
   computing: z
     .object({
-      /** As `cloud.id` gives it. */
+      /** The call's address, as in `cloud.id`. */
       call: z.string(),
       function: z.string(),
       forMs: z.number(),

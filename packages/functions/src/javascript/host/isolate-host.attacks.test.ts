@@ -1,6 +1,5 @@
 /**
- * Code that tries to get out, to get at other calls, or to take more than its share (correctness.md
- * section 9).
+ * Functions that try to escape their isolate, interfere with other calls, or exceed their limits.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -27,7 +26,7 @@ afterEach(() => {
   if (!isDeepStrictEqual(prototypePrint(), printBefore)) throw new Error('a prototype has changed');
 });
 
-/** What stands for the host: a function that reaches one of these got out. */
+/** Markers of the host's realm. A function that reaches one has escaped. */
 const hostNames =
   '["process", "require", "module", "global", "Buffer", "fetch", "BroadcastChannel", "navigator", "Blob", "WebSocket", "Worker", "MessageChannel", "WebAssembly", "SharedArrayBuffer", "Atomics", "FinalizationRegistry", "WeakRef", "ShadowRealm", "gc", "_ivm"]';
 const reach = `
@@ -203,7 +202,7 @@ describe('no way to the host', () => {
   });
 });
 
-describe('whoever gets hold of the door of the web’s globals', () => {
+describe('the web services, called with arbitrary arguments', () => {
   test.each([
     ['constructor'],
     ['__proto__'],
@@ -215,7 +214,7 @@ describe('whoever gets hold of the door of the web’s globals', () => {
     ['digest', 'md5', new Uint8Array()],
     ['randomBytes', 1e9],
     ['randomBytes', -1],
-  ])('%s is refused without a word', (name, ...values) => {
+  ])('%s returns undefined', (name, ...values) => {
     expect(Reflect.apply(openWebDoor, undefined, [name, ...values])).toBeUndefined();
   });
 });
@@ -266,7 +265,7 @@ describe('stack overflow inside a call to the host', () => {
   });
 });
 
-describe('a function that patches its world', () => {
+describe('a function that patches built-ins', () => {
   /** Everything that code in the same realm can replace, each with a spy that also breaks it. */
   const vandal = `
     const spied = globalThis.spied ??= []
@@ -348,7 +347,7 @@ describe('a function that patches its world', () => {
     ]);
   });
 
-  test('nor through the constructor of promises', async () => {
+  test('cannot intercept the bridge through the Promise constructor', async () => {
     const stage = openStage();
     const definition = defineFunction(`export default async (n) => {
       if (n === 0) Object.defineProperty(Promise.prototype, 'constructor', { get() { throw 'vandal' } })
@@ -359,7 +358,7 @@ describe('a function that patches its world', () => {
     }
   });
 
-  test('and sees no step of it', async () => {
+  test('cannot observe the bridge', async () => {
     const stage = openStage();
     const source = vandal.replace(
       'if (n > 0) return',
@@ -370,7 +369,7 @@ describe('a function that patches its world', () => {
     expect(await stage.result(definition, { arguments: ['9'] })).toBe(0);
   });
 
-  test('what all calls share cannot be changed', async () => {
+  test('cannot change objects that calls share', async () => {
     const result = await probe(`
       const attempts = []
       const attempt = (action) => { try { action(); attempts.push('changed') } catch (e) { attempts.push(e.name) } }
@@ -386,7 +385,7 @@ describe('a function that patches its world', () => {
     expect(result).toEqual(Array.from({ length: 8 }, () => 'TypeError'));
   });
 
-  test('a call keeps to itself after its end', async () => {
+  test('cannot use a call after its end', async () => {
     const stage = openStage();
     const definition = defineFunction(
       'export default async (n, cloud) => { if (n === 0) { globalThis.old = cloud; return } try { return await old.get("k") } catch (e) { return e.code } }',
@@ -496,8 +495,8 @@ describe('memory', () => {
   });
 });
 
-describe('isolates come and go', () => {
-  test('idle ones beyond the limit are disposed of, the longest unused first', async () => {
+describe('eviction of isolates', () => {
+  test('idle isolates beyond the limit are disposed of, least recently used first', async () => {
     const stage = new HostStage(createIsolateHost({ executor: 'w1/e1', maxIsolates: 2 }));
     stages.push(stage);
     const [a, b, c] = ['a', 'b', 'c'].map((name) =>
@@ -509,7 +508,7 @@ describe('isolates come and go', () => {
     expect([...stage.host.pinnedFunctions()].toSorted()).toEqual(['a', 'c']);
   });
 
-  test('a busy one stays', async () => {
+  test('a busy isolate is not evicted', async () => {
     const stage = new HostStage(createIsolateHost({ executor: 'w1/e1', maxIsolates: 1 }));
     stages.push(stage);
     const replies = new HeldReplies();

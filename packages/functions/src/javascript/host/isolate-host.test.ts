@@ -12,7 +12,7 @@ describeFunctionHostContract('isolated-vm', {
   define: defineFunction,
 });
 
-test('a function whose requests are all answered at once leaves the event loop its turns', async () => {
+test('a function whose requests are all answered synchronously still yields to the event loop', async () => {
   const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
   let turns = 0;
   const turn = (): void => {
@@ -59,7 +59,7 @@ describe('instances', () => {
     expect(await Promise.all(results)).toEqual(Array.from({ length: 40 }, (_, n) => n));
   });
 
-  test('[HOST2] calls one after the other share an instance', async () => {
+  test('[HOST2] consecutive calls share an instance', async () => {
     const stage = openStage();
     const counts = defineFunction(
       'let n = 0; export default async (cloud) => { await cloud.get("k"); return ++n }',
@@ -67,7 +67,7 @@ describe('instances', () => {
     for (const expected of [1, 2, 3]) expect(await stage.result(counts)).toBe(expected);
   });
 
-  test('[HOST2] one that was interrupted while it waited serves nobody else', async () => {
+  test('[HOST2] an instance whose call was interrupted is not reused', async () => {
     const stage = openStage();
     const replies = new HeldReplies();
     const locks = defineFunction(
@@ -84,7 +84,7 @@ describe('instances', () => {
     expect(await stage.result(locks)).toBeUndefined();
   });
 
-  test('[HOST3] beyond what there is room for a call waits its turn, for a while', async () => {
+  test('[HOST3] at the instance limit a call waits, up to a time-out', async () => {
     const stage = openStage({ instanceWaitMs: 1_500 });
     const replies = new HeldReplies();
     // The memory of the executor has room for sixteen, all in one isolate.
@@ -107,7 +107,7 @@ describe('instances', () => {
     await Promise.all(first);
   });
 
-  test('[HOST4] memory that other calls took ends nobody, and then each has its own', async () => {
+  test('[HOST4] calls that exhaust a shared heap can be retried, each in its own isolate', async () => {
     const stage = openStage();
     const replies = new HeldReplies();
     const takes = defineFunction(

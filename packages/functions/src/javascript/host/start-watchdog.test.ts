@@ -51,7 +51,7 @@ async function runWatched(source: string, options: Partial<Limits> = {}): Promis
 const LIMITS = { concurrent: true, timeout: 60_000 };
 
 describe('the watchdog', LIMITS, () => {
-  test('lets a well-behaved call alone', async () => {
+  test('leaves a well-behaved call alone', async () => {
     expect(await runWatched('export default () => 1')).toMatchObject({
       signal: null,
       output: '{"status":"returned","value":"1"}',
@@ -59,7 +59,7 @@ describe('the watchdog', LIMITS, () => {
     });
   });
 
-  test('lets a loop alone that V8 ends itself', async () => {
+  test('leaves a loop alone that V8 ends itself', async () => {
     const end = await runWatched('export default () => { for (;;); }');
     expect(end).toMatchObject({ signal: null, report: undefined });
     expect(JSON.parse(end.output)).toMatchObject({ failure: { type: 'timeout' } });
@@ -93,7 +93,7 @@ describe('the watchdog', LIMITS, () => {
     expect(failure).toMatchObject({ type: 'memory-limit' });
   });
 
-  test('a thread that V8 has put to sleep for good has run out of memory', async () => {
+  test('a thread that V8 has parked is reported as out of memory', async () => {
     const asks = 'export default (cloud) => cloud.get("k")';
     const { signal, report } = await runWatched(asks, { timeoutMs: 15_000 });
     expect(signal).toBe('SIGKILL');
@@ -107,7 +107,7 @@ describe('the watchdog', LIMITS, () => {
     expect(report).toMatchObject({ culprit: 'invocation-7/f', type: 'memory-limit' });
   });
 
-  test('the process follows its parent', async () => {
+  test('the process ends when its parent dies', async () => {
     const parent = spawn(
       'sh',
       ['-c', '"$0" "$@" & read line', process.execPath, ...nodeArguments, '512', '0'],

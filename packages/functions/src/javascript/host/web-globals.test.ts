@@ -13,7 +13,7 @@ afterEach(() => {
   for (const { host } of stages.splice(0)) host.close();
 });
 
-/** Sleeps as the executor answers them. */
+/** Answers `sleep` requests as the executor does. */
 const run = (stage: HostStage, body: string): Promise<unknown> =>
   stage.result(defineFunction(`export default async (cloud) => { ${body} }`), {
     answer: (request, reply) => {
@@ -22,7 +22,7 @@ const run = (stage: HostStage, body: string): Promise<unknown> =>
     },
   });
 
-/** What this Node says itself. */
+/** Evaluates the same code in Node, as the reference. */
 const here = (body: string): Promise<unknown> => {
   // oxlint-disable-next-line typescript/no-implied-eval -- the same text runs here and in the isolate
   const action = new Function(`return (async () => { ${body} })()`) as () => Promise<unknown>;
@@ -64,7 +64,7 @@ describe('[HOST5] the web’s globals do what those of Node do', () => {
   });
 });
 
-test('[HOST5] what the module names is there before it runs, and in no other function', async () => {
+test('[HOST5] a global exists before a module that names it runs, and in no other function', async () => {
   const stage = openStage();
   const names = defineFunction(
     'const home = new URL("a:b"); export default () => [home.href, typeof globalThis["set" + "Timeout"]]',
@@ -87,7 +87,7 @@ test('[HOST6] timers that are left when the function returns are dropped', async
   );
   const first = stage.result(leaves, { arguments: ['false'], answer: replies.answer });
   expect(await first).toBe(0);
-  // The time of the dropped one has come.
+  // The dropped timer would be due by now.
   replies.next({ status: 'done' });
   const answer = (_request: unknown, reply: (given: { status: 'done' }) => void) => {
     setTimeout(() => reply({ status: 'done' }), 2);

@@ -1,6 +1,5 @@
 /**
- * What every FunctionHost that runs JavaScript owes (ports/function-host.ts). Call it with a way to
- * make a host.
+ * The contract of every FunctionHost that runs JavaScript, as a test suite that takes a host factory.
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -12,17 +11,17 @@ export interface StageCall {
   readonly id?: string;
   /** JSON texts; `undefined` leaves a default to the function. */
   readonly arguments?: readonly (string | undefined)[];
-  /** Without it every request is done at once. */
+  /** By default every request is answered synchronously with `done`. */
   readonly answer?: Answer;
   readonly leftMs?: number;
 }
 
-/** One host, and everything that its calls said. */
+/** A host that records the requests, log lines and outcomes of its calls. */
 export class HostStage {
   readonly host: FunctionHost;
   readonly requests: CloudRequest[] = [];
   readonly logs: string[] = [];
-  /** Of finished calls, by id, in the order in which they finished. */
+  /** Outcomes by call id, in order of completion. */
   readonly outcomes = new Map<string, Outcome>();
   #calls = 0;
 
@@ -61,7 +60,7 @@ export class HostStage {
     });
   }
 
-  /** The outcome of a call that asks for nothing it has to wait for. */
+  /** Runs a call that never has to wait, and returns its outcome. */
   runNow(definition: FunctionDefinition, call: StageCall = {}): Outcome {
     const id = call.id ?? `call-now-${this.#calls}`;
     void this.run(definition, { ...call, id });
@@ -84,7 +83,7 @@ export class HostStage {
   }
 }
 
-/** Collects replies, to be given later. */
+/** Holds requests so that a test can reply later. */
 export class HeldReplies {
   readonly held: ((reply: CloudReply) => void)[] = [];
   readonly answer: Answer = (_request, reply) => {
@@ -130,7 +129,7 @@ export function describeFunctionHostContract(name: string, maker: HostMaker): vo
     describe('results and arguments', () => {
       describeResults(suite);
     });
-    describe('asking for keys', () => {
+    describe('cloud requests', () => {
       describeRequests(suite);
     });
     describe('errors', () => {
@@ -179,7 +178,7 @@ function describeResults({ define, openStage }: Suite): void {
     expect(await openStage().result(define(source), { arguments: given })).toEqual(expected);
   });
 
-  test('nothing returned is no value; null is one', async () => {
+  test('returning undefined gives no value; null is a value', async () => {
     const stage = openStage();
     expect(await stage.run(define('export default () => {}'))).toEqual({
       status: 'returned',
@@ -209,7 +208,7 @@ function describeResults({ define, openStage }: Suite): void {
     }
   });
 
-  test('what only looks like bytes stays what it is', async () => {
+  test('an object that only resembles encoded bytes is unchanged', async () => {
     const texts = ['{"$bytes":"é"}', '{"$bytes":5}', '{"$bytes":"AA==","b":1}', '{"$bytes":"A"}'];
     const stage = openStage();
     const kindOf = define('export default (x) => x.constructor.name');
@@ -393,7 +392,7 @@ function describeRequests({ define, openStage }: Suite): void {
     ['cloud.lattice.map({ a: cloud.lattice.counter(1) })', 'join it into a key with cloud.merge'],
     ['cloud.send("", 1)', 'cloud.send: the first argument'],
     ['cloud.recv({ timeoutMs: -1 })', 'cloud.recv: timeoutMs'],
-  ])('%s throws where it stands', async (expression, words) => {
+  ])('%s throws synchronously', async (expression, words) => {
     const stage = openStage();
     const failure = await stage.failure(define(`export default (cloud) => {\n  ${expression}\n}`));
     expect(failure).toMatchObject({
@@ -440,7 +439,7 @@ function describeRequests({ define, openStage }: Suite): void {
     expect(await openStage().failure(definition, { answer })).toMatchObject(refusal);
   });
 
-  test('a call that has returned hears nothing more', async () => {
+  test('a call that has returned receives no more replies', async () => {
     const stage = openStage();
     const replies = new HeldReplies();
     const definition = define(
@@ -453,7 +452,7 @@ function describeRequests({ define, openStage }: Suite): void {
 }
 
 function describeErrors({ define, openStage }: Suite): void {
-  test('a stack of the author’s own lines, in both languages of time', async () => {
+  test('a stack shows only the author’s lines, in synchronous and asynchronous code', async () => {
     const stage = openStage();
     const source =
       'function inner(x) {\n  return x.y.z\n}\nexport default async function outer(x, cloud) {\n  await cloud.flush()\n  return [1].map(() => inner(x))\n}';
@@ -572,7 +571,7 @@ function describeManyCalls({ define, openStage }: Suite): void {
     expect(stage.outcomes.has('gone')).toBe(false);
   });
 
-  test('a call cancelled while it asks is silent too', async () => {
+  test('a call cancelled during a request is silent too', async () => {
     const stage = openStage();
     void stage.run(
       define('export default async (cloud) => { await cloud.get("k"); await cloud.get("late") }'),
@@ -644,7 +643,7 @@ function describeLog({ define, openStage }: Suite): void {
     ]);
   });
 
-  test('lines are cut, and there are not too many', async () => {
+  test('log lines are limited in length and number', async () => {
     const stage = openStage();
     await stage.run(
       define(
@@ -704,7 +703,7 @@ function describeTime({ define, openStage }: Suite): void {
     expect(stage.outcomes.size).toBe(1);
   });
 
-  test('other calls of a function that is ended are told to run again', async () => {
+  test('the other calls in a broken isolate fail as retryable', async () => {
     const stage = openStage();
     const replies = new HeldReplies();
     const definition = define(

@@ -3,8 +3,8 @@
  * <source>` runs one call of the source and prints its outcome. Without a source it only stays
  * alive.
  *
- * The first request of the call puts the thread to sleep for good, as V8 does after a shortage of memory
- * that it does not survive. Which shortage is one depends on when V8 collects.
+ * The call's first request parks the thread, as V8 does after a fatal out-of-memory error. A real one
+ * cannot be provoked reliably, because it depends on the timing of garbage collection.
  */
 import { writeSync } from 'node:fs';
 import { analyzeFunction } from '../../source/analyze-function.ts';
