@@ -5,7 +5,7 @@ import { fileText } from './repository.ts';
 /** The list in `failure.ts`, read without running it. */
 function problemSlugs(): string[] {
   const [list = ''] =
-    /const problemSlugs = \[[^\]]*/u.exec(fileText('packages/core/src/failure.ts')) ?? [];
+    /const problemSlugs = \[[^\]]*/u.exec(fileText('packages/core/src/base/failure.ts')) ?? [];
   return list.match(/(?<=')[\w-]+(?=')/gu) ?? [];
 }
 

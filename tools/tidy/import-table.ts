@@ -14,22 +14,31 @@ export interface Zone {
   readonly outside: readonly string[];
 }
 
-const coreLayers: readonly { readonly name: string; readonly pattern: RegExp }[] = [
-  {
-    name: 'words',
-    pattern: /^packages\/core\/src\/(?:(?!index)[^/]+|session\/consistency-level)\.ts$/u,
-  },
-  { name: 'state', pattern: /^packages\/core\/src\/(?:lattice|clock|causality)\//u },
-  { name: 'work', pattern: /^packages\/core\/src\/(?:dag|session)\//u },
-  { name: 'index', pattern: /^packages\/core\/src\/index\.ts$/u },
-];
+/** One zone for each folder of a package, lowest first: a folder imports only those before it. */
+function layersOf(
+  name: string,
+  folders: readonly string[],
+  outside: readonly string[],
+): readonly Zone[] {
+  const patternOf = (layer: string) => new RegExp(`^packages/${name}/src/${layer}(?:/|$)`, 'u');
+  return [...folders, 'index.ts'].map((layer, index) => ({
+    name: `${name} ${layer}`,
+    pattern: patternOf(layer),
+    own: folders.slice(0, index).map(patternOf),
+    outside,
+  }));
+}
 
-const coreZones: readonly Zone[] = coreLayers.map((layer, index) => ({
-  name: `core ${layer.name}`,
-  pattern: layer.pattern,
-  own: coreLayers.slice(0, index).map((lower) => lower.pattern),
-  outside: [],
-}));
+const coreZones = layersOf(
+  'core',
+  ['base', 'collections', 'text', 'clock', 'lattice', 'dag', 'session'],
+  [],
+);
+const contractZones = layersOf(
+  'contract',
+  ['values', 'events', 'views', 'http', 'live', 'step'],
+  ['@stormglass/core', 'zod'],
+);
 
 /** Checkers read recorded histories and have not seen what made them. */
 const checkerZone: Zone = {
@@ -244,13 +253,6 @@ const nodeZone: Zone = {
   ],
 };
 
-const contractZone: Zone = {
-  name: 'contract',
-  pattern: /^packages\/contract\/src\//u,
-  own: [],
-  outside: ['@stormglass/core', 'zod'],
-};
-
 const clientZone: Zone = {
   name: 'client',
   pattern: /^packages\/client\/src\//u,
@@ -337,7 +339,7 @@ const zones: readonly Zone[] = [
   simulatorZone,
   functionsZone,
   nodeZone,
-  contractZone,
+  ...contractZones,
   clientZone,
   ...appZones,
   ...toolZones,

@@ -1,32 +1,33 @@
 /**
  * What others program against: HTTP, the live stream, events, and the views folded from events.
  */
-export { type EmittedEvent, publicEventOf } from './events/emitted-event.ts';
 export { PREVIEW_LENGTH_MAX } from './events/function-events.ts';
+export {
+  type CountedRead,
+  type EmittedEvent,
+  encodedEntry,
+  type EncodedEntry,
+  logEntry,
+  type LogEntry,
+  publicEventOf,
+  type ReadOutcome,
+} from './events/log-entry.ts';
 export type { ReadCandidate } from './events/read-candidate.ts';
 export { candidatesOf, isPlainHit, restartCauseOf } from './events/read-facts.ts';
 export {
   describeCandidate,
-  isTaken,
   explainRead,
   explainSiblings,
+  isTaken,
 } from './events/read-sentences.ts';
 export {
   type EventKind,
   eventKinds,
-  type EventRecord,
   eventRecord,
+  type EventRecord,
   type RuntimeEvent,
   type TimedEvent,
 } from './events/runtime-event.ts';
-export {
-  type CountedRead,
-  encodedEntry,
-  type EncodedEntry,
-  type ReadOutcome,
-  type LogEntry,
-  logEntry,
-} from './events/log-entry.ts';
 export {
   siblingCountOf,
   type SiblingPreview,
@@ -35,57 +36,29 @@ export {
   valuePreviewOf,
 } from './events/value-preview.ts';
 export {
-  type ClusterView,
-  INVOCATIONS_IN_VIEW_MAX,
-  type InvocationView,
-} from './events/views/cluster-view.ts';
-export {
-  countMerges,
-  countOfOutcome,
-  countReads,
-  emptyClusterView,
-  foldClusterView,
-  reduceClusterView,
-} from './events/views/reduce-cluster-view.ts';
-export { RunCursor } from './events/views/run-fold.ts';
-export {
-  type InvocationSummary,
-  type LogRecord,
-  type NodeRun,
-  nodesAfter,
-  type NodeStatus,
-  outcomeCountsOf,
-  outcomeKinds,
-  type ReadRecord,
-  type RecordOf,
-  type RunView,
-  type TriggerRecord,
-  type WriteRecord,
-} from './events/views/run-view.ts';
-export {
   cacheStatus,
-  type ClusterStatus,
   clusterStatus,
+  type ClusterStatus,
   type ComputingStatus,
   type Condition,
+  droppedRecords,
+  type DroppedRecords,
   executorStatus,
   type FailedStarts,
+  readiness,
+  type Readiness,
   type SpareStatus,
+  workerChanged,
+  type WorkerChanged,
   workerStatus,
   type WorkerStatus,
-  type WorkerChanged,
-  workerChanged,
-  type DroppedRecords,
-  droppedRecords,
-  type Readiness,
-  readiness,
 } from './http/cluster.ts';
-export { type DagBody, dagBody, dagDetail, type DagDetail, dagList } from './http/dags.ts';
+export { dagBody, type DagBody, dagDetail, type DagDetail, dagList } from './http/dags.ts';
 export {
   type Example,
   exampleInstallBody,
-  type ExampleInstalled,
   exampleInstalled,
+  type ExampleInstalled,
   exampleList,
 } from './http/examples.ts';
 export {
@@ -98,8 +71,8 @@ export {
   functionList,
   functionSaved,
   type FunctionSaved,
-  type FunctionSummary,
   functionSummary,
+  type FunctionSummary,
 } from './http/functions.ts';
 export {
   dagInvocationBody,
@@ -125,8 +98,8 @@ export {
   keyBody,
   keyDetail,
   type KeyDetail,
-  type KeyHistory,
   keyHistory,
+  type KeyHistory,
   keyList,
   type KeyPage,
   type KeyRead,
@@ -134,14 +107,14 @@ export {
   keyWritten,
   type KeyWritten,
 } from './http/keys.ts';
-export { type Problem, problem, problemTypes } from './http/problem.ts';
+export { problem, type Problem, problemTypes } from './http/problem.ts';
 export { personDetail, type PersonDetail, signInBody } from './http/sign-in.ts';
 export { renameBody, versionList, type VersionList } from './http/versions.ts';
-export { type Down, down } from './live/down.ts';
-export { PROTOCOL_VERSION } from './live/protocol-version.ts';
+export { CONTRACT_VERSION, isSupportedContract } from './live/contract-version.ts';
+export { down, type Down } from './live/down.ts';
 export { up, type Up } from './live/up.ts';
 export { callOf, causesOf } from './step/causes.ts';
-export { chainOf, causalFutureOf, causalPastOf } from './step/happened-before.ts';
+export { causalFutureOf, causalPastOf, chainOf } from './step/happened-before.ts';
 export { heldAt, type Holding, THIS_RUN } from './step/held-at.ts';
 export { type KeyThreads, keyThreadsOf } from './step/key-threads.ts';
 export { type Staleness, stalenessOf, writesBehind } from './step/read-origin.ts';
@@ -150,11 +123,40 @@ export { type Call, headOf, type Timeline, timelineOf } from './step/timeline.ts
 export { compiledOnUse, nested } from './values/compiled-schema.ts';
 export { thrownError } from './values/thrown-error.ts';
 export {
+  compareVersions,
   coversVersion,
   joinVersions,
   toVersionVector,
   toVersionVectors,
-  type VersionVector,
   versionVector,
+  type VersionVector,
   type VersionVectors,
 } from './values/version-vector.ts';
+export {
+  type ClusterView,
+  INVOCATIONS_IN_VIEW_MAX,
+  type InvocationView,
+} from './views/cluster-view.ts';
+export {
+  countMerges,
+  countOfOutcome,
+  countReads,
+  emptyClusterView,
+  foldClusterView,
+  reduceClusterView,
+  RunCursor,
+} from './views/fold.ts';
+export {
+  type InvocationSummary,
+  type LogRecord,
+  type NodeRun,
+  nodesAfter,
+  type NodeStatus,
+  outcomeCountsOf,
+  outcomeKinds,
+  type ReadRecord,
+  type RecordOf,
+  type RunView,
+  type TriggerRecord,
+  type WriteRecord,
+} from './views/run-view.ts';

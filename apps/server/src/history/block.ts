@@ -115,7 +115,7 @@ export class OpenBlock {
       if (!this.#started.has(invocation)) this.#terms.add(invocation);
     }
     if (kind === 'cluster.changed') this.#terms.add(CRASH_TERM);
-    const line = `${seq} ${at} ${kind} ${invocation ?? '-'} ${told.heardText()}`;
+    const line = `${seq} ${at} ${kind} ${invocation ?? '-'} ${told.rawText()}`;
     this.#events.add(line);
     this.length += line.length;
   }

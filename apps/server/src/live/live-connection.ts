@@ -3,7 +3,7 @@
  * queued here beyond what the socket has accepted; the rest stays in the log until the socket has
  * room again.
  */
-import { type Down, type Problem, PROTOCOL_VERSION, up, type Up } from '@stormglass/contract';
+import { type Down, type Problem, CONTRACT_VERSION, up, type Up } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { EventLog } from './event-log.ts';
@@ -61,7 +61,7 @@ export class LiveConnection {
     this.#socket = socket;
     const { log, cluster } = world;
     const hello = { type: 'hello', seq: log.newest, oldest: log.oldest };
-    this.#send(JSON.stringify({ ...hello, protocol: PROTOCOL_VERSION, cluster }));
+    this.#send(JSON.stringify({ ...hello, protocol: CONTRACT_VERSION, cluster }));
   }
 
   /**

@@ -1,7 +1,7 @@
 /**
  * The live stream over a real WebSocket (api.md, "The live stream").
  */
-import { down, type Down, PROTOCOL_VERSION } from '@stormglass/contract';
+import { down, type Down, CONTRACT_VERSION } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
@@ -64,7 +64,7 @@ test('says hello, then sends the events of what runs, numbered without holes', a
     type: 'hello',
     seq: 2,
     oldest: 1,
-    protocol: PROTOCOL_VERSION,
+    protocol: CONTRACT_VERSION,
   });
   viewer.say({ type: 'subscribe', since: 2 });
   const { invocation } = (await server.send('POST', path, body)).json();

@@ -1,9 +1,8 @@
 /** A version in full: each writer, its count, and where a reference is given, how far the two are apart. */
-import type { VersionVector } from '@stormglass/contract';
+import { type VersionVector, compareVersions } from '@stormglass/contract';
 import {
   clockDifferencesOf,
   clockEntriesOf,
-  compareVersions,
   comparisonWords,
   orderingWords,
 } from './clock-entries.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { compareVersions } from '@stormglass/contract';
 import {
   clockDifferencesOf,
   clockEntriesOf,
   clockWords,
-  compareVersions,
   hybridTimeText,
   sentenceWithTimes,
   shortHybridTimeText,

@@ -115,19 +115,6 @@ export function clockWords(version: VersionVector): string {
   return `version ${parts.join(', ')}${rest > 0 ? ` and ${rest} more writers` : ''}`;
 }
 
-export function compareVersions(a: VersionVector, b: VersionVector): Ordering {
-  const writers = new Set([...Object.keys(a), ...Object.keys(b)]);
-  let isBehind = false;
-  let isAhead = false;
-  for (const writer of writers) {
-    const difference = countOf(a, writer) - countOf(b, writer);
-    isBehind ||= difference < 0;
-    isAhead ||= difference > 0;
-  }
-  if (isBehind) return isAhead ? 'concurrent' : 'before';
-  return isAhead ? 'after' : 'same';
-}
-
 /** The sign and wording of each ordering, for "a is … b". */
 export const orderingWords: Readonly<
   Record<Ordering, { readonly sign: string; readonly words: string }>

@@ -2,13 +2,13 @@
  * Fetches a key's full value, since events hold only a preview. The store has only the current version, so
  * the caption says whether that is the one the run saw.
  */
-import type { KeyDetail, VersionVector } from '@stormglass/contract';
+import { type KeyDetail, type VersionVector, compareVersions } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { getKey } from '../api/keys.ts';
 import type { Answer } from '../api/request.ts';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
-import { compareVersions, orderingWords } from '../clock-glyph/clock-entries.ts';
+import { orderingWords } from '../clock-glyph/clock-entries.ts';
 import { writtenText } from '../run/written-text.ts';
 import styles from './Inspector.module.css';
 

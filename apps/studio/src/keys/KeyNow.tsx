@@ -1,8 +1,8 @@
 /** The current state of a key: its stored value, and the version that each place holds. */
-import type { KeyDetail, KeyHistory } from '@stormglass/contract';
+import { type KeyDetail, type KeyHistory, compareVersions } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
-import { compareVersions, orderingWords } from '../clock-glyph/clock-entries.ts';
+import { orderingWords } from '../clock-glyph/clock-entries.ts';
 import { CopyButton } from '../run/CopyButton.tsx';
 import { writtenText } from '../run/written-text.ts';
 import { keyAddress } from './key-address.ts';

@@ -2,7 +2,7 @@ import {
   type Down,
   emptyClusterView,
   type EventRecord,
-  PROTOCOL_VERSION,
+  CONTRACT_VERSION,
   reduceClusterView,
   type RuntimeEvent,
   type Up,
@@ -19,7 +19,7 @@ const hello = (cluster: string): Down => ({
   type: 'hello',
   seq: 0,
   oldest: 1,
-  protocol: PROTOCOL_VERSION,
+  protocol: CONTRACT_VERSION,
   cluster,
 });
 const record = (seq: number, event: RuntimeEvent): EventRecord => ({

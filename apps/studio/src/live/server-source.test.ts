@@ -1,4 +1,4 @@
-import { type Down, PROTOCOL_VERSION } from '@stormglass/contract';
+import { type Down, CONTRACT_VERSION } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { ServerSource, type StreamSocketHandlers } from './server-source.ts';
 
@@ -44,7 +44,7 @@ function makeWorld() {
   };
 }
 
-const hello = (seq: number, cluster = 'c1', protocol = PROTOCOL_VERSION): Down => ({
+const hello = (seq: number, cluster = 'c1', protocol = CONTRACT_VERSION): Down => ({
   type: 'hello',
   seq,
   oldest: 1,
@@ -161,7 +161,7 @@ test('a frame that is not the protocol is not handed on', () => {
 
 test('another protocol version says so instead of guessing', () => {
   const { world, source } = start();
-  world.say(hello(1, 'c1', PROTOCOL_VERSION + 1));
+  world.say(hello(1, 'c1', CONTRACT_VERSION + 1));
   expect(source.connection.getState().status).toBe('reconnecting');
   expect(source.connection.getState().reason).toMatch(/Reload the page/u);
 });

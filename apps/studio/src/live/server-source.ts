@@ -3,7 +3,13 @@
  * after the last record it handed on. Records are handed on exactly once and without holes; a hole is
  * answered by reconnecting.
  */
-import { down, type Down, PROTOCOL_VERSION, type Up } from '@stormglass/contract';
+import {
+  down,
+  type Down,
+  CONTRACT_VERSION,
+  type Up,
+  isSupportedContract,
+} from '@stormglass/contract';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import {
   INITIAL_CONNECTION,
@@ -191,9 +197,9 @@ export class ServerSource implements LiveSource {
   }
 
   #greet(hello: Extract<Down, { type: 'hello' }>): void {
-    if (hello.protocol !== PROTOCOL_VERSION) {
+    if (!isSupportedContract(hello.protocol)) {
       this.#lose(
-        `The server speaks protocol ${hello.protocol}, this page ${PROTOCOL_VERSION}. Reload the page.`,
+        `The server speaks protocol ${hello.protocol}, this page ${CONTRACT_VERSION}. Reload the page.`,
       );
       return;
     }

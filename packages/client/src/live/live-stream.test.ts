@@ -1,4 +1,4 @@
-import { type Down, PROTOCOL_VERSION } from '@stormglass/contract';
+import { type Down, CONTRACT_VERSION } from '@stormglass/contract';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LiveStream, type LiveStreamOptions } from './live-stream.ts';
 
@@ -44,7 +44,7 @@ function fakeNetwork() {
   };
 }
 
-const hello = (seq: number, cluster = 'c1', protocol = PROTOCOL_VERSION): Down => ({
+const hello = (seq: number, cluster = 'c1', protocol = CONTRACT_VERSION): Down => ({
   type: 'hello',
   seq,
   oldest: 1,
@@ -167,7 +167,7 @@ test('a frame that is not the protocol is not delivered', () => {
 
 test('another protocol version says so instead of guessing', () => {
   const { network, stream } = start();
-  network.say(hello(1, 'c1', PROTOCOL_VERSION + 1));
+  network.say(hello(1, 'c1', CONTRACT_VERSION + 1));
   expect(stream.connection.getState().status).toBe('reconnecting');
   expect(stream.connection.getState().reason).toMatch(/Reload the page/u);
 });

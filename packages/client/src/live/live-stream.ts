@@ -2,7 +2,13 @@
  * The cluster's live stream over a WebSocket. Delivers events in order and without duplicates, and
  * resumes after the last one when the connection is lost.
  */
-import { type Down, down, PROTOCOL_VERSION, type Up } from '@stormglass/contract';
+import {
+  type Down,
+  down,
+  CONTRACT_VERSION,
+  type Up,
+  isSupportedContract,
+} from '@stormglass/contract';
 import { retryDelayMs } from '../backoff.ts';
 import { type ClientOptions, parseJsonOrText, urlOf } from '../http/client.ts';
 import {
@@ -195,9 +201,9 @@ export class LiveStream {
   }
 
   #onHello(hello: Extract<Down, { type: 'hello' }>): void {
-    if (hello.protocol !== PROTOCOL_VERSION) {
+    if (!isSupportedContract(hello.protocol)) {
       this.abandon(
-        `The server speaks protocol ${hello.protocol}, this client ${PROTOCOL_VERSION}. ` +
+        `The server speaks protocol ${hello.protocol}, this client ${CONTRACT_VERSION}. ` +
           'Reload the page or update the client.',
       );
       return;

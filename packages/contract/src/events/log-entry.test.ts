@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import type { EmittedEvent } from './emitted-event.ts';
+import { type EmittedEvent, encodedEntry, type EncodedEntry, logEntry } from './log-entry.ts';
 import type { RuntimeEvent } from './runtime-event.ts';
-import { encodedEntry, logEntry, type EncodedEntry } from './log-entry.ts';
 
 const event: RuntimeEvent = {
   kind: 'log',
@@ -12,13 +11,13 @@ const event: RuntimeEvent = {
   text: 'hello',
 };
 const text = JSON.stringify(event);
-const heard: EncodedEntry = { at: 7, kind: 'log', invocation: 'i', text };
+const encoded: EncodedEntry = { at: 7, kind: 'log', invocation: 'i', text };
 
 test('an event is the same, told here or heard from elsewhere', () => {
-  for (const told of [logEntry(7, event), encodedEntry(heard, 'w1')]) {
-    expect(told).toMatchObject({ at: 7, kind: 'log', invocation: 'i' });
-    expect(told.event()).toEqual(event);
-    expect(told.text()).toBe(text);
+  for (const entry of [logEntry(7, event), encodedEntry(encoded, 'w1')]) {
+    expect(entry).toMatchObject({ at: 7, kind: 'log', invocation: 'i' });
+    expect(entry.event()).toEqual(event);
+    expect(entry.text()).toBe(text);
   }
 });
 
@@ -37,10 +36,13 @@ test('a plain hit gets its sentence and its candidate where it is read', () => {
     durationUs: 1,
   };
   const because = 'w1 holds k {a:1}, and nothing that this session has seen asks for more.';
-  const heardRead = encodedEntry({ ...heard, kind: read.kind, text: JSON.stringify(read) }, 'w1');
-  expect(heardRead.heardText()).not.toContain('because');
-  for (const told of [logEntry(7, read), heardRead]) {
-    expect(JSON.parse(told.text())).toEqual({
+  const encodedRead = encodedEntry(
+    { ...encoded, kind: read.kind, text: JSON.stringify(read) },
+    'w1',
+  );
+  expect(encodedRead.rawText()).not.toContain('because');
+  for (const entry of [logEntry(7, read), encodedRead]) {
+    expect(JSON.parse(entry.text())).toEqual({
       ...read,
       because,
       held: [{ source: 'local', verdict: 'served' }],
@@ -60,11 +62,11 @@ test('the length of an event with large clocks is near that of its text, told or
     relation: 'concurrent',
   };
   const { length } = JSON.stringify(merged);
-  const heardMerged = { at: 7, kind: merged.kind, text: JSON.stringify(merged) };
-  expect(encodedEntry(heardMerged, 'w1').length).toBe(length);
-  const told = logEntry(7, merged);
-  expect(told.length).toBeGreaterThan(length);
-  expect(told.length).toBeLessThan(3 * length);
+  const encodedMerge = { at: 7, kind: merged.kind, text: JSON.stringify(merged) };
+  expect(encodedEntry(encodedMerge, 'w1').length).toBe(length);
+  const entry = logEntry(7, merged);
+  expect(entry.length).toBeGreaterThan(length);
+  expect(entry.length).toBeLessThan(3 * length);
 });
 
 test.each<[string, Partial<EncodedEntry>]>([
@@ -73,7 +75,7 @@ test.each<[string, Partial<EncodedEntry>]>([
   ['of another kind', { kind: 'cache.evicted' }],
   ['of another invocation', { invocation: 'j' }],
 ])('what is heard and is %s reads as a line that says so', (_what, changed) => {
-  const told = encodedEntry({ ...heard, ...changed }, 'w1');
-  expect(told.event()).toMatchObject({ kind: 'log', level: 'error', worker: 'w1' });
-  expect(JSON.parse(told.text())).toEqual(told.event());
+  const entry = encodedEntry({ ...encoded, ...changed }, 'w1');
+  expect(entry.event()).toMatchObject({ kind: 'log', level: 'error', worker: 'w1' });
+  expect(JSON.parse(entry.text())).toEqual(entry.event());
 });

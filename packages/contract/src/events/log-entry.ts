@@ -3,9 +3,11 @@
  * the event itself, whichever its origin had. One is made from the other when somebody asks for it,
  * because most events are never looked at.
  */
+import type * as z from 'zod';
 import type { InvocationId, StorageId, WorkerId } from '@stormglass/core';
-import { isEmittedEvent, publicEventOf, type EmittedEvent } from './emitted-event.ts';
-import type { EventKind, RuntimeEvent } from './runtime-event.ts';
+import { cacheRead } from './cache-events.ts';
+import { becauseOf } from './read-sentences.ts';
+import { type EventKind, runtimeEvent, type RuntimeEvent } from './runtime-event.ts';
 
 export interface CountedRead {
   readonly worker: WorkerId;
@@ -28,7 +30,7 @@ export interface LogEntry {
   /** JSON text of the event, an object. */
   readonly text: () => string;
   /** The same as it was heard, not looked at yet: a read may lack `because` and `held`. */
-  readonly heardText: () => string;
+  readonly rawText: () => string;
   /** The process that told it; absent for this one. */
   readonly worker?: WorkerId | undefined;
 }
@@ -42,7 +44,7 @@ class LocalEvent implements LogEntry {
 
   constructor(at: number, event: RuntimeEvent) {
     this.at = at;
-    this.length = aboutLengthOf(event);
+    this.length = estimatedLengthOf(event);
     this.#event = event;
   }
 
@@ -71,7 +73,7 @@ class LocalEvent implements LogEntry {
     return this.#text;
   }
 
-  heardText(): string {
+  rawText(): string {
     return this.text();
   }
 }
@@ -86,7 +88,7 @@ const USUAL_LENGTH = 300;
 const ENTRY_LENGTH = 32;
 
 /** Of the events that are told in this process, only those of storage have clocks of any size. */
-function aboutLengthOf(event: RuntimeEvent): number {
+function estimatedLengthOf(event: RuntimeEvent): number {
   if (event.kind !== 'storage.merged') return USUAL_LENGTH;
   const { before = {}, incoming, after, preview = '', values = [] } = event;
   const versions = [before, incoming, after, ...values.map(({ version }) => version)];
@@ -115,7 +117,7 @@ class RemoteEvent implements LogEntry {
   readonly #outcome: ReadOutcome | undefined;
   /** As it was heard, until somebody asks for it. */
   #text: string;
-  #isOwnText = false;
+  #isNormalized = false;
   #event: RuntimeEvent | undefined;
 
   constructor({ at, kind, invocation, outcome, text }: EncodedEntry, worker: WorkerId) {
@@ -140,19 +142,19 @@ class RemoteEvent implements LogEntry {
 
   text(): string {
     const event = this.event();
-    if (!this.#isOwnText) this.#text = JSON.stringify(event);
-    this.#isOwnText = true;
+    if (!this.#isNormalized) this.#text = JSON.stringify(event);
+    this.#isNormalized = true;
     return this.#text;
   }
 
-  heardText(): string {
+  rawText(): string {
     return this.#text;
   }
 
   #read(): RuntimeEvent {
     const { kind, invocation } = this;
-    const heard = { kind, invocation, text: this.#text };
-    return parseEvent(heard) ?? unreadable(heard, this.worker);
+    const encoded = { kind, invocation, text: this.#text };
+    return parseEvent(encoded) ?? unreadable(encoded, this.worker);
   }
 }
 
@@ -160,12 +162,12 @@ class RemoteEvent implements LogEntry {
  * An event as another process told it. A text that turns out to be no event of that kind reads as a
  * line that says so.
  */
-export const encodedEntry = (heard: EncodedEntry, worker: WorkerId): LogEntry =>
-  new RemoteEvent(heard, worker);
+export const encodedEntry = (encoded: EncodedEntry, worker: WorkerId): LogEntry =>
+  new RemoteEvent(encoded, worker);
 
-type Heard = Omit<EncodedEntry, 'at'>;
+type EntryText = Omit<EncodedEntry, 'at'>;
 
-function parseEvent({ kind, invocation, text }: Heard): RuntimeEvent | undefined {
+function parseEvent({ kind, invocation, text }: EntryText): RuntimeEvent | undefined {
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -178,7 +180,7 @@ function parseEvent({ kind, invocation, text }: Heard): RuntimeEvent | undefined
     : undefined;
 }
 
-const unreadable = ({ kind, invocation = '' }: Heard, worker: WorkerId): RuntimeEvent => ({
+const unreadable = ({ kind, invocation = '' }: EntryText, worker: WorkerId): RuntimeEvent => ({
   kind: 'log',
   invocation,
   attempt: 0,
@@ -186,3 +188,25 @@ const unreadable = ({ kind, invocation = '' }: Heard, worker: WorkerId): Runtime
   level: 'error',
   text: `${worker} told an event of the kind ${kind} that cannot be read.`,
 });
+
+const emittedRead = cacheRead.partial({ because: true, held: true });
+
+/**
+ * An event as a role emits it. A read may omit `because`, and a plain hit also `held`: most events are
+ * never looked at, so {@link publicEventOf} adds both on demand.
+ */
+export type EmittedEvent =
+  | Exclude<RuntimeEvent, { kind: 'cache.read' }>
+  | z.infer<typeof emittedRead>;
+
+/** Keep the JSON itself: zod leaves out a dictionary entry named `__proto__`. */
+const isEmittedEvent = (json: unknown, kind: EventKind): json is EmittedEvent =>
+  (kind === 'cache.read' ? emittedRead : runtimeEvent).safeParse(json).data?.kind === kind;
+
+/** The event as the stream and traces show it. */
+export function publicEventOf(event: EmittedEvent): RuntimeEvent {
+  if (event.kind !== 'cache.read') return event;
+  const { held = [{ source: 'local', verdict: 'served' }] } = event;
+  const read = { ...event, held };
+  return { ...read, because: event.because ?? becauseOf(read) };
+}

@@ -35,8 +35,8 @@ interface Copy extends Pick<ReadCandidate, 'source' | 'from'> {
 
 const CONFLICTS_SHOWN_MAX = 16;
 
-function copiesOf(question: ReadInput, fetches: ReadFetches): readonly Copy[] {
-  const { pinned, snapshot, local, storeAsked } = question;
+function copiesOf(input: ReadInput, fetches: ReadFetches): readonly Copy[] {
+  const { pinned, snapshot, local, storeAsked } = input;
   const copies: Copy[] = [];
   if (pinned !== undefined) copies.push({ source: 'pin', found: pinned });
   copies.push({ source: 'local', found: storeAsked ? fetches.localBefore : local });
@@ -67,37 +67,37 @@ function takenOf(copies: readonly Copy[], decision: ReadDecision): readonly Copy
 
 function refusalOf(
   found: CapsuleOrAbsent,
-  question: ReadInput,
+  input: ReadInput,
   { required = EMPTY_CLOCK }: ReadDecision,
 ): Pick<ReadCandidate, 'verdict' | 'dependsOn'> {
-  const { level, reads } = question.session;
+  const { level, reads } = input.session;
   const version = versionOf(found);
   const isExact = levelTraits[level].repeatsReads;
-  const earlier = isExact ? reads.get(question.key)?.version : undefined;
+  const earlier = isExact ? reads.get(input.key)?.version : undefined;
   if (earlier !== undefined && !clocksEqual(version, earlier)) return { verdict: 'different' };
   if (earlier === undefined && levelTraits[level].readsFormCut) {
-    const conflicts = new Map(cutConflictsOf(question, found).entries().take(CONFLICTS_SHOWN_MAX));
+    const conflicts = new Map(cutConflictsOf(input, found).entries().take(CONFLICTS_SHOWN_MAX));
     if (conflicts.size > 0) return { verdict: 'too-new', dependsOn: toVersionVectors(conflicts) };
   }
   return { verdict: covers(version, required) ? 'unused' : 'too-old' };
 }
 
 /** Nearly every read: the live copy was served, and there was no other. */
-export const isPlainHit = (question: ReadInput, decision: ReadDecision): boolean =>
+export const isPlainHit = (input: ReadInput, decision: ReadDecision): boolean =>
   decision.kind === 'serve' &&
   decision.source === 'local' &&
-  (decision.read ?? question.pinned ?? question.snapshot ?? question.upstream) === undefined;
+  (decision.read ?? input.pinned ?? input.snapshot ?? input.upstream) === undefined;
 
 /** The `held` of a `cache.read` event. */
 export function candidatesOf(
-  question: ReadInput,
+  input: ReadInput,
   decision: ReadDecision,
   fetches: ReadFetches,
 ): ReadCandidate[] {
   if (decision.rule === 'session/own-write') return [{ source: 'own-write', verdict: 'served' }];
-  const own = decision.kind === 'serve' ? question.session.writes.get(question.key) : undefined;
+  const own = decision.kind === 'serve' ? input.session.writes.get(input.key) : undefined;
   const ownCopies: readonly Copy[] = own === undefined ? [] : [{ source: 'own-write', found: own }];
-  const copies = copiesOf(question, fetches);
+  const copies = copiesOf(input, fetches);
   const taken = [...ownCopies, ...takenOf(copies, decision)];
   return [...ownCopies, ...copies].map((copy): ReadCandidate => {
     const { source, from, found } = copy;
@@ -106,24 +106,24 @@ export function candidatesOf(
     if (taken.length === 1 && taken[0] === copy) return { source, from, verdict: 'served' };
     const version = toVersionVector(versionOf(found));
     if (taken.includes(copy)) return { source, from, verdict: 'joined', version };
-    const { verdict, dependsOn } = refusalOf(found, question, decision);
+    const { verdict, dependsOn } = refusalOf(found, input, decision);
     return { source, from, verdict, version, dependsOn };
   });
 }
 
 /** Why a read made its invocation start again. */
 export function restartCauseOf(
-  question: ReadInput,
+  input: ReadInput,
   decision: ReadDecision,
   fetches: ReadFetches,
 ): string {
-  const { key, self, session } = question;
+  const { key, self, session } = input;
   return becauseOf({
     key,
     worker: self,
     rule: decision.rule,
     version: toVersionVector(session.reads.get(key)?.version ?? EMPTY_CLOCK),
     required: decision.required && toVersionVector(decision.required),
-    held: candidatesOf(question, decision, fetches),
+    held: candidatesOf(input, decision, fetches),
   });
 }

@@ -43,8 +43,8 @@ const cold: ReadInput = {
 };
 
 function read(changes: Partial<ReadInput>, fetches: ReadFetches = {}): ReadFacts {
-  const question = { ...cold, ...changes };
-  const decision = decideRead(question);
+  const input = { ...cold, ...changes };
+  const decision = decideRead(input);
   if (decision.kind !== 'serve') throw new Error(`not served: ${decision.rule}`);
   return {
     key: 'k',
@@ -53,7 +53,7 @@ function read(changes: Partial<ReadInput>, fetches: ReadFetches = {}): ReadFacts
     version: toVersionVector(versionOf(decision.capsule)),
     required: decision.required && toVersionVector(decision.required),
     from: fetches.storage,
-    held: candidatesOf(question, decision, fetches),
+    held: candidatesOf(input, decision, fetches),
   };
 }
 
@@ -138,9 +138,9 @@ test('a copy that is too new for the cut names what it depends on, in a restart 
   expect(explainRead(facts, show)).toBe(
     'The version in w1’s cache depends on a newer acl than this run has read. w1 has kept one that fits.',
   );
-  const question: ReadInput = { ...cold, session, local, upstream: 'unreachable' };
+  const input: ReadInput = { ...cold, session, local, upstream: 'unreachable' };
   const upstreamAnswers = new Map([['w2', undefined]]);
-  expect(restartCauseOf(question, decideRead(question), { upstreamAnswers })).toBe(
+  expect(restartCauseOf(input, decideRead(input), { upstreamAnswers })).toBe(
     'w1 holds k {b:2}, which depends on a newer acl {a:2} than was read, and w2 could not help, so the invocation starts again and reads at least that.',
   );
 });

@@ -2,9 +2,8 @@
  * The one place that turns the facts of a read into sentences: the exact one of the `because` field,
  * the cause of a restart, and the plain ones that the studio shows.
  */
-import { formatClock } from '@stormglass/core';
-import type { CacheId, Key, ReadRule } from '@stormglass/core';
-import type { VersionVector } from '../values/version-vector.ts';
+import { type CacheId, formatClock, type Key, type ReadRule } from '@stormglass/core';
+import { fromVersionVector, type VersionVector } from '../values/version-vector.ts';
 import type { ReadCandidate } from './read-candidate.ts';
 
 /** Every `cache.read` event has these fields. */
@@ -25,7 +24,7 @@ type Source = ReadCandidate['source'];
 const isEmpty = (version: VersionVector): boolean => Object.keys(version).length === 0;
 
 const versionText = (version: VersionVector = {}): string =>
-  isEmpty(version) ? '(absent)' : formatClock(new Map(Object.entries(version)));
+  isEmpty(version) ? '(absent)' : formatClock(fromVersionVector(version));
 
 /** `w1`, `w1 and w2`, `w1, w2 and w3`. */
 const listText = (names: readonly string[]): string =>
@@ -231,13 +230,13 @@ function plainFetch(read: ReadFacts, asked: string, show: ShowVersion): string {
 
 function plainHit(read: ReadFacts, show: ShowVersion): string {
   const cache = `${read.worker}’s cache`;
-  const isKept = isTakenFrom(read, 'pin') || isTakenFrom(read, 'snapshot');
-  const has = isKept ? 'has kept' : 'has';
+  const isRetained = isTakenFrom(read, 'pin') || isTakenFrom(read, 'snapshot');
+  const has = isRetained ? 'has kept' : 'has';
   if (wantsSameVersion(read)) return `${cache} ${has} the version that this run read before.`;
   if (read.required !== undefined) {
     return `${cache} ${has} what this run needs after what it has read: at least ${show(read.required)}.`;
   }
-  if (isKept) return `${cache} has kept this version for this run.`;
+  if (isRetained) return `${cache} has kept this version for this run.`;
   const knows = isEmpty(takenVersionOf(read)) ? 'knows that there is none' : 'has it';
   return ignoresEarlierReads(read)
     ? `${cache} ${knows}, and this level asks for no more.`

@@ -21,7 +21,7 @@ export const siblingPreview = z.object({
 export type SiblingPreview = z.infer<typeof siblingPreview>;
 
 /** Never between the halves of a surrogate pair. */
-function cut(text: string): string {
+function truncate(text: string): string {
   if (text.length <= VALUE_PREVIEW_LENGTH_MAX) return text;
   const isInPair = (text.codePointAt(VALUE_PREVIEW_LENGTH_MAX - 1) ?? 0) > 0xff_ff;
   return copyOfText(text.slice(0, VALUE_PREVIEW_LENGTH_MAX - Number(isInPair)));
@@ -42,7 +42,7 @@ function sampleOf(capsule: Capsule): Capsule {
 /** `undefined` for a deleted key. */
 export function valuePreviewOf(capsule: Capsule): string | undefined {
   const text = valueOf(sampleOf(capsule));
-  return text === undefined ? undefined : cut(text);
+  return text === undefined ? undefined : truncate(text);
 }
 
 /** The one that `get` returns comes first. `undefined` unless there are several. */
@@ -58,7 +58,7 @@ export function siblingPreviewsOf(
     timestamp: write.timestamp,
     version: toVersionVector(clockOfWrite(write)),
     bytes: write.value?.length ?? 0,
-    preview: withValues ? cut(write.value ?? '') : undefined,
+    preview: withValues ? truncate(write.value ?? '') : undefined,
   }));
 }
 

@@ -3,8 +3,8 @@
  */
 import * as z from 'zod';
 import { eventRecord } from '../events/runtime-event.ts';
-import { clusterView } from '../events/views/cluster-view.ts';
 import { problem } from '../http/problem.ts';
+import { clusterView } from '../views/cluster-view.ts';
 
 const hello = z.object({
   type: z.literal('hello'),

@@ -1,13 +1,13 @@
 // What crosses the live stream changes only together with its version number.
 import { expect, test } from 'vitest';
-import * as z from 'zod';
+import { CONTRACT_VERSION, isSupportedContract } from './contract-version.ts';
 import { down } from './down.ts';
-import { PROTOCOL_VERSION } from './protocol-version.ts';
 import { up } from './up.ts';
+import * as z from 'zod';
 
 /**
  * Version → the hash of its schemas. When this test fails, the schemas have changed: raise
- * `PROTOCOL_VERSION`, say in its history what changed, and add a line here. Never change a line.
+ * `CONTRACT_VERSION`, say in its history what changed, and add a line here. Never change a line.
  */
 const fingerprints: Readonly<Record<number, string>> = {
   1: '00dd8b69',
@@ -33,12 +33,18 @@ function hashOf(text: string): string {
 const fingerprint = (): string =>
   hashOf(JSON.stringify([z.toJSONSchema(up), z.toJSONSchema(down)]));
 
-test('[WIRE1] the schemas of the live stream are those of this protocol version', () => {
-  expect(fingerprint()).toBe(fingerprints[PROTOCOL_VERSION]);
+test('[WIRE1] the schemas of the live stream are those of this contract version', () => {
+  expect(fingerprint()).toBe(fingerprints[CONTRACT_VERSION]);
 });
 
-test('[WIRE1] every protocol version has a fingerprint of its own, and this is the newest', () => {
+test('[WIRE1] every contract version has a fingerprint of its own, and this is the newest', () => {
   const versions = Object.keys(fingerprints).map(Number);
   expect(new Set(Object.values(fingerprints)).size).toBe(versions.length);
-  expect(Math.max(...versions)).toBe(PROTOCOL_VERSION);
+  expect(Math.max(...versions)).toBe(CONTRACT_VERSION);
+});
+
+test('[WIRE1] versions outside the supported range are refused', () => {
+  expect([8, CONTRACT_VERSION, CONTRACT_VERSION + 1].filter(isSupportedContract)).toEqual([
+    CONTRACT_VERSION,
+  ]);
 });

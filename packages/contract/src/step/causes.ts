@@ -3,8 +3,8 @@
  * results and mail, and with the versions of a key. Sharing a machine is no cause.
  */
 import type { EventRecord } from '../events/runtime-event.ts';
-import type { RecordOf } from '../events/views/run-view.ts';
-import { Lists } from './lists.ts';
+import type { RecordOf } from '../views/run-view.ts';
+import { Multimap } from './multimap.ts';
 import { VersionFlow } from './version-flow.ts';
 
 const callId = (of: { invocation: string; attempt: number }, node: string | undefined): string =>
@@ -33,9 +33,9 @@ class ControlFlow {
   readonly #attempts = new Map<string | undefined, Attempt>();
   readonly #starts = new Map<string, number>();
   readonly #lastOfCall = new Map<string, number>();
-  readonly #triggers = new Lists<number>();
-  readonly #mail = new Lists<number>();
-  readonly #merges = new Lists<number>();
+  readonly #triggers = new Multimap<number>();
+  readonly #mail = new Multimap<number>();
+  readonly #merges = new Multimap<number>();
 
   causesOf(record: EventRecord, index: number): Found {
     switch (record.kind) {

@@ -6,9 +6,9 @@ import type { Timeline } from './timeline.ts';
 
 /** All that could have reached it, and itself. */
 export function causalPastOf(moment: Moment): ReadonlySet<Moment> {
-  const past = new Set([moment]);
-  for (const { causes } of past) for (const cause of causes) past.add(cause);
-  return past;
+  const ancestors = new Set([moment]);
+  for (const { causes } of ancestors) for (const cause of causes) ancestors.add(cause);
+  return ancestors;
 }
 
 /** All that could know of it, and itself. */

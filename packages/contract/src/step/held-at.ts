@@ -2,7 +2,7 @@
  * Who held which version of a key at a step, as far as the events say.
  */
 import { coversVersion, joinVersions, type VersionVector } from '../values/version-vector.ts';
-import { Lists } from './lists.ts';
+import { Multimap } from './multimap.ts';
 import { BEFORE_THE_RUN, type Moment } from './steps.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -53,13 +53,13 @@ export function heldAt(
 }
 
 /** By the accesses of a key, which belong to one timeline. */
-const memo = new WeakMap<readonly Moment[], Lists<Change>>();
+const memo = new WeakMap<readonly Moment[], Multimap<Change>>();
 
-function changesOf(timeline: Timeline, key: string): Lists<Change> {
+function changesOf(timeline: Timeline, key: string): Multimap<Change> {
   const accesses = timeline.byKey.get(key) ?? [];
   const known = memo.get(accesses);
   if (known !== undefined) return known;
-  const changes = new Lists<Change>();
+  const changes = new Multimap<Change>();
   const moments = [...accesses, ...timeline.breaks].toSorted((a, b) => a.index - b.index);
   for (const moment of moments) if (moment.step === BEFORE_THE_RUN) note(changes, moment);
   for (const { place, version } of timeline.before.get(key) ?? [])
@@ -69,7 +69,7 @@ function changesOf(timeline: Timeline, key: string): Lists<Change> {
   return changes;
 }
 
-function note(changes: Lists<Change>, { record, step, isOwn, causes }: Moment): void {
+function note(changes: Multimap<Change>, { record, step, isOwn, causes }: Moment): void {
   const learn = (place: string, more: VersionVector, since = step) => {
     const had = changes.get(place).at(-1)?.version;
     const version = joinVersions(had ?? {}, more);

@@ -18,13 +18,13 @@ export function lossesOf(moments: readonly Moment[]): ReadonlyMap<Moment, Loss> 
   const losses = new Map<Moment, Loss>();
   const firstOfCall = new Map<string | undefined, Moment>();
   // What is upstream is the same for a whole call.
-  const pasts = new Map<Moment, ReadonlySet<Moment>>();
+  const causalPasts = new Map<Moment, ReadonlySet<Moment>>();
   const upstreamOf = (moment: Moment): ReadonlySet<Moment> => {
     if (moment.record.kind === 'storage.merged') return new Set(moment.causes);
     const first = firstOfCall.get(callOf(moment.record)) ?? moment;
-    const past = pasts.get(first) ?? causalPastOf(first);
-    pasts.set(first, past);
-    return past;
+    const ancestors = causalPasts.get(first) ?? causalPastOf(first);
+    causalPasts.set(first, ancestors);
+    return ancestors;
   };
   /** By key, the writes that no later one has seen. */
   const rivals = new Map<string, readonly Moment[]>();

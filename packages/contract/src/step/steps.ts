@@ -3,8 +3,8 @@
  * keys asked for together are one each.
  */
 import type { EventRecord } from '../events/runtime-event.ts';
-import type { ReadRecord } from '../events/views/run-view.ts';
 import type { VersionVector } from '../values/version-vector.ts';
+import type { ReadRecord } from '../views/run-view.ts';
 import { callOf } from './causes.ts';
 
 /** An event at its place in a timeline. */

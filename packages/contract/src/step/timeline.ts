@@ -4,8 +4,8 @@
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { HeldBefore } from '../http/invocations.ts';
 import { callOf, causesOf } from './causes.ts';
-import { Lists } from './lists.ts';
-import { lossesOf, type Loss } from './lost-writes.ts';
+import { type Loss, lossesOf } from './lost-writes.ts';
+import { Multimap } from './multimap.ts';
 import { BEFORE_THE_RUN, groupIntoSteps, type Moment, type Step } from './steps.ts';
 
 /** One node in one attempt. */
@@ -49,8 +49,8 @@ export function timelineOf(trace: Trace): Timeline {
     .filter(({ step }) => step < steps.length)
     .toSorted((a, b) => a.step - b.step);
   const ownRecords: EventRecord[] = [];
-  const transfers = new Lists<Moment>();
-  const byKey = new Lists<Moment>();
+  const transfers = new Multimap<Moment>();
+  const byKey = new Multimap<Moment>();
   for (const [index, moment] of moments.entries()) {
     moment.index = index;
     const { key, record } = moment;

@@ -2,24 +2,25 @@
  * The causes that a version brings with it: from a write to storage, on to caches, and into reads.
  */
 import type { EventRecord } from '../events/runtime-event.ts';
-import type { ReadRecord, RecordOf, WriteRecord } from '../events/views/run-view.ts';
 import { coversVersion, type VersionVector } from '../values/version-vector.ts';
-import { Lists } from './lists.ts';
+import type { ReadRecord, RecordOf, WriteRecord } from '../views/run-view.ts';
+import { Multimap } from './multimap.ts';
 
 type Merge = RecordOf<'storage.merged'>;
 type Update = RecordOf<'cache.update'>;
 type Indexed<Record> = { readonly index: number; readonly record: Record };
 
 /** A restart shortens version vectors and keeps tags. */
-export const hasSameTag = (got: ReadRecord | Update, merge: Merge): boolean =>
-  'etag' in got && got.etag !== undefined && got.etag === merge.etag;
+export const hasSameTag = (received: ReadRecord | Update, merge: Merge): boolean =>
+  'etag' in received && received.etag !== undefined && received.etag === merge.etag;
 
 /** Whether the version is proof that this merge had happened. */
-function stemsFrom(got: ReadRecord | Update, merge: Merge): boolean {
-  const { version } = got;
+function stemsFrom(received: ReadRecord | Update, merge: Merge): boolean {
+  const { version } = received;
   const { relation, incoming, after } = merge;
   if (relation === 'equal') return false;
-  if (relation !== 'dominated') return hasSameTag(got, merge) || coversVersion(version, incoming);
+  if (relation !== 'dominated')
+    return hasSameTag(received, merge) || coversVersion(version, incoming);
   // A write that lost at storage lives on in its writer's cache until the winner arrives.
   return (
     coversVersion(version, incoming) &&
@@ -30,11 +31,11 @@ function stemsFrom(got: ReadRecord | Update, merge: Merge): boolean {
 
 export class VersionFlow {
   /** By run and key. */
-  readonly #writes = new Lists<Indexed<WriteRecord>>();
+  readonly #writes = new Multimap<Indexed<WriteRecord>>();
   /** By key. */
-  readonly #merges = new Lists<Indexed<Merge>>();
+  readonly #merges = new Multimap<Indexed<Merge>>();
   /** Pushes, by worker and key. */
-  readonly #updates = new Lists<Indexed<Update>>();
+  readonly #updates = new Multimap<Indexed<Update>>();
 
   causesOf(record: EventRecord, index: number): readonly (number | undefined)[] {
     switch (record.kind) {
@@ -75,8 +76,9 @@ export class VersionFlow {
     return [...new Map(ofAttempt.map(({ record, index }) => [record.node, index])).values()];
   }
 
-  #mergeBehind(got: ReadRecord | Update): number | undefined {
-    return this.#merges.get(got.key).findLast(({ record }) => stemsFrom(got, record))?.index;
+  #mergeBehind(received: ReadRecord | Update): number | undefined {
+    return this.#merges.get(received.key).findLast(({ record }) => stemsFrom(received, record))
+      ?.index;
   }
 
   #sourcesOf(read: ReadRecord): readonly (number | undefined)[] {

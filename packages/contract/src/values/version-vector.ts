@@ -2,8 +2,14 @@
  * The public form of a vector clock: an object from writer id to count (api.md, "Keys"), writers sorted.
  */
 import * as z from 'zod';
-import { countOf, setOwn, type VectorClock } from '@stormglass/core';
-import type { WriterId } from '@stormglass/core';
+import {
+  compareClocks,
+  countOf,
+  type Ordering,
+  setOwn,
+  type VectorClock,
+  type WriterId,
+} from '@stormglass/core';
 
 export const versionVector = z.record(z.string(), z.number());
 export type VersionVector = Readonly<Record<string, number>>;
@@ -51,3 +57,10 @@ export function joinVersions(a: VersionVector, b: VersionVector): VersionVector 
   const newer = Object.entries(b).filter(([writer, count]) => count > (a[writer] ?? 0));
   return { ...a, ...Object.fromEntries(newer) };
 }
+
+export const fromVersionVector = (version: VersionVector): VectorClock =>
+  new Map(Object.entries(version));
+
+/** How `a` stands to `b` in the partial order of vector clocks. */
+export const compareVersions = (a: VersionVector, b: VersionVector): Ordering =>
+  compareClocks(fromVersionVector(a), fromVersionVector(b));

@@ -3,9 +3,11 @@
  * seen when it is not. So a writer that has read a version always writes a larger timestamp,
  * however wrong its wall clock is.
  */
-import { assert } from '../assert.ts';
-import type { WriterId } from '../ids.ts';
-import type { HybridTimestamp } from '../lattice/capsule.ts';
+import { assert } from '../base/assert.ts';
+import type { WriterId } from '../base/ids.ts';
+
+/** Hybrid logical clock: wall milliseconds × 4096 plus a logical part. A safe integer until 2039. */
+export type HybridTimestamp = number;
 
 export const HYBRID_TICKS_PER_MS = 4096;
 

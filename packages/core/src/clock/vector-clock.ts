@@ -2,9 +2,9 @@
  * Vector clocks: writer → count, absent is 0 (protocols.md 2.4, "order used everywhere"; T1).
  * A `Map`, not an object: a writer named `__proto__` must not disappear.
  */
-import { copyOfMap } from '../copy-of-map.ts';
-import type { WriterId } from '../ids.ts';
-import { compareTexts } from '../text-order.ts';
+import type { WriterId } from '../base/ids.ts';
+import { copyOfMap } from '../collections/grown-map.ts';
+import { compareTexts } from '../text/text-order.ts';
 
 export type VectorClock = ReadonlyMap<WriterId, number>;
 export type Ordering = 'before' | 'same' | 'after' | 'concurrent';
@@ -89,7 +89,7 @@ export function meetClocks(a: VectorClock, b: VectorClock): VectorClock {
 }
 
 /** A sentence names no more writers of a clock than this: those of a hot key can be thousands. */
-const WRITERS_TOLD_MAX = 8;
+const WRITERS_SHOWN_MAX = 8;
 
 /**
  * For people and logs: `{w1.1:3,w2.1:1}`, writers sorted, zeros left out; of very many writers the
@@ -115,8 +115,8 @@ function formatEntries(clock: VectorClock): string {
     .filter(([, count]) => count > 0)
     .toSorted(([a], [b]) => compareTexts(a, b))
     .map(([writer, count]) => `${writer}:${count}`);
-  const rest = parts.length - WRITERS_TOLD_MAX;
-  if (rest > 0) parts.splice(WRITERS_TOLD_MAX, rest, `and ${rest} more`);
+  const rest = parts.length - WRITERS_SHOWN_MAX;
+  if (rest > 0) parts.splice(WRITERS_SHOWN_MAX, rest, `and ${rest} more`);
   return `{${parts.join(',')}}`;
 }
 

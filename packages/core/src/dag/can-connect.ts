@@ -2,9 +2,9 @@
  * Whether an edge may be drawn, and the sentence to show where it may not (studio.md 3.4, "Rules
  * for links").
  */
-import type { NodeId } from '../ids.ts';
-import type { DagEdge, Parameter } from './dag.ts';
+import type { NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
+import type { DagEdge, Parameter } from './dag.ts';
 import { findPath } from './find-cycles.ts';
 import { type FunctionOf, loopText } from './validate-dag.ts';
 

@@ -1,18 +1,12 @@
 /**
  * The shape of a DAG, apart from its name and options: orders, ends, and the edges of a node.
  */
-import { assert } from '../assert.ts';
-import type { NodeId } from '../ids.ts';
-import type { Dag, DagEdge } from './dag.ts';
+import { assert } from '../base/assert.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Dag } from './dag.ts';
 
 /** Enough of a DAG to ask about its shape; a draft that is not registered yet will do. */
 export type DagShape = Pick<Dag, 'nodes' | 'edges'>;
-
-export const incomingEdges = (dag: DagShape, node: NodeId): readonly DagEdge[] =>
-  dag.edges.filter((edge) => edge.to === node);
-
-export const outgoingEdges = (dag: DagShape, node: NodeId): readonly DagEdge[] =>
-  dag.edges.filter((edge) => edge.from === node);
 
 /** The nodes that wait for nothing, in the order of the DAG. */
 export function sourcesOf(dag: DagShape): readonly NodeId[] {

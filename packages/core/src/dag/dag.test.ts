@@ -1,17 +1,10 @@
 // What a DAG may look like, what is said when it does not, and its shape.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { breaksDag } from './breaks-dag.ts';
 import { canConnect } from './can-connect.ts';
+import { type DagShape, sinksOf, sourcesOf, topologicalOrder } from './dag-shape.ts';
 import type { DagEdge, DagProblem } from './dag.ts';
-import {
-  type DagShape,
-  incomingEdges,
-  outgoingEdges,
-  sinksOf,
-  sourcesOf,
-  topologicalOrder,
-} from './dag-shape.ts';
-import { missingArguments } from './missing-arguments.ts';
 import { describeDagProblem, validateDag } from './validate-dag.ts';
 
 const required = (name: string) => ({ name, required: true });
@@ -142,12 +135,10 @@ test('[DAG3] every node comes after those it waits for, and every node comes', (
   expect(() => topologicalOrder(dag('a b', 'a b', 'b a'))).toThrow('a, b wait for a cycle');
 });
 
-test('the ends of a DAG and the edges of a node', () => {
+test('the sources and sinks of a DAG', () => {
   const so = dag('a b c lone', 'a b', 'b c', 'a c y');
   expect(sourcesOf(so)).toEqual(['a', 'lone']);
   expect(sinksOf(so)).toEqual(['c', 'lone']);
-  expect(incomingEdges(so, 'c')).toEqual([edge('b c'), edge('a c y')]);
-  expect(outgoingEdges(so, 'a')).toEqual([edge('a b'), edge('a c y')]);
 });
 
 test.each([
@@ -175,12 +166,16 @@ test('[DAG4] an edge into a function without code may be drawn: there is nothing
   });
 });
 
-test('[DAG5] a required parameter needs an edge or an argument, one with a default does not', () => {
-  const given = (node: string, parameter: string) => node === 'a' && parameter === 'x';
-  expect(missingArguments(dag('a b', 'a b y'), functionOf, given)).toEqual([
-    { node: 'a', parameter: 'y' },
-    { node: 'b', parameter: 'x' },
-  ]);
+test('[DAG5] a parameter that loses its default breaks a DAG, unless an edge fills it', () => {
+  const optional = { name: 'g', parameters: [{ name: 'y', required: false }] };
+  const required = { name: 'g', parameters: [{ name: 'y', required: true }] };
+  const nodes = [
+    { id: 'a', function: 'f' },
+    { id: 'b', function: 'g' },
+  ];
+  expect(breaksDag({ nodes, edges: [] }, optional, required)).toBe(true);
+  expect(breaksDag({ nodes, edges: [edge('a b y')] }, optional, required)).toBe(false);
+  expect(breaksDag({ nodes, edges: [] }, required, optional)).toBe(false);
 });
 
 test('[DAG1] each problem is one sentence that says what to do', () => {

@@ -1,8 +1,8 @@
 /**
  * The DAG model: nodes name functions, edges carry a result into a parameter (api.md, "DAGs").
  */
-import type { DagName, FunctionName, NodeId } from '../ids.ts';
-import type { ConsistencyLevel } from '../session/consistency-level.ts';
+import type { ConsistencyLevel } from '../base/consistency-level.ts';
+import type { DagName, ExecutorId, FunctionName, NodeId, WorkerId } from '../base/ids.ts';
 
 export interface DagNode {
   readonly id: NodeId;
@@ -76,3 +76,11 @@ export type DagProblem =
     }
   | { readonly type: 'duplicate-node'; readonly node: NodeId }
   | { readonly type: 'parameter-bound-twice'; readonly node: NodeId; readonly parameter: string };
+
+export interface Placement {
+  readonly worker: WorkerId;
+  readonly executor: ExecutorId;
+}
+
+/** Where each node of one attempt runs. */
+export type Schedule = ReadonlyMap<NodeId, Placement>;

@@ -1,8 +1,8 @@
 /**
  * The cycles that keep a graph from being a DAG, and the path that an edge would close.
  */
-import { must } from '../assert.ts';
-import type { NodeId } from '../ids.ts';
+import { must } from '../base/assert.ts';
+import type { NodeId } from '../base/ids.ts';
 import { type DagShape, peel } from './dag-shape.ts';
 
 /**

@@ -1,6 +1,6 @@
 // Which keys can still be read behind an edge: by what is there, and by branches that meet it.
 import { expect, test } from 'vitest';
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../base/ids.ts';
 import { keysReadAfter } from './keys-read-after.ts';
 
 /** Edges as `a>b`; nodes without keys may read anything. */

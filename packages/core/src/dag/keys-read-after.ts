@@ -2,7 +2,7 @@
  * What functions can still read once a result has gone along an edge (protocols.md 2.8): known where
  * no function behind the edge is given `cloud`, because then it reads what its arguments name.
  */
-import type { Key, NodeId } from '../ids.ts';
+import type { Key, NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
 
 export interface ReadingNodes {

@@ -2,9 +2,9 @@
  * Resolves a DAG against the functions that are registered now. The server binds arguments by the plan, and
  * the scheduler places nodes by it.
  */
-import { fail, type Result, succeed } from '../failure.ts';
-import type { FunctionName, NodeId } from '../ids.ts';
-import type { ConsistencyLevel } from '../session/consistency-level.ts';
+import type { ConsistencyLevel } from '../base/consistency-level.ts';
+import { fail, type Result, succeed } from '../base/failure.ts';
+import type { FunctionName, NodeId } from '../base/ids.ts';
 import type { Dag, FunctionDefinition } from './dag.ts';
 
 type FindFunction = (name: FunctionName) => FunctionDefinition | undefined;

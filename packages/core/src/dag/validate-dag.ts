@@ -2,9 +2,9 @@
  * What is wrong with a DAG that somebody wants to register (api.md, "DAGs"). The server and the
  * studio ask the same.
  */
-import type { FunctionName, NodeId } from '../ids.ts';
-import type { DagProblem, FunctionDefinition } from './dag.ts';
+import type { FunctionName, NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
+import type { DagProblem, FunctionDefinition } from './dag.ts';
 import { findCycles } from './find-cycles.ts';
 
 /** The parameters of a registered function, `undefined` when it is not registered. */

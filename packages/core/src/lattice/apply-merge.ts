@@ -1,21 +1,15 @@
 /**
  * `cloud.merge`: an operand becomes the capsule that has to be joined into the key.
  */
-import type { Dependencies } from '../causality/dependencies.ts';
+import type { WriterId } from '../base/ids.ts';
+import type { Dependencies } from '../clock/dependencies.ts';
+import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import { clockOf } from '../clock/vector-clock.ts';
-import type { WriterId } from '../ids.ts';
 import { isDeleted } from './capsule-view.ts';
-import type {
-  Capsule,
-  CounterShare,
-  HybridTimestamp,
-  MapField,
-  MergedMetadata,
-  MergeOperand,
-} from './capsule.ts';
+import type { Capsule, CounterShare, MapField, MergedMetadata, MergeOperand } from './capsule.ts';
 import { addToShare, NO_SHARE } from './counter-capsule.ts';
-import { partOf, withTombstonesOf } from './kinds.ts';
 import type { LatticeMismatch } from './join-capsules.ts';
+import { partOf, withTombstonesOf } from './kinds.ts';
 
 /** The dot, time and causal past of one merge or delete. */
 export interface MergeStamp {

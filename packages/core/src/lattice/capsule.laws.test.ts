@@ -1,19 +1,22 @@
 // The lattice laws over what can happen to a key: first every short history, then random longer ones.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { dependenciesCover } from '../causality/dependencies.ts';
 import { clocksEqual, covers, joinClocks, type Ordering } from '../clock/vector-clock.ts';
 import { historyArbitrary, type HistoryStep, playHistory } from '../testkit/capsule-histories.ts';
-import { lawViolations } from './laws.ts';
-import type { Capsule, CapsuleKind } from './capsule.ts';
+import {
+  compareCapsules,
+  counterLattice,
+  dependenciesCover,
+  mapLattice,
+  maxLattice,
+  registerLattice,
+  setLattice,
+} from '../testkit/capsule-lattices.ts';
+import { type Lattice, lawViolations } from '../testkit/lattice-laws.ts';
 import { dependenciesOf, siblingsOf, versionOf } from './capsule-view.ts';
-import { counterLattice } from './counter-capsule.ts';
-import { compareCapsules, isMismatch, joinCapsules } from './join-capsules.ts';
-import type { Lattice } from './lattice.ts';
-import { mapLattice } from './map-capsule.ts';
-import { maxLattice } from './max-capsule.ts';
-import { isCausalWrite, registerLattice } from './register-capsule.ts';
-import { setLattice } from './set-capsule.ts';
+import type { Capsule, CapsuleKind } from './capsule.ts';
+import { isMismatch, joinCapsules } from './join-capsules.ts';
+import { isCausalWrite } from './register-capsule.ts';
 
 const bottoms: { readonly [K in CapsuleKind]: Capsule } = {
   register: registerLattice.bottom,

@@ -2,15 +2,13 @@
  * The capsule: the one lattice that a key holds, with the metadata that orders it (protocols.md
  * decisions 1 and 2). Immutable plain data. A key keeps the kind of its first write until it is deleted.
  */
-import type { Dependencies } from '../causality/dependencies.ts';
+import type { EncodedValue, WriterId } from '../base/ids.ts';
+import type { Dependencies } from '../clock/dependencies.ts';
+import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
-import type { EncodedValue, WriterId } from '../ids.ts';
 
 export const capsuleKinds = ['register', 'counter', 'set', 'map', 'max'] as const;
 export type CapsuleKind = (typeof capsuleKinds)[number];
-
-/** Hybrid logical clock: wall milliseconds × 4096 plus a logical part. A safe integer until 2039. */
-export type HybridTimestamp = number;
 
 /** The clock entry under which every LWW write counts: its counter is the write's hybrid timestamp. */
 export const LWW_WRITER: WriterId = 'lww';

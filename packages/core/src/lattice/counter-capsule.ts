@@ -1,9 +1,9 @@
 /**
  * The counter: per writer the sums of its increments and of its decrements, joined by maximum.
  */
+import { joinEntries } from '../collections/grown-map.ts';
 import type { CounterCapsule, CounterShare } from './capsule.ts';
-import { type Lattice, orderOf } from './lattice.ts';
-import { BOTTOM_METADATA, joinEntries, joinMerged } from './merged-metadata.ts';
+import { joinMerged } from './merged-metadata.ts';
 
 export const NO_SHARE: CounterShare = { up: 0, down: 0 };
 
@@ -19,12 +19,6 @@ function joinStates(a: CounterCapsule, b: CounterCapsule): CounterCapsule {
 
 export const joinCounters = (a: CounterCapsule, b: CounterCapsule): CounterCapsule =>
   joinMerged(a, b, joinStates, (state, metadata) => ({ ...state, ...metadata }));
-
-export const counterLattice: Lattice<CounterCapsule> = {
-  bottom: { kind: 'counter', ...BOTTOM_METADATA, shares: new Map() },
-  join: joinCounters,
-  compare: (a, b) => orderOf(joinCounters, a, b),
-};
 
 export function counterTotal(capsule: CounterCapsule): number {
   let total = 0;

@@ -1,14 +1,15 @@
 /**
  * `cloud.delete`: a tombstone write on a register, a new epoch on everything else.
  */
-import { joinDependencies } from '../causality/dependencies.ts';
+import type { ConsistencyLevel } from '../base/consistency-level.ts';
+import type { Failure } from '../base/failure.ts';
+import type { Key } from '../base/ids.ts';
+import { joinDependencies } from '../clock/dependencies.ts';
 import { clockOf, joinClocks } from '../clock/vector-clock.ts';
-import type { Key } from '../ids.ts';
-import type { ConsistencyLevel } from '../session/consistency-level.ts';
 import type { MergeStamp } from './apply-merge.ts';
-import { newestTimestamp } from './capsule-view.ts';
+import { isDeleted, newestTimestamp } from './capsule-view.ts';
 import type { Capsule, MergedMetadata } from './capsule.ts';
-import { withTombstonesOf } from './kinds.ts';
+import { partOf, withTombstonesOf } from './kinds.ts';
 import { registerOf } from './register-capsule.ts';
 import { holdsCausalWrites, registerWrite } from './write-register.ts';
 
@@ -64,4 +65,14 @@ function tombstone(held: Capsule | undefined, by: DeletionStamp): Capsule {
     timestamp: by.timestamp,
   });
   return registerOf(write);
+}
+
+/** @param after the key with `incoming` joined in */
+export function lateMergeFailure(key: Key, incoming: Capsule, after: Capsule): Failure | undefined {
+  if (incoming.kind === 'register' || isDeleted(incoming)) return undefined;
+  const part = partOf(after, incoming.kind);
+  if (part === undefined || part.kind === 'register' || part.epoch === incoming.epoch)
+    return undefined;
+  const detail = `The key ${JSON.stringify(key)} was deleted between a merge into it and the commit.`;
+  return { type: 'key-deleted', key, detail };
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { canonicalJson } from '../canonical-json.ts';
+import { canonicalJson } from '../text/canonical-json.ts';
 import { distinctElements } from './distinct-elements.ts';
 
 test('exactly the elements with one canonical text are one', () => {

@@ -2,9 +2,9 @@
  * Elements of a set that differ only in the order of their fields are one. That is settled when the set is
  * read: an element keeps the order in which it was written, and with it its place among the others.
  */
-import { must } from '../assert.ts';
-import { canonicalJson } from '../canonical-json.ts';
-import type { EncodedValue } from '../ids.ts';
+import { must } from '../base/assert.ts';
+import type { EncodedValue } from '../base/ids.ts';
+import { canonicalJson } from '../text/canonical-json.ts';
 
 const mix = (hash: number, part: number): number =>
   Math.imul(hash ^ (hash >>> 15) ^ part, 0x5b_d1_e9_95);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { afterRestart } from './after-restart.ts';
 import { applyMerge } from './apply-merge.ts';
 import type { Capsule, MergeOperand } from './capsule.ts';

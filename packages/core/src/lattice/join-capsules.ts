@@ -1,6 +1,8 @@
 /**
  * The join of any two capsules of one key, their order, and what an incoming capsule meant to a replica.
  */
+import type { Failure } from '../base/failure.ts';
+import type { Key } from '../base/ids.ts';
 import { compareClocks, joinClocks, type Ordering } from '../clock/vector-clock.ts';
 import { rememberVersion, versionOf } from './capsule-view.ts';
 import type { Capsule, CapsuleKind, CapsuleOrAbsent } from './capsule.ts';
@@ -76,17 +78,6 @@ function joinOfKind(a: Capsule, b: Capsule): Capsule {
   throw new Error(`A ${a.kind} and a ${b.kind} are of two kinds`);
 }
 
-/**
- * The order of the lattice, finer than the order of versions. Capsules of two kinds that do not join are
- * concurrent.
- */
-export function compareCapsules(a: Capsule, b: Capsule): Ordering {
-  const aAbsorbsB = joinCapsules(a, b) === a;
-  const bAbsorbsA = joinCapsules(b, a) === b;
-  if (aAbsorbsB) return bAbsorbsA ? 'same' : 'after';
-  return bAbsorbsA ? 'before' : 'concurrent';
-}
-
 export type MergeRelation = 'new' | 'dominates' | 'dominated' | 'equal' | 'concurrent';
 
 const RELATION: Readonly<Record<Ordering, MergeRelation>> = {
@@ -104,3 +95,14 @@ export function relationOf(before: Capsule | undefined, incoming: Capsule): Merg
   if (before === undefined) return 'new';
   return RELATION[compareClocks(versionOf(before), versionOf(incoming))];
 }
+
+export const mismatchFailure = (
+  key: Key,
+  { held, offered }: LatticeMismatch['mismatch'],
+): Failure => ({
+  type: 'lattice-mismatch',
+  key,
+  detail:
+    `The key ${JSON.stringify(key)} holds a ${held}; a ${offered} cannot be joined into it. ` +
+    'Delete the key or use another one.',
+});

@@ -1,7 +1,7 @@
 // Registers with very many writes: what the join answers, and how much it looks at for that.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import {
   clocksEqual,
   countOf,
@@ -9,8 +9,8 @@ import {
   joinClocks,
   type VectorClock,
 } from '../clock/vector-clock.ts';
-import { LWW_WRITER, type RegisterCapsule, type RegisterWrite } from './capsule.ts';
 import { versionOf } from './capsule-view.ts';
+import { LWW_WRITER, type RegisterCapsule, type RegisterWrite } from './capsule.ts';
 import { clockOfWrite, joinRegisters } from './register-capsule.ts';
 
 interface Step {
@@ -56,8 +56,8 @@ const isReplacedBy = (older: RegisterWrite, newer: RegisterWrite): boolean => {
 /** The maximal writes, newest first, by the definition and nothing else. */
 function maximal(writes: readonly RegisterWrite[]): RegisterCapsule {
   const once = [...new Map(writes.map((write) => [write.writer, write])).values()];
-  const kept = once.filter((write) => !once.some((other) => isReplacedBy(write, other)));
-  return { kind: 'register', writes: kept.toSorted((a, b) => b.timestamp - a.timestamp) };
+  const retained = once.filter((write) => !once.some((other) => isReplacedBy(write, other)));
+  return { kind: 'register', writes: retained.toSorted((a, b) => b.timestamp - a.timestamp) };
 }
 
 test('[CR1] a join of many writes is the maximal writes of both, as one by one', () => {

@@ -1,10 +1,10 @@
 // Counter, set, map and max: merges, deletes, epochs, and what they look like from outside.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { formatClock } from '../clock/vector-clock.ts';
+import { compareCapsules } from '../testkit/capsule-lattices.ts';
 import { applyMerge, type MergeStamp } from './apply-merge.ts';
-import type { Capsule, CounterShare, MergeOperand } from './capsule.ts';
 import {
   dependenciesOf,
   encodedBytes,
@@ -13,8 +13,9 @@ import {
   valueOf,
   versionOf,
 } from './capsule-view.ts';
+import type { Capsule, CounterShare, MergeOperand } from './capsule.ts';
 import { deletion } from './delete-capsule.ts';
-import { compareCapsules, isMismatch, joinCapsules, relationOf } from './join-capsules.ts';
+import { isMismatch, joinCapsules, relationOf } from './join-capsules.ts';
 import { registerOf } from './register-capsule.ts';
 
 const by = (

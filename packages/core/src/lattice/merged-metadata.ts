@@ -4,16 +4,9 @@
  * state) compared epoch first. The epoch is totally ordered, which is what makes such a pair a
  * lattice.
  */
-import { joinDependencies, NO_DEPENDENCIES } from '../causality/dependencies.ts';
-import { entriesToJoin, writableMap } from '../causality/own-map.ts';
-import { EMPTY_CLOCK, joinClocks } from '../clock/vector-clock.ts';
+import { joinDependencies } from '../clock/dependencies.ts';
+import { joinClocks } from '../clock/vector-clock.ts';
 import type { MergedMetadata } from './capsule.ts';
-
-export const BOTTOM_METADATA: MergedMetadata = {
-  epoch: 0,
-  clock: EMPTY_CLOCK,
-  dependencies: NO_DEPENDENCIES,
-};
 
 /**
  * Joins two capsules of one kind. The clock is joined across epochs as well: a merge that a delete
@@ -39,21 +32,4 @@ export function joinMerged<T extends MergedMetadata>(
 function newestEpochOf<T extends MergedMetadata>(a: T, b: T, joinStates: (a: T, b: T) => T): T {
   if (a.epoch === b.epoch) return joinStates(a, b);
   return a.epoch > b.epoch ? a : b;
-}
-
-/** The union of two maps whose common entries are joined; `a` itself when `b` adds nothing. */
-export function joinEntries<K, V>(
-  a: ReadonlyMap<K, V>,
-  b: ReadonlyMap<K, V>,
-  join: (a: V, b: V) => V,
-): ReadonlyMap<K, V> {
-  let joined: Map<K, V> | undefined;
-  for (const [key, value] of entriesToJoin(a, b)) {
-    const before = a.get(key);
-    const after = before === undefined ? value : join(before, value);
-    if (before !== undefined && after === before) continue;
-    joined ??= writableMap(a, false);
-    joined.set(key, after);
-  }
-  return joined ?? a;
 }

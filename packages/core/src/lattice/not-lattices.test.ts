@@ -2,8 +2,7 @@
 // brings them back.
 import { expect, test } from 'vitest';
 import { compareClocks, joinClocks, type VectorClock } from '../clock/vector-clock.ts';
-import { lawViolations } from './laws.ts';
-import type { Lattice } from './lattice.ts';
+import { type Lattice, lawViolations } from '../testkit/lattice-laws.ts';
 
 interface Stamped {
   readonly timestamp: number;

@@ -1,11 +1,12 @@
 // What a register holds after writes that saw each other or did not: T2, T3, T4 and decision 2.
 import { expect, test } from 'vitest';
-import { type Dependencies, NO_DEPENDENCIES } from '../causality/dependencies.ts';
-import { EMPTY_CLOCK, formatClock } from '../clock/vector-clock.ts';
+import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { nextTimestamp } from '../clock/hybrid-clock.ts';
-import type { RegisterCapsule, RegisterWrite } from './capsule.ts';
+import { EMPTY_CLOCK, formatClock } from '../clock/vector-clock.ts';
+import { registerLattice } from '../testkit/capsule-lattices.ts';
 import { dependenciesOf, newestTimestamp, siblingsOf, valueOf, versionOf } from './capsule-view.ts';
-import { joinRegisters, registerLattice, registerOf } from './register-capsule.ts';
+import type { RegisterCapsule, RegisterWrite } from './capsule.ts';
+import { joinRegisters, registerOf } from './register-capsule.ts';
 
 const lww = (timestamp: number, writer: string, value: string): RegisterCapsule =>
   registerOf({

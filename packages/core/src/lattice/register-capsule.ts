@@ -6,18 +6,17 @@
  * The order is transitive, and so the join a lattice, as long as every writer keeps one rule [CR4]:
  * what it publishes for a key includes what it published for that key before.
  */
-import { assert } from '../assert.ts';
+import { assert } from '../base/assert.ts';
+import type { WriterId } from '../base/ids.ts';
 import {
   countOf,
   growClock,
   joinAllClocks,
-  withCount,
   type VectorClock,
+  withCount,
 } from '../clock/vector-clock.ts';
-import { compareTexts } from '../text-order.ts';
-import type { WriterId } from '../ids.ts';
+import { compareTexts } from '../text/text-order.ts';
 import { LWW_WRITER, type RegisterCapsule, type RegisterWrite } from './capsule.ts';
-import { type Lattice, orderOf } from './lattice.ts';
 
 export const isCausalWrite = (write: RegisterWrite): write is RegisterWrite & { counter: number } =>
   write.counter !== undefined;
@@ -86,8 +85,8 @@ const dotText = ({ writer, counter }: RegisterWrite): string => `${counter} ${wr
 /** Up to so many writes an index costs more than it saves. */
 const FEW_WRITES = 8;
 
-const knowsOf = (writes: readonly RegisterWrite[], questions: number): Knows =>
-  Math.min(writes.length, questions) <= FEW_WRITES ? anyOf(writes) : indexOf(writes);
+const knowsOf = (writes: readonly RegisterWrite[], lookups: number): Knows =>
+  Math.min(writes.length, lookups) <= FEW_WRITES ? anyOf(writes) : indexOf(writes);
 
 /** The writes of either that no write of the other has replaced. `a` itself when `b` adds nothing. */
 export function joinRegisters(a: RegisterCapsule, b: RegisterCapsule): RegisterCapsule {
@@ -96,17 +95,11 @@ export function joinRegisters(a: RegisterCapsule, b: RegisterCapsule): RegisterC
   const added = b.writes.filter((write) => !isKnown(write));
   if (added.length === 0) return a;
   const isReplaced = knowsOf(added, a.writes.length);
-  const kept = a.writes.filter((held) => !isReplaced(held));
-  if (kept.length === 0 && added.length === b.writes.length) return b;
-  const writes = [...kept, ...added].toSorted((x, y) => compareAge(y, x));
+  const retained = a.writes.filter((held) => !isReplaced(held));
+  if (retained.length === 0 && added.length === b.writes.length) return b;
+  const writes = [...retained, ...added].toSorted((x, y) => compareAge(y, x));
   return { kind: 'register', writes };
 }
-
-export const registerLattice: Lattice<RegisterCapsule> = {
-  bottom: { kind: 'register', writes: [] },
-  join: joinRegisters,
-  compare: (a, b) => orderOf(joinRegisters, a, b),
-};
 
 const dotOf = (write: RegisterWrite): readonly [WriterId, number] =>
   isCausalWrite(write) ? [write.writer, write.counter] : [LWW_WRITER, write.timestamp];

@@ -1,15 +1,16 @@
 // A deleted key is free: it may hold any kind of lattice, and nothing of what it was comes back.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { clocksEqual, joinClocks } from '../clock/vector-clock.ts';
+import { compareCapsules } from '../testkit/capsule-lattices.ts';
 import { reuseArbitrary, reuseKey } from '../testkit/reused-key-histories.ts';
 import { afterRestart } from './after-restart.ts';
 import { applyMerge, type MergeStamp } from './apply-merge.ts';
-import type { Capsule, MergeOperand } from './capsule.ts';
 import { dependenciesOf, isDeleted, valueOf, versionOf } from './capsule-view.ts';
+import type { Capsule, MergeOperand } from './capsule.ts';
 import { deletion } from './delete-capsule.ts';
-import { compareCapsules, isMismatch, joinCapsules } from './join-capsules.ts';
+import { isMismatch, joinCapsules } from './join-capsules.ts';
 import { withTombstonesOf } from './kinds.ts';
 import { registerOf } from './register-capsule.ts';
 import { withDependencies } from './with-dependencies.ts';

@@ -2,8 +2,7 @@
  * The set: JSON texts, joined by union. distinct-elements.ts says which of them a reader gets.
  */
 import type { SetCapsule } from './capsule.ts';
-import { type Lattice, orderOf } from './lattice.ts';
-import { BOTTOM_METADATA, joinMerged } from './merged-metadata.ts';
+import { joinMerged } from './merged-metadata.ts';
 
 function joinStates(a: SetCapsule, b: SetCapsule): SetCapsule {
   if (b.elements.isSubsetOf(a.elements)) return a;
@@ -12,9 +11,3 @@ function joinStates(a: SetCapsule, b: SetCapsule): SetCapsule {
 
 export const joinSets = (a: SetCapsule, b: SetCapsule): SetCapsule =>
   joinMerged(a, b, joinStates, (state, metadata) => ({ ...state, ...metadata }));
-
-export const setLattice: Lattice<SetCapsule> = {
-  bottom: { kind: 'set', ...BOTTOM_METADATA, elements: new Set() },
-  join: joinSets,
-  compare: (a, b) => orderOf(joinSets, a, b),
-};

@@ -1,7 +1,7 @@
 /**
  * A capsule with other dependencies: of a register each write has its own.
  */
-import type { Dependencies } from '../causality/dependencies.ts';
+import type { Dependencies } from '../clock/dependencies.ts';
 import type { Capsule, RegisterCapsule } from './capsule.ts';
 
 /**

@@ -2,7 +2,7 @@
  * Each capsule that comes over a link has empty maps of its own, which take more memory than most values.
  * Where many capsules are kept, all of them have the same ones.
  */
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { EMPTY_CLOCK } from '../clock/vector-clock.ts';
 import type { Capsule, RegisterWrite } from './capsule.ts';
 

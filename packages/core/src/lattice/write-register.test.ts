@@ -1,14 +1,11 @@
 // Which write each level makes of a put or a delete.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  type Dependencies,
-  dependenciesCover,
-  NO_DEPENDENCIES,
-} from '../causality/dependencies.ts';
+import { type ConsistencyLevel, consistencyLevels } from '../base/consistency-level.ts';
+import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { covers, formatClock, joinClocks } from '../clock/vector-clock.ts';
-import { type ConsistencyLevel, consistencyLevels } from '../session/consistency-level.ts';
 import { historyArbitrary, playHistory } from '../testkit/capsule-histories.ts';
+import { dependenciesCover } from '../testkit/capsule-lattices.ts';
 import { dependenciesOf, siblingsOf, valueOf, versionOf } from './capsule-view.ts';
 import { deletion } from './delete-capsule.ts';
 import { joinRegisters, registerOf } from './register-capsule.ts';

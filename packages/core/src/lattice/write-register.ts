@@ -1,17 +1,18 @@
 /**
  * `cloud.put`: which write a level makes of a value (protocols.md decision 2 and the write rule of 2.8).
  */
+import { type ConsistencyLevel, isCausal, ordersAcrossKeys } from '../base/consistency-level.ts';
+import type { EncodedValue, Key, WriterId } from '../base/ids.ts';
 import {
   type Dependencies,
   joinDependencies,
   NO_DEPENDENCIES,
   withoutKey,
-} from '../causality/dependencies.ts';
+} from '../clock/dependencies.ts';
+import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import { covers, EMPTY_CLOCK, joinClocks, type VectorClock } from '../clock/vector-clock.ts';
-import type { EncodedValue, Key, WriterId } from '../ids.ts';
-import { type ConsistencyLevel, isCausal, ordersAcrossKeys } from '../session/consistency-level.ts';
 import { dependenciesOf, versionOf } from './capsule-view.ts';
-import { type Capsule, type HybridTimestamp, LWW_WRITER, type RegisterWrite } from './capsule.ts';
+import { type Capsule, LWW_WRITER, type RegisterWrite } from './capsule.ts';
 import { partOf } from './kinds.ts';
 import { isCausalWrite } from './register-capsule.ts';
 
@@ -62,8 +63,8 @@ export function registerWrite(input: RegisterWriteInput): RegisterWrite {
   const knowsAll = context === version;
   if (isCausal(level)) {
     const dependencies = ordersAcrossKeys(level)
-      ? joinDependencies(closedBeside(known, key, context), inherited)
-      : joinDependencies(inherited, closedBeside(replaced, key, context));
+      ? joinDependencies(withoutCoveredKey(known, key, context), inherited)
+      : joinDependencies(inherited, withoutCoveredKey(replaced, key, context));
     return { writer, timestamp, counter, context, dependencies, value };
   }
   if (namesCausalWriter(knowsAll ? writtenOf(seen) : context)) {
@@ -77,7 +78,7 @@ export function registerWrite(input: RegisterWriteInput): RegisterWrite {
  * What is known of the key itself through dependencies, and is not in the context, stays: the write
  * does not replace it, so whoever sees the write has to see that beside it.
  */
-function closedBeside(known: Dependencies, key: Key, context: VectorClock): Dependencies {
+function withoutCoveredKey(known: Dependencies, key: Key, context: VectorClock): Dependencies {
   const ofKey = known.get(key);
   const others = withoutKey(known, key);
   return ofKey === undefined || covers(context, ofKey) ? others : new Map(others).set(key, ofKey);

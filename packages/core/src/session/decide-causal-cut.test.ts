@@ -1,7 +1,7 @@
 // `causal-cut`: what an attempt reads is one version of each key, and together a causal cut, in
 // whatever order it reads.
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
 import { applyMerge } from '../lattice/apply-merge.ts';
 import { dependenciesOf } from '../lattice/capsule-view.ts';
@@ -27,7 +27,7 @@ function version(counts: Counts, needs: Readonly<Record<string, Counts>> = {}): 
     counter,
     timestamp: counter,
     context: new Map(entries.slice(0, -1)),
-    dependencies: new Map(Object.entries(needs).map(([key, bound]) => [key, clock(bound)])),
+    dependencies: new Map(Object.entries(needs).map(([key, required]) => [key, clock(required)])),
     value: JSON.stringify(counts),
   });
 }
@@ -42,7 +42,7 @@ const having = (session: Session, key: string, capsule: CapsuleOrAbsent, self = 
     closure: capsule === 'absent' ? NO_DEPENDENCIES : dependenciesOf(capsule),
   });
 
-const ask = (changes: Partial<ReadInput>): ReadInput => ({
+const inputWith = (changes: Partial<ReadInput>): ReadInput => ({
   key: 'photo',
   session: begun,
   self: 'w2',
@@ -61,42 +61,42 @@ const newPhoto = version({ q: 1, r: 1 }, { acl: { o: 1, p: 1 } });
 const publicRead = having(begun, 'acl', oldAcl);
 
 test('[SC8] a photo that needs a newer list than the one read is not served (S4b)', () => {
-  const asked = ask({ session: publicRead, local: newPhoto });
-  expect(decideRead(asked)).toMatchObject({
+  const input = inputWith({ session: publicRead, local: newPhoto });
+  expect(decideRead(input)).toMatchObject({
     kind: 'fetch-upstream',
     holders: ['w1'],
   });
-  expect(decideRead({ ...asked, upstream: 'unreachable' })).toMatchObject({
+  expect(decideRead({ ...input, upstream: 'unreachable' })).toMatchObject({
     kind: 'restart',
     rule: 'causal-cut/too-new',
     minimumVersions: new Map([['acl', clock({ o: 1, p: 1 })]]),
   });
   const causal = { ...publicRead, level: 'causal' } as const;
-  expect(decideRead({ ...asked, session: causal })).toMatchObject({
+  expect(decideRead({ ...input, session: causal })).toMatchObject({
     kind: 'serve',
     capsule: newPhoto,
   });
 });
 
 test('[SC8] an older version that fits is served, kept here, pinned here, or kept upstream (T24)', () => {
-  const asked = ask({ session: publicRead, local: newPhoto });
-  expect(decideRead({ ...asked, snapshot: oldPhoto })).toMatchObject({
+  const input = inputWith({ session: publicRead, local: newPhoto });
+  expect(decideRead({ ...input, snapshot: oldPhoto })).toMatchObject({
     kind: 'serve',
     source: 'pin',
     capsule: oldPhoto,
     rule: 'causal-cut/older',
   });
-  expect(decideRead({ ...asked, snapshot: 'absent' })).toMatchObject({
+  expect(decideRead({ ...input, snapshot: 'absent' })).toMatchObject({
     kind: 'serve',
     capsule: 'absent',
   });
-  expect(decideRead({ ...asked, pinned: oldPhoto })).toMatchObject({
+  expect(decideRead({ ...input, pinned: oldPhoto })).toMatchObject({
     kind: 'serve',
     capsule: oldPhoto,
     rule: 'causal-cut/pinned',
   });
   const upstream = { upstream: newPhoto, older: [newPhoto, oldPhoto] };
-  expect(decideRead({ ...asked, ...upstream })).toMatchObject({
+  expect(decideRead({ ...input, ...upstream })).toMatchObject({
     kind: 'serve',
     source: 'upstream',
     capsule: oldPhoto,
@@ -108,34 +108,39 @@ test('[SC8] an older version is served only where it covers what was read as wel
   const closure = new Map([['photo', clock({ q: 1, s: 1 })]]);
   const album = version({ t: 1 });
   const session = recordRead(publicRead, { key: 'album', capsule: album, self: 'w1', closure });
-  const asked = ask({ session, local: newPhoto, snapshot: oldPhoto, upstream: 'unreachable' });
-  expect(decideRead({ ...asked, storeAsked: true }).kind).toBe('restart');
+  const input = inputWith({
+    session,
+    local: newPhoto,
+    snapshot: oldPhoto,
+    upstream: 'unreachable',
+  });
+  expect(decideRead({ ...input, storeAsked: true }).kind).toBe('restart');
 });
 
 test('[SC8] what depends on the very version read, or on less, is served', () => {
   const session = having(begun, 'acl', newAcl);
-  expect(decideRead(ask({ session, local: newPhoto }))).toMatchObject({
+  expect(decideRead(inputWith({ session, local: newPhoto }))).toMatchObject({
     kind: 'serve',
     rule: 'causal-cut/first-local',
   });
   const absent = having(begun, 'acl', 'absent');
-  expect(decideRead(ask({ session: absent, local: newPhoto, upstream: 'unreachable' })).kind).toBe(
-    'restart',
-  );
+  expect(
+    decideRead(inputWith({ session: absent, local: newPhoto, upstream: 'unreachable' })).kind,
+  ).toBe('restart');
 });
 
 test('[SC7] a key that was read is the same version again, from wherever it is', () => {
-  const asked = ask({ key: 'acl', session: publicRead, local: newAcl });
-  expect(decideRead(asked)).toMatchObject({ kind: 'fetch-upstream', holders: ['w1'] });
-  expect(decideRead({ ...asked, upstream: oldAcl })).toMatchObject({
+  const input = inputWith({ key: 'acl', session: publicRead, local: newAcl });
+  expect(decideRead(input)).toMatchObject({ kind: 'fetch-upstream', holders: ['w1'] });
+  expect(decideRead({ ...input, upstream: oldAcl })).toMatchObject({
     kind: 'serve',
     capsule: oldAcl,
     rule: 'causal-cut/same',
   });
-  expect(decideRead({ ...asked, pinned: oldAcl })).toMatchObject({ capsule: oldAcl });
-  expect(decideRead({ ...asked, snapshot: oldAcl })).toMatchObject({ capsule: oldAcl });
-  expect(decideRead({ ...asked, local: oldAcl })).toMatchObject({ capsule: oldAcl });
-  expect(decideRead({ ...asked, upstream: 'unreachable' })).toMatchObject({
+  expect(decideRead({ ...input, pinned: oldAcl })).toMatchObject({ capsule: oldAcl });
+  expect(decideRead({ ...input, snapshot: oldAcl })).toMatchObject({ capsule: oldAcl });
+  expect(decideRead({ ...input, local: oldAcl })).toMatchObject({ capsule: oldAcl });
+  expect(decideRead({ ...input, upstream: 'unreachable' })).toMatchObject({
     kind: 'restart',
     rule: 'causal-cut/lost',
   });
@@ -145,16 +150,16 @@ test.each(['repeatable-read', 'causal-cut'] as const)(
   '[RR3] %s: a lost version is looked for in storage where that can have it',
   (level) => {
     const session = having({ ...begun, level }, 'acl', newAcl);
-    const asked = ask({ key: 'acl', session, upstream: 'unreachable' });
-    expect(decideRead({ ...asked, local: oldAcl }).kind).toBe('fetch-store');
-    expect(decideRead({ ...asked, local: undefined }).kind).toBe('fetch-store');
-    expect(decideRead({ ...asked, local: newAcl, storeAsked: true })).toMatchObject({
+    const input = inputWith({ key: 'acl', session, upstream: 'unreachable' });
+    expect(decideRead({ ...input, local: oldAcl }).kind).toBe('fetch-store');
+    expect(decideRead({ ...input, local: undefined }).kind).toBe('fetch-store');
+    expect(decideRead({ ...input, local: newAcl, storeAsked: true })).toMatchObject({
       kind: 'serve',
       source: 'store',
     });
     const newest = version({ o: 1, p: 2 });
-    expect(decideRead({ ...asked, local: newest }).kind).toBe('restart');
-    expect(decideRead({ ...asked, local: newest, storeAsked: true }).kind).toBe('restart');
+    expect(decideRead({ ...input, local: newest }).kind).toBe('restart');
+    expect(decideRead({ ...input, local: newest, storeAsked: true }).kind).toBe('restart');
   },
 );
 
@@ -205,9 +210,11 @@ test('[SC10] the floor of the next attempt refuses what the last one read', () =
     level: 'causal-cut',
     minimumVersions,
   });
-  expect(decideRead(ask({ key: 'acl', session, local: oldAcl })).kind).toBe('fetch-store');
-  expect(decideRead(ask({ key: 'acl', session, local: newAcl })).kind).toBe('serve');
-  expect(decideRead(ask({ key: 'acl', session, local: oldAcl, storeAsked: true }))).toMatchObject({
+  expect(decideRead(inputWith({ key: 'acl', session, local: oldAcl })).kind).toBe('fetch-store');
+  expect(decideRead(inputWith({ key: 'acl', session, local: newAcl })).kind).toBe('serve');
+  expect(
+    decideRead(inputWith({ key: 'acl', session, local: oldAcl, storeAsked: true })),
+  ).toMatchObject({
     kind: 'restart',
     rule: 'causal-cut/unmet',
   });
@@ -231,17 +238,17 @@ test.each(['repeatable-read', 'causal-cut'] as const)(
       key: 'photo',
       capsule: own,
     });
-    const decision = decideRead(ask({ session, local: 'absent', storeAsked: true }));
+    const decision = decideRead(inputWith({ session, local: 'absent', storeAsked: true }));
     expect(decision).toMatchObject({ kind: 'serve', capsule: own, read: 'absent' });
   },
 );
 
 test('[SC11] what a write brings along binds later reads, the own writes it names do not', () => {
   const causal = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
-  const wrote = recordWrite(causal, { key: 'l', capsule: version({ own: 1 }) });
+  const afterWrite = recordWrite(causal, { key: 'l', capsule: version({ own: 1 }) });
   const withOthers = version({ own: 2 }, { l: { own: 1, other: 1 }, m: { other: 2 } });
-  const { readRequirements } = recordWrite(wrote, { key: 'k', capsule: withOthers });
+  const { readRequirements } = recordWrite(afterWrite, { key: 'k', capsule: withOthers });
   expect(readRequirements.get('l')?.clock).toEqual(clock({ other: 1 }));
   expect(readRequirements.get('m')?.clock).toEqual(clock({ other: 2 }));
-  expect(wrote.readRequirements.size).toBe(0);
+  expect(afterWrite.readRequirements.size).toBe(0);
 });

@@ -1,19 +1,17 @@
 // The decision itself: every rule is reachable, and asking again comes to an end.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { consistencyLevels } from '../base/consistency-level.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { clocksEqual, covers, EMPTY_CLOCK } from '../clock/vector-clock.ts';
 import { applyMerge } from '../lattice/apply-merge.ts';
 import { dependenciesOf, valueOf, versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
 import { isMismatch } from '../lattice/join-capsules.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
-import { consistencyLevels } from './consistency-level.ts';
 import { decideRead } from './decide-read.ts';
 import { type ReadDecision, type ReadInput, readRules } from './read-decision.ts';
 import { recordRead, recordWrite, requiredVersionOf, startSession } from './session-steps.ts';
-
-type Held = CapsuleOrAbsent;
 
 const version = (a: number, b: number): Capsule => {
   const write = (writer: string, counter: number) => ({
@@ -39,37 +37,37 @@ const needsNewL: Capsule = registerOf({
 });
 
 const versions: readonly Capsule[] = [version(1, 0), version(0, 1), needsNewL, version(1, 1)];
-const holdings: readonly (Held | undefined)[] = [undefined, 'absent', ...versions];
+const holdings: readonly (CapsuleOrAbsent | undefined)[] = [undefined, 'absent', ...versions];
 
 /** Sessions at every level that have not read `k`, have read it, depend on it, both, or continue another. */
 const sessions = consistencyLevels.flatMap((level) => {
-  const fresh = startSession({ invocation: 'i', attempt: 1, level });
+  const empty = startSession({ invocation: 'i', attempt: 1, level });
   const causalContext = new Map([['k', new Map([['a', 1]])]]);
   const token = { causalContext, seen: causalContext };
   const reading = { key: 'k', self: 'c1', closure: NO_DEPENDENCIES };
   const closure = new Map([['k', new Map([['b', 1]])]]);
-  const bound = recordRead(fresh, { key: 'other', capsule: 'absent', self: 'c2', closure });
+  const required = recordRead(empty, { key: 'other', capsule: 'absent', self: 'c2', closure });
   return [
-    fresh,
+    empty,
     startSession({ invocation: 'i', attempt: 1, level, token }),
-    recordRead(fresh, { ...reading, capsule: version(1, 0) }),
-    recordRead(fresh, { ...reading, capsule: 'absent' }),
-    recordRead(fresh, { ...reading, capsule: version(1, 0), self: 'self' }),
-    bound,
-    recordRead(bound, { ...reading, capsule: version(1, 0) }),
-    recordRead(fresh, { ...reading, key: 'l', capsule: version(0, 1), self: 'c2' }),
-    recordWrite(fresh, { key: 'k', capsule: version(1, 1) }),
+    recordRead(empty, { ...reading, capsule: version(1, 0) }),
+    recordRead(empty, { ...reading, capsule: 'absent' }),
+    recordRead(empty, { ...reading, capsule: version(1, 0), self: 'self' }),
+    required,
+    recordRead(required, { ...reading, capsule: version(1, 0) }),
+    recordRead(empty, { ...reading, key: 'l', capsule: version(0, 1), self: 'c2' }),
+    recordWrite(empty, { key: 'k', capsule: version(1, 1) }),
   ];
 });
 
 /** Every question that a cache could ask in this small universe. */
-const questions: readonly ReadInput[] = sessions.flatMap((session) =>
+const inputs: readonly ReadInput[] = sessions.flatMap((session) =>
   holdings.flatMap((local) =>
     holdings.flatMap((pinned) =>
       [...holdings, 'unreachable' as const].flatMap((upstream) =>
         [false, true].flatMap((storeAsked) => {
-          const asked = { key: 'k', session, self: 'self', local, pinned, upstream, storeAsked };
-          return [asked, { ...asked, snapshot: version(1, 0) }];
+          const input = { key: 'k', session, self: 'self', local, pinned, upstream, storeAsked };
+          return [input, { ...input, snapshot: version(1, 0) }];
         }),
       ),
     ),
@@ -77,16 +75,16 @@ const questions: readonly ReadInput[] = sessions.flatMap((session) =>
 );
 
 test('[SES7] every rule is reachable', () => {
-  const reached = new Set(questions.map((question) => decideRead(question).rule));
+  const reached = new Set(inputs.map((input) => decideRead(input).rule));
   expect(readRules.filter((rule) => !reached.has(rule))).toEqual([]);
 });
 
-const versionServed = (capsule: Held) => versionOf(capsule);
+const versionServed = (capsule: CapsuleOrAbsent) => versionOf(capsule);
 
 test('[RR1] [SC1] [SC7] [SC8] [SES6] no question is answered with a version that the level forbids', () => {
-  for (const question of questions) {
-    const { session } = question;
-    const decision = decideRead(question);
+  for (const input of inputs) {
+    const { session } = input;
+    const decision = decideRead(input);
     if (decision.kind !== 'serve' || decision.source === 'own-write') continue;
     const served = versionServed(decision.capsule);
     const first = session.reads.get('k')?.version;
@@ -107,22 +105,26 @@ test('[RR1] [SC1] [SC7] [SC8] [SES6] no question is answered with a version that
 });
 
 test('[SES8] whatever upstream and storage answer, asking again ends in serve or restart', () => {
-  const answer = fc.constantFrom<Held>('absent', ...versions);
-  const upstream = fc.constantFrom<Held | 'unreachable'>('absent', 'unreachable', ...versions);
+  const answer = fc.constantFrom<CapsuleOrAbsent>('absent', ...versions);
+  const upstream = fc.constantFrom<CapsuleOrAbsent | 'unreachable'>(
+    'absent',
+    'unreachable',
+    ...versions,
+  );
   fc.assert(
-    fc.property(fc.constantFrom(...questions), upstream, answer, (first, fromUpstream, stored) => {
-      let question: ReadInput = { ...first, upstream: undefined, storeAsked: false };
+    fc.property(fc.constantFrom(...inputs), upstream, answer, (first, fromUpstream, stored) => {
+      let input: ReadInput = { ...first, upstream: undefined, storeAsked: false };
       const acts: ReadDecision['kind'][] = [];
       for (;;) {
-        const decision = decideRead(question);
+        const decision = decideRead(input);
         acts.push(decision.kind);
         if (decision.kind === 'serve' || decision.kind === 'restart') break;
         if (decision.kind === 'fetch-upstream') {
           expect(decision.holders).not.toContain('self');
           expect(decision.holders.length).toBeGreaterThan(0);
-          question = { ...question, upstream: fromUpstream };
+          input = { ...input, upstream: fromUpstream };
         } else {
-          question = { ...question, local: stored, storeAsked: true };
+          input = { ...input, local: stored, storeAsked: true };
         }
         expect(acts.length).toBeLessThan(4);
       }
@@ -133,15 +135,15 @@ test('[SES8] whatever upstream and storage answer, asking again ends in serve or
 });
 
 test('[SES7] a storage that has not answered is asked, never taken for an empty one', () => {
-  for (const question of questions) {
-    if (question.local !== undefined) continue;
-    const decision = decideRead(question);
+  for (const input of inputs) {
+    if (input.local !== undefined) continue;
+    const decision = decideRead(input);
     if (decision.kind !== 'serve') continue;
     expect(['own-write', 'pin', 'upstream']).toContain(decision.source);
   }
 });
 
-const ask = (changes: Partial<ReadInput> & Pick<ReadInput, 'session'>): ReadInput => ({
+const inputWith = (changes: Partial<ReadInput> & Pick<ReadInput, 'session'>): ReadInput => ({
   key: 'k',
   self: 'w1',
   local: undefined,
@@ -155,16 +157,16 @@ test.each(['lww', 'single-key-causal'] as const)(
   '[SES9] %s serves what is here and asks storage for what is not',
   (level) => {
     const session = startSession({ invocation: 'i', attempt: 1, level });
-    expect(decideRead(ask({ session, local: version(1, 0) }))).toMatchObject({
+    expect(decideRead(inputWith({ session, local: version(1, 0) }))).toMatchObject({
       kind: 'serve',
       source: 'local',
       rule: `${level}/local`,
     });
-    expect(decideRead(ask({ session }))).toMatchObject({
+    expect(decideRead(inputWith({ session }))).toMatchObject({
       kind: 'fetch-store',
       rule: `${level}/store`,
     });
-    expect(decideRead(ask({ session, local: 'absent', storeAsked: true }))).toMatchObject({
+    expect(decideRead(inputWith({ session, local: 'absent', storeAsked: true }))).toMatchObject({
       kind: 'serve',
       capsule: 'absent',
       source: 'store',
@@ -191,9 +193,11 @@ test.each(consistencyLevels)(
     const stored = merge(undefined, 'other', 10);
     const begun = startSession({ invocation: 'i', attempt: 1, level });
     const session = recordWrite(begun, { key: 'k', capsule: merge(undefined, 'mine', 1) });
-    expect(decideRead(ask({ session })).kind).toBe('fetch-store');
-    expect(servedValue(decideRead(ask({ session, local: stored })))).toBe('11');
-    expect(servedValue(decideRead(ask({ session, local: 'absent', storeAsked: true })))).toBe('1');
+    expect(decideRead(inputWith({ session })).kind).toBe('fetch-store');
+    expect(servedValue(decideRead(inputWith({ session, local: stored })))).toBe('11');
+    expect(servedValue(decideRead(inputWith({ session, local: 'absent', storeAsked: true })))).toBe(
+      '1',
+    );
   },
 );
 
@@ -205,11 +209,11 @@ test('[SES2] [RR1] a merge after a read does not make the version read unfindabl
     key: 'k',
     capsule: merge(undefined, 'mine', 1),
   });
-  const decision = decideRead(ask({ session, local: stored }));
+  const decision = decideRead(inputWith({ session, local: stored }));
   expect(decision.rule).toBe('repeatable-read/local-same');
   expect(servedValue(decision)).toBe('11');
   const newer = merge(undefined, 'third', 5);
-  expect(decideRead(ask({ session, local: newer })).kind).toBe('fetch-upstream');
+  expect(decideRead(inputWith({ session, local: newer })).kind).toBe('fetch-upstream');
 });
 
 test('[SES2] when the key holds another kind, the session sees its own share', () => {
@@ -222,5 +226,5 @@ test('[SES2] when the key holds another kind, the session sees its own share', (
     dependencies: NO_DEPENDENCIES,
     value: '"text"',
   });
-  expect(servedValue(decideRead(ask({ session, local: register })))).toBe('1');
+  expect(servedValue(decideRead(inputWith({ session, local: register })))).toBe('1');
 });

@@ -1,42 +1,57 @@
 /**
- * The one decision of a read (protocols.md decision 8): what the cache does next, and by which
- * rule. A cache asks, does what it is told, and asks again with what a fetch brought, until the
- * answer is `serve` or `restart`.
+ * The only place that decides a read (docs/protocol.md#read-rules). The decision is pure data: a cache
+ * carries it out and calls again with the result of each fetch, until it is `serve` or `restart`.
  */
-import { assertNever } from '../assert.ts';
-import { covers, EMPTY_CLOCK, joinClocks } from '../clock/vector-clock.ts';
-import type { Key } from '../ids.ts';
-import { versionOf } from '../lattice/capsule-view.ts';
-import type { Capsule } from '../lattice/capsule.ts';
-import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
-import { ordersAcrossKeys } from './consistency-level.ts';
-import { decideCausalCut } from './decide-causal-cut.ts';
-import { decideCausal } from './decide-causal.ts';
-import { decideRepeatableRead } from './decide-repeatable-read.ts';
-import { decideWithoutSession } from './decide-without-session.ts';
-import type { ReadDecision, ReadInput } from './read-decision.ts';
+import { type ConsistencyLevel, ordersAcrossKeys } from '../base/consistency-level.ts';
+import type { CacheId, Key } from '../base/ids.ts';
+import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
+import {
+  clocksEqual,
+  covers,
+  EMPTY_CLOCK,
+  joinClocks,
+  type VectorClock,
+} from '../clock/vector-clock.ts';
+import { dependenciesOf, versionOf } from '../lattice/capsule-view.ts';
+import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
+import { isMismatch, joinCapsules, joinCopies } from '../lattice/join-capsules.ts';
+import type { ReadDecision, ReadInput, ReadRule, ReadSource } from './read-decision.ts';
 import { requiredVersionOf } from './session-steps.ts';
-import type { Session } from './session.ts';
+import type { Session, SessionRead } from './session.ts';
+
+/** The state of a key at one place; `undefined` if that place has no copy. */
+type Copy = CapsuleOrAbsent | undefined;
 
 /**
- * A session's own write comes first: what it put or deleted is served without looking further,
- * unless it knows of more than that write has replaced. That is read as the level says, as is the
- * rest of what it merged into: as if it had written nothing, and its own share is joined to what is
- * served.
+ * The session's own put or delete is served at once, unless the session knows of a version that this
+ * write did not replace. In that case, and after a merge, the key is read by the rules of the level
+ * and the session's write is joined into the result.
  */
-export function decideRead(question: ReadInput): ReadDecision {
-  const { key, session } = question;
+export function decideRead(input: ReadInput): ReadDecision {
+  const { key, session } = input;
   const own = session.writes.get(key);
-  if (own === undefined) return decideByLevel(question);
+  if (own === undefined) return deciders[session.level](input);
   if (own.kind === 'register' && coversKnown(session, key, own)) return serveOwn(own);
-  const decision = decideByLevel(question);
+
+  const decision = deciders[session.level](input);
   if (decision.kind !== 'serve') return decision;
   const joined = decision.capsule === 'absent' ? own : joinCapsules(decision.capsule, own);
-  // Others have made something else of the key, and the session sees nothing of that. The commit reports
-  // the mismatch, unless the session deletes what it wrote.
+  // The key now holds another kind of lattice, so the session sees only its own write. The commit
+  // reports the mismatch, unless the session deletes the key first.
   if (isMismatch(joined)) return serveOwn(own);
   return { ...decision, capsule: joined, read: decision.capsule };
 }
+
+const deciders: Readonly<Record<ConsistencyLevel, (input: ReadInput) => ReadDecision>> = {
+  lww: (input) => decideLocally(input, 'lww/local', 'lww/store'),
+  'repeatable-read': decideRepeatableRead,
+  'single-key-causal': (input) =>
+    decideLocally(input, 'single-key-causal/local', 'single-key-causal/store'),
+  'multi-key-causal': (input) =>
+    decideLocally(input, 'multi-key-causal/cut', 'multi-key-causal/admit'),
+  causal: decideCausal,
+  'causal-cut': decideCausalCut,
+};
 
 const serveOwn = (own: Capsule): ReadDecision => ({
   kind: 'serve',
@@ -46,7 +61,7 @@ const serveOwn = (own: Capsule): ReadDecision => ({
   found: versionOf(own),
 });
 
-/** Whether a put replaced all that the level makes the session respect of its key. */
+/** Whether the session's write replaced every version of the key that the level obliges it to see. */
 function coversKnown(session: Session, key: Key, own: Capsule): boolean {
   if (!ordersAcrossKeys(session.level)) return true;
   const known = joinClocks(
@@ -56,20 +71,262 @@ function coversKnown(session: Session, key: Key, own: Capsule): boolean {
   return covers(versionOf(own), known);
 }
 
-function decideByLevel(question: ReadInput): ReadDecision {
-  const { level } = question.session;
-  switch (level) {
-    case 'lww':
-    case 'single-key-causal':
-    case 'multi-key-causal':
-      return decideWithoutSession(question, level);
-    case 'repeatable-read':
-      return decideRepeatableRead(question);
-    case 'causal':
-      return decideCausal(question);
-    case 'causal-cut':
-      return decideCausalCut(question);
-    default:
-      return assertNever(level, 'unknown level');
+/**
+ * For levels at which the invocation's earlier reads bind nothing: only a session token can require a
+ * version. At `multi-key-causal`, `local` comes from the cache's causal cut.
+ */
+function decideLocally(input: ReadInput, localRule: ReadRule, storeRule: ReadRule): ReadDecision {
+  const { key, session, local, storeAsked } = input;
+  const required = session.readRequirements.get(key)?.clock;
+  let decision: ReadDecision;
+  if (coversRequired(local, required ?? EMPTY_CLOCK))
+    decision = serveLocal(input, local, localRule, storeRule);
+  else if (local === undefined || !storeAsked) decision = { kind: 'fetch-store', rule: storeRule };
+  else decision = { kind: 'restart', rule: 'causal/unmet' };
+  return withClocks(decision, input, required);
+}
+
+/** Every read of a key in one attempt returns the version first read. Absence counts as a version. */
+function decideRepeatableRead(input: ReadInput): ReadDecision {
+  const read = input.session.reads.get(input.key);
+  const decision =
+    read === undefined ? firstRepeatableRead(input) : laterRepeatableRead(input, read);
+  return withClocks(decision, input, read?.version);
+}
+
+function firstRepeatableRead(input: ReadInput): ReadDecision {
+  const { local, pinned } = input;
+  if (pinned !== undefined) return serve(pinned, 'pin', 'repeatable-read/pinned');
+  if (local === undefined) return { kind: 'fetch-store', rule: 'repeatable-read/first-store' };
+  return serveLocal(input, local, 'repeatable-read/first-local', 'repeatable-read/first-store');
+}
+
+function laterRepeatableRead(input: ReadInput, { version, holders }: SessionRead): ReadDecision {
+  const { local, pinned } = input;
+  if (hasVersion(pinned, version)) return serve(pinned, 'pin', 'repeatable-read/pinned');
+  if (hasVersion(local, version)) {
+    return serveLocal(input, local, 'repeatable-read/local-same', 'repeatable-read/store-same');
   }
+  const fetched = upstreamCopyOf(input);
+  if (hasVersion(fetched, version)) return serve(fetched, 'upstream', 'repeatable-read/upstream');
+  const fetch = fetchUpstream(input, holders, 'repeatable-read/upstream');
+  if (fetch !== undefined) return fetch;
+  if (storageMayHave(input, version))
+    return { kind: 'fetch-store', rule: 'repeatable-read/store-same' };
+  return { kind: 'restart', rule: 'repeatable-read/lost' };
+}
+
+/**
+ * The version served covers both the session's earlier reads of the key and the dependencies of its
+ * other reads. One test against their join accepts a newer local copy (T18) and overlooks no newer
+ * requirement (T20).
+ */
+function decideCausal(input: ReadInput): ReadDecision {
+  const required = requiredVersionOf(input.session, input.key);
+  const decision = causalFromHere(input, required) ?? causalFromElsewhere(input, required);
+  return withClocks(decision, input, required.size > 0 ? required : undefined);
+}
+
+function causalFromHere(input: ReadInput, required: VectorClock): ReadDecision | undefined {
+  const { local, pinned } = input;
+  if (coversRequired(local, required)) {
+    const rule = required.size === 0 ? 'causal/first-local' : 'causal/local-covers';
+    return serveLocal(input, local, rule, 'causal/admit');
+  }
+  const capsule = [pinned, joinedWith(pinned, local)].find((copy) =>
+    coversRequired(copy, required),
+  );
+  return capsule && serve(capsule, 'pin', 'causal/pinned');
+}
+
+/** Tries upstream caches, then storage, then restarts the attempt. */
+function causalFromElsewhere(input: ReadInput, required: VectorClock): ReadDecision {
+  const rule = 'causal/fetch-upstream';
+  const fetch = fetchUpstream(input, holdersOf(input, required), rule);
+  if (fetch !== undefined) return fetch;
+  const joined = joinedUpstreamOf(input);
+  if (coversRequired(joined, required)) return serve(joined, 'upstream', rule);
+  if (!input.storeAsked || input.local === undefined)
+    return { kind: 'fetch-store', rule: 'causal/admit' };
+  return { kind: 'restart', rule: 'causal/unmet' };
+}
+
+/**
+ * An attempt reads one version of each key, and these versions form a causal cut (S4b). Beyond the rule
+ * of `causal`, a version is refused if it depends on a newer version of a key already read. An older one
+ * that fits is served instead, or the attempt restarts with the missing versions as its minimum.
+ */
+function decideCausalCut(input: ReadInput): ReadDecision {
+  const required = requiredVersionOf(input.session, input.key);
+  const read = input.session.reads.get(input.key);
+  const decision =
+    read === undefined ? firstCutRead(input, required) : laterCutRead(input, read, required);
+  return withClocks(decision, input, required.size > 0 ? required : undefined);
+}
+
+function firstCutRead(input: ReadInput, required: VectorClock): ReadDecision {
+  const { pinned, local } = input;
+  if (fitsCut(input, pinned, required)) return serve(pinned, 'pin', 'causal-cut/pinned');
+  if (fitsCut(input, local, required)) {
+    const rule = required.size === 0 ? 'causal-cut/first-local' : 'causal-cut/local-covers';
+    return serveLocal(input, local, rule, 'causal-cut/admit');
+  }
+  return olderCutVersion(input, required) ?? cutFromElsewhere(input, required);
+}
+
+/** If the live copy is too new: a version that fits, from the attempt's snapshot here or upstream. */
+function olderCutVersion(input: ReadInput, required: VectorClock): ReadDecision | undefined {
+  const { snapshot, older = [], local } = input;
+  if (cutConflictsOf(input, local ?? 'absent').size === 0) return undefined;
+  const capsule = [snapshot, ...older].find((copy) => fitsCut(input, copy, required));
+  return capsule && serve(capsule, capsule === snapshot ? 'pin' : 'upstream', 'causal-cut/older');
+}
+
+/** Tries upstream caches, then storage, then restarts the attempt. */
+function cutFromElsewhere(input: ReadInput, required: VectorClock): ReadDecision {
+  const { session, local, older = [], storeAsked } = input;
+  const rule = 'causal-cut/fetch-upstream';
+  const conflicts = cutConflictsOf(input, local ?? 'absent');
+  const isTooNew = conflicts.size > 0;
+  // Any cache of the attempt may have an older version in its snapshot.
+  const fetch = fetchUpstream(
+    input,
+    isTooNew ? session.participants : holdersOf(input, required),
+    rule,
+  );
+  if (fetch !== undefined) return fetch;
+
+  const fetched = upstreamCopyOf(input);
+  const capsule =
+    fetched &&
+    [joinedUpstreamOf(input), fetched, ...older].find((copy) => fitsCut(input, copy, required));
+  if (capsule !== undefined) return serve(capsule, 'upstream', rule);
+  if (local === undefined || (!storeAsked && !coversRequired(local, required))) {
+    return { kind: 'fetch-store', rule: 'causal-cut/admit' };
+  }
+  if (isTooNew) return { kind: 'restart', rule: 'causal-cut/too-new', minimumVersions: conflicts };
+  return { kind: 'restart', rule: 'causal-cut/unmet' };
+}
+
+/** Serves exactly the version read before: two versions of one key would not be a cut. */
+function laterCutRead(
+  input: ReadInput,
+  { version, holders }: SessionRead,
+  required: VectorClock,
+): ReadDecision {
+  const { key, pinned, local, snapshot, older = [] } = input;
+  if (!covers(version, required)) {
+    return {
+      kind: 'restart',
+      rule: 'causal-cut/too-new',
+      minimumVersions: new Map([[key, required]]),
+    };
+  }
+  const rule = 'causal-cut/same';
+  if (hasVersion(pinned, version)) return serve(pinned, 'pin', rule);
+  if (hasVersion(snapshot, version)) return serve(snapshot, 'pin', rule);
+  if (hasVersion(local, version)) return serveLocal(input, local, rule, rule);
+  const fetched = [upstreamCopyOf(input), ...older].find((copy) => hasVersion(copy, version));
+  if (fetched !== undefined) return serve(fetched, 'upstream', rule);
+  const fetch = fetchUpstream(input, holders, rule);
+  if (fetch !== undefined) return fetch;
+  if (storageMayHave(input, version)) return { kind: 'fetch-store', rule };
+  return { kind: 'restart', rule: 'causal-cut/lost' };
+}
+
+const fitsCut = (input: ReadInput, copy: Copy, required: VectorClock): copy is CapsuleOrAbsent =>
+  coversRequired(copy, required) && cutConflictsOf(input, copy).size === 0;
+
+/** The dependencies of `copy` on other keys that the session has read in a version that is too old. */
+export function cutConflictsOf(
+  { session, key, isRecorded }: ReadInput,
+  copy: CapsuleOrAbsent,
+): Dependencies {
+  // Recorded dependencies were checked against the earlier reads, and have bound the later ones.
+  if (copy === 'absent' || isRecorded?.(copy) === true) return NO_DEPENDENCIES;
+  const conflicts = new Map<Key, VectorClock>();
+  for (const [other, required] of dependenciesOf(copy)) {
+    const read = other === key ? undefined : session.reads.get(other)?.version;
+    if (read !== undefined && !covers(read, required)) conflicts.set(other, required);
+  }
+  return conflicts;
+}
+
+// Steps that the levels share.
+
+const serve = (capsule: CapsuleOrAbsent, source: ReadSource, rule: ReadRule): ReadDecision => ({
+  kind: 'serve',
+  source,
+  capsule,
+  rule,
+});
+
+/** Serves the live copy, which counts as coming from storage if this read fetched it. */
+const serveLocal = (
+  { storeAsked }: ReadInput,
+  local: CapsuleOrAbsent,
+  localRule: ReadRule,
+  storeRule: ReadRule,
+): ReadDecision =>
+  storeAsked ? serve(local, 'store', storeRule) : serve(local, 'local', localRule);
+
+/** `undefined` if this read has already fetched upstream, or if `caches` names no other cache. */
+function fetchUpstream(
+  { upstream, self }: ReadInput,
+  caches: readonly CacheId[],
+  rule: ReadRule,
+): ReadDecision | undefined {
+  const holders = caches.filter((cache) => cache !== self);
+  return upstream === undefined && holders.length > 0
+    ? { kind: 'fetch-upstream', holders, rule }
+    : undefined;
+}
+
+/** The caches that have pinned a part of the required version for this attempt, sorted. */
+function holdersOf({ key, session }: ReadInput, required: VectorClock): readonly CacheId[] {
+  if (required.size === 0) return [];
+  const holders = new Set([
+    ...(session.reads.get(key)?.holders ?? []),
+    ...(session.readRequirements.get(key)?.holders ?? []),
+  ]);
+  return [...holders].toSorted();
+}
+
+const upstreamCopyOf = ({ upstream }: ReadInput): Copy =>
+  upstream === 'unreachable' ? undefined : upstream;
+
+/** The upstream copy joined with the pinned and the live one; `undefined` without an upstream copy. */
+function joinedUpstreamOf(input: ReadInput): Copy {
+  const fetched = upstreamCopyOf(input);
+  return fetched && joinedWith(joinedWith(fetched, input.pinned), input.local);
+}
+
+const joinedWith = (preferred: Copy, other: Copy): Copy =>
+  other === undefined ? preferred : joinCopies(preferred, other, joinOrKeepFirst);
+
+function joinOrKeepFirst(a: Capsule, b: Capsule): Capsule {
+  const joined = joinCapsules(a, b);
+  return isMismatch(joined) ? a : joined;
+}
+
+const coversRequired = (copy: Copy, required: VectorClock): copy is CapsuleOrAbsent =>
+  copy !== undefined && (required.size === 0 || covers(versionOf(copy), required));
+
+const hasVersion = (copy: Copy, version: VectorClock): copy is CapsuleOrAbsent =>
+  copy !== undefined && clocksEqual(versionOf(copy), version);
+
+/** Storage is never behind a cache, so a fetch can only bring `version` to a cache that is behind it. */
+const storageMayHave = ({ storeAsked, local }: ReadInput, version: VectorClock): boolean =>
+  !storeAsked && covers(version, versionOf(local));
+
+/** Adds `required` and `found` to a new decision in place: a copy would cost more than deciding did. */
+function withClocks(
+  decision: ReadDecision,
+  { local }: ReadInput,
+  required: VectorClock | undefined,
+): ReadDecision {
+  const clocks: { required?: VectorClock | undefined; found?: VectorClock | undefined } = decision;
+  if (required !== undefined) clocks.required = required;
+  if (local !== undefined) clocks.found = versionOf(local);
+  return decision;
 }

@@ -4,14 +4,14 @@
  * that puts a published defect back replaces one function and leaves production code alone
  * (protocols.md decision 9).
  */
-import type { Dependencies } from '../causality/dependencies.ts';
 import {
   attemptIdOf,
   type EncodedValue,
   type InvocationId,
   type Key,
   type NodeId,
-} from '../ids.ts';
+} from '../base/ids.ts';
+import type { Dependencies } from '../clock/dependencies.ts';
 import { dependencySetsOf } from '../lattice/capsule-view.ts';
 import type { Capsule, CapsuleOrAbsent, RegisterWrite } from '../lattice/capsule.ts';
 import { joinCapsules, joinCopies, type LatticeMismatch } from '../lattice/join-capsules.ts';
@@ -25,7 +25,7 @@ import { valueFor } from './value-for.ts';
 
 export interface ProtocolStrategies {
   /** What a cache does next about a read (2.3 rows 1 to 4, 6, 9 and 10). */
-  readonly decideRead: (question: ReadInput) => ReadDecision;
+  readonly decideRead: (input: ReadInput) => ReadDecision;
   /** What a read leaves in its session: read set, bounds, past (2.3 rows 5, 12 and 15). */
   readonly recordRead: (session: Session, read: ReadToRecord) => Session;
   /** What a write leaves in its session (2.3 row 10). */
@@ -48,7 +48,7 @@ export interface ProtocolStrategies {
   /** Dot, context and dependencies of a put or delete (2.8). */
   readonly registerWrite: (input: RegisterWriteInput) => RegisterWrite;
   /** What a writer publishes, given what it has published for the key before (a_latest, 2.4). */
-  readonly published: (before: Capsule | undefined, fresh: Capsule) => Capsule;
+  readonly published: (before: Capsule | undefined, write: Capsule) => Capsule;
   /** The join of two capsules wherever a role holds versions of a key (2.4). */
   readonly joinCapsules: (a: Capsule, b: Capsule) => Capsule | LatticeMismatch;
   /** The one value that a function is given of what was found (T8). */

@@ -3,9 +3,9 @@
  * gathers what it holds, asks, does what it is told, and emits the decision as the `cache.read`
  * event.
  */
-import type { Dependencies } from '../causality/dependencies.ts';
+import type { CacheId, Key } from '../base/ids.ts';
+import type { Dependencies } from '../clock/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
-import type { CacheId, Key } from '../ids.ts';
 import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
 import type { Session } from './session.ts';
 

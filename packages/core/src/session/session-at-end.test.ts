@@ -1,11 +1,11 @@
 // What an ended session may leave out: neither its token nor its commit can tell the difference.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { consistencyLevels } from '../base/consistency-level.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { clockOf } from '../clock/vector-clock.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
-import { consistencyLevels } from './consistency-level.ts';
-import { sessionAtEnd, reportsAllReads } from './session-at-end.ts';
+import { reportsAllReads, sessionAtEnd } from './session-at-end.ts';
 import { recordRead, recordWrite, startSession } from './session-steps.ts';
 import { encodeSessionToken, SEEN_KEYS_MAX } from './session-token.ts';
 import { writesToCommit } from './writes-to-commit.ts';

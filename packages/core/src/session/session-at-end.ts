@@ -3,10 +3,10 @@
  * and what its token says. A call may have read hundreds of thousands of keys, and its token names the last
  * hundred.
  */
-import { type Dependencies, joinDependencies, NO_DEPENDENCIES } from '../causality/dependencies.ts';
-import { lastEntries } from '../causality/own-map.ts';
-import type { Key } from '../ids.ts';
-import { levelTraits } from './consistency-level.ts';
+import { levelTraits } from '../base/consistency-level.ts';
+import type { Key } from '../base/ids.ts';
+import { type Dependencies, joinDependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
+import { lastEntries } from '../collections/grown-map.ts';
 import { SEEN_KEYS_MAX } from './session-token.ts';
 import type { Session } from './session.ts';
 
@@ -40,11 +40,11 @@ export function sessionAtEnd(session: Session, unstable?: Dependencies): Session
 function lastOf<T>(entries: ReadonlyMap<Key, T>, keys: Iterable<Key>): ReadonlyMap<Key, T> {
   if (entries.size <= SEEN_KEYS_MAX) return entries;
   const last = lastEntries(entries, SEEN_KEYS_MAX);
-  const kept = new Map<Key, T>();
+  const retained = new Map<Key, T>();
   for (const key of keys) {
     const entry = entries.get(key);
-    if (entry !== undefined && !last.has(key)) kept.set(key, entry);
+    if (entry !== undefined && !last.has(key)) retained.set(key, entry);
   }
-  for (const [key, entry] of last) kept.set(key, entry);
-  return kept;
+  for (const [key, entry] of last) retained.set(key, entry);
+  return retained;
 }

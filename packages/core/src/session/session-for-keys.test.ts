@@ -2,18 +2,18 @@
 // whole comes back with what was handed in.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { joinDependencies, NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { consistencyLevels } from '../base/consistency-level.ts';
+import { joinDependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { clockArbitrary } from '../testkit/capsule-histories.ts';
-import { consistencyLevels } from './consistency-level.ts';
 import { decideRead } from './decide-read.ts';
 import { mergeSessions } from './merge-sessions.ts';
 import { sessionForKeys } from './session-for-keys.ts';
-import type { Session } from './session.ts';
 import { recordRead, recordWrite, startSession } from './session-steps.ts';
 import { decodeSessionToken, encodeSessionToken } from './session-token.ts';
+import type { Session } from './session.ts';
 
 const KEYS = ['k', 'l', 'm', '__proto__'];
 const keyArbitrary = fc.constantFrom(...KEYS);
@@ -71,7 +71,7 @@ test('[SES10] a read of a named key is decided as with the whole session', () =>
       ({ whole, keys }, local, pinned) => {
         const left = sessionForKeys(whole, keys, 'f');
         for (const key of keys) {
-          const question = {
+          const input = {
             key,
             self: 'c1',
             local: local ?? undefined,
@@ -79,8 +79,8 @@ test('[SES10] a read of a named key is decided as with the whole session', () =>
             upstream: undefined,
             storeAsked: false,
           };
-          const decided = decideRead({ ...question, session: left });
-          expect(decided).toEqual(decideRead({ ...question, session: whole }));
+          const decided = decideRead({ ...input, session: left });
+          expect(decided).toEqual(decideRead({ ...input, session: whole }));
         }
       },
     ),

@@ -3,8 +3,8 @@
  * the session knows of those keys. The rest is for what the session writes and for its token, so
  * whoever leaves it out hands the whole session in elsewhere.
  */
-import type { Key, NodeId } from '../ids.ts';
-import { levelTraits } from './consistency-level.ts';
+import { levelTraits } from '../base/consistency-level.ts';
+import type { Key, NodeId } from '../base/ids.ts';
 import type { Session } from './session.ts';
 
 /**
@@ -22,10 +22,10 @@ export function sessionForKeys(session: Session, keys: ReadonlySet<Key>, by: Nod
     inheritedContext,
     reportedBy = [],
   } = session;
-  const isKept = (key: Key): boolean => keys.has(key) || reads.has(key);
+  const isRetained = (key: Key): boolean => keys.has(key) || reads.has(key);
   const isWhole =
     [readRequirements, causalContext, inheritedContext].every((entries) =>
-      [...entries.keys()].every(isKept),
+      [...entries.keys()].every(isRetained),
     ) && [...writes.keys()].every((key) => keys.has(key));
   if (isWhole) return session;
   return {

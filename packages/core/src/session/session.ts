@@ -2,11 +2,11 @@
  * The session: what one attempt of one invocation has read and written, carried on every trigger
  * (protocols.md decision 4 and sections 2.5 and 2.7).
  */
-import type { Dependencies } from '../causality/dependencies.ts';
+import type { ConsistencyLevel } from '../base/consistency-level.ts';
+import type { AttemptId, CacheId, InvocationId, Key, NodeId } from '../base/ids.ts';
+import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
-import type { AttemptId, CacheId, InvocationId, Key, NodeId } from '../ids.ts';
 import type { Capsule } from '../lattice/capsule.ts';
-import type { ConsistencyLevel } from './consistency-level.ts';
 
 /** The version of a key that a read returned; the empty clock is ABSENT, which is a version too (T7). */
 export interface SessionRead {
@@ -49,3 +49,33 @@ export interface Session {
    */
   readonly commitsAfter?: readonly AttemptId[] | undefined;
 }
+
+/** Steps of a session copy what they change ({@link Session}), so all sessions may share these. */
+const EMPTY_MAP = new Map<never, never>();
+const EMPTY_LIST: readonly never[] = [];
+
+/** The session of an attempt without a token. Most calls begin with it, so links encode it compactly. */
+export const emptySession = (
+  invocation: InvocationId,
+  attempt: number,
+  level: ConsistencyLevel,
+): Session => ({
+  invocation,
+  attempt,
+  level,
+  reads: EMPTY_MAP,
+  readRequirements: EMPTY_MAP,
+  writes: EMPTY_MAP,
+  causalContext: NO_DEPENDENCIES,
+  inheritedContext: NO_DEPENDENCIES,
+  participants: EMPTY_LIST,
+});
+
+export const isEmptySession = (session: Session): boolean =>
+  session.reads.size === 0 &&
+  session.writes.size === 0 &&
+  session.causalContext.size === 0 &&
+  session.readRequirements.size === 0 &&
+  session.inheritedContext.size === 0 &&
+  session.participants.length === 0 &&
+  session.reportedBy === undefined;

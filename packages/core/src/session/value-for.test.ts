@@ -1,10 +1,10 @@
 // Which of several concurrent values a session is given.
 import { expect, test } from 'vitest';
-import { NO_DEPENDENCIES } from '../causality/dependencies.ts';
+import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { EMPTY_CLOCK } from '../clock/vector-clock.ts';
 import { applyMerge } from '../lattice/apply-merge.ts';
-import type { Capsule } from '../lattice/capsule.ts';
 import { versionOf } from '../lattice/capsule-view.ts';
+import type { Capsule } from '../lattice/capsule.ts';
 import { deletion } from '../lattice/delete-capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
 import { withTombstonesOf } from '../lattice/kinds.ts';
@@ -28,25 +28,25 @@ const join = (a: Capsule, b: Capsule): Capsule => {
   return joined;
 };
 
-const fresh = startSession({ invocation: 'i1', attempt: 1, level: 'causal' });
+const empty = startSession({ invocation: 'i1', attempt: 1, level: 'causal' });
 const other = written('w2.1', 9, 'other');
 
 test('[SES1] of concurrent values a session is given its own, whatever the clocks say', () => {
   const own = written('w1.1', 1, 'own');
-  const session = { ...fresh, writes: new Map([['k', own]]) };
+  const session = { ...empty, writes: new Map([['k', own]]) };
   expect(valueFor(session, 'k', join(own, other))).toBe('"own"');
   expect(valueFor(session, 'l', join(own, other))).toBe('"other"');
   expect(valueFor(session, 'k', other)).toBe('"other"');
   const later = written('w1.1-2', 5, 'later');
-  const twice = { ...fresh, writes: new Map([['k', join(own, later)]]) };
+  const twice = { ...empty, writes: new Map([['k', join(own, later)]]) };
   expect(valueFor(twice, 'k', join(join(own, later), other))).toBe('"later"');
 });
 
 test('[SES1] what a session has deleted is absent for it, and a value of nobody is undefined', () => {
   const tombstone = written('w1.1', 1, null);
-  const session = { ...fresh, writes: new Map([['k', tombstone]]) };
+  const session = { ...empty, writes: new Map([['k', tombstone]]) };
   expect(valueFor(session, 'k', join(tombstone, other))).toBe(undefined);
-  expect(valueFor(fresh, 'k', join(tombstone, other))).toBe('"other"');
+  expect(valueFor(empty, 'k', join(tombstone, other))).toBe('"other"');
   expect(valueFor(session, 'k', 'absent')).toBe(undefined);
 });
 
@@ -59,7 +59,7 @@ test('[SES1] what others deleted before a session counted there is no delete of 
     return made;
   };
   const own = counted(deleted);
-  const session = { ...fresh, writes: new Map([['k', own]]) };
+  const session = { ...empty, writes: new Map([['k', own]]) };
   expect(valueFor(session, 'k', own)).toBe('1');
   // Others have deleted the count meanwhile, and put text.
   const gone = deletion(counted(), { ...by, writer: 'w2.2', timestamp: 3 });
@@ -73,24 +73,24 @@ test('[SES1] a delete of what was merged hides the text beside it until another 
   const deletedAt = (writer: string, timestamp: number): Capsule =>
     deletion(counted, { ...by, writer, counter: 2, timestamp });
   const own = deletedAt('w1.2', 5);
-  const session = { ...fresh, writes: new Map([['k', own]]) };
-  const given = (deleted: Capsule, text: Capsule) =>
+  const session = { ...empty, writes: new Map([['k', own]]) };
+  const valueBeside = (deleted: Capsule, text: Capsule) =>
     valueFor(session, 'k', join(own, withTombstonesOf(deleted, text)));
-  expect(given(deletedAt('w2.2', 3), other)).toBe(undefined);
-  expect(given(deletedAt('w2.2', 7), other)).toBe('"other"');
+  expect(valueBeside(deletedAt('w2.2', 3), other)).toBe(undefined);
+  expect(valueBeside(deletedAt('w2.2', 7), other)).toBe('"other"');
   // Others have seen it, as it was flushed.
   const after = { writer: 'w2.1', counter: 3, timestamp: 9, dependencies: NO_DEPENDENCIES };
   const seen = registerOf({ ...after, context: versionOf(own), value: '"after"' });
-  expect(given(own, seen)).toBe('"after"');
+  expect(valueBeside(own, seen)).toBe('"after"');
   const lww = (timestamp: number): Capsule =>
     registerOf({ ...after, counter: undefined, timestamp, context: EMPTY_CLOCK, value: '"lww"' });
-  expect(given(deletedAt('w2.2', 3), lww(4))).toBe(undefined);
-  expect(given(deletedAt('w2.2', 3), lww(6))).toBe('"lww"');
+  expect(valueBeside(deletedAt('w2.2', 3), lww(4))).toBe(undefined);
+  expect(valueBeside(deletedAt('w2.2', 3), lww(6))).toBe('"lww"');
 });
 
 test('[SES1] what one branch has put is there although another has deleted the key since', () => {
   const put = written('w1.1', 1, 'put');
   const both = join(put, written('w2.1', 9, null));
-  const session = { ...fresh, writes: new Map([['k', both]]) };
+  const session = { ...empty, writes: new Map([['k', both]]) };
   expect(valueFor(session, 'k', both)).toBe('"put"');
 });

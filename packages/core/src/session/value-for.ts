@@ -2,8 +2,8 @@
  * The one value that a session is given of a key. A version that is served to it may hold what others
  * wrote at the same time, and newer by the clock: its own write still comes first.
  */
+import type { EncodedValue, Key } from '../base/ids.ts';
 import { covers } from '../clock/vector-clock.ts';
-import type { EncodedValue, Key } from '../ids.ts';
 import { isDeleted, valueOf } from '../lattice/capsule-view.ts';
 import type {
   Capsule,

@@ -4,12 +4,12 @@
  * hold for histories, not for noise.
  */
 import * as fc from 'fast-check';
-import { must } from '../assert.ts';
+import { must } from '../base/assert.ts';
 import { nextTimestamp } from '../clock/hybrid-clock.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
 import { applyMerge, type MergeStamp } from '../lattice/apply-merge.ts';
-import type { Capsule, CapsuleKind, MergeOperand } from '../lattice/capsule.ts';
 import { newestTimestamp } from '../lattice/capsule-view.ts';
+import type { Capsule, CapsuleKind, MergeOperand } from '../lattice/capsule.ts';
 import { deletion } from '../lattice/delete-capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
@@ -70,7 +70,7 @@ export interface PublishedWrite {
   readonly seen: Capsule | undefined;
 }
 
-export interface History {
+export interface CapsuleHistory {
   /** Every capsule that existed, in the order of appearance. */
   readonly capsules: readonly Capsule[];
   readonly published: readonly PublishedWrite[];
@@ -93,7 +93,7 @@ export function playHistory(
   kind: CapsuleKind,
   steps: readonly HistoryStep[],
   keepsRule = true,
-): History {
+): CapsuleHistory {
   const replicas: (Capsule | undefined)[] = Array.from({ length: REPLICAS });
   const lastOf = new Map<string, Capsule>();
   const counts = new Map<string, number>();

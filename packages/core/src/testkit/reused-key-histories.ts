@@ -3,11 +3,11 @@
  * writers of which some have not heard of the last writes, and every capsule that existed on the way.
  */
 import * as fc from 'fast-check';
-import { must } from '../assert.ts';
+import { must } from '../base/assert.ts';
 import { nextTimestamp } from '../clock/hybrid-clock.ts';
 import { applyMerge } from '../lattice/apply-merge.ts';
-import { capsuleKinds, type Capsule, type CapsuleKind } from '../lattice/capsule.ts';
 import { isDeleted, newestTimestamp } from '../lattice/capsule-view.ts';
+import { type Capsule, type CapsuleKind, capsuleKinds } from '../lattice/capsule.ts';
 import { deletion } from '../lattice/delete-capsule.ts';
 import { isMismatch, joinCapsules } from '../lattice/join-capsules.ts';
 import { withTombstonesOf } from '../lattice/kinds.ts';

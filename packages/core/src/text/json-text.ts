@@ -2,6 +2,7 @@
  * JSON as people send, save and type it → its value, or why it would not mean what it says. Linear in the
  * length of the text.
  */
+import { type DecodedText, type Decoder, decodeText } from './decode-text.ts';
 import { findJsonMistake } from './json-mistake.ts';
 import { placeIn } from './text-place.ts';
 
@@ -107,4 +108,12 @@ export function parseJsonText(marked: string, depthMax = Infinity): ParsedJson {
   } catch {
     return { ok: false, cause: 'syntax', reason: syntaxReason(text) };
   }
+}
+
+/** The text of a JSON file, or the reason why it cannot be decoded or parsed. */
+export function decodeJsonFile(bytes: Uint8Array, TextDecoder: Decoder): DecodedText {
+  const decoded = decodeText(bytes, TextDecoder);
+  if (!decoded.ok) return decoded;
+  const parsed = parseJsonText(decoded.text);
+  return parsed.ok ? decoded : parsed;
 }

@@ -2,18 +2,9 @@
  * Dependencies: key → the clock that must be covered before the dependent version may be seen
  * (HydroCache, COPS).
  */
-import {
-  clocksEqual,
-  covers,
-  EMPTY_CLOCK,
-  growClock,
-  joinClocks,
-  type VectorClock,
-} from '../clock/vector-clock.ts';
-import { copyOfMap } from '../copy-of-map.ts';
-import type { Key, WriterId } from '../ids.ts';
-import { GrownMap } from './grown-map.ts';
-import { entriesToJoin, writableMap } from './own-map.ts';
+import type { Key, WriterId } from '../base/ids.ts';
+import { copyOfMap, entriesToJoin, writableMap } from '../collections/grown-map.ts';
+import { covers, EMPTY_CLOCK, growClock, joinClocks, type VectorClock } from './vector-clock.ts';
 
 export type Dependencies = ReadonlyMap<Key, VectorClock>;
 
@@ -95,32 +86,6 @@ export function joinAllDependencies(all: readonly Dependencies[]): Dependencies 
     }
   }
   return joined ?? first;
-}
-
-/**
- * The same dependencies, with clocks that are known already in the place of equal ones: what very
- * many versions depend on takes the memory of one.
- * @returns the argument itself when no clock is replaced
- */
-export function withKnownClocks(
-  dependencies: Dependencies,
-  knownOf: (key: Key) => VectorClock | undefined,
-): Dependencies {
-  // It shares more than its clocks already.
-  if (dependencies instanceof GrownMap) return dependencies;
-  let shared: Map<Key, VectorClock> | undefined;
-  for (const [key, clock] of dependencies) {
-    const known = knownOf(key);
-    if (known === undefined || known === clock || !clocksEqual(known, clock)) continue;
-    shared ??= copyOfMap(dependencies);
-    shared.set(key, known);
-  }
-  return shared ?? dependencies;
-}
-
-/** Whether `dependencies` asks at least for everything that `required` asks for. */
-export function dependenciesCover(dependencies: Dependencies, required: Dependencies): boolean {
-  return joinDependencies(dependencies, required) === dependencies;
 }
 
 export function withoutKey(dependencies: Dependencies, key: Key): Dependencies {

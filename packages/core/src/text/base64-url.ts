@@ -42,8 +42,9 @@ export class Base64UrlWriter {
  * is valid until the next call.
  */
 function scratchBytes(): (length: number) => Uint8Array {
-  const kept = new Uint8Array(32 * 1024);
-  return (length) => (length <= kept.length ? kept.subarray(0, length) : new Uint8Array(length));
+  const retained = new Uint8Array(32 * 1024);
+  return (length) =>
+    length <= retained.length ? retained.subarray(0, length) : new Uint8Array(length);
 }
 const bytesOfLength = scratchBytes();
 const codesOfLength = scratchBytes();

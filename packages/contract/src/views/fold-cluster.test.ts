@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import {
   type EventKind,
   eventKinds,
-  type EventRecord,
   eventRecord,
+  type EventRecord,
   type RuntimeEvent,
-} from '../runtime-event.ts';
-import { type ClusterView, clusterView, INVOCATIONS_IN_VIEW_MAX } from './cluster-view.ts';
-import { emptyClusterView, foldClusterView, reduceClusterView } from './reduce-cluster-view.ts';
+} from '../events/runtime-event.ts';
+import { clusterView, type ClusterView, INVOCATIONS_IN_VIEW_MAX } from './cluster-view.ts';
+import { emptyClusterView, foldClusterView, reduceClusterView } from './fold.ts';
 
 const invocation = fc.constantFrom('i1', 'i2', 'i3');
 const attempt = fc.integer({ min: 1, max: 2 });

@@ -1,16 +1,15 @@
 // Dependencies join key by key.
 import { expect, test } from 'vitest';
-import type { VectorClock } from '../clock/vector-clock.ts';
+import { dependenciesCover } from '../testkit/capsule-lattices.ts';
 import {
   addDependency,
   type Dependencies,
-  dependenciesCover,
   joinDependencies,
   NO_DEPENDENCIES,
-  withKnownClocks,
   withoutKey,
   withoutStable,
 } from './dependencies.ts';
+import type { VectorClock } from './vector-clock.ts';
 
 const clock = (counts: Readonly<Record<string, number>>): VectorClock =>
   new Map(Object.entries(counts));
@@ -58,12 +57,9 @@ test('[DEP2] a dependency goes when every place covers all of it, and not a part
   expect(withoutStable(held, () => undefined)).toBe(held);
 });
 
-test('[DEP1] equal clocks become those that are known, and nothing else changes', () => {
-  const known = dependencies({ p: { m: 3 }, q: { r: 1 } });
-  const held = dependencies({ q: { r: 1 }, p: { m: 2 }, s: { t: 1 } });
-  const shared = withKnownClocks(held, (key) => known.get(key));
-  expect([...shared]).toEqual([...held]);
-  expect(shared.get('q')).toBe(known.get('q'));
-  expect(shared.get('p')).toBe(held.get('p'));
-  expect(withKnownClocks(shared, (key) => known.get(key))).toBe(shared);
+test('[DEP1] a join shares the clocks that it does not raise', () => {
+  const before = dependencies({ p: { m: 1 }, q: { m: 1 } });
+  const after = joinDependencies(before, dependencies({ p: { m: 1 }, q: { m: 2 } }));
+  expect(after.get('p')).toBe(before.get('p'));
+  expect(after).toEqual(dependencies({ p: { m: 1 }, q: { m: 2 } }));
 });

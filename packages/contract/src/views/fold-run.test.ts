@@ -1,7 +1,7 @@
-import type { EventRecord, RuntimeEvent } from '../runtime-event.ts';
-import type { VersionVector } from '../../values/version-vector.ts';
 import { expect, test } from 'vitest';
-import { RunCursor } from './run-fold.ts';
+import type { EventRecord, RuntimeEvent } from '../events/runtime-event.ts';
+import type { VersionVector } from '../values/version-vector.ts';
+import { RunCursor } from './fold.ts';
 import { outcomeCountsOf } from './run-view.ts';
 
 const nodeRunsOf = (records: EventRecord[]) => new RunCursor().seek(records).nodes;

@@ -1,5 +1,5 @@
 /** A multimap: a list of items for each name. */
-export class Lists<Item> {
+export class Multimap<Item> {
   readonly byName = new Map<string, Item[]>();
 
   add(name: string, item: Item): void {

@@ -2,7 +2,7 @@
  * What a viewer knows of one run: the state that `RunFold` builds from its events.
  */
 import type { ConsistencyLevel, NodeId } from '@stormglass/core';
-import type { EventRecord } from '../runtime-event.ts';
+import type { EventRecord } from '../events/runtime-event.ts';
 import type { InvocationView } from './cluster-view.ts';
 
 export type RecordOf<K extends EventRecord['kind']> = Extract<EventRecord, { readonly kind: K }>;

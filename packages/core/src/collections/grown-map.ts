@@ -8,7 +8,7 @@
  * What grows from an older one begins a store of its own on top of it: so requests that overlap, each
  * from the same session, cost what each of them adds.
  */
-import { assert } from '../assert.ts';
+import { assert } from '../base/assert.ts';
 
 interface Cell<V> {
   /** The number of the view that set it. */
@@ -198,3 +198,55 @@ function storeOf<K, V>(entries: ReadonlyMap<K, V>): SharedStore<K, V> {
 
 // Encoders know a Map by its constructor.
 Object.defineProperty(GrownMap.prototype, 'constructor', { value: Map });
+
+/** Copying less takes no more time than sharing. */
+const SHARED_SIZE_MIN = 64;
+
+/** A map to add entries to: a cheap copy, or with `inPlace` the map itself, which must not be shared. */
+export const writableMap = <K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map<K, V> => {
+  if (inPlace && map instanceof Map) return map;
+  return map.size < SHARED_SIZE_MIN ? copyOfMap(map) : new GrownMap(map);
+};
+
+/**
+ * What has to be looked at of `added` when it is joined into `map`: where one has grown from the other, or
+ * both from a third, only what is not common.
+ */
+export const entriesToJoin = <K, V>(
+  map: ReadonlyMap<K, V>,
+  added: ReadonlyMap<K, V>,
+): Iterable<readonly [K, V]> => {
+  if (added === map) return [];
+  return added instanceof GrownMap ? added.entriesBeyond(map) : added;
+};
+
+/** At most `count`, those that came last. The others take no time where a session has grown them. */
+export function lastEntries<K, V>(map: ReadonlyMap<K, V>, count: number): ReadonlyMap<K, V> {
+  if (map.size <= count) return map;
+  const last = map instanceof GrownMap ? map.lastSet(count) : undefined;
+  return last?.size === count ? last : new Map(map.entries().drop(map.size - count));
+}
+
+/** The union of two maps whose common entries are joined; `a` itself when `b` adds nothing. */
+export function joinEntries<K, V>(
+  a: ReadonlyMap<K, V>,
+  b: ReadonlyMap<K, V>,
+  join: (a: V, b: V) => V,
+): ReadonlyMap<K, V> {
+  let joined: Map<K, V> | undefined;
+  for (const [key, value] of entriesToJoin(a, b)) {
+    const before = a.get(key);
+    const after = before === undefined ? value : join(before, value);
+    if (before !== undefined && after === before) continue;
+    joined ??= writableMap(a, false);
+    joined.set(key, after);
+  }
+  return joined ?? a;
+}
+
+/** In half the time that `new Map(map)` takes, which goes through iterator results. */
+export function copyOfMap<K, V>(map: ReadonlyMap<K, V>): Map<K, V> {
+  const copy = new Map<K, V>();
+  for (const [key, value] of map) copy.set(key, value);
+  return copy;
+}

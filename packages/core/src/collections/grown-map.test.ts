@@ -27,9 +27,9 @@ test('[DEP3] maps that share entries are what copies would be, whichever of them
         expect([...grown.keys()]).toEqual([...copied.keys()]);
         expect([...grown.values()]).toEqual([...copied.values()]);
         expect(grown.size).toBe(copied.size);
-        const told: unknown[] = [];
-        grown.forEach((value, name) => told.push([name, value]));
-        expect(told).toEqual([...copied]);
+        const visited: unknown[] = [];
+        grown.forEach((value, name) => visited.push([name, value]));
+        expect(visited).toEqual([...copied]);
         for (let name = 0; name <= 13; name += 1) {
           expect(grown.get(name)).toBe(copied.get(name));
           expect(grown.has(name)).toBe(copied.has(name));

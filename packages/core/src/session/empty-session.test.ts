@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { emptySession, isEmptySession } from './fresh-session.ts';
 import { recordOwnRead, startSession } from './session-steps.ts';
+import { emptySession, isEmptySession } from './session.ts';
 
 test('an attempt that continues nobody begins with a fresh session, and a step leaves the next one fresh', () => {
   const first = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
