@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { isTest, repositoryFiles } from './repository.ts';
-import { scenarioHomes, scenarioNumbers, scenarioProblems } from './scenario-numbers.ts';
+import {
+  scenarioHomes,
+  scenarioNumbers,
+  scenarioPageProblems,
+  scenarioProblems,
+} from './scenario-numbers.ts';
 
 test('every scenario and every anomaly has a test, in the file that is named for it', () => {
   const tests = repositoryFiles().filter(
@@ -22,5 +27,18 @@ test('a number without a test and a test in another file are found', () => {
     'b.test.ts has no test of T2',
     'T3 has no file of tests',
     'b.test.ts: a title begins with T1, which belongs to a.test.ts',
+  ]);
+});
+
+test('docs/scenarios.md describes every number and links its test file', () => {
+  const page = repositoryFiles().find(({ path }) => path === 'docs/scenarios.md');
+  expect(scenarioPageProblems(page?.text ?? '', scenarioHomes)).toEqual([]);
+});
+
+test('a missing row and a missing link are found', () => {
+  const page = '## One\n[a](../a.test.ts)\n| T10 | as T1 |\n| S4a | x |\n## Two\n| T2 | x |';
+  expect(scenarioPageProblems(page, new Map([['a.test.ts', ['T1', 'T2', 'T10', 'S4']]]))).toEqual([
+    'T1 has no row',
+    'T2 has no link to a.test.ts',
   ]);
 });

@@ -1,5 +1,5 @@
 // The acceptance scenarios T1 to T25 and X1 to X7 and the anomaly schedules S1 to S17: each number has
-// one file of tests, and the titles of its tests begin with the number.
+// a row in docs/scenarios.md and one test file, whose titles begin with the number.
 import type { RepositoryFile } from './repository.ts';
 
 const scenarios = 'packages/simulator/src/scenarios';
@@ -64,4 +64,20 @@ export function scenarioProblems(
     ),
   );
   return [...missing, ...strays];
+}
+
+/** One sentence for each number without a table row, or whose section does not link its test file. */
+export function scenarioPageProblems(
+  page: string,
+  homes: ReadonlyMap<string, readonly string[]>,
+): readonly string[] {
+  const sections = page.split(/^## /mu);
+  return [...homes].flatMap(([path, numbers]) =>
+    numbers.flatMap((number) => {
+      const row = new RegExp(`^\\| ${number}[a-d]?\\b`, 'mu');
+      const section = sections.find((text) => row.test(text));
+      if (section === undefined) return [`${number} has no row`];
+      return section.includes(`(../${path})`) ? [] : [`${number} has no link to ${path}`];
+    }),
+  );
 }
