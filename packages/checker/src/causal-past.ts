@@ -1,15 +1,15 @@
 /**
- * Who is in whose causal past: a vector clock for every vertex of a history graph, counted over
- * chains. A chain is a session, or several in a row, so that the clocks stay short.
+ * The causal past of every vertex of a history graph, as a vector clock over chains. A chain is one
+ * session or several consecutive ones, which keeps the clocks short.
  */
 import type { HistoryGraph } from './history-graph.ts';
 import type { IndexedHistory, Op } from './indexed-history.ts';
 
 export interface CausalPast {
-  /** Whether the operation `before` is in the causal past of `op`, which is not in its own. */
+  /** Whether `before` is in the causal past of `op`. No operation is in its own past. */
   includes(op: number, before: number): boolean;
   readonly chains: number;
-  /** Operation → its chain; -1 when it has no place in any order. */
+  /** Operation → its chain; -1 for an excluded operation. */
   readonly chainOf: Int32Array;
   /** Operation → its place in its chain. */
   readonly placeOf: Int32Array;
@@ -64,8 +64,8 @@ interface Chains {
 }
 
 /**
- * A vertex goes on in the chain of a direct predecessor along which nobody has gone on yet. Chains
- * pass through the begins and ends of executions, which have no place in them.
+ * A vertex extends the chain of a direct predecessor that is still the tail of its chain. Chains pass
+ * through the begin and end vertices of executions without counting them.
  */
 function chainsOf({ operations }: IndexedHistory, graph: HistoryGraph, order: Int32Array): Chains {
   const { from, predecessors, size } = graph;
@@ -100,7 +100,7 @@ function chainsOf({ operations }: IndexedHistory, graph: HistoryGraph, order: In
   return { chainOf, placeOf, chains: lengths.length };
 }
 
-/** Going on along read-from would leave the rest of the writer's session without its chain. */
+/** Chains never follow a read-from edge: the rest of the writer's session would need a new chain. */
 function isReadFrom(before: Op | undefined, op: Op | undefined): boolean {
   return before !== undefined && op !== undefined && before.session !== op.session;
 }

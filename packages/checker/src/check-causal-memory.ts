@@ -1,7 +1,6 @@
 /**
- * Causal memory (correctness.md 6.4, CM): one ordering explains all reads of a session together, so
- * a session never changes its mind about concurrent writes. By saturation, session by session; for
- * histories of some thousand operations.
+ * Causal memory (CM): one ordering explains all reads of a session, so a session never reorders
+ * concurrent writes. Checked by saturation per session, which suits a few thousand operations.
  */
 import { checkCausal, isInitialRead, wholeEvidence } from './check-causal.ts';
 import type { Evidence } from './evidence.ts';
@@ -23,7 +22,7 @@ export function checkCausalMemory(history: RecordedHistory): readonly Violation[
   return [];
 }
 
-/** Rows of bits: what happened before each operation, as this session has to see it. */
+/** A bit matrix of the happened-before relation that one session must observe. */
 class Before {
   readonly #words: number;
   readonly #bits: Uint32Array;
@@ -45,7 +44,7 @@ class Before {
     this.#bits[at] = (this.#bits[at] ?? 0) | (1 << (before & 31));
   }
 
-  /** `before`, and all before it, happened before `one` and all after it. */
+  /** Adds the edge `before` → `one` and keeps the relation transitively closed. */
   add(before: number, one: number): void {
     for (let row = 0; row < this.#size; row += 1) {
       if (row !== one && !this.has(row, one)) continue;
@@ -100,7 +99,7 @@ function checkSession(
   return undefined;
 }
 
-/** Sets of siblings keep what is concurrent: they leave nothing to arbitrate. */
+/** Only plain gets need arbitration: a read of all siblings returns every concurrent write. */
 function isPick({ operation, isExcluded, sources }: Op): boolean {
   return operation.kind === 'read' && !isExcluded && operation.isPick && sources.length < 2;
 }

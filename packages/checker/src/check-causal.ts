@@ -1,7 +1,6 @@
 /**
- * Causal consistency of operations (correctness.md 6.4): CC, and CCv with one arbitration for
- * everybody, in the order of n · k for n operations and k sessions. Every session is taken as
- * promised causality, whatever its level.
+ * Causal consistency (CC) and causal convergence (CCv, one arbitration order for all sessions), in O(n
+ * · k) for n operations and k sessions. Every session is judged as causal, whatever its level.
  */
 import { causalPast, type CausalPast } from './causal-past.ts';
 import { cycleViolation, thinAirOf } from './check-well-formed.ts';
@@ -32,7 +31,7 @@ export function checkCausal(history: RecordedHistory): CausalVerdict {
   return { cc, ccv: [violation('cyclic-conflict', sentence, cycle)] };
 }
 
-/** The order and the pasts with all edges; or what is wrong when operations precede themselves. */
+/** The evidence with every edge tracked, or a violation if the graph has a cycle. */
 export function wholeEvidence(
   history: RecordedHistory,
 ): Evidence | { readonly violations: readonly Violation[] } {
@@ -48,7 +47,7 @@ export function wholeEvidence(
   return { indexed, graph, order, past, replacement: new Replacement(indexed, past) };
 }
 
-/** Whether it returned what was there before everything: nothing, or the initial value. */
+/** Whether the read returned the initial state: absence or the initial value. */
 export function isInitialRead({ operations }: IndexedHistory, { sources }: Op): boolean {
   const [source] = sources;
   return source === undefined || operations[source]?.session === -1;
@@ -61,7 +60,7 @@ interface ChainWrites {
   readonly ids: number[];
 }
 
-/** Key → its writes by chain. The last one before a read stands for those before it. */
+/** Key → its writes by chain. Only the last write of a chain in a read's past needs checking. */
 function writesByChain(
   { writesOfKey }: IndexedHistory,
   { chainOf, placeOf }: CausalPast,
@@ -164,7 +163,7 @@ function pickAgainstPast(
   return [];
 }
 
-/** Nothing was returned because of a delete, and the record does not say which. */
+/** Whether some delete explains an empty read. The record does not say which delete it was. */
 function isHiddenByDelete(
   { indexed, past }: Pick<Evidence, 'indexed' | 'past'>,
   read: Op,

@@ -1,6 +1,6 @@
 /**
- * When everything has come to rest (correctness.md 6.6): every place has the same, it is what was
- * acknowledged and nothing else, no write is lost, and nothing is kept for what is over.
+ * Convergence at rest: all places agree, they hold exactly the acknowledged writes, and no state
+ * remains for finished invocations.
  */
 import { leavesOut, type Evidence } from './evidence.ts';
 import type { KeyState, Leftovers } from './history.ts';
@@ -68,7 +68,7 @@ function byName([one]: readonly [string, number], [other]: readonly [string, num
   return one < other ? -1 : 1;
 }
 
-/** Of what is merged the values are not told apart: a version has to count every merge. */
+/** Merged values do not identify their writes, so the version must cover every acknowledged merge. */
 function missingMerges(
   { indexed }: Evidence,
   key: string,
@@ -132,6 +132,6 @@ function wrongValues(
   return found;
 }
 
-/** Of a value from before the record nobody knows what has replaced it. */
+/** Initial values have no dot, so the record cannot show which write replaced them. */
 const isRecorded = ({ operation }: Op): boolean =>
   operation.kind === 'write' && operation.dot !== undefined;

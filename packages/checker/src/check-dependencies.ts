@@ -1,7 +1,6 @@
 /**
- * White box: no read is below what its session has read before, or below what anything that it has
- * read depends on by the recorded dependencies (protocols.md 2.7). A session that goes on begins
- * with all that came before it.
+ * White box: a read must cover its session's earlier reads and their recorded dependencies. A continued
+ * session inherits the requirements of its predecessor.
  */
 import type { Evidence } from './evidence.ts';
 import { type Op, isAfterOwnWrite } from './indexed-history.ts';
@@ -32,7 +31,7 @@ function isChecked({ indexed }: Evidence, op: Op): boolean {
   return !op.isExcluded && checkedLevels.has(indexed.sessions[op.session]?.level ?? '');
 }
 
-/** Shared with the predecessor where there is only one; never changed in place. */
+/** The join of the predecessors' requirements. May be shared with a predecessor: do not mutate. */
 function inheritedBy(
   { indexed, graph }: Evidence,
   known: readonly (Requirement | undefined)[],
@@ -44,7 +43,7 @@ function inheritedBy(
   let isShared = true;
   for (let at = graph.from[vertex] ?? 0; at < (graph.from[vertex + 1] ?? 0); at += 1) {
     const before = graph.predecessors[at] ?? -1;
-    // What a session knows comes along its own order; what it reads is added with its version.
+    // Requirements follow session order only; a read adds its own through its version.
     const from = operations[before]?.session;
     if (session !== undefined && from !== undefined && from !== session) continue;
     const other = known[before];
@@ -83,7 +82,7 @@ function afterwards(
 ): Requirement | undefined {
   const { operation } = op;
   if (!isChecked(evidence, op)) return inherited;
-  // An own write tells its session nothing that it did not know when it wrote.
+  // Reading an own write adds no requirement.
   if (!op.isWrite && isAfterOwnWrite(evidence.indexed, op)) return inherited;
   const added =
     operation.kind === 'read'
@@ -93,7 +92,7 @@ function afterwards(
   const before = inherited?.get(op.key);
   if (before !== undefined && isCovered(before, added)) return inherited;
   const after: Requirement = new Map(inherited);
-  // What an own write depends on came from its session: it binds where the session binds.
+  // The dependencies of an own write came from the session, so they are required already.
   if (op.isWrite) after.set(op.key, before === undefined ? added : joinVersions(before, added));
   else require(evidence.indexed, after, op.key, added);
   return after;

@@ -1,12 +1,12 @@
 /**
- * Each invocation takes effect exactly once, or not at all, and is answered once (correctness.md
- * P6): one attempt commits, what it added is counted once, what others added is not.
+ * Exactly-once: an invocation is answered once per request, at most one attempt commits, and only that
+ * attempt's additions are counted.
  */
 import type { Invocation } from './history.ts';
 import type { IndexedHistory, Op } from './indexed-history.ts';
 import { violation, type Violation } from './violation.ts';
 
-/** More sums than this are not told apart: only the range is. */
+/** Beyond this many distinct subset sums, only their range is checked. */
 const SUMS_MAX = 4_096;
 
 export function checkAnswers(
@@ -46,7 +46,7 @@ export function checkCommits({ id, attempts }: Invocation): readonly Violation[]
   return [violation('effects', `Attempts ${numbers} of ${id} have both taken effect`)];
 }
 
-/** Counters into which nothing but additions went: what is there is their sum. */
+/** A key that only ever received additions must hold their sum. */
 export function checkCounters(indexed: IndexedHistory): readonly Violation[] {
   const found: Violation[] = [];
   for (const [key, writes] of indexed.writesOfKey) {
@@ -67,7 +67,6 @@ export function checkCounters(indexed: IndexedHistory): readonly Violation[] {
   return found;
 }
 
-/** Other than a put, an addition has a number. */
 function isAddition({ operation }: Op): boolean {
   return operation.kind === 'write' && operation.effect.kind === 'counter';
 }

@@ -1,6 +1,6 @@
 /**
- * Everything that must hold in a recorded history, by the level of each invocation. Independent of
- * what made the history: it knows the record, and the definitions.
+ * Checks every guarantee of a recorded history, by the level of each invocation. It uses only the
+ * record and the definitions, never the code under test.
  */
 import { checkCacheCut } from './check-cache-cut.ts';
 import { checkConvergence, checkLeftovers } from './check-convergence.ts';
@@ -22,13 +22,13 @@ export interface CheckOptions {
   /** Judge every session as if it had been promised this level. */
   readonly as?: Level | undefined;
   /**
-   * Ask of causal-cut what a store promises that pins whatever an attempt has read: one version of a
-   * key, and a cut along every path of attempts that do not commit as well.
+   * For stores that pin reads: causal-cut must also return one version per key, and a cut along every
+   * path of attempts that do not commit.
    */
   readonly isCutPinned?: boolean | undefined;
 }
 
-/** Empty when nothing is wrong. A history whose operations precede themselves is judged no further. */
+/** Returns all violations. A history with a cycle is only checked for well-formedness. */
 export function checkHistory(
   history: RecordedHistory,
   { as, isCutPinned = false }: CheckOptions = {},

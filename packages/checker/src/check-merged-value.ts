@@ -1,6 +1,6 @@
 /**
- * What user code was given of a key that is only ever merged into: the join of all that the version
- * contains. White box: a version says which merges those are.
+ * White box: the value returned for a key that is only merged into must be the join of the merges that
+ * its version covers.
  */
 import { isSum } from './check-effects.ts';
 import type { Effect, ReadOperation, Stamp, WriteOperation } from './history.ts';
@@ -16,7 +16,7 @@ export function checkMergedValue(
   const kind = onlyKind(indexed.writesOfKey.get(read.key) ?? []);
   const parts = kind === undefined ? undefined : partsOf(indexed, read);
   if (kind === undefined || parts === undefined) return undefined;
-  // Of what is merged there are no siblings: it is the only one.
+  // A merged value has no siblings, so a list has at most one element.
   const [one = null] = typeof given === 'string' || given === null ? [given] : (given ?? []);
   if (isJoin[kind](one === null ? undefined : parsed(one), parts)) return undefined;
   const list = [...parts.certain, ...parts.possible].map(({ value }) => value).join(', ');
@@ -26,7 +26,7 @@ export function checkMergedValue(
 
 type MergedKind = Exclude<Effect['kind'], 'put' | 'delete'>;
 
-/** None where a put or a delete has ever come between. */
+/** The one lattice kind of all writes; `undefined` if the value cannot be computed from them. */
 function onlyKind(writes: readonly Op[]): MergedKind | undefined {
   let kind: MergedKind | undefined;
   for (const { operation } of writes) {
@@ -43,7 +43,7 @@ function onlyKind(writes: readonly Op[]): MergedKind | undefined {
 
 interface Parts {
   readonly certain: readonly WriteOperation[];
-  /** Nobody can tell whether they have happened. */
+  /** Merges whose outcome is unknown. */
   readonly possible: readonly WriteOperation[];
 }
 

@@ -1,6 +1,5 @@
 /**
- * What a function put is what its session reads from then on, before anybody else can (decision 5
- * of the protocols; read your writes inside one attempt).
+ * Read-your-writes within one attempt: a session sees its writes before they commit.
  */
 import { isBefore, type IndexedAttempt, type IndexedHistory, type Op } from './indexed-history.ts';
 import { canReplace, type Replacement } from './replacement.ts';
@@ -30,7 +29,7 @@ export function checkOwnWrites(
   return found;
 }
 
-/** Own writes before the read that no own write before it has replaced. */
+/** The attempt's writes before the read, except those that it had already replaced. */
 function lastWrites(indexed: IndexedHistory, writes: readonly Op[], read: Op): readonly Op[] {
   const before = writes.filter((write) => write.key === read.key && isBefore(indexed, write, read));
   return before.filter(
@@ -48,14 +47,14 @@ function isKept(of: {
   if (read.sources.includes(write.id)) return true;
   const { operation } = write;
   const isExact = read.operation.kind === 'read' && read.operation.version !== undefined;
-  // A tombstone is seen by what it hides.
+  // Without versions, a tombstone shows only through the values that it hides.
   if (operation.kind === 'write' && operation.effect.kind === 'delete' && !isExact) {
     return !read.sources.some((id) => isReplaced(of, indexed.operations[id]));
   }
   const shown = read.sources.flatMap((id) => indexed.operations[id] ?? []);
   if (shown.some((one) => replacement.replaces(one, write))) return true;
   if (read.sources.length === 0 && isHiddenByDelete(indexed, read, write)) return true;
-  // What it returned may be a sibling, or a later write in the order of an LWW store.
+  // The returned value may be a sibling, or a later write in LWW order.
   if (read.isComplete && !shown.some((one) => mayStandAlone(indexed, one, write))) return false;
   return shown.some((one) => !isReplaced(of, one));
 }
@@ -68,8 +67,8 @@ function isReplaced(
 }
 
 /**
- * Where the later write stands and no siblings do, that may be a delete: of a branch that ran
- * beside, or at lww of anybody.
+ * Under LWW order a later delete may hide the write: one from a parallel branch or, at lww, from any
+ * session.
  */
 function isHiddenByDelete(indexed: IndexedHistory, read: Op, write: Op): boolean {
   const level = indexed.sessions[read.session]?.level;
@@ -84,7 +83,7 @@ function isHiddenByDelete(indexed: IndexedHistory, read: Op, write: Op): boolean
   );
 }
 
-/** LWW writes have no siblings: the later of two stands, at repeatable read of two of one attempt. */
+/** LWW writes have no siblings: the later one wins. At repeatable-read both must be of one attempt. */
 function mayStandAlone({ sessions }: IndexedHistory, one: Op, write: Op): boolean {
   const level = sessions[write.session]?.level;
   return level === 'lww' || (level === 'repeatable-read' && one.attempt === write.attempt);

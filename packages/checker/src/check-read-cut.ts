@@ -1,7 +1,7 @@
 /**
- * Causal cut of a read set (correctness.md 6.7): nothing that an attempt has read depends on
- * something newer than what it has read elsewhere. Strict where all siblings are known, weak for a
- * plain get; from values, and from recorded dependencies.
+ * A read set must be a causal cut: no version in it depends on a newer version of another key in it.
+ * The check is strict for reads of all siblings and weak for plain gets, and uses both values and
+ * recorded dependencies.
  */
 import { leavesOut, type Evidence } from './evidence.ts';
 import { isBefore, type IndexedAttempt, type Op, isAfterOwnWrite } from './indexed-history.ts';
@@ -17,7 +17,7 @@ export function checkReadCut(evidence: Evidence, attempt: IndexedAttempt): reado
   return [];
 }
 
-/** The run's own writes contribute nothing, and neither does reading them. */
+/** The attempt's reads, except those of keys that it had written itself. */
 function foreignReads({ indexed }: Evidence, { operations }: IndexedAttempt): readonly Op[] {
   return operations.filter(
     (read) => !read.isWrite && !read.isExcluded && !isAfterOwnWrite(indexed, read),
@@ -25,8 +25,8 @@ function foreignReads({ indexed }: Evidence, { operations }: IndexedAttempt): re
 }
 
 /**
- * The whole attempt where it committed, else each path up to where it ended; and what had been read
- * whenever a key was about to be read as another version.
+ * The read sets to check: the whole attempt if it committed, otherwise each path; also the set just
+ * before any key was read again in another version.
  */
 function momentsOf(
   { indexed }: Evidence,
@@ -81,7 +81,7 @@ function cutOfValues(evidence: Evidence, reads: readonly Op[]): readonly Violati
   return found;
 }
 
-/** One version per key: the newest of what was read of it. */
+/** The newest writes among all reads of one key; `undefined` if a read recorded no values. */
 function visibleWritesOf({ indexed, replacement }: Evidence, group: readonly Op[]) {
   if (group.some(({ operation }) => operation.kind === 'read' && operation.values === undefined)) {
     return undefined;

@@ -1,7 +1,6 @@
 /**
- * Repeatable read of an attempt (correctness.md 6.3): along every path of its DAG one version of a
- * key, absence included; in an attempt that committed, one in all of it. Reads of different
- * attempts never mix.
+ * Repeatable read: one version per key, absence included, along every path of an attempt's DAG, and
+ * across the whole attempt if it committed. Attempts are judged separately.
  */
 import {
   isBefore,

@@ -1,4 +1,4 @@
-// What user code was given, in histories that keep the rule and histories that break it.
+// The values returned to user code, in valid and invalid histories.
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from './check-history.ts';
 import type {
@@ -16,7 +16,7 @@ const classes = (history: RecordedHistory): readonly string[] => [
   ...new Set(checkHistory(history).map((one) => one.class)),
 ];
 
-/** A read of everything that stands there, and what was given of it. */
+/** A read of all siblings, with the value returned to user code. */
 const read = (text: string, given: ReadOperation['given']): ReadOperation => {
   const found = all(text);
   if (found.kind === 'write') throw new Error(`${text} is no read`);
@@ -69,14 +69,14 @@ describe('[GV1] a plain get', () => {
     expect(classes(unranked(null))).toEqual(['wrong-value']);
   });
 
-  test('gives the own put before a newer one of another, also behind the function that put it', () => {
+  test('prefers an own put to a newer foreign one, also downstream', () => {
     const own = (given: string | null) =>
       historyOf([others(9), run('i', { f: [put('w x1', 5)], g: [read('r x1/2', given)] })]);
     expect(classes(own('"x1"'))).toEqual([]);
     expect(classes(own('"x2"'))).toEqual(['wrong-value']);
   });
 
-  test('gives what one branch put beside what another one deleted, the clock saying what it may', () => {
+  test('returns the put of one branch despite the delete of another, whatever their ranks', () => {
     for (const time of [1, 9]) {
       const gone = { ...remove('x', 'x3'), rank: { time, writer: 'w' } };
       const joined = (given: string | null) =>
@@ -92,7 +92,7 @@ describe('[GV1] a plain get', () => {
     }
   });
 
-  test('gives nothing where the session itself deleted the key, or nothing but deletes stand', () => {
+  test('returns nothing after an own delete, or if all siblings are deletes', () => {
     const gone = remove('x', 'x3');
     const own = (given: string | null) =>
       historyOf([others(9), run('i', { f: [gone, read('r x2/3', given)] })]);
@@ -105,7 +105,7 @@ describe('[GV1] a plain get', () => {
     expect(classes(historyOf([run('r', { f: [read('r x0', null)] })]))).toEqual([]);
   });
 
-  test('gives nothing beside an own delete that the record leaves out, and still what was put in a branch', () => {
+  test('an unrecorded own delete hides foreign values, but not the put of another branch', () => {
     const beside = (own: RunSpec['nodes'], text: string, given: string | null) =>
       historyOf([
         others(9),
@@ -121,7 +121,7 @@ describe('[GV1] a plain get', () => {
     expect(classes(beside({ f: [put('w x1', 5)] }, 'r x1/2', null))).toEqual(['wrong-value']);
   });
 
-  test('gives what stands beside an own delete after which the session has merged', () => {
+  test('an own delete hides nothing once the session has merged into the key', () => {
     const merged = (given: string | null) => {
       const found = { ...read('r x2/3', given), isBesideOwnDelete: false };
       return historyOf([others(9), run('i', { f: [remove('x', 'x3'), found] })]);
@@ -165,7 +165,7 @@ test('[GV2] a get of siblings gives each value once, and no deletes', () => {
   expect(classes(asked(['"x2"', '"x7"']))).toEqual(['thin-air']);
 });
 
-describe('[GV3] what is merged', () => {
+describe('[GV3] merged values', () => {
   const merge = (writer: string, effect: Effect, time = 1): WriteOperation => ({
     kind: 'write',
     key: 'n',
@@ -301,7 +301,7 @@ describe('[SG1] siblings', () => {
     expect(continued({}, 'abandoned')).toEqual([]);
   });
 
-  test('a put takes no value away that its session has not seen, and a delete has none', () => {
+  test('a put may remove an unseen delete, but no unseen value', () => {
     const taken = (change: WriteOperation) =>
       classes(
         historyOf([
@@ -315,7 +315,7 @@ describe('[SG1] siblings', () => {
     expect(taken({ ...own, effect: { kind: 'delete' } })).toEqual([]);
   });
 
-  test('nothing stands beside what has replaced it, whatever the record says of versions', () => {
+  test('no value is read beside its replacement, with or without versions', () => {
     const beside = (text: string, level: Level = 'causal') => {
       const writer = (id: string, own: RunSpec['nodes']): RunSpec => run(id, own, { level });
       return classes(
@@ -332,7 +332,7 @@ describe('[SG1] siblings', () => {
   });
 });
 
-test('[HF1] what was given and what was put have a place in the JSON form', () => {
+test('[HF1] the JSON form has fields for returned and written texts', () => {
   const { sessions } = parseHistory(
     JSON.stringify({
       sessions: [

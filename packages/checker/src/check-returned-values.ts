@@ -1,7 +1,7 @@
 /**
- * What user code was given, against what was found for it: the value, not only the version. A plain
- * get gives one of the values that stand side by side, the session's own first; a get of siblings
- * gives each of them; nothing is given exactly where nothing but deletes stand.
+ * Checks the values returned to user code (`given`) against the versions read. A plain get returns one
+ * sibling, preferring the session's own; a get of siblings returns all. The result is empty only if
+ * deletes hide every value.
  */
 import { checkMergedValue } from './check-merged-value.ts';
 import { hasNoEffect } from './check-well-formed.ts';
@@ -42,7 +42,7 @@ function checkReturnedValue(
   return wrong(indexed, read, given, allowed.length === 0 ? 'nothing' : describeSiblings(allowed));
 }
 
-/** The writes of which a plain get may give the value: one where their order is known. */
+/** The writes whose value a plain get may return: at most one if their ranks are known. */
 function allowedOf(
   indexed: IndexedHistory,
   read: Op,
@@ -63,13 +63,13 @@ function allowedOf(
   return [best];
 }
 
-/** Its attempt wrote it before, in the same function or in one behind which it stands. */
+/** Whether the reader's attempt made the write earlier, in the same function or upstream. */
 const isOwn = (indexed: IndexedHistory, write: Op, read: Op): boolean =>
   read.attempt !== NO_ATTEMPT && write.attempt === read.attempt && isBefore(indexed, write, read);
 
 const rankOf = ({ operation }: Op) => (operation.kind === 'write' ? operation.rank : undefined);
 
-/** What a write makes a get give. */
+/** The text that a get returns for this write. */
 const textOf = ({ operation }: Op): string =>
   operation.kind === 'write' ? (operation.text ?? operation.value) : '';
 
@@ -94,7 +94,7 @@ function wrong(
   return checkOrigin(indexed, read, given) ?? violation('wrong-value', sentence, [read]);
 }
 
-/** A value that nobody wrote to this key, or only attempts that never took effect. */
+/** Reports a value that was never written to this key, or only by attempts without effect. */
 function checkOrigin(
   indexed: IndexedHistory,
   read: Op,

@@ -1,7 +1,6 @@
 /**
- * Causality as a session is promised it (correctness.md 6.4 with siblings, protocols.md 2.7): what
- * is read is not below any write of its key that what the session knows of depends on, however
- * many steps away. From values alone.
+ * Session causality, from values alone: a read must not miss any write of its key that is in the
+ * session's causal past, at any distance.
  */
 import { type Evidence, isBelow } from './evidence.ts';
 import { NO_ATTEMPT, type Op, isAfterOwnWrite } from './indexed-history.ts';
@@ -33,7 +32,7 @@ export function checkSessionCausality(evidence: Evidence): readonly Violation[] 
   return found;
 }
 
-/** The session guarantee that the read breaks, by the name under which it is taught. */
+/** The standard name of the session guarantee that the read breaks. */
 function guaranteeOf({ indexed, past }: Evidence, read: Op, write: Op): string {
   const { operations } = indexed;
   const before = operations.filter(({ id }) => id === read.id || past.includes(read.id, id));
@@ -64,7 +63,7 @@ function isOneSession(indexed: Indexed, one: Op, other: Op): boolean {
   return one.attempt !== NO_ATTEMPT && one.attempt === other.attempt;
 }
 
-/** Invocations that hand one token on are one session. */
+/** Identifies a session across invocations: those chained by a token share one root. */
 function rootOf(indexed: Indexed, { attempt, sessionId }: Op): string {
   let invocation = indexed.attempts[attempt]?.invocation;
   if (invocation === undefined) return `client ${sessionId}`;

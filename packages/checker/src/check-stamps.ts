@@ -1,6 +1,6 @@
 /**
- * Stamps follow what was read: a writer that has read a version stamps above it, whatever its wall
- * clock says (correctness.md S11, 6.8).
+ * A writer that has read a version must stamp above it, whatever its wall clock says (S11 in
+ * docs/scenarios.md).
  */
 import { isBefore, type IndexedAttempt, type IndexedHistory, type Op } from './indexed-history.ts';
 import { isLaterStamp } from './replacement.ts';
@@ -15,7 +15,7 @@ export function checkStamps(
     if (!later.isWrite || stampOf(later) === undefined) continue;
     for (const other of operations) {
       if (other.key !== later.key || !isBefore(indexed, other, later)) continue;
-      // At lww a session hands on what it wrote, and nothing of what it read.
+      // At lww a session passes on its writes, but not its reads.
       if (level === 'lww' && !other.isWrite && other.session !== later.session) continue;
       for (const id of other.isWrite ? [other.id] : other.sources) {
         const earlier = indexed.operations[id];

@@ -1,7 +1,7 @@
 /**
- * Runs as transactions (correctness.md 6.5): read atomic, and transactional causal consistency.
- * Only reads of others' writes and last writes count. The orders that reads ask for are collected
- * once and never fed back into what is visible: that would be a stronger level.
+ * Judges attempts as transactions: read atomic and transactional causal consistency. Only external
+ * reads and final writes count. Commit orders implied by reads are not fed back into visibility, which
+ * would check a stronger model.
  */
 import { thinAirOf } from './check-well-formed.ts';
 import type { RecordedHistory } from './history.ts';
@@ -24,7 +24,7 @@ interface Transaction {
   readonly operations: readonly Op[];
   /** Key → its last write. */
   readonly writes: Map<string, Op>;
-  /** Reads of what others wrote. */
+  /** Reads of other transactions' writes. */
   readonly external: Op[];
   /** Transactions right before it in its session. */
   readonly sessionBefore: Set<number>;
@@ -57,7 +57,7 @@ function addTransaction(before: Set<number>, transaction: Transaction | undefine
 
 type TransactionOf = ReadonlyMap<number, Transaction>;
 
-/** An attempt that may have committed is one; so is each operation of a client. */
+/** Each attempt that may have committed is a transaction, and so is each operation of a client. */
 function transactionsOf(indexed: IndexedHistory): {
   readonly transactions: readonly Transaction[];
   readonly transactionOf: TransactionOf;
@@ -113,7 +113,7 @@ function lastOwnWrite(
   );
 }
 
-/** An own write that is ignored, and a value that was gone before its transaction ended. */
+/** Reports ignored own writes and reads of intermediate values. */
 function insideProblems(
   indexed: IndexedHistory,
   { operations, external }: Transaction,
@@ -181,7 +181,7 @@ function judgeOrder(of: {
   return [violation('commit-order', sentence, looped)];
 }
 
-/** Everything before each, at any distance. */
+/** The transitive closure of the predecessor sets. */
 function closureOf(direct: readonly ReadonlySet<number>[]): readonly ReadonlySet<number>[] {
   return direct.map((first) => {
     const found = new Set<number>();

@@ -1,6 +1,6 @@
 /**
- * What no history may have, whatever the level (correctness.md 6.2): values out of thin air, of
- * writes that failed or were never committed, and names that lead nowhere.
+ * Rules for every level: no thin-air values, no reads of failed or uncommitted writes, and no dangling
+ * ids in the record.
  */
 import { isBefore, NO_ATTEMPT, type IndexedHistory, type Op } from './indexed-history.ts';
 import { canReplace } from './replacement.ts';
@@ -55,7 +55,7 @@ function badSource(indexed: IndexedHistory, read: Op, write: Op): readonly Viola
       ];
 }
 
-/** What an attempt read that is not committed itself nobody learns of. */
+/** Whether the read belongs to an attempt that is not known to have committed. */
 export const hasNoEffect = ({ attempts }: IndexedHistory, read: Op): boolean => {
   const attempt = attempts[read.attempt];
   return attempt !== undefined && attempt.status !== 'committed';

@@ -1,6 +1,6 @@
 /**
- * Anomalies by the names under which they are taught (correctness.md 6.8). Most are allowed at most
- * levels: they explain a history, and are no substitute for checking it.
+ * Detects anomalies by their standard names. Most levels allow most of them, so they explain a history
+ * rather than judge it.
  */
 import { wholeEvidence } from './check-causal.ts';
 import { isInverted } from './check-stamps.ts';
@@ -45,7 +45,7 @@ export function detectPatterns(
 }
 
 interface ReadWriteSets {
-  /** Reads of what others wrote. */
+  /** Reads of other attempts' writes. */
   readonly reads: readonly Op[];
   /** Key → the last put or delete. */
   readonly writes: ReadonlyMap<string, Op>;
@@ -58,7 +58,7 @@ function readWriteSetsOf(indexed: IndexedHistory, { operations }: IndexedAttempt
   return { reads, writes };
 }
 
-/** Both read one version of a key and wrote it, and only one of the writes is left. */
+/** Two attempts read the same version of a key and wrote it, and only one write survived. */
 function lostUpdates(
   evidence: Evidence,
   one: ReadWriteSets,
@@ -87,7 +87,7 @@ function isSameSet(one: readonly number[], other: readonly number[]): boolean {
   return one.length === other.length && one.every((id) => other.includes(id));
 }
 
-/** Somewhere `kept`, or what replaced it, stands without `lost`, which nobody has seen. */
+/** Whether `kept` or a successor is visible somewhere while neither `lost` nor a successor is. */
 function isGoneFor({ indexed, past }: Evidence, lost: Op, kept: Op): boolean {
   const stands = (sources: readonly number[]): boolean =>
     sources.some((id) => id === kept.id || past.includes(id, kept.id)) &&
@@ -110,7 +110,7 @@ function isGoneFor({ indexed, past }: Evidence, lost: Op, kept: Op): boolean {
   );
 }
 
-/** Each read a key that the other wrote, and neither saw the other. */
+/** Each attempt read a key that the other wrote, and neither saw the other's write. */
 function writeSkew(
   evidence: Evidence,
   one: ReadWriteSets,
@@ -134,7 +134,7 @@ function missedBy({ past }: Evidence, reader: ReadWriteSets, writer: ReadWriteSe
   return undefined;
 }
 
-/** Each saw one of two independent writes and not the other. */
+/** Two attempts each saw a different one of two independent writes. */
 function longFork(
   { indexed, past }: Evidence,
   one: ReadWriteSets,
@@ -163,7 +163,7 @@ function longFork(
   return [];
 }
 
-/** A write that knew of another of its key, and has a smaller stamp. */
+/** Writes with a stamp no greater than that of a write in their causal past. */
 function clockInversions({ indexed, past }: Evidence): readonly Violation[] {
   const found: Violation[] = [];
   for (const writes of indexed.writesOfKey.values()) {

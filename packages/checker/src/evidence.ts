@@ -1,6 +1,6 @@
 /**
- * What every check of a history starts from: the index, the order of all operations, who is in
- * whose causal past as far as the levels promise it, and which write replaces which.
+ * The input of every check: the indexed history, a topological order, the causal past as far as the
+ * levels promise it, and the replacement relation.
  */
 import { causalPast, type CausalPast } from './causal-past.ts';
 import type { Level, RecordedHistory } from './history.ts';
@@ -25,7 +25,7 @@ const trackings: Readonly<Record<Level, Tracking>> = {
   'causal-cut': 'session',
 };
 
-/** Operations that precede themselves come back instead, as a cycle. */
+/** Returns a cycle instead if the operations have no topological order. */
 export function evidenceOf(
   history: RecordedHistory,
   as?: Level,
@@ -53,7 +53,7 @@ export function evidenceOf(
   return { indexed, graph, order, past, replacement: new Replacement(indexed, past) };
 }
 
-/** Whether what `read` returned leaves `write`, of the same key, out without anything in its place. */
+/** Whether `read` returned neither `write` nor a write that may have replaced it. */
 export function isBelow({ indexed, replacement }: Evidence, read: Op, write: Op): boolean {
   if (read.operation.kind === 'write' || read.operation.values === undefined) return false;
   const { sources, isComplete, attempt } = read;
@@ -61,15 +61,15 @@ export function isBelow({ indexed, replacement }: Evidence, read: Op, write: Op)
   return leavesOut({ indexed, replacement }, { sources, isComplete, isExact, attempt }, write);
 }
 
-/** Values of one key that stand somewhere. */
+/** The writes of one key that a read or a place shows. */
 export interface VisibleWrites {
   /** Ids of writes. */
   readonly sources: readonly number[];
-  /** Nothing else stands beside them, but for tombstones. */
+  /** Whether `sources` lists all siblings, except perhaps tombstones. */
   readonly isComplete: boolean;
-  /** Tombstones would be among the sources. */
+  /** Whether `sources` lists tombstones too. */
   readonly isExact: boolean;
-  /** The attempt that sees it: its own writes count, whatever became of it. */
+  /** The reading attempt, which sees its own writes even if it never commits. */
   readonly attempt: number;
 }
 
@@ -85,7 +85,7 @@ export function leavesOut(
   if (isExact) return true;
   const replaced = replacedBy({ indexed, replacement }, shown, write.key);
   if (replaced.some((one) => replacement.mayReplace(one, write))) return false;
-  // A tombstone may stand beside the values without being seen.
+  // A tombstone may be an invisible sibling.
   if (isDelete(write)) return false;
   const tombstones = (indexed.writesOfKey.get(write.key) ?? []).filter(
     (one) => isDelete(one) && (one.status !== 'failed' || one.attempt === attempt),
@@ -93,7 +93,7 @@ export function leavesOut(
   return !tombstones.some((one) => replacement.mayReplace(one, write));
 }
 
-/** The writes that these have certainly replaced, and those that those have. */
+/** The writes that `shown` certainly replaced, transitively. */
 function replacedBy(
   { indexed, replacement }: Pick<Evidence, 'indexed' | 'replacement'>,
   shown: readonly Op[],

@@ -1,4 +1,4 @@
-// The example histories of correctness.md 6.9, by their numbers, with the verdicts of its tables.
+// Small example histories with known verdicts. Their numbers are local, not those of docs/scenarios.md.
 import { describe, expect, test } from 'vitest';
 import { checkCausal } from './check-causal.ts';
 import { checkCausalMemory } from './check-causal-memory.ts';

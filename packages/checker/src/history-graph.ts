@@ -1,6 +1,5 @@
 /**
- * What directly precedes what: the order of a session, triggers, session tokens, and read-from, as
- * one graph over operations and the beginnings and ends of executions (correctness.md 6.1).
+ * The direct precedence graph of a history: session order, triggers, session tokens and read-from.
  */
 import {
   isBefore,
@@ -11,12 +10,12 @@ import {
 } from './indexed-history.ts';
 
 /**
- * Vertices 0 … n-1 are the operations. Behind them stand the begin and the end of each node of each
- * attempt, and of each invocation.
+ * Vertices 0 … n-1 are the operations. They are followed by a begin and an end vertex for each
+ * invocation and for each node of each attempt.
  */
 export interface HistoryGraph {
   readonly size: number;
-  /** Vertex → where its direct predecessors stand in `predecessors`; one longer than `size`. */
+  /** Vertex → offset of its direct predecessors in `predecessors`; has `size + 1` entries. */
   readonly from: Int32Array;
   readonly predecessors: Int32Array;
 }
@@ -27,10 +26,10 @@ export type Tracking =
   | 'session'
   /** Only the order inside one function execution. */
   | 'execution'
-  /** None but what a write took over from what it replaces. */
+  /** Only edges from the writes that a write replaces. */
   | 'key';
 
-/** The begin and the end of one place: of a node of an attempt, or of an invocation. */
+/** The begin and end vertices of an invocation, or of one node of an attempt. */
 interface Span {
   readonly begin: number;
   readonly end: number;
@@ -99,7 +98,7 @@ class GraphBuilder {
     for (const vertex of before) this.#predecessors.push(vertex);
   }
 
-  /** Returns the last vertices of each session, behind which comes what comes after it. */
+  /** Returns the last vertices of each session. */
   #addOperations(operations: readonly Op[]): readonly (readonly number[])[] {
     const { sessions } = this.#indexed;
     const lasts = sessions.map(({ session, attempt }): readonly number[] => {
@@ -107,7 +106,7 @@ class GraphBuilder {
       const begin = this.#nodes[attempt]?.get(session.node)?.begin;
       return begin === undefined ? [] : [begin];
     });
-    /** Session → what stands before the reads that were asked for together last. */
+    /** Session → the predecessors of its latest batch of reads. */
     const beforeLasts = lasts.slice();
     for (const op of operations) {
       const tracking = op.session < 0 ? 'key' : this.#trackingOf(op.session);
@@ -123,7 +122,7 @@ class GraphBuilder {
             this.#predecessors.push(source);
           }
         }
-        // It may take effect late, so nothing of its session is known to come after it.
+        // A write with unknown outcome may take effect late, so it precedes nothing in its session.
         if (!this.#isChained(op)) continue;
         beforeLasts[op.session] = before;
         lasts[op.session] = isTogether ? [...last, op.id] : [op.id];
@@ -132,7 +131,7 @@ class GraphBuilder {
     return lasts;
   }
 
-  /** What another function of the attempt wrote comes with the trigger, not with a version. */
+  /** A write from another function of the attempt arrives by trigger and brings no dependencies. */
   #isOfOtherExecution(source: number, { attempt, session }: Op): boolean {
     const write = this.#indexed.operations[source];
     return attempt !== NO_ATTEMPT && write?.attempt === attempt && write.session !== session;
@@ -144,7 +143,7 @@ class GraphBuilder {
     return (session?.kind !== 'client' || session.isContinued) && op.status !== 'unknown';
   }
 
-  /** A write that carries no dependencies of its own takes over those of what it has seen. */
+  /** An untracked write inherits only the causal past of the versions of its key that it saw. */
   #addUntracked(op: Op): void {
     this.#vertex();
     if (!op.isWrite || op.attempt === NO_ATTEMPT) return;
@@ -195,10 +194,7 @@ class GraphBuilder {
   }
 }
 
-/**
- * All vertices, each after its predecessors; or a cycle, each element preceding the one after it
- * and the last the first.
- */
+/** A topological order of all vertices, or a cycle in edge order. */
 export function orderOf(graph: HistoryGraph): { order: Int32Array } | { cycle: readonly number[] } {
   const { size, from, predecessors } = graph;
   const order = new Int32Array(size);

@@ -1,6 +1,6 @@
 /**
- * A recorded history: what clients and functions asked, what they were answered, and what was left
- * when everything had come to rest (correctness.md 6.1). Everything that a checker may know.
+ * A recorded history: the requests of clients and functions, their results, and the state at rest. This
+ * is all that a checker knows. docs/checkers.md describes the JSON form.
  */
 
 export const levels = [
@@ -31,7 +31,7 @@ export interface Stamp {
   readonly writer: string;
 }
 
-/** What a write does to what its key holds. Only `put` and `delete` replace what they have seen. */
+/** The effect of a write on its key. Only `put` and `delete` replace earlier writes. */
 export type Effect =
   | { readonly kind: 'put' }
   | { readonly kind: 'delete' }
@@ -43,8 +43,8 @@ export type Effect =
 interface OfOperation {
   readonly key: string;
   /**
-   * Writes: by default `ok` for a client, and what became of the attempt for a function. An own
-   * status says more: `ok` in an abandoned attempt is a write that was flushed before.
+   * A write defaults to `ok` for a client and to the attempt's outcome for a function. An explicit `ok`
+   * in an abandoned attempt marks a flushed write.
    */
   readonly status?: Status | undefined;
   /** Any clock of the recorder; never used to order operations, only shown. */
@@ -58,21 +58,20 @@ export interface ReadOperation extends OfOperation {
    * were siblings. Left out when only `state` is known.
    */
   readonly values?: readonly string[] | undefined;
-  /** One of the siblings was returned, and others may stand beside it. */
+  /** Whether only one sibling was returned, so that others may exist. */
   readonly isPick: boolean;
-  /** Asked for together with the read before it: neither comes first. */
+  /** Whether it was batched with the previous read, so that neither precedes the other. */
   readonly isTogether?: boolean | undefined;
-  /** What a counter or a max read as. */
+  /** The number that a counter or a maximum showed. */
   readonly state?: number | undefined;
   /**
-   * What user code was given of all this, as JSON texts: one or, where there was nothing, null; all
-   * of them where it asked for siblings. Left out where `values` are what it was given.
+   * The JSON text returned to user code: null for no value, a list for a get of siblings. Omitted if it
+   * equals `values`.
    */
   readonly given?: string | null | readonly string[] | undefined;
   /**
-   * White box: whether a delete of the session itself stands among the values, where those do not tell: the
-   * record leaves one out that another has taken along since, and older ones do not count once the session
-   * has merged into the key.
+   * White box: whether the session's own delete hides the values. Needed where `values` cannot show it:
+   * a later delete absorbed that delete, or the session has merged into the key since.
    */
   readonly isBesideOwnDelete?: boolean | undefined;
   /** White box: the version that was returned. */
@@ -88,15 +87,15 @@ export interface WriteOperation extends OfOperation {
   /** Names the write: no other write of the history has it, whatever the key. */
   readonly value: string;
   readonly effect: Effect;
-  /** What was put, as a JSON text, where `value` only names it. */
+  /** The JSON text that was put, if `value` is only a name. */
   readonly text?: string | undefined;
-  /** White box: of several siblings a plain get returns the one with the largest. */
+  /** White box: a plain get returns the sibling with the largest rank. */
   readonly rank?: Stamp | undefined;
   /** White box: which event of its writer this is. */
   readonly dot?: Dot | undefined;
-  /** White box: what it has seen of its own key, and replaces. */
+  /** White box: the version of its own key that the write replaces. */
   readonly context?: Version | undefined;
-  /** White box: other keys → what has to be there before this may be read. */
+  /** White box: key → the version that a reader of this write must also see. */
   readonly dependencies?: ReadonlyMap<string, Version> | undefined;
   readonly stamp?: Stamp | undefined;
 }
@@ -115,12 +114,12 @@ export interface FunctionSession {
   readonly operations: readonly Operation[];
 }
 
-/** What one client did directly with keys, one operation after the other. */
+/** One client's direct operations on keys, in order. */
 export interface ClientSession {
   readonly kind: 'client';
   readonly id: string;
   readonly level: Level;
-  /** Whether what a client reads has to respect what it did before: it carries a token. */
+  /** Whether the client carries a token, so that its reads must respect its earlier operations. */
   readonly isContinued: boolean;
   readonly operations: readonly Operation[];
 }
@@ -134,9 +133,9 @@ export interface Attempt {
 
 export interface RecordedAnswer {
   readonly status: 'ok' | 'failed';
-  /** Of which attempt, where the answer says so. */
+  /** The attempt that produced the answer, if known. */
   readonly attempt?: number | undefined;
-  /** The results as one text: the answer to a repeated question has to be the same. */
+  /** The results as one text. A repeated request must get the same text. */
   readonly results?: string | undefined;
 }
 
@@ -145,7 +144,7 @@ export interface Invocation {
   readonly level: Level;
   /** The invocation whose session token it carries. */
   readonly continues?: string | undefined;
-  /** Of the DAG, from the node that triggers to the one that is triggered. */
+  /** The DAG's edges, from upstream to downstream. */
   readonly edges: readonly (readonly [from: string, to: string])[];
   readonly attempts: readonly Attempt[];
   /** How often a client asked for it, under one idempotency key. */
@@ -153,7 +152,7 @@ export interface Invocation {
   readonly answers: readonly RecordedAnswer[];
 }
 
-/** What a place holds for a key. */
+/** The state of one key in one place. */
 export interface KeyState {
   readonly key: string;
   /** As in a read: the writes that it shows. */
@@ -163,7 +162,7 @@ export interface KeyState {
   readonly version?: Version | undefined;
 }
 
-/** What one cache would have served at one moment. */
+/** The versions that one cache would have served at one moment. */
 export interface CacheSnapshot {
   readonly cache: string;
   readonly atUs?: number | undefined;
@@ -176,14 +175,14 @@ export interface CacheEntry {
   readonly dependencies: ReadonlyMap<string, Version>;
 }
 
-/** What a storage node has, a cache serves, or a client reads, when everything is at rest. */
+/** The final state as seen in a storage node, in a cache or by a client. */
 export interface RestingPlace {
   readonly place: string;
-  /** A key that is absent here is listed with no values; one that is not listed was not looked at. */
+  /** An absent key is listed without values. An unlisted key was not inspected. */
   readonly held: readonly KeyState[];
 }
 
-/** What a place still keeps for invocations that are over; every count has to be 0. */
+/** State that a place still keeps for finished invocations. Every count must be 0. */
 export interface Leftovers {
   readonly place: string;
   /** `pins`, `leases`, `staged`, `parked`, … */
@@ -191,23 +190,23 @@ export interface Leftovers {
 }
 
 /**
- * What a key is called from a moment on at which a whole store started again from its disks. Everybody knows
- * of what it found there, and nobody can name what that had replaced.
+ * A key's new name after the whole store restarted from disk. The recovered writes are in every
+ * session's past, and versions no longer cover the writes that they replaced.
  */
 export interface Successor {
   readonly key: string;
-  /** What it was called before. */
+  /** The key's name before the restart. */
   readonly of: string;
   readonly found: readonly WriteOperation[];
 }
 
 export interface RecordedHistory {
   /**
-   * The recording went on until all questions were answered and everything had come to rest.
-   * Otherwise a missing answer or an invisible write is no violation.
+   * Whether recording continued until every request was answered and the system was at rest. If not, a
+   * missing answer is no violation.
    */
   readonly isComplete: boolean;
-  /** Key → the value it had before everything; the others were absent. */
+  /** Key → its value before the recording. Other keys were absent. */
   readonly initial: ReadonlyMap<string, string>;
   readonly successors?: readonly Successor[] | undefined;
   readonly invocations: readonly Invocation[];

@@ -1,4 +1,4 @@
-// What the world may use of the checkers.
+// The public interface of the checkers.
 export {
   EMPTY_HISTORY,
   type Attempt,

@@ -12,7 +12,7 @@ import type {
   Status,
 } from './history.ts';
 
-/** The attempt of what belongs to none: a client's own operations. */
+/** The attempt index of operations outside any invocation. */
 export const NO_ATTEMPT = -1;
 
 export interface Op {
@@ -26,11 +26,11 @@ export interface Op {
   readonly isWrite: boolean;
   readonly operation: Operation;
   readonly status: Status;
-  /** Of a read: the writes whose values it returned. */
+  /** For a read: the ids of the writes that it returned. */
   readonly sources: number[];
-  /** Of a read: a set of values that is all there was; absence always is. */
+  /** For a read: whether it returned all siblings. True for an absent key. */
   readonly isComplete: boolean;
-  /** It has no place in any order: it failed, or nobody can tell that it ever happened. */
+  /** Whether it is left out of every order: it failed, or there is no evidence that it happened. */
   isExcluded: boolean;
 }
 
@@ -52,9 +52,9 @@ export interface IndexedAttempt {
   readonly sessionsOfNode: ReadonlyMap<string, readonly number[]>;
   /** Node → every node that ended before it began. */
   readonly ancestors: ReadonlyMap<string, ReadonlySet<string>>;
-  /** Node → those that trigger it. */
+  /** Node → its direct upstream nodes. */
   readonly sources: ReadonlyMap<string, readonly string[]>;
-  /** Nodes, each after those that trigger it. */
+  /** Nodes in topological order. */
   readonly nodes: readonly string[];
   readonly operations: Op[];
 }
@@ -69,7 +69,7 @@ export interface IndexedHistory {
   readonly writeOfValue: ReadonlyMap<string, Op>;
   /** Key → its writes, in the order of the record. */
   readonly writesOfKey: ReadonlyMap<string, readonly Op[]>;
-  /** Key → what it was called before the store started again. */
+  /** Key → its name before the last store restart. */
   readonly formerNames: ReadonlyMap<string, string>;
   /** Writes that have the value of an earlier one. */
   readonly repeated: readonly Op[];
@@ -77,7 +77,7 @@ export interface IndexedHistory {
   readonly thinAir: readonly { readonly read: Op; readonly value: string }[];
 }
 
-/** Every invocation as if it had been made at this level, where one is given. */
+/** @param as overrides the level of every invocation and client */
 export function indexHistory(history: RecordedHistory, as?: Level): IndexedHistory {
   const builder = new Builder(history, as);
   return builder.build();
@@ -192,7 +192,7 @@ class Builder {
     }
   }
 
-  /** Everybody knows of it. */
+  /** Adds a write that belongs to no session and that every session must see. */
   #addInitialWrite(operation: Operation): void {
     this.#addOperation(operation, { session: NO_ATTEMPT, sessionId: 'before', index: 0 });
   }
@@ -253,7 +253,7 @@ class Builder {
     else writes.push(op);
   }
 
-  /** Also puts back unknown writes that somebody has read: they did happen. */
+  /** Links reads to writes. A write with unknown outcome that was read is no longer excluded. */
   #resolveReads(): IndexedHistory['thinAir'] {
     const thinAir: { read: Op; value: string }[] = [];
     for (const read of this.#operations) {
@@ -271,7 +271,7 @@ class Builder {
   }
 }
 
-/** A write of an attempt whose end is not known may have happened; of an abandoned one must not. */
+/** The default status of a write, from the outcome of its attempt. */
 function statusOf(attempt: IndexedAttempt | undefined): Status {
   if (attempt === undefined || attempt.status === 'committed') return 'ok';
   return attempt.status === 'abandoned' ? 'failed' : 'unknown';
@@ -279,7 +279,7 @@ function statusOf(attempt: IndexedAttempt | undefined): Status {
 
 type Shape = Pick<IndexedAttempt, 'ancestors' | 'sources' | 'nodes'>;
 
-/** The DAG of an invocation; nodes that stand in no edge are known by their sessions. */
+/** The DAG of an invocation. Nodes without edges are found through their sessions. */
 function shapeOf(
   { edges }: Invocation,
   placed: ReadonlyMap<number, readonly { readonly node: string }[]> | undefined,

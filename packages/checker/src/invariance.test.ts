@@ -1,4 +1,4 @@
-// What must not change a verdict, and what may only make it worse (correctness.md 6.10).
+// Metamorphic tests: changes to a history that must preserve its verdict.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkCausal } from './check-causal.ts';
@@ -106,7 +106,7 @@ describe('long histories of a causal store', () => {
       const { user, system } = process.cpuUsage(before);
       return user + system;
     };
-    // Eight times the operations: 8 when it grows with them, 64 with their square.
+    // Eight times the operations: the ratio is 8 for linear growth and 64 for quadratic.
     const few = Math.min(...[1, 2, 3].map(() => cpuUsFor(10_000)));
     expect(cpuUsFor(80_000) / few).toBeLessThan(32);
   });

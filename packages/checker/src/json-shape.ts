@@ -1,6 +1,6 @@
 /**
- * Strict readers of JSON: each takes an unknown value and where it stands, and returns what it is
- * or throws a HistoryFormatError that says what is wrong there.
+ * Strict JSON readers. Each takes a value and its path, and returns the typed value or throws a
+ * HistoryFormatError that names the path.
  */
 
 export class HistoryFormatError extends Error {
@@ -46,7 +46,7 @@ function entriesOf(json: unknown, where: string): readonly (readonly [string, un
   return Object.entries(json);
 }
 
-/** An object whose names are the recorder's own: keys, writers. */
+/** An object with arbitrary field names, such as keys or writers. */
 export const mapOf =
   <T>(reader: Reader<T>): Reader<ReadonlyMap<string, T>> =>
   (json, where) =>
@@ -62,7 +62,7 @@ export const pairOf =
       : fail(where, 'expected a list of two');
   };
 
-/** The fields of one object; `end` refuses those that nobody has asked for. */
+/** The fields of one object. `end` rejects any field that was not read. */
 export class Fields {
   readonly #left: Map<string, unknown>;
   readonly #where: string;

@@ -1,6 +1,5 @@
 /**
- * The JSON form of a recorded history, parsed strictly. The names are those of the types; what a
- * recorder does not know it leaves out.
+ * Strict parser for the JSON form of a recorded history (docs/checkers.md).
  */
 import {
   levels,

@@ -1,6 +1,6 @@
 /**
- * Which write replaces which: what a later write of the same key has seen is gone when it comes
- * (correctness.md 6.4, siblings). Only a put and a delete replace; what is merged stays inside.
+ * The replacement relation: a put or delete replaces the writes of its key that it has seen. A merge
+ * replaces nothing.
  */
 import type { CausalPast } from './causal-past.ts';
 import type { Dot, Level, Stamp, Version, WriteOperation } from './history.ts';
@@ -11,7 +11,7 @@ const stampedLevels: ReadonlySet<Level> = new Set(['lww', 'repeatable-read']);
 export class Replacement {
   readonly #indexed: IndexedHistory;
   readonly #past: CausalPast;
-  /** Write → the writes of its key that its function had seen, and whether others stood beside them. */
+  /** Memo: write → the writes and plain gets of its key that precede it in its attempt. */
   readonly #seen = new Map<number, Seen>();
 
   constructor(indexed: IndexedHistory, past: CausalPast) {
@@ -27,7 +27,7 @@ export class Replacement {
     return this.#seenBy(later).writes.has(earlier.id);
   }
 
-  /** Nothing in the record says that `later` does not replace `earlier`. */
+  /** Whether the record allows that `later` replaces `earlier`. */
   mayReplace(later: Op, earlier: Op): boolean {
     if (later === earlier || !canReplace(later)) return false;
     const known = this.#byRecord(later, earlier);
@@ -35,13 +35,13 @@ export class Replacement {
     if (this.#past.includes(later.id, earlier.id)) return true;
     if (this.#isStamped(later) && this.#isStamped(earlier)) return true;
     if (earlier.session < 0) return true;
-    // Both remove what the cache showed them, whether anybody read that or not.
+    // A delete or a blind put removes whatever its cache held, read or not.
     const takesWhatIsThere = isDelete(later) || this.#hasSeenNothing(later);
     if (takesWhatIsThere && !this.#past.includes(earlier.id, later.id)) return true;
     return this.#mayHaveSeen(later, earlier);
   }
 
-  /** Nor has a session that has only put the key, in the invocations before this one. */
+  /** Whether the put is blind. Puts in earlier invocations of the session do not count as seeing. */
   #hasSeenNothing(put: Op): boolean {
     const own = this.#indexed.attempts[put.attempt]?.operations ?? [];
     return (
@@ -50,7 +50,7 @@ export class Replacement {
     );
   }
 
-  /** What the white box says; undefined when it says nothing. */
+  /** The verdict from stamps or contexts; `undefined` if neither is recorded. */
   #byRecord(later: Op, earlier: Op): boolean | undefined {
     const { context, stamp } = writeOf(later);
     const { dot, stamp: other } = writeOf(earlier);
@@ -65,8 +65,8 @@ export class Replacement {
   }
 
   /**
-   * The session had seen it before this invocation, or it may have been a sibling of what a plain get
-   * returned to the writer before it wrote.
+   * Whether the session saw `earlier` in a previous invocation, or a plain get may have hidden it as a
+   * sibling.
    */
   #mayHaveSeen(later: Op, earlier: Op): boolean {
     const before = this.#seenBefore(later);
@@ -86,7 +86,7 @@ export class Replacement {
     );
   }
 
-  /** What was read and written of the key in the invocations whose session the writer continues. */
+  /** Operations on the key in the invocations that the writer's session continues. */
   #seenBefore({ attempt, key }: Op): readonly Op[] {
     const { invocations, attempts, attemptsOf } = this.#indexed;
     const seen: Op[] = [];

@@ -23,7 +23,7 @@ test('says what was promised and broken, which models fit, and which anomalies t
   expect(reportHistory(operationsHistory('w x1 | r x1')).isBroken).toBe(false);
 });
 
-test('the record in the manual is one, and keeps its promises', () => {
+test('the example record in the manual is valid and has no violation', () => {
   const page = readFileSync(new URL('../../../docs/checkers.md', import.meta.url), 'utf8');
   const json = /```json\n(?<json>.*?)```/su.exec(page)?.groups?.['json'] ?? '';
   expect(reportHistory(parseHistory(json)).isBroken).toBe(false);

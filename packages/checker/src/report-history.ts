@@ -13,9 +13,9 @@ export interface HistoryReport {
   readonly isBroken: boolean;
 }
 
-/** Longer records are not put to the checks that take the square of their length. */
+/** Longer records skip the quadratic checks. */
 const SATURATION_OPERATIONS_MAX = 5_000;
-/** Of one kind; the rest are only counted. */
+/** Violations printed per section; the rest are only counted. */
 const SHOWN_MAX = 10;
 
 export function reportHistory(history: RecordedHistory, as?: Level): HistoryReport {

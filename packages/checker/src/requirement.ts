@@ -1,6 +1,6 @@
 /**
- * White box: what a reader has to respect, as versions by key: what it has read, and the closure of
- * the recorded dependencies, through the writes that a version contains (correctness.md 6.7).
+ * White box: the minimum version of each key for a reader, from its reads and the transitive closure of
+ * their recorded dependencies.
  */
 import type { Version } from './history.ts';
 import type { IndexedHistory } from './indexed-history.ts';
@@ -16,7 +16,7 @@ export function isCovered(version: Version, bound: Version): boolean {
   return true;
 }
 
-/** The first one, same reference, when the second adds nothing. */
+/** Returns an argument itself if it covers the other. */
 export function joinVersions(one: Version, other: Version): Version {
   if (isCovered(one, other)) return one;
   if (isCovered(other, one)) return other;

@@ -1,4 +1,6 @@
-/** What a checker says when a history is wrong: a class, a sentence, and the operations that show it. */
+/**
+ * A broken guarantee: its class, an explanation, and the operations that show it.
+ */
 import type { Op } from './indexed-history.ts';
 
 export interface OperationReference {
@@ -8,9 +10,9 @@ export interface OperationReference {
 }
 
 export interface Violation {
-  /** Stable: what shrinking and counting go by. */
+  /** A stable name, used for shrinking and counting. */
   readonly class: string;
-  /** Where it is about one key. */
+  /** Set if the violation concerns one key. */
   readonly key?: string | undefined;
   readonly sentence: string;
   readonly witness: readonly OperationReference[];

@@ -1,6 +1,6 @@
 /**
- * A long history of a store that keeps causality: each session has a replica, which takes over all
- * that another knows at once, and the greater stamp wins.
+ * Generates a long causally consistent history. Each session has a replica that sometimes merges
+ * another replica's whole state; the greater stamp wins.
  */
 import { EMPTY_HISTORY, type Operation, type RecordedHistory } from '../history.ts';
 

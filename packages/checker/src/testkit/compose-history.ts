@@ -1,6 +1,6 @@
 /**
- * Histories in the short notation of the tables of correctness.md 6.9: `|` separates sessions, `w x1`
- * writes 1 to x, `r x1` reads it, `r x0` reads the initial absence; `[…]` is one run.
+ * Histories in a short notation: `|` separates sessions, `w x1` writes 1 to x, `r x1` reads it, `r x0`
+ * reads the initial absence, and `[…]` is one run.
  */
 import {
   EMPTY_HISTORY,
@@ -73,7 +73,7 @@ export function runsHistory(text: string, level: Level = 'causal'): RecordedHist
 export interface RunSpec {
   readonly id: string;
   readonly level: Level;
-  /** Node → what it did; in a chain in this order unless there are edges. */
+  /** Node → its operations. Without `edges` the nodes form a chain in this order. */
   readonly nodes: Readonly<Record<string, readonly Operation[]>>;
   readonly edges?: Invocation['edges'];
   readonly continues?: string | undefined;

@@ -1,20 +1,20 @@
 /**
- * The definitions themselves, tried out exhaustively on small histories: CC, CCv and CM over all
- * partial orders, RA and TCC over all commit orders (correctness.md 6.4, 6.5).
+ * The definitions, evaluated by exhaustive search on small histories: CC, CCv and CM over all partial
+ * orders, RA and TCC over all commit orders.
  */
 
 export interface SmallOperation {
   readonly isWrite: boolean;
   readonly key: string;
-  /** What it writes, or what it read; null is the initial value. */
+  /** The value written or read; null is the initial value. */
   readonly value: string | null;
 }
 
 export interface SmallHistory {
   readonly operations: readonly SmallOperation[];
-  /** Operation → bits of those that its session orders before it. */
+  /** Session order: operation → bit set of its predecessors. */
   readonly so: readonly number[];
-  /** Operation → bits of the operations that are one session with it, itself included. */
+  /** Operation → bit set of the operations of its session, itself included. */
   readonly session: readonly number[];
 }
 
@@ -22,7 +22,7 @@ const has = (bits: number, index: number): boolean => (bits & (1 << index)) !== 
 
 const posets = new Map<number, readonly (readonly number[])[]>();
 
-/** All strict partial orders of `size` elements, as the bits of what is before each. */
+/** All strict partial orders of `size` elements, as a bit set of predecessors per element. */
 function partialOrders(size: number): readonly (readonly number[])[] {
   const known = posets.get(size);
   if (known !== undefined) return known;
@@ -35,7 +35,7 @@ function partialOrders(size: number): readonly (readonly number[])[] {
       for (let above = 0; above < 1 << last; above += 1) {
         if ((above & below) !== 0) continue;
         const isClosed = smaller.every((before, one) => has(above, one) || (before & above) === 0);
-        // What is below the new element has to be below all that is above it.
+        // Transitivity: every element below the new one must be below every element above it.
         const isLinked = smaller.every(
           (before, one) => !has(above, one) || (below & ~before) === 0,
         );
@@ -129,7 +129,7 @@ export interface SmallTransaction {
   readonly so: number;
 }
 
-/** Whether some commit order suits all reads, where visible is direct or at any distance. */
+/** Whether some commit order explains all reads, with direct or transitive visibility. */
 export function hasCommitOrder(
   transactions: readonly SmallTransaction[],
   isTransitive: boolean,

@@ -26,7 +26,7 @@ export interface SmallCase {
   readonly recorded: RecordedHistory;
 }
 
-/** Who triggers whom among three places; none for three clients. */
+/** DAG edges among three nodes. Without edges they are three independent clients. */
 const shapes: readonly (readonly (readonly [number, number])[])[] = [
   [],
   [],
@@ -121,7 +121,7 @@ function smallOf(
   const { values, shape, isUnknown } = of;
   const isRead = (value: string | null | undefined): boolean =>
     drawn.some(({ isWrite }, index) => !isWrite && values[index] === value);
-  /** An unknown write that nobody has read is as good as none. */
+  /** A write with unknown outcome that was never read is dropped. */
   const kept = drawn.flatMap((one, index) =>
     isUnknown(one) && !isRead(values[index]) ? [] : [{ one, value: values[index] ?? null }],
   );

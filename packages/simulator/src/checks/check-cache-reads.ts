@@ -1,6 +1,6 @@
 /**
- * What a cache serves at `multi-key-causal`, in the order in which it serves it: only a simulation
- * knows that order, so this is checked here and not by the checkers of recorded histories.
+ * Checks each cache's reads at `multi-key-causal` in the order served. Only a simulation knows that
+ * order, so the independent checkers cannot do this.
  */
 import type { VersionVector } from '@stormglass/contract';
 import {
@@ -20,12 +20,12 @@ import { stepOfTry } from '../schedule/tries.ts';
 import { keyOfName, withNamesOfStarts } from './starts-in-history.ts';
 import type { Violation } from './violation.ts';
 
-/** Key → what a version of it must cover. */
+/** Key → the minimum version. */
 type Requirement = Map<Key, VectorClock>;
 
 interface CommittedWrite {
   readonly version: VectorClock;
-  /** What its session had read and written by then; what that depends on is found through it. */
+  /** The session's earlier reads and writes of other keys: the write's direct dependencies. */
   readonly after: readonly (ReadEntry | WriteEntry)[];
 }
 type Committed = ReadonlyMap<Key, readonly CommittedWrite[]>;
@@ -34,8 +34,8 @@ const clock = (version: VersionVector): VectorClock => clockOf(Object.entries(ve
 const describeVersion = (version: VersionVector): string => JSON.stringify(version);
 
 /**
- * At `multi-key-causal` each cache is a causal cut (2.6): whatever it serves to whomever is never
- * below what it, or anything that it depends on, was before. A worker that crashed begins anew.
+ * At `multi-key-causal` each cache is a causal cut: a read must cover every version that the cache
+ * served before, to any session, and their dependencies. A crash resets the cache.
  */
 export function checkCacheReads(recorded: SimHistory, scenario: Scenario): readonly Violation[] {
   const isAsked = recorded.some(
@@ -54,8 +54,7 @@ export function checkCacheReads(recorded: SimHistory, scenario: Scenario): reado
     if (!isOperation(entry) || levels.get(entry.invocation) !== 'multi-key-causal') continue;
     const { invocation, worker, key } = entry;
     const ofInvocation = JSON.stringify([invocation, key]);
-    // What an invocation merged itself is joined into what it reads, and nobody else sees it. Of what is
-    // not durable yet only those learn who commit after it.
+    // Own writes and early reads are private to the invocation and not part of the cut.
     if (entry.kind === 'write' || entry.isEarly === true) own.add(ofInvocation);
     if (entry.kind === 'write' || own.has(ofInvocation)) continue;
     const requirement = served.get(worker) ?? new Map<Key, VectorClock>();
@@ -74,8 +73,8 @@ export function checkCacheReads(recorded: SimHistory, scenario: Scenario): reado
 }
 
 /**
- * The committed writes that order across keys, with what they come after: from what their sessions
- * did, and not from the dependencies that the roles wrote down, which forget what nobody can miss.
+ * The committed writes of levels that order across keys. Dependencies come from the sessions'
+ * operations, because the roles drop those that are stable.
  */
 function committedWrites(history: SimHistory, scenario: Scenario): Committed {
   const committed = new Map<Key, CommittedWrite[]>();
@@ -116,7 +115,7 @@ const ordersAcrossKeys = (level: ConsistencyLevel): boolean =>
 const isOperation = (entry: HistoryEntry): entry is ReadEntry | WriteEntry =>
   entry.kind === 'read' || entry.kind === 'write';
 
-/** Invocation → the one whose session it goes on in. */
+/** Invocation → the invocation whose session it continues. */
 function previousInSession(scenario: Scenario): ReadonlyMap<InvocationId, InvocationId> {
   const previous = new Map<InvocationId, InvocationId>();
   for (const steps of scenario.clients) {

@@ -1,6 +1,6 @@
 /**
- * What must hold in every history, whatever the seed: the independent checkers, over what was
- * recorded at the border of the simulated system, and what only a simulation can see.
+ * The invariants of every simulated history: those of the independent checkers, and those that only a
+ * simulation can observe.
  */
 import { checkHistory as checkRecorded } from '@stormglass/checker';
 import type { SimHistory } from '../history/history.ts';
@@ -14,7 +14,7 @@ import type { Violation } from './violation.ts';
 export const checkHistory = (history: SimHistory, scenario: Scenario): readonly string[] =>
   findViolations(history, scenario).map(({ sentence }) => sentence);
 
-/** At causal-cut the product pins what an attempt has read, so more is asked of it. */
+/** The product pins reads at causal-cut, so the stronger `isCutPinned` rules apply. */
 export const findViolations = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
   ...silences(history),
   ...checkRecorded(recordedHistory(history, scenario), { isCutPinned: true }).map(
@@ -23,7 +23,7 @@ export const findViolations = (history: SimHistory, scenario: Scenario): readonl
   ...checkCacheReads(history, scenario),
 ];
 
-/** Nobody waits in vain, unless the server died meanwhile. */
+/** Every request must be answered unless the server died meanwhile. */
 const silences = (history: SimHistory): readonly Violation[] =>
   history.flatMap((entry): readonly Violation[] => {
     if (entry.kind !== 'unanswered' || entry.why === 'server-lost') return [];

@@ -1,5 +1,5 @@
 /**
- * Everything that is wrong with a history of a drawn scenario.
+ * The checks for drawn scenarios: the general invariants, the workload's counter, and liveness.
  */
 import type { InvocationId } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
@@ -15,7 +15,7 @@ export const violationsIn = (history: SimHistory, scenario: Scenario): readonly 
   ...timeouts(history),
 ];
 
-/** No fault lasts nearly as long as an invocation may take: something waits for what never comes. */
+/** No fault lasts as long as an invocation's time-out, so a time-out is a liveness bug. */
 const timeouts = (history: SimHistory): readonly Violation[] =>
   history.flatMap((entry) =>
     entry.kind === 'answer' && entry.failure === 'timeout'
@@ -24,8 +24,8 @@ const timeouts = (history: SimHistory): readonly Violation[] =>
   );
 
 /**
- * Every invocation that succeeded counts with all that its plan adds, every other one with nothing;
- * one that was never answered with all or nothing.
+ * The counter must include all additions of successful invocations and none of failed ones. An
+ * unanswered invocation counts fully or not at all.
  */
 function checkCounter(history: SimHistory, scenario: Scenario): readonly string[] {
   const answered = new Map<InvocationId, boolean>();

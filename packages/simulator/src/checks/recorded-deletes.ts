@@ -1,7 +1,7 @@
 /**
- * Deletes of what was merged, for the checkers. Such a delete is no write that stands in a capsule, as the
- * tombstone of a register is: it begins an epoch, takes all that was merged in earlier ones, seen or not,
- * and what is left of it stays beside whatever the key becomes.
+ * Translates deletes of merged values for the checkers. Unlike a register's tombstone, such a delete is
+ * not a write in the capsule. It starts a new epoch, removes all merges of earlier epochs, seen or not,
+ * and leaves a tombstone beside the key's later value.
  */
 import type { FunctionSession, Operation, Version, WriteOperation } from '@stormglass/checker';
 import {
@@ -20,14 +20,14 @@ import {
 interface Noted {
   readonly attempt: string;
   readonly write: WriteOperation;
-  /** Of the write, and grows with what turns out to be replaced. */
+  /** The write's context. It grows as more writes turn out to be replaced. */
   readonly context: Map<string, number>;
-  /** Of what was merged; a register has none. */
+  /** The epoch of a merged value; `undefined` for a register. */
   readonly epoch: number | undefined;
 }
 
 interface Written {
-  /** Whose writes become visible together. */
+  /** The attempt, whose writes become visible together. */
   readonly attempt: string;
   readonly capsule: Capsule;
   readonly part: Capsule;
@@ -35,7 +35,7 @@ interface Written {
 
 interface OfKey {
   readonly writes: Noted[];
-  /** The version that is there in the end. */
+  /** The key's version at rest. */
   readonly rest: Map<string, number>;
 }
 
@@ -43,12 +43,12 @@ export class RecordedDeletes {
   readonly #keys = new Map<Key, OfKey>();
 
   /**
-   * @param part of the capsule, which has the write
-   * @returns the write with what it replaces as its context
+   * Records a write, which is in `part` of `capsule`. Returns it with a context that covers all it
+   * replaces.
    */
   note(key: Key, { attempt, capsule, part }: Written, write: WriteOperation): WriteOperation {
     const context = new Map(write.context);
-    // Only a causal put says itself what it has seen. All others come with what was deleted before them.
+    // Only a causal put has a complete context. Other writes also cover the capsule's tombstones.
     if (part.kind !== 'register' || write.stamp !== undefined) {
       const others = partsOf(capsule).filter(({ kind }) => kind !== part.kind);
       growClock(context, joinAllClocks(others.map(versionOf)));
@@ -68,9 +68,9 @@ export class RecordedDeletes {
   }
 
   /**
-   * The names of the writes that stand in a register: its values, and all deletes of the key that nobody
-   * there has replaced, whatever they deleted.
-   * @param reader the attempt that reads, if one does
+   * The names of the writes visible in a register: its values, and the key's deletes that none of them
+   * has replaced.
+   * @param reader the reading attempt, if any
    */
   standing(
     key: Key,
@@ -88,7 +88,8 @@ export class RecordedDeletes {
         names.has(one.write.value) ||
         (isMergedDelete(one) &&
           epochs.has(one.epoch ?? 0) &&
-          // Others see it together with what its attempt wrote afterwards; a branch of that attempt need not.
+          // Other attempts see the delete together with its attempt's later writes; its own branches
+          // may not.
           (one.attempt === reader ||
             !all.some((other) => other.attempt === one.attempt && replaces(other, one)))),
     );
@@ -105,10 +106,7 @@ export class RecordedDeletes {
     if (capsule !== 'absent') growClock(this.#at(key).rest, versionOf(capsule));
   }
 
-  /**
-   * The names of merges, and of earlier deletes, that a delete has taken along without having seen them:
-   * they count as if they had never been.
-   */
+  /** The names of merges and deletes that a later delete removed unseen. They are left out of the record. */
   absorbed(): ReadonlySet<string> {
     const names = new Set<string>();
     for (const { writes, rest } of this.#keys.values()) {
@@ -139,7 +137,7 @@ function replaces(later: Noted, earlier: Noted): boolean {
   return isIn(later.context, earlier) || isOlder(earlier, later) || isLater(later, earlier);
 }
 
-/** Between an LWW write and a delete the time decides, whatever its author has seen. */
+/** Timestamps alone order an LWW write and a delete of a merged value. */
 const isLater = ({ write: { stamp } }: Noted, gone: Noted): boolean =>
   stamp !== undefined && isMergedDelete(gone) && stamp.time > (gone.epoch ?? 0);
 
@@ -161,16 +159,16 @@ const placeOf = ({ invocation, attempt }: FunctionSession, { key }: Operation): 
   `${invocation}.${attempt} ${key}`;
 
 /**
- * What a session did last to a key decides what its deletes hide there: nothing, where it has merged since,
- * or deleted what was merged, and others have taken that along. Where several functions of an attempt write
- * the key, it is left open what they hide once one has merged.
+ * Marks reads at which the session's own deletes hide nothing: its last write was a merge, or a delete
+ * of a merged value, that is no longer visible. If several functions of an attempt wrote the key and a
+ * merge followed a register write, the returned value is not judged.
  */
 export function withLastWrites(sessions: readonly FunctionSession[]): readonly FunctionSession[] {
   const writes = new Map<string, OwnWrites>();
   const note = (place: string, author: string, write: WriteOperation): void => {
     const before = writes.get(place) ?? NOTHING_WRITTEN;
     const isMerge = write.effect.kind !== 'put' && write.effect.kind !== 'delete';
-    // What was merged has no rank, or one for a field.
+    // A merge has a rank only for a map field, and a delete of a merged value has none.
     const isRegister = !isMerge && write.rank !== undefined;
     writes.set(place, {
       authors: new Set([...before.authors, author]),
@@ -196,15 +194,15 @@ export function withLastWrites(sessions: readonly FunctionSession[]): readonly F
   }));
 }
 
-/** Of one attempt to one key. */
+/** A summary of one attempt's writes to one key. */
 interface OwnWrites {
   /** The functions that wrote it. */
   readonly authors: ReadonlySet<string>;
-  /** Something to a register. */
+  /** Whether any write went to a register. */
   readonly hasWritten: boolean;
-  /** After that. */
+  /** Whether a merge followed the last register write. */
   readonly hasMerged: boolean;
-  /** The last one, where that is no write to a register. */
+  /** The name of the last write, unless it went to a register. */
   readonly last: string | undefined;
 }
 
@@ -216,9 +214,8 @@ const NOTHING_WRITTEN: OwnWrites = {
 };
 
 /**
- * Without merges and deletes that a later delete has absorbed, and without what their own attempts read of
- * the key with them: nobody else can have seen or can miss them. Until then a delete hides from its own
- * attempt what stands beside it.
+ * Removes absorbed merges and deletes, and their own attempts' reads of the merged state: no other
+ * attempt can see or miss them. An absorbed delete still hides siblings from its own attempt.
  */
 export function withoutAbsorbed<Session extends FunctionSession>(
   sessions: readonly Session[],

@@ -1,4 +1,4 @@
-// What the checkers are given of a simulation is what happened in it, and they see what is wrong there.
+// The checkers' record reflects the simulation, and errors injected into it are detected.
 import { checkHistory as checkRecorded, type RecordedHistory } from '@stormglass/checker';
 import { describe, expect, test } from 'vitest';
 import type { HistoryEntry } from '../history/history.ts';
@@ -105,7 +105,7 @@ describe('recorded history', () => {
     expect(counters.map(({ state }) => state)).toEqual([4, 4, 4]);
   });
 
-  test('what a cache answers to a call that is over is no read', async () => {
+  test('a cache answer to a finished call is not a read', async () => {
     const { history } = await recordedRun();
     const readsOf = (entries: readonly HistoryEntry[], id: string) =>
       recordedHistory(entries, scenario)
@@ -128,7 +128,7 @@ describe('recorded history', () => {
     expect(classesOf(unanswered)).toContain('answers');
   });
 
-  test('a try whose client was told what an earlier one came to has no effect', async () => {
+  test('a retry that received the answer of an earlier try has no effect', async () => {
     const { history } = await recordedRun();
     const again = history.flatMap((entry) =>
       entry.kind === 'attempt' && entry.invocation === 'i' ? [{ ...entry, invocation: 'i~2' }] : [],
@@ -140,7 +140,7 @@ describe('recorded history', () => {
     ]);
   });
 
-  test('a function that is given what was replaced before', async () => {
+  test('a function that reads a replaced value', async () => {
     const { history } = await recordedRun();
     const old = history.find((entry) => entry.kind === 'get-result' && entry.key === 'k');
     const turned = history.map((entry) =>

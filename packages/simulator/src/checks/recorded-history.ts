@@ -1,6 +1,5 @@
 /**
- * A simulation's history in the form that the independent checkers read: what every function and
- * client was given and handed over, who triggers whom, and what was left at rest.
+ * Converts a simulation's history into the record that the independent checkers read.
  */
 import {
   EMPTY_HISTORY,
@@ -70,7 +69,7 @@ interface RecordedStart {
 interface StartContext {
   readonly history: SimHistory;
   readonly scenario: Scenario;
-  /** Of all writes until now. */
+  /** The dots of all writes so far. */
   readonly dots: Set<string>;
   /** The start before this one. */
   readonly before: number | undefined;
@@ -168,7 +167,7 @@ function recordStart(
   };
 }
 
-/** With its keys as they are called since that start. */
+/** Renames the operation's keys for this cluster start. */
 function inStart<One extends Operation>(start: number, operation: One): One {
   const key = nameIn(start, operation.key);
   if (key === operation.key) return operation;
@@ -209,7 +208,7 @@ function sessionAt(sessions: Map<string, OpenSession>, entry: CallSite): OpenSes
 
 type Shown = Pick<KeyState, 'values' | 'state' | 'version' | 'isPick'>;
 
-/** What it shows: the writes side by side, tombstones too; what was merged shows as a state. */
+/** A register shows its siblings and tombstones; a merged value shows its numeric state, if any. */
 function shown(
   capsule: CapsuleOrAbsent,
   standing: (capsule: RegisterCapsule) => readonly string[],
@@ -221,7 +220,7 @@ function shown(
   return Number.isFinite(state) ? { state, version, isPick: false } : { version, isPick: false };
 }
 
-/** Storage told a client of a version that contains it. */
+/** Whether a client was answered with a version that covers the write. */
 function isAcknowledged({ key, dot }: RecordedWrite, puts: readonly PutEntry[]): boolean {
   return puts.some(
     (put) =>
@@ -232,7 +231,7 @@ function isAcknowledged({ key, dot }: RecordedWrite, puts: readonly PutEntry[]):
   );
 }
 
-/** From when it is asked for, what was written until then may be visible; when it is done, it is. */
+/** Writes before a flush may be visible once it is requested, and must be once it is done. */
 function noteFlush(
   sessions: ReadonlyMap<string, OpenSession>,
   scenario: Scenario,

@@ -1,6 +1,5 @@
 /**
- * The invocations of a simulation for the checkers: what was asked, how often it was tried, and what came
- * of it.
+ * The invocations of a simulation, with attempts and answers, in the checkers' format.
  */
 import type { Attempt, Invocation } from '@stormglass/checker';
 import type { InvocationId } from '@stormglass/core';
@@ -8,7 +7,7 @@ import type { AttemptEntry, SimHistory } from '../history/history.ts';
 import { type Scenario, dagEdges } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 
-/** Those that clients were to ask for, answered or not, and those that somebody else asked for. */
+/** All invocations of the scenario's clients, answered or not, and those started by `steer`. */
 export function invocationsOf(history: SimHistory, scenario: Scenario): readonly Invocation[] {
   const starts = new Map<InvocationId, AttemptEntry[]>();
   const answers = new Map<InvocationId, (Invocation['answers'][number] & { attempt: number })[]>();
@@ -37,7 +36,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
       if (step.do !== 'invoke') continue;
       const continues = step.continuesSession === true ? last : undefined;
       const ids = [step.invocation, ...(tries.get(step.invocation) ?? [])];
-      // A later try may be told what an earlier one has come to.
+      // A retry may receive the stored answer of an earlier try.
       const isAnswered = ids.some((id) => answers.has(id));
       const done = ids.find((id) => answers.get(id)?.[0]?.status === 'ok');
       for (const id of ids) {
@@ -50,11 +49,11 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
           edges: edgesOf(scenario, step.dag),
           // One try takes effect, and the answer names it.
           attempts: attemptsOf(starts.get(id) ?? [], hasLost ? 'none' : received[0]),
-          // Whoever gave up, or lost the server, may be answered or not.
+          // A client that timed out or lost the server is owed no answer.
           asked: received.length === 0 && (isAnswered || excused.has(id)) ? 0 : 1,
           answers: received,
         });
-        // Nobody can tell whether a client that lost the server got the token of this answer.
+        // A client that lost the server may not have received this answer's token.
         if (received[0]?.status === 'ok') last = excused.has(id) ? undefined : id;
       }
     }
@@ -75,7 +74,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
   return [...invocations.values()];
 }
 
-/** First try → those after it that anything is known of. */
+/** First try → its retries that appear in the history. */
 function triesIn(history: SimHistory): ReadonlyMap<InvocationId, ReadonlySet<InvocationId>> {
   const tries = new Map<InvocationId, Set<InvocationId>>();
   for (const entry of history) {
@@ -91,7 +90,7 @@ function triesIn(history: SimHistory): ReadonlyMap<InvocationId, ReadonlySet<Inv
   return tries;
 }
 
-/** The attempt that was answered as done has taken effect, and no other has; of `none`, none has. */
+/** Only the attempt named by a successful answer committed. With `none`, no attempt did. */
 function attemptsOf(
   starts: readonly AttemptEntry[],
   answer: { readonly status: 'ok' | 'failed'; readonly attempt: number } | 'none' | undefined,
@@ -100,7 +99,7 @@ function attemptsOf(
   return starts.map(({ attempt: number }) => {
     if (answer === 'none') return { number, status: 'abandoned' };
     const isCommitted = answer?.status === 'ok' && answer.attempt === number;
-    // Where another one began, the one before has not committed.
+    // Without an answer, only the last attempt may have committed.
     const isOpen = answer === undefined && number === last;
     return { number, status: isCommitted ? 'committed' : isOpen ? 'unknown' : 'abandoned' };
   });

@@ -1,6 +1,5 @@
 /**
- * What was written between two starts of a simulated cluster, for the checkers: each write with its name, its
- * dot, and what it replaces.
+ * The writes between two cluster starts in the checkers' format, each with name, dot and context.
  */
 import type { Effect, WriteOperation as RecordedWrite } from '@stormglass/checker';
 import {
@@ -19,16 +18,16 @@ import {
 import type { SentEntry, WriteResultEntry } from '../history/history.ts';
 import type { RecordedDeletes } from './recorded-deletes.ts';
 
-/** Under this name a version counts what was merged before everything started. */
+/** The writer under which versions count merges from before the cluster start. */
 const FORMER: WriterId = 'former';
 
 type MergedCapsule = Exclude<Capsule, { kind: 'register' }>;
 
 export class RecordedWrites {
-  /** Of all writes until now, those of earlier starts too. */
+  /** The dots of all writes so far, including earlier starts. */
   readonly #dots: Set<string>;
   readonly #deletes: RecordedDeletes;
-  /** What was there when everything started. */
+  /** The names of the writes recovered at this start. */
   readonly #found = new Set<string>();
   readonly #start: number;
 
@@ -38,16 +37,16 @@ export class RecordedWrites {
     this.#deletes = deletes;
   }
 
-  /** No two writes have the same name, and what was found at a start counts as written then. */
+  /** A unique name. A recovered write counts as a new write made at the start. */
   readonly nameOf = (write: RegisterWrite): string => {
     const name = plainNameOf(write);
     return this.#found.has(name) ? `${name}, found at start ${this.#start}` : name;
   };
 
   /**
-   * What storage held when everything started, as one write for each part that can be lost alone. They
-   * replace nothing, as nobody can name what was there before.
-   * @param held in the form that it had before
+   * Records a recovered value as one write per part that could be lost alone. These writes replace
+   * nothing, since versions no longer cover earlier writes.
+   * @param held the value in its form before the start
    */
   find(key: Key, held: Capsule): readonly RecordedWrite[] {
     if (isDeleted(held)) return [];
@@ -76,14 +75,14 @@ export class RecordedWrites {
     );
   }
 
-  /** @param name for what has no name of its own */
+  /** @param name used unless the write is a new register write, which names itself */
   recordWrite(entry: WriteResultEntry, name: string): RecordedWrite {
     const { atUs, key, capsule, write } = entry;
     const { type: operation } = write;
     const attempt = `${entry.invocation}.${entry.attempt}`;
     const register = partOf(capsule, 'register');
     if (operation !== 'merge' && register?.kind === 'register') {
-      // None is new where a later write of the session did not come out on top of an earlier one.
+      // There is no new write if it lost to an earlier write of the same session.
       const made = register.writes.find((one) => !this.#dots.has(this.nameOf(one)));
       if (made !== undefined) {
         this.#dots.add(this.nameOf(made));
@@ -134,7 +133,7 @@ export class RecordedWrites {
     };
   }
 
-  /** The count that nobody had before is the dot of this merge; the rest is what it came upon. */
+  /** The first clock entry not seen before is the merge's dot; the rest of the clock is its context. */
   #mergedDot({
     clock,
     dependencies,
@@ -154,7 +153,7 @@ export class RecordedWrites {
 const plainNameOf = ({ writer, counter, timestamp, value }: RegisterWrite): string =>
   `${value ?? 'deletion'} of ${counter === undefined ? `${writer} at ${timestamp}` : `${writer} ${counter}`}`;
 
-/** What a put was handed, as it was handed over. */
+/** The JSON text of a put. */
 const textOf = (write: WriteResultEntry['write']): string | undefined =>
   write.type === 'put' ? write.value : undefined;
 
@@ -191,7 +190,7 @@ function partsFound(capsule: Capsule): readonly Pick<RecordedWrite, 'effect' | '
   }
 }
 
-/** Which of two merges of a field of a map is the newer one. */
+/** The rank that orders merges of the same map field. */
 function rankOfFields(
   capsule: Capsule,
   write: WriteResultEntry['write'],

@@ -1,5 +1,5 @@
-// What functions are given of counters, sets, maps and maxima, and of siblings, is what the record says
-// that stands there; another value is seen.
+// The values returned for counters, sets, maps, maxima and siblings match the record, and wrong ones
+// are detected.
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { SimHistory } from '../history/history.ts';
@@ -63,8 +63,8 @@ const classesOf = (history: SimHistory, scenario: Scenario): readonly string[] =
   ...new Set(findViolations(history, scenario).map(({ kind }) => kind)),
 ];
 
-describe('values given', () => {
-  test.each(consistencyLevels)('%s: what is given is what was found', async (level) => {
+describe('returned values', () => {
+  test.each(consistencyLevels)('%s: returned values match the versions read', async (level) => {
     const scenario = scenarioAt(level);
     for (const seed of ['1', '2', '3', '4', '5']) {
       const { history } = await runSimulation(seed, scenario);

@@ -1,4 +1,4 @@
-// What user code was given of each read, and reads that it got an answer to although nobody was asked.
+// Pairing reads with the values that user code received, including values that bypassed the cache.
 import { EMPTY_CLOCK, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import type { SeenEntry } from '../history/history.ts';
@@ -34,7 +34,7 @@ const seen = (
   operation = 'get',
 ): SeenEntry => ({ kind: 'seen', atUs: 9, call, operation, keys, values });
 
-test('a read is told what was given of it: a value, nothing, or all siblings', () => {
+test('a read records its returned value: a value, nothing, or all siblings', () => {
   const reads = new ReturnedValues(CALM_SCENARIO, nameOf);
   const several = [readOf('k'), readOf('l', true)];
   for (const read of several) reads.onAnswer(session, read);
@@ -46,7 +46,7 @@ test('a read is told what was given of it: a value, nothing, or all siblings', (
   expect(siblings.given).toEqual(['"x"', '"y"']);
 });
 
-test('an argument that refers to a key is what was given of it', () => {
+test('an argument that refers to a key is the returned value of its read', () => {
   const scenario: Scenario = {
     ...CALM_SCENARIO,
     functions: [{ name: 'f', parameters: ['plain', 'known'], *script() {} }],
@@ -77,7 +77,7 @@ test('an argument that refers to a key is what was given of it', () => {
   expect(read.given).toBe('"x"');
 });
 
-test('what a cache has answered is no read of its own; what nobody was asked for is one', () => {
+test('a returned value is a separate read only if no cache answered it', () => {
   const reads = new ReturnedValues(CALM_SCENARIO, nameOf);
   reads.noteNames(capsule);
   reads.onAnswer(session, readOf());

@@ -1,7 +1,6 @@
 /**
- * What user code was given of what a cache had answered: the value of a get, the siblings, the
- * argument of a call. Where it was given something although no cache was asked, something between
- * the two answered; that counts as a read, by the value alone.
+ * Pairs cache answers with the values that user code received from gets, siblings and arguments. A
+ * value received without a cache request is recorded as a read of its own, without a version.
  */
 import type { Operation, ReadOperation } from '@stormglass/checker';
 import {
@@ -16,24 +15,23 @@ import type { CallSite, CalledEntry, SeenEntry } from '../history/history.ts';
 import type { InvokeStep, Scenario } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 
-/** A read of which it is not known yet what was given of it. */
+/** A read whose returned value is still to be filled in. */
 export type OpenRead = { -readonly [Field in keyof ReadOperation]: ReadOperation[Field] };
 
 type PlacedRead = readonly [place: CallSite, read: Operation];
 
-/** A key that user code asked for, and what it was given. */
 interface ReturnedValue {
   readonly key: Key;
   readonly value: ReadOperation['given'];
 }
 
 export class ReturnedValues {
-  /** How a write is named in the record, by the value that it wrote. */
+  /** Names a write in the record. */
   readonly #nameOf: (write: RegisterWrite) => string;
   readonly #names = new Map<EncodedValue, string>();
   readonly #scenario: Scenario;
   #steps: ReadonlyMap<InvocationId, InvokeStep> | undefined;
-  /** Session → what a cache has answered last, until user code gets it. */
+  /** Session → the latest cache answers that user code has not received yet. */
   readonly #answered = new Map<string, readonly OpenRead[]>();
 
   constructor(scenario: Scenario, nameOf: (write: RegisterWrite) => string) {
@@ -90,14 +88,14 @@ export class ReturnedValues {
   }
 
   /**
-   * What caches have answered to calls that did not go on: they were cancelled, or their worker had
-   * crashed, so no user code was given it. An attempt that is over may be told anything.
+   * Reads that never reached user code, because the call was cancelled or its worker crashed. No
+   * guarantee applies to them.
    */
   undelivered(): ReadonlySet<Operation> {
     return new Set([...this.#answered.values()].flat());
   }
 
-  /** False when that is not what a cache has answered. */
+  /** Attaches the values to the pending reads. Returns false if the keys do not match. */
   #attach(place: Omit<CallSite, 'atUs'>, given: readonly ReturnedValue[]): boolean {
     const session = sessionName(place);
     const reads = this.#answered.get(session);

@@ -1,17 +1,16 @@
 /**
- * A history cut where everybody starts together. What is written to a key from then on knows nothing of what
- * was replaced before, so each start has keys of its own: they end with what storage holds when the next one
- * begins, and that one begins with it.
+ * Splits a history at cluster starts. Versions forget replaced writes at a start, so each segment gets
+ * its own key names. The contents of storage at a start end one segment and begin the next.
  */
 import type { CapsuleOrAbsent, Key } from '@stormglass/core';
 import type { HeldEntry, SimHistory, HistoryEntry } from '../history/history.ts';
 
-/** What happened from one such start to the next. */
+/** The segment from one cluster start to the next. */
 export interface StartHistory {
   readonly start: number;
-  /** Key → what storage held when it began: of every key that anybody has used until then. */
+  /** The stored value of every key used so far, at the beginning of the segment. */
   readonly found: ReadonlyMap<Key, CapsuleOrAbsent>;
-  /** With what storage held when it was over. */
+  /** The segment's entries, ending with the contents of storage. */
   readonly entries: SimHistory;
 }
 
@@ -51,13 +50,13 @@ const usedIn = (entry: HistoryEntry): readonly Key[] =>
 
 const SINCE = ' since start ';
 
-/** What a key is called in the record. */
+/** A key's name in the record during this cluster start. */
 export const nameIn = (start: number, key: Key): string =>
   start === FIRST_START ? key : `${key}${SINCE}${start}`;
 
 export const keyOfName = (name: string): Key => name.split(SINCE, 1)[0] ?? name;
 
-/** What sessions read and wrote, under the names that the keys had then. */
+/** Renames the keys of reads and writes by their cluster start. */
 export function withNamesOfStarts(history: SimHistory): SimHistory {
   if (!history.some(({ kind }) => kind === 'start')) return history;
   let start = FIRST_START;

@@ -1,6 +1,5 @@
 /**
- * One thing that a history does wrong: what a person reads, and the class by which a shrunk schedule
- * is known to go wrong in the same way.
+ * A broken rule. Kind and key form its class, which shrinking preserves.
  */
 import type { Key } from '@stormglass/core';
 
@@ -9,7 +8,7 @@ export type ViolationKind = 'crash' | 'two-histories' | 'counter' | (string & {}
 
 export interface Violation {
   readonly kind: ViolationKind;
-  /** Where it is about one. */
+  /** Set if the violation concerns one key. */
   readonly key?: Key | undefined;
   /** Names invocations and versions. */
   readonly sentence: string;

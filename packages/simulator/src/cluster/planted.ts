@@ -1,26 +1,25 @@
 /**
- * What a test puts in the place of a part that works: protocol decisions, and what stands around a
- * role. Made anew for each run, since some of it remembers.
+ * The hooks for planting a defect: replaced protocol decisions, and wrappers around roles and ports.
  */
 import type { ProtocolStrategies } from '@stormglass/core';
 import type { FunctionHost, Ports, RoleMessage, Store } from '@stormglass/runtime';
 
-/** Stands between a role and the network. */
+/** Intercepts a role's incoming and outgoing messages. */
 export interface Interceptor {
-  /** What the role gets as its ports. */
+  /** The ports that the role gets instead of the real ones. */
   readonly ports: Ports;
   readonly receive: (message: RoleMessage, pass: (message: RoleMessage) => void) => void;
 }
 
 export interface Planted {
   readonly strategies?: ProtocolStrategies | undefined;
-  /** Called for each executor, with the host that it would have. */
+  /** Wraps each executor's function host. */
   readonly host?: ((host: FunctionHost) => FunctionHost) | undefined;
   /** Called for each storage node that starts. */
   readonly interceptStorage?: ((ports: Ports) => Interceptor) | undefined;
-  /** Called for each storage node that starts, with the store that it would have. */
+  /** Wraps the store of each storage node that starts. */
   readonly store?: ((store: Store) => Store) | undefined;
 }
 
-/** Puts a defect in. */
+/** Creates the hooks. Called once per run, since some have state. */
 export type Plant = () => Planted;

@@ -1,7 +1,6 @@
 /**
- * All roles of a cluster on simulated machines: storage nodes and workers each on one of their own,
- * scheduler and client together on `control`, as in the server process. Crashes and restarts them
- * as the supervisor does.
+ * A cluster on simulated machines: one per storage node and worker, and `control` for scheduler and
+ * gateway. Crashes machines, and restarts them as the supervisor does.
  */
 import {
   type Capsule,
@@ -54,20 +53,20 @@ export interface SimClusterOptions {
   readonly onDelivery: (to: string, message: RoleMessage) => void;
   readonly onAnswer: (answer: MessageOf<'invoked'>) => void;
   readonly onFault: (kind: 'crash' | 'restart', machine: string) => void;
-  /** Everything starts together, and storage has finished what it found; this is what it holds then. */
+  /** Called when the whole cluster restarts, with the contents of storage after recovery. */
   readonly onStart: (start: number, held: ReadonlyMap<Key, Capsule>) => void;
 }
 
-/** What a person at the client's side has of the server. */
+/** A client's connection to one incarnation of the server. */
 export interface ClientConnection {
   readonly client: Gateway;
-  /** Resolves when the server dies, and with it everything that was asked. */
+  /** Resolves when the server dies. Pending requests are then never answered. */
   readonly lost: Promise<'lost'>;
 }
 
-/** A replacement takes at least this long, so the scheduler has heard of the loss. */
+/** The minimum restart time, so that the scheduler learns of the loss first. */
 const PROCESS_START_US = 100;
-/** How often it is looked whether what a dead worker had sent has arrived. */
+/** The polling interval while waiting for messages in flight to arrive. */
 const QUIET_POLL_US = 2_000;
 
 export class SimCluster {
@@ -79,7 +78,7 @@ export class SimCluster {
   #era = 1;
   /** The era in which all machines started together, or are about to. */
   #clusterStart = 1;
-  /** The last one that storage has begun. */
+  /** The last cluster start that storage has begun. */
   #begunStart = 1;
   #up = Promise.withResolvers<undefined>();
   #isUp = false;
@@ -113,7 +112,7 @@ export class SimCluster {
     for (const worker of scenario.workers) this.#startWorker(worker, 1);
   }
 
-  /** Of the server that is up now, or was last. */
+  /** The gateway of the current or most recent server. */
   get client(): Gateway {
     return this.#control.client;
   }
@@ -129,7 +128,7 @@ export class SimCluster {
     return lifetimes.every(({ lifetime }) => lifetime.isAlive);
   }
 
-  /** What each worker that is alive keeps and runs. */
+  /** The pins and calls of each live worker. */
   leftovers(): readonly {
     readonly worker: WorkerId;
     readonly pinned: number;
@@ -140,7 +139,7 @@ export class SimCluster {
     );
   }
 
-  /** What the worker's cache serves for a key to someone who knows nothing. */
+  /** Reads a key from the worker's cache in a new session. */
   probeCache(worker: WorkerId, key: Key): Promise<CapsuleOrAbsent> {
     return this.#worker(worker).probeCache(key);
   }
@@ -163,7 +162,7 @@ export class SimCluster {
     return this.#worker(worker).pinnedFunctions();
   }
 
-  /** What is on a storage node's disk now, to be given to {@link crashStorage} later. */
+  /** A snapshot of a storage node's disk, for a later {@link crashStorage}. */
   copyOfDisk(storage: StorageId): SimDisk {
     const copy = new SimDisk();
     for (const [key, bytes] of this.diskOf(storage).entries) copy.entries.set(key, bytes.slice());
@@ -174,7 +173,7 @@ export class SimCluster {
     return must(this.#disks.get(storage), `There is no storage node ${storage}`);
   }
 
-  /** Ahead by so much more from now on. */
+  /** Moves the machine's wall clock; backwards if `byMs` is negative. */
   jumpClock(machine: string, byMs: number): void {
     this.#deps.wallOf(machine).jump(byMs);
   }
@@ -186,7 +185,7 @@ export class SimCluster {
     return must(running, `There is no machine ${machine}`).lifetime;
   }
 
-  /** `watch` hears of every message just before it is delivered; it may end the recipient's life. */
+  /** Calls `watch` just before each delivery. It may crash the recipient. */
   watchDeliveries(watch: (machine: string) => void): void {
     this.#watch = watch;
   }
@@ -195,10 +194,10 @@ export class SimCluster {
     const worker = this.#worker(id);
     if (!worker.lifetime.isAlive) return;
     this.#endWorker(id);
-    // The next server starts new ones.
+    // The next server starts new workers.
     if (!this.#control.lifetime.isAlive) return;
     const { queue } = this.#options;
-    // The supervisor sees the connection close, so after everything that was sent over it.
+    // The supervisor sees the connection close only after all messages sent over it.
     const detectionUs = this.#detectionUs(id, worker.incarnation);
     const seenUs = Math.max(queue.nowUs + detectionUs, this.network.quietAtUs(id, CONTROL_MACHINE));
     const replaceUs = seenUs + Math.max(PROCESS_START_US, restartAfterMs * 1000);
@@ -206,7 +205,7 @@ export class SimCluster {
     this.#inThisEra(replaceUs, () => this.#replaceWorker(id));
   }
 
-  /** @param disk what the node finds when it is back, where that is not what it left */
+  /** @param disk replaces the node's disk, as a restored backup would */
   crashStorage(id: StorageId, restartAfterMs: number, disk?: SimDisk): void {
     const storage = must(this.#storages.get(id), `There is no storage node ${id}`);
     if (!storage.lifetime.isAlive) return;
@@ -219,15 +218,15 @@ export class SimCluster {
   }
 
   /**
-   * Scheduler and client die, with all storage nodes or without. Every worker ends when it sees
-   * that the link to the server is closed; the next server starts new ones.
+   * Crashes scheduler and gateway, optionally with all storage nodes. Workers exit when they see the
+   * link close, and the next server starts new ones.
    */
   crashServer(restartAfterMs: number, { withStorage }: { readonly withStorage: boolean }): void {
     if (!this.#control.lifetime.isAlive) return;
     const { queue, faults, onFault, scenario } = this.#options;
     faults.count(withStorage ? 'server crash' : 'scheduler crash');
     const isStarting = this.#control.isWaiting;
-    // Whoever waits for a server that was not up yet waits for the next one.
+    // If this server never came up, waiting clients keep their promise for the next one.
     if (this.#isUp) this.#up = Promise.withResolvers<undefined>();
     this.#isUp = false;
     this.#control.crash();
@@ -258,14 +257,14 @@ export class SimCluster {
     else this.#startServing(this.#control);
   }
 
-  /** As the server does: first what a crash interrupted, then a start that all share, then everybody else. */
+  /** The production order: recover interrupted commits, begin a common start, then start the other roles. */
   async #startWhenRecovered(control: SimControl): Promise<void> {
     const storages = [...this.#storages.values()];
     const start = this.#clusterStart;
-    // They may have recovered before, for a server that died alone.
+    // Storage may have recovered already, if only the control machine died since.
     this.#options.queue.notePromise();
     await Promise.all(storages.map(({ recovered }) => recovered));
-    // They are one process: what they tell each other never comes later, or twice.
+    // In production storage nodes share a process, so no message between them arrives after recovery.
     while (!this.#isQuietAmong(storages)) await this.#wait(QUIET_POLL_US);
     if (!control.isWaiting || storages.some(({ lifetime }) => !lifetime.isAlive)) return;
     this.#noteStart(start);
@@ -289,7 +288,7 @@ export class SimCluster {
   }
 
   #noteStart(start: number): void {
-    // A storage node may have died meanwhile, and begins the same one again.
+    // The same start is begun again if a storage node died during it.
     if (start === this.#begunStart) return;
     const { value } = this.#deps.codecs;
     const held = [...this.#disks.values()].flatMap((disk) => [
@@ -306,7 +305,8 @@ export class SimCluster {
     for (const [id, { incarnation }] of this.#workers) {
       this.#options.onFault('restart', id);
       this.#startWorker(this.#scenarioOf(id), incarnation + 1);
-      // It may die of a worker's hello, the last one's too; the next server starts the others.
+      // Any worker's join message may trigger a planned server crash. The next server then starts all
+      // workers.
       if (era !== this.#era) return;
     }
     this.#beUp();
@@ -332,11 +332,11 @@ export class SimCluster {
   #restartStorage(id: StorageId): void {
     this.#options.onFault('restart', id);
     this.#startStorage(id);
-    // It may have died while the server waited for its recovery.
+    // The node may have died while the server waited for its recovery.
     if (this.#control.isWaiting) void this.#startWhenRecovered(this.#control);
   }
 
-  /** Whatever the server of this era would do; nothing when it has died meanwhile. */
+  /** Schedules a turn that is skipped if the current server has died by then. */
   #inThisEra(atUs: number, turn: () => void): void {
     const era = this.#era;
     this.#options.queue.at(atUs, () => {
@@ -350,8 +350,8 @@ export class SimCluster {
   }
 
   /**
-   * Roles are addressed without their incarnation, so a replacement joins when nothing of its
-   * predecessor is under way: what it sent has arrived, and storage has forgotten it.
+   * Addresses have no incarnation, so a replacement joins only after its predecessor's messages have
+   * arrived and storage has learnt of the loss.
    */
   #replaceWorker(id: WorkerId): void {
     const { queue } = this.#options;
@@ -392,7 +392,7 @@ export class SimCluster {
     this.#storages.set(id, new SimStorage(this.#deps, id, { disk, incarnation }));
   }
 
-  /** As a node leaves it that has been in one start, and was told nothing. */
+  /** An empty disk that records only the current cluster start. */
   #freshDisk(): SimDisk {
     const disk = new SimDisk();
     const { key, bytes } = startEntry(this.#clusterStart);

@@ -1,6 +1,6 @@
 /**
- * The control machine: scheduler and client in one process, and the supervisor that tells the
- * scheduler of workers. A crash loses what was under way and whoever waits for an answer.
+ * The control machine: scheduler, gateway and worker supervisor in one process. A crash loses all
+ * pending requests.
  */
 import { CLIENT, Gateway, SCHEDULER, Scheduler } from '@stormglass/runtime';
 import { CONTROL_MACHINE, type ScenarioWorker } from '../schedule/scenario.ts';
@@ -17,13 +17,13 @@ export class SimControl {
   /** Resolves when the process dies. */
   readonly lost: Promise<'lost'>;
   readonly #deps: SimEnvironment;
-  /** Starts of this machine alone since everything started together. */
+  /** Restarts of this machine alone since the last cluster start. */
   readonly #startsAlone: number;
   readonly #scheduler: Scheduler;
   #isStarted = false;
   readonly #lose: (lost: 'lost') => void;
 
-  /** @param clusterStart the incarnation with which everything started together the last time */
+  /** @param clusterStart the incarnation at the last start of the whole cluster */
   constructor(deps: SimEnvironment, incarnation: number, clusterStart: number) {
     const { ring, planted, network } = deps;
     this.#deps = deps;
@@ -50,7 +50,7 @@ export class SimControl {
     network.attach(this.client, this.lifetime);
   }
 
-  /** Whether it has not been told yet to begin. */
+  /** Whether the process is alive and `start` has not been called. */
   get isWaiting(): boolean {
     return this.lifetime.isAlive && !this.#isStarted;
   }
@@ -61,7 +61,10 @@ export class SimControl {
     this.#scheduler.start();
   }
 
-  /** Of a worker's writers; a scheduler that died alone may have left commits under way. */
+  /**
+   * A family of writer ids for the worker. Families differ after a restart of the scheduler alone,
+   * whose predecessor may have left commits in flight.
+   */
   takeFamily(worker: string): number {
     return this.#startsAlone * FAMILIES_PER_SERVER + this.#scheduler.takeFamily(worker);
   }
@@ -72,7 +75,7 @@ export class SimControl {
     this.#lose('lost');
   }
 
-  /** As the supervisor of the worker processes, which is part of the server. */
+  /** Sends the scheduler the supervisor's report that a worker joined or was lost. */
   reportWorker(worker: ScenarioWorker, status: 'joined' | 'lost'): void {
     this.#deps.network.transportOf(SUPERVISOR, this.lifetime).send(SCHEDULER, {
       type: 'scheduler.worker',

@@ -1,5 +1,5 @@
 /**
- * What all machines of a simulation share, and the ports that it gives to their roles.
+ * The state shared by all machines of a simulation, and the factory for their roles' ports.
  */
 import {
   type Ownership,
@@ -28,7 +28,7 @@ export interface SimEnvironmentOptions {
   readonly planted: Planted | undefined;
   readonly observe: FunctionObserver;
   readonly network: SimNetwork;
-  /** Whether everything is checked by its schema that crosses a border. */
+  /** Whether messages and stored values are parsed with their schemas. */
   readonly isStrict: boolean;
 }
 
@@ -43,7 +43,7 @@ export class SimEnvironment {
   readonly network: SimNetwork;
   readonly codecs: DiskCodecs;
   readonly #log: SimEventLog;
-  /** By machine: a clock is as wrong after a restart as before. */
+  /** Wall clocks by machine. A clock keeps its error across restarts. */
   readonly #walls = new Map<string, WallClock>();
 
   constructor(options: SimEnvironmentOptions) {

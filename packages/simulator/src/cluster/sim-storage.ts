@@ -1,5 +1,5 @@
 /**
- * A storage node on its simulated machine: what was on its disk outlives a crash.
+ * A storage node on its simulated machine. Only its disk survives a crash.
  */
 import {
   type StorageId,
@@ -39,7 +39,10 @@ const intercepted = (role: Role, interceptor: Interceptor): Role => ({
 export class SimStorage {
   readonly lifetime: SimLifetime;
   readonly incarnation: number;
-  /** What a crash interrupted is under way again. Never settles when another one comes before. */
+  /**
+   * Resolves once interrupted commits are resumed and the node is idle. Never settles if it crashes
+   * first.
+   */
   readonly recovered: Promise<void>;
   readonly #store: SimStore;
   readonly #node: StorageNode;
@@ -82,7 +85,7 @@ export class SimStorage {
     this.recovered = node.recover().then(() => node.whenIdle());
   }
 
-  /** Once every node has recovered, and nobody else is there yet. */
+  /** Call after every node has recovered and before any other role starts. */
   startAnew(clusterStart: number): Promise<void> {
     return this.#node.startAnew(clusterStart);
   }
@@ -99,7 +102,10 @@ export class SimStorage {
   }
 }
 
-/** @param start of the cluster that the node has served last, which sees values as they are since */
+/**
+ * The user keys on a storage node's disk, which after recovery is all that the node holds.
+ * @param start the last cluster start that the node served; values are returned in that start's form
+ */
 export function heldOnDisk(
   { entries }: SimDisk,
   codec: Codec<StoredCapsule>,

@@ -41,7 +41,7 @@ export class SimWorker {
       keysPerTurnMax: deps.scenario.writesPerPartMax,
       pace: deps.scenario.pace,
       strategies: planted?.strategies,
-      // Few clients write at once. On one worker some are to wait, on the others all write together.
+      // Workloads have few concurrent writers, so one worker gets a limit of 1 to exercise waiting.
       writersTogetherMax: id === 'w2' ? 1 : undefined,
     });
     const scripts = new Map<FunctionName, Script>(
@@ -51,7 +51,7 @@ export class SimWorker {
     for (const role of [this.cache, ...this.#executors]) deps.network.attach(role, this.lifetime);
   }
 
-  /** What it keeps and runs. */
+  /** The numbers of pinned versions and running calls. */
   leftovers(): { readonly pinned: number; readonly calls: number } {
     const calls = this.#executors.reduce((sum, executor) => sum + executor.statistics().calls, 0);
     return { pinned: this.cache.statistics().pinned, calls };
@@ -62,9 +62,7 @@ export class SimWorker {
     return new Set(this.#executors.flatMap((role) => role.statistics().pinnedFunctions));
   }
 
-  /**
-   * What the cache serves for a key to someone who knows nothing, as an executor would ask it.
-   */
+  /** Reads a key from the cache in a new session, as an executor would. */
   probeCache(key: Key): Promise<CapsuleOrAbsent> {
     const { network, queue } = this.#deps;
     const { id } = this.#worker;
@@ -84,7 +82,7 @@ export class SimWorker {
     return new Promise((resolve) => {
       const receive = (message: RoleMessage): void => {
         if (message.type !== 'cache.get-result') return;
-        // Messages may be lost for ever, so storage may stay silent for as long as a read waits.
+        // The read can time out if messages were lost, so retry.
         if (message.failure !== undefined) {
           probeCache();
           return;

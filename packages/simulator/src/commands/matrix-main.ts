@@ -1,6 +1,6 @@
 /**
- * `npm run matrix`: plays the anomaly schedules at every level, writes docs/anomaly-matrix.md from
- * what came of them, and prints the table.
+ * `npm run matrix`: plays the anomaly schedules at every level, writes the results to
+ * docs/anomaly-matrix.md, and prints the table.
  */
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

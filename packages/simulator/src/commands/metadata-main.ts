@@ -1,6 +1,6 @@
 /**
- * `npm run metadata`: runs DAGs of the published workload and prints what the metadata of a version
- * takes beside the published figures (protocols.md 4.2).
+ * `npm run metadata`: runs the published workload and prints the size of version metadata beside the
+ * published figures (docs/metadata.md).
  */
 import { parseArgs } from 'node:util';
 import { must } from '@stormglass/core';
@@ -10,7 +10,10 @@ import { measureMetadata } from './metadata/measure-metadata.ts';
 import type { MetadataSize } from './metadata/metadata-of.ts';
 import { ProgressLine } from './simulate/progress-line.ts';
 
-/** HydroCache: median and p99 bytes; p99 clock length 9 and 7 dependencies, at which skew is not said. */
+/**
+ * Zipf exponent → HydroCache's median and p99 bytes. Its p99 clock length (9) and dependency count (7)
+ * are published without a skew.
+ */
 const published = new Map([
   [1, '120 / 432 B'],
   [1.5, '300 / 852 B'],

@@ -1,6 +1,6 @@
 /**
- * A defect of the published protocols or of their code, which the simulation has to find when it is
- * put back (protocols.md 2.3, 2.4 and decision 9).
+ * A defect that the simulation must find once it is planted. Most come from the published protocols or
+ * their code (docs/protocol.md#published-defects).
  */
 import {
   type ConsistencyLevel,
@@ -12,14 +12,14 @@ import type { Plant } from '../cluster/planted.ts';
 export interface Defect {
   /** Short, for tables and files: `early-return`. */
   readonly name: string;
-  /** Where it is described. */
+  /** A row of the published defects, an ADR, a SPEC rule or a scenario. */
   readonly source: string;
-  /** What the roles then do. */
+  /** The faulty behaviour, in one phrase. */
   readonly what: string;
   /** A level whose promise it breaks. */
   readonly level: ConsistencyLevel;
   readonly plant: Plant;
-  /** Whether finding it takes more schedules than a test has. */
+  /** Whether finding it takes more schedules than the test suite runs. */
   readonly isRare?: boolean | undefined;
 }
 

@@ -1,5 +1,5 @@
-// A published defect that is put back breaks a rule within few schedules, and what breaks it shrinks
-// to something that a person can read.
+// Every common planted defect is found within a few schedules, and a failing schedule shrinks to a
+// readable size.
 import { expect, test } from 'vitest';
 import { isSameClass } from '../checks/violation.ts';
 import { violationsOf } from '../run/run-schedule.ts';
@@ -9,7 +9,7 @@ import { drawScenario } from '../workload/workload.ts';
 import { allDefects } from './all-defects.ts';
 import { searchForDefect, shrinkFound } from './search-for-defect.ts';
 
-/** Of the 20 000 that `npm run simulate:defects` has. */
+/** The search budget here; `npm run simulate:defects` has 20,000. */
 const SMOKE_SCHEDULES = 300;
 
 const isEverything = () => true;

@@ -1,5 +1,5 @@
 /**
- * Rows of table 2.3 that are about which version a read returns.
+ * Defects in which version a read returns. Rows are those of docs/protocol.md#published-defects.
  */
 import {
   covers,
@@ -34,7 +34,7 @@ function reversedValidity(input: ReadInput): ReadDecision {
     : decideRead(input);
 }
 
-/** Row 2: no null test, so what a cold cache does not hold passes for a version. */
+/** Row 2: without a null test, a cache miss is served as an absent key. */
 function noNullTest(input: ReadInput): ReadDecision {
   const need = requiredVersionOf(input.session, input.key);
   return isCausalRead(input) && need.size > 0 && input.local === undefined
@@ -42,7 +42,7 @@ function noNullTest(input: ReadInput): ReadDecision {
     : decideRead(input);
 }
 
-/** Row 3: a key in neither set returns nothing. */
+/** Row 3: a key that was neither read nor depended on returns nothing. */
 function noDefaultBranch(input: ReadInput): ReadDecision {
   const need = requiredVersionOf(input.session, input.key);
   return isCausalRead(input) && need.size === 0
@@ -50,7 +50,7 @@ function noDefaultBranch(input: ReadInput): ReadDecision {
     : decideRead(input);
 }
 
-/** Row 4: a key that was read is compared with what was read, and dependencies are not looked at. */
+/** Row 4: for a key that was read before, requirements from dependencies are ignored. */
 function earlyReturn(input: ReadInput): ReadDecision {
   const { session, key } = input;
   const isKnown = session.reads.has(key) && isCausalRead(input);
@@ -66,7 +66,7 @@ function concurrentIsFine(input: ReadInput): ReadDecision {
     : decideRead(input);
 }
 
-/** Row 8: a key that was read is returned in whatever newer version is here by now. */
+/** Row 8: a repeated read returns a newer local version. */
 function monotonicOnly(input: ReadInput): ReadDecision {
   const { session, key, local } = input;
   const read = session.reads.get(key);
@@ -77,7 +77,7 @@ function monotonicOnly(input: ReadInput): ReadDecision {
     : decideRead(input);
 }
 
-/** Row 9: one upstream address is asked, and what it answers is taken for all. */
+/** Row 9: only one upstream cache is asked, and its answer is not validated. */
 function oneUpstream(input: ReadInput): ReadDecision {
   const { upstream, local } = input;
   const decision = decideRead(input);
@@ -95,10 +95,7 @@ function noOverlay(input: ReadInput): ReadDecision {
   return decideRead({ ...input, session: { ...input.session, writes: new Map() } });
 }
 
-/**
- * Row 14: the pin is taken a moment after the read, from what the cache holds then, and whoever
- * finds a pin trusts it.
- */
+/** Row 14: the pin is taken after the read, from the cache's version at that time, and is not validated. */
 function latePin(input: ReadInput): ReadDecision {
   const { session, key, pinned, local, upstream } = input;
   if (session.level !== 'repeatable-read' || !session.reads.has(key) || session.writes.has(key)) {
@@ -113,28 +110,28 @@ function latePin(input: ReadInput): ReadDecision {
 export const readDefects: readonly Defect[] = [
   {
     name: 'reversed-validity',
-    source: '2.3 row 1',
+    source: 'published defects, row 1',
     what: 'a local version counts when the required one covers it',
     level: 'causal',
     plant: withDecisions({ decideRead: reversedValidity }),
   },
   {
     name: 'no-null-test',
-    source: '2.3 row 2',
+    source: 'published defects, row 2',
     what: 'a key that the cache does not hold is returned as absent',
     level: 'causal',
     plant: withDecisions({ decideRead: noNullTest }),
   },
   {
     name: 'no-default-branch',
-    source: '2.3 row 3',
+    source: 'published defects, row 3',
     what: 'a key that was neither read nor depended on returns nothing',
     level: 'causal',
     plant: withDecisions({ decideRead: noDefaultBranch }),
   },
   {
     name: 'early-return',
-    source: '2.3 row 4',
+    source: 'published defects, row 4',
     what: 'a key that was read is not compared with dependencies',
     level: 'causal',
     isRare: true,
@@ -142,21 +139,21 @@ export const readDefects: readonly Defect[] = [
   },
   {
     name: 'concurrent-is-fine',
-    source: '2.3 row 6',
+    source: 'published defects, row 6',
     what: 'a local version concurrent with the required one is returned unmerged',
     level: 'causal',
     plant: withDecisions({ decideRead: concurrentIsFine }),
   },
   {
     name: 'monotonic-only',
-    source: '2.3 row 8',
+    source: 'published defects, row 8',
     what: 'a key that was read is returned in a newer local version',
     level: 'repeatable-read',
     plant: withDecisions({ decideRead: monotonicOnly }),
   },
   {
     name: 'one-upstream',
-    source: '2.3 row 9',
+    source: 'published defects, row 9',
     what: 'one upstream cache is asked and its answer taken without a test',
     level: 'causal',
     isRare: true,
@@ -164,14 +161,14 @@ export const readDefects: readonly Defect[] = [
   },
   {
     name: 'no-own-writes',
-    source: '2.3 row 10',
+    source: 'published defects, row 10',
     what: 'an invocation does not see what it has written',
     level: 'repeatable-read',
     plant: withDecisions({ decideRead: noOverlay }),
   },
   {
     name: 'late-pin',
-    source: '2.3 row 14',
+    source: 'published defects, row 14',
     what: 'a pin keeps what the cache holds later, and is trusted',
     level: 'repeatable-read',
     plant: withDecisions({
@@ -181,7 +178,7 @@ export const readDefects: readonly Defect[] = [
   },
 ];
 
-/** Whether a version lacks something of `need` and has nothing beyond it. */
+/** Whether the version is strictly dominated by `need`. */
 const isOlder = (held: CapsuleOrAbsent, need: VectorClock): boolean =>
   covers(need, versionOf(held)) && !covers(versionOf(held), need);
 

@@ -16,14 +16,13 @@ export interface SearchResult {
 
 export interface Found {
   readonly seed: string;
-  /** The first one. */
+  /** The schedule's first violation. */
   readonly violation: Violation;
 }
 
 /**
- * What the defect alone breaks: a class of violations that the corrected protocol shows on the same
- * schedule too says nothing about the defect. Schemas change nothing of what is found, and take more
- * time than all roles together.
+ * The violations that occur with the defect but not without it. Schema checks are off: they change no
+ * result and cost more than all roles together.
  */
 async function brokenByDefect(
   { plant }: Defect,

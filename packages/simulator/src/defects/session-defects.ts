@@ -1,6 +1,6 @@
 /**
- * Rows of table 2.3, and what stands beside it, that are about what a session remembers and hands
- * on.
+ * Defects in what a session records and passes on. Rows are those of
+ * docs/protocol.md#published-defects.
  */
 import {
   addDependency,
@@ -18,13 +18,13 @@ import {
 } from '@stormglass/core';
 import { type Defect, withDecisions } from './defect.ts';
 
-/** Only whose pins have to be released in the end. */
+/** Records only which caches must release pins, and forgets the read itself. */
 export const recordParticipantsOnly = (session: Session, read: ReadToRecord): Session => ({
   ...session,
   participants: recordRead(session, read).participants,
 });
 
-/** Row 7: what is read for the first time is compared with bounds, not with what was read before. */
+/** Row 7: a first read is checked against requirements, but not against earlier reads. */
 const forwardOnly = (input: ReadInput): ReadDecision => {
   const { session, key } = input;
   const isFirst = session.level === 'causal-cut' && !session.reads.has(key);
@@ -36,13 +36,13 @@ const forwardOnly = (input: ReadInput): ReadDecision => {
 const absentNotRecorded = (session: Session, read: ReadToRecord): Session =>
   read.capsule === 'absent' ? recordParticipantsOnly(session, read) : recordRead(session, read);
 
-/** Row 15: what is handed on is the dependencies of a version without the version itself. */
+/** Row 15: a version's dependencies are passed on without the version itself. */
 const withoutItself = (session: Session, read: ReadToRecord): Session => ({
   ...recordRead(session, read),
   reads: session.reads,
 });
 
-/** The keys themselves that were read, not what they depend on. */
+/** Adds the version read to the causal context, without its dependencies. */
 const recordDirectDependency = (session: Session, read: ReadToRecord): Session => ({
   ...recordRead(session, read),
   causalContext: addDependency(session.causalContext, read.key, versionOf(read.capsule)),
@@ -57,21 +57,21 @@ const withoutInherited = (input: RegisterWriteInput): RegisterWrite => {
 export const sessionDefects: readonly Defect[] = [
   {
     name: 'no-record',
-    source: '2.3 row 5',
+    source: 'published defects, row 5',
     what: 'a read leaves nothing in the session',
     level: 'repeatable-read',
     plant: withDecisions({ recordRead: recordParticipantsOnly }),
   },
   {
     name: 'forward-checks-only',
-    source: '2.3 row 7',
-    what: 'what is read is not compared with what was read before',
+    source: 'published defects, row 7',
+    what: 'a read is not checked against earlier reads',
     level: 'causal-cut',
     plant: withDecisions({ decideRead: forwardOnly }),
   },
   {
     name: 'no-fan-in-test',
-    source: '2.3 row 11',
+    source: 'published defects, row 11',
     what: 'branches that read a key in two versions are joined',
     level: 'repeatable-read',
     plant: withDecisions({
@@ -80,28 +80,28 @@ export const sessionDefects: readonly Defect[] = [
   },
   {
     name: 'absent-not-recorded',
-    source: '2.3 row 12',
+    source: 'published defects, row 12',
     what: 'reading an absent key leaves nothing in the session',
     level: 'repeatable-read',
     plant: withDecisions({ recordRead: absentNotRecorded }),
   },
   {
     name: 'pins-by-client',
-    source: '2.3 row 13',
+    source: 'published defects, row 13',
     what: 'pins of all invocations of one client are the same',
     level: 'repeatable-read',
     plant: withDecisions({ attemptId: () => 'the client' }),
   },
   {
     name: 'closure-without-itself',
-    source: '2.3 row 15',
+    source: 'published defects, row 15',
     what: 'the dependencies of a version are handed on without the version',
     level: 'causal',
     plant: withDecisions({ recordRead: withoutItself }),
   },
   {
     name: 'dropped-inheritance',
-    source: '2.8 (I)',
+    source: 'T14',
     what: 'a version does not take over the dependencies of the one that it replaces',
     level: 'causal',
     isRare: true,
@@ -110,7 +110,7 @@ export const sessionDefects: readonly Defect[] = [
   {
     name: 'forgotten-commit-dependency',
     source: 'ADR 14',
-    what: 'who has read a write that is not durable yet is committed and answered without it',
+    what: 'a reader of a write that is not durable yet commits without waiting for it',
     level: 'causal',
     plant: withDecisions({
       sessionOfTrigger: (session) => ({ ...session, commitsAfter: undefined }),
@@ -118,7 +118,7 @@ export const sessionDefects: readonly Defect[] = [
   },
   {
     name: 'nearest-only-triggers',
-    source: '2.8',
+    source: 'T21',
     what: 'a trigger carries direct dependencies and not what those depend on',
     level: 'causal',
     isRare: true,
@@ -126,7 +126,7 @@ export const sessionDefects: readonly Defect[] = [
   },
   {
     name: 'repeated-triggers',
-    source: '1.3',
+    source: 'published code',
     what: 'a trigger that comes twice is never recognised',
     level: 'lww',
     plant: withDecisions({ isRepeatedTrigger: () => false }),

@@ -1,12 +1,12 @@
 /**
- * Defects of a start of the whole cluster: in which form storage reads the values into which it joins what a
- * crash interrupted. Counters of one start go on from those of the start before.
+ * Defects of a cluster restart: storage recovers interrupted commits into values in the form of the
+ * wrong start. Counters carry over between starts, so the error shows in their sums.
  */
 import type { Store } from '@stormglass/runtime';
 import { readStart, startEntry } from '@stormglass/runtime';
 import type { Defect } from './defect.ts';
 
-/** What the disk says of the last start reaches the node as `told` makes it. */
+/** Wraps a store so that the number of the last start is read through `distort`. */
 const withStart =
   (distort: (start: number | undefined) => number | undefined) =>
   (store: Store): Store => ({
@@ -27,18 +27,18 @@ export const startDefects: readonly Defect[] = [
   {
     name: 'forgotten-start',
     source: 'ADR 12',
-    what: 'what a crash interrupted is joined into values as an earlier start had them',
+    what: 'interrupted commits are recovered into values in the form of an earlier start',
     level: 'causal',
     isRare: true,
-    // In the first one all values are as it made them.
+    // During the first start no value has an earlier form.
     plant: () => ({ store: withStart((start) => (start === 1 ? start : undefined)) }),
   },
   {
     name: 'early-start',
     source: 'ADR 12',
-    what: 'what a crash interrupted is joined into values that are in the form of the next start already',
+    what: 'interrupted commits are recovered into values in the form of the next start',
     level: 'causal',
-    // Later than the one that made them, and before every other.
+    // A number between the last start and the next.
     plant: () => ({ store: withStart((start = 0) => start + 0.5) }),
   },
 ];

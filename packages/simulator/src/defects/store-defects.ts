@@ -16,8 +16,8 @@ import type { Interceptor } from '../cluster/planted.ts';
 import { type Defect, withDecisions } from './defect.ts';
 
 /**
- * 2.4: one clock for a set of payloads. Dominated is replaced, concurrent is united, and of two with
- * the same clock the incoming one wins.
+ * The published merge keeps one clock for a set of values: a dominated set is replaced, concurrent sets
+ * are united, and the incoming set wins a tie.
  */
 function publishedMerge(held: Capsule, incoming: Capsule): Capsule | LatticeMismatch {
   if (held.kind !== 'register' || incoming.kind !== 'register') return joinCapsules(held, incoming);
@@ -29,7 +29,7 @@ function publishedMerge(held: Capsule, incoming: Capsule): Capsule | LatticeMism
   return { kind: 'register', writes: [...held.writes, ...added] };
 }
 
-/** 1.3: the executor keeps what it has read, and no update makes that invalid. */
+/** As in the published code, the executor memoises reads and never invalidates them. */
 function objectCache(host: FunctionHost): FunctionHost {
   const objects = new Map<Key, EncodedValue | undefined>();
   return {
@@ -64,7 +64,7 @@ function objectCache(host: FunctionHost): FunctionHost {
 
 const REGISTRATION_MS = 100;
 
-/** 1.4: a cache that reads a key is told of its updates only from its next registration on. */
+/** As in the published code, a cache is subscribed to a key only some time after reading it. */
 function lateRegistration(ports: Ports): Interceptor {
   let isRegistering = false;
   return {
@@ -78,7 +78,7 @@ function lateRegistration(ports: Ports): Interceptor {
       },
     },
     receive: (message, pass) => {
-      // Nor does it tell what it holds, so that nobody compares.
+      // Drop registrations too: their version comparison would repair the missed update.
       if (message.type === 'storage.register') return;
       if (message.type !== 'storage.get' || !message.subscribe) {
         pass(message);
@@ -97,21 +97,21 @@ function lateRegistration(ports: Ports): Interceptor {
 export const storeDefects: readonly Defect[] = [
   {
     name: 'published-merge',
-    source: '2.4',
+    source: 'T3',
     what: 'one clock for a set of values, merged as published',
     level: 'causal',
     plant: withDecisions({ joinCapsules: publishedMerge }),
   },
   {
     name: 'missed-update',
-    source: '1.4',
+    source: 'T16',
     what: 'a write between a read and the registration of its key is never pushed',
     level: 'lww',
     plant: () => ({ interceptStorage: lateRegistration }),
   },
   {
     name: 'object-cache',
-    source: '1.3',
+    source: 'published code',
     what: 'an executor serves what it has read before from memory of its own',
     level: 'causal',
     plant: () => ({ host: objectCache }),

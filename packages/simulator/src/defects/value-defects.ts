@@ -1,5 +1,5 @@
 /**
- * Defects of what a function is given of the right version, and of what a put takes the place of.
+ * Defects in the value returned from a correct version, and in what a put replaces.
  */
 import {
   type CapsuleOrAbsent,
@@ -12,7 +12,7 @@ import {
 import { type Defect, withDecisions } from './defect.ts';
 import { recordParticipantsOnly } from './session-defects.ts';
 
-/** Of the session's own writes only the last one counts, although a delete removed nothing of the others. */
+/** Only one of the session's own writes counts, so one branch's delete hides another's put. */
 function lastWriteAlone(
   session: Pick<Session, 'writes'>,
   key: Key,
@@ -30,14 +30,14 @@ function lastWriteAlone(
   return isThere ? (last?.value ?? undefined) : valueOf(found);
 }
 
-/** What others wrote at the same time and newer by the clock hides what the session has put. */
+/** A concurrent write with a later timestamp hides the session's own put. */
 const newestFirst = (
   _session: Pick<Session, 'writes'>,
   _key: Key,
   found: CapsuleOrAbsent,
 ): EncodedValue | undefined => (found === 'absent' ? undefined : valueOf(found));
 
-/** What a session has deleted of what was merged hides nothing from it. */
+/** A session's delete of a merged value is ignored by its own reads. */
 function forgottenDelete(
   session: Pick<Session, 'writes'>,
   key: Key,
@@ -66,7 +66,7 @@ export const valueDefects: readonly Defect[] = [
   {
     name: 'forgotten-delete',
     source: 'SES1',
-    what: 'who has deleted a counter is given the text that others put there meanwhile',
+    what: 'a session that deleted a counter reads text that others put there meanwhile',
     level: 'multi-key-causal',
     isRare: true,
     plant: withDecisions({ valueFor: forgottenDelete }),

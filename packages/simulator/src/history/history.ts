@@ -1,6 +1,6 @@
 /**
- * What happened in a simulation, in order: every read and write with its version, what every client
- * was answered, every crash. Two runs are the same when their histories have the same hash.
+ * The history of a simulation: every read, write, answer and crash, in order. Two runs count as equal
+ * if their histories have the same hash.
  */
 import type { RuntimeEvent, VersionVector, VersionVectors } from '@stormglass/contract';
 import type {
@@ -30,7 +30,7 @@ export interface ReadEntry extends OfNode {
   readonly version: VersionVector;
   readonly outcome: string;
   readonly rule: string;
-  /** It was not durable yet, and is in no causal cut. */
+  /** Set if the version was read before it was durable, outside any causal cut. */
   readonly isEarly?: true | undefined;
 }
 
@@ -52,19 +52,19 @@ export interface AttemptEntry {
   readonly placement: Readonly<Record<NodeId, WorkerId>>;
 }
 
-/** What one function saw and asked, as its author would have logged it. */
+/** The values that a `cloud` call returned to a function. */
 export interface SeenEntry {
   readonly kind: 'seen';
   readonly atUs: number;
   /** `cloud.id` of the call. */
   readonly call: string;
   readonly operation: string;
-  /** Of `get` and `siblings`. */
+  /** The keys requested by `get` or `siblings`. */
   readonly keys: readonly Key[];
   readonly values: readonly (string | undefined)[];
 }
 
-/** What a function was called with, in the order of its parameters. */
+/** The arguments of a call, in parameter order. */
 export interface CalledEntry {
   readonly kind: 'called';
   readonly atUs: number;
@@ -85,7 +85,7 @@ export interface AnswerEntry {
   readonly failure?: string | undefined;
 }
 
-/** A client wrote a key and was told so. */
+/** The answer to a client's put or delete. */
 export interface PutEntry {
   readonly kind: 'put';
   readonly atUs: number;
@@ -96,10 +96,7 @@ export interface PutEntry {
   readonly failure?: string | undefined;
 }
 
-/**
- * A client never got an answer, because the server died or said nothing for a long time; what it
- * asked for may or may not have happened.
- */
+/** A request went unanswered because the server died or stayed silent. Its outcome is unknown. */
 export interface UnansweredEntry {
   readonly kind: 'unanswered';
   readonly atUs: number;
@@ -110,7 +107,7 @@ export interface UnansweredEntry {
   readonly why: 'server-lost' | 'silence';
 }
 
-/** What a client got for a key; `final` ones are read when everything has come to rest. */
+/** The result of a client's get. `final` gets are made once the cluster is at rest. */
 export interface GetEntry {
   readonly kind: 'get' | 'final';
   readonly atUs: number;
@@ -120,7 +117,7 @@ export interface GetEntry {
   readonly value: string | undefined;
 }
 
-/** What a cache would serve to a newcomer when everything has come to rest. */
+/** The version that a cache serves to a new session at rest. */
 export interface ServedEntry {
   readonly kind: 'served';
   readonly atUs: number;
@@ -129,7 +126,7 @@ export interface ServedEntry {
   readonly version: VersionVector;
 }
 
-/** What a worker still keeps for attempts, and runs, when everything has come to rest. */
+/** The pins and calls that a worker still has at rest. */
 export interface LeftoverEntry {
   readonly kind: 'leftover';
   readonly atUs: number;
@@ -145,16 +142,16 @@ export interface CallSite {
   readonly node: NodeId;
 }
 
-/** What a function was given for a key. */
+/** A cache's answer to a function's read of one key. */
 export interface GetResultEntry extends CallSite {
   readonly kind: 'get-result';
-  /** Asked for together with the entry before it. */
+  /** Whether it was batched with the previous entry. */
   readonly isTogether: boolean;
   readonly key: Key;
   readonly capsule: CapsuleOrAbsent;
 }
 
-/** What a function wrote, and what its session then has of the key. */
+/** A function's write, with the session's pending capsule for the key afterwards. */
 export interface WriteResultEntry extends CallSite {
   readonly kind: 'write-result';
   readonly key: Key;
@@ -162,13 +159,13 @@ export interface WriteResultEntry extends CallSite {
   readonly write: WriteOperation;
 }
 
-/** A node asked to commit what its session had written so far, or was told that this is done. */
+/** A node requested a flush, or received its result. */
 export interface FlushEntry extends CallSite {
   readonly kind: 'flush';
   readonly isDone: boolean;
 }
 
-/** A client's own write reached storage, which does not say that anybody was told. */
+/** A client's write reached storage. It may never be acknowledged. */
 export interface SentEntry {
   readonly kind: 'sent';
   readonly atUs: number;
@@ -176,7 +173,7 @@ export interface SentEntry {
   readonly capsule: Capsule;
 }
 
-/** What a place has of a key when everything has come to rest. */
+/** The state of a key in one place at rest. */
 export interface HeldEntry {
   readonly kind: 'held';
   readonly atUs: number;
@@ -192,15 +189,15 @@ export interface FaultEntry {
 }
 
 /**
- * Storage has finished what a crash interrupted, and everybody starts together. From then on versions name
- * nothing of what was replaced before.
+ * The whole cluster restarts after storage has recovered. From here on, versions no longer cover writes
+ * that were replaced earlier.
  */
 export interface StartEntry {
   readonly kind: 'start';
   readonly atUs: number;
-  /** Grows with every one. */
+  /** Increases with every cluster start. */
   readonly start: number;
-  /** What storage holds just before, tombstones too. */
+  /** The contents of storage just before the start, including tombstones. */
   readonly held: ReadonlyMap<Key, Capsule>;
 }
 
@@ -226,7 +223,7 @@ export type HistoryEntry =
 
 export type SimHistory = readonly HistoryEntry[];
 
-/** What is at the border is what others say already: hashing it again would only take longer. */
+/** Kinds left out of the hash, because other entries carry the same information. */
 const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
   'get-result',
   'write-result',
@@ -239,14 +236,14 @@ const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
 export const hashOfHistory = (history: SimHistory): string =>
   hashOfPlainData(history.filter(({ kind }) => !repeating.has(kind)));
 
-/** What {@link entryOfEvent} makes entries of. */
+/** The event kinds that {@link entryOfEvent} records. */
 export const recordedEvents: readonly RuntimeEvent['kind'][] = [
   'cache.read',
   'cache.write',
   'invocation.started',
 ];
 
-/** The entry that an event becomes, where it says what a session read, wrote, or began. */
+/** The history entry for a read, a write or the start of an attempt; otherwise `undefined`. */
 export function entryOfEvent(atUs: number, event: RuntimeEvent): HistoryEntry | undefined {
   switch (event.kind) {
     case 'cache.read': {

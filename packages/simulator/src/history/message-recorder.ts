@@ -1,19 +1,18 @@
 /**
- * Writes down what executors and the client hand over and get, from the messages that reach them:
- * what stands at the border of the system, whatever its events say about it.
+ * Records the reads and writes of executors and the gateway from delivered messages, so that the checks
+ * do not depend on the system's own events.
  */
 import { type Key, ordersAcrossKeys, withDependencies, withoutKey } from '@stormglass/core';
 import { CLIENT, type MessageOf, type RoleMessage } from '@stormglass/runtime';
 import type { Address } from '@stormglass/runtime';
 import type { HistoryEntry } from './history.ts';
 
-/** One question to a cache that has not been answered yet. */
 type CacheRequest = MessageOf<'cache.get'> | MessageOf<'cache.write'>;
 
 export class MessageRecorder {
   readonly #record: (entry: HistoryEntry) => void;
   readonly #nowUs: () => number;
-  /** By who asked, and the number of the question. */
+  /** Unanswered requests, by sender and request number. */
   readonly #pending = new Map<Address, Map<number, CacheRequest>>();
 
   constructor(record: (entry: HistoryEntry) => void, nowUs: () => number) {
@@ -69,7 +68,7 @@ export class MessageRecorder {
     pending: CacheRequest | undefined,
     { found, failure, restart }: MessageOf<'cache.get-result'>,
   ): void {
-    // The function gets nothing of an answer that is not complete.
+    // A failed answer delivers no values to the function.
     if (pending?.type !== 'cache.get' || failure !== undefined || restart !== undefined) return;
     const { invocation, attempt } = pending.session;
     for (const [index, capsule] of found.entries()) {
@@ -94,7 +93,7 @@ export class MessageRecorder {
     const { key, node, write } = pending;
     const made = session.writes.get(key);
     if (made === undefined) return;
-    // What it will depend on at least.
+    // A lower bound: the commit may add dependencies.
     const capsule = ordersAcrossKeys(session.level)
       ? withDependencies(made, () => withoutKey(session.causalContext, key))
       : made;

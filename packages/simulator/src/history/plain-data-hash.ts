@@ -1,7 +1,6 @@
 /**
- * A hash of plain data: 16 hexadecimal digits, the same for equal data on every machine. The order
- * of fields does not matter, fields that are `undefined` count as absent; the order of arrays, Maps
- * and Sets does. For comparing runs, not for keeping anybody out.
+ * A non-cryptographic hash of plain data: 16 hexadecimal digits, equal on every machine. Field order
+ * and `undefined` fields are ignored; the order of arrays, Maps and Sets counts.
  */
 import { assert } from '@stormglass/core';
 import { isPlainObject } from '@stormglass/runtime';
@@ -24,7 +23,7 @@ const spread = (word: number): number => {
   return twice ^ (twice >>> 16);
 };
 
-/** What kind of thing comes next, so that `[1]`, `{ 0: 1 }` and `'1'` differ. */
+/** Type tags, so that `[1]`, `{ 0: 1 }` and `'1'` differ. */
 const TAG = {
   text: 1,
   number: 2,
@@ -94,7 +93,7 @@ class PlainDataHash {
     for (const member of members) this.add(member);
   }
 
-  /** The sum over the fields of what each hashes to alone: their order is no part of it. */
+  /** Sums the hashes of the fields, so that their order does not matter. */
   #fields(value: object): void {
     assert(isPlainObject(value), `Not plain data: an instance of ${value.constructor.name}`);
     const [a, b] = [this.#a, this.#b];
@@ -121,7 +120,7 @@ class PlainDataHash {
       this.#word(value);
       return;
     }
-    // Every NaN is the one NaN, whatever its bits.
+    // All NaN bit patterns hash alike.
     this.#double[0] = Number.isNaN(value) ? Number.NaN : value;
     for (const word of this.#wordsOfDouble) this.#word(word);
   }

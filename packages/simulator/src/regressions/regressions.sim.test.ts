@@ -1,5 +1,5 @@
-// Schedules that once broke a rule, shrunk: those in this folder have to break none any more, and
-// those in `planted`, each named after a defect, still have to find it.
+// Shrunk schedules that once broke a rule. Those in this folder must pass; those in `planted` must
+// still expose the defect that they are named after.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { must } from '@stormglass/core';
@@ -19,7 +19,7 @@ const schedulesIn = (folder: string) =>
 
 const planted = schedulesIn(join(import.meta.dirname, 'planted'));
 
-/** What anybody draws anew moves all that a seed draws later, so a few seeds are tried. */
+/** Any new draw in the code shifts all later draws, so several seeds are tried. */
 const seedsFrom = (seed: string): readonly string[] => [
   seed,
   ...Array.from({ length: 15 }, (_, index) => `${seed}+${index + 1}`),

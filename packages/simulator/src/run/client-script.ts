@@ -1,5 +1,5 @@
 /**
- * Does the steps of the scenario's clients against the client role, and writes down what they get.
+ * Runs the scenario's client steps against the gateway and records the results.
  */
 import { toVersionVector } from '@stormglass/contract';
 import {
@@ -36,14 +36,14 @@ export interface ClientScriptsOptions {
   readonly cluster: SimCluster;
   readonly log: SimEventLog;
   readonly scenario: Scenario;
-  /** What was recorded so far. */
+  /** The history so far. */
   readonly history: SimHistory;
   readonly record: (entry: HistoryEntry) => void;
 }
 
 /** How long a client waits for an answer; longer than any invocation may take. */
 const CLIENT_TIMEOUT_MS = 60_000;
-/** How often a client asks at most, the first time included. */
+/** The most tries per invocation, including the first. */
 const TRIES_MAX = 5;
 const UNANSWERED = Symbol('unanswered');
 
@@ -59,7 +59,7 @@ export class ClientScripts {
     this.#options = options;
   }
 
-  /** Registers what the scenario names. */
+  /** Registers the scenario's functions and DAGs. */
   async register(): Promise<void> {
     const { cluster, scenario } = this.#options;
     const changes: readonly RegistryChange[] = [
@@ -102,9 +102,7 @@ export class ClientScripts {
     record({ kind: 'held', atUs: queue.nowUs, ...held });
   }
 
-  /**
-   * What storage has for these keys, what every cache serves, and what workers still hold on to.
-   */
+  /** Records each worker's leftovers, and the state of these keys in storage and in every cache. */
   async recordRest(keys: readonly Key[]): Promise<void> {
     const { cluster, queue, record } = this.#options;
     const leftovers = cluster.leftovers();
@@ -140,10 +138,7 @@ export class ClientScripts {
     }
   }
 
-  /**
-   * The answer is recorded where it arrives. Resolves with the session's token, if the invocation
-   * succeeded.
-   */
+  /** Resolves with the session token on success. The cluster records the answer on delivery. */
   async #invoke(
     client: number,
     step: InvokeStep,
@@ -164,8 +159,8 @@ export class ClientScripts {
   }
 
   /**
-   * An earlier try has had this answer. The server may have had it too, and died before it told the
-   * client; then this is no second one, unless it is another.
+   * Records the stored answer of an earlier try, unless the same answer was recorded before the server
+   * died. A different answer is recorded, so that the checker reports it.
    */
   #recordReplayedAnswer({ invocation, attempts, results, failure }: InvocationAnswer): void {
     const { queue, record, history } = this.#options;
@@ -185,7 +180,7 @@ export class ClientScripts {
     if (!isKnown) record(replayed);
   }
 
-  /** Asks the server that is up; in vain when that dies meanwhile, or never answers. */
+  /** Sends a request once a server is up. Resolves with `UNANSWERED` if the server dies or stays silent. */
   async #request<Result>(
     subject: { readonly client: number; readonly invocation?: InvocationId; readonly key?: Key },
     send: (client: Gateway) => Promise<Result>,

@@ -8,7 +8,7 @@ import { runSchedule } from './run-schedule.ts';
 // At lww a version is a time, so that a wrong clock shows.
 const drawn = drawScenario('7', 'lww');
 
-/** The calmest world with these faults in it. */
+/** The calm scenario with these faults added. */
 const run = (faults: readonly PlannedFault[]) =>
   runSchedule({
     seed: '7',

@@ -31,11 +31,11 @@ const crashesAtDelivery = ({ faults }: Scenario) =>
 
 export class FaultDriver {
   readonly #options: FaultDriverOptions;
-  /** What ends a fault that has begun. */
+  /** Active faults: id → the function that ends the fault. */
   readonly #ends = new Map<string, () => void>();
   readonly #timers: Cancel[] = [];
   readonly #crashesAtDelivery: ReturnType<typeof crashesAtDelivery>;
-  /** Messages that each machine would have got. */
+  /** Machine → deliveries so far. */
   readonly #deliveries = new Map<string, number>();
   #isOn = false;
 
@@ -45,7 +45,7 @@ export class FaultDriver {
     options.cluster.watchDeliveries((machine) => this.#onDelivery(machine));
   }
 
-  /** What comes before is setting up, and goes well. */
+  /** Arms the faults. Called after set-up, which runs without planned faults. */
   start(): void {
     this.#isOn = true;
     for (const fault of this.#options.scenario.faults) {
@@ -54,7 +54,7 @@ export class FaultDriver {
     }
   }
 
-  /** Nothing begins any more, and what has begun ends. */
+  /** Cancels pending faults and ends active ones. */
   stop(): void {
     this.#isOn = false;
     for (const cancel of this.#timers) cancel();
@@ -194,7 +194,7 @@ export class FaultDriver {
 const isWorker = ({ workers }: Scenario, machine: string): boolean =>
   workers.some(({ id }) => id === machine);
 
-/** In one direction each. */
+/** The directed links that a partition blocks. */
 const linksOf = ({
   from,
   to,

@@ -7,17 +7,17 @@ import type { SeededSchedule } from '../schedule/scenario.ts';
 import { runSimulation, type Simulation, type SimulationOptions } from './run-simulation.ts';
 
 export interface ScheduleRun {
-  /** Absent when the run broke off; why is then the only violation. */
+  /** `undefined` if the run threw; the error is then the only violation. */
   readonly simulation: Simulation | undefined;
   readonly violations: readonly Violation[];
 }
 
 export interface ScheduleOptions extends SimulationOptions {
-  /** Whether to run it again, and to call it a violation when that gives another history. */
+  /** Whether to run the schedule twice and report differing histories as a violation. */
   readonly isTwice?: boolean | undefined;
 }
 
-/** A run that fails is one violation: an assertion of a role, or clients that wait for ever. */
+/** Never rejects: a failed assertion or a deadlock becomes a violation of kind `crash`. */
 export async function runSchedule(
   { seed, scenario }: SeededSchedule,
   options: ScheduleOptions = {},

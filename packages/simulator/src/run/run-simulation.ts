@@ -1,6 +1,5 @@
 /**
- * Runs a scenario from a seed to its end: the roles as they are everywhere else, every choice drawn
- * from the seed.
+ * Runs a scenario to its end with the production roles, drawing every choice from the seed.
  */
 import type { RuntimeEvent, TimedEvent } from '@stormglass/contract';
 import { assert, type Key, type ProtocolStrategies } from '@stormglass/core';
@@ -35,16 +34,16 @@ import { FaultDriver } from './fault-driver.ts';
 
 export interface Simulation {
   readonly history: SimHistory;
-  /** None where they are not kept. */
+  /** Empty if events are not kept; see `keepsEvents`. */
   readonly events: readonly TimedEvent[];
-  /** Of the history. */
+  /** The hash of the history. */
   readonly hash: string;
   readonly turns: number;
   readonly virtualMs: number;
   readonly faults: ReadonlyMap<FaultKind, number>;
 }
 
-/** What somebody who steers a simulation from outside has in hand. */
+/** Gives a `steer` callback access to the running simulation. */
 export interface SimulationHandle {
   readonly queue: EventQueue;
   readonly cluster: SimCluster;
@@ -54,45 +53,45 @@ export interface SimulationHandle {
 
 export interface SimulationOptions {
   /**
-   * Whether each message is parsed with its schema, and stops the run when it does not fit; default
-   * true. It changes nothing else, and takes longer than all roles together.
+   * Whether every message is parsed with its schema, failing the run on a mismatch; default true.
+   * Parsing does not change the history, but costs more than all roles together.
    */
   readonly isStrict?: boolean | undefined;
   /**
-   * Whether somebody reads the events afterwards; default true. Where not, roles do not build those
-   * that say nothing of the history. It changes nothing else.
+   * Whether to return all events; default true. If false, roles build only the events that the history
+   * needs. The history is the same.
    */
   readonly keepsEvents?: boolean | undefined;
-  /** Of the scenario's storage nodes, made once where many scenarios have the same ones. */
+  /** The hash ring of the storage nodes. Pass one to share it between runs. */
   readonly ring?: Ownership | undefined;
   /** Runs beside the scenario's clients; the cluster comes to rest when both are done. */
   readonly steer?: ((handle: SimulationHandle) => Promise<void>) | undefined;
-  /** Of all roles; a test of a planted defect replaces some. */
+  /** Protocol decisions for all roles, for tests that replace some. */
   readonly strategies?: ProtocolStrategies | undefined;
-  /** What stands around roles; its strategies win over `strategies`. */
+  /** A defect to plant. Its strategies override `strategies`. */
   readonly plant?: Plant | undefined;
-  /** More than this, and the simulation is stuck in a loop; default 200 000. */
+  /** The run fails as a livelock after this many turns; default 200,000. */
   readonly turnsMax?: number | undefined;
   /** Whether everything comes to rest and is read at the end; default true. */
   readonly recordsRest?: boolean | undefined;
-  /** Hears of every message between machines, event, answer and fault. */
+  /** Receives every message between machines, event, answer and fault. */
   readonly trace?: Tracer | undefined;
   /** Sees every message, also within a machine, just before its recipient does. */
   readonly onDelivery?: ((to: string, message: RoleMessage) => void) | undefined;
-  /** Hears every event as it is told. */
+  /** Receives every event as it is emitted. */
   readonly onEvent?: ((event: RuntimeEvent) => void) | undefined;
 }
 
 const TURNS_MAX_DEFAULT = 200_000;
 /** After the last step everything gets this long to come to rest, with all links healed. */
 const REST_MS = 2_000;
-/** An executor ends its runs so long after their deadlines. */
+/** By this time executors have swept all calls that outlived their deadline. */
 const RUNS_OVER_MS = INVOCATION_TIMEOUT_MS_DEFAULT + 2 * RUN_SWEEP_MS;
-/** How often it is looked whether everything that crashed has been restarted. */
+/** The polling interval while waiting for crashed machines to restart. */
 const RESTART_POLL_MS = 10;
 /**
- * Promises that one turn settles hand on through at most this many others before a role hears of
- * it. Too few would not lose determinism, only let the next turn overtake.
+ * The longest promise chain between a turn and the role that awaits it. A smaller number would still be
+ * deterministic, but would let the next turn overtake the chain.
  */
 const PROMISE_HOPS = 16;
 const SETTLED = Promise.resolve();
@@ -149,8 +148,8 @@ export async function runSimulation(
 }
 
 /**
- * A class, and no literal with a getter: V8 keeps each of those, and with it the whole world of its
- * run, until it collects the old generation.
+ * A class, because V8 keeps an object literal with a getter, and with it the whole run, until the next
+ * major collection.
  */
 class PlayedSimulation implements Simulation {
   readonly history: SimHistory;
@@ -168,13 +167,13 @@ class PlayedSimulation implements Simulation {
     this.faults = played.faults;
   }
 
-  /** Made when somebody asks: a sweep does not. */
+  /** Computed lazily, since a sweep does not need it. */
   get hash(): string {
     return (this.#hash ??= hashOfHistory(this.history));
   }
 }
 
-/** The kinds of events that the history is made of, or that a client waits for; `undefined`: all. */
+/** The event kinds that the history or a waiting client needs; `undefined` means all. */
 function neededEventKinds(
   { clients }: Scenario,
   { keepsEvents = true, onEvent, trace }: SimulationOptions,
@@ -270,15 +269,15 @@ interface RestOptions {
   readonly history: readonly HistoryEntry[];
 }
 
-/** Waits until everything is at rest, and looks at what is left. */
+/** Waits until the cluster is at rest, then records its final state. */
 async function recordRest(
   scripts: ClientScripts,
   { cluster, scenario, history }: RestOptions,
 ): Promise<void> {
-  // By the end of a lease a cache has registered again, and was told what it had missed.
+  // Within one lease every cache registers again and receives the updates that it missed.
   const { leaseMs: registeredMs } = scenario.pace ?? REGISTRATION_PACE;
   await scripts.wait(mayLose(scenario) ? REST_MS + registeredMs : REST_MS);
-  // Where a message that ends something was lost, a lease does.
+  // If the message that ends an attempt was lost, its lease has to expire.
   const leaseMs = scenario.attemptLeaseMs ?? ATTEMPT_LEASE_MS;
   const overMs = Math.max(RUNS_OVER_MS, 2 * (leaseMs + LEASE_SWEEP_MS));
   for (let waitedMs = 0; waitedMs < overMs && hasLeftovers(cluster); waitedMs += REST_MS) {
@@ -292,7 +291,7 @@ async function recordRest(
   await scripts.recordRest(keys);
 }
 
-/** Whether a push may have come to nothing: lost, or forgotten with who is to get it. */
+/** Whether a push may have been lost, or a storage crash may have erased its subscribers. */
 const mayLose = ({ network, faults, storages }: Scenario): boolean =>
   (network.lossShare ?? 0) > 0 ||
   faults.some(

@@ -1,6 +1,6 @@
 /**
- * The anomaly schedules S1 to S17 of correctness.md 4.3, and what to call what came of them. A
- * verdict is read off the outcome; nothing here knows what a level ought to do.
+ * The anomaly schedules S1 to S17 (docs/scenarios.md). Each verdict is derived from the outcome alone,
+ * without knowing what a level promises.
  */
 import { keptBoth, lastSeen, ofRun, saw, type Anomaly } from './anomaly.ts';
 import { committedTo, joinInOrder, orders } from './write-orders.ts';
@@ -25,7 +25,7 @@ export const anomalies: readonly Anomaly[] = [
     published: ['x', 'ok', 'x', 'x'],
     differs:
       'Here causal-cut returns one version of each key in one run: two versions of a key would leave open which of them the cut is about.',
-    note: 'The page leaves B cold. A cold cache asks the caches that the session has met before it asks storage (2.7), and would show 1 again at the causal levels.',
+    note: 'B is warmed first. A cold cache asks the upstream caches of the session before it asks storage, and would show 1 again at the causal levels.',
     schedule: `
       init k=1
       d.f@A get k
@@ -164,7 +164,7 @@ export const anomalies: readonly Anomaly[] = [
     number: 'S9a',
     name: 'stale read after fail-over, same run',
     published: ['x', 'ok', 'ok', 'ok'],
-    note: 'The page loses one of two replicas. Here a key has one owner, which comes back with its disk as it was before the write.',
+    note: 'A key has one owner and no replicas, so fail-over is modelled by restoring its disk as it was before the write.',
     schedule: `
       init x=1
       backup store(x)
@@ -209,7 +209,7 @@ export const anomalies: readonly Anomaly[] = [
     name: 'same run, but the upstream cache died too',
     published: ['x', 'ok (restart)', 'UNAV', 'UNAV'],
     differs:
-      'Where the version that was read is lost everywhere the DAG runs again, and both functions read the old version. The page refuses at the causal levels.',
+      'Where the version that was read is lost everywhere the DAG runs again, and both functions read the old version. The published protocols refuse at the causal levels.',
     schedule: `
       init x=1
       backup store(x)
@@ -239,7 +239,7 @@ export const anomalies: readonly Anomaly[] = [
     name: 'clock skew: the *later, dependent* write loses',
     published: ['x', 'x', 'ok', 'ok'],
     differs:
-      'Timestamps are hybrid: a writer stamps above everything it has read, whatever its wall clock shows. That is the repair that the page names.',
+      'Timestamps are hybrid: a writer stamps above everything it has read, whatever its wall clock shows.',
     schedule: `
       p@A put k=1
       q@B get k
@@ -307,7 +307,7 @@ export const anomalies: readonly Anomaly[] = [
     name: 'retried function counted twice',
     published: ['x', 'x', 'x', 'x'],
     differs:
-      'An invocation commits once, after its last function, and only one of its attempts does (decision 5). The page describes functions that write as they go.',
+      'An invocation commits once, after its last function, and only one of its attempts does. In the published protocols functions write as they go.',
     schedule: `
       init n=0
       lose A>B
@@ -329,7 +329,7 @@ export const anomalies: readonly Anomaly[] = [
     name: 'missed push: a cache stale for ever',
     published: ['x', 'x', 'x', 'x'],
     differs:
-      'In the page the index hears too late that A holds k. Here reading from storage and subscribing are one step, so the push itself is lost; a cache tells storage what it holds each time it renews its registration, and is sent what it has missed.',
+      'In the published protocols the index learns too late that A holds k. Here reading from storage and subscribing are one step, so the push itself is lost; a cache tells storage what it holds each time it renews its registration, and is sent what it has missed.',
     schedule: `
       init k=1
       warm A:k
@@ -348,7 +348,7 @@ export const anomalies: readonly Anomaly[] = [
     name: 'replicas swap values for ever (merge not associative)',
     published: ['none', 'none', 'x', 'x'],
     differs:
-      'A register is an antichain of dotted writes, whose join is associative; the page shows what one clock over a set of values does.',
+      'A register is an antichain of dotted writes, whose join is associative; the published merge, with one clock for a set of values, is not.',
     schedule: `
       p1@A put k=x
       q@B put k=y

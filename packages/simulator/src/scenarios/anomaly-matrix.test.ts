@@ -1,5 +1,4 @@
-// The anomaly schedules S1 to S17: what must come of each at every level, and the page that is
-// written from them.
+// The anomaly schedules S1 to S17: their verdicts at every level, and the generated page.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { consistencyLevels } from '@stormglass/core';
@@ -51,7 +50,7 @@ describe('anomalies', () => {
     const [number] = title.split(' ');
     const row = await playAnomaly(anomalies.find((anomaly) => anomaly.number === number)!);
     expect([...row.verdicts.values()]).toEqual(verdicts);
-    // A result that the published table does not have is explained, and nothing else is.
+    // An explanation exists exactly where the verdicts differ from the published ones.
     expect(row.anomaly.differs !== undefined).toBe(differences(row).length > 0);
   });
 

@@ -1,5 +1,5 @@
 /**
- * The matrix of anomalies and levels (correctness.md 4.2), from playing every schedule at every level.
+ * Builds docs/anomaly-matrix.md by playing every anomaly schedule at every level.
  */
 import { assert, type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { anomalies } from './anomalies.ts';
@@ -11,10 +11,10 @@ export interface AnomalyRow {
   readonly verdicts: ReadonlyMap<ConsistencyLevel, Verdict>;
 }
 
-/** The steps are in a fixed order, so what is left to chance must not matter. */
+/** The order of steps is fixed, so all seeds must give the same verdict. */
 const SEEDS = ['1', '2', '3'];
 
-/** The levels that the page has a column for, in its order. */
+/** The levels of `Anomaly.published`, in order. */
 const publishedLevels: readonly ConsistencyLevel[] = [
   'lww',
   'repeatable-read',

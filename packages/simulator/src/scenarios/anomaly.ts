@@ -1,6 +1,5 @@
 /**
- * What an anomaly schedule is, and how its verdict is read off an outcome: `x`, `ok` and the words
- * of correctness.md 4.2.
+ * An anomaly schedule, and helpers that derive its verdict from an outcome.
  */
 import type { WorkerId } from '@stormglass/core';
 import type { ClockError } from '../world/sim-clock.ts';
@@ -12,16 +11,16 @@ import type { Outcome } from './outcome.ts';
  */
 export type Verdict = 'x' | 'ok' | 'both kept' | 'UNAV' | 'ok (restart)';
 
-/** The page has no result for merges at levels that do not merge. */
+/** `none`: the anomaly concerns sibling merges, which the level does not have. */
 export type PublishedVerdict = Verdict | 'none';
 
 export interface Anomaly {
-  /** As in the page: `S4b`. */
+  /** The number in docs/scenarios.md, such as `S4b`. */
   readonly number: string;
   readonly name: string;
   /**
-   * Page 4.2: LWW, DSRR, DSC, DSC with the cut check, which are `lww`, `repeatable-read`, `causal`
-   * and `causal-cut`.
+   * The verdicts under the published protocols LWW, DSRR, DSC, and DSC with a cut check. They
+   * correspond to `lww`, `repeatable-read`, `causal` and `causal-cut`.
    */
   readonly published: readonly [
     PublishedVerdict,
@@ -29,9 +28,9 @@ export interface Anomaly {
     PublishedVerdict,
     PublishedVerdict,
   ];
-  /** Why ours is another result, where it is. */
+  /** Why our verdicts differ, if they do. */
   readonly differs?: string | undefined;
-  /** Where the schedule is not the page's word for word. */
+  /** A remark on the schedule, printed above it. */
   readonly note?: string | undefined;
   /** In the notation of `schedule.ts`. */
   readonly schedule: string;
@@ -50,7 +49,7 @@ export const ofRun =
     return outcome.attempts(run) > 1 ? 'ok (restart)' : 'ok';
   };
 
-/** What a run saw of a key is exactly this. */
+/** Whether the run read exactly these values of the key. */
 export const saw =
   (run: string, key: string, ...values: readonly unknown[]) =>
   (outcome: Outcome): boolean =>
@@ -59,7 +58,7 @@ export const saw =
 export const lastSeen = (outcome: Outcome, run: string, key: string): unknown =>
   outcome.saw(run, key).at(-1);
 
-/** Whether the last read of everything side by side has both, one, or the wrong one. */
+/** `both kept` if the run's last read of siblings returned both values; otherwise `x`. */
 export const keptBoth = (run: string, key: string, both: readonly unknown[]) => {
   return (outcome: Outcome): Verdict =>
     JSON.stringify(lastSeen(outcome, run, key)) === JSON.stringify(both) ? 'both kept' : 'x';

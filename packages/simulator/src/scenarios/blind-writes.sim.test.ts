@@ -19,7 +19,7 @@ test('T4 blind writes one after the other leave the last one, on every replica',
     (outcome, level) => {
       expect(outcome.saw('r2', 'k'), level).toEqual([['g'], 'g']);
       expect(outcome.saw('r3', 'k'), level).toEqual(['g']);
-      // A new incarnation may write under the name of the old one: it has asked what that wrote.
+      // A new incarnation may reuse the old writer id, because it fetches the key before writing.
       expect(outcome.saw('r4', 'k'), level).toEqual([['h'], 'h']);
       expect(outcome.saw('r5', 'k'), level).toEqual(['h']);
       expect(outcome.violations()).toEqual([]);
@@ -27,7 +27,7 @@ test('T4 blind writes one after the other leave the last one, on every replica',
   );
 });
 
-test('T4 who has read the first write replaces it', async () => {
+test('T4 a session that has read the first write replaces it', async () => {
   await playAtEveryLevel(
     `F@C1 put k=f
      G@C1 get k

@@ -1,6 +1,5 @@
-// X6: what an acknowledged put survives, and deletes, on the simulated cluster. A put is acknowledged when
-// its owner has it on disk; there are no replicas. So there is no acknowledgement that a crash may
-// undo, none of k + 1 nodes, and no old replica that rejoins: a disk that goes back in time is S9c.
+// X6: acknowledged puts and deletes survive crashes. A write is acknowledged once its single owner has
+// it on disk. S9c covers a disk that is rolled back.
 import { consistencyLevels, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';

@@ -1,4 +1,4 @@
-// Calls of one function at one worker read what those before them have written, before it is durable.
+// Calls of one function on one worker read earlier calls' writes before those are durable.
 import { expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
 import { runSimulation } from '../run/run-simulation.ts';
@@ -76,12 +76,12 @@ test('[SCHED8] ten callers who add to one list while the disk is slow leave one 
     const answeredMs = history.flatMap((entry) =>
       entry.kind === 'answer' ? [entry.atUs / 1_000] : [],
     );
-    // The disk takes 20 ms for a commit, and for several behind each other as well.
+    // The disk takes 20 ms for one commit or for a whole group.
     expect(Math.max(...answeredMs) - Math.min(...answeredMs)).toBeLessThan(45);
   }
 });
 
-test('[SCHED8] who has read what is refused in the end begins again, and nobody learns of it', async () => {
+test('[SCHED8] a reader of a write that is later refused restarts, and the write stays invisible', async () => {
   const scenario: Scenario = {
     ...alone,
     clients: [

@@ -1,5 +1,5 @@
-// The server dies at any moment of an invocation that its client has named: sent again, it takes
-// effect once, and whoever was answered is answered the same.
+// The server dies at any point of an invocation with an idempotency key. The retry takes effect once
+// and gets the same answer.
 import { type InvocationAnswer, HashRing } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
@@ -43,7 +43,7 @@ const world: Scenario = {
   })),
 };
 
-/** How a client does it that wants an answer: again and again with the same key. */
+/** Retries with the same idempotency key until an answer arrives. */
 const callUntilAnswered = async (
   { cluster }: SimulationHandle,
   dag: string,
@@ -71,7 +71,7 @@ const callUntilAnswered = async (
 const finalOf = (history: SimHistory, key: string): string | undefined =>
   history.flatMap((entry) => (entry.kind === 'final' && entry.key === key ? [entry.value] : []))[0];
 
-/** With slow links, what a dead server has sent arrives when the next one is up. */
+/** With slow links, a dead server's messages arrive after its successor is up. */
 const networks = [
   CALM_SCENARIO.network,
   { ...CALM_SCENARIO.network, delayUs: { min: 20, max: 20_000 } },
@@ -108,7 +108,7 @@ describe('[STO7] the server dies in the middle, with its storage nodes or withou
   });
 });
 
-test('[STO7] what is only read is answered the same after a crash, too', async () => {
+test('[STO7] a read-only invocation also gets the same answer after a crash', async () => {
   const steer = async (handle: SimulationHandle): Promise<void> => {
     const before = await callUntilAnswered(handle, 'read', 'a question');
     await callUntilAnswered(handle, 'transfer', 'a change');
@@ -130,7 +130,7 @@ describe('[STO8] two invocations make a key at the same moment, of two kinds', (
         *script() {
           yield* merge(shared, { kind: 'counter', add: 1 });
           yield* put(there, 'counted');
-          // As long as the other one takes, which has one key more to ask for.
+          // Matches the duration of the other function, which fetches one more key.
           yield* get(here);
         },
       },

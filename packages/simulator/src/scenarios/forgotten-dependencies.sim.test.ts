@@ -1,5 +1,5 @@
-// X1: a dependency is forgotten when nobody can miss it, on the simulated cluster. A key has one owner, so
-// the places that may lag are caches. The writers are causal; the level is the reader's.
+// X1: a dependency is dropped once no cache can miss it. The writers are causal; the level under test
+// is the reader's.
 import { expect, test } from 'vitest';
 import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
@@ -15,8 +15,8 @@ const readsCut: AtEveryLevel<boolean> = {
 const writers = { levels: { e: 'causal', f: 'causal' } } as const;
 
 /**
- * C9 caches the old a; b depends on the new one. For less long than C9 takes to register again, which
- * would bring it the new one.
+ * C9 caches the old a, and b depends on the new a. The wait ends before C9's next registration would
+ * update it.
  */
 const staleCache = `
   init a=0
@@ -28,7 +28,7 @@ const staleCache = `
   wait 100
   mark stale`;
 
-test('X1 it stays while a cache holds an older version, and goes when it does not', async () => {
+test('X1 a dependency stays only while a cache holds an older version', async () => {
   await playAtEveryLevel(
     `${staleCache}
      push a
@@ -47,7 +47,7 @@ test('X1 it stays while a cache holds an older version, and goes when it does no
   );
 });
 
-test('X1 a cache out of reach keeps it until its registration has run out', async () => {
+test('X1 an unreachable cache keeps a dependency alive until its lease expires', async () => {
   await playAtEveryLevel(
     `init a=0
      warm C9:a
@@ -70,7 +70,7 @@ test('X1 a cache out of reach keeps it until its registration has run out', asyn
       expect(outcome.dependencies('b', 'held'), level).toEqual(['a']);
       expect(outcome.dependencies('b', 'over'), level).toEqual([]);
       expect(outcome.saw('r', 'b'), level).toEqual([1]);
-      // What C9 had held is older than what b no longer says it depends on.
+      // b no longer names its dependency, so C9 must not serve its old a.
       if (readsCut[level]) expect(outcome.saw('r', 'a'), level).toEqual([1]);
     },
   );

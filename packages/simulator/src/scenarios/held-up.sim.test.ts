@@ -1,5 +1,5 @@
-// What waits behind a call that keeps the thread of its worker goes on elsewhere, and takes effect
-// once. The watchdog of a simulated worker tells nothing by itself; the test does.
+// Calls queued behind a call that blocks its worker's thread move elsewhere and take effect once.
+// Simulated workers have no watchdog, so the test sends its report.
 import { must, valueOf } from '@stormglass/core';
 import { type InvocationAnswer, SCHEDULER } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
@@ -57,7 +57,7 @@ const call = (
     trace: true,
   });
 
-/** Three calls beside the slow one, of which one is on its worker, when that is said to compute. */
+/** Starts a slow call and three more, one on the same worker, then reports that worker as blocked. */
 async function attemptsBehindSlow(dag: string): Promise<{ attempts: number[]; total: unknown }> {
   let attempts: number[] = [];
   let total: unknown;
@@ -82,13 +82,13 @@ async function attemptsBehindSlow(dag: string): Promise<{ attempts: number[]; to
   return { attempts, total };
 }
 
-test('[POOL3] what has not begun behind a call that computes goes on elsewhere, with one effect', async () => {
+test('[POOL3] a call queued behind a blocking call moves elsewhere, with one effect', async () => {
   const { attempts, total } = await attemptsBehindSlow('count');
   expect(attempts.toSorted((a, b) => a - b)).toEqual([1, 1, 1, 2]);
   expect(attempts.at(-1)).toBe(1);
   expect(total).toBe('3');
 });
 
-test('[POOL3] what has flushed stays where it is', async () => {
+test('[POOL3] an attempt that has flushed is not moved', async () => {
   expect((await attemptsBehindSlow('flushes')).attempts).toEqual([1, 1, 1, 1]);
 });

@@ -21,7 +21,7 @@ const clients = (count: number): Scenario => ({
   ],
   dags: [{ name: 'look', nodes: [{ id: 'look', function: 'look' }], edges: [] }],
   clients: Array.from({ length: count }, (_, client) => [
-    // The first call caches the key; the others come when the scheduler has heard of it.
+    // The first call caches the key. The others start after the scheduler has learnt that.
     { do: 'wait', durationMs: client === 0 ? 0 : 200 } as const,
     ...Array.from({ length: CALLS_PER_CLIENT }, (_call, call): ClientStep => ({
       do: 'invoke',

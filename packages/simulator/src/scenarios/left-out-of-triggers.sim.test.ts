@@ -1,5 +1,5 @@
-// What triggers leave out where it is known what can still be read (T21), and how it comes to the commit
-// and the token: with messages lost, twice and late, and with crashes.
+// Triggers omit keys that downstream functions cannot read (T21). The omitted state must still reach
+// the commit and the token, despite message faults and crashes.
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
@@ -18,7 +18,7 @@ import { work } from '../world/script.ts';
 import type { Outcome } from './outcome.ts';
 import { playAtEveryLevel } from './play-schedule.ts';
 
-/** k depends on m, which only the token tells of; C3 has not seen it. */
+/** k depends on m, which C3 has not seen. Only the token carries that dependency. */
 const kOverM = `
   warm C3:m
   u@C1 put m=1
@@ -31,7 +31,7 @@ const goesOn = `
   e continues d
   e@C3 get m`;
 
-/** Levels where the session that goes on has to know of m. */
+/** Levels at which a continued session must see m. */
 const knowsM = (level: ConsistencyLevel): boolean =>
   level === 'multi-key-causal' || level === 'causal' || level === 'causal-cut';
 /** Levels where a session that has read k carries m. */
@@ -41,12 +41,12 @@ function expectNothingForgotten(outcome: Outcome, level: ConsistencyLevel): void
   expect(outcome.failure('d'), level).toBeUndefined();
   expect(outcome.answersSent('d'), level).toBe(1);
   expect(outcome.saw('d', 'k'), level).toEqual(['v']);
-  // At the others it depends on what has reached C3 meanwhile.
+  // At other levels the result depends on which updates have reached C3.
   if (knowsM(level)) expect(outcome.saw('e', 'm'), level).toEqual([1]);
   expect(outcome.violations()).toEqual([]);
 }
 
-test('[SCHED7] a session that is handed in after the sink is waited for', async () => {
+test('[SCHED7] a session that is reported after the sink is waited for', async () => {
   await playAtEveryLevel(
     `${kOverM}
      keep scheduler.session to control
@@ -126,7 +126,7 @@ test('[SCHED7] nothing is left out beside a function that may read or write anyt
   }
 });
 
-test('[SCHED7] what is written upstream of it is committed', async () => {
+test('[SCHED7] writes upstream of a trimmed trigger are committed', async () => {
   await playAtEveryLevel(
     `${kOverM}
      d.f@C1 get k
@@ -163,7 +163,7 @@ test('[SCHED7] where branches are compared, what one has read is in the trigger 
           ? [event.attempt]
           : [],
       );
-      // j is never given what does not go together.
+      // At causal-cut, j never starts with inconsistent inputs.
       expect(started, level).toEqual([level === 'causal-cut' ? 2 : 1]);
       expect(outcome.saw('d', 'l'), level).toEqual([level === 'causal-cut' ? 'new' : 'old']);
       expect(outcome.violations()).toEqual([]);
@@ -171,7 +171,7 @@ test('[SCHED7] where branches are compared, what one has read is in the trigger 
   );
 });
 
-/** Reads what its arguments name. */
+/** A function without `cloud`, which reads only through its arguments. */
 const looks: ScenarioFunction = {
   name: 'looks',
   parameters: ['home', 'left', 'right', 'given', 'second'],
@@ -182,7 +182,7 @@ const looks: ScenarioFunction = {
   },
 };
 
-/** Where functions look: at the ends, or everywhere but in the first. */
+/** The nodes whose function is replaced by `looks`. */
 type Tail = 'sinks' | 'all but the first';
 
 const looksAt = ({ nodes, edges }: ScenarioDag, tail: Tail): readonly string[] =>
@@ -190,7 +190,7 @@ const looksAt = ({ nodes, edges }: ScenarioDag, tail: Tail): readonly string[] =
     .map(({ id }) => id)
     .filter((id) => (tail === 'sinks' ? edges.every(({ from }) => from !== id) : id !== 'n1'));
 
-/** The drawn scenario with functions that only look: at the first keys that their plans name. */
+/** Replaces functions of a drawn scenario by `looks`, reading the first two keys of their plans. */
 function withLooks(scenario: Scenario, tail: Tail): Scenario {
   const looking = new Map(scenario.dags.map((dag) => [dag.name, looksAt(dag, tail)]));
   return {
@@ -242,7 +242,7 @@ const keysIn = (plan: ScenarioArgument | undefined): readonly string[] => [
 const SCHEDULES = 25;
 const ring = new HashRing(DRAWN_STORAGES);
 
-describe('drawn scenarios with functions that only look', () => {
+describe('drawn scenarios with functions that only read arguments', () => {
   test.each(consistencyLevels)(
     `%s: seeds 1 to ${SCHEDULES} break no rule`,
     { timeout: 120_000 },

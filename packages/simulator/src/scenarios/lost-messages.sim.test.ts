@@ -1,5 +1,5 @@
-// Each message that roles send each other is lost once, or comes so late that nobody waits for it any
-// more: one answer, every effect once, nothing left behind.
+// Each type of message is lost once, or arrives far too late. There must be one answer, one effect and
+// no leftovers.
 import type { RuntimeEvent } from '@stormglass/contract';
 import { BUSY_REPORT_TTL_MS, HashRing, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
@@ -92,7 +92,7 @@ const world: Scenario = {
 
 type Type = RoleMessage['type'];
 
-/** The first message of this type to this machine, once the homes are settled. */
+/** Runs the DAG and withholds the n-th message of this type to this machine after set-up. */
 const lose = async (
   dag: string,
   what: { readonly type: Type; readonly to: string; readonly nth?: number },
@@ -236,7 +236,7 @@ describe('[SCHED4] a message of a flush is lost: it is made once, and the functi
   });
 });
 
-test('[SCHED3] a worker that hears nothing, or says nothing, is left alone and another one runs it', async () => {
+test('[SCHED3] an invocation moves off a worker that is cut off in either direction', async () => {
   for (const [from, to] of [
     ['control', 'w2'],
     ['w2', 'control'],
@@ -258,7 +258,7 @@ test('[SCHED3] a worker that hears nothing, or says nothing, is left alone and a
   }
 });
 
-test('[SCHED3] a worker that says that user code runs there may be silent for long', async () => {
+test('[SCHED3] a worker that is reported busy may stay silent for long', async () => {
   const scenario: Scenario = {
     ...world,
     clients: [

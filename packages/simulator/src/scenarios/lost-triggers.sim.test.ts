@@ -60,7 +60,7 @@ const startedIn = ({ events }: Simulation): readonly unknown[] =>
     event.kind === 'function.started' && event.invocation === 'once' ? [event.node] : [],
   );
 
-test('X4 every message that may come twice does: each function runs once, one answer', async () => {
+test('X4 all repeatable messages are duplicated: each function runs once, one answer', async () => {
   for (const seed of seeds) {
     const simulation = await runSimulation(seed, everythingTwice);
     const { history } = simulation;
@@ -102,7 +102,7 @@ test('X4 a trigger is lost: a second attempt, one answer, one effect', async () 
   );
 });
 
-test('X4 an executor dies while it runs: the same', async () => {
+test('X4 an executor dies while it runs: a second attempt, one answer, one effect', async () => {
   await playAtEveryLevel(
     `d.f@C1 count n 1
      d.g@C2 count n 1
@@ -119,7 +119,7 @@ test('X4 an executor dies while it runs: the same', async () => {
   );
 });
 
-test('X4 with a key of the client: two calls are one effect and one result', async () => {
+test('X4 with an idempotency key: two calls are one effect and one result', async () => {
   const steer = async ({ cluster }: SimulationHandle): Promise<void> => {
     const call = async (invocation: string): Promise<unknown> => {
       const answered = await cluster.client.invokeOnce({

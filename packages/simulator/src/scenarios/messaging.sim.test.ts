@@ -1,7 +1,6 @@
-// X7: messages between running functions, on the simulated cluster. Where two workers do not reach
-// each other a storage node forwards mail and receipt: there is no inbox key, because a key that
-// keeps mail cannot tell the sender that its recipient is gone. What is not delivered is refused as
-// `unavailable`.
+// X7: mail between running functions. If two workers cannot reach each other, a storage node relays
+// mail and receipts. An inbox key would not do: it cannot report that the recipient is gone.
+// Undeliverable mail is refused as `unavailable`.
 import { callAddress } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { RECEIPT_TIMEOUT_MS } from '@stormglass/runtime';
@@ -34,7 +33,7 @@ const invoke = (invocation: string, dag: string, worker: string, to?: string): C
   };
 };
 
-/** Listeners on w1 write down what comes until a second is silent; speakers on w2 send. */
+/** Listeners on w1 collect mail until a second passes without any; speakers on w2 send. */
 const talking = (clients: Scenario['clients']): Scenario => ({
   ...CALM_SCENARIO,
   functions: [
@@ -96,7 +95,7 @@ const bothWays = (from: string, to: string): readonly ClientStep[] => [
 const speak = (name: string, listener: string): ClientStep =>
   invoke(name, 'speak', 'w2', listenerOn('w1/e1', listener));
 
-/** What each of them said, as the listener heard it. */
+/** The mail that the listener received from one speaker, in order. */
 function receivedFrom(results: ReadonlyMap<string, unknown>, speaker: string): readonly unknown[] {
   const received = results.get('listener');
   if (!Array.isArray(received)) return [received];
@@ -119,7 +118,7 @@ test('X7 mail to a running function arrives once, in order of each sender', asyn
   }
 });
 
-test('X7 the same while the network repeats mail, brings it late, and loses some of it', async () => {
+test('X7 mail arrives once and in order despite duplication, delay and loss', async () => {
   const flapping: Scenario = {
     ...twoSpeakers,
     network: {
@@ -174,7 +173,7 @@ test('X7 mail arrives through storage where the workers do not reach each other'
       untilListening,
       ...bothWays('w1', 'w2'),
       speak('speaker', 'listener'),
-      // Storage tells that it is gone, as well.
+      // Storage also relays the receipt that says the listener is gone.
       { do: 'wait', durationMs: 1_500 },
       speak('late', 'listener'),
     ],
@@ -188,7 +187,7 @@ test('X7 mail arrives through storage where the workers do not reach each other'
     expect(results.get('speaker')).toBe('all delivered');
     expect(receivedFrom(results, 'speaker')).toEqual(inOrder);
     expect(results.get('late')).toBe('receiver-gone');
-    // By a receipt, not because there was none.
+    // The refusal came from a receipt, not from a time-out.
     const lateMs = answeredMs('late') - answeredMs('speaker') - 1_500;
     expect(lateMs).toBeLessThan(RECEIPT_TIMEOUT_MS / 2);
   }

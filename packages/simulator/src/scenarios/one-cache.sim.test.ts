@@ -1,5 +1,5 @@
-// T12 to T16: what one cache shows of several keys, on the simulated cluster. The writers are causal
-// where the page gives versions with dependencies; the level is the reader's.
+// T12 to T16: several keys in one cache. Writers are causal where dependencies are needed; the level
+// under test is the reader's.
 import { expect, test } from 'vitest';
 import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
@@ -78,7 +78,7 @@ test('T13 a lagging dependency is asked for again, and two readers share every f
       expect(gets, level).toEqual([1, 2, 1]);
       expect([outcome.saw('r1', 'a'), outcome.saw('r2', 'a')], level).toEqual([[1], [1]]);
       const early = ['r1', 'r2'].map((run) => outcome.wasAnsweredAt('waiting', run));
-      // Nothing older than what a depends on is in the cut.
+      // The readers need not wait, because the cut holds no outdated dependency of a.
       expect(early, level).toEqual([true, true]);
       expect(outcome.saw('r3', 'b'), level).toEqual(['new']);
       expect(outcome.saw('r3', 'c'), level).toEqual([1]);
@@ -103,7 +103,7 @@ test('T13 what is in the cut already is not asked for', async () => {
   );
 });
 
-test('T14 who overwrites b without reading a hands the dependency on a down', async () => {
+test('T14 overwriting b without reading a inherits the dependency on a', async () => {
   const seen = byCut([1], [0]);
   await playAtEveryLevel(
     `init a=0
@@ -184,7 +184,7 @@ test('T16 no order of reading and writing leaves a cache behind', async () => {
      wait 20
      write k=2
      heal store(k)>C1`,
-    // The question is on its way.
+    // The request from C1 is in flight while k is written.
     `hold C1>store(k)
      r1@C1 get k &
      wait 20
@@ -206,7 +206,7 @@ test('T16 no order of reading and writing leaves a cache behind', async () => {
   }
 });
 
-test('T16 a push that is lost is made good when the cache registers again', async () => {
+test('T16 a push that is lost is repaired when the cache registers again', async () => {
   await playAtEveryLevel(
     `init k=1
      warm C1:k

@@ -1,5 +1,5 @@
 /**
- * What came of a schedule: what every run saw and how it was answered, and the messages it took.
+ * The result of a scripted schedule: each run's reads and answer, and the messages sent.
  */
 import {
   assert,
@@ -27,15 +27,15 @@ export interface OutcomeParts {
   readonly marks: ReadonlyMap<string, Mark>;
 }
 
-/** What a schedule's `mark` has noted. */
+/** The state recorded by a `mark` step. */
 export interface Mark {
   readonly statistics: ReadonlyMap<WorkerId, CacheStatistics>;
   readonly answered: ReadonlySet<RunName>;
-  /** What storage had of every key that the schedule names; not at the end. */
+  /** The stored value of every key in the schedule. Empty for the end mark. */
   readonly stored: ReadonlyMap<Key, Capsule>;
 }
 
-/** When all was done and before anything was healed. */
+/** The implicit mark after the last step, before links heal. */
 export const END_MARK = 'end';
 
 export class Outcome {
@@ -50,7 +50,6 @@ export class Outcome {
     return this.#parts.simulation;
   }
 
-  /** What the client was told of a run. */
   answer(run: RunName): InvocationAnswer {
     return must(this.#parts.answers.get(run), `${run} was not answered`);
   }
@@ -64,7 +63,7 @@ export class Outcome {
     return this.answer(run).failure?.type;
   }
 
-  /** What the answered attempt of a run saw of a key, in the order of the steps; absent is `null`. */
+  /** The values of a key that the run's answered attempt read, in step order; `null` for absent. */
   saw(run: RunName, key: Key): readonly unknown[] {
     const seen = this.#seenBy(run);
     const steps = this.#runOf(run).nodes.flatMap(({ steps: ofNode }) => ofNode);
@@ -128,7 +127,7 @@ export class Outcome {
     );
   }
 
-  /** What storage has in the end. */
+  /** The key's value in storage at rest. */
   final(key: Key): unknown {
     const entry = this.simulation.history.findLast(
       (candidate) => candidate.kind === 'final' && candidate.key === key,
@@ -154,7 +153,7 @@ export class Outcome {
     return this.messages(matches).length;
   }
 
-  /** First attempts run where the schedule says; later ones where there is a worker. */
+  /** Asserts that first attempts ran where the schedule says. Later attempts may run anywhere. */
   #checkPlacement(): void {
     for (const { name, nodes } of this.#parts.runs) {
       const first = this.simulation.history.find(

@@ -1,5 +1,5 @@
-// X2: what workers tell of their executors reaches the policy, on the simulated cluster. The
-// supervisor of a simulation tells nothing by itself; the test does.
+// X2: utilisation reports reach the placement policy. The simulated supervisor sends none, so the test
+// does.
 import { SCHEDULER, UTILISATION_PERIOD_MS } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
@@ -29,13 +29,13 @@ const call = ({ cluster }: SimulationHandle, invocation: string): Promise<unknow
     trace: true,
   });
 
-/** Where calls go that name a key which only w1 has, while one of them runs there. */
+/** The workers chosen for three overlapping calls on a key that w1 caches first. */
 async function placesAfterReport(utilisation: number): Promise<readonly string[]> {
   const { history } = await runSimulation('1', calls, {
     steer: async (handle) => {
       const { cluster, wait } = handle;
       const first = call(handle, 'first');
-      // The cache has told what it has by then.
+      // Wait until the cache has reported its keys.
       await wait(UTILISATION_PERIOD_MS);
       cluster.network
         .transportOf('supervisor', cluster.lifetimeOf(CONTROL_MACHINE))
@@ -52,7 +52,7 @@ async function placesAfterReport(utilisation: number): Promise<readonly string[]
   return history.flatMap((entry) => (entry.kind === 'read' ? [entry.worker] : []));
 }
 
-test('[SCHED2] a busy executor gets no call by its key, until what it told is two periods old (X2)', async () => {
+test('[SCHED2] a busy executor gets no call by its key, until its report is two periods old (X2)', async () => {
   expect(await placesAfterReport(0.7)).toEqual(['w1', 'w1', 'w1']);
   expect(await placesAfterReport(0.71)).toEqual(['w1', 'w2', 'w1']);
 });

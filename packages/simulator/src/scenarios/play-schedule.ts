@@ -1,6 +1,6 @@
 /**
- * Plays a schedule on a simulated cluster: the production roles on simulated machines, every step at
- * its turn, and nothing pushed to a cache before the schedule says so.
+ * Plays a scripted schedule on a simulated cluster, one step at a time. Pushes reach a cache only when
+ * the schedule says so.
  */
 import {
   assert,
@@ -35,7 +35,7 @@ import type { RunLevels, RunName, ScriptedSchedule, StageStep } from './schedule
 
 export interface PlayOptions {
   readonly level: ConsistencyLevel;
-  /** Run → its level, where it is another one. */
+  /** Overrides `level` for individual runs. */
   readonly levels?: RunLevels | undefined;
   readonly clocks?: Readonly<Record<WorkerId, Partial<ClockError>>> | undefined;
   readonly seed?: string | undefined;
@@ -45,7 +45,7 @@ export interface PlayOptions {
 
 /** Long enough for every message that is not kept back to arrive. */
 const SETTLE_MS = 20;
-/** A step that takes longer than this in virtual time never ends. */
+/** A step that takes more virtual time than this fails as stuck. */
 const STEP_TIMEOUT_MS = 120_000;
 
 /** @param text in the notation of `schedule.ts` */
@@ -79,7 +79,7 @@ class SchedulePlayer implements StepGate {
   readonly #begun = new Map<RunName, Promise<void>>();
   readonly #done = new Set<number>();
   readonly #disks = new Map<string, SimDisk>();
-  /** As {@link kindOf} names them. */
+  /** The routes held by `keep` steps, as {@link routeOf} names them. */
   readonly #blockedRoutes = new Set<string>();
   #turn = -1;
 
@@ -146,8 +146,8 @@ class SchedulePlayer implements StepGate {
   }
 
   /**
-   * One key for each worker that only its cache knows of, so that naming it places a function there.
-   * The keys stay absent: what a run reads of them leaves no dependency on what it writes.
+   * Caches one home key on each worker, so that referring to the key places a function there. The keys
+   * stay absent, so reading them adds no dependency.
    */
   async #settleHomes({ cluster, wait }: SimulationHandle, dag: string): Promise<void> {
     const workers = workersOf(this.#schedule);
@@ -337,10 +337,13 @@ async function waitUntil(
 
 const SEEDS = ['1', '2', '3'];
 
-/** For each level what `check` has to find there. */
+/** An expected value for each level. */
 export type AtEveryLevel<T> = Readonly<Record<ConsistencyLevel, T>>;
 
-/** @param check throws where the outcome is not as it has to be */
+/**
+ * Plays a schedule at every level with several seeds.
+ * @param check throws if the outcome is wrong
+ */
 export async function playAtEveryLevel(
   schedule: string,
   options: Omit<PlayOptions, 'level' | 'seed'>,

@@ -1,5 +1,4 @@
-// A published defect that is put back shows in the schedule of its scenario: what the corrected protocol
-// answers, and what the defect answers with the same messages.
+// Each planted defect shows in a scripted schedule, which is played with and without the defect.
 import { type ConsistencyLevel, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
@@ -10,7 +9,7 @@ interface DefectInScenario {
   readonly defect: string;
   readonly level: ConsistencyLevel;
   readonly schedule: string;
-  /** What is looked at. */
+  /** Extracts the result to compare. */
   readonly seen: (outcome: Outcome) => unknown;
   readonly corrected: unknown;
   readonly defective: unknown;
@@ -267,7 +266,7 @@ const rows: readonly DefectInScenario[] = [
       push k to C1
       r1.g@C2 get other
       r2.g@C2 get k`,
-    // What ends one of them ends both.
+    // With shared pins, the end of r1 also releases those of r2.
     seen: (outcome) => outcome.failure('r2') === undefined && outcome.attempts('r2') === 1,
     corrected: true,
     defective: false,
@@ -353,7 +352,7 @@ const rows: readonly DefectInScenario[] = [
       d.f@C1 delete k
       push k to C1
       d.f@C1 get k`,
-    // It is refused in the end: what it has deleted is something else by now.
+    // The commit is refused later, because the deleted counter has become text.
     seen: (outcome) => outcome.saw('d', 'k'),
     corrected: [null],
     defective: ['text'],
@@ -376,10 +375,9 @@ const rows: readonly DefectInScenario[] = [
 ];
 
 test('every defect has a schedule, or a reason', () => {
-  // A trigger that comes twice is a matter of the network, not of a schedule (X4).
-  // What a commit writes depends on itself, so a closure without it is the same (closure-without-itself).
-  // In a schedule everything starts once (early-start, forgotten-start), and the disk takes no time
-  // (forgotten-commit-dependency).
+  // Schedules cannot express these defects. A repeated trigger needs a network fault (X4). A commit's
+  // writes depend on themselves, which masks closure-without-itself. Schedules have no cluster restart
+  // (early-start, forgotten-start) and no slow disk (forgotten-commit-dependency).
   const elsewhere = [
     'repeated-triggers',
     'closure-without-itself',

@@ -1,5 +1,4 @@
-// What a put replaces: what its session has seen of the key, and where it has seen nothing, what the
-// cache has.
+// A put replaces the versions that its session has seen or, if it has seen none, the cached version.
 import { expect, test } from 'vitest';
 import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
@@ -16,7 +15,7 @@ const bySiblings = <T>(kept: T, ordered: T): AtEveryLevel<T> => ({
 interface Row {
   readonly name: string;
   readonly schedule: string;
-  /** What `r` and `t` find, where versions are kept side by side and where the last write wins. */
+  /** The siblings that `r` and `t` read: `kept` at the causal levels, `ordered` under LWW. */
   readonly kept: readonly unknown[];
   readonly ordered: readonly unknown[];
 }
@@ -50,7 +49,7 @@ const rows: readonly Row[] = [
     ordered: [['b'], ['c']],
   },
   {
-    name: 'who has read an older version does not replace what came since',
+    name: 'a put after reading an older version keeps newer writes',
     schedule: `${cachedTwice}
       s.f@A get k
       q@B put k=b
@@ -61,7 +60,7 @@ const rows: readonly Row[] = [
     ordered: [['c']],
   },
   {
-    name: 'who has read another key replaces what came since',
+    name: 'a put after reading only another key replaces newer writes',
     schedule: `${cachedTwice}
       warm A:j
       s.f@A get j

@@ -1,6 +1,5 @@
-// X5: functions and DAGs, on the simulated cluster. Functions are pinned where they have run, and
-// belong to no DAG, so that none is unpinned with one and nothing is counted for each. Several sinks
-// are allowed. There is one scheduler at a time: S2 is the one after S1, which has died.
+// X5: registering and deleting functions and DAGs. A function stays warm where it has run,
+// independently of any DAG. Several sinks are allowed. Only one scheduler runs at a time.
 import type { Failure } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { runSimulation, type SimulationHandle } from '../run/run-simulation.ts';
@@ -99,7 +98,7 @@ test('X5 a key with the name of a DAG does not disturb it', async () => {
   });
 });
 
-test('X5 what runs goes on when its DAG is deleted, and its functions stay where they are warm', async () => {
+test('X5 an invocation survives the deletion of its DAG, and its functions stay warm', async () => {
   await play(async (handle) => {
     const { cluster, wait } = handle;
     const pinned = (): readonly string[] =>

@@ -1,9 +1,9 @@
-// T5 to T11: one version of a key in a whole run, on the simulated cluster. What every other level
-// shows with the same messages is stated and forced. The option `perPath` of T10 does not exist.
+// T5 to T11: one version per key in a run. The tests also force and assert the anomalies of the other
+// levels.
 import { expect, test } from 'vitest';
 import { playAtEveryLevel, type AtEveryLevel } from './play-schedule.ts';
 
-/** One version of a key is read at two levels; the others have no session of reads, or one that grows. */
+/** Expectations for the two levels with repeatable reads, for `causal`, and for the rest. */
 const byLevel = <T>(repeatable: T, causal: T, others: T): AtEveryLevel<T> => ({
   lww: others,
   'repeatable-read': repeatable,
@@ -15,7 +15,7 @@ const byLevel = <T>(repeatable: T, causal: T, others: T): AtEveryLevel<T> => ({
 
 test('T5 exact version: g fetches it from where f has read it, h has it', async () => {
   const seen = byLevel([10, 10, 10], [10, 20, 20], [10, 20, 20]);
-  // At causal-cut C2 has kept what it had when g first read there.
+  // At causal-cut C2 has retained the older version, so it needs no fetch.
   const fetches = { ...byLevel(1, 0, 0), 'causal-cut': 0 };
   await playAtEveryLevel(
     `init k=10
@@ -45,7 +45,7 @@ test('T5 exact version: g fetches it from where f has read it, h has it', async 
   );
 });
 
-test('T6 not yet read: what g is the first to read is repeated after it', async () => {
+test('T6 not yet read: a key first read downstream is repeatable too', async () => {
   const seen = byLevel([7, 7], [7, 9], [7, 9]);
   const fetches = byLevel(1, 0, 0);
   await playAtEveryLevel(
@@ -85,7 +85,7 @@ test('T7 absent is a version', async () => {
 });
 
 test('T8 own writes come first, at every level', async () => {
-  // Timestamps alone let the larger one stay; else so does a write that did not read the other.
+  // Under LWW the later write wins; the causal levels keep both concurrent writes.
   const left: AtEveryLevel<unknown> = {
     lww: [99],
     'repeatable-read': [99],
@@ -104,7 +104,7 @@ test('T8 own writes come first, at every level', async () => {
      e@C3 all k`,
     {},
     (outcome, level) => {
-      // The page lets LWW show 99 to g. Here the writes of a run travel with it at every level.
+      // The published LWW would show 99 to g. Here a run's writes travel with it at every level.
       expect(outcome.saw('d', 'k'), level).toEqual([10, 'mine']);
       expect(outcome.saw('e', 'k'), level).toEqual([left[level]]);
       expect(outcome.violations()).toEqual([]);
@@ -113,7 +113,7 @@ test('T8 own writes come first, at every level', async () => {
 });
 
 test('T9 upstream failure: another attempt, one answer, and the old one is without effect', async () => {
-  // Only a level that has to have k@10 again starts again; x's trigger of attempt 1 comes after that.
+  // Only levels that must read k=10 again restart. The trigger from x in attempt 1 arrives afterwards.
   const seen = byLevel([20, 20], [10, 20], [10, 20]);
   const attempts = byLevel(2, 1, 1);
   await playAtEveryLevel(
@@ -150,7 +150,7 @@ test('[SCHED6] T9 upstream killed: no restart where the same version is here', a
     {},
     (outcome, level) => {
       expect(outcome.saw('d', 'k'), level).toEqual([10, 10]);
-      // What was read there is protected no more: causal-cut starts again rather than go on.
+      // The pins on C1 are lost, so causal-cut restarts.
       expect(outcome.attempts('d'), level).toBe(level === 'causal-cut' ? 2 : 1);
       expect(outcome.violations()).toEqual([]);
     },
@@ -174,7 +174,7 @@ test('T9 upstream out of reach: no restart where the same version is here', asyn
 });
 
 test('T10 fan-in: one version for all branches in the second attempt', async () => {
-  // Without a session of reads, or with one that only grows, the branches may differ.
+  // Without repeatable reads the branches may differ.
   const seen = byLevel(undefined, [10, 20, 20], [10, 20, 20]);
   const attempts = byLevel(2, 1, 1);
   await playAtEveryLevel(
@@ -196,7 +196,7 @@ test('T10 fan-in: one version for all branches in the second attempt', async () 
       expect(outcome.saw('d', 'k').length).toBe(3);
       expect(outcome.attempts('d'), level).toBe(attempts[level]);
       expect(outcome.answersSent('d')).toBe(1);
-      // What the first attempt wrote is nowhere.
+      // The first attempt's write has no effect.
       expect(outcome.saw('e', 'runs'), level).toEqual([1]);
       expect(outcome.violations()).toEqual([]);
     },
@@ -246,7 +246,7 @@ test('T11 pins: when both runs are over, the cache is as it was', async () => {
   );
 });
 
-test('T11 pins: nobody says that the run is over, so its pins go with their lease', async () => {
+test('T11 pins: if the end of a run is never reported, its pins expire with their lease', async () => {
   const pins = byLevel(true, true, false);
   await playAtEveryLevel(
     `init k=10

@@ -1,5 +1,5 @@
-// Attempts that follow a conflict: what they are given, how many there are, and what the client hears
-// when there are too many.
+// Restarts after a conflict: the versions that they read, their number, and the failure when attempts
+// run out.
 import { describe, expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
 import { WIDE } from '../workload/workload-shapes.ts';
@@ -50,7 +50,7 @@ test('[SCHED5] the next attempt reads pinned versions in every cache, also where
      d.c@C3 get k`,
     { level: 'repeatable-read' },
   );
-  // C1 has not heard of 20, and is the cache on which the version is pinned.
+  // The version is pinned on C1, which has not received 20.
   expect(outcome.saw('d', 'k')).toEqual([10, 10, 10]);
   const second = outcome.reads('d', 'k').filter(({ attempt }) => attempt === 2);
   expect(Object.fromEntries(second.map(({ node, rule }) => [node, rule]))).toEqual({
@@ -83,7 +83,7 @@ test('[SCHED5] list and photo in two branches: neither sees the other, the join 
   );
 });
 
-test('[SCHED5] a floor that storage has lost ends in unavailable, and says why', async () => {
+test('[SCHED5] a minimum version that storage has lost ends in unavailable, and says why', async () => {
   const outcome = await playSchedule(
     `owner s1:photo
      owner s2:acl
@@ -107,7 +107,7 @@ test('[SCHED5] a floor that storage has lost ends in unavailable, and says why',
 
 describe('in a world without faults', () => {
   test.each(['repeatable-read', 'causal-cut'] as const)(
-    '[SCHED5] %s: what was pinned for one attempt does not conflict in the next, and each gets there',
+    '[SCHED5] %s: pinned versions resolve conflicts, so no invocation runs out of attempts',
     async (level) => {
       let conflicts = 0;
       for (let seed = 1; seed <= 60; seed += 1) {

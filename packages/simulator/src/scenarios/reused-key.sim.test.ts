@@ -1,4 +1,5 @@
-// A function takes a key for a counter while somebody else takes it for text: it is given what the key holds.
+// One function uses a key as a counter while another uses it as text. Reads return the key's current
+// kind.
 import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { checkHistory } from '../checks/check-history.ts';
@@ -8,7 +9,7 @@ import { get, merge, put, remove, work } from '../world/script.ts';
 
 const count = () => merge('k', { kind: 'counter', add: 1 });
 
-/** By each of its attempts. */
+/** The value read by each attempt of `count`. */
 const readByCount: unknown[] = [];
 
 const scenario: Scenario = {
@@ -94,13 +95,13 @@ test.each(consistencyLevels)(
         { do: 'invoke', invocation: 'j', dag: 'write', level },
       ],
     ]);
-    // The delete has overtaken the count, so that is made again.
+    // The delete overtook the addition, so the invocation runs again.
     expect(readByCount.splice(0)).toEqual(['new', 1]);
     expect(answer).toMatchObject({ attempts: 2, results: [['f', '1']] });
   },
 );
 
-test('nor does what others had deleted before the count', async () => {
+test('a delete from before the count hides no text either', async () => {
   const level = 'causal';
   const links = ['s1', 's2'].map((from) => ({ from, to: 'w1' }));
   const answer = await answerTo('i', [
@@ -110,7 +111,7 @@ test('nor does what others had deleted before the count', async () => {
       { do: 'invoke', invocation: 'i', dag: 'count and clear', level },
     ],
     [{ do: 'invoke', invocation: 'j', dag: 'write late', level }],
-    // Whoever writes the text does not hear of the first delete.
+    // The writer of the text does not receive the first delete.
     [
       { do: 'wait', durationMs: 30 },
       ...links.map((link) => ({ do: 'hold', ...link }) as const),
@@ -118,6 +119,6 @@ test('nor does what others had deleted before the count', async () => {
       ...links.map((link) => ({ do: 'heal', ...link }) as const),
     ],
   ]);
-  // It has deleted a count where there is text by now.
+  // The invocation deleted a counter, but the key now holds text.
   expect(answer).toMatchObject({ results: [['f', '"new"']], failure: 'lattice-mismatch' });
 });

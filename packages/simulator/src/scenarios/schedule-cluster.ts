@@ -1,7 +1,6 @@
 /**
- * The cluster, the functions and the DAGs that a schedule needs. A function does the operations of
- * its node one by one, each when the prompter says that it is its turn, and returns what it and the
- * functions before it have seen.
+ * Builds the scenario for a scripted schedule. Each function performs its node's operations when the
+ * step gate allows, and returns the values read by itself and its upstream functions.
  */
 import { compareTexts, type Key, must, type NodeId, type WorkerId } from '@stormglass/core';
 import type { RegistrationPace } from '@stormglass/runtime';
@@ -26,13 +25,13 @@ import {
 import { EXACT_CLOCK, type ClockError } from '../world/sim-clock.ts';
 import type { RunName, RunStep, ScriptedSchedule } from './schedule.ts';
 
-/** Tells functions when they may go on, and hears what they have done. */
+/** Makes functions wait for the turn of each step, and records finished steps. */
 export interface StepGate {
   isTurnOf(step: number): boolean;
   done(step: number): void;
 }
 
-/** What a run has seen, by the number of the step. */
+/** Step number → the value read. */
 export type Seen = Readonly<Record<string, unknown>>;
 
 interface NumberedStep extends RunStep {
@@ -53,12 +52,12 @@ export interface ScheduledRun {
   readonly lastStep: number;
 }
 
-/** How often a function looks whether it is its turn. */
+/** How often a function polls the step gate. */
 const LOOK_INTERVAL_MS = 0.5;
 const EXECUTORS_PER_WORKER = 4;
 /**
- * Storage answers a registration with what the cache has missed. It comes so seldom that no update
- * reaches a cache before its `push`, unless the schedule waits for it.
+ * A registration brings a cache the updates that it missed. This slow pace keeps updates from arriving
+ * before their `push` step, unless the schedule waits.
  */
 const PACE: RegistrationPace = { intervalMs: 1_000, leaseMs: 30_000 };
 
@@ -90,7 +89,7 @@ export function workersOf({ steps }: ScriptedSchedule): readonly WorkerId[] {
 
 export const dagNameOf = (run: RunName): string => `run ${run}`;
 
-/** The DAG that gives a worker that was replaced a key of its own again. */
+/** The DAG that caches a replaced worker's home key again. */
 export const settlingOf = (worker: WorkerId): string => `settle ${worker}`;
 
 /** Sources without an edge: each goes to the worker that has its key, or else to an idle one. */
@@ -150,7 +149,7 @@ function dagOf(run: ScheduledRun): ScenarioDag {
   };
 }
 
-/** The keys that a node is given as arguments, each as the parameter of its name. */
+/** The keys passed to a node as arguments, each in a parameter named after the key. */
 export const argumentsOf = ({ steps }: ScheduledNode): readonly Key[] => [
   ...new Set(
     steps.flatMap(({ operation }) => (operation.kind === 'argument' ? [operation.key] : [])),
@@ -184,13 +183,13 @@ function functionOf(run: ScheduledRun, node: ScheduledNode, gate: StepGate): Sce
 }
 
 interface Known {
-  /** What the run has last read of a key. */
+  /** Key → the value that the run read last. */
   readonly last: Map<Key, unknown>;
   /** The values of its arguments. */
   readonly args: ReadonlyMap<Key, unknown>;
 }
 
-/** A function that is refused something tells so and goes on. */
+/** A refused operation yields `refused: <code>`, and the function continues. */
 function* tried(step: RunStep, known: Known): ScriptRun {
   try {
     return yield* perform(step, known);
@@ -200,7 +199,7 @@ function* tried(step: RunStep, known: Known): ScriptRun {
   }
 }
 
-/** What the operation found, absent as `null`; nothing for a write. */
+/** Returns the value read (`null` for absent), or `undefined` for a write. */
 function* perform({ operation }: RunStep, { last, args }: Known): ScriptRun {
   switch (operation.kind) {
     case 'get': {

@@ -1,22 +1,22 @@
 /**
- * A schedule: one story told step by step over named caches, in the notation of correctness.md 4.1,
- * a step a line. The order of the lines is the order of what happens, over all runs:
+ * The notation of scripted schedules: operations on named caches,
+ * one step per line. Steps happen in the order written, across all runs:
  *
  *     init k=1              a client writes k before anything else
  *     warm A:k,l            the cache A reads k and l, at level lww
  *     d.f@A get k           the function f of the run d, on A, reads k
- *     d.g@B all k           … reads everything k holds side by side
+ *     d.g@B all k           … reads all siblings of k
  *     d.g@B put k=2         … writes k; `k=l+1` adds 1 to what this run last read of l
  *     d.g@B count k 1       … adds 1 to the counter k
  *     d.g@B delete k
  *     d.g@B fail            … throws
- *     d.g@B argument k      … is given k, read before it starts, and no `cloud` if that is all
+ *     d.g@B argument k      … gets k as an argument; with only such steps it has no `cloud`
  *     d.g@B get k &         … and the next line does not wait for it
- *     d2 continues d        the run d2 goes on in the session that d left
+ *     d2 continues d        the run d2 continues the session of d
  *     shape d: f>h g>h      edges; without this line a run is a chain in order of appearance
  *     write k=1             a client writes k, as init does, at its place in the order
  *     erase k               a client deletes k
- *     push k to A           updates of k that storage has sent to A and that wait arrive; `push k`, `push`
+ *     push k to A           delivers the held updates of k to A; also `push k`, `push`
  *     hold s>A  lose s>A  heal s>A     links: machines by name, `store` for every storage node,
  *                           `store(k)` for the one that owns k
  *     keep storage.merge to s2   messages of this type to this machine wait, and nothing else does
@@ -24,8 +24,8 @@
  *     evict A:k
  *     crash A               the worker or storage node dies, and is replaced
  *     settle A              the worker that replaced it may be named again from here on
- *     backup store(k)       what is on the node's disk now is kept aside …
- *     restore store(k)      … and is all that the node has after this crash
+ *     backup store(k)       copies the node's disk
+ *     restore store(k)      crashes the node and restarts it from that copy
  *     wait 100              milliseconds
  *     mark a                notes what caches hold and who has been answered by now, under this name
  *     owner s2:k,l          the storage node that owns these keys, where it matters
@@ -86,10 +86,10 @@ export type Step = RunStep | StageStep;
 export interface ScriptedSchedule {
   readonly steps: readonly Step[];
   readonly edges: ReadonlyMap<RunName, readonly (readonly [NodeId, NodeId])[]>;
-  /** Run → the one whose session it goes on in. */
+  /** Run → the run whose session it continues. */
   readonly continues: ReadonlyMap<RunName, RunName>;
   readonly owners: ReadonlyMap<Key, StorageId>;
 }
 
-/** Run → its level, where it is not the one that the schedule is played at. */
+/** Run → a level that overrides the schedule's. */
 export type RunLevels = Readonly<Record<RunName, ConsistencyLevel>>;

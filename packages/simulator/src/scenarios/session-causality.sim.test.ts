@@ -1,7 +1,6 @@
-// T17 to T23: one session over several caches, on the simulated cluster. The writers are causal; the
-// level is the reader's, and what the weaker ones show is forced by the same messages. Reads are
-// strict, there is no lenient form (T19). Dependencies on values are closed (ADR 5), so a trigger
-// carries the bound of m as well (T21).
+// T17 to T23: one session over several caches. The writers are causal; the level under test is the
+// reader's. The same schedules force the anomalies of weaker levels. Dependencies are transitively
+// closed (ADR 5), so a trigger also carries the requirement on m (T21).
 import type { ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { canonicalText } from '@stormglass/runtime';
@@ -33,7 +32,7 @@ const staleDependency = `
   u1@C1 put k=v
   warm C1:k,l`;
 
-test('T17 deck figure: l covers what k depends on, fetched from the cache where k was read', async () => {
+test('T17 stale dependency: l covers what k depends on, fetched from the cache where k was read', async () => {
   const seen = byRequirements(['new'], ['old']);
   const fetches = byRequirements(1, 0);
   await playAtEveryLevel(
@@ -179,7 +178,7 @@ const chainOverM = `
   x1@C1 get m
   x1@C1 put k=v`;
 
-/** What f has handed on, as text. */
+/** The run's triggers, as text. */
 const triggersOf = (outcome: Outcome, run: string): readonly string[] =>
   outcome
     .messages(({ message }) => message.type === 'executor.trigger' && message.invocation === run)
@@ -282,7 +281,7 @@ test('[SCHED6] T23 upstream killed: storage has it, and the first attempt goes o
     (outcome, level) => {
       expect(outcome.saw('d', 'k'), level).toEqual(['v']);
       expect(outcome.saw('d', 'l'), level).toEqual(seen[level]);
-      // What was read there is protected no more: causal-cut starts again rather than go on.
+      // The pins on C1 are lost, so causal-cut restarts.
       expect(outcome.attempts('d'), level).toBe(level === 'causal-cut' ? 2 : 1);
       expect(outcome.answersSent('d')).toBe(1);
       expect(outcome.violations()).toEqual([]);

@@ -1,7 +1,5 @@
-// T24 and T25: moments instead of order, on the simulated cluster. Both name the transactional level,
-// which is not built; what causal-cut and the commit record promise of them is here, and what the
-// weaker levels show is forced. Not here: the 1000 interleavings of T25 in which a transactional reader
-// never sees half of a commit, and readers that finish a commit themselves.
+// T24 and T25: snapshots and atomic commits, as far as causal-cut and the commit record promise them.
+// There is no transactional level, and readers never finish a commit themselves.
 import { expect, test } from 'vitest';
 import { ordersAcrossKeys } from '@stormglass/core';
 import { playAtEveryLevel } from './play-schedule.ts';
@@ -53,7 +51,7 @@ test('T24 backward: the older k of the snapshot fits, without another attempt', 
   );
 });
 
-/** The run t writes a and b, which two storage nodes own; s2 has not heard yet. */
+/** The run t writes a and b, owned by two storage nodes. The merge to s2 is held back. */
 const halfCommitted = `
   owner s1:a
   owner s2:b
@@ -86,7 +84,7 @@ test('T25 half of a commit is seen where no cut is read; elsewhere the other hal
 });
 
 test('T25 a crash between the two halves: the record is finished, one value a key', async () => {
-  // The scheduler would ask for the commit again, which alone would finish it.
+  // Hold the scheduler's retries, so that only recovery can finish the commit.
   await playAtEveryLevel(
     `${halfCommitted}
      hold control>s1

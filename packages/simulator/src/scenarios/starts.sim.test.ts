@@ -1,5 +1,5 @@
-// The server dies with all storage nodes, again and again: what they held goes on in a smaller form, and
-// nothing of it may be lost.
+// The server crashes repeatedly with all storage nodes. Each start compacts the stored values and must
+// lose none.
 import { expect, test } from 'vitest';
 import { findViolations } from '../checks/check-history.ts';
 import type { SimHistory, HistoryEntry, StartEntry } from '../history/history.ts';
@@ -72,7 +72,7 @@ test('counters and registers go on over two starts in a row', async () => {
   expect(classesOf(history)).toEqual([]);
 });
 
-test('what a start has lost, or counted twice, is found, and so is what is lost after it', async () => {
+test('writes lost or miscounted at or after a cluster start are detected', async () => {
   const { history } = await runSimulation('1', scenario);
   const [first, second] = history.filter(isStart);
   const withHeld = (held: StartEntry['held']): SimHistory =>

@@ -1,5 +1,4 @@
-// A protocol decision that a test replaces is taken by the roles: with a published defect the
-// anomaly that the corrected one prevents comes back.
+// The roles use replaced protocol decisions: a defective decision brings its anomaly back.
 import {
   type ConsistencyLevel,
   correctedProtocol,
@@ -19,7 +18,7 @@ const decidingAt = (level: ConsistencyLevel): ProtocolStrategies => ({
   decideRead: (input) => decideRead({ ...input, session: { ...input.session, level } }),
 });
 
-/** Branches that do not go together go on (2.3 row 11). */
+/** Conflicting branches are joined (row 11 of docs/protocol.md#published-defects). */
 const withoutConflicts: ProtocolStrategies = {
   ...correctedProtocol,
   mergeSessions: (sessions) => ({

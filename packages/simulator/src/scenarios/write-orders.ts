@@ -1,6 +1,5 @@
 /**
- * The writes of a key as they went to storage, joined in any order: what replicas that hear of them
- * in different orders hold.
+ * Joins the committed writes of a key in every order, as different replicas might receive them.
  */
 import {
   assert,
@@ -31,7 +30,7 @@ export const orders = <T>(all: readonly T[]): readonly (readonly T[])[] =>
         orders(all.toSpliced(index, 1)).map((others) => [first, ...others]),
       );
 
-/** What a replica that gets them in this order holds, and under which clock. */
+/** The siblings and the clock after joining the capsules in this order, as text. */
 export const joinInOrder = (capsules: readonly Capsule[]): string => {
   const held = capsules.reduce((joined, next) => {
     const both = joinCapsules(joined, next);

@@ -9,10 +9,7 @@ import {
   type SeededSchedule,
 } from './scenario.ts';
 
-/**
- * How long a schedule is: every operation that a plan or a client does, every invocation that does
- * none, every fault that is switched on. Waiting does not count.
- */
+/** The number of operations and faults. An invocation counts at least 1; waiting counts 0. */
 export const lengthOf = ({ scenario }: SeededSchedule): number =>
   scenario.faults.length +
   scenario.clients.flat().reduce((sum, step) => sum + lengthOfStep(step), 0);
@@ -39,7 +36,7 @@ const plansOf = (step: InvokeStep): readonly Plan[] =>
     }),
   );
 
-/** One line for each thing that happens, none for what does not. */
+/** Lines for the seed, the steps, the faults and the settings that are not calm. */
 export function describeSchedule({ seed, scenario }: SeededSchedule): readonly string[] {
   return [
     `seed ${seed}`,

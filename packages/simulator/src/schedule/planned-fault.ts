@@ -1,20 +1,20 @@
 /**
- * Faults of a scenario, as plain data: each may be left out or changed alone, because it draws what
- * it needs from a fork of the seed that is named by its `id`.
+ * The faults of a scenario, as plain data. Each is drawn from a fork named by its `id`, so it can be
+ * removed or changed alone.
  *
- * Machines by name: a worker, a storage node, `control` for scheduler and client, and for a crash
- * also `server`: control and all storage nodes at once, which are one process in the product.
+ * A machine is a worker, a storage node, or `control` (scheduler and gateway). A crash may also name
+ * `server`: control and all storage nodes, which are one process in production.
  */
 import type { Key, StorageId, WorkerId } from '@stormglass/core';
 import type { Range } from '../world/draws.ts';
 
 /**
- * After the setting up: virtual time, or the n-th message that the machine would get; for the server, all
- * of its machines together.
+ * Counted from the end of set-up: virtual time, or the n-th delivery to the machine. For `server`,
+ * deliveries to all its machines count.
  */
 export type FaultMoment = { readonly atMs: number } | { readonly atDelivery: number };
 
-/** What is lost is what was not durable; a worker is replaced by an empty one. */
+/** Loses all state that is not durable. A worker is replaced by an empty one. */
 interface Crash {
   readonly kind: 'crash';
   readonly machine: string;
@@ -22,7 +22,7 @@ interface Crash {
   readonly restartAfterMs: number;
 }
 
-/** From every machine of one side to every one of the other, and back unless it is one-way. */
+/** Blocks every link from `from` to `to`, and the reverse links unless it is one-way. */
 interface Partition {
   readonly kind: 'partition';
   /** `hold`: messages wait, as on a connection that stalls. `lose`: they are lost. */
@@ -32,7 +32,7 @@ interface Partition {
   readonly isOneWay: boolean;
   readonly atMs: number;
   readonly durationMs: number;
-  /** On and off at this interval, where it is given. */
+  /** If set, the partition toggles at this interval. */
   readonly flapMs?: number | undefined;
 }
 
@@ -80,7 +80,7 @@ interface Evictions {
   readonly keys: readonly Key[];
 }
 
-/** At every interval a storage node lets go of all values in memory that it can read again. */
+/** At every interval, a storage node drops all values that it can reload from disk. */
 interface StorageEvictions {
   readonly kind: 'storage-evictions';
   readonly machine: StorageId;

@@ -1,6 +1,6 @@
 /**
- * What a simulation runs: the machines, the functions and DAGs, what clients do, and how badly the
- * world behaves. Everything but the scripts is plain data.
+ * The input of a simulation: machines, functions, DAGs, client steps and faults. Everything but the
+ * scripts is plain data.
  */
 import type { EventKind } from '@stormglass/contract';
 import type {
@@ -26,14 +26,14 @@ export interface ScenarioWorker {
   readonly id: WorkerId;
   readonly executors: number;
   readonly clock: ClockError;
-  /** What its cache keeps before it evicts; the usual limit when it is left out. */
+  /** The cache's budget; defaults to the production limit. */
   readonly cacheBytesMax?: number | undefined;
 }
 
 export interface ScenarioFunction {
   readonly name: FunctionName;
   readonly parameters: readonly string[];
-  /** Default true. Without it the script may only work. */
+  /** Default true. If false, the script must not make `cloud` requests. */
   readonly usesCloud?: boolean | undefined;
   readonly script: Script;
 }
@@ -55,9 +55,9 @@ export interface InvokeStep {
   /** Node → parameter → argument. */
   readonly arguments?: ReadonlyMap<NodeId, ReadonlyMap<string, ScenarioArgument>> | undefined;
   readonly level: ConsistencyLevel;
-  /** Whether it goes on in the session that this client's previous invocation left. */
+  /** Whether it continues the session of this client's previous invocation. */
   readonly continuesSession?: boolean | undefined;
-  /** The client asks again until it is answered, with this key, so that it takes effect once. */
+  /** If set, the client retries unanswered requests under this key. */
   readonly idempotencyKey?: string | undefined;
 }
 
@@ -68,9 +68,9 @@ export type ClientStep =
   | { readonly do: 'delete'; readonly key: Key }
   | { readonly do: 'get'; readonly key: Key }
   | { readonly do: 'wait'; readonly durationMs: number }
-  /** Until the next event of this kind, of the node where one is given. */
+  /** Waits for the next event of this kind, from `node` if set. */
   | { readonly do: 'await-event'; readonly kind: EventKind; readonly node?: NodeId | undefined }
-  /** Machines by name: a worker, a storage node, `control` for scheduler and client. */
+  /** A machine is a worker, a storage node, or `control` (scheduler and gateway). */
   | { readonly do: 'hold' | 'cut' | 'heal'; readonly from: string; readonly to: string }
   | { readonly do: 'crash-worker'; readonly worker: WorkerId; readonly restartAfterMs: number }
   | { readonly do: 'crash-storage'; readonly storage: StorageId; readonly restartAfterMs: number };
@@ -89,18 +89,18 @@ export interface Scenario {
   /** How long the supervisor takes to see that a worker died. */
   readonly crashDetectionUs: Range;
   readonly faults: readonly PlannedFault[];
-  /** How long a cache keeps what nobody ended; as in production where it is left out. */
+  /** How long a cache keeps the state of an unfinished attempt; defaults to the production value. */
   readonly attemptLeaseMs?: number | undefined;
-  /** How often caches register; as in production where it is left out. */
+  /** How often caches register; defaults to the production value. */
   readonly pace?: RegistrationPace | undefined;
   /**
-   * How many keys are handled in one turn; as in production where it is left out. With 1, small programs
-   * take the paths of calls that touch thousands of keys.
+   * Keys handled per turn; defaults to the production value. With 1, small programs take the code paths
+   * of calls that use thousands of keys.
    */
   readonly writesPerPartMax?: number | undefined;
 }
 
-/** One process for each of these besides the workers and the storage nodes. */
+/** The machine of the scheduler and the gateway. */
 export const CONTROL_MACHINE = 'control';
 /** For a crash: control and all storage nodes at once. */
 export const SERVER_MACHINE = 'server';
@@ -130,7 +130,7 @@ export const CALM_SCENARIO: Scenario = {
   faults: [],
 };
 
-/** What one run is made of. */
+/** A seed and a scenario, which together determine a run. */
 export interface SeededSchedule {
   readonly seed: string;
   readonly scenario: Scenario;

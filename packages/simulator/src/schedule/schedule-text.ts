@@ -1,5 +1,5 @@
 /**
- * Schedules as text that runs again exactly: JSON, with Maps as pairs and scripts by their names.
+ * The file format of replayable schedules: JSON, with Maps as pairs and scripts by name.
  */
 import { assert } from '@stormglass/core';
 import type { Scenario, ScenarioFunction, SeededSchedule } from './scenario.ts';
@@ -21,16 +21,16 @@ function pairOf(pair: unknown): readonly [unknown, unknown] {
   return [pair[0], pair[1]];
 }
 
-/** Two spaces deep, so a person can read and change it. */
+/** Indented, so that a person can read and edit the file. */
 export function scheduleText({ seed, scenario }: SeededSchedule): string {
   const functions = scenario.functions.map(({ name }) => name);
   return `${JSON.stringify({ seed, scenario: { ...scenario, functions } }, encode, 2)}\n`;
 }
 
 /**
- * @param text what {@link scheduleText} returned; that it is a scenario is only seen when it runs
- * @param known the functions that its scenario may name
- * @throws when it is no schedule, or names a function that nobody knows
+ * @param text the output of {@link scheduleText}; only its outer shape is validated
+ * @param known the functions that the scenario may name
+ * @throws if the text is not a schedule or names an unknown function
  */
 export function parseScheduleText(
   text: string,

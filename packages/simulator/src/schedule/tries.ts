@@ -1,6 +1,5 @@
 /**
- * Invocations that a client asks for again, because the server died before it answered: every try
- * is an invocation of its own, named after the first.
+ * Names for client retries after a server crash. Each try is its own invocation, named after the first.
  */
 import type { InvocationId } from '@stormglass/core';
 

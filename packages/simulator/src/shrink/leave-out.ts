@@ -1,12 +1,12 @@
 /**
- * Delta debugging (Zeller and Hildebrandt's ddmin): leaves out ever smaller shares of a list while
- * a test still says yes, until nothing more can be left out alone.
+ * Delta debugging (Zeller and Hildebrandt's ddmin): removes ever smaller chunks of a list while a
+ * failure persists, until no single item can be removed.
  */
 
 /**
- * @param without says whether what is wanted still happens when exactly these items are left out
- *   of the list; it keeps what it was told last when it says yes
- * @returns what is still needed
+ * @param without tests whether the failure persists without these items; if so, it must leave them out
+ * of later tests too
+ * @returns the items that are still needed
  */
 export async function leaveOut<Item>(
   items: readonly Item[],
@@ -20,7 +20,7 @@ export async function leaveOut<Item>(
       const leaving = needed.slice(Math.max(0, end - size), end);
       if (await without(leaving)) needed = needed.filter((item) => !leaving.includes(item));
     }
-    // What one item needed may have left after it: single ones are tried until none leaves.
+    // One removal can enable another, so single items are retried until none can go.
     if (size > 1) size = Math.ceil(size / 2);
     else if (needed.length === before) break;
   }

@@ -1,8 +1,7 @@
 /**
- * A scenario as a set of parts that can be left out one by one: each client's steps, what its
- * invocations carry as lists (the plans of drawn ones), going on in a session, planned faults, and
- * each way in which the world is worse than a calm one. A part keeps its name whatever else is left
- * out.
+ * Splits a scenario into removable parts: client steps, items of list arguments, session continuations,
+ * faults, and settings that differ from the calm scenario. A part's name is unaffected by other
+ * removals.
  */
 import {
   CALM_SCENARIO,
@@ -23,7 +22,7 @@ const itemName = (step: PartName, node: string, parameter: string, index: number
 const faultName = (id: string): PartName => `fault ${id}`;
 const clockName = (worker: string): PartName => `clock of ${worker}`;
 
-/** Setting → the scenario with a calm one in its place. */
+/** Setting → a function that resets it to the calm value. */
 const settings = new Map<PartName, (scenario: Scenario) => Scenario>([
   ['disk', (scenario) => ({ ...scenario, diskUs: CALM_SCENARIO.diskUs })],
   ['parts', (scenario) => ({ ...scenario, writesPerPartMax: undefined })],
@@ -53,10 +52,7 @@ const withNetwork = (scenario: Scenario, calm: Partial<Scenario['network']>): Sc
   network: { ...scenario.network, ...calm },
 });
 
-/**
- * What can be left out first: steps, faults and settings. What is inside a step comes with
- * {@link innerPartsOf}.
- */
+/** The coarse parts: steps, faults and settings. See also {@link innerPartsOf}. */
 export const outerPartsOf = (scenario: Scenario): readonly PartName[] => [
   ...scenario.clients.flatMap((steps, client) => steps.map((_, step) => stepName(client, step))),
   ...scenario.faults.map(({ id }) => faultName(id)),
@@ -64,7 +60,7 @@ export const outerPartsOf = (scenario: Scenario): readonly PartName[] => [
   ...settings.keys(),
 ];
 
-/** What can be left out of the steps that are kept. */
+/** The removable parts inside the remaining steps. */
 export const innerPartsOf = (scenario: Scenario, isKept: IsKept): readonly PartName[] =>
   scenario.clients.flatMap((steps, client) =>
     steps.flatMap((step, index) => {
@@ -86,7 +82,7 @@ const listIn = (argument: ScenarioArgument): readonly unknown[] => {
   return Array.isArray(value) ? value : [];
 };
 
-/** The scenario with what is kept of it. */
+/** The scenario reduced to the parts that `isKept` accepts. */
 export function scenarioOf(scenario: Scenario, isKept: IsKept): Scenario {
   const smaller: Scenario = {
     ...scenario,

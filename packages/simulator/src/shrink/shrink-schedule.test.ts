@@ -39,12 +39,12 @@ describe('leaving out', () => {
 describe('the parts of a scenario', () => {
   const scenario = drawScenario('7', 'causal');
 
-  test('with all of them it is as it was', () => {
+  test('keeping all parts gives the original scenario', () => {
     const { functions: _, ...data } = scenario;
     expect(scenarioOf(scenario, isEverything)).toMatchObject(data);
   });
 
-  test('without any nothing happens, in a calm world', () => {
+  test('keeping no part gives an empty, calm scenario', () => {
     const nothing = scenarioOf(scenario, isNothing);
     expect(nothing.clients.flat()).toEqual([]);
     expect(nothing.faults).toEqual([]);
@@ -59,7 +59,7 @@ describe('the parts of a scenario', () => {
     const same = parts.filter(
       (gone) => JSON.stringify(described(scenarioOf(scenario, (part) => part !== gone))) === whole,
     );
-    // A world may be calm in some ways from the start.
+    // Some drawn settings are calm already.
     expect(same.filter((part) => /\d/u.test(part) && !part.startsWith('clock'))).toEqual([]);
   });
 });

@@ -1,10 +1,6 @@
 /**
- * Makes a schedule that goes wrong as small as it gets: as long as a part can be left out and the
- * same kind of violation on the same key still happens, it is left out. Values and versions may be
- * others than at first.
- *
- * Whatever is left out moves what a seed draws afterwards, so each smaller scenario is tried with a
- * few seeds.
+ * Minimises a failing schedule: removes parts while the same kind of violation still occurs on the same
+ * key. A removal shifts all later draws, so each candidate is tried with several seeds.
  */
 import { isSameClass, type Violation } from '../checks/violation.ts';
 import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
@@ -12,9 +8,9 @@ import { leaveOut } from './leave-out.ts';
 import { innerPartsOf, outerPartsOf, scenarioOf, type PartName } from './schedule-parts.ts';
 
 export interface ShrinkOptions {
-  /** Runs it and says what is wrong; a run that fails is a violation of kind `crash`. */
+  /** Runs a candidate. A run that throws must yield a violation of kind `crash`. */
   readonly violationsOf: (schedule: SeededSchedule) => Promise<readonly Violation[]>;
-  /** Of which the class is kept. */
+  /** The violation whose class must be preserved. */
   readonly violation: Violation;
   /** Default 3000. */
   readonly runsMax?: number | undefined;
@@ -24,7 +20,7 @@ export interface ShrinkOptions {
 
 export interface ShrunkSchedule {
   readonly schedule: SeededSchedule;
-  /** What is wrong with it. */
+  /** The violation as the shrunk schedule shows it. */
   readonly violation: Violation;
   readonly runs: number;
   /**
@@ -67,7 +63,7 @@ class Shrinking {
 
   async shrink(): Promise<void> {
     let before = -1;
-    // What is inside a step can make another step leave, and the other way round.
+    // Removing an inner part can make a step removable, and vice versa.
     while (before !== this.#gone.size) {
       before = this.#gone.size;
       await this.#leaveOut(outerPartsOf(this.#whole));
@@ -112,7 +108,7 @@ class Shrinking {
     return false;
   }
 
-  /** The one that worked last comes first. */
+  /** The seed that last reproduced the violation comes first. */
   #seedsInOrder(): readonly string[] {
     const { seed } = this.#schedule;
     return [seed, ...this.#seeds.filter((other) => other !== seed)];

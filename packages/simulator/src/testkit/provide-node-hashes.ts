@@ -1,5 +1,5 @@
 /**
- * Runs in Node before the tests of the page, which cannot run anything there themselves.
+ * Global set-up: computes the hashes in Node for the page test to compare.
  */
 import type { TestProject } from 'vitest/node';
 import { simulatedHashes, type SimulatedHashes } from './simulated-hashes.ts';

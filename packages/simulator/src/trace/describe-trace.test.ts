@@ -47,7 +47,7 @@ async function traceOf(seed: string): Promise<readonly string[]> {
   return describeTrace(scenario, steps);
 }
 
-test('a trace says who told whom what, with versions, faults and answers, by machine', async () => {
+test('a trace shows messages, versions, faults and answers, by machine', async () => {
   const lines = await traceOf('1');
   const [header = ''] = lines;
   expect(header.trim().split(/\s+/u)).toEqual(['ms', 'control', 'w1', 's1']);

@@ -12,10 +12,9 @@ import type { TraceStep } from './trace-step.ts';
 
 const TIME_WIDTH = 12;
 const COLUMN_WIDTH = 14;
-/** The names of the machines come again after so many lines. */
+/** The header is repeated after this many lines. */
 const HEADER_EVERY = 50;
 
-/** Where something happens, and what. */
 interface Line {
   readonly machine: string;
   readonly text: string;

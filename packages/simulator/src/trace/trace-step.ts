@@ -1,5 +1,5 @@
 /**
- * What a trace of a run is made of.
+ * The steps of a run's trace.
  */
 import type { RuntimeEvent } from '@stormglass/contract';
 import type { HistoryEntry } from '../history/history.ts';
@@ -8,7 +8,7 @@ import type { MessageStep } from '../world/sim-network.ts';
 export type TraceStep =
   | MessageStep
   | { readonly kind: 'event'; readonly atUs: number; readonly event: RuntimeEvent }
-  /** What clients were told, and crashes. */
+  /** A history entry, such as an answer or a crash. */
   | { readonly kind: 'entry'; readonly atUs: number; readonly entry: HistoryEntry }
   /** A planned fault begins, or ends. */
   | { readonly kind: 'fault'; readonly atUs: number; readonly text: string };

@@ -1,7 +1,6 @@
 /**
- * Draws how badly the world of a drawn scenario behaves. Each kind of fault is in some scenarios
- * and not in others, because where everything fails nothing is learned; and each draws from its own
- * fork of the seed.
+ * Draws the faults of a scenario. Each kind appears only in some scenarios, because a run in which
+ * everything fails exercises little. Each kind draws from its own fork of the seed.
  */
 import type { Key, StorageId, WorkerId } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -18,7 +17,7 @@ export interface FaultTargets {
 
 type Draw = (random: Random, targets: FaultTargets, id: string) => PlannedFault;
 
-/** When most clients have something under way. */
+/** The period in which most clients are active. */
 const PLAY_MS = { min: 100, max: 500 };
 
 const momentOf = (random: Random): FaultMoment =>
@@ -55,10 +54,7 @@ const schedulerCrash: Draw = (random, _targets, id) => ({
   restartAfterMs: drawOne(random, [0, 20, 200]),
 });
 
-/**
- * Often two in a row: the second while storage still finishes what the first has interrupted, or when the
- * next commits are under way.
- */
+/** Often draws two crashes in a row: the second hits recovery or the commits just after it. */
 function drawServerCrashes(random: Random): readonly PlannedFault[] {
   const draws = random.fork('server crash');
   if (!drawChance(draws, 0.2)) return [];
@@ -81,7 +77,7 @@ function drawServerCrashes(random: Random): readonly PlannedFault[] {
   ];
 }
 
-/** Most stall, as connections do; some lose what is sent over them. */
+/** Most partitions delay messages, as a stalled connection does; some lose them. */
 const partition: Draw = (random, { workers, storages }, id) => {
   const worker = drawOne(random, workers);
   const others = workers.filter((other) => other !== worker);
@@ -155,7 +151,7 @@ const storageEvictions: Draw = (random, { storages }, id) => ({
   everyMs: drawInteger(random, { min: 1, max: 20 }),
 });
 
-/** In how many scenarios there is any of a kind, and how many then at most. */
+/** For each kind of fault: the share of scenarios that have it, and the most per scenario. */
 const kinds: readonly {
   readonly name: string;
   readonly draw: Draw;
@@ -203,6 +199,6 @@ export function drawNetwork(random: Random): NetworkOptions {
   };
 }
 
-/** Bytes: so few that a cache has room for a few keys. */
+/** A budget in bytes that fits only a few keys, or `undefined` for the default. */
 export const drawCacheBudget = (random: Random): number | undefined =>
   drawChance(random, 0.2) ? drawInteger(random, { min: 2_000, max: 14_000 }) : undefined;

@@ -18,7 +18,7 @@ import {
   work,
 } from '../world/script.ts';
 
-/** What a planned function does, in order. */
+/** One step of a plan. */
 type Action =
   | { readonly get: Key }
   | { readonly getAll: readonly Key[] }
@@ -31,10 +31,10 @@ type Action =
 
 type Reuse = Extract<Action, { reuse: Key }>;
 
-/** Text and a counter by turns. */
+/** A key that alternates between text and counter. */
 const REUSED: Key = 'reused';
 
-/** Every plan that adds adds to this counter. */
+/** The counter of all `add` actions. */
 export const COUNTER: Key = 'added';
 
 const isAction = (value: unknown): value is Action => typeof value === 'object' && value !== null;
@@ -64,7 +64,7 @@ export const perform: ScenarioFunction = {
   },
 };
 
-/** As programs take a key for something else: what is there of another kind is deleted first. */
+/** Writes the key as text or as a counter, first deleting a value of another kind. */
 function* reuse({ reuse: key, value }: Reuse, again: string): ReturnType<typeof put> {
   const write = (): ReturnType<typeof put> =>
     value === undefined ? merge(key, { kind: 'counter', add: 1 }) : put(key, `${value}${again}`);
@@ -77,7 +77,7 @@ function* reuse({ reuse: key, value }: Reuse, again: string): ReturnType<typeof 
   }
 }
 
-/** Makes what a later attempt, or a later try of a client, writes another value. */
+/** A suffix that keeps written values unique across attempts and client retries. */
 function repetitionOf(call: string): string {
   const place = parseCallAddress(call);
   if (place === undefined) return '';
@@ -90,10 +90,7 @@ function repetitionOf(call: string): string {
 export const additionsIn = (plan: unknown): number =>
   actionsIn(plan).filter((action) => 'add' in action).length;
 
-/**
- * Which keys the functions of one scenario use, each as often as it stands there: two that everybody
- * uses, three alike, or three as with a zipf coefficient around 1.
- */
+/** The keys of a scenario, repeated by weight: two or three uniform keys, or three at about zipf 1. */
 export const drawKeys = (random: Random): readonly Key[] =>
   drawOne(random, [
     ['a', 'b'],
@@ -102,8 +99,8 @@ export const drawKeys = (random: Random): readonly Key[] =>
   ]);
 
 /**
- * What programs do with shared keys, in the shapes that are known to go wrong: reading again after
- * having learnt more, following what one value depends on, overwriting what was read.
+ * Access patterns known to expose bugs: rereading after another read, following a dependency, and
+ * read-modify-write.
  */
 const shapes: readonly (readonly ('get x' | 'get y' | 'put x' | 'put y' | 'work')[])[] = [
   ['get x', 'work', 'get y', 'get x'],
@@ -117,7 +114,7 @@ const shapes: readonly (readonly ('get x' | 'get y' | 'put x' | 'put y' | 'work'
   ['put x', 'get x', 'put y'],
 ];
 
-/** Every value that is written is written once, so a value tells which write it is. */
+/** All written values are unique, so a value identifies its write. */
 export function drawPlan(
   random: Random,
   { keys, reusesKeys }: { readonly keys: readonly Key[]; readonly reusesKeys: boolean },
@@ -155,7 +152,7 @@ function drawShaped(random: Random, keys: readonly Key[], label: string): readon
   });
 }
 
-/** What one of many does who read a key and write it: sometimes it reads another one, or takes longer. */
+/** One client's plan on a contended key: mostly read-modify-write, with variations. */
 export function drawTurn(
   random: Random,
   { key, keys }: { readonly key: Key; readonly keys: readonly Key[] },

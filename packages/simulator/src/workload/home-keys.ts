@@ -1,7 +1,6 @@
 /**
- * Placement for scenarios that need it: a function whose argument refers to a key that only one
- * worker has cached goes to that worker. `home-w1` is cached by w1 alone, `home-w2` by w2 alone,
- * once the steps of `settleHomes` are done.
+ * Controls placement through locality. After `settleHomes`, only worker w caches the key `home-w`, so a
+ * function whose argument refers to that key runs on w.
  */
 import type { Key, NodeId, WorkerId } from '@stormglass/core';
 import type {
@@ -39,7 +38,7 @@ export const placedOn = (
     ]),
   );
 
-/** The wait is for the caches to report what they have. */
+/** The final wait lets the caches report their keys to the scheduler. */
 export const settleHomesOn = (workers: readonly WorkerId[]): readonly ClientStep[] => [
   ...workers.map((worker): ClientStep => ({ do: 'put', key: homeOf(worker), value: worker })),
   {

@@ -1,6 +1,5 @@
 /**
- * What drawn scenarios run on: how many workers, and which DAGs of a function that does what its
- * plan says.
+ * The workers and DAGs of drawn scenarios.
  */
 import type { NodeId, WorkerId } from '@stormglass/core';
 import type { ScenarioDag } from '../schedule/scenario.ts';

@@ -1,7 +1,6 @@
 /**
- * Draws scenarios from a seed: DAGs over two or three workers, clients that call them with plans of reads
- * and writes, and a world that is bad in some ways and good in others, because where everything fails
- * nothing is learned.
+ * Draws a scenario from a seed: DAGs over two or three workers, clients that invoke them with plans of
+ * reads and writes, and a random subset of the faults.
  */
 import type { ConsistencyLevel, Key, StorageId } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -24,7 +23,7 @@ import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 /** The storage nodes of every drawn scenario. */
 export const DRAWN_STORAGES: readonly StorageId[] = ['s1', 's2'];
 
-/** What a drawn scenario is written with: everything else of it is plain data. */
+/** The functions of drawn scenarios, needed to load a schedule file. */
 export const workloadFunctions: readonly ScenarioFunction[] = [stayHome, perform];
 
 /** Equal seeds and levels give equal scenarios. */
@@ -83,8 +82,8 @@ export function drawScenario(
 }
 
 /**
- * A storage node that starts again alone does not know any more which kinds it has promised to commits of
- * several nodes. Those of one server start together, and finish what they find first.
+ * A storage node that restarts alone forgets the lattice kinds that it promised to multi-node commits,
+ * so such scenarios do not reuse keys. In production all nodes restart and recover together.
  */
 const isStorageCrash = (fault: PlannedFault): boolean =>
   fault.kind === 'crash' && DRAWN_STORAGES.some((storage) => storage === fault.machine);
@@ -92,16 +91,16 @@ const isStorageCrash = (fault: PlannedFault): boolean =>
 interface Style {
   readonly level: ConsistencyLevel;
   readonly shape: WorkloadShape;
-  /** Each as often as it is used. */
+  /** Keys, repeated by weight. */
   readonly keys: readonly Key[];
-  /** Whether programs delete a key and take it for something else. */
+  /** Whether programs delete a key and reuse it for another lattice kind. */
   readonly reusesKeys: boolean;
 }
 
-/** Longer than an invocation may take, and not so long that waiting for its end takes all the time. */
+/** Longer than an invocation's time-out, but short enough to wait out cheaply. */
 const ATTEMPT_LEASE_MS = 35_000;
 
-/** Registrations that are told of at once, and some that end while a link stalls. */
+/** Mostly the production pace; sometimes leases short enough to expire during a partition. */
 const paces: readonly Pick<Scenario, 'pace'>[] = [
   {},
   {},
@@ -151,14 +150,14 @@ function drawInvocation(random: Random, invocation: string, style: Style): Invok
   };
 }
 
-/** One function, so that what a call has written can be read before it is durable. */
+/** A DAG of one function, whose writes can be read before they are durable. */
 const CROWD_DAG: ScenarioDag = {
   name: 'alone',
   nodes: [{ id: 'n1', function: 'perform' }],
   edges: [],
 };
 
-/** Clients who read one key and write it again, all at the same time. */
+/** Clients that contend for one key with read-modify-write. */
 function drawCrowd(random: Random, { level, keys }: Style): readonly (readonly ClientStep[])[] {
   if (!drawChance(random, 0.2)) return [];
   const key = drawOne(random, keys);

@@ -1,6 +1,5 @@
 /**
- * Virtual time and everything that will happen in it: a binary heap ordered by time, then by the
- * order of insertion. Nothing in a simulation runs that was not put in here.
+ * Virtual time and all pending turns: a binary heap ordered by time, then by insertion.
  */
 import { assert, must } from '@stormglass/core';
 import type { Cancel } from '@stormglass/runtime';
@@ -8,7 +7,7 @@ import type { Cancel } from '@stormglass/runtime';
 interface Entry {
   readonly atUs: number;
   readonly order: number;
-  /** Taken away when the entry is cancelled; the heap drops it when its time comes. */
+  /** Cleared on cancellation. The entry stays in the heap until it is the first. */
   run: (() => void) | undefined;
 }
 
@@ -47,7 +46,7 @@ export class EventQueue {
     return this.at(this.#nowUs + delayUs, run);
   }
 
-  /** A promise was settled in this turn: whoever waits for it comes before the next turn. */
+  /** Notes that this turn settled a promise, whose continuations must run before the next turn. */
   notePromise(): void {
     this.#hasPromise = true;
   }

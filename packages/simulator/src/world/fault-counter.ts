@@ -7,7 +7,7 @@ export type FaultKind =
   /** A message that others on its link may overtake, or that overtakes them. */
   | 'reordered message'
   | 'duplicated message'
-  /** Alone, or on a link that loses everything for a while. */
+  /** A message lost at random or on a cut link. */
   | 'lost message'
   /** A link, in one direction, that keeps or loses its messages for a while. */
   | 'partition'
@@ -24,7 +24,7 @@ export type FaultKind =
   | 'slow disk'
   | 'pause'
   | 'eviction'
-  /** Of all values in the memory of a storage node that may leave it. */
+  /** A value dropped from a storage node's memory. */
   | 'storage eviction';
 
 export class FaultCounter {

@@ -1,5 +1,5 @@
 /**
- * What the simulated network remembers of each link, from one address to another in one direction.
+ * The simulated network's state for each directed link between two addresses.
  */
 import type { Address, Random } from '@stormglass/runtime';
 import { drawChance } from './draws.ts';
@@ -8,13 +8,13 @@ import { drawChance } from './draws.ts';
 export interface MachinePair {
   /** When the last message under way arrives. */
   quietAtUs: number;
-  /** Messages that are under way, or wait until the recipient's pause is over. */
+  /** Messages in transit or waiting for a paused recipient. */
   inFlight: number;
 }
 
 export class Link {
   readonly pair: MachinePair;
-  /** When the last message arrives that no other may overtake. */
+  /** The arrival time of the last message that must stay in order. */
   arrivedUntilUs = 0;
   readonly #name: string;
   readonly #random: Random;
@@ -26,7 +26,7 @@ export class Link {
     this.pair = pair;
   }
 
-  /** By what is drawn, so that one fault more or less does not move the others. */
+  /** A separate random stream per purpose, so that adding a fault does not shift other draws. */
   drawsOf(what: string): Random {
     const known = this.#draws.get(what);
     if (known !== undefined) return known;
@@ -35,7 +35,7 @@ export class Link {
     return random;
   }
 
-  /** Whether this happens to a message; such a share of them. */
+  /** Draws whether a fault with probability `share` hits the next message. */
   happens(what: string, share: number): boolean {
     return share > 0 && drawChance(this.drawsOf(what), share);
   }
@@ -50,7 +50,7 @@ export class Links {
     this.#random = random;
   }
 
-  /** Each address stays on its machine. */
+  /** Links are cached by address, since an address never moves to another machine. */
   linkOf(
     from: { readonly address: Address; readonly machine: string },
     to: { readonly address: Address; readonly machine: string },

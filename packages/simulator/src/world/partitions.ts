@@ -1,6 +1,6 @@
 /**
- * Links between machines, each in one direction, that keep or lose what is sent over them. Several
- * may block a link at a time, each by a name of its own.
+ * Directed links between machines that hold or lose messages. Several faults may block a link at once,
+ * each under its own name.
  */
 import { assert } from '@stormglass/core';
 
@@ -16,7 +16,7 @@ export class Partitions<Delivery> {
   readonly #partitions = new Map<string, BlockedLink<Delivery>>();
   readonly #release: (waiting: readonly Delivery[]) => void;
 
-  /** @param release what waited goes on its way, in order */
+  /** @param release receives the held deliveries, in order, when the last hold ends */
   constructor(release: (waiting: readonly Delivery[]) => void) {
     this.#release = release;
   }

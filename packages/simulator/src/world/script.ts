@@ -1,7 +1,6 @@
 /**
- * User functions of a simulation: generators that yield what they ask of `cloud` and are resumed
- * with the reply, so a call runs step by step without a promise. `get`, `put` and the others below
- * are for `yield*`.
+ * Simulated user functions are generators: they yield `cloud` requests and are resumed with the
+ * replies, so no promises are involved. Use `get`, `put` and the other helpers with `yield*`.
  */
 import type { EncodedValue, Failure, Key, MergeOperand } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
@@ -12,7 +11,7 @@ export interface Work {
   readonly durationMs: number;
 }
 
-/** What `cloud.id` gives; takes no time, and nobody hears of it. */
+/** Requests `cloud.id`. The host answers at once, without the executor. */
 interface OwnId {
   readonly type: 'id';
 }
@@ -25,7 +24,7 @@ export type Script = (...parameters: readonly unknown[]) => ScriptRun;
 
 type Step<T> = Generator<ScriptStep, T, CloudReply>;
 
-/** What user code catches when the platform refuses a request. */
+/** Thrown into a script when the platform refuses its request. */
 export class RefusedRequest extends Error {
   override readonly name = 'RefusedRequest';
   readonly failure: Failure;
@@ -85,7 +84,7 @@ export function* flush(): Step<void> {
   yield { type: 'flush' };
 }
 
-/** @param to what `callAddress` gives of the recipient */
+/** @param to the recipient's `callAddress` */
 export function* send(to: string, message: unknown): Step<void> {
   yield { type: 'send', to, message: JSON.stringify(message) };
 }

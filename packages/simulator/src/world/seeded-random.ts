@@ -10,7 +10,7 @@ import type { Random } from '@stormglass/runtime';
 const WARM_UP_ROUNDS = 15;
 const WORD_SIZE = 2 ** 32;
 
-/** Its bytes where it is ASCII, as nearly all are: encoded once, not once for each word of state. */
+/** Encodes an ASCII seed once for all three hashes. Other seeds are left to the hash function. */
 function bytesOf(seed: string): Uint8Array | string {
   const bytes = new Uint8Array(seed.length);
   for (let index = 0; index < seed.length; index += 1) {
@@ -35,7 +35,7 @@ export function seededRandom(seed: string): Random {
     c = (((c << 21) | (c >>> 11)) + sum) | 0;
     return sum >>> 0;
   };
-  // At the first draw: most forks never draw.
+  // Seeded lazily, since most forks never draw.
   const begin = (): void => {
     const bytes = bytesOf(seed);
     a = murmurhash.v3(bytes, 1);

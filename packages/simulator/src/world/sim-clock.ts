@@ -1,6 +1,6 @@
 /**
- * The Clock port over virtual time. Durations are exact; the wall clock of each machine is wrong in
- * its own way.
+ * The Clock and Timers ports over virtual time. Durations are exact; each machine's wall clock has its
+ * own error.
  */
 import type { Clock, Timers } from '@stormglass/runtime';
 import type { EventQueue } from './event-queue.ts';
@@ -48,7 +48,7 @@ export const simClock = (queue: EventQueue, wall: WallClock): Clock => ({
 export function simTimers(queue: EventQueue, lifetime: SimLifetime): Timers {
   return {
     after: (delayMs, wake) => {
-      // A timer that is due while the process pauses can still be cancelled by what comes first.
+      // A timer that falls due during a pause can still be cancelled by an earlier turn.
       let isCancelled = false;
       const due = (): void => {
         if (!isCancelled) wake();

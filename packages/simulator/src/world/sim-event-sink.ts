@@ -1,6 +1,5 @@
 /**
- * The EventSink port of one simulation: into an array, in the order of emission, and to whoever
- * watches.
+ * The EventSink port: stores events in order of emission and passes them to watchers.
  */
 import { publicEventOf, type RuntimeEvent, type TimedEvent } from '@stormglass/contract';
 import type { EventSink } from '@stormglass/runtime';
@@ -13,7 +12,7 @@ export class SimEventLog {
   readonly #kinds: ReadonlySet<RuntimeEvent['kind']> | undefined;
   readonly #watchers = new Set<(event: RuntimeEvent) => void>();
 
-  /** @param heard only these kinds are told and nothing is kept; all are where this is left out */
+  /** @param kinds if set, roles are asked for only these kinds, and no event is stored */
   constructor(queue: EventQueue, kinds?: ReadonlySet<RuntimeEvent['kind']>) {
     this.#queue = queue;
     this.#kinds = kinds;
@@ -35,7 +34,7 @@ export class SimEventLog {
     };
   }
 
-  /** Runs `watcher` inside `emit`, so it must not call into a role. Returns how to stop. */
+  /** Runs `watcher` inside `emit`, so it must not call into a role. Returns an unsubscribe function. */
   watch(watcher: (event: RuntimeEvent) => void): () => void {
     this.#watchers.add(watcher);
     return () => this.#watchers.delete(watcher);

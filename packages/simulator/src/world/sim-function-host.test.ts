@@ -127,7 +127,7 @@ describe('scripted function host', () => {
     expect(run.queue.nowUs).toBeLessThan(5_000_001);
   });
 
-  test('a cancelled call and a crashed worker are never heard of again', () => {
+  test('a cancelled call and a crashed worker report nothing further', () => {
     const script: Script = function* () {
       yield* work(10);
       return 1;

@@ -24,7 +24,7 @@ import type { EventQueue } from './event-queue.ts';
 import { RefusedRequest, type Script, type ScriptRun } from './script.ts';
 import type { SimLifetime } from './sim-lifetime.ts';
 
-/** Hears everything that user code gets. */
+/** Observes all arguments and replies that user code receives. */
 export interface FunctionObserver {
   readonly called: (call: FunctionCall) => void;
   readonly replied: (call: string, request: CloudRequest, reply: CloudReply) => void;
@@ -35,7 +35,7 @@ export interface SimFunctionHostOptions {
   readonly random: Random;
   readonly lifetime: SimLifetime;
   readonly scripts: ReadonlyMap<FunctionName, Script>;
-  /** Drawn for each call; passes before its first step. */
+  /** The delay before a call's first step. */
   readonly startUs: Range;
   readonly observe: FunctionObserver;
 }
@@ -49,7 +49,7 @@ interface Call {
   cancelTimeout: Cancel;
 }
 
-/** How a generator is resumed: with a reply, or with an error where it stands. */
+/** A generator is resumed with a reply or by throwing into it. */
 type Resumption = { readonly reply: CloudReply } | { readonly thrown: unknown };
 
 const DONE: CloudReply = { status: 'done' };
@@ -120,7 +120,7 @@ export class SimFunctionHost implements FunctionHost {
     }
   }
 
-  /** The reply if it came at once; otherwise the call goes on when it comes. */
+  /** Returns a synchronous reply. A later reply resumes the call by itself. */
   #request(call: Call, request: CloudRequest): Resumption | undefined {
     const { name, cloudPosition } = call.definition;
     assert(cloudPosition !== undefined, `The function ${name} was declared without cloud`);

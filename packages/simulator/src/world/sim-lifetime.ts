@@ -1,7 +1,6 @@
 /**
- * The life of one simulated process. When it ends, nothing that the process had under way happens
- * any more: its timers, its disk requests and its running functions go through here, as a crash
- * runs no code. While it pauses they wait.
+ * The lifetime of one simulated process. Its timers, disk requests and functions all run through it, so
+ * they wait during a pause and never run after a crash.
  */
 import type { EventQueue } from './event-queue.ts';
 
@@ -26,7 +25,7 @@ export class SimLifetime {
     this.#pausedUntilUs = Math.max(this.#pausedUntilUs, untilUs);
   }
 
-  /** Now, or when the pause is over, in the order of the calls; or `missed` when the life is over. */
+  /** Runs `turn` now or after the pause, in call order. Runs `missed` instead if the process has died. */
   run(queue: EventQueue, turn: () => void, missed?: () => void): void {
     if (!this.#isAlive) missed?.();
     else if (this.#pausedUntilUs <= queue.nowUs) turn();

@@ -93,7 +93,7 @@ describe('simulated network', () => {
     expect(arrivals('storage.forget').map((us) => Math.floor(us / 1000))).toEqual([0, 1, 150]);
   });
 
-  test('a machine has no objects of another one where messages are checked, and as sent elsewhere', () => {
+  test('messages between machines are copied in strict mode and shared otherwise', () => {
     for (const isStrict of [true, false]) {
       const { network, received, recorder, runAll } = networkOf('copies', {}, isStrict);
       const w1 = new SimLifetime('w1');
@@ -163,7 +163,7 @@ describe('simulated network', () => {
     expect(texts()).toContain('through');
   });
 
-  test('a gate keeps what it is told to, until it lets some of it pass', () => {
+  test('a gate holds matching messages until they are released', () => {
     const { network, recorder, texts, runAll } = networkOf('gate');
     const s1 = new SimLifetime('s1');
     network.attach(recorder('cache/w1'), new SimLifetime('w1'));

@@ -1,9 +1,7 @@
 /**
- * The Transport port between simulated machines. Where that is asked for, each message goes through
- * its schema and arrives as a copy; else its recipient gets what the sender has, as nobody changes what
- * was sent. From one sender to one recipient messages arrive once and in order, except for the shares
- * of those that may do otherwise; all else is the seed's choice, and the scenario's where it holds or
- * cuts a link.
+ * The Transport port between simulated machines. In strict mode each message is parsed with its schema
+ * and arrives as a copy; otherwise sender and recipient share the object. A link delivers once and in
+ * order, except for the configured shares of faults and for held or cut links.
  */
 import { assert } from '@stormglass/core';
 import {
@@ -22,27 +20,27 @@ import { Partitions } from './partitions.ts';
 import type { SimLifetime } from './sim-lifetime.ts';
 
 export interface NetworkOptions {
-  /** Between machines. */
+  /** The latency between machines. */
   readonly delayUs: Range;
   /** The share of messages that take `slowUs` longer, and hold up those behind them. */
   readonly slowShare: number;
   readonly slowUs: Range;
   /** Whether roles of one machine call each other inside `send`, or one turn later. */
   readonly isLocalInline: boolean;
-  /** The share of messages that arrive twice, of those that may. */
+  /** The share of repeatable messages that arrive twice. */
   readonly duplicateShare: number;
   /** The share of messages that are lost; default 0. */
   readonly lossShare?: number | undefined;
-  /** The share of messages that others may overtake, of those that may; default 0. */
+  /** The share of repeatable messages that may arrive out of order; default 0. */
   readonly reorderShare?: number | undefined;
   /**
-   * What storage pushes reaches caches at this interval, of which every storage node has its own
-   * phase, and does not hold up the messages behind it. Without one it travels as all else does.
+   * If set, pushes from storage arrive only at ticks of this interval and do not delay other messages.
+   * Each storage node has its own phase.
    */
   readonly refreshMs?: number | undefined;
 }
 
-/** Calls of `send` that may stand inside each other; deeper ones get turns of their own. */
+/** The deepest nesting of inline `send` calls. Deeper messages get their own turns. */
 const LOCAL_DEPTH_MAX = 200;
 
 interface Attachment {
@@ -86,7 +84,7 @@ type MessageTracer = (step: MessageStep) => void;
 
 const CALM_SHARES = { slowShare: 0, duplicateShare: 0, lossShare: 0, reorderShare: 0 };
 
-/** In the name of the scenario's steps. */
+/** The fault name of holds and cuts made by scenario steps. */
 const BY_STEP = 'a step';
 
 const envelopeOf = ({ from, to, message, sender, recipient }: Delivery): Envelope => ({
@@ -108,14 +106,14 @@ export class SimNetwork {
   readonly #roles = new Map<Address, Attachment>();
   readonly #links: Links;
   readonly #partitions = new Partitions<Delivery>((waiting) => {
-    // A connection dies with the process that opened it, and with it what was held back.
+    // Held messages are lost if their sender has died.
     for (const delivery of waiting) if (delivery.sender.isAlive) this.#travel(delivery);
   });
-  /** What every message to a machine takes longer. */
+  /** Machine → the extra latency of messages to it. */
   readonly #slow = new Map<string, Range>();
   readonly #atGate: Delivery[] = [];
   #gate: ((envelope: Envelope) => boolean) | undefined;
-  /** Of each process: calls of `send` that stand inside each other, and messages that wait. */
+  /** For each process: the nesting depth of `send`, and the number of queued local messages. */
   readonly #local = new Map<SimLifetime, { depth: number; waiting: number }>();
 
   constructor(options: {
@@ -126,7 +124,7 @@ export class SimNetwork {
     readonly isStrict: boolean;
     readonly faults: FaultCounter;
     readonly trace?: MessageTracer | undefined;
-    /** Sees each message just before its recipient does; may end the recipient's life. */
+    /** Called just before each delivery. It may crash the recipient. */
     readonly beforeDelivery: (to: Address, lifetime: SimLifetime, message: RoleMessage) => void;
   }) {
     this.#queue = options.queue;
@@ -166,38 +164,38 @@ export class SimNetwork {
   }
 
   /**
-   * Messages between these machines wait from now on, in order. One direction. Several may hold a
-   * link, each by its own name.
+   * Holds the messages of one directed link, in order. Several faults may hold a link, each named by
+   * `by`.
    */
   hold(fromMachine: string, toMachine: string, by = BY_STEP): void {
     this.#block(fromMachine, toMachine, { by, manner: 'hold' });
   }
 
-  /** As {@link hold}, and the messages are lost. */
+  /** Like {@link hold}, but the messages are lost. */
   cut(fromMachine: string, toMachine: string, by = BY_STEP): void {
     this.#block(fromMachine, toMachine, { by, manner: 'lose' });
   }
 
-  /** Ends a hold or a cut; when nobody holds the link any more, what waited goes on its way. */
+  /** Ends a hold or a cut. Held messages are released when the last hold ends. */
   heal(fromMachine: string, toMachine: string, by = BY_STEP): void {
     this.#partitions.heal(fromMachine, toMachine, by);
   }
 
-  /** Everything to this machine takes longer from now on, or as long as usual again. */
+  /** Adds latency to all messages to this machine; `undefined` removes it. */
   setSlow(machine: string, extraUs: Range | undefined): void {
     if (extraUs === undefined) this.#slow.delete(machine);
     else this.#slow.set(machine, extraUs);
   }
 
   /**
-   * Asks `keeps` of every message between machines from now on; those that it keeps wait for {@link letPass}.
-   * Unlike a held link this reorders what one sender tells one recipient.
+   * Holds every message between machines that `keeps` accepts, until {@link letPass}. Unlike a held
+   * link, a gate can reorder the messages of one link.
    */
   setGate(keeps: ((envelope: Envelope) => boolean) | undefined): void {
     this.#gate = keeps;
   }
 
-  /** The messages at the gate that match go on their way; returns how many. */
+  /** Releases the matching messages at the gate and returns their number. */
   letPass(matches: (envelope: Envelope) => boolean): number {
     const waiting = this.#atGate.splice(0);
     const passing = waiting.filter((delivery) => matches(envelopeOf(delivery)));
@@ -267,10 +265,7 @@ export class SimNetwork {
     this.#travel({ ...delivery, message: this.#parse(message) }, link);
   }
 
-  /**
-   * Inside `send` where that is asked for, and not behind a message that waits for a turn of its
-   * own.
-   */
+  /** Delivers inline if configured, unless that would overtake a queued local message. */
   #deliverLocally(delivery: Delivery): void {
     const local = this.#local.get(delivery.sender) ?? { depth: 0, waiting: 0 };
     this.#local.set(delivery.sender, local);
@@ -340,7 +335,7 @@ export class SimNetwork {
     this.#trace({ kind: 'message', atUs, outcome, sentUs, ...envelopeOf(delivery) });
   }
 
-  /** What this message takes longer than usual. */
+  /** The extra latency from a slow recipient or a slow message. */
   #extraUs(link: Link, toMachine: string): number {
     const { slowShare, slowUs } = this.#options;
     const slow = this.#slow.size === 0 ? undefined : this.#slow.get(toMachine);
@@ -373,7 +368,7 @@ export class SimNetwork {
   }
 }
 
-/** Their recipients must take them more than once, and in any order among themselves. */
+/** Message types whose recipients must tolerate duplicates and reordering. Any type may be lost. */
 const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'executor.trigger',
   'scheduler.session',

@@ -38,7 +38,7 @@ describe('simulated store', () => {
     expect(await finish(store.load('a'))).toBeUndefined();
   });
 
-  test('saves land in order, and a crash keeps some first ones and never a half', () => {
+  test('saves land in order, and a crash keeps a prefix of whole saves', () => {
     const outcomes = new Set<string>();
     for (let seed = 0; seed < 60; seed += 1) {
       const disk = new SimDisk();

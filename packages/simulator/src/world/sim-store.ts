@@ -8,10 +8,10 @@ import { drawChance, drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { SimLifetime } from './sim-lifetime.ts';
 
-/** What survives a crash. */
+/** The state that survives a crash. */
 export class SimDisk {
   readonly entries = new Map<string, Uint8Array>();
-  /** What every load and save takes longer than usual, while the disk is slow. */
+  /** The extra latency of every load and save while the disk is slow. */
   extraUs: Range | undefined;
 }
 
@@ -78,10 +78,7 @@ export class SimStore implements Store {
     return Promise.resolve();
   }
 
-  /**
-   * The process died: some of the changes under way, oldest first, reached the disk all the same.
-   * Returns how many did not.
-   */
+  /** Applies a random prefix of the unsynced changes and returns how many were lost. */
   crash(): number {
     while (this.#unsynced.length > 0 && drawChance(this.#options.random, 0.5)) this.#applyOldest();
     const lost = this.#unsynced.length;

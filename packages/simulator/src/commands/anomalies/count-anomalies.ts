@@ -1,7 +1,6 @@
 /**
- * Counts, off-line, the executions of a recorded run that each level would have forbidden
- * (protocols.md 4.1, E6; definitions of correctness.md 6.3 and 6.7). Knows versions and
- * happens-before, and nothing of levels, caches' contents or sessions.
+ * Counts offline the executions of a recorded run that each level would have forbidden
+ * (docs/anomalies.md). It uses only versions and happened-before.
  */
 import { type InvocationId, type Key, must } from '@stormglass/core';
 import { nodeAndAncestors } from '../../schedule/scenario.ts';
@@ -27,9 +26,9 @@ export type AnomalyKind = (typeof anomalyKinds)[number];
 export type Anomalies = ReadonlyMap<AnomalyKind, ReadonlySet<InvocationId>>;
 
 /**
- * When a version is behind a requirement. `older`: a single required write happened after all that
- * the version includes, the form for registers that keep one value and the published one. `strict`:
- * a required write is missing, concurrent ones too, the form for registers that keep siblings.
+ * When a version fails a requirement. `older`: a required write happened after every write in the
+ * version; suits single-value registers. `strict`: any required write is missing, even a concurrent
+ * one; suits registers with siblings.
  */
 export type Behind = 'older' | 'strict';
 

@@ -1,5 +1,5 @@
-// A short form of `npm run anomalies`, skewed so that four hundred executions meet often enough;
-// and the same with defects put back, which the counters must see.
+// A short `npm run anomalies`, skewed so that 400 executions conflict often. The counters must also
+// detect planted defects.
 import {
   type ConsistencyLevel,
   consistencyLevels,

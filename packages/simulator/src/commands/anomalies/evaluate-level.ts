@@ -18,7 +18,7 @@ import {
 import { publishedWorkload, type WorkloadOptions } from './published-workload.ts';
 import { RunRecorder } from './recorded-run.ts';
 
-/** What a level forbids: 0 executions of a run at this level may have one of these, in strict form. */
+/** The anomalies that no execution at each level may show, in strict form. */
 const forbiddenBy: { readonly [L in ConsistencyLevel]: readonly AnomalyKind[] } = {
   lww: [],
   'repeatable-read': ['repeatable-read'],
@@ -28,7 +28,7 @@ const forbiddenBy: { readonly [L in ConsistencyLevel]: readonly AnomalyKind[] } 
   'causal-cut': ['single-key', 'one-cache', 'session', 'read-set'],
 };
 
-/** Executions. */
+/** Numbers of executions. */
 export interface AnomalyCounts {
   readonly ofKind: { readonly [K in AnomalyKind]: number };
   /** Level → executions with any of the kinds that it forbids. */
@@ -37,12 +37,12 @@ export interface AnomalyCounts {
 
 export interface LevelResult {
   readonly level: ConsistencyLevel;
-  /** Those that were answered without a failure. */
+  /** Executions that succeeded. */
   readonly executions: number;
   readonly counts: { readonly [B in Behind]: AnomalyCounts };
   /** Executions that read a version which had replaced a concurrent one that is lost. */
   readonly readersOfLossy: number;
-  /** Of an execution from the scheduler's first message to its last, divided by its functions. */
+  /** Latency per function: from the scheduler's first message to its last, divided by the DAG's size. */
   readonly medianUs: number;
   readonly p99Us: number;
   /** Attempts beyond the first. */
@@ -54,7 +54,7 @@ export interface LevelResult {
 export interface EvaluateOptions {
   /** Called for each execution that is over. */
   readonly onFinished?: ((finished: number) => void) | undefined;
-  /** A test of the counters puts a defect back. */
+  /** Lets tests of the counters plant a defect. */
   readonly strategies?: ProtocolStrategies | undefined;
 }
 

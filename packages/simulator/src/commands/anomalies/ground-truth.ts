@@ -1,9 +1,7 @@
 /**
- * What happened before what in a recorded run: the causal past of every write, from which version
- * every read returned and from the order of functions in their DAGs. One execution is one session;
- * executions are ordered by what they read of each other and by nothing else, because no client
- * carries a session on. Nothing here asks the implementation what depends on what: of its clocks
- * only the identity of versions is used, and of last-writer-wins versions not even that.
+ * The causal past of every write in a recorded run, derived from the versions read and from DAG order.
+ * Each execution is its own session, so only reads order executions. The implementation's dependencies
+ * are never consulted: clocks only identify versions, and LWW versions are identified by value.
  */
 import type { VersionVector } from '@stormglass/contract';
 import { assert, type InvocationId, type Key, must } from '@stormglass/core';
@@ -16,7 +14,7 @@ interface Write {
   readonly clock: readonly (readonly [string, number])[];
 }
 
-/** Whose versions count as `lww` and nothing else is a register of the last writer. */
+/** A version with no writer but `lww` belongs to a last-writer-wins register. */
 const isLastWriterWins = (version: VersionVector): boolean =>
   Object.keys(version).every((writer) => writer === 'lww');
 
@@ -28,7 +26,7 @@ export class GroundTruth {
   readonly #numbers: ReadonlyMap<InvocationId, number>;
   readonly #ofKey = new Map<Key, number[]>();
   readonly #ofValue = new Map<string, number>();
-  /** By write: it, and all writes that happened before it. */
+  /** For each write: itself and its causal past. */
   readonly #pasts: readonly WriteSet[];
   readonly #visible = new Map<RecordedRead, readonly number[]>();
   readonly #known = new Map<RecordedRead, WriteSet>();
@@ -47,7 +45,7 @@ export class GroundTruth {
     const pasts = this.#writes.map(() => this.emptySet());
     this.#pasts = pasts;
     const done = new Set<number>();
-    // Nobody reads a write before storage has it, so the order of merges is an order of causes.
+    // No write is read before storage has it, so merge order is a causal order.
     for (const { invocation } of merges) {
       const number = this.numberOf(invocation);
       const past = must(pasts[number], 'a past of every write');
@@ -78,8 +76,8 @@ export class GroundTruth {
   }
 
   /**
-   * The writes whose effect is in the version that a read returned. Of last-writer-wins versions
-   * exactly the one whose value the function saw, whatever its timestamp claims to have replaced.
+   * The writes contained in the version that a read returned. For an LWW version this is only the write
+   * whose value the function saw.
    */
   visibleIn(read: RecordedRead): readonly number[] {
     const visible = this.#visible.get(read) ?? this.#findVisible(read);
@@ -102,9 +100,8 @@ export class GroundTruth {
   }
 
   /**
-   * The writes of its key that storage had or got and does not know of after a merge.
-   *
-   * @param held by key, the write that a last-writer-wins register holds; updated by this
+   * The writes that a merge lost: stored or incoming, but not in the past of the result.
+   * @param held key → the write that its LWW register holds; updated in place
    */
   lostIn(merge: RecordedMerge, held: Map<Key, number>): readonly number[] {
     const { key, before, after } = merge;

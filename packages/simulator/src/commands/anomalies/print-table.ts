@@ -1,12 +1,12 @@
 /**
- * The anomaly table as text, with everything that it depends on.
+ * Formats the anomaly table and the parameters of its workload.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Scenario } from '../../schedule/scenario.ts';
 import type { LevelResult } from './evaluate-level.ts';
 import { VALUE_BYTES, type WorkloadOptions } from './published-workload.ts';
 
-/** Quoted from memory in protocols.md 4.1, E6; of 4 000 executions, cumulative but for the last. */
+/** Cloudburst's counts for 4,000 executions, quoted from memory. The causal levels are cumulative. */
 const published: { readonly [L in ConsistencyLevel]?: number } = {
   lww: 0,
   'single-key-causal': 904,
@@ -47,7 +47,7 @@ export function describeWorkload(options: WorkloadOptions, scenario: Scenario): 
   ].join('\n');
 }
 
-/** @param results of one refresh interval, one a level, `lww` first */
+/** @param results one per level, `lww` first, all for this refresh interval */
 export function anomalyTable(refreshMs: number, results: readonly LevelResult[]): string {
   const [lww] = results;
   if (lww === undefined) return '';

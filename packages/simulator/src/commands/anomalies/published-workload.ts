@@ -1,8 +1,7 @@
 /**
- * The workload of Cloudburst's published evaluation of consistency (protocols.md 4.1, E5), drawn
- * from a seed: random DAGs over a million keys, closed-loop clients, and a cluster whose service
- * times let executions overlap. Keys are not preloaded: a key that nobody has written is absent,
- * and absence is its initial version.
+ * The workload of Cloudburst's published consistency evaluation, drawn from a seed: random DAGs over a
+ * million keys, closed-loop clients, and service times that let executions overlap. Keys are not
+ * preloaded, so their initial version is absence.
  */
 import { type ConsistencyLevel, type Key, must, type NodeId } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -34,11 +33,11 @@ export interface WorkloadOptions {
   readonly workers: number;
   readonly executorsPerWorker: number;
   readonly storages: number;
-  /** How often caches get what storage pushes. */
+  /** The interval at which pushes from storage reach caches. */
   readonly refreshMs: number;
 }
 
-/** What is known of it; the rest is in {@link publishedScenario}. */
+/** The published parameters. {@link publishedWorkload} adds our service times. */
 export const PUBLISHED_WORKLOAD: WorkloadOptions = {
   seed: '1',
   executions: 4_000,
@@ -75,8 +74,8 @@ export interface PublishedWorkload {
 }
 
 /**
- * Two arguments (a sink of two branches has a third), each a value of a key or an upstream result;
- * the sink is told which key it writes. Returns a value of the same size as those it gets.
+ * Takes two arguments (three where branches join), each a key's value or an upstream result. The sink
+ * also gets a key and a value to write. The result has the size of an argument.
  */
 const step: ScenarioFunction = {
   name: 'step',

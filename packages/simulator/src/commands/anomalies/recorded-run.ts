@@ -1,7 +1,6 @@
 /**
- * What a run of the workload leaves behind for the counters: which version every read of every
- * committed attempt returned, where and in which order, what every execution wrote, and what
- * storage made of it. Taken from the events of the run and from the values that the functions saw.
+ * Records the input of the anomaly counters from a run's events: the reads and the write of every
+ * committed attempt, and the merges in storage.
  */
 import type { RuntimeEvent, VersionVector } from '@stormglass/contract';
 import { type InvocationId, type Key, must, type NodeId, type WorkerId } from '@stormglass/core';
@@ -13,13 +12,13 @@ export interface RecordedRead {
   readonly cache: WorkerId;
   readonly key: Key;
   readonly version: VersionVector;
-  /** What the function got; `undefined` when the key was absent. */
+  /** The value that the function received; `undefined` if the key was absent. */
   readonly value: string | undefined;
 }
 
 export interface RecordedExecution {
   readonly plan: PlannedExecution;
-  /** Of the attempt that was committed, in the order in which they were served. */
+  /** The committed attempt's reads, in the order served. */
   readonly reads: readonly RecordedRead[];
   /** The version that its write made. */
   readonly written: VersionVector;
@@ -50,7 +49,7 @@ type EventOf<Kind extends RuntimeEvent['kind']> = Extract<RuntimeEvent, { kind: 
 
 const attemptOf = (invocation: InvocationId, attempt: number): string => `${invocation}#${attempt}`;
 
-/** Give it every event, in order, and take the run when it is over. */
+/** Call `observe` with every event in order, then `take` once the run has ended. */
 export class RunRecorder {
   readonly #reads = new Map<string, EventOf<'cache.read'>[]>();
   readonly #starts = new Map<string, Map<NodeId, EventOf<'function.started'>>>();

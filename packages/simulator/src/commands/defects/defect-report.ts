@@ -1,5 +1,5 @@
 /**
- * What came of looking for one planted defect, as the threads tell it.
+ * Searches for one planted defect and reports the result as data that a thread can post.
  */
 import { must } from '@stormglass/core';
 import { allDefects } from '../../defects/all-defects.ts';
@@ -28,7 +28,7 @@ interface FoundReport {
   /** Whether nothing more can be left out of it. */
   readonly isMinimal: boolean;
   readonly description: readonly string[];
-  /** For a file that can be run again. */
+  /** The shrunk schedule as a replayable file. */
   readonly text: string;
 }
 

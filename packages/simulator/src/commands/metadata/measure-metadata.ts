@@ -32,7 +32,7 @@ const SCAN_MS = 100;
 export async function measureMetadata(options: MeasureOptions): Promise<MeasuredMetadata> {
   const { workload, level, pace, onFinished } = options;
   const published = publishedWorkload(workload, level).scenario;
-  // Nothing is forgotten in the first lease after a start.
+  // Storage drops no dependency during the first lease after a start.
   const waits = { do: 'wait', durationMs: Math.min(pace.leaseMs, MAX_WAIT_MS) + 1_000 } as const;
   const clients = published.clients.map((steps) => [waits, ...steps]);
   const scenario: Scenario = { ...published, clients, pace };
@@ -72,7 +72,7 @@ export async function measureMetadata(options: MeasureOptions): Promise<Measured
 
 const MAX_WAIT_MS = 60_000;
 
-/** Sees what storage nodes send to caches, and can ask each for all of its keys. */
+/** Intercepts the versions that storage nodes send to caches, and adds one trigger per node to `scans`. */
 function watchStorage(watch: {
   readonly onSent: (capsule: Capsule) => void;
   readonly onScanned: (scanned: MessageOf<'storage.scan-result'>) => void;

@@ -1,6 +1,5 @@
 /**
- * What the metadata of a version takes: all of it but the value, encoded as between a worker and
- * the server.
+ * Measures a version without its value, in the encoding used between worker and server.
  */
 import { type Capsule, dependenciesOf, versionOf } from '@stormglass/core';
 import { FrameEncoder } from '@stormglass/node';
@@ -18,7 +17,7 @@ const withoutValue = (capsule: Capsule): Capsule =>
     ? { ...capsule, writes: capsule.writes.map((write) => ({ ...write, value: null })) }
     : capsule;
 
-/** Field names are sent once a connection, so the first frame does not count. */
+/** Field names are sent once per connection, so the encoder is primed before measuring. */
 export class MetadataMeter {
   readonly #encoder = new FrameEncoder();
   readonly #emptyBytes: number;

@@ -21,7 +21,7 @@ test('an LWW write costs its writer, its timestamp and nothing that grows', () =
   expect(small.bytes).toBeLessThan(names + 8 + 16);
 });
 
-test('what is collected is not in storage any more, and without collection it is', async () => {
+test('dependencies leave storage only if they are collected', async () => {
   const workload = { ...PUBLISHED_WORKLOAD, executions: 80, keys: 20 };
   const measure = (intervalMs: number, leaseMs: number) =>
     measureMetadata({ workload, level: 'causal', pace: { intervalMs, leaseMs } });

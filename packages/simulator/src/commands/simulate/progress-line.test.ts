@@ -12,7 +12,7 @@ function linesOn(stream: { isTTY?: boolean; columns?: number }, timesMs: readonl
   return written;
 }
 
-test('a terminal gets a bar over itself, cut to its width, and taken away in the end', () => {
+test('on a terminal the bar is redrawn in place, truncated and finally cleared', () => {
   const written = linesOn({ isTTY: true, columns: 40 }, [0, 50, 100]);
   const clear = '\r\u001B[2K';
   const bar = `${clear}${'causal [############------------] 50 %  '.slice(0, 39)}`;

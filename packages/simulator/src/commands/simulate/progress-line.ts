@@ -1,12 +1,12 @@
 /**
- * How far a long run is: a bar that is drawn over itself on a terminal, a line now and then elsewhere.
+ * Progress output: a bar redrawn in place on a terminal, an occasional line elsewhere.
  */
 export interface Progress {
   readonly label: string;
   readonly done: number;
   readonly total: number;
   readonly perSecond: number;
-  /** Told where it can be other than 0. */
+  /** Failing seeds so far; omitted by commands that have none. */
   readonly broken?: number | undefined;
 }
 

@@ -1,6 +1,5 @@
 /**
- * What `npm run simulate` does with a schedule that breaks a rule: shrinks it, prints it and what
- * happens in it, and keeps it in a file that `--replay` runs again.
+ * The parts of `npm run simulate` that work on one schedule: shrink, trace and replay.
  */
 import { mkdirSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -15,7 +14,7 @@ import type { TraceStep } from '../../trace/trace-step.ts';
 import { workloadFunctions } from '../../workload/workload.ts';
 
 const FOLDER = '.cache/simulate';
-/** Lines; all of it is in a file. */
+/** Trace lines printed; the full trace goes to a file. */
 const SHOWN_TRACE_MAX = 150;
 
 /** Shrinks a schedule that breaks a rule, and writes it to a file named `name`. */
@@ -67,7 +66,7 @@ async function traceOf(schedule: SeededSchedule): Promise<readonly string[]> {
 
 const textOf = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 
-/** A file that {@link tellShrunk} has written; `undefined`, with a message, where it is none. */
+/** Reads a file written by {@link shrinkAndReport}. On failure, prints why and returns `undefined`. */
 export function readSchedule(path: string): SeededSchedule | undefined {
   // npm runs scripts in the root of the repository, wherever they were called.
   const called = resolve(process.env['INIT_CWD'] ?? '', path);
@@ -81,7 +80,7 @@ export function readSchedule(path: string): SeededSchedule | undefined {
   return undefined;
 }
 
-/** True when it breaks no rule. */
+/** Runs and prints a schedule; returns true if it breaks no rule. */
 export async function replaySchedule(schedule: SeededSchedule): Promise<boolean> {
   const violations = await violationsOf(schedule);
   const sentences = violations.map(({ kind, sentence }) => `  ${kind}: ${sentence}`);

@@ -9,7 +9,7 @@ import { DRAWN_STORAGES, drawScenario } from '../../workload/workload.ts';
 import type { SeedRange } from './sweep-threads.ts';
 import { countSchedule, emptyTally, type Tally } from './tally.ts';
 
-/** The share of schedules in which every message is parsed with its schema. */
+/** One schedule in this many has every message parsed with its schema. */
 const STRICT_EVERY = 64;
 
 const port = must(parentPort, 'this is a thread');

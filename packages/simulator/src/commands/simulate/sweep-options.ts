@@ -13,7 +13,7 @@ export interface SweepOptions {
   readonly isTwice: boolean;
   /** Whether every message of every schedule is parsed with its schema. */
   readonly isStrict: boolean;
-  /** Print what happens in the schedule of this seed, at the first of the levels, instead. */
+  /** Trace this seed at the first level instead of sweeping. */
   readonly tracedSeed: string | undefined;
   /** Whether the first seed of a level that breaks a rule is made smaller. */
   readonly isShrunk: boolean;
@@ -36,7 +36,7 @@ const USAGE = `Usage: npm run simulate -- [options]
 const isLevel = (text: string): text is ConsistencyLevel =>
   consistencyLevels.some((level) => level === text);
 
-/** `undefined` when the command line makes no sense, with the usage written. */
+/** Prints the usage and returns `undefined` if an option's value is invalid. */
 export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions | undefined {
   const { values } = parseArgs({
     args: [...commandLine],

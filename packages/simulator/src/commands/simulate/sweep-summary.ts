@@ -1,12 +1,12 @@
 /**
- * What a sweep says in the end, and what it says of a seed that breaks a rule.
+ * Formats a sweep's summary and its failing seeds.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { BrokenSeed, Tally } from './tally.ts';
 
-/** Of one seed. */
+/** Violations printed per seed. */
 const SHOWN_VIOLATIONS_MAX = 5;
-/** Of one level; the rest are only counted. */
+/** Failing seeds printed per level; the rest are only counted. */
 export const SHOWN_SEEDS_MAX = 10;
 
 const listOf = (counts: ReadonlyMap<string, number>): string =>

@@ -1,6 +1,6 @@
 /**
- * The threads of a sweep: one a core, each with one range of seeds at a time, so that slow seeds
- * hold up nobody.
+ * The thread pool of a sweep. Threads take small ranges of seeds, so slow seeds do not leave cores
+ * idle.
  */
 import { once } from 'node:events';
 import { setFlagsFromString } from 'node:v8';
@@ -11,12 +11,11 @@ import { addTally, emptyTally, type Tally } from './tally.ts';
 
 /** Seeds that a thread gets at a time. */
 const RANGE = 20;
-/** Short-lived objects are all there are; with more room for them they are collected less often. */
+/** Nearly all objects are short-lived, so a larger young generation means fewer collections. */
 const YOUNG_GENERATION_MB = 64;
 /**
- * Of each isolate that is made from now on: it has that room from the start, and collects in its own
- * thread, as helpers would take the core that another thread computes schedules on. The compiler
- * takes it too, so it inlines only a third of what it would: a short sweep is over sooner.
+ * Flags for the threads' isolates: start with a large young generation, and collect without helper
+ * threads, which would compete for the busy cores. Less inlining shortens the compiler's warm-up.
  */
 const V8_FLAGS = [
   '--min-semi-space-size=16',
@@ -39,7 +38,7 @@ export class SweepThreads {
     );
   }
 
-  /** Runs all schedules of one level; `onProgress` hears of every range that is done. */
+  /** Runs all schedules of one level, calling `onProgress` after each range. */
   async run(level: ConsistencyLevel, onProgress: (tally: Tally) => void): Promise<Tally> {
     const { firstSeed, schedules, isTwice, isStrict } = this.#options;
     const sum = emptyTally();

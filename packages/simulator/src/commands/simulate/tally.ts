@@ -1,5 +1,5 @@
 /**
- * What a sweep has seen so far: plain data, so that threads can hand theirs in.
+ * A sweep's running totals, as plain data that threads can post.
  */
 import type { Violation } from '../../checks/violation.ts';
 import type { SimHistory } from '../../history/history.ts';

@@ -1,6 +1,6 @@
 /**
- * What each event of a witness scenario really knew. Knowledge is a bit set of events, handed on by
- * the messages that the simulator delivered and the values that functions got. No version is looked at.
+ * The true causal past of each event in a witness scenario, as a bit set. It is propagated along
+ * delivered messages and returned values, without looking at versions.
  */
 import type { EventRecord, ReadRecord } from '@stormglass/contract';
 import { callAddress, siblingsOf } from '@stormglass/core';
@@ -15,18 +15,18 @@ const labelsIn = (capsule: Capsule): readonly unknown[] =>
     ? siblingsOf(capsule).map(({ value }): unknown => JSON.parse(value!))
     : [];
 
-/** Without the executor. */
+/** A call address without its executor. */
 const shortName = (address: unknown): string =>
   String(address).slice(String(address).indexOf('#') + 1);
 
 export class GroundTruth {
   readonly #testimonies: ReadonlyMap<string, Testimony>;
-  /** What each call, scheduler entry, stored key, result and mail knows by now. */
+  /** The current causal past of each call, invocation, stored key, result and mail. */
   readonly #known = new Map<string, bigint>();
   readonly #operations = new Map<string, number>();
   /** Delivered mail, by channel and number. */
   readonly #mail = new Map<string, unknown>();
-  /** By cache and key: the labels of the last push delivered, and all pushes that it took. */
+  /** Cache and key → the labels in the last push delivered. */
   readonly #delivered = new Map<string, readonly unknown[]>();
   readonly #taken: { place: string; stored: bigint; known: bigint }[] = [];
   /** By `seq`: the event itself and all before it. */
@@ -55,7 +55,7 @@ export class GroundTruth {
     return count;
   }
 
-  /** What storage knew when it had taken the writes with these labels. */
+  /** The causal past of storage after it merged the writes with these labels. */
   #stored(labels: readonly unknown[], key: string): bigint {
     return this.#of(...labels.map((label) => `stored ${shortName(label).split('.')[0]} ${key}`));
   }
@@ -146,7 +146,7 @@ export class GroundTruth {
     );
   }
 
-  /** The writes that a read returned, and the pushes that had brought its cache so far. */
+  /** The causal past that a read gains: the writes returned and the pushes that delivered them. */
   #behind({ key, from, rule }: ReadRecord, labels: readonly unknown[]): bigint {
     const written = this.#of(...labels.map(String));
     if (rule === 'session/own-write') return written;

@@ -16,7 +16,7 @@ import { CALM_SCENARIO } from '../../schedule/scenario.ts';
 import { GroundTruth, type Observation } from './ground-truth.ts';
 import { WITNESSED_KEYS, witnessScenario } from './witness-scenario.ts';
 
-/** Of each of six levels: 1,002 simulations of four runs each. */
+/** Seeds per level: 1,002 simulations of four runs each in total. */
 const SEEDS = 167;
 const ring = new HashRing(CALM_SCENARIO.storages);
 
@@ -40,7 +40,7 @@ async function simulate(seed: string, level: ConsistencyLevel) {
     onDelivery: (to, message) => observations.push({ to, message }),
     trace: (step) => {
       if (step.kind !== 'event' || !isWitnessed(step.event)) return;
-      // A read that is answered after its call was cancelled reaches no function that could testify.
+      // A read answered after its call was cancelled reaches no function that could record it.
       const call = callOf({ ...step.event, seq: 0, at: 0 });
       if (step.event.kind === 'function.finished') ended.add(call);
       if (step.event.kind === 'cache.read' && ended.has(call)) return;

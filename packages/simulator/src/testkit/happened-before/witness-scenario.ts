@@ -1,6 +1,6 @@
 /**
- * Scenarios whose functions write down what they were really given. Every result, mail and written
- * value is the label of the operation that made it, so a value names its origin without any version.
+ * Scenarios whose functions record the values that they receive. Every result, mail and written value
+ * is the label of its operation, so it identifies its origin without a version.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -16,7 +16,7 @@ import { drawChance, drawInteger, drawOne } from '../../world/draws.ts';
 import { callId, put, send, siblings, work, type ScriptRun } from '../../world/script.ts';
 import { seededRandom } from '../../world/seeded-random.ts';
 
-/** For each read, write and send of a call in turn, the labels that it got. */
+/** The labels received by each read, write and send of a call, in order. */
 export type Testimony = (readonly unknown[])[];
 
 export const WITNESSED_KEYS = ['x', 'y', 'z'];
