@@ -1,6 +1,6 @@
 // What `npm start` runs: the server and the programs that it starts, each in a few files of JavaScript.
 // Node takes a third of the time for them that it takes for the sources, from which all else runs.
-import { dirname, relative, resolve } from 'node:path';
+import { basename, dirname, relative, resolve } from 'node:path';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
 
@@ -20,7 +20,7 @@ const nativePackagesStay: Plugin = {
 };
 
 /** The address of a module, and in it the name of a program that the module starts. */
-const address = /new URL\('(?<program>[\w-]+-main)\.ts', import\.meta\.url\)|import\.meta\.url/gu;
+const address = /new URL\('(?<program>[\w./-]+-main)\.ts', import\.meta\.url\)|import\.meta\.url/gu;
 
 /** Modules start programs of the same build, and find every other file where their source finds it. */
 const filesAreFound: Plugin = {
@@ -31,7 +31,7 @@ const filesAreFound: Plugin = {
     const source = JSON.stringify(relative(outputFolder, id));
     const replaced = code.replaceAll(address, (_text, program?: string) => {
       if (program === undefined) return `new URL(${source}, import.meta.url).href`;
-      const fileName = `${program}.js`;
+      const fileName = `${basename(program)}.js`;
       this.emitFile({ type: 'chunk', id: resolve(dirname(id), `${program}.ts`), fileName });
       return `new URL('${fileName}', import.meta.url)`;
     });

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 enableCompileCache(fileURLToPath(new URL('../.cache/compiled', import.meta.url)));
 // Built, it still names lines of its sources.
 process.setSourceMapsEnabled(true);
-const { runServer } = await import('./run-server.ts');
+const { runServer } = await import('./startup/run-server.ts');
 await runServer(process.env);
 // A server that is killed later has no other moment to write it.
 flushCompileCache();

@@ -10,9 +10,9 @@ export {
 } from './cluster/server-roles.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
-export { Gateway, type RegistryChange } from './gateway/gateway.ts';
+export { Gateway, type InvocationRequest, type RegistryChange } from './gateway/gateway.ts';
 export type { KeyWrite, WrittenKey } from './gateway/key-writer.ts';
-export { type Claim, keyReused, IdempotencyLocks } from './idempotency/idempotency-locks.ts';
+export { acceptedIdentity, identifyRequest } from './idempotency/request-identity.ts';
 export {
   ATTEMPT_LEASE_MS,
   BUSY_REPORT_TTL_MS,

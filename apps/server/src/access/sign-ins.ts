@@ -6,7 +6,7 @@ import { createHash, createHmac, randomBytes, randomUUID, timingSafeEqual } from
 import type { IncomingHttpHeaders } from 'node:http';
 import { personDetail, type PersonDetail } from '@stormglass/contract';
 import { storedCodec } from '@stormglass/node';
-import type { Cluster } from '../cluster-port.ts';
+import type { Store } from '@stormglass/runtime';
 import { readCookie } from './sign-in-cookie.ts';
 
 export const SIGN_IN_LIFETIME_MS = 30 * 24 * 60 * 60 * 1_000;
@@ -29,29 +29,29 @@ const expiryMs = ({ until }: PersonDetail): number => Date.parse(until ?? '');
 export const bearerOf = ({ authorization = '' }: IncomingHttpHeaders): string | undefined =>
   /^Bearer (?<token>.+)$/iu.exec(authorization)?.groups?.['token'];
 
-interface SignInSurroundings {
+interface SignInDependencies {
   readonly token: string | undefined;
-  readonly store: Cluster['ownStore'];
+  readonly store: Store;
   readonly nowMs: () => number;
   readonly warn: (error: unknown, message: string) => void;
 }
 
 export class SignIns {
   readonly hasToken: boolean;
-  readonly #world: SignInSurroundings;
+  readonly #deps: SignInDependencies;
   readonly #tokenDigest: Buffer;
   /** By their key in the store, oldest first. */
   #people = new Map<string, PersonDetail>();
   readonly #signOutListeners = new Set<() => void>();
 
-  constructor(world: SignInSurroundings) {
-    this.#world = world;
-    this.hasToken = world.token !== undefined;
-    this.#tokenDigest = digest(world.token ?? '');
+  constructor(deps: SignInDependencies) {
+    this.#deps = deps;
+    this.hasToken = deps.token !== undefined;
+    this.#tokenDigest = digest(deps.token ?? '');
   }
 
   async load(): Promise<void> {
-    const { store, warn } = this.#world;
+    const { store, warn } = this.#deps;
     const people: [string, PersonDetail][] = [];
     for (const { key, bytes } of await store.scan({
       prefix: PREFIX,
@@ -77,11 +77,11 @@ export class SignIns {
     const bearer = bearerOf(headers);
     if (bearer !== undefined) return this.isToken(bearer) ? OWNER : undefined;
     const person = this.#people.get(this.#keyOf(readCookie(headers)));
-    return person !== undefined && expiryMs(person) > this.#world.nowMs() ? person : undefined;
+    return person !== undefined && expiryMs(person) > this.#deps.nowMs() ? person : undefined;
   }
 
   async signIn(name = OWNER.name): Promise<{ person: PersonDetail; cookie: string }> {
-    const { store, nowMs, warn } = this.#world;
+    const { store, nowMs, warn } = this.#deps;
     const cookie = randomBytes(COOKIE_BYTES).toString('base64url');
     const until = new Date(nowMs() + SIGN_IN_LIFETIME_MS).toISOString();
     const person = { ...OWNER, person: randomUUID(), name, until };
@@ -100,7 +100,7 @@ export class SignIns {
     const key = this.#keyOf(readCookie(headers));
     if (!this.#people.delete(key)) return;
     for (const listener of this.#signOutListeners) listener();
-    await this.#world.store.remove([key]);
+    await this.#deps.store.remove([key]);
   }
 
   readonly onSignOut = (listener: () => void): void => {
@@ -114,7 +114,7 @@ export class SignIns {
   #dropOldest(): readonly string[] {
     const dropped: string[] = [];
     for (const [key, person] of this.#people) {
-      if (this.#people.size <= SIGN_INS_MAX && expiryMs(person) > this.#world.nowMs()) break;
+      if (this.#people.size <= SIGN_INS_MAX && expiryMs(person) > this.#deps.nowMs()) break;
       this.#people.delete(key);
       dropped.push(key);
     }

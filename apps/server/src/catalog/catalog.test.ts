@@ -1,7 +1,7 @@
 // Versions and renames, through the routes.
-import { expect, test } from 'vitest';
-import { MemoryCluster } from '../testkit/memory-cluster.ts';
+import { expect, test, vi } from 'vitest';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
+import { startTestCluster } from '../testkit/test-cluster.ts';
 
 const get = async ({ send }: TestApp, path: string) =>
   (await send('GET', `/api/v1/${path}`)).json();
@@ -62,18 +62,21 @@ test('a version from before one of its functions was renamed can be restored', a
   expect((await get(server, 'dags/composition/versions/1')).nodes[1].function).toBe('power');
 });
 
-test.each(['putFunction', 'putDag', 'deleteFunction'] as const)(
+test.each(['put-function', 'put-dag', 'delete-function'] as const)(
   'a rename that ended at %s is finished by the next start',
   async (step) => {
-    const cluster = new MemoryCluster();
+    const cluster = await startTestCluster();
     await using first = await makeTestApp({ cluster });
     await first.registerComposition();
-    const works = cluster[step];
-    Object.assign(cluster, { [step]: () => Promise.reject(new Error('killed')) });
+    const register = cluster.gateway.register.bind(cluster.gateway);
+    vi.spyOn(cluster.gateway, 'register').mockImplementation((change) =>
+      change.type === step ? Promise.reject(new Error('killed')) : register(change),
+    );
     await using dying = await makeTestApp({ cluster });
     expect((await rename(dying, 'functions/square', 'power')).statusCode).toBe(500);
-    Object.assign(cluster, { [step]: works });
-    await using server = await makeTestApp({ cluster });
+    await using server = await makeTestApp({
+      cluster: await startTestCluster({ restarts: cluster }),
+    });
     expect((await get(server, 'functions')).functions).toMatchObject([
       { name: 'increment' },
       { name: 'power' },

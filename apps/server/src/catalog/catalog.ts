@@ -17,18 +17,24 @@ import {
 import { storedCodec } from '@stormglass/node';
 import { dag as dagSchema, functionDefinition, ignoreRefusal } from '@stormglass/runtime';
 import * as z from 'zod';
-import type { Cluster, DagDraft, FunctionDraft, Registration } from '../cluster-port.ts';
-import type { InvocationTarget } from '../invocations/invocation-record.ts';
+import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
 import {
+  type Definition,
   Definitions,
   etagOfDefinition,
   idOf,
   mustSucceed,
   newId,
   referenceTo,
-  type Definition,
+  type Registration,
 } from './definitions.ts';
-import { makeProgram, type DefinitionKind, type Program } from './program.ts';
+import type { DagDraft, FunctionDraft } from './drafts.ts';
+import {
+  type DefinitionKind,
+  type InvocationTarget,
+  makeProgram,
+  type Program,
+} from './program.ts';
 
 const RENAME_KEY = 'rename';
 const RENAME_BYTES_MIN = 64 * 1024;
@@ -72,13 +78,13 @@ export class Catalog {
   constructor(cluster: Cluster, nowMs: () => number) {
     this.#cluster = cluster;
     this.#nowMs = nowMs;
+    const { registry } = cluster.scheduler;
     this.dags = new Definitions(
       'dag',
       {
-        all: cluster.dags,
-        find: cluster.findDag,
-        put: cluster.putDag,
-        remove: cluster.deleteDag,
+        all: () => registry.dags(),
+        find: (name) => registry.dag(name),
+        changeOf: (dag) => ({ type: 'put-dag', dag }),
         parse: (stored) => dagSchema.parse(stored),
       },
       cluster,
@@ -86,10 +92,9 @@ export class Catalog {
     this.functions = new Definitions(
       'function',
       {
-        all: cluster.functions,
-        find: cluster.findFunction,
-        put: cluster.putFunction,
-        remove: cluster.deleteFunction,
+        all: () => registry.functions(),
+        find: (name) => registry.function(name),
+        changeOf: (definition) => ({ type: 'put-function', definition }),
         parse: (stored) => functionDefinition.parse(stored),
       },
       cluster,
@@ -169,7 +174,7 @@ export class Catalog {
         return fail({ type: 'name-taken', detail, [kind]: to });
       }
       const intent = { kind, from, to };
-      const refused = this.#cluster.disk?.reserve(this.#bytesOf(intent));
+      const refused = this.#cluster.folder?.reserve(this.#bytesOf(intent));
       if (refused !== undefined) return fail(refused);
       await this.#cluster.ownStore.save([{ key: RENAME_KEY, bytes: renameCodec.encode(intent) }]);
       await this.#finish(intent);
@@ -180,8 +185,8 @@ export class Catalog {
   /** Of any kind, but between changes, so that none is dropped while it is saved anew. */
   dropDamaged(): Promise<readonly string[]> {
     return this.#change(async () => {
-      const damaged = this.#cluster.disk?.damaged() ?? [];
-      await this.#cluster.disk?.drop(damaged);
+      const damaged = this.#cluster.folder?.damaged() ?? [];
+      await dropDamagedRecords(this.#cluster, damaged);
       return damaged;
     });
   }
@@ -258,7 +263,7 @@ export class Catalog {
     const users =
       kind === 'dag'
         ? []
-        : this.#cluster.dags().filter(({ nodes }) => nodes.some((node) => node.function === from));
+        : this.dags.all().filter(({ nodes }) => nodes.some((node) => node.function === from));
     return (
       RENAME_BYTES_MIN + 2 * Buffer.byteLength(JSON.stringify([this.of(kind).named(from), users]))
     );
@@ -269,7 +274,7 @@ export class Catalog {
     this.#unfinished = { kind, from, to };
     const definitions = this.of(kind);
     await definitions.beginRename(from, to);
-    for (const dag of kind === 'function' ? this.#cluster.dags() : []) {
+    for (const dag of kind === 'function' ? this.dags.all() : []) {
       if (dag.nodes.every((node) => node.function !== from)) continue;
       const nodes = dag.nodes.map((node) =>
         node.function === from ? { ...node, function: to } : node,

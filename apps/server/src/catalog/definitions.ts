@@ -3,10 +3,23 @@
  * earlier versions and former names are in the server's own store. Changes must come one at a time.
  */
 import { randomBytes } from 'node:crypto';
-import type { Dag, Failure, FunctionDefinition, Result } from '@stormglass/core';
+import {
+  type Dag,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
-import { ignoreRefusal, type Store, storeKeyOf, StoreRefusal } from '@stormglass/runtime';
-import type { Cluster, Disk, Registration } from '../cluster-port.ts';
+import {
+  ignoreRefusal,
+  type RegistryChange,
+  type Store,
+  storeKeyOf,
+  StoreRefusal,
+} from '@stormglass/runtime';
+import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
 import { describeDamage } from '../data/open-stores.ts';
 import type { DefinitionKind, VersionReference } from './program.ts';
 
@@ -28,12 +41,17 @@ export const referenceTo = (definition: Definition): VersionReference => ({
   version: definition.version,
 });
 
-interface Registry<T> {
+export interface Registration {
+  readonly version: number;
+  /** False when it replaced one of the same name. */
+  readonly created: boolean;
+}
+
+interface RegistryAccess<T> {
   readonly all: () => readonly T[];
   readonly find: (name: string) => T | undefined;
   /** Version 0 stands for the next one. */
-  readonly put: (definition: T) => Promise<Result<Registration>>;
-  readonly remove: (name: string) => Promise<Result<undefined>>;
+  readonly changeOf: (definition: T) => RegistryChange;
   readonly parse: (stored: unknown) => T;
 }
 
@@ -43,18 +61,18 @@ const SCAN_BYTES_MAX = 1024 * 1024;
 
 export class Definitions<T extends Definition> {
   readonly kind: DefinitionKind;
-  readonly #registry: Registry<T>;
+  readonly #registry: RegistryAccess<T>;
   readonly #store: Store;
-  readonly #disk: Disk | undefined;
+  readonly #cluster: Cluster;
   readonly #codec: ReturnType<typeof storedCodec<T>>;
   /** Former name → id. */
   readonly #aliases = new Map<string, string>();
 
-  constructor(kind: DefinitionKind, registry: Registry<T>, { ownStore, disk }: Cluster) {
+  constructor(kind: DefinitionKind, registry: RegistryAccess<T>, cluster: Cluster) {
     this.kind = kind;
     this.#registry = registry;
-    this.#store = ownStore;
-    this.#disk = disk;
+    this.#store = cluster.ownStore;
+    this.#cluster = cluster;
     this.#codec = storedCodec(registry.parse);
   }
 
@@ -68,10 +86,12 @@ export class Definitions<T extends Definition> {
     }
   }
 
-  /** The one that has this name now. */
-  named(name: string): T | undefined {
-    return this.#registry.find(name);
+  all(): readonly T[] {
+    return this.#registry.all();
   }
+
+  /** Looks up by current name only. An unchanged definition is the same object at every call. */
+  readonly named = (name: string): T | undefined => this.#registry.find(name);
 
   /** By its name, or by a former one that nobody has taken since. */
   find(name: string): T | undefined {
@@ -84,7 +104,7 @@ export class Definitions<T extends Definition> {
   /** Why one that was saved under this name is not found. */
   damageOf(name: string): Failure | undefined {
     const storeKey = this.#registryKey(name);
-    if (this.#disk?.damaged().includes(storeKey) !== true) return undefined;
+    if (this.#cluster.folder?.damaged().includes(storeKey) !== true) return undefined;
     return { type: 'damaged-record', detail: describeDamage(storeKey), [this.kind]: name };
   }
 
@@ -119,20 +139,24 @@ export class Definitions<T extends Definition> {
   async put(definition: T): Promise<Result<Registration>> {
     const { name } = definition;
     await this.archive(this.named(name));
-    const registered = await this.#registry.put(definition);
-    if (registered.ok && this.#aliases.delete(name))
+    const { failure, version, created } = await this.#cluster.gateway.register(
+      this.#registry.changeOf(definition),
+    );
+    if (failure !== undefined) return fail(failure);
+    if (this.#aliases.delete(name))
       await this.#store.remove([this.#aliasKey(name)]).catch(ignoreRefusal);
-    return registered;
+    return succeed({ version, created });
   }
 
   /** Its versions stay, for the runs that ran them. */
   async remove(name: string): Promise<Result<undefined>> {
     if (this.named(name) === undefined && this.damageOf(name) !== undefined) {
-      await this.#disk?.drop([this.#registryKey(name)]);
+      await dropDamagedRecords(this.#cluster, [this.#registryKey(name)]);
       return { ok: true, value: undefined };
     }
     await this.archive(this.named(name));
-    return this.#registry.remove(name);
+    const { failure } = await this.#cluster.gateway.register({ type: `delete-${this.kind}`, name });
+    return failure === undefined ? succeed(undefined) : fail(failure);
   }
 
   /** Registers it under a second name too, to which the first leads once that is removed. */

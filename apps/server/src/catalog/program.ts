@@ -1,6 +1,7 @@
 /**
  * Which versions a run ran: that of its DAG or function, and those of the DAG's functions.
  */
+import { type Dag, type FunctionName } from '@stormglass/core';
 export type DefinitionKind = 'dag' | 'function';
 
 export interface VersionReference {
@@ -39,3 +40,7 @@ export function parseProgram(text: string): Program {
   for (let at = 4; at < words.length; at += 3) functions.push(referenceAt(at));
   return { kind: words[0] === 'dag' ? 'dag' : 'function', ...referenceAt(1), functions, text };
 }
+
+export type InvocationTarget =
+  | { readonly kind: 'dag'; readonly dag: Dag }
+  | { readonly kind: 'function'; readonly name: FunctionName };

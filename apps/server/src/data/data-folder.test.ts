@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { monotonicNs, systemClock } from '@stormglass/node';
 import { pino } from 'pino';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { Conditions } from '../conditions.ts';
+import { Conditions } from './conditions.ts';
 import { DataFolder } from './data-folder.ts';
 import type { FolderSettings } from './open-stores.ts';
 

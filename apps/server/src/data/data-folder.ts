@@ -12,13 +12,13 @@ import {
   StoreRefusal,
 } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import { CannotStart } from '../cannot-start.ts';
-import type { Conditions } from '../conditions.ts';
+import { CannotStart } from '../config/cannot-start.ts';
+import type { Conditions } from './conditions.ts';
 import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
 import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
 import { DAMAGE_REMEDY, NODES_FOLDER, openStores, type FolderSettings } from './open-stores.ts';
 import { OWN_STORE, renewMarks, type OpenStore } from './store-marks.ts';
-import { latestTime, readTimeFloor, savingTimeFloor } from './time-floor.ts';
+import { latestTime, readTimeFloor, savingTimeFloor } from './time-watermark.ts';
 
 const ENTRIES = [OWN_STORE, NODES_FOLDER, 'history', LOCK_FILE, PID_FILE];
 const WATCH_INTERVAL_MS = 500;

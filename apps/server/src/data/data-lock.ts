@@ -7,7 +7,7 @@
 import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { CannotStart } from '../cannot-start.ts';
+import { CannotStart } from '../config/cannot-start.ts';
 import { identityOf, orUndefined } from './files.ts';
 
 export const LOCK_FILE = 'server.lock';

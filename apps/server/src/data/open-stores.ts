@@ -8,8 +8,8 @@ import type { StorageId } from '@stormglass/core';
 import { dataFileOf, faultOfLmdbFile, openLmdbStore, storedCodec } from '@stormglass/node';
 import { describeStoreKey, recordCheckOf } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import { CannotStart } from '../cannot-start.ts';
-import type { Config } from '../config.ts';
+import { CannotStart } from '../config/cannot-start.ts';
+import type { Config } from '../config/config.ts';
 import { orUndefined, sizeOf } from './files.ts';
 import { belongsTo, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
 

@@ -74,17 +74,17 @@ async function expectedSentence(): Promise<string> {
   );
 }
 
-test('timeline: posts, a reply to one of them, and two readers', async () => {
+test('timeline: last writer wins loses one of two concurrent posts', async () => {
   await using server = await makeTestApp();
   const run = await open(server, 'timeline');
   const { result } = await run();
-  expect(result).toMatchObject({ siblings: 1, lost: [] });
+  expect(result).toMatchObject({ siblings: 1, lost: [expect.stringMatching(/^ann-2-/u)] });
   const keys = (await server.send('GET', '/api/v1/keys?prefix=post:ann')).json().keys;
   expect(keys.map(({ key }: { key: string }) => key)).toEqual([
     'post:ann-1-hello',
+    'post:ann-2-pictures-of-the-storm',
     'post:ann-2-storm-over-the-bay',
     'post:ann-2-storm-over-the-bay-reply-1',
-    'post:ann-3-pictures-of-the-storm',
   ]);
   await run();
 });

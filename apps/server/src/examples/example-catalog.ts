@@ -23,7 +23,7 @@ export interface ExampleCatalog {
 const definitions: readonly ExampleDefinition[] = [composition, weather, timeline];
 
 export function makeExampleCatalog(
-  cluster: Destination,
+  destination: Destination,
   analyze: FunctionAnalyzer,
 ): ExampleCatalog {
   // One at a time: a class that presses the same card gets one copy.
@@ -40,7 +40,9 @@ export function makeExampleCatalog(
     install: (id, restoresKeys) => {
       const definition = definitions.find((candidate) => candidate.id === id);
       if (definition === undefined) return Promise.resolve(undefined);
-      const installed = last.then(() => installExample(cluster, analyze, definition, restoresKeys));
+      const installed = last.then(() =>
+        installExample(destination, analyze, definition, restoresKeys),
+      );
       last = installed.catch(() => undefined);
       return installed;
     },

@@ -5,32 +5,34 @@
 import { readFile } from 'node:fs/promises';
 import { dagBody, type ExampleInstalled } from '@stormglass/contract';
 import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
-import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import type { Gateway } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
-import type { Cluster, DagDraft, FunctionDraft } from '../cluster-port.ts';
-import { draftOf } from '../routes/dag-body.ts';
+import { type DagDraft, draftOf, type FunctionDraft } from '../catalog/drafts.ts';
+import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { ExampleDefinition } from './example-definition.ts';
 
-export type Destination = Pick<Cluster, 'findDag' | 'findFunction' | 'getKey' | 'writeKey'> &
-  Pick<Catalog, 'putDag' | 'putFunction'>;
+export interface Destination {
+  readonly catalog: Catalog;
+  readonly gateway: Gateway;
+}
 
-interface Registry<Draft> {
+interface DraftRegistry<Draft> {
   readonly find: (name: string) => Draft | undefined;
   readonly put: (draft: Draft, precondition: Precondition) => Promise<Result<unknown>>;
   /** The same for two that do the same. */
   readonly fingerprint: (draft: Draft) => string;
 }
 
-const functionsIn = (cluster: Destination): Registry<FunctionDraft> => ({
-  find: cluster.findFunction,
-  put: cluster.putFunction,
+const functionsIn = ({ catalog }: Destination): DraftRegistry<FunctionDraft> => ({
+  find: catalog.functions.named,
+  put: catalog.putFunction,
   fingerprint: ({ source, timeoutMs, memoryMb }) => JSON.stringify([source, timeoutMs, memoryMb]),
 });
 
 /** To move a node is no change. */
-const dagsIn = (cluster: Destination): Registry<DagDraft> => ({
-  find: cluster.findDag,
-  put: cluster.putDag,
+const dagsIn = ({ catalog }: Destination): DraftRegistry<DagDraft> => ({
+  find: catalog.dags.named,
+  put: catalog.putDag,
   fingerprint: ({ nodes, edges, consistency = 'lww', timeoutMs }) =>
     JSON.stringify([
       nodes.map((node) => `${node.id} ${node.function}`).toSorted(),
@@ -42,7 +44,7 @@ const dagsIn = (cluster: Destination): Registry<DagDraft> => ({
 
 /** Answers with the name under which the draft is registered. */
 async function register<Draft extends { readonly name: string }>(
-  { find, put, fingerprint }: Registry<Draft>,
+  { find, put, fingerprint }: DraftRegistry<Draft>,
   draft: Draft,
 ): Promise<Result<string>> {
   for (let number = 1; ; number += 1) {
@@ -64,15 +66,14 @@ const functionName = (file: string): string =>
 
 /** Keys cannot be copied, for the functions name them. Answers with those that stay changed. */
 async function installKeys(
-  cluster: Destination,
+  destination: Destination,
   { entries, writtenPrefix }: ExampleDefinition,
   restores: boolean,
 ): Promise<Result<Key[]>> {
   const changed: Key[] = [];
   for (const [key, value] of await entries()) {
-    const held = await cluster.getKey(key);
-    if (!held.ok) return held;
-    const present = held.value && valueOf(held.value);
+    const capsule = await destination.gateway.get(key);
+    const present = capsule && valueOf(capsule);
     const delivered = JSON.stringify(value);
     if (present !== undefined) {
       if (present === delivered || (writtenPrefix !== undefined && key.startsWith(writtenPrefix)))
@@ -82,14 +83,14 @@ async function installKeys(
         continue;
       }
     }
-    const written = await cluster.writeKey({ key, value: delivered });
+    const written = await destination.gateway.write({ key, value: delivered });
     if (!written.ok) return written;
   }
   return succeed(changed);
 }
 
 export async function installExample(
-  cluster: Destination,
+  destination: Destination,
   analyze: FunctionAnalyzer,
   definition: ExampleDefinition,
   restoresKeys: boolean,
@@ -100,18 +101,18 @@ export async function installExample(
     const analyzed = await analyze({ name: functionName(file), source, version: 0 });
     if (!analyzed.ok) return analyzed;
     const { version: _unversioned, ...draft } = analyzed.value;
-    const name = await register(functionsIn(cluster), draft);
+    const name = await register(functionsIn(destination), draft);
     if (!name.ok) return name;
     names.set(draft.name, name.value);
   }
-  const changed = await installKeys(cluster, definition, restoresKeys);
+  const changed = await installKeys(destination, definition, restoresKeys);
   if (!changed.ok) return changed;
   const body = dagBody.parse(definition.body);
   const nodes = body.nodes.map(({ id, function: name }) => ({
     id,
     function: names.get(name) ?? name,
   }));
-  const dag = await register(dagsIn(cluster), draftOf(definition.dag, { ...body, nodes }));
+  const dag = await register(dagsIn(destination), draftOf(definition.dag, { ...body, nodes }));
   if (!dag.ok) return dag;
   return succeed({
     dag: dag.value,

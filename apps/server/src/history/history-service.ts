@@ -7,7 +7,7 @@ import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
 import { Database } from './database.ts';
-import type { KeyPastQuery } from './key-past.ts';
+import type { KeyPastQuery } from './key-versions.ts';
 import type { RunFilter } from './run-filter.ts';
 import type { RunRecord } from './run-record.ts';
 

@@ -24,10 +24,10 @@ const BLOCK_LENGTH_MAX = 512 * 1024;
 /** Characters on their way to the disk. Beyond it blocks are lost, as answers must not wait. */
 const BACKLOG_LENGTH_MAX = 256 * 1024 * 1024;
 
-export interface HistorySurroundings {
+export interface HistoryDependencies {
   /** When `at` of events was 0, in milliseconds since 1970. */
   readonly epochMs: number;
-  readonly onKept: (ids: readonly InvocationId[]) => void;
+  readonly onRecorded: (ids: readonly InvocationId[]) => void;
   /** What is wrong and what to do; `undefined` when nothing is. */
   readonly onCondition: (detail: string | undefined) => void;
 }
@@ -37,8 +37,8 @@ const DRIFT_MS_MIN = 250;
 
 const REOPEN_MS = 5_000;
 
-export class History {
-  readonly #world: HistorySurroundings;
+export class RunHistory {
+  readonly #deps: HistoryDependencies;
   /** `undefined` where nothing is recorded. */
   #thread: { readonly worker: Worker; readonly service: BirpcReturn<HistoryService> } | undefined;
   #bytesMax = 0;
@@ -55,13 +55,13 @@ export class History {
   #health: HistoryHealth | undefined;
   #reopen: NodeJS.Timeout | undefined;
 
-  constructor(world: HistorySurroundings) {
-    this.#world = world;
+  constructor(deps: HistoryDependencies) {
+    this.#deps = deps;
   }
 
   /** Where the file cannot be opened, the failure is reported and the server runs without a history. */
   async open(settings: HistorySettings): Promise<void> {
-    const health = (this.#health ??= new HistoryHealth(settings.path, this.#world.onCondition));
+    const health = (this.#health ??= new HistoryHealth(settings.path, this.#deps.onCondition));
     try {
       await this.#startThread(settings, health);
       health.onOpened();
@@ -195,14 +195,14 @@ export class History {
     if (Math.abs(driftMs - this.#driftMs) > DRIFT_MS_MIN) this.#driftMs = driftMs;
     const clocks = {
       driftMs: this.#driftMs,
-      epochMs: this.#world.epochMs,
+      epochMs: this.#deps.epochMs,
       closedMs: Date.now(),
       lastOrdinal: this.#lastOrdinal,
     };
     void this.#thread.service
       .append(block.close(clocks))
       .then(
-        () => this.#onKept(ended),
+        () => this.#onRecorded(ended),
         (error: unknown) => this.#onLost(ended, error),
       )
       .finally(() => {
@@ -211,10 +211,10 @@ export class History {
       });
   };
 
-  #onKept(ids: readonly InvocationId[]): void {
+  #onRecorded(ids: readonly InvocationId[]): void {
     if (this.#isFailing) this.#health?.onWritten();
     this.#isFailing = false;
-    this.#world.onKept(ids);
+    this.#deps.onRecorded(ids);
   }
 
   #onLost(ids: readonly InvocationId[], error: unknown): void {

@@ -12,7 +12,7 @@ import { prefersMsgpack } from './header-list.ts';
 import { mapInSlices } from './map-in-slices.ts';
 import { problemOf } from './problem-document.ts';
 
-export type Answer =
+export type HttpAnswer =
   | {
       readonly kind: 'json';
       readonly status: number;
@@ -26,22 +26,22 @@ export type Answer =
   | { readonly kind: 'problem'; readonly problem: Problem }
   | { readonly kind: 'empty'; readonly headers?: Readonly<Record<string, string>> };
 
-export const NO_CONTENT: Answer = { kind: 'empty' };
+export const NO_CONTENT: HttpAnswer = { kind: 'empty' };
 
 export const jsonText = (
   status: number,
   text: string,
   headers?: Readonly<Record<string, string>>,
-): Answer => ({ kind: 'json', status, text, headers });
+): HttpAnswer => ({ kind: 'json', status, text, headers });
 
-export const json = (status: number, value: unknown): Answer =>
+export const json = (status: number, value: unknown): HttpAnswer =>
   jsonText(status, JSON.stringify(value));
 
-export const refuse = (problem: Problem): Answer => ({ kind: 'problem', problem });
-export const refuseFailure = (failure: Failure): Answer => refuse(problemOf(failure));
+export const refuse = (problem: Problem): HttpAnswer => ({ kind: 'problem', problem });
+export const refuseFailure = (failure: Failure): HttpAnswer => refuse(problemOf(failure));
 
 /** The answer of `then` for a success, the problem for a failure. */
-export const answerResult = <T>(result: Result<T>, then: (value: T) => Answer): Answer =>
+export const answerResult = <T>(result: Result<T>, then: (value: T) => HttpAnswer): HttpAnswer =>
   result.ok ? then(result.value) : refuseFailure(result.failure);
 
 const RETRY_AFTER_SECONDS = '1';
@@ -76,9 +76,8 @@ async function encodeInSlices(text: string): Promise<readonly Buffer[]> {
   return mapInSlices(starts, (start, index) => Buffer.from(text.slice(start, starts[index + 1])));
 }
 
-/** Whether a call is answered with 200 or 202 depends on `Prefer`. */
-function addVary({ method }: FastifyRequest, reply: FastifyReply): void {
-  const names = method === 'POST' ? 'Accept, Prefer' : 'Accept';
+/** Adds request headers on which the answer depends to `Vary`. */
+export function addVary(reply: FastifyReply, names: string): void {
   const before = reply.getHeader('vary');
   reply.header('vary', before === undefined ? names : `${String(before)}, ${names}`);
 }
@@ -87,7 +86,7 @@ function addVary({ method }: FastifyRequest, reply: FastifyReply): void {
 export function sendAnswer(
   request: FastifyRequest,
   reply: FastifyReply,
-  answer: Answer,
+  answer: HttpAnswer,
   codec: BodyCodec,
 ): void | Promise<void> {
   switch (answer.kind) {
@@ -110,7 +109,8 @@ export function sendAnswer(
           .headers({ 'x-content-type-options': 'nosniff', ...answer.headers });
         reply.header('content-type', type).send(body);
       };
-      addVary(request, reply);
+      // `Prefer` decides whether an invocation is answered with 200 or 202.
+      addVary(reply, request.method === 'POST' ? 'Accept, Prefer' : 'Accept');
       if (answer.isProblem === true || !prefersMsgpack(request.headers.accept)) {
         const type = answer.isProblem === true ? PROBLEM_TYPE : 'application/json; charset=utf-8';
         if (answer.text.length > AT_ONCE_LENGTH_MAX) {

@@ -6,7 +6,7 @@ import { compiledOnUse } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
-import { refuse, sendAnswer, type Answer } from './answer.ts';
+import { refuse, sendAnswer, type HttpAnswer } from './answer.ts';
 import type { BodyCodec } from './body-codec.ts';
 import { schemaProblem } from './problem-document.ts';
 import type { BodyToRead, ValuePath } from './read-body.ts';
@@ -58,7 +58,7 @@ export interface Endpoint extends EndpointDescription {
   readonly run: (request: FastifyRequest) => Handled;
 }
 
-type Handled = Answer | Promise<Answer>;
+type Handled = HttpAnswer | Promise<HttpAnswer>;
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
@@ -174,7 +174,7 @@ export function addEndpoint(
     config: { valuePath, takesSource, ignoredFields },
     handler: (request, reply) => {
       const answer = run(request);
-      const send = (value: Answer): void | Promise<void> =>
+      const send = (value: HttpAnswer): void | Promise<void> =>
         sendAnswer(request, reply, value, codec);
       const sent = answer instanceof Promise ? answer.then(send) : send(answer);
       sent?.catch((error: unknown) => {

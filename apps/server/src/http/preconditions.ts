@@ -2,7 +2,7 @@
  * `ETag`, `If-Match` and `If-None-Match` as they stand in headers.
  */
 import type { EntityTags, Failure, Precondition } from '@stormglass/core';
-import { jsonText, type Answer } from './answer.ts';
+import { jsonText, type HttpAnswer } from './answer.ts';
 import type { EndpointInput } from './endpoint.ts';
 import { problemOf } from './problem-document.ts';
 
@@ -32,11 +32,13 @@ export function preconditionOf({ header }: EndpointInput): Precondition | undefi
 export const etagHeader = (etag: string | undefined): Readonly<Record<string, string>> =>
   etag === undefined ? {} : { etag: `"${etag}"` };
 
-export const tagged = (status: number, resource: { readonly etag?: string | undefined }): Answer =>
-  jsonText(status, JSON.stringify(resource), etagHeader(resource.etag));
+export const tagged = (
+  status: number,
+  resource: { readonly etag?: string | undefined },
+): HttpAnswer => jsonText(status, JSON.stringify(resource), etagHeader(resource.etag));
 
 /** @param current what a GET of the resource answers now; its text is spliced in, as it may be long */
-export function conflictAnswer(failure: Failure, current: Answer): Answer {
+export function conflictAnswer(failure: Failure, current: HttpAnswer): HttpAnswer {
   const problem = problemOf(failure);
   const { text, headers } = current.kind === 'json' ? current : { text: 'null', headers: {} };
   const spliced = `${JSON.stringify(problem).slice(0, -1)},"current":${text}}`;

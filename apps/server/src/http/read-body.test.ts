@@ -46,7 +46,7 @@ test('a value may be nested 500 levels deep at every door, and no deeper', async
 
 test('a value that was stored before there was a limit is read in both formats', async () => {
   await using server = await makeTestApp();
-  await server.cluster.writeKey({ key: 'old', value: nested(1_400) });
+  await server.cluster.gateway.write({ key: 'old', value: nested(1_400) });
   const read = (accept: string) =>
     server.app.inject({ method: 'GET', url: '/api/v1/keys/old', headers: { accept } });
   expect((await read('application/json')).body).toContain(nested(1_400));
@@ -85,7 +85,7 @@ test.each([10, MEGABYTE])(
   'an answer of %d bytes that cannot be written is a 500 for its request alone',
   async (length) => {
     await using server = await makeTestApp();
-    await server.cluster.writeKey({ key: 'broken', value: `no JSON${' '.repeat(length)}` });
+    await server.cluster.gateway.write({ key: 'broken', value: `no JSON${' '.repeat(length)}` });
     const headers = { accept: MSGPACK };
     const answer = await server.send('GET', '/api/v1/keys/broken', undefined, headers);
     expect(answer.statusCode).toBe(500);

@@ -5,8 +5,14 @@
  * Values of users come out as JSON text, the form in which they travel and are stored, so that
  * nobody has to walk through them again.
  */
-import { decodeText, parseJsonText, type ProblemType, setOwn } from '@stormglass/core';
-import { digestOf } from '../invocations/request-digests.ts';
+import { createHash } from 'node:crypto';
+import {
+  canonicalJson,
+  decodeText,
+  parseJsonText,
+  type ProblemType,
+  setOwn,
+} from '@stormglass/core';
 import { unpackToJsonForm } from './msgpack.ts';
 
 /** As deep as what functions return and write: `DEPTH_MAX` of their bridge. */
@@ -163,6 +169,9 @@ function encodeValues(part: unknown, path: ValuePath, depth = 0): unknown {
   }
   return encoded;
 }
+
+export const digestOf = (value: unknown): string =>
+  createHash('sha256').update(canonicalJson(value)).digest('base64url');
 
 function digestsOf(body: unknown): ReadonlyMap<string, string> {
   if (typeof body !== 'object' || body === null) return NO_DIGESTS;

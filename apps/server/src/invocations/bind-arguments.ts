@@ -12,6 +12,8 @@ import {
   isKey,
   KEY_LENGTH_MAX,
   type NodeId,
+  planDag,
+  type PlannedNode,
   type Result,
   succeed,
 } from '@stormglass/core';
@@ -20,17 +22,6 @@ import { shown } from '../http/problem-document.ts';
 import { isReference } from '../http/read-body.ts';
 
 type FindFunction = (name: FunctionName) => FunctionDefinition | undefined;
-
-/** A node with what its function takes and what its edges already bring. */
-interface BoundNode {
-  readonly id: NodeId;
-  readonly definition: FunctionDefinition;
-  readonly fromEdges: ReadonlySet<string>;
-}
-
-interface DagPlan {
-  readonly nodes: ReadonlyMap<NodeId, BoundNode>;
-}
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -54,10 +45,10 @@ function toArgument(value: unknown, node: NodeId, parameter: string): Result<Arg
 
 const EMPTY: ReadonlyMap<string, Argument> = new Map();
 
-function bindNode(node: BoundNode, given: unknown): Result<ReadonlyMap<string, Argument>> {
+function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string, Argument>> {
   const { id, definition, fromEdges } = node;
-  const bound = given === undefined ? EMPTY : new Map<string, Argument>();
-  for (const [parameter, value] of isRecord(given) ? Object.entries(given) : []) {
+  const bound = input === undefined ? EMPTY : new Map<string, Argument>();
+  for (const [parameter, value] of isRecord(input) ? Object.entries(input) : []) {
     // MessagePack can say so.
     if (value === undefined) continue;
     if (!definition.parameters.some((known) => known.name === parameter)) {
@@ -85,69 +76,28 @@ function bindNode(node: BoundNode, given: unknown): Result<ReadonlyMap<string, A
   return succeed(bound);
 }
 
-/** Plans live as long as their DAG and are made anew when one of its functions was replaced. */
-const plans = new WeakMap<Dag, DagPlan>();
-
-function isCurrent(plan: DagPlan, findFunction: FindFunction): boolean {
-  for (const { definition } of plan.nodes.values()) {
-    if (findFunction(definition.name) !== definition) return false;
-  }
-  return true;
-}
-
-function makePlan(dag: Dag, findFunction: FindFunction): Result<DagPlan> {
-  const nodes = new Map<NodeId, BoundNode>();
-  for (const { id, function: name } of dag.nodes) {
-    const definition = findFunction(name);
-    if (definition === undefined) {
-      const detail = `Node ${id} names the function ${name}, which is not registered. Register it.`;
-      return fail({ type: 'unknown-function', detail, node: id, function: name });
-    }
-    const edges = dag.edges.filter((edge) => edge.to === id);
-    const lost = edges.find(({ parameter }) =>
-      definition.parameters.every((known) => known.name !== parameter),
-    );
-    if (lost !== undefined) {
-      const detail =
-        `An edge leads into the parameter ${lost.parameter} of ${id}, which version ` +
-        `${definition.version} of ${name} no longer has. Save the DAG with another edge.`;
-      return fail({ type: 'unknown-parameter', detail, node: id, parameter: lost.parameter });
-    }
-    nodes.set(id, { id, definition, fromEdges: new Set(edges.map((edge) => edge.parameter)) });
-  }
-  return succeed({ nodes });
-}
-
-function planOf(dag: Dag, findFunction: FindFunction): Result<DagPlan> {
-  const known = plans.get(dag);
-  if (known !== undefined && isCurrent(known, findFunction)) return succeed(known);
-  const plan = makePlan(dag, findFunction);
-  if (plan.ok) plans.set(dag, plan.value);
-  return plan;
-}
-
 /**
- * `given` is node → parameter → value as `readBody` makes it, `__proto__` being a name like any
+ * `input` is node → parameter → value as `readBody` makes it, `__proto__` being a name like any
  * other.
  */
 export function bindDagArguments(
   dag: Dag,
-  given: unknown,
+  input: unknown,
   findFunction: FindFunction,
 ): Result<ArgumentMap> {
-  const plan = planOf(dag, findFunction);
+  const plan = planDag(dag, findFunction);
   if (!plan.ok) return plan;
-  const entries = isRecord(given) ? Object.entries(given) : [];
-  const stranger = entries.find(([id]) => !plan.value.nodes.has(id));
-  if (stranger !== undefined) {
+  const entries = isRecord(input) ? Object.entries(input) : [];
+  const unknownNode = entries.find(([id]) => !plan.value.has(id));
+  if (unknownNode !== undefined) {
     const detail =
-      `"arguments" names the node ${shown(stranger[0])}, which ${dag.name} does not have; ` +
+      `"arguments" names the node ${shown(unknownNode[0])}, which ${dag.name} does not have; ` +
       `its nodes are ${dag.nodes.map(({ id }) => id).join(', ')}.`;
-    return fail({ type: 'unknown-node', detail, node: stranger[0] });
+    return fail({ type: 'unknown-node', detail, node: unknownNode[0] });
   }
   const byNode = new Map(entries);
   const map: ArgumentMap = new Map();
-  for (const node of plan.value.nodes.values()) {
+  for (const node of plan.value.values()) {
     const bound = bindNode(node, byNode.get(node.id));
     if (!bound.ok) return bound;
     if (bound.value.size > 0) map.set(node.id, new Map(bound.value));
@@ -155,12 +105,12 @@ export function bindDagArguments(
   return succeed(map);
 }
 
-/** `given` is parameter → value; the function is the one node of its DAG. */
+/** `input` is parameter → value; the function is the one node of its DAG. */
 export function bindFunctionArguments(
   definition: FunctionDefinition,
-  given: unknown,
+  input: unknown,
 ): Result<ArgumentMap> {
   const node = { id: definition.name, definition, fromEdges: new Set<string>() };
-  const bound = bindNode(node, given);
+  const bound = bindNode(node, input);
   return bound.ok ? succeed(new Map([[definition.name, new Map(bound.value)]])) : bound;
 }

@@ -2,23 +2,11 @@
  * What the server remembers of an invocation, its answer, and its record for the history. Values stay the
  * JSON text they came as.
  */
-import {
-  type ConsistencyLevel,
-  type Dag,
-  type FunctionName,
-  type InvocationId,
-  type NodeId,
-  sinksOf,
-} from '@stormglass/core';
+import type { ConsistencyLevel, InvocationId } from '@stormglass/core';
 import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
-import type { Program } from '../catalog/program.ts';
-import type { InvocationOutcome } from '../cluster-port.ts';
+import type { InvocationTarget, Program } from '../catalog/program.ts';
 import type { RunRecord } from '../history/run-record.ts';
 import { problemOf } from '../http/problem-document.ts';
-
-export type InvocationTarget =
-  | { readonly kind: 'dag'; readonly dag: Dag }
-  | { readonly kind: 'function'; readonly name: FunctionName };
 
 export interface InvocationRecord {
   readonly id: InvocationId;
@@ -33,77 +21,36 @@ export interface InvocationRecord {
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
   readonly traced: boolean;
-  /** Characters of JSON text that arguments and outcome hold. */
+  /** Characters of JSON text that arguments and answer hold. */
   readonly weight: number;
-  readonly outcome?: InvocationOutcome | undefined;
+  /** `undefined` until the invocation ends. The session token in the answer is signed. */
+  readonly answer: InvocationAnswer | undefined;
 }
 
 export type InvocationStatusName = 'running' | 'succeeded' | 'failed' | 'cancelled';
 
-export function statusOf({ outcome }: InvocationRecord): InvocationStatusName {
-  if (outcome === undefined) return 'running';
-  if (outcome.ok) return 'succeeded';
-  return outcome.failure.type === 'cancelled' ? 'cancelled' : 'failed';
+export function statusOf({ answer }: InvocationRecord): InvocationStatusName {
+  if (answer === undefined) return 'running';
+  if (answer.failure === undefined) return 'succeeded';
+  return answer.failure.type === 'cancelled' ? 'cancelled' : 'failed';
 }
-
-const MICROSECONDS_PER_MILLISECOND = 1_000;
 
 type Output = Pick<RunRecord, 'outputField' | 'output'>;
 const NO_OUTPUT: Output = { outputField: '', output: '' };
 
-/**
- * `"result"` with one sink, `"results"` always with several; a sink that returned nothing has no
- * field.
- */
-function resultOf(
-  sinks: readonly NodeId[],
-  outcome: Pick<InvocationOutcome & { ok: true }, 'results'>,
-): Output {
-  const [only] = sinks;
-  if (sinks.length === 1 && only !== undefined) {
-    const value = outcome.results.get(only);
+/** `error` for a failure, `result` for one sink, `results` for several. Sinks without a value are left out. */
+export function outputOf({ failure, results }: InvocationAnswer): Output {
+  if (failure !== undefined)
+    return { outputField: 'error', output: JSON.stringify(problemOf(failure)) };
+  if (results.size === 1) {
+    const { value } = results.values().next();
     return value === undefined ? NO_OUTPUT : { outputField: 'result', output: value };
   }
   const fields: string[] = [];
-  for (const sink of sinks) {
-    const value = outcome.results.get(sink);
+  for (const [sink, value] of results)
     if (value !== undefined) fields.push(`${JSON.stringify(sink)}:${value}`);
-  }
   return { outputField: 'results', output: `{${fields.join(',')}}` };
 }
-
-const sinksOfTarget = (target: InvocationTarget): readonly NodeId[] =>
-  target.kind === 'dag' ? sinksOf(target.dag) : [target.name];
-
-const durationMs = (outcome: Pick<InvocationOutcome, 'durationUs'>): number =>
-  outcome.durationUs / MICROSECONDS_PER_MILLISECOND;
-
-function answerText(
-  head: { readonly id: InvocationId; readonly consistency: ConsistencyLevel },
-  sinks: readonly NodeId[],
-  outcome: Omit<InvocationOutcome & { ok: true }, 'ok'>,
-): string {
-  const { outputField, output } = resultOf(sinks, outcome);
-  return (
-    `{"invocation":"${head.id}",${outputField === '' ? '' : `"${outputField}":${output},`}` +
-    `"consistency":"${head.consistency}","durationMs":${durationMs(outcome)},` +
-    `"attempts":${outcome.attempts},"session":${JSON.stringify(outcome.sessionToken)}}`
-  );
-}
-
-/** The answer to a POST whose invocation succeeded. */
-export const resultText = (
-  record: InvocationRecord,
-  outcome: InvocationOutcome & { ok: true },
-): string => answerText(record, sinksOfTarget(record.target), outcome);
-
-/** The same answer as it was kept, whatever has become of the DAG and the record since. */
-export const keptText = (answer: InvocationAnswer): string =>
-  answerText(
-    { id: answer.invocation, consistency: answer.consistency },
-    [...answer.results.keys()],
-    answer,
-  );
 
 function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): string {
   let text = '';
@@ -126,15 +73,9 @@ function argumentsText({ target, arguments: args }: InvocationRecord): string {
   return `{${text}}`;
 }
 
-function outputOf(outcome: InvocationOutcome | undefined): Output {
-  if (outcome === undefined) return NO_OUTPUT;
-  if (outcome.ok) return resultOf([...outcome.results.keys()], outcome);
-  return { outputField: 'error', output: JSON.stringify(problemOf(outcome.failure)) };
-}
-
 export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
-  const { outcome } = record;
-  const { outputField, output } = outputOf(outcome);
+  const { answer } = record;
+  const { outputField, output } = answer === undefined ? NO_OUTPUT : outputOf(answer);
   return {
     id: record.id,
     ordinal: record.ordinal,
@@ -142,16 +83,16 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     consistency: record.consistency,
     status: statusOf(record),
     startedAtMs: record.startedAtMs,
-    durationUs: outcome?.durationUs ?? 0,
-    attempts: outcome?.attempts ?? 1,
-    workers: outcome?.workers ?? [],
+    durationUs: answer?.durationUs ?? 0,
+    attempts: answer?.attempts ?? 1,
+    workers: answer?.workers ?? [],
     isTraced: record.traced,
     isAccepted,
     firstBlock: record.firstBlock,
     arguments: argumentsText(record),
     outputField,
     output,
-    session: outcome?.ok === true ? outcome.sessionToken : '',
+    session: answer?.sessionToken ?? '',
   };
 }
 

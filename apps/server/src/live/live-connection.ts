@@ -5,9 +5,10 @@
  */
 import { type Down, type Problem, CONTRACT_VERSION, up, type Up } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
+import type { WebSocket } from 'ws';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
-import type { EventLog } from './event-log.ts';
-import { Subscription, type ImageSource } from './subscription.ts';
+import type { Image, ImageSource } from './cluster-image.ts';
+import type { EventHead, EventLog } from './event-log.ts';
 
 /** Bytes accepted by the socket and not yet on the wire; above it nothing more is handed over. */
 const BUFFERED_BYTES_MAX = 1024 * 1024;
@@ -15,27 +16,136 @@ const UNREAD_BYTES_MAX = 16 * BUFFERED_BYTES_MAX;
 /** Frames sent in one turn, so that one viewer catching up does not hold up the others. */
 const FRAMES_IN_TURN_MAX = 4;
 
-export interface ViewerSocket {
-  /** `sent` is called when the frame has left the process. */
-  readonly send: (text: string, sent: () => void) => void;
-  readonly bufferedBytes: () => number;
-  readonly end: () => void;
-  /** Ends this connection, and logs why. */
-  readonly fail: (error: unknown) => void;
+const FRAME_INTERVAL_MS = 16;
+const POLICY_VIOLATION = 1008;
+export const RECORDS_IN_FRAME_MAX = 512;
+/** Characters; a single larger record still goes, alone. */
+const FRAME_LENGTH_MAX = 256 * 1024;
+/**
+ * Records looked at for one frame, so that a narrow filter over a long past does not hold up the
+ * process.
+ */
+const RECORDS_SCANNED_MAX = 8_192;
+
+type Subscribe = Omit<Extract<Up, { type: 'subscribe' }>, 'type'>;
+export type Filter = Pick<Subscribe, 'invocation' | 'kinds'>;
+
+function matcher({ invocation, kinds }: Filter): (head: EventHead) => boolean {
+  const wanted = kinds === undefined ? undefined : new Set(kinds);
+  return (head) =>
+    (wanted === undefined || wanted.has(head.kind)) &&
+    (invocation === undefined || head.invocation === invocation);
+}
+
+const isImageFrame = (text: string): boolean => text.startsWith('{"type":"image"');
+
+/** A viewer's filter and cursor. If the log overtakes the cursor, the viewer gets a `gap` frame. */
+export class Subscription {
+  readonly #log: EventLog;
+  readonly #images: ImageSource;
+  readonly #filter: Filter;
+  readonly #matches: (head: EventHead) => boolean;
+  /** Everything up to here has been sent, or passed over. */
+  #cursor: number;
+  /** `awaited` until there is one; nothing else is sent before. */
+  #image: 'none' | 'owed' | 'awaited' | Image = 'none';
+  readonly #onImage: () => void;
+
+  /**
+   * @param since replays from after this record; without it only what comes is sent
+   * @param onImage there is a next frame again
+   */
+  constructor(
+    log: EventLog,
+    images: ImageSource,
+    { since, image, ...filter }: Subscribe,
+    onImage: () => void,
+  ) {
+    this.#log = log;
+    this.#images = images;
+    this.#filter = filter;
+    this.#onImage = onImage;
+    this.#matches = matcher(filter);
+    this.#cursor = since ?? log.newest;
+    if (image === true && filter.invocation === undefined) this.#image = 'owed';
+    if (this.#cursor > log.newest) {
+      // A number of another cluster: what the viewer has means nothing here.
+      this.#cursor = log.newest;
+      if (filter.invocation === undefined) this.#image = 'owed';
+    }
+  }
+
+  /** The next frame as JSON text; `undefined` when there is nothing to say for now. */
+  readonly next = (): string | undefined => {
+    if (this.#image !== 'none') return this.#nextImage(this.#image);
+    if (this.#cursor + 1 < this.#log.oldest) return this.#gap();
+    return this.#events();
+  };
+
+  #gap(): string {
+    const from = this.#cursor + 1;
+    if (this.#filter.invocation === undefined) {
+      // The image that follows contains everything up to now.
+      this.#cursor = this.#log.newest;
+      this.#image = 'owed';
+    } else {
+      this.#cursor = this.#log.oldest - 1;
+    }
+    return JSON.stringify({ type: 'gap', from, to: this.#cursor });
+  }
+
+  #nextImage(image: 'owed' | 'awaited' | Image): string | undefined {
+    if (image === 'awaited') return undefined;
+    if (image === 'owed') {
+      this.#image = 'awaited';
+      this.#images.ask((ready) => {
+        this.#image = ready;
+        this.#onImage();
+      });
+      return undefined;
+    }
+    this.#image = 'none';
+    const { seq, view } = image;
+    this.#cursor = seq;
+    return JSON.stringify({ type: 'image', seq, view });
+  }
+
+  #events(): string | undefined {
+    while (this.#cursor < this.#log.newest) {
+      const texts = this.#scan();
+      if (texts.length > 0) return `{"type":"events","events":[${texts.join(',')}]}`;
+    }
+    return undefined;
+  }
+
+  #scan(): readonly string[] {
+    const texts: string[] = [];
+    const end = Math.min(this.#log.newest, this.#cursor + RECORDS_SCANNED_MAX);
+    let length = 0;
+    while (this.#cursor < end && texts.length < RECORDS_IN_FRAME_MAX && length < FRAME_LENGTH_MAX) {
+      const seq = this.#cursor + 1;
+      const head = this.#log.head(seq);
+      if (head !== undefined && this.#matches(head)) {
+        const text = this.#log.text(seq) ?? '';
+        texts.push(text);
+        length += text.length;
+      }
+      this.#cursor = seq;
+    }
+    return texts;
+  }
 }
 
 type State =
-  | { readonly name: 'greeted' }
-  | { readonly name: 'streaming'; readonly subscription: Subscription }
-  | { readonly name: 'closed' };
+  | { readonly status: 'greeted' }
+  | { readonly status: 'streaming'; readonly subscription: Subscription }
+  | { readonly status: 'closed' };
 
-export interface LiveSurroundings {
+export interface LiveDependencies {
   readonly log: EventLog;
   readonly images: ImageSource;
   /** Changes with every start of the cluster. */
   readonly cluster: string;
-  /** Runs `wake` in a later turn. */
-  readonly soon: (wake: () => void) => void;
   /** `undefined` for an invocation that does not run. */
   readonly whenSettled: (invocation: InvocationId) => Promise<unknown> | undefined;
   readonly readClock: () => Omit<Extract<Down, { type: 'pong' }>, 'type'>;
@@ -49,17 +159,19 @@ function parse(text: string): unknown {
   }
 }
 
-export class LiveConnection {
-  readonly #world: LiveSurroundings;
-  readonly #socket: ViewerSocket;
-  #state: State = { name: 'greeted' };
+class LiveConnection {
+  readonly #deps: LiveDependencies;
+  readonly #socket: WebSocket;
+  readonly #onBug: (error: unknown) => void;
+  #state: State = { status: 'greeted' };
   readonly #watched = new Set<InvocationId>();
   #isTurnPlanned = false;
 
-  constructor(world: LiveSurroundings, socket: ViewerSocket) {
-    this.#world = world;
+  constructor(deps: LiveDependencies, socket: WebSocket, onBug: (error: unknown) => void) {
+    this.#onBug = onBug;
+    this.#deps = deps;
     this.#socket = socket;
-    const { log, cluster } = world;
+    const { log, cluster } = deps;
     const hello = { type: 'hello', seq: log.newest, oldest: log.oldest };
     this.#send(JSON.stringify({ ...hello, protocol: CONTRACT_VERSION, cluster }));
   }
@@ -80,7 +192,7 @@ export class LiveConnection {
   };
 
   readonly close = (): void => {
-    this.#state = { name: 'closed' };
+    this.#state = { status: 'closed' };
   };
 
   /** Whatever goes wrong for one viewer concerns nobody else. */
@@ -89,12 +201,13 @@ export class LiveConnection {
       step();
     } catch (error) {
       this.close();
-      this.#socket.fail(error);
+      this.#onBug(error);
+      this.#socket.terminate();
     }
   }
 
   #receive(text: string): void {
-    if (this.#state.name === 'closed') return;
+    if (this.#state.status === 'closed') return;
     const json = parse(text);
     if (json === undefined) {
       this.#refuse(
@@ -111,11 +224,11 @@ export class LiveConnection {
   }
 
   #accept(message: Up): void {
-    const { log, images, readClock } = this.#world;
+    const { log, images, readClock } = this.#deps;
     switch (message.type) {
       case 'subscribe': {
         const subscription = new Subscription(log, images, message, this.pump);
-        this.#state = { name: 'streaming', subscription };
+        this.#state = { status: 'streaming', subscription };
         this.#pump();
         break;
       }
@@ -131,27 +244,27 @@ export class LiveConnection {
   async #watch(invocation: InvocationId): Promise<void> {
     if (this.#watched.has(invocation)) return;
     this.#watched.add(invocation);
-    await this.#world.whenSettled(invocation);
+    await this.#deps.whenSettled(invocation);
     this.#watched.delete(invocation);
     this.#alone(() => this.#answer({ type: 'ended', invocation }));
   }
 
   /** Answers cannot wait in the log, so a viewer that asks and never reads has to go. */
   #answer(message: Down): void {
-    if (this.#state.name === 'closed') return;
-    if (this.#socket.bufferedBytes() < UNREAD_BYTES_MAX) {
+    if (this.#state.status === 'closed') return;
+    if (this.#socket.bufferedAmount < UNREAD_BYTES_MAX) {
       this.#send(JSON.stringify(message));
       return;
     }
     this.close();
-    this.#socket.end();
+    this.#socket.terminate();
   }
 
   readonly #pump = (): void => {
-    if (this.#state.name !== 'streaming') return;
+    if (this.#state.status !== 'streaming') return;
     const { subscription } = this.#state;
     for (let frames = 0; frames < FRAMES_IN_TURN_MAX; frames += 1) {
-      if (this.#socket.bufferedBytes() >= BUFFERED_BYTES_MAX) return;
+      if (this.#socket.bufferedAmount >= BUFFERED_BYTES_MAX) return;
       const frame = subscription.next();
       if (frame === undefined) return;
       this.#send(frame);
@@ -160,16 +273,17 @@ export class LiveConnection {
   };
 
   #send(text: string): void {
-    // Room in a buffer that was full: the rest of what waited can go.
-    this.#socket.send(text, () => {
-      if (!this.#isTurnPlanned) this.pump();
+    // Only images are compressed: they are large and rare, while events would cost CPU for every viewer.
+    this.#socket.send(text, { compress: isImageFrame(text) }, (error) => {
+      // The frame has left the buffer, so there may be room for more.
+      if ((error === undefined || error === null) && !this.#isTurnPlanned) this.pump();
     });
   }
 
   #planTurn(): void {
     if (this.#isTurnPlanned) return;
     this.#isTurnPlanned = true;
-    this.#world.soon(() => {
+    setImmediate(() => {
       this.#isTurnPlanned = false;
       this.pump();
     });
@@ -178,4 +292,73 @@ export class LiveConnection {
   #refuse(problem: Problem): void {
     this.#answer({ type: 'problem', problem });
   }
+}
+
+/** All open connections. Events are batched per frame interval; the first after a pause goes out at once. */
+export class Viewers {
+  readonly #connections = new Map<WebSocket, LiveConnection>();
+  readonly #silent = new WeakSet<WebSocket>();
+  readonly #mayStay = new WeakMap<WebSocket, () => boolean>();
+  readonly #onBug: (error: unknown) => void;
+  #lastBeatMs = 0;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(onBug: (error: unknown) => void) {
+    this.#onBug = onBug;
+  }
+
+  readonly add = (socket: WebSocket, deps: LiveDependencies, mayStay: () => boolean): void => {
+    this.#mayStay.set(socket, mayStay);
+    const connection = new LiveConnection(deps, socket, this.#onBug);
+    this.#connections.set(socket, connection);
+    socket.on('message', (data: Buffer, isBinary: boolean) => {
+      connection.receive(isBinary ? '' : data.toString('utf8'));
+    });
+    // A frame that breaks the protocol: `ws` closes the socket after this.
+    socket.on('error', () => undefined);
+    socket.on('pong', () => {
+      this.#silent.delete(socket);
+    });
+    socket.on('close', () => {
+      connection.close();
+      this.#connections.delete(socket);
+    });
+  };
+
+  readonly onNews = (): void => {
+    if (this.#timer !== undefined || this.#connections.size === 0) return;
+    const sinceBeatMs = performance.now() - this.#lastBeatMs;
+    this.#timer = setTimeout(this.#beat, Math.max(0, FRAME_INTERVAL_MS - sinceBeatMs));
+  };
+
+  /** A stream lasts no longer than the sign-in that opened it. */
+  readonly dismissSignedOut = (): void => {
+    for (const [socket, connection] of this.#connections) {
+      if (this.#mayStay.get(socket)?.() === true) continue;
+      connection.close();
+      socket.close(POLICY_VIOLATION, 'Signed out.');
+    }
+  };
+
+  readonly ping = (): void => {
+    this.dismissSignedOut();
+    for (const socket of this.#connections.keys()) {
+      if (this.#silent.has(socket)) socket.terminate();
+      else {
+        this.#silent.add(socket);
+        socket.ping();
+      }
+    }
+  };
+
+  readonly close = (): void => {
+    clearTimeout(this.#timer);
+    for (const socket of this.#connections.keys()) socket.terminate();
+  };
+
+  readonly #beat = (): void => {
+    this.#timer = undefined;
+    this.#lastBeatMs = performance.now();
+    for (const connection of this.#connections.values()) connection.pump();
+  };
 }

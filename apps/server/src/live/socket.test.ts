@@ -5,6 +5,7 @@ import { down, type Down, CONTRACT_VERSION } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
+import { startTestCluster } from '../testkit/test-cluster.ts';
 
 /** A viewer that keeps what it got, and waits for what it is told to. */
 class Viewer implements Disposable {
@@ -62,15 +63,15 @@ test('says hello, then sends the events of what runs, numbered without holes', a
   await viewer.until(has('hello'));
   expect(viewer.frames[0]).toMatchObject({
     type: 'hello',
-    seq: 2,
+    seq: 3,
     oldest: 1,
     protocol: CONTRACT_VERSION,
   });
-  viewer.say({ type: 'subscribe', since: 2 });
+  viewer.say({ type: 'subscribe', since: 3 });
   const { invocation } = (await server.send('POST', path, body)).json();
   await viewer.until(hasFinished);
   const events = viewer.events();
-  expect(events.map(({ seq }) => seq)).toEqual(events.map((_event, index) => index + 3));
+  expect(events.map(({ seq }) => seq)).toEqual(events.map((_event, index) => index + 4));
   expect(events.every((event) => 'invocation' in event && event.invocation === invocation)).toBe(
     true,
   );
@@ -107,7 +108,9 @@ test('a refused subscription leaves the one before', async () => {
 });
 
 test('a viewer that does not read holds up nobody, and gets an image at last', async () => {
-  await using server = await makeTestApp({ eventCapacity: 100 });
+  await using server = await makeTestApp({
+    cluster: await startTestCluster({ eventCapacity: 100 }),
+  });
   const address = await server.listen();
   using slow = new Viewer(address);
   using quick = new Viewer(address);

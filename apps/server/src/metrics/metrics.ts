@@ -41,18 +41,20 @@ export class Metrics {
   #crashes = 0;
 
   countInvocation(record: InvocationRecord): void {
-    const { outcome, program } = record;
-    if (outcome === undefined) return;
+    const { answer, program } = record;
+    if (answer === undefined) return;
     const status = statusOf(record);
-    const seconds = outcome.durationUs / 1e6;
+    const seconds = answer.durationUs / 1e6;
     this.#all.add(status, seconds);
-    this.#attempts += outcome.attempts;
-    if (!outcome.ok) this.#failures.add(outcome.failure.type);
+    this.#attempts += answer.attempts;
+    if (answer.failure !== undefined) this.#failures.add(answer.failure.type);
     if (program.kind === 'dag') this.#of.dag.memo(program.name).add(status, seconds);
-    const culprit = outcome.ok ? undefined : outcome.failure.function;
+    const failedFunction = answer.failure?.function;
     for (const { name } of program.functions) {
       // The others of its DAG were stopped, or their writes dropped.
-      this.#of.function.memo(name).add((culprit ?? name) === name ? status : 'cancelled', seconds);
+      this.#of.function
+        .memo(name)
+        .add((failedFunction ?? name) === name ? status : 'cancelled', seconds);
     }
   }
 

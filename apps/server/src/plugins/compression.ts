@@ -3,7 +3,7 @@
  */
 import { gzip } from 'node:zlib';
 import type { FastifyInstance, onSendHookHandler } from 'fastify';
-import { addVary } from '../http/vary.ts';
+import { addVary } from '../http/answer.ts';
 
 const COMPRESSED_ROUTES = /^\/api\/v1\/(?:dags|functions|invocations(?:\/:id\/\w+)?)$/u;
 /** Characters. Less fits into a few packets anyway. */

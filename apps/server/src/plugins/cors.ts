@@ -2,7 +2,7 @@
  * CORS for the origins of `ALLOWED_ORIGINS`. All others are refused in `security.ts`.
  */
 import type { FastifyInstance } from 'fastify';
-import { addVary } from '../http/vary.ts';
+import { addVary } from '../http/answer.ts';
 
 const PREFLIGHT_LIFETIME_SECONDS = 600;
 const EXPOSED_HEADERS =

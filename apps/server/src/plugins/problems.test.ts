@@ -2,10 +2,9 @@
  * Bad input, whatever it is, is answered with a problem document that says what to do, and changes
  * nothing.
  */
-import { createServer } from 'node:http';
-import { request as httpRequest } from 'node:http';
+import { createServer, request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { makeTestApp } from '../testkit/test-app.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };
@@ -159,7 +158,7 @@ test('a value nested beyond the stack is refused, not a crash', async () => {
 test('a bug in the cluster is an internal problem that tells no details', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
-  server.cluster.script = () => Promise.reject(new Error('secret of the inside'));
+  vi.spyOn(server.cluster.gateway, 'invoke').mockRejectedValue(new Error('secret of the inside'));
   const answer = await server.send('POST', path, { arguments: { inc: { x: 1 } } });
   expect(answer.statusCode).toBe(500);
   expect(answer.json().type).toBe('internal');

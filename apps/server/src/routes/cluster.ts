@@ -2,13 +2,20 @@
  * `/api/v1/cluster` (api.md, "Cluster").
  */
 import { clusterStatus, droppedRecords, workerChanged } from '@stormglass/contract';
+import type { Failure, WorkerId } from '@stormglass/core';
 import { describeStoreKey } from '@stormglass/runtime';
-import { answerResult, json } from '../http/answer.ts';
+import { statusOfCluster } from '../cluster/cluster.ts';
+import { json, refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 const tag = 'Cluster';
 const workerPath = '/api/v1/cluster/workers/{id}';
+
+const noWorker = (worker: WorkerId): Failure => ({
+  type: 'worker-not-found',
+  detail: `There is no running worker ${worker}. GET /api/v1/cluster lists them.`,
+});
 
 const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
   endpoint({
@@ -25,6 +32,7 @@ const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
 
 export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
   const { cluster } = context;
+  const { supervisor } = cluster;
   return [
     endpoint({
       method: 'GET',
@@ -33,7 +41,7 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'Workers, storage nodes and schedulers',
       answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
       problems: ['unavailable'],
-      handle: async () => json(200, await cluster.status()),
+      handle: async () => json(200, await statusOfCluster(cluster)),
     }),
     endpoint({
       method: 'POST',
@@ -42,8 +50,15 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'Add a worker',
       answers: { 201: { description: 'It starts.', schema: workerChanged } },
       problems: ['unavailable'],
-      handle: async () =>
-        answerResult(await cluster.addWorker(), (id) => json(201, { id, state: 'starting' })),
+      handle: () =>
+        supervisor.addWorker().then(
+          (id) => json(201, { id, state: 'starting' }),
+          (error: unknown) =>
+            refuseFailure({
+              type: 'unavailable',
+              detail: `The worker could not be started: ${String(error)}`,
+            }),
+        ),
     }),
     endpoint({
       method: 'DELETE',
@@ -52,11 +67,11 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'Drain a worker and stop it',
       answers: { 202: { description: 'It takes no new work.', schema: workerChanged } },
       problems: ['worker-not-found'],
-      handle: async ({ param }) => {
+      handle: ({ param }) => {
         const id = param('id');
-        return answerResult(await cluster.drainWorker(id), () =>
-          json(202, { id, state: 'draining' }),
-        );
+        return supervisor.drainWorker(id)
+          ? json(202, { id, state: 'draining' })
+          : refuseFailure(noWorker(id));
       },
     }),
     endpoint({
@@ -68,7 +83,9 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
       problems: ['worker-not-found'],
       handle: ({ param }) => {
         const id = param('id');
-        return answerResult(cluster.killWorker(id), () => json(202, { id, state: 'killed' }));
+        return supervisor.killWorker(id)
+          ? json(202, { id, state: 'killed' })
+          : refuseFailure(noWorker(id));
       },
     }),
     dropDamaged(context),

@@ -17,8 +17,8 @@ import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
-import type { ServerContext } from '../server-context.ts';
-import { draftOf } from './dag-body.ts';
+import type { ServerContext } from './server-context.ts';
+import { draftOf } from '../catalog/drafts.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 
 const tag = 'DAGs';
@@ -52,7 +52,7 @@ function refuseDag(problems: readonly DagProblem[]) {
   return refuse(problemFor(type, detail, { ...fields, problems: described }));
 }
 
-function putDag({ catalog, cluster }: ServerContext, resource: Resource<Dag>): Endpoint {
+function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
     path,
@@ -93,7 +93,7 @@ function putDag({ catalog, cluster }: ServerContext, resource: Resource<Dag>): E
         const detail = 'A DAG needs at least one node; "nodes" is empty. Add one.';
         return refuse(problemFor('dag-empty', detail));
       }
-      const refused = refuseDag(validateDag(draft, cluster.findFunction));
+      const refused = refuseDag(validateDag(draft, catalog.functions.named));
       if (refused !== undefined) return refused;
       const saved = await catalog.putDag(draft, precondition);
       if (!saved.ok) return refuseWrite(resource, name, saved.failure);
@@ -103,7 +103,7 @@ function putDag({ catalog, cluster }: ServerContext, resource: Resource<Dag>): E
 }
 
 export function dagRoutes(context: ServerContext): readonly Endpoint[] {
-  const { catalog, cluster } = context;
+  const { catalog } = context;
   const resource = {
     definitions: catalog.dags,
     path,
@@ -120,7 +120,7 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'List the DAGs',
       answers: { 200: { description: 'All of them, by name.', schema: dagList } },
       problems: [],
-      handle: () => json(200, { dags: cluster.dags().map(dagDetailOf) }),
+      handle: () => json(200, { dags: catalog.dags.all().map(dagDetailOf) }),
     }),
     ...definitionRoutes(context, resource),
   ];

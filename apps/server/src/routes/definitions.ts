@@ -6,7 +6,7 @@ import type { Failure, Precondition } from '@stormglass/core';
 import type * as z from 'zod';
 import { notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, referenceTo, type Definition, type Definitions } from '../catalog/definitions.ts';
-import { json, NO_CONTENT, refuse, refuseFailure, type Answer } from '../http/answer.ts';
+import { json, NO_CONTENT, refuse, refuseFailure, type HttpAnswer } from '../http/answer.ts';
 import {
   bodyEndpoint,
   endpoint,
@@ -22,7 +22,7 @@ import {
   tagged,
 } from '../http/preconditions.ts';
 import { problemFor, shown } from '../http/problem-document.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 export interface Resource<T extends Definition> {
   readonly definitions: Definitions<T>;
@@ -32,7 +32,10 @@ export interface Resource<T extends Definition> {
   readonly detailOf: (definition: T) => { readonly etag?: string | undefined };
 }
 
-function read<T extends Definition>({ definitions, detailOf }: Resource<T>, name: string): Answer {
+function read<T extends Definition>(
+  { definitions, detailOf }: Resource<T>,
+  name: string,
+): HttpAnswer {
   const newest = definitions.find(name);
   return newest === undefined
     ? refuseFailure(definitions.damageOf(name) ?? notFound(definitions.kind, name))
@@ -43,7 +46,7 @@ export const refuseWrite = <T extends Definition>(
   resource: Resource<T>,
   name: string,
   failure: Failure,
-): Answer =>
+): HttpAnswer =>
   failure.type === 'version-conflict'
     ? conflictAnswer(failure, read(resource, name))
     : refuseFailure(failure);
@@ -122,8 +125,8 @@ function versionRoutes<T extends Definition>(
   const { kind } = definitions;
   const withNewest = (
     name: string,
-    then: (newest: T) => Promise<Answer>,
-  ): Answer | Promise<Answer> => {
+    then: (newest: T) => Promise<HttpAnswer>,
+  ): HttpAnswer | Promise<HttpAnswer> => {
     const newest = definitions.find(name);
     return newest === undefined
       ? refuseFailure(definitions.damageOf(name) ?? notFound(kind, name))

@@ -5,7 +5,7 @@ import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/c
 import { answerResult, json, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 const tag = 'Examples';
 

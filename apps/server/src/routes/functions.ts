@@ -16,7 +16,7 @@ import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { schemaProblem } from '../http/problem-document.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 
 const tag = 'Functions';
@@ -45,7 +45,7 @@ export const functionDetailOf = (definition: FunctionDefinition): FunctionDetail
 const putQuery = z.object({ dryRun: z.enum(['true', 'false']).optional() });
 
 function putFunction(
-  { catalog, cluster, analyzeFunction }: ServerContext,
+  { catalog, analyzeFunction }: ServerContext,
   resource: Resource<FunctionDefinition>,
 ): Endpoint {
   return bodyEndpoint({
@@ -88,8 +88,8 @@ function putFunction(
       if (!analyzed.ok) return refuseFailure(analyzed.failure);
       const draft = analyzed.value;
       const before = catalog.functions.named(name);
-      const broken = cluster
-        .dags()
+      const broken = catalog.dags
+        .all()
         .filter((dag) => before !== undefined && breaksDag(dag, before, draft))
         .map((dag) => dag.name);
       const breaks = broken.length === 0 ? undefined : broken;
@@ -112,7 +112,7 @@ function putFunction(
 }
 
 export function functionRoutes(context: ServerContext): readonly Endpoint[] {
-  const { catalog, cluster } = context;
+  const { catalog } = context;
   const resource = {
     definitions: catalog.functions,
     path,
@@ -129,7 +129,7 @@ export function functionRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'List the functions',
       answers: { 200: { description: 'All of them, by name.', schema: functionList } },
       problems: [],
-      handle: () => json(200, { functions: cluster.functions().map(summaryOf) }),
+      handle: () => json(200, { functions: catalog.functions.all().map(summaryOf) }),
     }),
     ...definitionRoutes(context, resource),
   ];

@@ -4,17 +4,18 @@
 import { readiness } from '@stormglass/contract';
 import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
+import { statusOfCluster } from '../cluster/cluster.ts';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { METRICS_TYPE } from '../metrics/metrics.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 const tag = 'Health';
 const alive = z.object({ status: z.literal('ok') });
 
 export function healthRoutes(
-  { accepted, cluster, metrics }: ServerContext,
+  { invocations, cluster, metrics }: ServerContext,
   signIns: SignIns,
 ): readonly Endpoint[] {
   return [
@@ -40,7 +41,7 @@ export function healthRoutes(
       },
       problems: ['unavailable'],
       handle: async ({ headers }) => {
-        const { workers, conditions: found, damagedRecords } = await cluster.status();
+        const { workers, conditions: found, damagedRecords } = await statusOfCluster(cluster);
         // Anybody may ask here, and details name keys and paths.
         const conditions =
           signIns.personOf(headers) === undefined
@@ -49,16 +50,19 @@ export function healthRoutes(
                 detail: `${type}: ask with the token, or see the log.`,
               }))
             : found;
-        const told = conditions && { conditions, damagedRecords };
+        const degradation = conditions && { conditions, damagedRecords };
         const missing = conditions?.find(({ type }) => type === 'data-missing');
         if (missing === undefined && workers.some(({ state }) => state === 'running')) {
-          return json(200, { status: told === undefined ? 'ok' : 'degraded', ...told });
+          return json(200, {
+            status: degradation === undefined ? 'ok' : 'degraded',
+            ...degradation,
+          });
         }
         const cause = missing ?? conditions?.find(({ type }) => type === 'worker-start-failed');
         const detail =
           cause?.detail ??
           `None of ${workers.length} workers is running yet. Try again in a moment.`;
-        return refuse(problemFor('unavailable', detail, told));
+        return refuse(problemFor('unavailable', detail, degradation));
       },
     }),
     endpoint({
@@ -69,7 +73,7 @@ export function healthRoutes(
       answers: { 200: { description: 'In its text format.' } },
       problems: [],
       handle: async () => {
-        const text = await metrics.read(await cluster.status(), accepted.waiting);
+        const text = await metrics.read(await statusOfCluster(cluster), invocations.queued);
         return { kind: 'text', status: 200, text, type: METRICS_TYPE };
       },
     }),

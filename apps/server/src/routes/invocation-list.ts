@@ -13,7 +13,7 @@ import { jsonText } from '../http/answer.ts';
 import { queryEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { cursorText, pageQuery } from '../http/page-query.ts';
 import { statusText } from '../invocations/run-text.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { ServerContext } from './server-context.ts';
 
 /** One value, or several with commas between them. */
 const several = (isValid: (value: string) => boolean, expected: string) =>

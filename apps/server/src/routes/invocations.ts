@@ -13,21 +13,20 @@ import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
 import type { RunRecord } from '../history/run-record.ts';
-import { json, jsonText, refuse, type Answer } from '../http/answer.ts';
+import { type HttpAnswer, json, jsonText, refuse } from '../http/answer.ts';
 import {
   bodyEndpoint,
   endpoint,
-  queryEndpoint,
   type Endpoint,
   type EndpointInput,
+  queryEndpoint,
 } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { missingOfTrace } from '../invocations/missing-of-trace.ts';
-import { headOf, statusText } from '../invocations/run-text.ts';
-import type { ServerContext } from '../server-context.ts';
+import { headOf, missingOfTrace, statusText } from '../invocations/run-text.ts';
 import { dagDetailOf } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import { invocationListRoute } from './invocation-list.ts';
+import type { ServerContext } from './server-context.ts';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/{id}';
@@ -56,8 +55,8 @@ async function whyUnknown({ history }: ServerContext): Promise<string> {
 async function withRun(
   context: ServerContext,
   { param }: EndpointInput,
-  then: (run: RunRecord) => Answer | Promise<Answer>,
-): Promise<Answer> {
+  then: (run: RunRecord) => HttpAnswer | Promise<HttpAnswer>,
+): Promise<HttpAnswer> {
   const id = param('id');
   const run = await context.runs.find(id);
   if (run !== undefined) return then(run);
@@ -70,8 +69,8 @@ async function statusAfter(
   context: ServerContext,
   input: EndpointInput,
   delayMs: number,
-): Promise<Answer> {
-  const settled = context.book.whenSettled(input.param('id'));
+): Promise<HttpAnswer> {
+  const settled = context.invocations.whenSettled(input.param('id'));
   if (settled !== undefined && delayMs > 0) {
     const { promise, resolve } = Promise.withResolvers<void>();
     const cancels = [context.after(delayMs, resolve), input.onClose(resolve)];
@@ -134,7 +133,7 @@ async function sourcesOf(
 }
 
 export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
-  const { accepted, catalog, history, runs } = context;
+  const { invocations, catalog, history, runs } = context;
   return [
     invocationListRoute(context),
     queryEndpoint({
@@ -184,7 +183,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
       problems: ['invocation-not-found'],
       handle: (input) => {
-        accepted.cancel(input.param('id'));
+        invocations.cancel(input.param('id'));
         return statusAfter(context, input, CANCEL_WAIT_MS_MAX);
       },
     }),

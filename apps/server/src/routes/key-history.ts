@@ -19,11 +19,12 @@ import {
   valueOf,
   versionOf,
 } from '@stormglass/core';
-import type * as z from 'zod';
-import type { KeyPast } from '../history/key-past.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { KeyPast } from '../history/key-versions.ts';
 import type { pageQuery } from '../http/page-query.ts';
 import { targetField } from '../invocations/run-text.ts';
-import type { ServerContext } from '../server-context.ts';
+import type { ServerContext } from './server-context.ts';
+import type * as z from 'zod';
 
 /** The newest version comes with its whole value up to this size. */
 const VALUE_BYTES_MAX = 256 * 1024;
@@ -50,6 +51,20 @@ const unrecordedVersion = (capsule: Capsule, nowMs: number): KeyVersion => ({
   unrecorded: true,
 });
 
+/** The key's owner, the version in each cache, and the workers that did not answer in time. */
+async function locateKey({ gateway, ring, supervisor }: Cluster, key: Key) {
+  const answers = await Promise.all(
+    supervisor.workers().map(async ({ id }) => ({ id, answer: await gateway.peek(id, key) })),
+  );
+  return {
+    owner: ring.ownerOf('user', key),
+    caches: answers.flatMap(({ id, answer }) =>
+      answer?.held === undefined ? [] : [{ place: id, ...answer.held }],
+    ),
+    silent: answers.filter(({ answer }) => answer === undefined).map(({ id }) => id),
+  };
+}
+
 /** @param stored what storage held when the request came */
 export async function historyOfKey(
   { catalog, cluster, history, nowMs }: ServerContext,
@@ -59,7 +74,7 @@ export async function historyOfKey(
 ): Promise<KeyHistory> {
   const askedMs = nowMs();
   const [{ owner, caches, silent }] = await Promise.all([
-    cluster.locateKey(key),
+    locateKey(cluster, key),
     cluster.whenLogged(),
   ]);
   const past =

@@ -18,34 +18,38 @@ import {
   dependenciesOf,
   encodedBytes,
   etagOf,
+  fail,
   isKey,
   type Key,
   KEY_LENGTH_MAX,
+  type Result,
   siblingsOf,
+  succeed,
   valueOf,
   versionOf,
 } from '@stormglass/core';
-import type { KeyWrite } from '@stormglass/runtime';
+import { failureOfRefusal, type KeyWrite } from '@stormglass/runtime';
 import * as z from 'zod';
+import type { Cluster } from '../cluster/cluster.ts';
 import {
   answerResult,
+  type HttpAnswer,
   json,
   jsonText,
   refuse,
   refuseFailure,
-  type Answer,
 } from '../http/answer.ts';
 import {
   bodyEndpoint,
   endpoint,
-  queryEndpoint,
   type Endpoint,
   type EndpointInput,
+  queryEndpoint,
 } from '../http/endpoint.ts';
 import {
-  IDEMPOTENT_REPLAYED,
   idempotencyHeader,
-  parseIdempotencyKey,
+  IDEMPOTENT_REPLAYED,
+  requestIdentityOf,
 } from '../http/idempotency-key.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import { pageQuery } from '../http/page-query.ts';
@@ -56,9 +60,8 @@ import {
   preconditionOf,
 } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { requestDigests } from '../invocations/request-digests.ts';
-import type { ServerContext } from '../server-context.ts';
 import { historyOfKey } from './key-history.ts';
+import type { ServerContext } from './server-context.ts';
 
 const tag = 'Keys';
 const path = '/api/v1/keys/{key...}';
@@ -104,16 +107,20 @@ function detailText(key: Key, capsule: Capsule, value: string): string {
   );
 }
 
-const missing = (key: Key): Answer =>
+const missing = (key: Key): HttpAnswer =>
   refuse(problemFor('key-not-found', `The key ${JSON.stringify(key)} has no value.`, { key }));
 
-async function readKey({ cluster }: ServerContext, key: Key): Promise<Answer> {
-  return answerResult(await cluster.getKey(key), (capsule) => {
-    const text = capsule && valueOf(capsule);
-    return capsule === undefined || text === undefined
-      ? missing(key)
-      : jsonText(200, detailText(key, capsule, text), etagHeader(etagOf(capsule)));
-  });
+const getKey = ({ gateway }: Cluster, key: Key): Promise<Result<Capsule | undefined>> =>
+  gateway.get(key).then(succeed, (error: unknown) => fail(failureOfRefusal(error)));
+
+async function readKey({ cluster }: ServerContext, key: Key): Promise<HttpAnswer> {
+  const found = await getKey(cluster, key);
+  if (!found.ok) return refuseFailure(found.failure);
+  const capsule = found.value;
+  const text = capsule && valueOf(capsule);
+  return capsule === undefined || text === undefined
+    ? missing(key)
+    : jsonText(200, detailText(key, capsule, text), etagHeader(etagOf(capsule)));
 }
 
 /** With an `Idempotency-Key` once, and answered the same whenever it comes again. */
@@ -121,19 +128,12 @@ async function writeKey(
   context: ServerContext,
   input: EndpointInput,
   { method, key, value }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
-): Promise<Answer> {
-  const name = parseIdempotencyKey(input.header('idempotency-key'));
-  if (!name.ok) return refuseFailure(name.failure);
-  const identity =
-    name.value === undefined
-      ? undefined
-      : {
-          key: name.value,
-          digests: requestDigests(`${method} /api/v1/keys/${key}`, input.bodyDigests),
-        };
-  const done = await context.cluster.writeKey(
+): Promise<HttpAnswer> {
+  const identity = requestIdentityOf(input, `${method} /api/v1/keys/${key}`);
+  if (!identity.ok) return refuseFailure(identity.failure);
+  const done = await context.cluster.gateway.write(
     { key, value, precondition: preconditionOf(input) },
-    identity,
+    identity.value,
   );
   if (!done.ok && done.failure.type === 'version-conflict') {
     return conflictAnswer(done.failure, await readKey(context, key));
@@ -146,7 +146,7 @@ async function writeKey(
   );
 }
 
-function checkKey(key: Key): Answer | undefined {
+function checkKey(key: Key): HttpAnswer | undefined {
   if (isKey(key)) return undefined;
   const message = `A key has 1 to ${KEY_LENGTH_MAX} well-formed characters, this one has ${key.length}.`;
   const errors = [{ field: '/key', message }];
@@ -180,13 +180,11 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
       const untilMs = contains === '' ? 0 : nowMs() + SEARCH_MS_MAX;
       let after = cursor === undefined ? undefined : keyOf(cursor);
       do {
-        const page = await cluster.scanKeys({
+        const { entries, complete } = await cluster.gateway.scan({
           prefix,
           after,
           limit: contains === '' ? limit : PAGE_SIZE_MAX,
         });
-        if (!page.ok) return refuseFailure(page.failure);
-        const { entries, complete } = page.value;
         const matching = entries.filter(([key]) => key.toLowerCase().includes(contains));
         const taken = matching.slice(0, limit - keys.length);
         keys.push(...(await mapInSlices(taken, summaryOf)));
@@ -227,11 +225,13 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
       const key = param('key').slice(0, -HISTORY_SUFFIX.length);
       const refused = checkKey(key);
       if (refused !== undefined) return refused;
-      const stored = await cluster.getKey(key);
-      if (!stored.ok) return refuseFailure(stored.failure);
-      const found = await historyOfKey(context, key, stored.value, page);
-      const isUnknown = found.versions.length === 0 && (page.cursor ?? found.cursor) === undefined;
-      return isUnknown ? missing(key) : json(200, found);
+      const found = await getKey(cluster, key);
+      if (!found.ok) return refuseFailure(found.failure);
+      const capsule = found.value;
+      const history = await historyOfKey(context, key, capsule, page);
+      const isUnknown =
+        history.versions.length === 0 && (page.cursor ?? history.cursor) === undefined;
+      return isUnknown ? missing(key) : json(200, history);
     },
   });
   const run: Endpoint['run'] = async (request) => {

@@ -1,15 +1,15 @@
 /**
  * The app over the in-memory cluster, and requests to it.
  */
-import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
-import { buildApp, type AppDependencies } from '../build-app.ts';
-import { MemoryCluster } from './memory-cluster.ts';
+import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import { type AppDependencies, buildApp } from '../compose.ts';
+import { startTestCluster, type TestCluster } from './test-cluster.ts';
 
 export interface TestApp extends AsyncDisposable {
   readonly app: FastifyInstance;
-  readonly cluster: MemoryCluster;
+  readonly cluster: TestCluster;
   readonly send: (
     method: 'GET' | 'PUT' | 'POST' | 'DELETE' | 'PATCH',
     path: string,
@@ -34,9 +34,9 @@ const analyzeFunction = makeFunctionAnalyzer();
 const NO_STUDIO = '/nonexistent/studio';
 
 export async function makeTestApp(
-  options: Partial<Omit<AppDependencies, 'cluster'>> & { readonly cluster?: MemoryCluster } = {},
+  options: Partial<Omit<AppDependencies, 'cluster'>> & { readonly cluster?: TestCluster } = {},
 ): Promise<TestApp> {
-  const { cluster = new MemoryCluster() } = options;
+  const { cluster = await startTestCluster() } = options;
   const app = await buildApp({
     analyzeFunction,
     security: LOOPBACK_ONLY,

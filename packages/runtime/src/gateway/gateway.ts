@@ -7,8 +7,6 @@ import {
   type Capsule,
   type ConsistencyLevel,
   type EncodedValue,
-  fail,
-  InFlightMap,
   type InvocationId,
   type Key,
   type Result,
@@ -16,22 +14,22 @@ import {
   type WorkerId,
   type WriterId,
 } from '@stormglass/core';
-import type { ArgumentMap } from '../protocol/to-executor.ts';
-import { cacheAddress, CLIENT, SCHEDULER, storageAddress } from '../protocol/address.ts';
-import type {
-  InvocationAnswer,
-  IdempotentResult,
-  RequestIdentity,
-} from '../protocol/values/request-identity.ts';
-import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
-import { firstRequest, REQUEST_RETRY_MS } from '../limits.ts';
+import { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
+import { REQUEST_RETRY_MS } from '../limits.ts';
+import { Requests } from '../messaging/requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import type { Ports } from '../ports/ports.ts';
 import { StoreRefusal } from '../ports/store.ts';
-import type { Cancel } from '../ports/timers.ts';
 import type { Address, Role } from '../ports/transport.ts';
-import { KeyWriter, type KeyWrite, type WrittenKey } from './key-writer.ts';
-import { keyReused, IdempotencyLocks, type Claim } from '../idempotency/idempotency-locks.ts';
+import { cacheAddress, CLIENT, SCHEDULER, storageAddress } from '../protocol/address.ts';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
+import type { ArgumentMap } from '../protocol/to-executor.ts';
+import type {
+  IdempotentResult,
+  InvocationAnswer,
+  RequestIdentity,
+} from '../protocol/values/request-identity.ts';
+import { type KeyWrite, KeyWriter, type WrittenKey } from './key-writer.ts';
 
 export type RegistryChange = MessageOf<'scheduler.register'>['change'];
 
@@ -57,7 +55,7 @@ export interface GatewayOptions {
   readonly writer: WriterId;
 }
 
-type Answer = MessageOf<
+type GatewayReply = MessageOf<
   | 'storage.get-result'
   | 'storage.write-result'
   | 'storage.scan-result'
@@ -70,39 +68,35 @@ type Answer = MessageOf<
 /** A worker that computes does not answer, and whoever looks at a key should not wait for it. */
 const PEEK_TIMEOUT_MS = 250;
 
-const NOTHING_TO_CANCEL: Cancel = () => undefined;
-
-interface Waiting {
-  readonly answered: (answer: Answer) => void;
-  cancelRetry: Cancel;
-}
+const UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
 
 export class Gateway implements Role {
   readonly address = CLIENT;
+  readonly idempotency = new IdempotencyLocks((key) => this.#lookUpResult(key));
   readonly #ports: Ports;
   readonly #ring: Ownership;
-  readonly #waiting = new InFlightMap<number, Waiting>();
-  readonly #claims = new IdempotencyLocks((key) => this.#recall(key));
+  readonly #requests: Requests<GatewayReply>;
   readonly #keys: KeyWriter;
-  #lastRequest: number;
 
   constructor(options: GatewayOptions) {
     this.#ports = options.ports;
     this.#ring = options.ring;
-    this.#lastRequest = firstRequest(options.incarnation);
+    this.#requests = new Requests(options.ports, options.incarnation);
     this.#keys = new KeyWriter({
       writer: options.writer,
       clock: options.ports.clock,
-      claims: this.#claims,
+      idempotency: this.idempotency,
       get: (key) => this.get(key),
       store: (owned, message) =>
-        this.#ask('storage.write-result', this.#ownerOf(owned), { ...message, ...this.#next() }),
+        this.#requestWithRetry('storage.write-result', this.#ownerOf(owned), {
+          ...message,
+          ...this.#envelope(),
+        }),
     });
   }
 
   close(): void {
-    for (const { cancelRetry } of this.#waiting.values()) cancelRetry();
-    this.#waiting.clear();
+    this.#requests.close();
   }
 
   receive(message: RoleMessage): void {
@@ -113,29 +107,24 @@ export class Gateway implements Role {
       case 'storage.recall-result':
       case 'registered':
       case 'peeked':
-      case 'invoked': {
-        const waiting = this.#waiting.get(message.request);
-        this.#waiting.delete(message.request);
-        waiting?.cancelRetry();
-        waiting?.answered(message);
+      case 'invoked':
+        this.#requests.onReply(message.request, message);
         break;
-      }
       default:
         break;
     }
   }
 
   register(change: RegistryChange): Promise<MessageOf<'registered'>> {
-    const message = { type: 'scheduler.register', ...this.#next(), change } as const;
-    return this.#askOnce('registered', SCHEDULER, message);
+    const message = { type: 'scheduler.register', ...this.#envelope(), change } as const;
+    return this.#request('registered', SCHEDULER, message);
   }
 
   /** With an identity, only after {@link claim} has answered that it is the first. */
   invoke(invocation: InvocationRequest): Promise<InvocationAnswer> {
-    this.#lastRequest += 1;
-    const invoked = this.#askOnce('invoked', SCHEDULER, {
+    const invoked = this.#request('invoked', SCHEDULER, {
       type: 'scheduler.invoke',
-      request: this.#lastRequest,
+      request: this.#requests.nextNumber(),
       from: this.address,
       invocation: invocation.invocation,
       target: invocation.target,
@@ -150,7 +139,7 @@ export class Gateway implements Role {
     const { identity } = invocation;
     if (identity === undefined) return invoked;
     return invoked.then(({ type: _type, request: _request, ...answer }) => {
-      this.#claims.settle(identity.key, answer);
+      this.idempotency.release(identity.key, answer);
       return answer;
     });
   }
@@ -159,32 +148,13 @@ export class Gateway implements Role {
    * Invokes it, unless the same request has been answered, or is running: then it is answered the
    * same. Another request with its key is refused.
    */
-  async invokeOnce(
+  invokeOnce(
     invocation: InvocationRequest & { readonly identity: RequestIdentity },
   ): Promise<Result<InvocationAnswer>> {
-    const claim = await this.claim(invocation.identity, invocation.invocation);
-    switch (claim.status) {
-      case 'new':
-        return succeed(await this.invoke(invocation));
-      case 'answered':
-        return succeed(claim.answer);
-      case 'reused':
-        return fail(keyReused(invocation.identity.key, claim.differs));
-      case 'running': {
-        const answer = await claim.answer;
-        return answer === undefined ? this.invokeOnce(invocation) : succeed(answer);
-      }
-    }
-  }
-
-  /** Whether this request is the first with its key. Whoever is has to invoke it, or to release it. */
-  claim(identity: RequestIdentity, invocation: InvocationId): Promise<Claim> {
-    return this.#claims.claim(identity, invocation);
-  }
-
-  /** It was refused before it was invoked: nothing is kept. */
-  release(identity: RequestIdentity): void {
-    this.#claims.settle(identity.key, undefined);
+    return this.idempotency.runOnce(invocation.identity, invocation.invocation, {
+      run: async () => succeed(await this.invoke(invocation)),
+      replay: (answer) => answer,
+    });
   }
 
   cancel(invocation: InvocationId): void {
@@ -193,26 +163,27 @@ export class Gateway implements Role {
 
   /** What storage holds, tombstones included. Rejects with a {@link StoreRefusal} where that is damaged. */
   async get(key: Key): Promise<Capsule | undefined> {
-    const got = await this.#ask('storage.get-result', this.#ownerOf(key), {
+    const reply = await this.#requestWithRetry('storage.get-result', this.#ownerOf(key), {
       type: 'storage.get',
-      ...this.#next(),
+      ...this.#envelope(),
       space: 'user',
       key,
       subscribe: false,
     });
-    if (got.failure !== undefined) throw new StoreRefusal(got.failure);
-    return got.found === 'absent' ? undefined : got.found;
+    if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
+    return reply.found === 'absent' ? undefined : reply.found;
   }
 
   /** What a worker's cache holds of the key; `undefined` when it does not answer in time. */
   peek(worker: WorkerId, key: Key): Promise<MessageOf<'peeked'> | undefined> {
-    const message = { type: 'cache.peek', ...this.#next(), key } as const;
-    return new Promise((resolve, reject) => {
-      const cancel = this.#ports.timers.after(PEEK_TIMEOUT_MS, () => {
-        this.#waiting.delete(message.request);
-        resolve(undefined);
-      });
-      this.#askOnce('peeked', cacheAddress(worker), message, cancel).then(resolve, reject);
+    const message = { type: 'cache.peek', ...this.#envelope(), key } as const;
+    return new Promise((resolve) => {
+      this.#requests.send(
+        cacheAddress(worker),
+        message,
+        (reply) => resolve(reply.type === 'peeked' ? reply : undefined),
+        { timeoutMs: PEEK_TIMEOUT_MS, onTimeout: () => resolve(undefined) },
+      );
     });
   }
 
@@ -242,9 +213,9 @@ export class Gateway implements Role {
   }> {
     const answers = await Promise.all(
       this.#ring.nodes.map((node) =>
-        this.#ask('storage.scan-result', storageAddress(node), {
+        this.#requestWithRetry('storage.scan-result', storageAddress(node), {
           type: 'storage.scan',
-          ...this.#next(),
+          ...this.#envelope(),
           space: 'user',
           ...range,
         }),
@@ -261,55 +232,46 @@ export class Gateway implements Role {
     return storageAddress(this.#ring.ownerOf('user', key));
   }
 
-  async #recall(key: string): Promise<IdempotentResult | undefined> {
-    const recalled = await this.#ask('storage.recall-result', this.#ownerOf(key), {
+  async #lookUpResult(key: string): Promise<IdempotentResult | undefined> {
+    const reply = await this.#requestWithRetry('storage.recall-result', this.#ownerOf(key), {
       type: 'storage.recall',
-      ...this.#next(),
+      ...this.#envelope(),
       key,
     });
-    if (recalled.failure !== undefined) throw new StoreRefusal(recalled.failure);
-    return recalled.found;
+    if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
+    return reply.found;
   }
 
-  #next(): { readonly request: number; readonly from: Address } {
-    this.#lastRequest += 1;
-    return { request: this.#lastRequest, from: this.address };
+  #envelope(): { readonly request: number; readonly from: Address } {
+    return { request: this.#requests.nextNumber(), from: this.address };
   }
 
   /** Asks again until the answer is here: what storage is asked may be repeated. */
-  #ask<Type extends Answer['type']>(
+  #requestWithRetry<Type extends GatewayReply['type']>(
     type: Type,
     to: Address,
     message: RoleMessage & { readonly request: number },
   ): Promise<MessageOf<Type>> {
-    const retry = (): Cancel =>
-      this.#ports.timers.after(REQUEST_RETRY_MS, () => {
-        const waiting = this.#waiting.get(message.request);
-        if (waiting === undefined) return;
-        waiting.cancelRetry = retry();
-        this.#ports.transport.send(to, message);
-      });
-    return this.#askOnce(type, to, message, retry());
+    return this.#request(type, to, message, UNTIL_ANSWERED);
   }
 
-  #askOnce<Type extends Answer['type']>(
+  #request<Type extends GatewayReply['type']>(
     type: Type,
     to: Address,
     message: RoleMessage & { readonly request: number },
-    cancelRetry = NOTHING_TO_CANCEL,
+    retry?: typeof UNTIL_ANSWERED,
   ): Promise<MessageOf<Type>> {
     return new Promise((resolve, reject) => {
-      const answered = (answer: Answer): void => {
+      const onReply = (answer: GatewayReply): void => {
         if (isOfType(answer, type)) resolve(answer);
         else reject(new Error(`Expected ${type}, got ${answer.type}`));
       };
-      this.#waiting.set(message.request, { answered, cancelRetry });
-      this.#ports.transport.send(to, message);
+      this.#requests.send(to, message, onReply, retry);
     });
   }
 }
 
-const isOfType = <Type extends Answer['type']>(
-  answer: Answer,
+const isOfType = <Type extends GatewayReply['type']>(
+  answer: GatewayReply,
   type: Type,
-): answer is Extract<Answer, { type: Type }> & MessageOf<Type> => answer.type === type;
+): answer is Extract<GatewayReply, { type: Type }> & MessageOf<Type> => answer.type === type;

@@ -26,15 +26,15 @@ import {
   type VectorClock,
   versionConflict,
   versionOf,
-  type WriterId,
   withTombstonesOf,
+  type WriterId,
 } from '@stormglass/core';
-import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
-import type { MessageOf } from '../protocol/role-message.ts';
+import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import type { Clock } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
 import { KeyLocks } from './key-locks.ts';
-import { keyReused, type IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import { UnansweredWrites } from './unanswered-writes.ts';
 
 /** `null` deletes. */
@@ -60,7 +60,7 @@ export interface KeyWriterOptions {
   /** Never used before in this cluster. */
   readonly writer: WriterId;
   readonly clock: Clock;
-  readonly claims: IdempotencyLocks;
+  readonly idempotency: IdempotencyLocks;
   readonly get: (key: Key) => Promise<Capsule | undefined>;
   /** Asks the owner of a key until it answers. */
   readonly store: (
@@ -74,7 +74,7 @@ export class KeyWriter {
   readonly #unanswered = new UnansweredWrites();
   readonly #locks = new KeyLocks();
   #lastCounter = 0;
-  #lastNamed = 0;
+  #lastIdempotentWrite = 0;
   #lastTimestamp: HybridTimestamp = 0;
 
   constructor(options: KeyWriterOptions) {
@@ -98,31 +98,22 @@ export class KeyWriter {
    * A put, or a delete where the value is `null`, that its client has named: made once, and answered
    * the same whenever it comes again. The version is that of the write and of what it replaced.
    */
-  async writeOnce(identity: RequestIdentity, write: KeyWrite): Promise<Result<WrittenKey>> {
+  writeOnce(identity: RequestIdentity, write: KeyWrite): Promise<Result<WrittenKey>> {
     const { key } = write;
-    const { writer, claims } = this.#options;
-    this.#lastNamed += 1;
-    const invocation = `${writer}.put${this.#lastNamed}`;
-    const claim = await claims.claim(identity, invocation);
-    switch (claim.status) {
-      case 'answered':
-        return succeed(writtenOf(claim.answer, key, true));
-      case 'reused':
-        return fail(keyReused(identity.key, claim.differs));
-      case 'running': {
-        const answer = await claim.answer;
-        if (answer === undefined) return this.writeOnce(identity, write);
-        return succeed(writtenOf(answer, key, true));
-      }
-      case 'new': {
+    const { writer, idempotency } = this.#options;
+    this.#lastIdempotentWrite += 1;
+    const invocation = `${writer}.put${this.#lastIdempotentWrite}`;
+    return idempotency.runOnce(identity, invocation, {
+      replay: (answer) => writtenOf(answer, key, true),
+      run: async () => {
         const committed = await this.#makeAndStore(write, (capsule) =>
           this.#commit(identity, invocation, write, capsule),
         );
-        claims.settle(identity.key, committed.ok ? committed.value : undefined);
+        idempotency.release(identity.key, committed.ok ? committed.value : undefined);
         if (!committed.ok) return committed;
         return succeed(writtenOf(committed.value, key, false));
-      }
-    }
+      },
+    });
   }
 
   /** A conditional write goes alone: sent together with others of this client, it would share their fate. */
@@ -210,15 +201,15 @@ export class KeyWriter {
         trace: true,
       });
     };
-    const stored = await (capsule === undefined
+    const reply = await (capsule === undefined
       ? store()
       : this.#unanswered.send(key, capsule, store));
-    return stored.failure === undefined ? succeed(stored.earlier ?? answer) : fail(stored.failure);
+    return reply.failure === undefined ? succeed(reply.earlier ?? answer) : fail(reply.failure);
   }
 
   async #merge(write: KeyWrite, capsule: Capsule): Promise<Result<VectorClock>> {
     const { key } = write;
-    const stored = await this.#unanswered.send(key, capsule, (sent) =>
+    const reply = await this.#unanswered.send(key, capsule, (sent) =>
       this.#options.store(key, {
         type: 'storage.merge',
         space: 'user',
@@ -227,8 +218,8 @@ export class KeyWriter {
         trace: true,
       }),
     );
-    if (stored.failure !== undefined) return fail(stored.failure);
-    return succeed(stored.versions[0]?.[1] ?? versionOf(capsule));
+    if (reply.failure !== undefined) return fail(reply.failure);
+    return succeed(reply.versions[0]?.[1] ?? versionOf(capsule));
   }
 
   #tick(held: Capsule | undefined): HybridTimestamp {

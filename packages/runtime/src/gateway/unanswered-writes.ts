@@ -6,53 +6,53 @@
 import { type Capsule, joinCopies, type Key } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 
-type Stored = MessageOf<'storage.write-result'>;
+type WriteResult = MessageOf<'storage.write-result'>;
 
-interface Write {
+interface PendingWrite {
   readonly capsule: Capsule;
-  readonly answer: Promise<Stored>;
+  readonly answer: Promise<WriteResult>;
   /** The write of the key that was sent after it. */
-  next?: Write;
+  next?: PendingWrite;
 }
 
-interface OfKey {
-  carried: Capsule;
-  last: Write;
-  readonly writes: Set<Write>;
+interface KeyWrites {
+  joinedPending: Capsule;
+  last: PendingWrite;
+  readonly writes: Set<PendingWrite>;
 }
 
 export class UnansweredWrites {
-  readonly #byKey = new Map<Key, OfKey>();
+  readonly #byKey = new Map<Key, KeyWrites>();
 
   /** With a failure in the answer the write has not taken effect, nor will it through another one. */
   async send(
     key: Key,
     capsule: Capsule,
-    store: (sent: Capsule) => Promise<Stored>,
-  ): Promise<Stored> {
+    store: (sent: Capsule) => Promise<WriteResult>,
+  ): Promise<WriteResult> {
     const before = this.#byKey.get(key);
-    const carried = joinCopies(before?.carried, capsule);
-    const write: Write = { capsule, answer: store(carried) };
+    const joinedPending = joinCopies(before?.joinedPending, capsule);
+    const write: PendingWrite = { capsule, answer: store(joinedPending) };
     if (before !== undefined) before.last.next = write;
-    const ofKey = before ?? { carried, last: write, writes: new Set<Write>() };
-    ofKey.carried = carried;
-    ofKey.last = write;
-    ofKey.writes.add(write);
-    this.#byKey.set(key, ofKey);
-    const stored = await write.answer;
-    ofKey.writes.delete(write);
-    if (ofKey.writes.size === 0) this.#byKey.delete(key);
-    if (stored.failure === undefined || stored.failure.type === 'lattice-mismatch') return stored;
-    if (ofKey.writes.size > 0)
-      ofKey.carried = Array.from(ofKey.writes, (one) => one.capsule).reduce((a, b) =>
+    const pending = before ?? { joinedPending, last: write, writes: new Set<PendingWrite>() };
+    pending.joinedPending = joinedPending;
+    pending.last = write;
+    pending.writes.add(write);
+    this.#byKey.set(key, pending);
+    const reply = await write.answer;
+    pending.writes.delete(write);
+    if (pending.writes.size === 0) this.#byKey.delete(key);
+    if (reply.failure === undefined || reply.failure.type === 'lattice-mismatch') return reply;
+    if (pending.writes.size > 0)
+      pending.joinedPending = Array.from(pending.writes, (one) => one.capsule).reduce((a, b) =>
         joinCopies(a, b),
       );
-    const carriers: Promise<Stored>[] = [];
+    const laterReplies: Promise<WriteResult>[] = [];
     for (let later = write.next; later !== undefined; later = later.next)
-      carriers.push(later.answer);
-    const isMade = (await Promise.all(carriers)).some(
+      laterReplies.push(later.answer);
+    const tookEffect = (await Promise.all(laterReplies)).some(
       ({ failure, earlier }) => (failure ?? earlier) === undefined,
     );
-    return isMade ? { ...stored, failure: undefined } : stored;
+    return tookEffect ? { ...reply, failure: undefined } : reply;
   }
 }

@@ -1,90 +1,78 @@
 /**
- * Requests that clients have named by keys, while they run: the first with a key runs, those that
- * come meanwhile join it, and what storage has kept is answered again.
+ * Runs a request at most once per idempotency key. The first request with a key takes the lock and runs,
+ * concurrent duplicates wait for its answer, and later ones get the answer that storage has recorded.
  */
-import type { Failure, InvocationId } from '@stormglass/core';
-import {
-  type InvocationAnswer,
-  type IdempotentResult,
-  type RequestIdentity,
+import { fail, type InvocationId, type Result, succeed } from '@stormglass/core';
+import type {
+  IdempotentResult,
+  InvocationAnswer,
+  RequestIdentity,
 } from '../protocol/values/request-identity.ts';
-import { differingParts } from './request-identity.ts';
+import { differingParts, keyReused } from './request-identity.ts';
 
-export type Claim =
-  /** The first: it has to be invoked with its identity now, or released. */
-  | { readonly status: 'new' }
-  /** `answer` is `undefined` when the first was released: claim again. */
-  | {
-      readonly status: 'running';
-      readonly invocation: InvocationId;
-      readonly answer: Promise<InvocationAnswer | undefined>;
-    }
-  | { readonly status: 'answered'; readonly answer: InvocationAnswer }
-  /** Another request has this key; `differs` names the parts that are not the same. */
-  | { readonly status: 'reused'; readonly differs: readonly string[] };
+interface Handlers<T> {
+  /** Runs with the lock held, and must see to it that {@link IdempotencyLocks.release} is called. */
+  readonly run: () => Promise<Result<T>>;
+  /** Answers a duplicate from the answer to the first request. */
+  readonly replay: (answer: InvocationAnswer) => T | Promise<T>;
+  /** Answers a duplicate while the first request still runs. By default the duplicate waits. */
+  readonly join?: ((running: InvocationId) => Promise<T>) | undefined;
+}
 
-interface Holder {
+interface Lock {
   readonly identity: RequestIdentity;
   readonly invocation: InvocationId;
-  readonly kept: Promise<IdempotentResult | undefined>;
-  readonly answer: PromiseWithResolvers<InvocationAnswer | undefined>;
+  readonly recorded: Promise<IdempotentResult | undefined>;
+  readonly released: PromiseWithResolvers<InvocationAnswer | undefined>;
 }
 
 export class IdempotencyLocks {
-  readonly #recall: (key: string) => Promise<IdempotentResult | undefined>;
-  readonly #holders = new Map<string, Holder>();
+  readonly #lookUp: (key: string) => Promise<IdempotentResult | undefined>;
+  readonly #locks = new Map<string, Lock>();
 
-  /** @param recall what is durable for a key */
-  constructor(recall: (key: string) => Promise<IdempotentResult | undefined>) {
-    this.#recall = recall;
+  /** @param lookUp reads the durable record of a key */
+  constructor(lookUp: (key: string) => Promise<IdempotentResult | undefined>) {
+    this.#lookUp = lookUp;
   }
 
-  /** @param invocation what it will be called if it is the first */
-  async claim(identity: RequestIdentity, invocation: InvocationId): Promise<Claim> {
+  /**
+   * Fails if the key belongs to a different request, and rejects if the key's record cannot be read.
+   * @param invocation the id under which the request runs if it is the first
+   */
+  async runOnce<T>(
+    identity: RequestIdentity,
+    invocation: InvocationId,
+    handlers: Handlers<T>,
+  ): Promise<Result<T>> {
     const { key } = identity;
-    const holder = this.#holders.get(key);
-    if (holder !== undefined) return join(holder, identity);
-    const answer = Promise.withResolvers<InvocationAnswer | undefined>();
-    const kept = this.#recall(key);
-    this.#holders.set(key, { identity, invocation, kept, answer });
-    kept.catch(() => this.settle(key, undefined));
-    const found = await kept;
-    if (found === undefined) return { status: 'new' };
-    this.settle(key, found.answer);
-    return compare(found.identity, identity, { status: 'answered', answer: found.answer });
+    const isFirst = !this.#locks.has(key);
+    const lock = this.#locks.get(key) ?? this.#acquire(identity, invocation);
+    const recorded = await lock.recorded;
+    if (isFirst) {
+      if (recorded === undefined) return handlers.run();
+      this.release(key, recorded.answer);
+    }
+    const differs = differingParts((recorded ?? lock).identity, identity);
+    if (differs.length > 0) return fail(keyReused(key, differs));
+    if (recorded === undefined && handlers.join !== undefined)
+      return succeed(await handlers.join(lock.invocation));
+    const answer = recorded?.answer ?? (await lock.released.promise);
+    if (answer === undefined) return this.runOnce(identity, invocation, handlers);
+    return succeed(await handlers.replay(answer));
   }
 
-  /** The first with this key is over, and so are those that joined it. */
-  settle(key: string, answer: InvocationAnswer | undefined): void {
-    const holder = this.#holders.get(key);
-    this.#holders.delete(key);
-    holder?.answer.resolve(answer);
+  /** Waiting duplicates get the answer. Without one the request did not run, and they compete for the lock. */
+  release(key: string, answer?: InvocationAnswer): void {
+    const lock = this.#locks.get(key);
+    this.#locks.delete(key);
+    lock?.released.resolve(answer);
+  }
+
+  #acquire(identity: RequestIdentity, invocation: InvocationId): Lock {
+    const recorded = this.#lookUp(identity.key);
+    const lock: Lock = { identity, invocation, recorded, released: Promise.withResolvers() };
+    this.#locks.set(identity.key, lock);
+    recorded.catch(() => this.release(identity.key));
+    return lock;
   }
 }
-
-/** Why another request with a known key is not run. */
-export const keyReused = (key: string, differs: readonly string[]): Failure => ({
-  type: 'idempotency-key-reused',
-  differs,
-  detail:
-    `The key ${JSON.stringify(key)} belongs to a request with other ${differs.join(', ')}. ` +
-    'Use a new key for a new request.',
-});
-
-const join = async (holder: Holder, identity: RequestIdentity): Promise<Claim> => {
-  const kept = await holder.kept;
-  if (kept !== undefined) {
-    return compare(kept.identity, identity, { status: 'answered', answer: kept.answer });
-  }
-  const { invocation, answer } = holder;
-  return compare(holder.identity, identity, {
-    status: 'running',
-    invocation,
-    answer: answer.promise,
-  });
-};
-
-const compare = (known: RequestIdentity, identity: RequestIdentity, same: Claim): Claim => {
-  const differs = differingParts(known, identity);
-  return differs.length === 0 ? same : { status: 'reused', differs };
-};

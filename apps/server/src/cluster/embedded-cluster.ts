@@ -4,7 +4,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import type { FailedStarts, LogEntry } from '@stormglass/contract';
+import type { FailedStarts } from '@stormglass/contract';
 import type { StorageId, WorkerId } from '@stormglass/core';
 import {
   monotonicNs,
@@ -26,16 +26,17 @@ import {
   type Store,
 } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import type { Cluster } from './cluster-port.ts';
-import { ClusterOverRoles } from './cluster-over-roles.ts';
-import { Conditions } from './conditions.ts';
-import type { Config } from './config.ts';
-import { DataFolder } from './data/data-folder.ts';
-import { StoreFailed } from './data/store-failed.ts';
+import type { Config } from '../config/config.ts';
+import { Conditions } from '../data/conditions.ts';
+import { DataFolder } from '../data/data-folder.ts';
+import { StoreFailed } from '../data/store-failed.ts';
+import { createLogWithImages } from '../live/cluster-image.ts';
+import type { EventLog } from '../live/event-log.ts';
+import type { Cluster } from './cluster.ts';
 import { Incarnations } from './incarnations.ts';
-import { SessionSeal } from './session-seal.ts';
+import { SessionTokenSigner } from './session-token-signer.ts';
 
-const WORKER_ENTRY = fileURLToPath(new URL('worker-main.ts', import.meta.url));
+const WORKER_ENTRY = fileURLToPath(new URL('../worker/worker-main.ts', import.meta.url));
 /** The folders of the installation that a jailed worker may read. */
 const WORKER_CODE_PATHS = ['apps/server', 'packages', 'node_modules'].map((path) =>
   fileURLToPath(new URL(`../../../${path}`, import.meta.url)),
@@ -44,42 +45,41 @@ const WORKER_CODE_PATHS = ['apps/server', 'packages', 'node_modules'].map((path)
 /** One is enough: the next one starts as soon as it is taken. */
 const SPARES = 1;
 
-type EventListener = (told: LogEntry) => void;
-
 /** A clock that is wrong by less is not worth a word. */
 const CLOCK_ERROR_MS_MIN = 5_000;
 
-interface Ground {
+interface PartDependencies {
   readonly startedAtNs: bigint;
   readonly startedAtWallMs: number;
   readonly clock: Clock;
   readonly stores: ReadonlyMap<StorageId, Store>;
   readonly incarnations: Incarnations;
   readonly conditions: Conditions;
+  readonly eventLog: EventLog;
 }
 
 const describeFailedStarts = ({ reason }: FailedStarts): string =>
   `No new worker starts: ${reason.replace(/\.$/u, '')}. It is tried again with growing delay. ` +
   'Check the free memory and the limits on open files and processes (ulimit -n, -u).';
 
-interface Foundation {
+interface ClusterParts {
   readonly hub: ServerHub;
-  readonly listeners: Set<EventListener>;
   readonly roles: ServerRoles;
   readonly supervisor: Supervisor;
 }
 
-async function lay(config: Config, logger: Logger, ground: Ground): Promise<Foundation> {
-  const { startedAtNs, startedAtWallMs, clock, stores, incarnations, conditions } = ground;
+async function startParts(
+  config: Config,
+  logger: Logger,
+  deps: PartDependencies,
+): Promise<ClusterParts> {
+  const { startedAtNs, startedAtWallMs, clock, stores, incarnations, conditions } = deps;
   const log = logger.child({ part: 'cluster' });
-  const listeners = new Set<EventListener>();
   const hub = new ServerHub({
     clock,
     log,
     omitsPreviews: !config.hasPreviews,
-    onEvent: (told) => {
-      for (const listener of listeners) listener(told);
-    },
+    onEvent: deps.eventLog.append,
   });
   const ports: Ports = {
     clock,
@@ -138,7 +138,7 @@ async function lay(config: Config, logger: Logger, ground: Ground): Promise<Foun
   });
   for (const role of roles.all) hub.transport.add(role);
   await startServerRoles(roles, boot);
-  return { hub, listeners, roles, supervisor };
+  return { hub, roles, supervisor };
 }
 
 /** Resolves when storage has finished what an earlier server left; the workers start meanwhile. */
@@ -156,31 +156,45 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   }
   const clock = systemClock(startedAtNs, startedAtWallMs);
   const { own: ownStore, nodes: stores } = folder.stores(clock);
-  const seal = await SessionSeal.open(ownStore, () =>
+  const signer = await SessionTokenSigner.open(ownStore, () =>
     logger.error(
       'The secret of session tokens was damaged and is replaced. Clients have to begin new sessions.',
     ),
   );
   const incarnations = new Incarnations(ownStore);
-  const ground = { startedAtNs, startedAtWallMs, clock, stores, incarnations, conditions };
+  const { log, images } = createLogWithImages();
+  const deps = {
+    eventLog: log,
+    startedAtNs,
+    startedAtWallMs,
+    clock,
+    stores,
+    incarnations,
+    conditions,
+  };
   // Before commits are finished: one that has to wait for room says so.
   folder.watch();
-  const { hub, listeners, roles, supervisor } = await lay(config, logger, ground);
+  const { hub, roles, supervisor } = await startParts(config, logger, deps);
   const joined = Promise.all(Array.from({ length: config.workers }, () => supervisor.addWorker()));
   // Whoever waits for them hears of it.
   joined.catch(() => undefined);
-  return new ClusterOverRoles({
+  return {
+    ...roles,
+    gateway: roles.client,
     startedAtMs,
-    whenLogged: () => hub.whenLogged(),
-    roles,
     supervisor,
-    seal,
+    signer,
     ownStore,
-    listeners,
-    whenWhole: async () => {
-      await joined;
-    },
     folder,
     conditions,
-  });
+    log,
+    images,
+    whenLogged: () => hub.whenLogged(),
+    whenWorkersJoined: () => joined,
+    close: async () => {
+      await supervisor.close();
+      for (const role of roles.all) role.close();
+      await folder.close();
+    },
+  };
 }

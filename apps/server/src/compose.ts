@@ -5,32 +5,23 @@
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
-import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
-import fastify, {
-  LogController,
-  type FastifyBaseLogger,
-  type FastifyHttpOptions,
-  type FastifyInstance,
-} from 'fastify';
 import type { Logger } from 'pino';
 import { SignIns } from './access/sign-ins.ts';
 import { Catalog } from './catalog/catalog.ts';
-import type { Cluster } from './cluster-port.ts';
+import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
+import type { Cluster } from './cluster/cluster.ts';
 import { makeExampleCatalog } from './examples/example-catalog.ts';
 import type { HistorySettings } from './history/history-service.ts';
-import { History } from './history/history.ts';
+import { RunHistory } from './history/history.ts';
 import { BodyCodec } from './http/body-codec.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
-import { AcceptedInvocations } from './invocations/accepted-invocations.ts';
-import { InvocationBook } from './invocations/invocation-book.ts';
-import { resumeAccepted } from './invocations/resume-accepted.ts';
-import { Runs } from './invocations/runs.ts';
-import { ClusterImage } from './live/cluster-image.ts';
-import { EventLog } from './live/event-log.ts';
-import type { LiveSurroundings } from './live/live-connection.ts';
+import { DurableQueue } from './invocations/durable-queue.ts';
+import { InvocationService } from './invocations/invocation-service.ts';
+import { RunDirectory } from './invocations/run-directory.ts';
+import type { LiveDependencies } from './live/live-connection.ts';
 import { addLiveStream } from './live/socket.ts';
-import { addBodies } from './plugins/bodies.ts';
 import { Metrics } from './metrics/metrics.ts';
+import { addBodies } from './plugins/bodies.ts';
 import { addCompression } from './plugins/compression.ts';
 import {
   addProblems,
@@ -50,9 +41,15 @@ import { invocationRoutes } from './routes/invocations.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { addOpenApi } from './routes/openapi.ts';
+import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
 import { addStudio } from './routes/studio.ts';
-import type { ServerContext } from './server-context.ts';
+import fastify, {
+  LogController,
+  type FastifyBaseLogger,
+  type FastifyHttpOptions,
+  type FastifyInstance,
+} from 'fastify';
 
 export interface AppDependencies {
   readonly cluster: Cluster;
@@ -68,8 +65,6 @@ export interface AppDependencies {
   readonly server?: Server | undefined;
   /** Without it no history is recorded. */
   readonly history?: HistorySettings | undefined;
-  /** Events that the log keeps; tests make it small. */
-  readonly eventCapacity?: number | undefined;
 }
 
 const nowMs = (): number => Date.now();
@@ -89,39 +84,32 @@ function logClusterChange(logger: Logger, event: RuntimeEvent): void {
 }
 
 /** Everything behind the routes, following the events of the cluster. */
-function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDependencies) {
+function makeContext({ cluster, analyzeFunction, logger }: AppDependencies) {
   const metrics = new Metrics();
-  const accepted = new AcceptedInvocations(cluster);
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
   const catalog = new Catalog(cluster, nowMs);
-  const { startedAtMs: epochMs, whenLogged } = cluster;
-  const history: History = new History({
+  const { startedAtMs: epochMs, whenLogged, log } = cluster;
+  const history: RunHistory = new RunHistory({
     epochMs,
-    onKept: (ids) => book.release(ids),
-    onCondition: (detail) => cluster.conditions?.set('history-unavailable', detail),
+    onRecorded: (ids) => invocations.release(ids),
+    onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
   });
-  const book: InvocationBook = new InvocationBook({
-    cluster: accepted,
+  const invocations: InvocationService = new InvocationService({
+    cluster,
+    queue: new DurableQueue(cluster),
     catalog,
     history,
     nowMs,
-    random: () => Math.random(),
     onBug,
-    onSettled: (record) => {
+    onSettled: (record, isAccepted) => {
       metrics.countInvocation(record);
-      runs.onSettled(record, accepted.has(record.id));
-    },
-    onForgotten: (id) => {
-      if (accepted.has(id)) accepted.forget(id).catch(onBug);
+      runs.onSettled(record, isAccepted);
     },
   });
-  const image = new ClusterImage(setImmediate);
-  const log = new EventLog(eventCapacity, image);
-  image.follow(log);
-  const runs = new Runs({
-    book,
+  const runs = new RunDirectory({
+    invocations,
     history,
     log,
     store: cluster.ownStore,
@@ -129,20 +117,17 @@ function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDep
     whenLogged,
     onBug,
   });
-  const stopListening = cluster.onEvent((told) => {
+  const stopListening = log.onAppend((told) => {
     metrics.countEvent(told);
     if (told.kind === 'cluster.changed') logClusterChange(logger, told.event());
-    log.append(told);
     history.addEvent(log.newest, told);
   });
-  const { putDag, putFunction } = catalog;
-  const examples = makeExampleCatalog({ ...cluster, putDag, putFunction }, analyzeFunction);
+  const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
   const context: ServerContext = {
     cluster,
     analyzeFunction,
-    log,
-    accepted,
-    book,
+
+    invocations,
     catalog,
     history,
     runs,
@@ -151,21 +136,17 @@ function makeContext({ cluster, analyzeFunction, eventCapacity, logger }: AppDep
     nowMs,
     after,
   };
-  return { context, image, close: stopListening };
+  return { context, close: stopListening };
 }
 
-function liveSurroundingsOf(
-  { log, book, cluster }: ServerContext,
-  images: ClusterImage,
-): LiveSurroundings {
+function liveDependenciesOf({ invocations, cluster }: ServerContext): LiveDependencies {
   // Events are timed by a monotonic clock, whatever is done to the time of day.
   const startMs = performance.now() - (nowMs() - cluster.startedAtMs);
   return {
-    log,
-    images,
+    log: cluster.log,
+    images: cluster.images,
     cluster: randomUUID(),
-    soon: setImmediate,
-    whenSettled: book.whenSettled,
+    whenSettled: invocations.whenSettled,
     readClock: () => ({ nowMs: nowMs(), at: Math.round((performance.now() - startMs) * 1_000) }),
   };
 }
@@ -189,7 +170,7 @@ function makeFastify({ logger, server }: AppDependencies): FastifyInstance {
 
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const app = makeFastify(dependencies);
-  const { context, image, close } = makeContext(dependencies);
+  const { context, close } = makeContext(dependencies);
   app.addHook('onClose', async () => {
     await context.cluster.whenLogged();
     close();
@@ -229,13 +210,13 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);
   addOpenApi(app, endpoints);
-  addLiveStream(app, liveSurroundingsOf(context, image), { guard, onSignOut: signIns.onSignOut });
+  addLiveStream(app, liveDependenciesOf(context), { guard, onSignOut: signIns.onSignOut });
   const apiPaths = new Map(methodsByPath);
   await addStudio(app, dependencies.studioFolder);
   refuseOtherMethods(app, apiPaths);
   // The processes of the workers have started meanwhile. Not a hook of Fastify: that has ten seconds.
-  await Promise.all([context.cluster.whenWhole(), context.catalog.load(), opened]);
-  await resumeAccepted(context);
+  await Promise.all([context.cluster.whenWorkersJoined(), context.catalog.load(), opened]);
+  await context.invocations.resume();
   await context.runs.resumePins();
   return app;
 }

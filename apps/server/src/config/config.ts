@@ -36,7 +36,7 @@ const environment = z.object({
   DATA_DIR: z
     .string()
     .min(1)
-    .default(fileURLToPath(new URL('../../../.data', import.meta.url))),
+    .default(fileURLToPath(new URL('../../../../.data', import.meta.url))),
   /** How many workers there are usually. Default 2. */
   WORKERS: z.coerce.number().int().min(1).max(WORKERS_LIMIT).default(2),
   /**

@@ -14,16 +14,13 @@ import {
   type InvocationAnswer,
   INVOCATIONS_MAX,
   requestIdentity,
-  type RequestIdentity,
   type Store,
   StoreRefusal,
 } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Program } from '../catalog/program.ts';
-import type { Cluster, InvocationOutcome, InvokeRequest } from '../cluster-port.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { lengthOfArguments } from './invocation-record.ts';
-import { InvocationSlots } from './invocation-slots.ts';
-import { answerOfOutcome } from './outcome-of-answer.ts';
 
 const PREFIX = 'accepted/';
 /** Accepted ones that wait for the scheduler; more are not accepted. */
@@ -64,56 +61,40 @@ export type AcceptedInvocation = z.infer<typeof acceptedInvocation>;
 
 const codec = storedCodec((value) => acceptedInvocation.parse(value));
 
-/**
- * What an accepted request is called by when its client has not named it. No header can hold a line
- * break, so no client's key is the same.
- */
-export const acceptedIdentity = (id: InvocationId): RequestIdentity => ({
-  key: `accepted\n${id}`,
-  digests: new Map(),
-});
-
 type Accepted = Omit<AcceptedInvocation, 'request'>;
 
-const CANCELLED_BEFORE_IT_RAN: InvocationOutcome = {
-  ok: false,
-  failure: { type: 'cancelled', detail: 'It was cancelled before it ran.' },
-  attempts: 0,
-  durationUs: 0,
-};
-
-/** What is run when its turn has come. */
-export interface Turn {
-  readonly request: InvokeRequest;
-  readonly program: Program;
+interface QueueEntry {
+  readonly characters: number;
+  readonly run: () => Promise<InvocationAnswer>;
+  readonly resolve: (answer: Promise<InvocationAnswer> | undefined) => void;
 }
-type OnTurn = (request: InvokeRequest) => Turn;
 
-export class AcceptedInvocations {
-  readonly #cluster: Pick<Cluster, 'invoke' | 'cancel' | 'release' | 'ownStore'>;
-  readonly #slots: InvocationSlots;
-  #waitingCharacters = 0;
+export class DurableQueue {
+  readonly #store: Store;
+  readonly #scheduler: Cluster['scheduler'];
+  readonly #capacity: number;
   readonly #accepted = new Map<
     InvocationId,
     { readonly accepted: Accepted; readonly durable: Promise<void> }
   >();
+  /** In order of acceptance. */
+  readonly #waiting = new Map<InvocationId, QueueEntry>();
+  #waitingCharacters = 0;
+  #running = 0;
 
-  /** @param slots invocations that the cluster takes at a time */
-  constructor(
-    cluster: Pick<Cluster, 'invoke' | 'cancel' | 'release' | 'ownStore'>,
-    slots = INVOCATIONS_MAX,
-  ) {
-    this.#cluster = cluster;
-    this.#slots = new InvocationSlots(slots);
+  /** @param capacity how many invocations the scheduler takes at a time */
+  constructor({ ownStore, scheduler }: Cluster, capacity = INVOCATIONS_MAX) {
+    this.#store = ownStore;
+    this.#scheduler = scheduler;
+    this.#capacity = capacity;
   }
 
   get waiting(): number {
-    return this.#slots.waiting;
+    return this.#waiting.size;
   }
 
-  /** So many wait for their turn that no more can be promised one. */
   get isFull(): boolean {
-    return this.#slots.waiting >= WAITING_MAX || this.#waitingCharacters >= WAITING_CHARACTERS_MAX;
+    return this.waiting >= WAITING_MAX || this.#waitingCharacters >= WAITING_CHARACTERS_MAX;
   }
 
   /** Those of earlier servers, in the order of their start. */
@@ -134,24 +115,50 @@ export class AcceptedInvocations {
     return durable;
   }
 
-  /** Runs it; one that was accepted when it is its turn, and its end is durable before this resolves. */
-  readonly invoke = (request: InvokeRequest, onTurn?: OnTurn): Promise<InvocationOutcome> =>
-    this.#accepted.has(request.invocation)
-      ? this.#invokeAccepted(request, onTurn).then((outcome) => this.#whenKept(request, outcome))
-      : this.#invokeNow(request);
+  /** Calls `run` when the scheduler has room. Resolves with `undefined` if the entry is withdrawn first. */
+  enqueue(
+    id: InvocationId,
+    args: ArgumentMap,
+    run: QueueEntry['run'],
+  ): Promise<InvocationAnswer | undefined> {
+    return new Promise((resolve) => {
+      const characters = lengthOfArguments(args);
+      this.#waiting.set(id, { characters, run, resolve });
+      this.#waitingCharacters += characters;
+      queueMicrotask(() => this.dispatch());
+    });
+  }
 
-  /** See {@link Cluster.cancel}; one that waits for its turn ends, too. */
-  cancel(id: InvocationId): void {
-    if (!this.#slots.withdraw(id)) this.#cluster.cancel(id);
+  /** Returns whether the invocation was still waiting. */
+  withdraw(id: InvocationId): boolean {
+    const entry = this.#waiting.get(id);
+    if (entry === undefined) return false;
+    this.#dequeue(id, entry);
+    entry.resolve(undefined);
+    return true;
+  }
+
+  /**
+   * Starts waiting invocations while there is room; call it whenever any invocation ends. The queue takes at
+   * most half of the capacity, so that synchronous callers are still served.
+   */
+  dispatch(): void {
+    for (const [id, entry] of this.#waiting) {
+      if (this.#running >= this.#capacity / 2) return;
+      if (this.#scheduler.statistics().running >= this.#capacity) return;
+      this.#dequeue(id, entry);
+      entry.resolve(this.#run(entry));
+    }
   }
 
   /** Resolves when it is durable that one that was accepted has ended so. */
-  async ended(answer: InvocationAnswer, args: ArgumentMap): Promise<void> {
+  async saveAnswer(answer: InvocationAnswer, args: ArgumentMap, program: Program): Promise<void> {
     const known = this.#accepted.get(answer.invocation);
     if (known === undefined) return;
+    const ended = { ...known.accepted, program: program.text, answer };
     // A full disk does not change how it has ended. Without the arguments the record fits into the reserve.
-    await this.#save({ ...known.accepted, answer, arguments: args })
-      .catch((error: unknown) => ignoreRefusal(error) ?? this.#save({ ...known.accepted, answer }))
+    await this.#save({ ...ended, arguments: args })
+      .catch((error: unknown) => ignoreRefusal(error) ?? this.#save(ended))
       .catch(ignoreRefusal);
   }
 
@@ -165,50 +172,18 @@ export class AcceptedInvocations {
       await this.#store.remove([`${PREFIX}${id}`]).catch(ignoreRefusal);
   }
 
-  #invokeNow(request: InvokeRequest): Promise<InvocationOutcome> {
-    this.#slots.enter();
-    return this.#cluster.invoke(request).then(
-      (outcome) => {
-        this.#slots.leave();
-        // The same request may have come again meanwhile, and have been answered with 202.
-        return this.#accepted.has(request.invocation) ? this.#whenKept(request, outcome) : outcome;
-      },
-      (error: unknown) => {
-        this.#slots.leave();
-        throw error;
-      },
-    );
-  }
-
-  async #whenKept(request: InvokeRequest, outcome: InvocationOutcome): Promise<InvocationOutcome> {
-    await this.ended(answerOfOutcome(request, outcome), request.arguments);
-    return outcome;
-  }
-
-  async #invokeAccepted(
-    request: InvokeRequest,
-    onTurn: OnTurn | undefined,
-  ): Promise<InvocationOutcome> {
-    const characters = lengthOfArguments(request.arguments);
-    this.#waitingCharacters += characters;
-    const hasEntered = await this.#slots.enterAccepted(request.invocation);
+  #dequeue(id: InvocationId, { characters }: QueueEntry): void {
+    this.#waiting.delete(id);
     this.#waitingCharacters -= characters;
-    if (!hasEntered) {
-      if (request.identity !== undefined) this.#cluster.release(request.identity);
-      return CANCELLED_BEFORE_IT_RAN;
-    }
-    try {
-      const turn = onTurn?.(request);
-      const known = this.#accepted.get(request.invocation);
-      if (turn !== undefined && known !== undefined) known.accepted.program = turn.program.text;
-      return await this.#cluster.invoke(turn?.request ?? request);
-    } finally {
-      this.#slots.leaveAccepted();
-    }
   }
 
-  get #store(): Store {
-    return this.#cluster.ownStore;
+  async #run({ run }: QueueEntry): Promise<InvocationAnswer> {
+    this.#running += 1;
+    try {
+      return await run();
+    } finally {
+      this.#running -= 1;
+    }
   }
 
   #remember({ request: _request, ...accepted }: AcceptedInvocation, durable: Promise<void>): void {

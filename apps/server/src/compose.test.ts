@@ -1,8 +1,9 @@
 /**
  * The contract of api.md as a client sees it: functions, DAGs, invocations, keys, cluster.
  */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { makeTestApp } from './testkit/test-app.ts';
+import { startTestCluster } from './testkit/test-cluster.ts';
 
 test('registers, replaces, lists, shows and deletes functions', async () => {
   await using server = await makeTestApp();
@@ -87,8 +88,8 @@ test('runs a DAG and a function', async () => {
   const answer = await server.send('POST', '/api/v1/dags/composition/invocations', body);
   expect(answer.statusCode).toBe(200);
   expect(answer.json()).toMatchObject({ result: 25, consistency: 'causal', attempts: 1 });
-  expect(answer.json().session).toBe('token');
-  expect(answer.json().durationMs).toBe(1.234);
+  expect(answer.json().session).toMatch(/^[\w-]{23,}$/u);
+  expect(answer.json().durationMs).toBeGreaterThan(0);
   const single = await server.send('POST', '/api/v1/functions/square/invocations', {
     arguments: { x: 7 },
   });
@@ -159,7 +160,15 @@ test('no capacity says when to come again', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
   const failure = { type: 'overloaded', detail: 'All executors are busy. Try again.' } as const;
-  server.cluster.script = async () => ({ ok: false, failure, attempts: 0, durationUs: 1 });
+  vi.spyOn(server.cluster.gateway, 'invoke').mockResolvedValue({
+    invocation: 'i',
+    consistency: 'lww',
+    attempts: 0,
+    durationUs: 1,
+    results: new Map(),
+    sessionToken: '',
+    failure,
+  });
   const body = { arguments: { inc: { x: 1 } } };
   const answer = await server.send('POST', '/api/v1/dags/composition/invocations', body);
   expect(answer.statusCode).toBe(503);
@@ -167,14 +176,8 @@ test('no capacity says when to come again', async () => {
 });
 
 test('with respond-async the answer is the place to look, and wait is a long poll', async () => {
-  await using server = await makeTestApp();
+  await using server = await makeTestApp({ cluster: await startTestCluster({ workers: 0 }) });
   await server.registerComposition();
-  const { promise, resolve } = Promise.withResolvers<void>();
-  server.cluster.script = async () => {
-    await promise;
-    const results = new Map([['sq', '25']]);
-    return { ok: true, results, attempts: 1, durationUs: 5, sessionToken: 't' };
-  };
   const answer = await server.send(
     'POST',
     '/api/v1/dags/composition/invocations',
@@ -186,7 +189,7 @@ test('with respond-async the answer is the place to look, and wait is a long pol
   expect(location).toBe(`/api/v1/invocations/${answer.json().invocation}`);
   expect((await server.send('GET', `${location}?wait=1`)).json().status).toBe('running');
   const polled = server.send('GET', `${location}?wait=10000`);
-  resolve();
+  await server.cluster.supervisor.addWorker();
   expect((await polled).json()).toMatchObject({
     status: 'succeeded',
     result: 25,
@@ -262,11 +265,15 @@ test('writes, reads, lists and deletes keys of any name', async () => {
   for (const key of ['a/b', 'user:ann', '__proto__', 'constructor', 'ключ', '100%']) {
     const path = `/api/v1/keys/${encodeURIComponent(key)}`;
     const written = await server.send('PUT', path, { value: { name: key } });
-    expect(written.json()).toEqual({ key, version: { lww: expect.any(Number) } });
+    expect(written.json()).toEqual({
+      key,
+      etag: expect.any(String),
+      version: { lww: expect.any(Number) },
+    });
     const read = (await server.send('GET', path)).json();
     expect(read).toMatchObject({ key, value: { name: key }, kind: 'register', dependencies: {} });
     expect(read.siblings).toEqual([
-      { value: { name: key }, writer: 'w1.1', timestamp: expect.any(Number) },
+      { value: { name: key }, writer: 'api.1', timestamp: expect.any(Number) },
     ]);
     expect(read.version).toEqual(written.json().version);
   }

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import type { InjectOptions } from 'fastify';
 import { Packr } from 'msgpackr';
 import { expect, test } from 'vitest';
-import { makeTestApp, type TestApp } from './testkit/test-app.ts';
+import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 
 const RUNS = 200;
 const SEED = 20_261;

@@ -1,11 +1,11 @@
 /**
  * A place in the log: replay, filters, batches, and what happens when the log has gone past it.
  */
-import { encodedEntry, type RuntimeEvent, logEntry } from '@stormglass/contract';
+import { encodedEntry, logEntry, type RuntimeEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { ClusterImage } from './cluster-image.ts';
 import { EventLog } from './event-log.ts';
-import { RECORDS_IN_FRAME_MAX, Subscription, type Filter } from './subscription.ts';
+import { type Filter, RECORDS_IN_FRAME_MAX, Subscription } from './live-connection.ts';
 
 const line = (invocation: string, text: string): RuntimeEvent => ({
   kind: 'log',
@@ -123,7 +123,7 @@ test('the log forgets traces with their records', () => {
   for (const id of ['w1', 'w2', 'w3']) log.append(logEntry(2, joined(id)));
   expect(log.trace('i')).toEqual([]);
   expect([log.oldest, log.newest]).toEqual([5, 7]);
-  expect(log.record(4)).toBeUndefined();
+  expect(log.text(4)).toBeUndefined();
 });
 
 test('long events push out more of the older ones, whose reader learns of the gap', () => {

@@ -7,18 +7,18 @@ import { isIPv6, type AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
+import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
-import { CannotStart } from './cannot-start.ts';
-import type { Cluster } from './cluster-port.ts';
-import type { Config } from './config.ts';
+import { CannotStart } from '../config/cannot-start.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { Config } from '../config/config.ts';
 
 /**
  * Longer than the minute that proxies keep idle connections, so that the proxy is the one to close
  * them.
  */
 const KEEP_ALIVE_MS = 72_000;
-const STUDIO_FOLDER = fileURLToPath(new URL('../../studio/dist', import.meta.url));
+const STUDIO_FOLDER = fileURLToPath(new URL('../../../studio/dist', import.meta.url));
 
 /** The address cannot be had. */
 export class CannotListen extends CannotStart {
@@ -146,7 +146,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   try {
     cluster = await options.startCluster();
     // Loaded now because the processes of the workers start meanwhile.
-    const { buildApp } = await import('./build-app.ts');
+    const { buildApp } = await import('../compose.ts');
     const app = await buildApp({
       cluster,
       analyzeFunction,

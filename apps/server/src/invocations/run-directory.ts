@@ -3,22 +3,22 @@
  */
 import type { InvocationId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
-import type { Cluster } from '../cluster-port.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { RunPage } from '../history/find-runs.ts';
-import type { History } from '../history/history.ts';
+import type { RunHistory } from '../history/history.ts';
 import type { TraceText } from '../history/read-trace.ts';
 import { matchesRecord, newestFirst, type RunFilter } from '../history/run-filter.ts';
 import { listed, type RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { EventLog } from '../live/event-log.ts';
-import type { InvocationBook } from './invocation-book.ts';
+import type { InvocationService } from './invocation-service.ts';
 import { runOf, type InvocationRecord } from './invocation-record.ts';
 
 const EARLY_PIN_PREFIX = 'pinned/';
 
-export interface RunsSurroundings {
-  readonly book: InvocationBook;
-  readonly history: History;
+export interface RunDirectoryDependencies {
+  readonly invocations: InvocationService;
+  readonly history: RunHistory;
   readonly log: EventLog;
   readonly store: Cluster['ownStore'];
   /** When `at` of the log's events was 0, in milliseconds since 1970. */
@@ -27,19 +27,19 @@ export interface RunsSurroundings {
   readonly onBug: (error: unknown) => void;
 }
 
-export class Runs {
-  readonly #world: RunsSurroundings;
+export class RunDirectory {
+  readonly #deps: RunDirectoryDependencies;
   /** Pinned while they run; the history pins them when they have ended. */
   readonly #pinnedEarly = new Set<InvocationId>();
 
-  constructor(world: RunsSurroundings) {
-    this.#world = world;
+  constructor(deps: RunDirectoryDependencies) {
+    this.#deps = deps;
   }
 
   /** At a start, after accepted invocations are known again. */
   async resumePins(): Promise<void> {
     const range = { prefix: EARLY_PIN_PREFIX, limit: Number.MAX_SAFE_INTEGER };
-    for (const { key } of await this.#world.store.scan(range)) {
+    for (const { key } of await this.#deps.store.scan(range)) {
       const id = key.slice(EARLY_PIN_PREFIX.length);
       this.#pinnedEarly.add(id);
       await this.pin(id, true).catch(ignoreRefusal);
@@ -48,28 +48,28 @@ export class Runs {
 
   /** @param isAccepted it was answered with 202 */
   onSettled(record: InvocationRecord, isAccepted: boolean): void {
-    const { book, history, onBug } = this.#world;
+    const { invocations, history, onBug } = this.#deps;
     const { id } = record;
     if (!history.isRecording) return;
     history.addRun(runOf(record, isAccepted));
     // An accepted one stays in the book until its block is on the disk; while writing fails, all do.
-    if (!isAccepted && !history.isFailing) book.release([id]);
+    if (!isAccepted && !history.isFailing) invocations.release([id]);
     if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(ignoreRefusal).catch(onBug);
   }
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {
-    const { book, history } = this.#world;
-    const record = book.find(id);
+    const { invocations, history } = this.#deps;
+    const record = invocations.find(id);
     const run = record === undefined ? await history.reader()?.find(id) : runOf(record);
     return run && this.#withEarlyPin(run);
   }
 
   async list(filter: RunFilter, limit: number): Promise<RunPage> {
-    const { book, history } = this.#world;
+    const { invocations, history } = this.#deps;
     const hasKeys = (filter.read ?? filter.wrote) !== undefined;
-    if (hasKeys) await this.#world.whenLogged();
+    if (hasKeys) await this.#deps.whenLogged();
     const recent: RunRecord[] = [];
-    await mapInSlices(hasKeys ? [] : book.all(), (record) => {
+    await mapInSlices(hasKeys ? [] : invocations.all(), (record) => {
       if (recent.length > limit) return;
       const run = this.#withEarlyPin(runOf(record));
       const { isPinned = false } = run;
@@ -86,10 +86,10 @@ export class Runs {
   }
 
   async pin(id: InvocationId, pinned: boolean): Promise<void> {
-    const { book, history, store } = this.#world;
+    const { invocations, history, store } = this.#deps;
     const key = `${EARLY_PIN_PREFIX}${id}`;
-    if (book.whenSettled(id) === undefined) {
-      await this.#world.whenLogged();
+    if (invocations.whenSettled(id) === undefined) {
+      await this.#deps.whenLogged();
       await history.reader()?.pin(id, pinned);
     } else if (pinned) {
       this.#pinnedEarly.add(id);
@@ -100,8 +100,8 @@ export class Runs {
   }
 
   async trace({ id, firstBlock }: RunRecord, withKeys: boolean): Promise<TraceText> {
-    const { history, log, epochMs } = this.#world;
-    await this.#world.whenLogged();
+    const { history, log, epochMs } = this.#deps;
+    await this.#deps.whenLogged();
     const kept = await history.reader()?.trace({ id, firstBlock }, withKeys);
     if (kept !== undefined && kept.kinds.length > 0) return kept;
     const events = log.trace(id);

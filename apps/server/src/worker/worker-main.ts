@@ -5,7 +5,7 @@
 import { enableCompileCache, flushCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
-enableCompileCache(fileURLToPath(new URL('../.cache/compiled', import.meta.url)));
+enableCompileCache(fileURLToPath(new URL('../../.cache/compiled', import.meta.url)));
 process.setSourceMapsEnabled(true);
 const { startWorker } = await import('./start-worker.ts');
 // No user code has run yet; in a jail nothing can be written.

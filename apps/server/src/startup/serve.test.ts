@@ -2,12 +2,12 @@
  * Starting and stopping on a real port.
  */
 import { connect } from 'node:net';
-import { makeFunctionAnalyzer } from './catalog/function-analyzer.ts';
 import { pino } from 'pino';
-import { expect, test } from 'vitest';
-import { readConfig, type Config } from './config.ts';
+import { expect, test, vi } from 'vitest';
+import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import { type Config, readConfig } from '../config/config.ts';
+import { startTestCluster, type TestCluster } from '../testkit/test-cluster.ts';
 import { CannotListen, serve, type ServeOptions } from './serve.ts';
-import { MemoryCluster } from './testkit/memory-cluster.ts';
 
 function configOf(environment: Record<string, string>): Config {
   const result = readConfig(environment);
@@ -19,7 +19,7 @@ const options = (change: Partial<ServeOptions> = {}): ServeOptions => ({
   config: configOf({ PORT: '0' }),
   logger: pino({ level: 'silent' }),
   analyzeFunction: makeFunctionAnalyzer(),
-  startCluster: () => Promise.resolve(new MemoryCluster()),
+  startCluster: () => startTestCluster(),
   ...change,
 });
 
@@ -32,7 +32,7 @@ test('a port in use is one line with the remedy, and no cluster is started', asy
       config: configOf({ PORT: port }),
       startCluster: () => {
         starts += 1;
-        return Promise.resolve(new MemoryCluster());
+        return startTestCluster();
       },
     }),
   );
@@ -46,7 +46,7 @@ test('a port in use is one line with the remedy, and no cluster is started', asy
 
 /** A server whose cluster does not run yet, on a port that was free a moment ago. */
 async function startSlowly() {
-  const cluster = Promise.withResolvers<MemoryCluster>();
+  const cluster = Promise.withResolvers<TestCluster>();
   const probe = await serve(options());
   const { url } = probe;
   await probe.close();
@@ -76,7 +76,7 @@ test('a request that comes before the cluster runs is answered when it does', as
   const { url, cluster, starting, whenWaiting } = await startSlowly();
   const early = fetch(`${url}/healthz`);
   await whenWaiting(1);
-  cluster.resolve(new MemoryCluster());
+  cluster.resolve(await startTestCluster());
   expect(await (await early).json()).toEqual({ status: 'ok' });
   await (await starting).close();
   expect(await canConnect(url)).toBe(false);
@@ -92,7 +92,7 @@ test('a page that comes back before the cluster runs gets its live stream when i
   const impatient = new WebSocket(stream);
   await whenWaiting(2);
   impatient.close();
-  cluster.resolve(new MemoryCluster());
+  cluster.resolve(await startTestCluster());
   await opened;
   expect(page.readyState).toBe(WebSocket.OPEN);
   await (await starting).close();
@@ -110,14 +110,15 @@ test('a page that waits for a cluster that does not start is let go', async () =
 });
 
 test('closing ends open connections and the cluster', async () => {
-  const cluster = new MemoryCluster();
+  const cluster = await startTestCluster();
+  const close = vi.spyOn(cluster, 'close');
   const server = await serve(options({ startCluster: () => Promise.resolve(cluster) }));
   const socket = connect(Number(new URL(server.url).port), '127.0.0.1');
   const ended = new Promise((resolve) => socket.on('close', resolve));
   await new Promise((resolve) => socket.on('connect', resolve));
   await server.close();
   await ended;
-  expect(cluster.isClosed).toBe(true);
+  expect(close).toHaveBeenCalledOnce();
 });
 
 test('a cluster that does not start frees the port', async () => {

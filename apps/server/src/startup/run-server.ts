@@ -5,13 +5,13 @@
  * nothing is left running that nobody sees.
  */
 import { StoreRefusal } from '@stormglass/runtime';
-import { makeFunctionAnalyzer } from './catalog/function-analyzer.ts';
+import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
-import { networkUrls } from './access/network-urls.ts';
-import { CannotStart } from './cannot-start.ts';
-import { readConfig, type Config } from './config.ts';
-import { StoreFailed } from './data/store-failed.ts';
-import { startEmbeddedCluster } from './embedded-cluster.ts';
+import { networkUrls } from '../access/network-urls.ts';
+import { CannotStart } from '../config/cannot-start.ts';
+import { readConfig, type Config } from '../config/config.ts';
+import { StoreFailed } from '../data/store-failed.ts';
+import { startEmbeddedCluster } from '../cluster/embedded-cluster.ts';
 import { serve, type RunningServer } from './serve.ts';
 
 /** How long closing may take before the process ends anyway; workers notice that and end, too. */

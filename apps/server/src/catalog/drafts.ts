@@ -2,9 +2,8 @@
  * The body of a DAG as the API has it → the draft that the cluster takes.
  */
 import type { dagBody } from '@stormglass/contract';
-import type { NodeId, NodePlace } from '@stormglass/core';
+import type { Dag, FunctionDefinition, NodeId, NodePlace } from '@stormglass/core';
 import type * as z from 'zod';
-import type { DagDraft } from '../cluster-port.ts';
 
 /** Places of nodes that the DAG has; taken by own name, so a node may be called `__proto__`. */
 function layoutOf(
@@ -27,3 +26,8 @@ export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft 
     ? { name, ...rest }
     : { name, ...rest, layout: layoutOf(layout, body.nodes) };
 }
+
+/** A function as its author gives it; the cluster counts the versions. */
+export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
+/** A valid DAG; the caller has checked it against the registered functions. */
+export type DagDraft = Omit<Dag, 'version'>;

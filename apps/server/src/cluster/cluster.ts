@@ -1,0 +1,85 @@
+/**
+ * A running cluster as the server sees it: the roles of this process, the workers, and the event log.
+ */
+import type { ClusterStatus } from '@stormglass/contract';
+import type { Supervisor } from '@stormglass/node';
+import {
+  type Gateway,
+  type ServerRoles,
+  type Store,
+  StoreRefusal,
+  USER_PREFIX,
+} from '@stormglass/runtime';
+import type { Conditions } from '../data/conditions.ts';
+import type { DataFolder } from '../data/data-folder.ts';
+import type { ImageSource } from '../live/cluster-image.ts';
+import type { EventLog } from '../live/event-log.ts';
+import type { SessionTokenSigner } from './session-token-signer.ts';
+
+export interface Cluster extends Pick<ServerRoles, 'scheduler' | 'storages' | 'ring'> {
+  /** Wall time in milliseconds since 1970; `at` of events counts from here. */
+  readonly startedAtMs: number;
+  readonly gateway: Gateway;
+  readonly supervisor: Pick<
+    Supervisor,
+    'workers' | 'spares' | 'failedStarts' | 'refresh' | 'addWorker' | 'drainWorker' | 'killWorker'
+  >;
+  readonly signer: SessionTokenSigner;
+  /** The server's own durable state. It holds no user keys. */
+  readonly ownStore: Store;
+  /** Absent if the stores are in memory. */
+  readonly folder?: DataFolder;
+  readonly conditions: Conditions;
+  /** The events of all processes, in causal order. */
+  readonly log: EventLog;
+  readonly images: ImageSource;
+  /**
+   * Answers overtake events. Resolves when the log has the events of every invocation answered so far, or
+   * after two seconds.
+   */
+  readonly whenLogged: () => Promise<void>;
+  /** Resolves when the configured number of workers has joined. */
+  readonly whenWorkersJoined: () => Promise<unknown>;
+  /** Ends every process of the cluster. Acknowledged writes are durable. */
+  readonly close: () => Promise<void>;
+}
+
+export async function statusOfCluster(cluster: Cluster): Promise<ClusterStatus> {
+  const { supervisor, folder, storages, ring, scheduler } = cluster;
+  await supervisor.refresh();
+  folder?.look();
+  const conditions = cluster.conditions.all();
+  const damagedRecords = folder?.damaged().length ?? 0;
+  const failedStarts = supervisor.failedStarts();
+  return {
+    startedAt: new Date(cluster.startedAtMs).toISOString(),
+    workers: [...supervisor.workers()],
+    spares: [...supervisor.spares()],
+    ...(failedStarts === undefined ? {} : { failedStarts }),
+    ...(conditions.length > 0 && { conditions }),
+    ...(damagedRecords > 0 && { damagedRecords }),
+    storage: storages.map(({ id, keys, bytes }) => ({
+      id,
+      ringShare: ring.shareOf(id),
+      keys,
+      bytes,
+      tier: 'disk',
+    })),
+    schedulers: [{ id: 'scheduler', ...scheduler.statistics() }],
+  };
+}
+
+/** Removes damaged records for good. Rejects with a {@link StoreRefusal} if the disk refuses. */
+export async function dropDamagedRecords(
+  { gateway, folder }: Cluster,
+  storeKeys: readonly string[],
+): Promise<void> {
+  if (folder === undefined) return;
+  // User keys are deleted through storage, which counts them and notifies the caches.
+  for (const storeKey of storeKeys.filter((one) => one.startsWith(USER_PREFIX))) {
+    if (!folder.damaged().includes(storeKey)) continue;
+    const deleted = await gateway.delete(storeKey.slice(USER_PREFIX.length));
+    if (!deleted.ok) throw new StoreRefusal(deleted.failure);
+  }
+  await folder.drop(new Set(storeKeys));
+}

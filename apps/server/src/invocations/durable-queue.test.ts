@@ -1,0 +1,160 @@
+/**
+ * An accepted invocation over a restart of the server, where the cluster tells what it still knows;
+ * and one that waits for its turn.
+ */
+import type { InvocationId } from '@stormglass/core';
+import type { ArgumentMap } from '@stormglass/runtime';
+import { assert, expect, test, vi } from 'vitest';
+import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
+import { startTestCluster, type TestCluster } from '../testkit/test-cluster.ts';
+import { makeTestService, requestFor } from '../testkit/test-service.ts';
+import { DurableQueue } from './durable-queue.ts';
+
+const path = '/api/v1/functions/add/invocations';
+const LATER = { prefer: 'respond-async' };
+const BODY = { arguments: { x: 1 } };
+const source = 'export default (x) => x + 1';
+
+const statusOf = async ({ send }: TestApp, id: string) =>
+  (await send('GET', `/api/v1/invocations/${id}?wait=5000`)).json();
+
+async function acceptWithoutWorkers(): Promise<{ cluster: TestCluster; id: string }> {
+  const cluster = await startTestCluster({ workers: 0 });
+  await using server = await makeTestApp({ cluster });
+  await server.send('PUT', '/api/v1/functions/add', { source });
+  const accepted = await server.send('POST', path, BODY, LATER);
+  expect(accepted.statusCode).toBe(202);
+  return { cluster, id: accepted.json().invocation };
+}
+
+async function restart(restarts: TestCluster) {
+  const cluster = await startTestCluster({ restarts });
+  const invoke = vi.spyOn(cluster.gateway, 'invoke');
+  return { ...(await makeTestApp({ cluster })), invoke };
+}
+
+test('an unfinished invocation runs after a restart, and not again after the next', async () => {
+  const { cluster, id } = await acceptWithoutWorkers();
+  await using second = await restart(cluster);
+  const status = await statusOf(second, id);
+  expect(status).toMatchObject({ status: 'succeeded', result: 2 });
+  expect(second.invoke.mock.calls).toMatchObject([
+    [{ invocation: id, target: { function: 'add' }, trace: true }],
+  ]);
+  await using third = await restart(second.cluster);
+  expect(await statusOf(third, id)).toEqual(status);
+  expect(third.invoke).not.toHaveBeenCalled();
+});
+
+test('an invocation that committed just before the crash does not run again', async () => {
+  const { cluster, id } = await acceptWithoutWorkers();
+  const saving = Promise.withResolvers<void>();
+  vi.spyOn(cluster.ownStore, 'save').mockImplementationOnce(() => {
+    saving.resolve();
+    return new Promise(() => undefined);
+  });
+  await cluster.supervisor.addWorker();
+  await saving.promise;
+  await using server = await restart(cluster);
+  expect(await statusOf(server, id)).toMatchObject({ status: 'succeeded', result: 2 });
+  expect(server.invoke).not.toHaveBeenCalled();
+});
+
+test('an invocation that cannot be stored is not accepted', async () => {
+  const cluster = await startTestCluster();
+  const full = async () => {
+    throw new Error('no space left on device');
+  };
+  Object.assign(cluster, { ownStore: { ...cluster.ownStore, save: full } });
+  await using server = await makeTestApp({ cluster });
+  await server.send('PUT', '/api/v1/functions/add', { source });
+  const key = { 'idempotency-key': 'k' };
+  const refused = await server.send('POST', path, BODY, { ...LATER, ...key });
+  expect(refused.json()).toMatchObject({ status: 500, type: 'internal' });
+  // The key is free: nobody waits for what was not accepted.
+  expect((await server.send('POST', path, BODY, key)).json()).toMatchObject({ result: 2 });
+});
+
+/** A scheduler with room for four. Invocations are named by their idempotency keys. */
+async function smallCluster() {
+  const { cluster, queue, service } = await makeTestService(4);
+  const invoke = vi.spyOn(cluster.gateway, 'invoke');
+  const requests = () => invoke.mock.calls.map(([request]) => request);
+  const submit = (key: string, isAsync: boolean, args?: ArgumentMap) =>
+    service.submit(requestFor('one', args), { key, digests: new Map() }, isAsync);
+  const accept = async (key: string, args?: ArgumentMap): Promise<InvocationId> => {
+    const submitted = await submit(key, true, args);
+    assert(submitted.ok && submitted.value.status === 'accepted');
+    return submitted.value.invocation;
+  };
+  const running = () =>
+    requests()
+      .filter(({ invocation }) => service.whenSettled(invocation) !== undefined)
+      .map(({ identity }) => identity?.key);
+  const cancel = (id: InvocationId) => {
+    service.cancel(id);
+    return service.whenSettled(id);
+  };
+  const end = (key: string) =>
+    cancel(requests().find(({ identity }) => identity?.key === key)!.invocation);
+  return { cluster, queue, submit, accept, running, cancel, end };
+}
+
+test('the queue takes half of the capacity, and starts the next invocation when one ends', async () => {
+  const { accept, running, end } = await smallCluster();
+  for (const key of ['a', 'b', 'c', 'd']) await accept(key);
+  expect(running()).toEqual(['a', 'b']);
+  await end('b');
+  expect(running()).toEqual(['a', 'c']);
+  await end('a');
+  await end('c');
+  expect(running()).toEqual(['d']);
+});
+
+test('an accepted invocation waits while synchronous ones fill the scheduler', async () => {
+  const { submit, accept, running, end } = await smallCluster();
+  for (const key of ['1', '2', '3', '4']) void submit(key, false);
+  await accept('a');
+  expect(running()).toEqual(['1', '2', '3', '4']);
+  await end('3');
+  expect(running()).toEqual(['1', '2', '4', 'a']);
+});
+
+test('cancelling a queued invocation is durable and frees its key', async () => {
+  const { cluster, accept, running, cancel } = await smallCluster();
+  for (const key of ['a', 'b']) await accept(key);
+  const id = await accept('c');
+  await accept('d');
+  expect(await cancel(id)).toMatchObject({ failure: { type: 'cancelled' }, attempts: 0 });
+  expect(running()).toEqual(['a', 'b']);
+  expect(await accept('c')).not.toBe(id);
+  const records = await new DurableQueue(cluster).load();
+  expect(records.find((record) => record.id === id)?.answer?.failure?.type).toBe('cancelled');
+});
+
+test('with a full queue, the next request is refused and leaves nothing behind', async () => {
+  await using server = await makeTestApp();
+  await server.send('PUT', '/api/v1/functions/add', { source });
+  vi.spyOn(DurableQueue.prototype, 'isFull', 'get').mockReturnValueOnce(true);
+  const key = { 'idempotency-key': 'k' };
+  const refused = await server.send('POST', path, BODY, { ...LATER, ...key });
+  expect(refused.json()).toMatchObject({ status: 503, type: 'overloaded' });
+  expect(refused.headers['retry-after']).toBe('1');
+  expect((await server.send('GET', '/api/v1/invocations')).json()).toMatchObject({
+    invocations: [],
+  });
+  expect((await server.send('POST', path, BODY, key)).json()).toMatchObject({ result: 2 });
+});
+
+test('large arguments fill the queue until their invocations start', async () => {
+  const { queue, accept, end } = await smallCluster();
+  for (const id of ['a', 'b']) await accept(id);
+  const large = { value: 'x'.repeat(128 * 1024 * 1024) };
+  const args = new Map([['one', new Map([['x', large]])]]);
+  await accept('c', args);
+  expect(queue.isFull).toBe(false);
+  await accept('d', args);
+  expect(queue.isFull).toBe(true);
+  await end('a');
+  await vi.waitFor(() => expect(queue.isFull).toBe(false));
+});

@@ -1,0 +1,490 @@
+/**
+ * Takes an invocation from the route to the gateway, and tracks it until the history has it.
+ *
+ * Without a history, ended invocations are retained up to a number and a size; those that ended first are
+ * evicted first. A running invocation is never evicted.
+ */
+import {
+  type ConsistencyLevel,
+  copyOfText,
+  fail,
+  type Failure,
+  InFlightMap,
+  type InvocationId,
+  must,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import {
+  acceptedIdentity,
+  type ArgumentMap,
+  ignoreRefusal,
+  type InvocationAnswer,
+  type InvocationRequest,
+  type RequestIdentity,
+} from '@stormglass/runtime';
+import { type Catalog, unversionedProgram } from '../catalog/catalog.ts';
+import { type InvocationTarget, parseProgram, type Program } from '../catalog/program.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { RunHistory } from '../history/history.ts';
+import type { AcceptedInvocation, DurableQueue } from './durable-queue.ts';
+import { type InvocationRecord, lengthOfArguments, runOf } from './invocation-record.ts';
+
+const INVOCATIONS_RETAINED_MAX = 10_000;
+/** Characters of JSON text over all retained arguments and results. */
+const RESULT_CHARACTERS_RETAINED_MAX = 64 * 1024 * 1024;
+
+/** A request whose target exists and whose arguments fit the target. */
+export interface BoundRequest extends Omit<
+  InvocationRequest,
+  'invocation' | 'target' | 'identity'
+> {
+  readonly target: InvocationTarget;
+  readonly consistency: ConsistencyLevel;
+}
+
+/** How far a request has got when its caller is answered. */
+export type Submission =
+  | { readonly status: 'accepted'; readonly invocation: InvocationId }
+  | { readonly status: 'ended' | 'replayed'; readonly answer: InvocationAnswer };
+
+/** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
+type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'>;
+
+interface ServiceDependencies {
+  readonly cluster: Cluster;
+  readonly queue: DurableQueue;
+  readonly catalog: Catalog;
+  readonly history: RunHistory;
+  /** Milliseconds since 1970. */
+  readonly nowMs: () => number;
+  readonly onBug: (error: unknown) => void;
+  /** `isAccepted`: the invocation was answered with 202. */
+  readonly onSettled: (record: InvocationRecord, isAccepted: boolean) => void;
+}
+
+const QUEUE_FULL: Failure = {
+  type: 'overloaded',
+  detail: 'As many accepted invocations wait for their turn as there is room for. Try again later.',
+};
+const CANCELLED_IN_QUEUE: Failure = {
+  type: 'cancelled',
+  detail: 'It was cancelled before it ran.',
+};
+const BUG: Failure = {
+  type: 'internal',
+  detail: 'The server made a mistake with this invocation; its log says which. Please report it.',
+};
+
+const failedAnswer = (
+  { id, consistency }: InvocationRecord,
+  failure: Failure,
+): InvocationAnswer => ({
+  invocation: id,
+  consistency,
+  attempts: 0,
+  durationUs: 0,
+  results: new Map(),
+  sessionToken: '',
+  failure,
+});
+
+const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
+  target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
+
+const ORDINAL_EPOCH_MS = Date.UTC(2020, 0);
+const RADIX = 36;
+const SUFFIX_LENGTH = 5;
+
+let lastTime = { ms: 0, text: '0' };
+
+/** Sorts by time of start, and does not repeat over restarts. */
+function invocationId(nowMs: number, random: number): InvocationId {
+  const suffix = Math.floor(random * RADIX ** SUFFIX_LENGTH).toString(RADIX);
+  // V8 takes a slow path for the digits of a number this large.
+  if (lastTime.ms !== nowMs) lastTime = { ms: nowMs, text: nowMs.toString(RADIX) };
+  return `i${lastTime.text}${suffix.padStart(SUFFIX_LENGTH, '0')}`;
+}
+
+function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {
+  if (failure !== undefined) return failure.detail.length + (failure.error?.stack.length ?? 0);
+  let weight = sessionToken.length;
+  for (const value of results.values()) weight += value?.length ?? 0;
+  return weight;
+}
+
+export class InvocationService {
+  readonly #deps: ServiceDependencies;
+  readonly #queue: DurableQueue;
+  readonly #records = new InFlightMap<InvocationId, InvocationRecord>();
+  readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer>>();
+  /** In order of completion, so a long invocation can still be looked up after it ends. */
+  #ended: InvocationId[] = [];
+  /** How many entries at the front of `#ended` are evicted already. */
+  #evicted = 0;
+  #lastOrdinal = 0;
+  #weight = 0;
+
+  constructor(deps: ServiceDependencies) {
+    this.#deps = deps;
+    this.#queue = deps.queue;
+  }
+
+  /** How many accepted invocations wait for the scheduler. */
+  get queued(): number {
+    return this.#queue.waiting;
+  }
+
+  /**
+   * Resolves when the invocation has ended or, with `isAsync`, when it is durably queued. A failure means
+   * that this request started nothing.
+   * @param bound may be a failure, because a retry gets the recorded answer even if its target has changed
+   */
+  submit(
+    bound: Result<BoundRequest>,
+    identity: RequestIdentity | undefined,
+    isAsync: boolean,
+  ): Promise<Result<Submission>> {
+    const id = this.#newId();
+    if (identity === undefined) return this.#run(bound, id, undefined, isAsync);
+    return this.#deps.cluster.gateway.idempotency.runOnce<Submission>(identity, id, {
+      run: () => this.#run(bound, id, identity, isAsync),
+      replay: (answer) => ({
+        status: 'replayed',
+        answer: this.#forClient(answer.invocation, answer),
+      }),
+      join:
+        isAsync && bound.ok
+          ? (running) =>
+              this.#accept(
+                bound.value,
+                this.find(running) ?? this.#arrive(running, bound.value),
+                identity,
+              )
+          : undefined,
+    });
+  }
+
+  /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended or is unknown. */
+  cancel(id: InvocationId): void {
+    if (!this.#queue.withdraw(id)) this.#deps.cluster.gateway.cancel(id);
+  }
+
+  find(id: InvocationId): InvocationRecord | undefined {
+    return this.#records.get(id);
+  }
+
+  /** Resolves when the invocation ends; `undefined` if it has ended or is unknown. */
+  readonly whenSettled = (id: InvocationId): Promise<InvocationAnswer> | undefined =>
+    this.#pending.get(id);
+
+  /** Newest first. */
+  all(): readonly InvocationRecord[] {
+    return [...this.#records.values()].toSorted((a, b) => b.ordinal - a.ordinal);
+  }
+
+  /** Drops ended invocations that the history has taken over. */
+  release(ids: readonly InvocationId[]): void {
+    for (const id of ids) this.#drop(id);
+  }
+
+  /**
+   * Recovers the invocations accepted before a restart, and queues the unfinished ones again. Resolves when
+   * all can be looked up.
+   */
+  async resume(): Promise<void> {
+    const all = await this.#queue.load();
+    if (all.length === 0) return;
+    const ids = all.map(({ id }) => id);
+    const recorded = new Set(await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal));
+    await Promise.all(Array.from(recorded, (id) => this.#queue.forget(id)));
+    for (const accepted of all) {
+      if (!recorded.has(accepted.id)) await this.#resume(accepted).catch(ignoreRefusal);
+    }
+  }
+
+  async #run(
+    bound: Result<BoundRequest>,
+    id: InvocationId,
+    identity: RequestIdentity | undefined,
+    isAsync: boolean,
+  ): Promise<Result<Submission>> {
+    if (!bound.ok || (isAsync && this.#queue.isFull)) {
+      this.#unlock(identity);
+      return bound.ok ? fail(QUEUE_FULL) : bound;
+    }
+    const request = bound.value;
+    const arrival = this.#arrive(id, request);
+    if (!isAsync)
+      return succeed({ status: 'ended', answer: await this.#start(request, arrival, identity) });
+    // An identity is what keeps a restart from running the invocation a second time.
+    const durableIdentity = identity ?? acceptedIdentity(id);
+    try {
+      const accepted = await this.#accept(request, arrival, durableIdentity);
+      void this.#start(request, arrival, durableIdentity);
+      return succeed(accepted);
+    } catch (error) {
+      this.#unlock(identity);
+      throw error;
+    }
+  }
+
+  async #accept(
+    { target, consistency, ...options }: BoundRequest,
+    { id, startedAtMs, ordinal, program }: Arrival,
+    identity: RequestIdentity,
+  ): Promise<Submission> {
+    const request = { ...options, identity };
+    await this.#queue.accept({
+      id,
+      ordinal,
+      target,
+      program: program.text,
+      startedAtMs,
+      consistency,
+      request,
+    });
+    return { status: 'accepted', invocation: id };
+  }
+
+  /** Resolves when the invocation has ended. A bug on the way becomes the failure `internal`. */
+  #start(
+    request: BoundRequest,
+    arrival: Arrival,
+    identity: RequestIdentity | undefined,
+  ): Promise<InvocationAnswer> {
+    const record = this.#track(request, arrival);
+    const pending = this.#execute(record, request, identity);
+    this.#pending.set(record.id, pending);
+    return pending;
+  }
+
+  async #execute(
+    record: InvocationRecord,
+    request: BoundRequest,
+    identity: RequestIdentity | undefined,
+  ): Promise<InvocationAnswer> {
+    const { id } = record;
+    const queue = this.#queue;
+    let answer: InvocationAnswer;
+    try {
+      const reply = await (queue.has(id)
+        ? queue.enqueue(id, request.arguments, () =>
+            this.#send(id, this.#retarget(id, request), identity),
+          )
+        : this.#send(id, request, identity));
+      queue.dispatch();
+      if (reply === undefined) this.#unlock(identity);
+      answer =
+        reply === undefined ? failedAnswer(record, CANCELLED_IN_QUEUE) : this.#forClient(id, reply);
+      // A synchronous invocation is in the queue too if a duplicate was answered with 202 meanwhile.
+      if (queue.has(id))
+        await queue.saveAnswer(answer, request.arguments, this.#tracked(id).program);
+    } catch (error) {
+      this.#deps.onBug(error);
+      queue.dispatch();
+      answer = failedAnswer(record, BUG);
+    }
+    const ended = this.#end(this.#tracked(id), answer);
+    this.#pending.delete(id);
+    this.#deps.onSettled(ended, queue.has(id));
+    return answer;
+  }
+
+  #send(
+    invocation: InvocationId,
+    request: BoundRequest,
+    identity: RequestIdentity | undefined,
+  ): Promise<InvocationAnswer> {
+    const { gateway, signer } = this.#deps.cluster;
+    const { sessionToken } = request;
+    return gateway.invoke({
+      invocation,
+      identity,
+      target: nameOf(request.target),
+      arguments: request.arguments,
+      consistency: request.consistency,
+      sessionToken: sessionToken === undefined ? undefined : signer.verify(sessionToken),
+      store: request.store,
+      timeoutMs: request.timeoutMs,
+      trace: request.trace,
+    });
+  }
+
+  /** Signs the session token, and copies the results so that they do not retain the frame they came in. */
+  #forClient(invocation: InvocationId, answer: InvocationAnswer): InvocationAnswer {
+    const { consistency, attempts, durationUs, failure, workers } = answer;
+    const results: InvocationAnswer['results'] = new Map();
+    let sessionToken = '';
+    if (failure === undefined) {
+      for (const [sink, value] of answer.results)
+        results.set(sink, value === undefined ? value : copyOfText(value));
+      sessionToken = this.#deps.cluster.signer.sign(answer.sessionToken);
+    }
+    return {
+      invocation,
+      consistency,
+      attempts,
+      durationUs,
+      results,
+      sessionToken,
+      failure,
+      workers,
+    };
+  }
+
+  /** Follows a change or rename of the target that happened while the invocation was queued. */
+  #retarget(id: InvocationId, request: BoundRequest): BoundRequest {
+    const { catalog, history } = this.#deps;
+    const record = this.#tracked(id);
+    const target = catalog.targetOf(record.program);
+    if (target === undefined) return request;
+    const firstBlock = history.addStart(id, record.ordinal);
+    this.#records.set(id, { ...record, target, program: catalog.programOf(target), firstBlock });
+    if (target.kind === 'dag') return { ...request, target };
+    // A function runs as a single node that has the function's name.
+    const args: ArgumentMap = new Map(
+      Array.from(request.arguments.values(), (parameters) => [target.name, parameters]),
+    );
+    return { ...request, target, arguments: args };
+  }
+
+  async #resume(accepted: AcceptedInvocation): Promise<void> {
+    const { cluster, history } = this.#deps;
+    const { id, target, startedAtMs, consistency, request } = accepted;
+    const program = await this.#programOf(accepted);
+    const arrival = {
+      id,
+      startedAtMs,
+      program,
+      ordinal: accepted.ordinal ?? this.#nextOrdinal(startedAtMs),
+    };
+    const restore = (answer: InvocationAnswer, args: ArgumentMap | undefined): void => {
+      // Marked as traced, so that its trace reports the events as lost.
+      const record = this.#end(
+        this.#track({ target, consistency, arguments: args, trace: true }, arrival),
+        answer,
+      );
+      if (history.isRecording) history.addRun(runOf(record, true));
+    };
+    if (accepted.answer !== undefined) restore(accepted.answer, accepted.arguments);
+    if (request === undefined) return;
+    // The invocation may have committed just before the crash. Then storage has its answer.
+    await cluster.gateway.idempotency.runOnce<void>(request.identity, id, {
+      run: () => {
+        void this.#start({ ...request, target, consistency }, arrival, request.identity);
+        return Promise.resolve(succeed(undefined));
+      },
+      replay: async (recorded) => {
+        const answer = this.#forClient(id, recorded);
+        await this.#queue.saveAnswer(answer, request.arguments, program);
+        restore(answer, request.arguments);
+      },
+      join: () => Promise.resolve(),
+    });
+  }
+
+  /** Earlier releases stored the invoked version of a DAG only in this record, so it is archived now. */
+  async #programOf({ program, target }: AcceptedInvocation): Promise<Program> {
+    const { catalog } = this.#deps;
+    if (program !== undefined) return parseProgram(program);
+    const unversioned = unversionedProgram(target);
+    if (target.kind === 'dag' && (await catalog.dags.version(unversioned)) === undefined)
+      await catalog.dags.archive(target.dag);
+    return unversioned;
+  }
+
+  /** Frees the idempotency key of a request that never reached the gateway. */
+  #unlock(identity: RequestIdentity | undefined): void {
+    if (identity !== undefined) this.#deps.cluster.gateway.idempotency.release(identity.key);
+  }
+
+  #newId(): InvocationId {
+    const id = invocationId(this.#deps.nowMs(), Math.random());
+    return this.#records.has(id) ? this.#newId() : id;
+  }
+
+  #arrive(id: InvocationId, { target }: BoundRequest): Arrival {
+    const startedAtMs = this.#deps.nowMs();
+    return {
+      id,
+      startedAtMs,
+      ordinal: this.#nextOrdinal(startedAtMs),
+      program: this.#deps.catalog.programOf(target),
+    };
+  }
+
+  /** Microseconds since 2020, raised where needed to grow strictly, also over restarts. */
+  #nextOrdinal(startedAtMs: number): number {
+    this.#lastOrdinal = Math.max(
+      this.#lastOrdinal + 1,
+      this.#deps.history.lastOrdinal + 1,
+      (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
+    );
+    return this.#lastOrdinal;
+  }
+
+  #track(
+    request: Pick<InvocationRecord, 'target' | 'arguments' | 'consistency'> & {
+      readonly trace: boolean;
+    },
+    { id, startedAtMs, ordinal, program }: Arrival,
+  ): InvocationRecord {
+    const record: InvocationRecord = {
+      id,
+      ordinal,
+      firstBlock: this.#deps.history.addStart(id, ordinal),
+      program,
+      arguments: request.arguments,
+      target: request.target,
+      consistency: request.consistency,
+      startedAtMs,
+      traced: request.trace,
+      answer: undefined,
+      weight: 0,
+    };
+    this.#records.set(id, record);
+    return record;
+  }
+
+  #tracked(id: InvocationId): InvocationRecord {
+    return must(this.#records.get(id), 'a running invocation is never evicted');
+  }
+
+  #end(started: InvocationRecord, answer: InvocationAnswer): InvocationRecord {
+    const record = {
+      ...started,
+      answer,
+      weight: weightOf(answer) + lengthOfArguments(started.arguments),
+    };
+    this.#records.set(record.id, record);
+    this.#ended.push(record.id);
+    this.#weight += record.weight;
+    this.#evict();
+    return record;
+  }
+
+  #drop(id: InvocationId): void {
+    this.#weight -= this.#records.get(id)?.weight ?? 0;
+    if (this.#records.delete(id) && this.#queue.has(id))
+      this.#queue.forget(id).catch(this.#deps.onBug);
+  }
+
+  #evict(): void {
+    for (let id = this.#ended[this.#evicted]; id !== undefined; id = this.#ended[this.#evicted]) {
+      if (this.#records.has(id) && this.#isWithinLimits()) break;
+      this.#evicted += 1;
+      this.#drop(id);
+    }
+    if (this.#evicted < INVOCATIONS_RETAINED_MAX) return;
+    this.#ended = this.#ended.slice(this.#evicted);
+    this.#evicted = 0;
+  }
+
+  #isWithinLimits(): boolean {
+    return (
+      this.#records.size <= INVOCATIONS_RETAINED_MAX &&
+      this.#weight <= RESULT_CHARACTERS_RETAINED_MAX
+    );
+  }
+}

@@ -1,0 +1,167 @@
+/**
+ * The real roles in one process, over memory stores. Only the worker processes are missing: a worker is its
+ * cache and one executor on the server's own transport.
+ */
+import type { WorkerStatus } from '@stormglass/contract';
+import type { WorkerId } from '@stormglass/core';
+import { createIsolateHost } from '@stormglass/functions';
+import {
+  monotonicNs,
+  nodeTimers,
+  ServerHub,
+  storedCodec,
+  systemClock,
+  systemRandom,
+} from '@stormglass/node';
+import {
+  createServerRoles,
+  createWorkerRoles,
+  type EventSink,
+  memoryStore,
+  type Ports,
+  SCHEDULER,
+  startServerRoles,
+  type Store,
+} from '@stormglass/runtime';
+import { pino } from 'pino';
+import { onTestFinished } from 'vitest';
+import type { Cluster } from '../cluster/cluster.ts';
+import { Incarnations } from '../cluster/incarnations.ts';
+import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
+import { Conditions } from '../data/conditions.ts';
+import { createLogWithImages } from '../live/cluster-image.ts';
+
+const STORAGE = 's1';
+
+export interface TestCluster extends Cluster {
+  readonly nodeStore: Store;
+  readonly emit: EventSink['emit'];
+}
+
+interface TestClusterOptions {
+  /** Default 1. With none, invocations wait at the scheduler until a worker is added. */
+  readonly workers?: number;
+  readonly eventCapacity?: number;
+  /** Closes this cluster and starts on its stores, like a server after a crash. */
+  readonly restarts?: TestCluster;
+}
+
+function inProcessSupervisor(
+  { transport }: ServerHub,
+  ports: Ports,
+  scheduler: Cluster['scheduler'],
+  incarnation: number,
+): Cluster['supervisor'] {
+  const workers = new Map<WorkerId, ReturnType<typeof createWorkerRoles>>();
+  let lastNumber = 0;
+  const report = (worker: WorkerId, status: 'joined' | 'draining' | 'lost'): void =>
+    transport.send(SCHEDULER, {
+      type: 'scheduler.worker',
+      worker,
+      executors: [`${worker}/e1`],
+      status,
+    });
+  return {
+    workers: () =>
+      Array.from(workers, ([id, { cache }]): WorkerStatus => ({
+        id,
+        pid: process.pid,
+        incarnation,
+        state: 'running',
+        jailed: false,
+        thread: 'free',
+        executors: [],
+        cache: cache.statistics(),
+      })),
+    spares: () => [],
+    failedStarts: () => undefined,
+    refresh: async () => undefined,
+    addWorker: async () => {
+      lastNumber += 1;
+      const worker = `w${lastNumber}`;
+      const roles = createWorkerRoles({
+        worker,
+        incarnation,
+        family: scheduler.takeFamily(worker),
+        executors: [`${worker}/e1`],
+        storages: [STORAGE],
+        ports,
+        createHost: (executor) => createIsolateHost({ executor }),
+      });
+      workers.set(worker, roles);
+      for (const role of roles.all) transport.add(role);
+      report(worker, 'joined');
+      return worker;
+    },
+    drainWorker: (worker) => {
+      if (!workers.has(worker)) return false;
+      report(worker, 'draining');
+      return true;
+    },
+    killWorker: (worker) => {
+      const roles = workers.get(worker);
+      if (roles === undefined) return false;
+      workers.delete(worker);
+      for (const role of roles.all) {
+        transport.remove(role.address);
+        role.close();
+      }
+      report(worker, 'lost');
+      return true;
+    },
+  };
+}
+
+/** The cluster is closed when the current test ends. */
+export async function startTestCluster({
+  workers = 1,
+  eventCapacity,
+  restarts,
+}: TestClusterOptions = {}): Promise<TestCluster> {
+  await restarts?.close();
+  const { ownStore = memoryStore(), nodeStore = memoryStore() } = restarts ?? {};
+  const logger = pino({ level: 'silent' });
+  const startedAtMs = Date.now();
+  const clock = systemClock(monotonicNs());
+  const { log, images } = createLogWithImages(eventCapacity);
+  const hub = new ServerHub({ clock, log: logger, onEvent: log.append });
+  const { transport, events } = hub;
+  const ports: Ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
+  const incarnation = await new Incarnations(ownStore).next('api');
+  const roles = createServerRoles({
+    ports,
+    stores: new Map([[STORAGE, nodeStore]]),
+    codecOf: storedCodec,
+    incarnation,
+    onStoreFailure: (_storage, cause) => {
+      throw cause;
+    },
+    onDrained: (worker) => queueMicrotask(() => void supervisor.killWorker(worker)),
+  });
+  const supervisor = inProcessSupervisor(hub, ports, roles.scheduler, incarnation);
+  for (const role of roles.all) transport.add(role);
+  await startServerRoles(roles, incarnation);
+  const joined = await Promise.all(Array.from({ length: workers }, () => supervisor.addWorker()));
+  const close = async (): Promise<void> => {
+    for (const role of roles.all) transport.remove(role.address);
+    for (const { id } of supervisor.workers()) supervisor.killWorker(id);
+    for (const role of roles.all) role.close();
+  };
+  onTestFinished(close);
+  return {
+    ...roles,
+    gateway: roles.client,
+    startedAtMs,
+    supervisor,
+    signer: await SessionTokenSigner.open(ownStore),
+    ownStore,
+    nodeStore,
+    conditions: new Conditions(logger),
+    log,
+    images,
+    emit: events.emit,
+    whenLogged: () => hub.whenLogged(),
+    whenWorkersJoined: async () => joined,
+    close,
+  };
+}

@@ -1,0 +1,51 @@
+/**
+ * An invocation service without history or workers. Invocations of its function wait at the scheduler until
+ * they are cancelled.
+ */
+import { succeed } from '@stormglass/core';
+import type { ArgumentMap } from '@stormglass/runtime';
+import { Catalog } from '../catalog/catalog.ts';
+import { RunHistory } from '../history/history.ts';
+import { DurableQueue } from '../invocations/durable-queue.ts';
+import { type BoundRequest, InvocationService } from '../invocations/invocation-service.ts';
+import { startTestCluster } from './test-cluster.ts';
+
+export const requestFor = (name: string, args: ArgumentMap = new Map()) =>
+  succeed<BoundRequest>({
+    target: { kind: 'function', name },
+    arguments: args,
+    consistency: 'lww',
+    trace: false,
+  });
+
+export async function makeTestService(capacity?: number) {
+  const cluster = await startTestCluster({ workers: 0 });
+  const catalog = new Catalog(cluster, Date.now);
+  const source = 'export default () => 1';
+  await catalog.putFunction({
+    name: 'one',
+    language: 'javascript',
+    source,
+    javascript: source,
+    parameters: [],
+    timeoutMs: 60_000,
+    memoryMb: 8,
+  });
+  const queue = new DurableQueue(cluster, capacity);
+  const service = new InvocationService({
+    cluster,
+    queue,
+    catalog,
+    history: new RunHistory({
+      epochMs: 0,
+      onRecorded: () => undefined,
+      onCondition: () => undefined,
+    }),
+    nowMs: Date.now,
+    onBug: (error) => {
+      throw error;
+    },
+    onSettled: () => undefined,
+  });
+  return { cluster, queue, service };
+}
