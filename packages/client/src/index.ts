@@ -22,6 +22,7 @@ export {
   type Seen,
   unwrap,
 } from './http/results.ts';
+export { type RetryOptions, withRetries } from './http/retries.ts';
 export { type Connection, type ConnectionStatus, isCurrent } from './live/connection.ts';
 export { type ConnectionStore, LiveStream, type LiveStreamOptions } from './live/live-stream.ts';
 export {
@@ -74,6 +75,7 @@ export {
   putKey,
 } from './routes/keys.ts';
 export { getPerson, signIn, signOut } from './routes/sign-in.ts';
+export { Session, type SessionOptions } from './session.ts';
 export type {
   ClusterStatus,
   DagBody,

@@ -1,0 +1,55 @@
+/** Retries for the requests that are safe to repeat. */
+import { retryDelayMs } from '../backoff.ts';
+import type { Client } from './client.ts';
+
+const ATTEMPTS_DEFAULT = 5;
+const TRANSIENT_PROBLEMS = ['unreachable', 'unavailable', 'overloaded'];
+
+export interface RetryOptions {
+  /** Including the first. Defaults to 5, with about four seconds of back-off in total. */
+  readonly attemptsMax?: number;
+}
+
+/** Avoids `crypto.randomUUID`, which pages served over plain HTTP do not have. */
+const newIdempotencyKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-');
+
+/** Resolves early when the signal aborts. */
+function wait(delayMs: number, signal: AbortSignal | undefined): Promise<void> {
+  return new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', end);
+      resolve();
+    };
+    const timer = setTimeout(end, signal?.aborted ? 0 : delayMs);
+    signal?.addEventListener('abort', end);
+  });
+}
+
+/**
+ * Repeats reads, invocations and key writes after a transient failure. Invocations and key writes get
+ * an idempotency key, so they take effect once. Other writes are sent once: if the first had arrived,
+ * a repeat could undo somebody else's later change.
+ */
+export const withRetries = (
+  client: Client,
+  { attemptsMax = ATTEMPTS_DEFAULT }: RetryOptions = {},
+): Client => ({
+  async request(method, path, original) {
+    if (method !== 'GET' && !original.deduplicated) return client.request(method, path, original);
+    const request = original.deduplicated
+      ? {
+          ...original,
+          idempotencyKey: original.idempotencyKey ?? newIdempotencyKey(),
+          // A key is valid for one body only, and the caller may change its object between attempts.
+          body: original.body && JSON.parse(JSON.stringify(original.body)),
+        }
+      : original;
+    for (let attempt = 1; ; attempt += 1) {
+      const result = await client.request(method, path, request);
+      if (result.ok || attempt >= attemptsMax || !TRANSIENT_PROBLEMS.includes(result.problem.type))
+        return result;
+      await wait(retryDelayMs(attempt, Math.random()), request.signal);
+    }
+  },
+});

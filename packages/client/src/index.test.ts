@@ -1,0 +1,110 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import {
+  addWorker,
+  createClient,
+  deleteDag,
+  getHealth,
+  getKey,
+  invokeFunction,
+  ProblemError,
+  putKey,
+  Session,
+  unwrap,
+  withRetries,
+} from './index.ts';
+
+const client = createClient({ url: 'http://server.test/', token: 'secret' });
+const problem = (type: string, status: number) =>
+  Response.json({ type, status, title: '', detail: '' }, { status });
+const invoked = (session: string) =>
+  Response.json({ invocation: 'i', consistency: 'causal', durationMs: 1, attempts: 1, session });
+
+/** Answers with `responses` in order. `undefined`, or the end of the list, is a lost connection. */
+function stubFetch(...responses: (Response | undefined)[]): Request[] {
+  const requests: Request[] = [];
+  vi.stubGlobal('fetch', async (url: string, init: RequestInit) => {
+    init.signal?.throwIfAborted();
+    requests.push(new Request(url, init));
+    return responses.shift() ?? Promise.reject(new TypeError('fetch failed'));
+  });
+  return requests;
+}
+
+async function settled<T>(pending: Promise<T>): Promise<T> {
+  await vi.runAllTimersAsync();
+  return pending;
+}
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
+
+test('the token and options become headers, and the key is escaped', async () => {
+  const requests = stubFetch();
+  await putKey(client, 'a/b?', 1, { ifMatch: 'tag', idempotencyKey: 'once' });
+  expect(requests[0]!.url).toBe('http://server.test/api/v1/keys/a%2Fb%3F');
+  expect(Object.fromEntries(requests[0]!.headers)).toMatchObject({
+    authorization: 'Bearer secret',
+    'if-match': '"tag"',
+    'idempotency-key': 'once',
+  });
+});
+
+test.each([
+  ['no response', 'unreachable', undefined],
+  ['the error page of a proxy', 'unreachable', new Response('<html>', { status: 502 })],
+  ['a body outside the contract', 'unexpected-answer', Response.json({})],
+  ['a problem document', 'key-not-found', problem('key-not-found', 404)],
+])('%s is the problem %s', async (_case, type, response) => {
+  stubFetch(response);
+  const pending = getKey(client, 'k');
+  expect(await pending).toMatchObject({ ok: false, problem: { type } });
+  await expect(unwrap(pending)).rejects.toThrow(ProblemError);
+});
+
+test('retries repeat one idempotency key and one body; the next call has a new key', async () => {
+  const requests = stubFetch(undefined, problem('overloaded', 503), invoked('a'), invoked('b'));
+  const retrying = withRetries(client);
+  const args = { x: 1 };
+  const pending = invokeFunction(retrying, 'f', { arguments: args });
+  args.x = 2;
+  expect((await settled(pending)).ok).toBe(true);
+  await invokeFunction(retrying, 'f');
+  const keys = requests.map(({ headers }) => headers.get('idempotency-key'));
+  expect(keys.map((key) => key === keys[0])).toEqual([true, true, true, false]);
+  expect(await requests[2]!.json()).toEqual({ arguments: { x: 1 } });
+});
+
+test('lasting failures, and writes that the server does not deduplicate, are not retried', async () => {
+  const requests = stubFetch(problem('function-failed', 422));
+  await invokeFunction(withRetries(client), 'f');
+  await addWorker(withRetries(client));
+  await deleteDag(withRetries(client), 'd');
+  expect(requests).toHaveLength(3);
+});
+
+test('retries end after the last attempt', async () => {
+  const requests = stubFetch();
+  expect((await settled(getHealth(withRetries(client, { attemptsMax: 3 })))).ok).toBe(false);
+  expect(requests).toHaveLength(3);
+});
+
+test('an abort ends the back-off', async () => {
+  stubFetch();
+  const controller = new AbortController();
+  const pending = getHealth(withRetries(client), { signal: controller.signal });
+  await vi.advanceTimersByTimeAsync(1);
+  controller.abort();
+  expect(await pending).toMatchObject({ problem: { type: 'aborted' } });
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+test('a session orders concurrent calls and keeps its token through failures', async () => {
+  const requests = stubFetch(invoked('b'), problem('function-failed', 422), invoked('c'));
+  const session = new Session(client, { token: 'a' });
+  await expect(session.invokeFunction('f', { arguments: { x: 1n } })).rejects.toThrow(TypeError);
+  await Promise.all([session.invokeFunction('f'), session.invokeDag('d'), session.invokeDag('d')]);
+  expect(await Promise.all(requests.map((request) => request.json()))).toEqual(
+    ['a', 'b', 'b'].map((token) => ({ consistency: 'causal', session: token })),
+  );
+  expect(session.token).toBe('c');
+});
