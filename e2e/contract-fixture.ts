@@ -3,11 +3,11 @@
  * it, and names that no other test uses. Tests that end the server start one of their own.
  */
 import { test as base } from '@playwright/test';
-import { ApiClient } from './api-client.ts';
+import { ApiDriver } from './api-driver.ts';
 import { ServerProcess } from './server-process.ts';
 
 export interface PerTest {
-  readonly api: ApiClient;
+  readonly api: ApiDriver;
   /** A name with this beginning that nothing else in the cluster has. */
   readonly unique: (beginning: string) => string;
   /** A server that this test may end and start again. */
@@ -31,7 +31,7 @@ export const test = base.extend<PerTest, PerWorker>({
     { scope: 'worker', timeout: 60_000 },
   ],
   api: async ({ server }, use) => {
-    await use(new ApiClient(server.url));
+    await use(new ApiDriver(server.url));
   },
   // oxlint-disable-next-line no-empty-pattern -- as above
   unique: async ({}, use) => {

@@ -21,9 +21,12 @@ export interface Operation extends Published {
 const pointerTo = (...steps: readonly string[]): string =>
   steps.map((step) => `/${encodeURIComponent(step.replaceAll('/', '~1'))}`).join('');
 
-export async function publishedOperations(url: string): Promise<readonly Operation[]> {
+export async function publishedOperations(
+  url: string,
+  headers: HeadersInit = {},
+): Promise<readonly Operation[]> {
   const document: { paths: Record<string, Record<string, Published>> } = await (
-    await fetch(`${url}/openapi.json`)
+    await fetch(`${url}/openapi.json`, { headers })
   ).json();
   const ajv = new Ajv2020({ strict: false }).addSchema(document, 'api');
   const operationOf = (path: string, method: string, published: Published): Operation => ({

@@ -3,10 +3,10 @@
  * runs over an empty folder, and every picture is of something that really ran on it.
  */
 import type { Page } from '@playwright/test';
-import type { DagDetail, FunctionDetail } from '@stormglass/contract';
+import { getDag, getFunction, unwrap } from '@stormglass/client';
 import { mkdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { ApiClient } from './api-client.ts';
+import { ApiDriver } from './api-driver.ts';
 import { launchChromium } from './launch-chromium.ts';
 import { ServerProcess } from './server-process.ts';
 import { StudioDriver } from './studio-driver.ts';
@@ -35,14 +35,14 @@ async function take(page: Page, name: string, scheme: Scheme): Promise<void> {
 }
 
 /** The weather DAG with one branch that takes its time. */
-async function installWatched(api: ApiClient): Promise<void> {
-  const { source } = (await api.get<FunctionDetail>('/api/v1/functions/summariseWarmth')).body;
+async function installWatched(api: ApiDriver): Promise<void> {
+  const { source } = await unwrap(getFunction(api.client, 'summariseWarmth'));
   const slow = source.replace(
     /\) \{\n/u,
     `$&  await cloud.recv({ timeoutMs: ${SLOW_STEP_MS} });\n`,
   );
   await api.putFunction('slowWarmth', slow);
-  const { nodes, edges, layout } = (await api.get<DagDetail>('/api/v1/dags/weather')).body;
+  const { nodes, edges, layout } = await unwrap(getDag(api.client, 'weather'));
   await api.putDag(WATCHED_DAG, {
     nodes: nodes.map((node) => (node.id === 'warmth' ? { ...node, function: 'slowWarmth' } : node)),
     edges,
@@ -104,9 +104,9 @@ async function main(): Promise<void> {
   const server = await ServerProcess.start();
   const browser = await launchChromium();
   try {
-    const api = new ApiClient(server.url);
+    const api = new ApiDriver(server.url);
     for (const example of ['weather', 'composition', 'timeline']) {
-      await api.send('POST', `/api/v1/examples/${example}/install`);
+      await api.installExample(example);
     }
     await installWatched(api);
     for (const scheme of schemes) {

@@ -3,7 +3,7 @@
  * depend on what else the machine does; the CPU time of the page's thread hardly does.
  */
 import type { Page } from '@playwright/test';
-import { ApiClient } from './api-client.ts';
+import { ApiDriver } from './api-driver.ts';
 import { launchChromium } from './launch-chromium.ts';
 import { ServerProcess } from './server-process.ts';
 
@@ -43,7 +43,7 @@ async function measure(page: Page, title: string, key?: string): Promise<void> {
   console.log(`${title}: ${figures.join(', ')}`);
 }
 
-async function stepThroughALongRun(page: Page, api: ApiClient): Promise<void> {
+async function stepThroughALongRun(page: Page, api: ApiDriver): Promise<void> {
   const source = `export default async (cloud) => {
     for (let n = 0; n < 1250; n += 1) await cloud.put('k' + n % 5, (await cloud.get('k' + n % 5) ?? 0) + 1);
   }`;
@@ -52,7 +52,7 @@ async function stepThroughALongRun(page: Page, api: ApiClient): Promise<void> {
     nodes: ['a', 'b', 'c', 'd'].map((id) => ({ id, function: 'busy' })),
     edges: [],
   });
-  const { invocation } = (await api.invokeDag('long', {}, { consistency: 'causal' })).body;
+  const { invocation } = await api.invokeDag('long', {}, { consistency: 'causal' });
   const events = await api.trace(invocation);
   const startMs = performance.now();
   await page.goto(`/d/long/r/${invocation}?t=live`);
@@ -66,7 +66,7 @@ async function stepThroughALongRun(page: Page, api: ApiClient): Promise<void> {
   await measure(page, 'the same while comparing', 'ArrowRight');
 }
 
-async function followALargeDag(page: Page, api: ApiClient): Promise<void> {
+async function followALargeDag(page: Page, api: ApiDriver): Promise<void> {
   await api.putFunction('next', 'export default (x = 0) => x + 1');
   const nodes = Array.from({ length: NODES }, (_, at) => ({ id: `n${at}`, function: 'next' }));
   const edges = nodes.flatMap(({ id }, at) =>
@@ -74,7 +74,7 @@ async function followALargeDag(page: Page, api: ApiClient): Promise<void> {
   );
   await api.putDag('large', { nodes, edges });
   await page.goto('/d/large');
-  const { invocation } = (await api.invokeDag('large')).body;
+  const { invocation } = await api.invokeDag('large');
   await page
     .getByTestId('node-n0')
     .locator('[data-status="succeeded"]')
@@ -84,7 +84,9 @@ async function followALargeDag(page: Page, api: ApiClient): Promise<void> {
   let answered = 0;
   const timer = setInterval(
     () =>
-      runs.push(api.invokeDag('large').then(({ status }) => (answered += Number(status === 200)))),
+      runs.push(
+        api.http.invokeDag('large').then(({ status }) => (answered += Number(status === 200))),
+      ),
     1_000 / RUNS_PER_SECOND,
   );
   await measure(page, `the editor follows ${NODES} nodes, warming up`);
@@ -111,7 +113,7 @@ try {
     baseURL: server.url,
     viewport: { width: 1_440, height: 900 },
   });
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   if (only !== 'editor') await stepThroughALongRun(page, api);
   if (only !== 'step') await followALargeDag(page, api);
 } finally {

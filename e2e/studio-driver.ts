@@ -4,7 +4,7 @@
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ConsistencyLevel } from '@stormglass/core';
-import type { VersionVector } from './api-client.ts';
+import type { VersionVector } from '@stormglass/contract';
 
 /** A mark on a node: one key that it read or wrote, and the version. */
 export interface Mark {

@@ -2,7 +2,7 @@
  * For stories: a driver in a fresh browser page on the server of the contract tests, or on a server
  * of its own whose caches are cold.
  */
-import { ApiClient } from './api-client.ts';
+import { ApiDriver } from './api-driver.ts';
 import { test as contract } from './contract-fixture.ts';
 import { StudioDriver } from './studio-driver.ts';
 
@@ -40,7 +40,7 @@ export const coldTest = test.extend({
     await use(ownServer.url);
   },
   api: async ({ ownServer }, use) => {
-    await use(new ApiClient(ownServer.url));
+    await use(new ApiDriver(ownServer.url));
   },
 });
 

@@ -2,7 +2,8 @@
  * `Prefer: respond-async`: what was answered with 202 runs, takes effect once and can be asked for,
  * also when everything dies in between.
  */
-import { ApiClient, type InvocationState } from '../api-client.ts';
+import type { InvocationStatus } from '@stormglass/client';
+import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { waitUntil } from '../server-process.ts';
 
@@ -13,25 +14,25 @@ const ADD = `export default async (n, ms = 0, cloud) => {
 }`;
 
 const accept = async (
-  api: ApiClient,
+  api: ApiDriver,
   args: Readonly<Record<string, unknown>>,
   headers: Readonly<Record<string, string>> = {},
 ): Promise<string> => {
   const path = '/api/v1/functions/add/invocations';
   const body = { arguments: args };
   const all = { prefer: 'respond-async', ...headers };
-  const answer = await api.send<{ invocation: string }>('POST', path, body, all);
+  const answer = await api.http.send<{ invocation: string }>('POST', path, body, all);
   expect(answer.status).toBe(202);
   return answer.body.invocation;
 };
 
-const stateOf = async (api: ApiClient, id: string, waitMs = 0): Promise<InvocationState> =>
-  (await api.get<InvocationState>(`/api/v1/invocations/${id}?wait=${waitMs}`)).body;
+const stateOf = async (api: ApiDriver, id: string, waitMs = 0): Promise<InvocationStatus> =>
+  (await api.http.get<InvocationStatus>(`/api/v1/invocations/${id}?wait=${waitMs}`)).body;
 
 test('what ran when everything was killed runs again, and takes effect once', async ({
   ownServer,
 }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('add', ADD);
   const [plain, named] = [
     await accept(api, { n: 1, ms: 2_000 }),
@@ -49,7 +50,7 @@ test('what ran when everything was killed runs again, and takes effect once', as
 });
 
 test('how one has ended is known after a restart', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('add', ADD);
   const ids = [
     await accept(api, { n: 2 }),
@@ -57,7 +58,7 @@ test('how one has ended is known after a restart', async ({ ownServer }) => {
     await accept(api, { n: 'two' }),
     await accept(api, { n: 4, ms: 20_000 }),
   ];
-  await api.send('DELETE', `/api/v1/invocations/${ids[2]}`);
+  await api.http.send('DELETE', `/api/v1/invocations/${ids[2]}`);
   const states = () => Promise.all(ids.map((id) => stateOf(api, id, 20_000)));
   const before = await states();
   expect(before.map(({ status }) => status)).toEqual(['succeeded', 'failed', 'cancelled']);
@@ -66,7 +67,9 @@ test('how one has ended is known after a restart', async ({ ownServer }) => {
     await ownServer.start();
     expect(await states()).toEqual(before);
   }
-  const listed = await api.get<{ invocations: readonly InvocationState[] }>('/api/v1/invocations');
+  const listed = await api.http.get<{ invocations: readonly InvocationStatus[] }>(
+    '/api/v1/invocations',
+  );
   expect(listed.body.invocations.map(({ invocation }) => invocation)).toEqual(ids.toReversed());
   expect((await api.key('count')).value).toBe(2);
 });
@@ -74,7 +77,7 @@ test('how one has ended is known after a restart', async ({ ownServer }) => {
 test('killed in the middle of many: whatever was accepted takes effect once', async ({
   ownServer,
 }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('add', ADD);
   const accepted: string[] = [];
   let asked = 0;

@@ -2,7 +2,8 @@
  * Bad input of every kind is answered with a problem document, changes nothing, and leaves the
  * cluster well.
  */
-import type { ApiClient, Problem } from '../api-client.ts';
+import type { Problem } from '@stormglass/client';
+import type { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };
@@ -23,22 +24,22 @@ function expectProblem(
   return problem;
 }
 
-async function expectWell(api: ApiClient, unique: (beginning: string) => string): Promise<void> {
+async function expectWell(api: ApiDriver, unique: (beginning: string) => string): Promise<void> {
   const name = unique('well');
   await api.putFunction(name, 'export default (x) => x + 1');
-  const answer = await api.invokeFunction(name, { x: 41 });
+  const answer = await api.http.invokeFunction(name, { x: 41 });
   expect(answer.status).toBe(200);
   expect(answer.body.result).toBe(42);
 }
 
 test('malformed JSON', async ({ api, unique }) => {
   const key = unique('never');
-  const answer = await api.request('PUT', `/api/v1/keys/${key}`, {
+  const answer = await api.http.request('PUT', `/api/v1/keys/${key}`, {
     body: '{"value": 1,',
     headers: JSON_TYPE,
   });
   expectProblem(answer, 400, 'malformed-json');
-  expect((await api.get(`/api/v1/keys/${key}`)).status).toBe(404);
+  expect((await api.http.get(`/api/v1/keys/${key}`)).status).toBe(404);
 });
 
 test('a body that is no object, a field that is unknown, a field of another type', async ({
@@ -46,30 +47,30 @@ test('a body that is no object, a field that is unknown, a field of another type
   unique,
 }) => {
   const path = `/api/v1/functions/${unique('never')}`;
-  expectProblem(await api.send('PUT', path, [1]), 400, 'invalid-request');
+  expectProblem(await api.http.send('PUT', path, [1]), 400, 'invalid-request');
   const source = 'export default () => 1';
-  const unknown = await api.send('PUT', path, { source, retries: 3 });
+  const unknown = await api.http.send('PUT', path, { source, retries: 3 });
   expect(expectProblem(unknown, 400, 'invalid-request').detail).toContain('retries');
-  const mistyped = await api.send('PUT', path, { source, timeoutMs: 'soon' });
+  const mistyped = await api.http.send('PUT', path, { source, timeoutMs: 'soon' });
   expect(expectProblem(mistyped, 400, 'invalid-request').detail).toContain('timeoutMs');
-  expect((await api.get(path)).status).toBe(404);
+  expect((await api.http.get(path)).status).toBe(404);
 });
 
 test('an argument of 20 MB, and an oversized value', async ({ api, unique }) => {
   const name = unique('length');
   await api.putFunction(name, 'export default (x) => x.length');
   const large = 'x'.repeat(20 * MEGABYTE);
-  expectProblem(await api.invokeFunction(name, { x: large }), 413, 'body-too-large');
+  expectProblem(await api.http.invokeFunction(name, { x: large }), 413, 'body-too-large');
   const key = unique('large');
-  expectProblem(await api.putKey(key, large), 413, 'body-too-large');
-  expect((await api.get(`/api/v1/keys/${key}`)).status).toBe(404);
+  expectProblem(await api.http.putKey(key, large), 413, 'body-too-large');
+  expect((await api.http.get(`/api/v1/keys/${key}`)).status).toBe(404);
   await expectWell(api, unique);
 });
 
 test('an unknown level names those that there are', async ({ api, unique }) => {
   const name = unique('id');
   await api.putFunction(name, 'export default (x) => x');
-  const answer = await api.send('POST', `/api/v1/functions/${name}/invocations`, {
+  const answer = await api.http.send('POST', `/api/v1/functions/${name}/invocations`, {
     arguments: { x: 1 },
     consistency: 'serializable',
   });
@@ -79,11 +80,11 @@ test('an unknown level names those that there are', async ({ api, unique }) => {
 });
 
 test('an unknown function, DAG, address, method', async ({ api }) => {
-  expectProblem(await api.invokeFunction('nobody', {}), 404, 'function-not-found');
-  expectProblem(await api.invokeDag('nobody', {}), 404, 'dag-not-found');
-  expectProblem(await api.get('/api/v1/nothing'), 404, 'not-found');
-  expectProblem(await api.send('POST', '/api/v1/keys/k', {}), 405, 'method-not-allowed');
-  const worker = await api.send('POST', '/api/v1/cluster/workers/nobody/kill');
+  expectProblem(await api.http.invokeFunction('nobody', {}), 404, 'function-not-found');
+  expectProblem(await api.http.invokeDag('nobody', {}), 404, 'dag-not-found');
+  expectProblem(await api.http.get('/api/v1/nothing'), 404, 'not-found');
+  expectProblem(await api.http.send('POST', '/api/v1/keys/k', {}), 405, 'method-not-allowed');
+  const worker = await api.http.send('POST', '/api/v1/cluster/workers/nobody/kill');
   expectProblem(worker, 404, 'worker-not-found');
 });
 
@@ -97,10 +98,14 @@ test('a missing argument names its node and parameter', async ({ api, unique }) 
     ],
     edges: [{ from: 'first', to: 'second', parameter: 'a' }],
   });
-  const answer = await api.invokeDag(dag, { first: { a: 1, b: 2 } });
+  const answer = await api.http.invokeDag(dag, { first: { a: 1, b: 2 } });
   const problem = expectProblem(answer, 400, 'missing-argument');
   expect(problem).toMatchObject({ node: 'second', parameter: 'b' });
-  const single = expectProblem(await api.invokeFunction(name, { a: 1 }), 400, 'missing-argument');
+  const single = expectProblem(
+    await api.http.invokeFunction(name, { a: 1 }),
+    400,
+    'missing-argument',
+  );
   expect(single).toMatchObject({ parameter: 'b' });
 });
 
@@ -118,11 +123,11 @@ test('an argument for a node or parameter that is not there, or that an edge bin
     edges: [{ from: 'a', to: 'b', parameter: 'x' }],
   });
   const given = { a: { x: 1 } };
-  const noNode = await api.invokeDag(dag, { ...given, z: { x: 1 } });
+  const noNode = await api.http.invokeDag(dag, { ...given, z: { x: 1 } });
   expect(expectProblem(noNode, 400, 'unknown-node')).toMatchObject({ node: 'z' });
-  const noParameter = await api.invokeDag(dag, { a: { x: 1, y: 2 } });
+  const noParameter = await api.http.invokeDag(dag, { a: { x: 1, y: 2 } });
   expect(expectProblem(noParameter, 400, 'unknown-parameter')).toMatchObject({ parameter: 'y' });
-  const twice = await api.invokeDag(dag, { ...given, b: { x: 2 } });
+  const twice = await api.http.invokeDag(dag, { ...given, b: { x: 2 } });
   expectProblem(twice, 400, 'parameter-bound-twice');
 });
 
@@ -141,7 +146,7 @@ test("a function that throws answers with the user's own line", async ({ api, un
   ].join('\n');
   await api.putFunction(name, source);
   await api.putDag(dag, { nodes: [{ id: 'publish', function: name }], edges: [] });
-  const answer = await api.invokeDag(dag, { publish: { x: {} } });
+  const answer = await api.http.invokeDag(dag, { publish: { x: {} } });
   const problem = expectProblem(answer, 422, 'function-failed');
   expect(problem).toMatchObject({
     node: 'publish',
@@ -158,13 +163,13 @@ test("a function that throws answers with the user's own line", async ({ api, un
 test('anything can be thrown, and a rejection is a throw', async ({ api, unique }) => {
   const name = unique('odd');
   await api.putFunction(name, `export default async () => { throw 'just text' }`);
-  const text = expectProblem(await api.invokeFunction(name), 422, 'function-failed');
+  const text = expectProblem(await api.http.invokeFunction(name), 422, 'function-failed');
   expect(JSON.stringify(text['error'])).toContain('just text');
   await api.putFunction(name, 'export default () => Promise.reject(new RangeError("late"))');
-  const late = expectProblem(await api.invokeFunction(name), 422, 'function-failed');
+  const late = expectProblem(await api.http.invokeFunction(name), 422, 'function-failed');
   expect(late['error']).toMatchObject({ name: 'RangeError', message: 'late' });
   await api.putFunction(name, 'export default () => null.x');
-  const typed = expectProblem(await api.invokeFunction(name), 422, 'function-failed');
+  const typed = expectProblem(await api.http.invokeFunction(name), 422, 'function-failed');
   expect(typed['error']).toMatchObject({ name: 'TypeError' });
 });
 
@@ -174,8 +179,8 @@ test('a failed run writes nothing', async ({ api, unique }) => {
     name,
     `export default async (key, cloud) => { await cloud.put(key, 1); throw new Error('after the write') }`,
   );
-  expectProblem(await api.invokeFunction(name, { key }), 422, 'function-failed');
-  expect((await api.get(`/api/v1/keys/${key}`)).status).toBe(404);
+  expectProblem(await api.http.invokeFunction(name, { key }), 422, 'function-failed');
+  expect((await api.http.get(`/api/v1/keys/${key}`)).status).toBe(404);
 });
 
 for (const [what, source] of [
@@ -186,7 +191,7 @@ for (const [what, source] of [
     const name = unique('endless');
     await api.putFunction(name, source, { timeoutMs: 300 });
     const startedMs = performance.now();
-    expectProblem(await api.invokeFunction(name), 504, 'timeout');
+    expectProblem(await api.http.invokeFunction(name), 504, 'timeout');
     expect(performance.now() - startedMs).toBeLessThan(10_000);
     await expectWell(api, unique);
   });
@@ -197,7 +202,7 @@ test('the time limit of a call ends it too', async ({ api, unique }) => {
   await api.putFunction(name, 'export default (cloud) => cloud.recv({ timeoutMs: 30000 })', {
     timeoutMs: 30_000,
   });
-  expectProblem(await api.invokeFunction(name, {}, { timeoutMs: 300 }), 504, 'timeout');
+  expectProblem(await api.http.invokeFunction(name, {}, { timeoutMs: 300 }), 504, 'timeout');
 });
 
 for (const [what, source] of [
@@ -220,7 +225,7 @@ for (const [what, source] of [
   }) => {
     const name = unique('bomb');
     await api.putFunction(name, source, { memoryMb: 16, timeoutMs: 20_000 });
-    const answer = await api.invokeFunction(name);
+    const answer = await api.http.invokeFunction(name);
     // V8 refuses a string beyond its length limit by throwing, before memory runs out.
     expectProblem(
       answer,
@@ -236,14 +241,14 @@ for (const [what, source] of [
 test('a session token that is none', async ({ api, unique }) => {
   const name = unique('id');
   await api.putFunction(name, 'export default (x) => x');
-  const answer = await api.invokeFunction(name, { x: 1 }, { session: 'not a token' });
+  const answer = await api.http.invokeFunction(name, { x: 1 }, { session: 'not a token' });
   expectProblem(answer, 400, 'invalid-session');
 });
 
 test('a result that cannot be sent is refused, not lost', async ({ api, unique }) => {
   const name = unique('circular');
   await api.putFunction(name, 'export default () => { const a = {}; a.self = a; return a }');
-  expectProblem(await api.invokeFunction(name), 422, 'function-failed');
+  expectProblem(await api.http.invokeFunction(name), 422, 'function-failed');
   await expectWell(api, unique);
 });
 
@@ -267,7 +272,7 @@ test('a function may write ten thousand keys and more, again and again, and go o
   ] as const) {
     const prefix = unique(consistency);
     const write = (session?: string) =>
-      api.invokeFunction(name, { prefix, n }, { consistency, session, timeoutMs: 60_000 });
+      api.http.invokeFunction(name, { prefix, n }, { consistency, session, timeoutMs: 60_000 });
     const written = await write();
     expect(written.status).toBe(200);
     expect((await write()).status).toBe(200);
@@ -291,10 +296,10 @@ test('a counter that would leave the numbers is refused before it is written', a
       return cloud.get(key)
     }`,
   );
-  const refused = await api.invokeFunction(name, { key, n: 1e308 });
+  const refused = await api.http.invokeFunction(name, { key, n: 1e308 });
   expectProblem(refused, 422, 'function-failed');
   const most = Number.MAX_SAFE_INTEGER;
-  expect((await api.invokeFunction(name, { key, n: most })).body.result).toBe(2 * most);
+  expect((await api.invokeFunction(name, { key, n: most })).result).toBe(2 * most);
   await expectWell(api, unique);
 });
 
@@ -307,9 +312,9 @@ test('writes that are too large together are refused at once', async ({ api, uni
     }`,
     { memoryMb: 512, timeoutMs: 20_000 },
   );
-  const answer = await api.invokeFunction(name, { key });
+  const answer = await api.http.invokeFunction(name, { key });
   expect(expectProblem(answer, 413, 'value-too-large').detail).toContain('64 MB');
-  expect((await api.get(`/api/v1/keys/${key}0`)).status).toBe(404);
+  expect((await api.http.get(`/api/v1/keys/${key}0`)).status).toBe(404);
   await expectWell(api, unique);
 });
 
@@ -335,7 +340,7 @@ test('very many requests that are not awaited do not keep others waiting', async
     [get, 'causal'],
     [put, 'lww'],
   ] as const) {
-    const answer = await api.invokeFunction(name, { key }, { consistency, timeoutMs: 40_000 });
+    const answer = await api.http.invokeFunction(name, { key }, { consistency, timeoutMs: 40_000 });
     expect(answer.body).toMatchObject({ result: 20_000 });
     await expectWell(api, unique);
   }
@@ -345,22 +350,24 @@ test('a cursor from nowhere, a compressed body, a key or an address that cannot 
   api,
 }) => {
   for (const cursor of ['_', 'gICA', '!', 'A'.repeat(9_000), btoa('k'.repeat(2_000))]) {
-    const page = await api.get(`/api/v1/keys?cursor=${encodeURIComponent(cursor)}`);
+    const page = await api.http.get(`/api/v1/keys?cursor=${encodeURIComponent(cursor)}`);
     expect(expectProblem(page, 400, 'invalid-request')).toMatchObject({
       errors: [{ field: '/cursor' }],
     });
   }
   const body = '{"value": 1}';
   const headers = { ...JSON_TYPE, 'content-encoding': 'gzip' };
-  const encoded = await api.request('PUT', '/api/v1/keys/encoded', { body, headers });
+  const encoded = await api.http.request('PUT', '/api/v1/keys/encoded', { body, headers });
   expect(expectProblem(encoded, 415, 'unsupported-media-type').detail).toContain('gzip');
-  expect((await api.get('/api/v1/keys/encoded')).status).toBe(404);
+  expect((await api.http.get('/api/v1/keys/encoded')).status).toBe(404);
   const long = `/api/v1/keys/${'k'.repeat(5_000)}`;
   for (const method of ['GET', 'PUT', 'DELETE'] as const) {
-    const answer = await api.send(method, long, method === 'PUT' ? { value: 1 } : undefined);
+    const answer = await api.http.send(method, long, method === 'PUT' ? { value: 1 } : undefined);
     expect(expectProblem(answer, 400, 'invalid-request')).toMatchObject({
       errors: [{ field: '/key' }],
     });
   }
-  expect(expectProblem(await api.get('//etc/passwd'), 404, 'not-found').detail).toContain('/docs');
+  expect(expectProblem(await api.http.get('//etc/passwd'), 404, 'not-found').detail).toContain(
+    '/docs',
+  );
 });

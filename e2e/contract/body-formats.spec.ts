@@ -1,7 +1,7 @@
 /**
  * MessagePack says what JSON says, and bytes stay bytes there.
  */
-import { keyPath } from '../api-client.ts';
+import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { pack, unpack } from './msgpack.ts';
 
@@ -52,11 +52,11 @@ test('an invocation over MessagePack: user code gets bytes and returns bytes', a
     consistency: 'causal',
   });
   const inJson = await api.invokeFunction(name, { bytes: { $bytes: 'AAH/' } });
-  expect(inJson.body.result).toEqual({ is: true, out: { $bytes: '//4A' } });
+  expect(inJson.result).toEqual({ is: true, out: { $bytes: '//4A' } });
 });
 
 test('a body that is no MessagePack is refused', async ({ api, unique }) => {
-  const answer = await api.request('PUT', keyPath(unique('never')), {
+  const answer = await api.http.request('PUT', keyPath(unique('never')), {
     body: new Uint8Array([0xc1, 0xff]),
     headers: { 'content-type': MSGPACK },
   });
@@ -65,7 +65,7 @@ test('a body that is no MessagePack is refused', async ({ api, unique }) => {
 });
 
 test('the contract is published, and the server says how it is', async ({ api }) => {
-  const document = await api.get<{ openapi: string; paths: Record<string, object> }>(
+  const document = await api.http.get<{ openapi: string; paths: Record<string, object> }>(
     '/openapi.json',
   );
   expect(document.body.openapi).toMatch(/^3\.1/u);

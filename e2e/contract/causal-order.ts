@@ -2,7 +2,9 @@
  * What "in causal order" means for the events of one invocation: every cause stands before its
  * effect.
  */
-import type { DagBody, StreamEvent, VersionVector } from '../api-client.ts';
+import type { DagBody } from '@stormglass/client';
+import type { VersionVector } from '@stormglass/contract';
+import type { StreamEvent } from '../raw-http.ts';
 import { expect } from '../contract-fixture.ts';
 
 type Matches = (event: StreamEvent) => boolean;
@@ -47,7 +49,7 @@ export function expectCausalOrder(events: readonly StreamEvent[], dag: DagBody):
       finished.get(node)!,
     );
   }
-  for (const { from, to } of dag.edges) {
+  for (const { from, to } of dag.edges ?? []) {
     const triggered = place(`trigger ${from} → ${to}`, ofKind('function.triggered', { from, to }));
     expect(triggered, `${from} ends before it triggers ${to}`).toBeGreaterThan(finished.get(from)!);
     expect(triggered, `${from} triggers ${to} before that starts`).toBeLessThan(started.get(to)!);

@@ -1,11 +1,12 @@
 /**
  * DAGs: registered, replaced, shown, deleted; and each way in which one is refused.
  */
-import type { ApiClient, DagBody, DagDetail } from '../api-client.ts';
+import type { DagBody, DagDetail } from '@stormglass/client';
+import type { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 
 /** `double(x)` and `add(a, b)`, under names of their own. */
-async function functionsFor(api: ApiClient, unique: (beginning: string) => string) {
+async function functionsFor(api: ApiDriver, unique: (beginning: string) => string) {
   const [double, add] = [unique('double'), unique('add')];
   await api.putFunction(double, 'export default (x) => 2 * x');
   await api.putFunction(add, 'export default (a, b) => a + b');
@@ -32,31 +33,31 @@ test('a DAG is registered, replaced, shown, listed, run and deleted', async ({ a
     layout: { start: { x: 8, y: 16 } },
   };
 
-  const created = await api.putDag(name, dag);
+  const created = await api.http.putDag(name, dag);
   expect(created.status).toBe(201);
   expect(created.body).toMatchObject({ name, ...dag, sources: ['start'], sinks: ['end'] });
 
-  const replaced = await api.putDag(name, { ...dag, consistency: 'causal' });
+  const replaced = await api.http.putDag(name, { ...dag, consistency: 'causal' });
   expect(replaced.status).toBe(200);
   expect(replaced.body.version).toBeGreaterThan(created.body.version);
 
-  const shown = await api.get<DagDetail>(path);
+  const shown = await api.http.get<DagDetail>(path);
   expect(shown.body).toMatchObject({ ...dag, consistency: 'causal' });
-  const list = await api.get<{ dags: readonly DagDetail[] }>('/api/v1/dags');
+  const list = await api.http.get<{ dags: readonly DagDetail[] }>('/api/v1/dags');
   expect(list.body.dags.map((entry) => entry.name)).toContain(name);
 
-  const answer = await api.invokeDag(name, { start: { x: 3 } });
+  const answer = await api.http.invokeDag(name, { start: { x: 3 } });
   expect(answer.body).toMatchObject({ result: 24, consistency: 'causal' });
 
-  expect((await api.send('DELETE', path)).status).toBe(204);
-  expect((await api.get(path)).body).toMatchObject({ type: 'dag-not-found', status: 404 });
-  expect((await api.invokeDag(name)).body).toMatchObject({ type: 'dag-not-found' });
+  expect((await api.http.send('DELETE', path)).status).toBe(204);
+  expect((await api.http.get(path)).body).toMatchObject({ type: 'dag-not-found', status: 404 });
+  expect((await api.http.invokeDag(name)).body).toMatchObject({ type: 'dag-not-found' });
 });
 
 test('several sources and several sinks', async ({ api, unique }) => {
   const { double, add } = await functionsFor(api, unique);
   const name = unique('wide');
-  const created = await api.putDag(name, {
+  const created = await api.http.putDag(name, {
     nodes: [
       { id: 'a', function: double },
       { id: 'b', function: double },
@@ -69,7 +70,7 @@ test('several sources and several sinks', async ({ api, unique }) => {
     ],
   });
   expect(created.body).toMatchObject({ sources: ['a', 'b', 'alone'], sinks: ['sum', 'alone'] });
-  const answer = await api.invokeDag(name, { a: { x: 1 }, b: { x: 2 }, alone: { x: 5 } });
+  const answer = await api.http.invokeDag(name, { a: { x: 1 }, b: { x: 2 }, alone: { x: 5 } });
   expect(answer.body.results).toEqual({ sum: 6, alone: 10 });
   expect(answer.body).not.toHaveProperty('result');
 });
@@ -77,7 +78,7 @@ test('several sources and several sinks', async ({ api, unique }) => {
 test('a cycle is refused with its nodes in order', async ({ api, unique }) => {
   const { double } = await functionsFor(api, unique);
   const name = unique('loop');
-  const answer = await api.putDag(name, {
+  const answer = await api.http.putDag(name, {
     nodes: ['a', 'b', 'c', 'd'].map((id) => ({ id, function: double })),
     edges: [
       { from: 'a', to: 'b', parameter: 'x' },
@@ -92,12 +93,12 @@ test('a cycle is refused with its nodes in order', async ({ api, unique }) => {
   // Where a circle begins does not matter; its order does.
   const turned = cycle.indexOf('a');
   expect([...cycle.slice(turned), ...cycle.slice(0, turned)]).toEqual(['a', 'b', 'c']);
-  expect((await api.get(`/api/v1/dags/${name}`)).status).toBe(404);
+  expect((await api.http.get(`/api/v1/dags/${name}`)).status).toBe(404);
 });
 
 test('a node that waits for itself is a cycle', async ({ api, unique }) => {
   const { double } = await functionsFor(api, unique);
-  const answer = await api.putDag(unique('self'), {
+  const answer = await api.http.putDag(unique('self'), {
     nodes: [{ id: 'a', function: double }],
     edges: [{ from: 'a', to: 'a', parameter: 'x' }],
   });
@@ -112,9 +113,9 @@ test('an unknown function, node or parameter is refused by name', async ({ api, 
   ];
   const put = async (dag: DagBody) => {
     const name = unique('refused');
-    const answer = await api.putDag(name, dag);
+    const answer = await api.http.putDag(name, dag);
     expect(answer.status).toBe(400);
-    expect((await api.get(`/api/v1/dags/${name}`)).status).toBe(404);
+    expect((await api.http.get(`/api/v1/dags/${name}`)).status).toBe(404);
     return answer.body;
   };
 
@@ -133,7 +134,7 @@ test('an unknown function, node or parameter is refused by name', async ({ api, 
 
 test('two nodes of one id, and a parameter bound twice', async ({ api, unique }) => {
   const { double } = await functionsFor(api, unique);
-  const twice = await api.putDag(unique('twice'), {
+  const twice = await api.http.putDag(unique('twice'), {
     nodes: [
       { id: 'a', function: double },
       { id: 'a', function: double },
@@ -143,7 +144,7 @@ test('two nodes of one id, and a parameter bound twice', async ({ api, unique })
   expect(twice.status).toBe(400);
   expect(twice.body).toMatchObject({ type: 'duplicate-node', node: 'a' });
 
-  const bound = await api.putDag(unique('bound'), {
+  const bound = await api.http.putDag(unique('bound'), {
     nodes: ['a', 'b', 'c'].map((id) => ({ id, function: double })),
     edges: [
       { from: 'a', to: 'c', parameter: 'x' },
@@ -158,7 +159,10 @@ test('a refused replacement leaves the DAG as it was', async ({ api, unique }) =
   const { double } = await functionsFor(api, unique);
   const name = unique('kept');
   await api.putDag(name, { nodes: [{ id: 'a', function: double }], edges: [] });
-  const refused = await api.putDag(name, { nodes: [{ id: 'a', function: 'nobody' }], edges: [] });
+  const refused = await api.http.putDag(name, {
+    nodes: [{ id: 'a', function: 'nobody' }],
+    edges: [],
+  });
   expect(refused.status).toBe(400);
-  expect((await api.invokeDag(name, { a: { x: 4 } })).body.result).toBe(8);
+  expect((await api.invokeDag(name, { a: { x: 4 } })).result).toBe(8);
 });

@@ -4,7 +4,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, renameSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ApiClient, keyPath, levels } from '../api-client.ts';
+import { consistencyLevels } from '@stormglass/core';
+import { ApiDriver } from '../api-driver.ts';
+import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { flipBit } from '../data-files.ts';
 import { ServerProcess } from '../server-process.ts';
@@ -19,9 +21,9 @@ const DAMAGED = { status: 500, body: { type: 'damaged-record' } };
 const FULL = { status: 507, body: { type: 'storage-full' } };
 
 const dagOf = (id: string) => ({ nodes: [{ id, function: 'f' }], edges: [] });
-const conditionsOf = async (api: ApiClient) =>
+const conditionsOf = async (api: ApiDriver) =>
   (await api.cluster()).conditions?.map(({ type }) => type) ?? [];
-const keysOf = async (api: ApiClient): Promise<string[]> =>
+const keysOf = async (api: ApiDriver): Promise<string[]> =>
   (await read(api, 'keys')).keys.map(({ key }: { key: string }) => key);
 
 function clockMovedBy(days: number) {
@@ -33,41 +35,41 @@ function clockMovedBy(days: number) {
 test('what is written after the clock was set back wins, and comes later', async ({
   ownServer: server,
 }) => {
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   await server.stop();
   await server.start(clockMovedBy(1));
   for (const name of ['f', 'g']) await api.putFunction(name, 'export default () => 1');
   await api.putFunction('put', PUT);
   await api.putDag('d', dagOf('before'));
   await api.putKey('k', 'before');
-  const { session } = (await api.invokeFunction('f')).body;
+  const { session } = await api.invokeFunction('f');
   await findRuns(api, {});
   await server.killEverything();
   await server.start();
   await api.putFunction('f', 'export default () => 2');
-  await api.send('DELETE', '/api/v1/functions/g');
+  await api.http.send('DELETE', '/api/v1/functions/g');
   await api.putDag('d', dagOf('after'));
   const put = await api.invokeFunction(
     'put',
     { keys: ['k'], value: 'after' },
     { consistency: 'lww', session },
   );
-  expect((await findRuns(api, {}))[0]).toBe(put.body.invocation);
+  expect((await findRuns(api, {}))[0]).toBe(put.invocation);
   await server.stop();
   await server.start(clockMovedBy(20_000));
-  expect((await api.invokeDag('d')).body.result).toBe(2);
+  expect((await api.invokeDag('d')).result).toBe(2);
   expect(await read(api, 'dags/d')).toMatchObject(dagOf('after'));
-  expect((await api.get('/api/v1/functions/g')).status).toBe(404);
+  expect((await api.http.get('/api/v1/functions/g')).status).toBe(404);
   expect((await api.key('k')).value).toBe('after');
-  expect((await api.putKey('k', 'beyond the range of timestamps')).status).toBe(200);
+  expect((await api.http.putKey('k', 'beyond the range of timestamps')).status).toBe(200);
 });
 
 test('a damaged record fails alone, is counted, and can be replaced', async ({
   ownServer: server,
 }) => {
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   const once = () =>
-    api.send(
+    api.http.send(
       'POST',
       '/api/v1/functions/get/invocations',
       { arguments: { key: 'a' } },
@@ -88,29 +90,34 @@ test('a damaged record fails alone, is counted, and can be replaced', async ({
   for (const key of ['session-secret', 'incarnation/api', 'incarnation/w1', '!mark', '!time'])
     flipBit(server.dataDir, key, key.length);
   await server.start();
-  expect((await api.get('/readyz')).body).toMatchObject({ status: 'degraded', damagedRecords: 7 });
+  expect((await api.http.get('/readyz')).body).toMatchObject({
+    status: 'degraded',
+    damagedRecords: 7,
+  });
   expect(server.output.match(/records are damaged/gu)).toHaveLength(1);
-  expect(await api.get(keyPath('a'))).toMatchObject({
+  expect(await api.http.get(keyPath('a'))).toMatchObject({
     status: 500,
     body: { ...DAMAGED.body, key: 'a' },
   });
-  for (const consistency of levels) {
+  for (const consistency of consistencyLevels) {
     for (const name of ['get', 'add'])
-      expect(await api.invokeFunction(name, { key: 'a' }, { consistency })).toMatchObject(DAMAGED);
+      expect(await api.http.invokeFunction(name, { key: 'a' }, { consistency })).toMatchObject(
+        DAMAGED,
+      );
   }
-  expect(await api.invokeFunction('f')).toMatchObject(DAMAGED);
+  expect(await api.http.invokeFunction('f')).toMatchObject(DAMAGED);
   expect(await keysOf(api)).toEqual(['whole']);
 
   await api.putKey('a', 2);
   expect(await once()).toMatchObject(DAMAGED);
-  await api.send('DELETE', keyPath('b'));
+  await api.http.send('DELETE', keyPath('b'));
   await api.invokeFunction('put', { keys: ['c'], value: 3 }, { consistency: 'causal' });
   await api.putFunction('f', GET);
-  await api.send('DELETE', '/api/v1/functions/g');
-  expect((await api.invokeFunction('f', { key: 'c' })).body.result).toBe(3);
+  await api.http.send('DELETE', '/api/v1/functions/g');
+  expect((await api.invokeFunction('f', { key: 'c' })).result).toBe(3);
   expect((await api.cluster()).damagedRecords).toBe(2);
-  await api.send('DELETE', '/api/v1/cluster/damaged-records');
-  expect((await api.get('/readyz')).body).toEqual({ status: 'ok' });
+  await api.http.send('DELETE', '/api/v1/cluster/damaged-records');
+  expect((await api.http.get('/readyz')).body).toEqual({ status: 'ok' });
   expect((await once()).body).toMatchObject({ result: 2 });
   expect((await api.cluster()).storage.reduce((sum, { keys }) => sum + keys, 0)).toBe(3);
 });
@@ -118,7 +125,7 @@ test('a damaged record fails alone, is counted, and can be replaced', async ({
 test('an emptied store keeps the server from starting; a damaged history does not', async ({
   ownServer: server,
 }) => {
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   await api.putKey('k', 1);
   await server.stop();
   truncateSync(join(server.dataDir, 'cluster/data.mdb'));
@@ -136,7 +143,7 @@ test('an emptied store keeps the server from starting; a damaged history does no
 test('while the folder or one of its stores is gone, writes are refused and reads go on', async ({
   ownServer: server,
 }) => {
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   await api.putFunction('get', GET);
   await api.putFunction('put', PUT);
   await api.putKey('k', 1);
@@ -144,13 +151,13 @@ test('while the folder or one of its stores is gone, writes are refused and read
     renameSync(path, `${path}.away`);
     await expect.poll(() => server.output).toMatch(new RegExp(`${path}\\S* is missing`, 'u'));
     const answers = await Promise.all([
-      api.get('/readyz'),
-      api.putKey('k', 2),
-      api.send('DELETE', keyPath('k')),
-      api.putFunction('get', PUT),
-      api.send('PATCH', '/api/v1/functions/get', { name: 'other' }),
-      api.invokeFunction('put', { keys: ['k', 'a', 'b', 'c'], value: 2 }),
-      api.send(
+      api.http.get('/readyz'),
+      api.http.putKey('k', 2),
+      api.http.send('DELETE', keyPath('k')),
+      api.http.putFunction('get', PUT),
+      api.http.send('PATCH', '/api/v1/functions/get', { name: 'other' }),
+      api.http.invokeFunction('put', { keys: ['k', 'a', 'b', 'c'], value: 2 }),
+      api.http.send(
         'POST',
         '/api/v1/functions/get/invocations',
         { arguments: { key: 'k' } },
@@ -163,23 +170,23 @@ test('while the folder or one of its stores is gone, writes are refused and read
         body: { detail: expect.stringContaining('is missing') },
       });
     for (const { id } of (await api.cluster()).workers)
-      await api.send('POST', `/api/v1/cluster/workers/${id}/kill`);
-    expect((await api.invokeFunction('get', { key: 'k' })).body.result).toBe(1);
+      await api.http.send('POST', `/api/v1/cluster/workers/${id}/kill`);
+    expect((await api.invokeFunction('get', { key: 'k' })).result).toBe(1);
     renameSync(`${path}.away`, path);
     await expect.poll(() => conditionsOf(api)).toEqual([]);
   }
-  expect((await api.putKey('k', 3)).status).toBe(200);
+  expect((await api.http.putKey('k', 3)).status).toBe(200);
 });
 
 test('without room writes are refused whole; reads, deletes and a start work, and then writes again', async ({
   ownServer: server,
 }) => {
   test.skip(spawnSync('prlimit').status !== 0, 'The size of files is limited with prlimit.');
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   const limited = { wrapper: ['prlimit', '--fsize=2097152:unlimited'] };
   const value = 'x'.repeat(200_000);
   const commit = () =>
-    api.send(
+    api.http.send(
       'POST',
       '/api/v1/functions/put/invocations',
       { arguments: { keys: ['a', 'b', 'c', 'd'], value } },
@@ -189,7 +196,7 @@ test('without room writes are refused whole; reads, deletes and a start work, an
   await server.stop();
   await server.start(limited);
   const keys = Array.from({ length: 40 }, (_, index) => `k${index + 10}`);
-  const answers = await Promise.all(keys.map((key) => api.putKey(key, value)));
+  const answers = await Promise.all(keys.map((key) => api.http.putKey(key, value)));
   expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200, 507]));
   const kept = keys.filter((_, index) => answers[index]?.status === 200);
   expect(await commit()).toMatchObject(FULL);
@@ -198,9 +205,9 @@ test('without room writes are refused whole; reads, deletes and a start work, an
   await server.start(limited);
   expect(await keysOf(api)).toEqual(kept);
   expect(await commit()).toMatchObject(FULL);
-  for (const key of kept) expect((await api.send('DELETE', keyPath(key))).status).toBe(200);
-  expect((await api.putKey('again', value)).status).toBe(200);
-  expect(await api.putKey('large', value.repeat(20))).toMatchObject(FULL);
+  for (const key of kept) expect((await api.http.send('DELETE', keyPath(key))).status).toBe(200);
+  expect((await api.http.putKey('again', value)).status).toBe(200);
+  expect(await api.http.putKey('large', value.repeat(20))).toMatchObject(FULL);
   execFileSync('prlimit', ['--fsize=unlimited', `--pid=${server.pid}`]);
   expect(await conditionsOf(api)).not.toContain('storage-full');
   expect((await commit()).status).toBe(200);
@@ -223,7 +230,7 @@ test('only the owner can read a data folder, also one that an earlier release ma
 test('merges that would make a key too large to read are refused', async ({
   ownServer: server,
 }) => {
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   await api.putFunction(
     'grow',
     `export default (n, cloud) => cloud.merge('k', cloud.lattice.set([n + 'x'.repeat(9e6)]))`,
@@ -234,25 +241,25 @@ test('merges that would make a key too large to read are refused', async ({
   const statuses: number[] = [];
   for (let n = 0; n < 8; n += 2) {
     const answers = await Promise.all(
-      [n, n + 1].map((one) => api.invokeFunction('grow', { n: one })),
+      [n, n + 1].map((one) => api.http.invokeFunction('grow', { n: one })),
     );
     statuses.push(...answers.map(({ status }) => status));
   }
   expect(statuses).toEqual([200, 200, 200, 200, 200, 200, 413, 413]);
   await server.stop();
   await server.start();
-  expect((await api.invokeFunction('size')).body).toMatchObject({ result: 6 });
+  expect((await api.http.invokeFunction('size')).body).toMatchObject({ result: 6 });
 });
 
 test('a stranger learns that a record is damaged, and not which', async ({ ownServer: server }) => {
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   const token = 'correct-horse-battery-staple-0123456789';
   await api.putKey('private-name', 'to be damaged');
   await server.stop();
   flipBit(server.dataDir, 'to be damaged');
   await server.start({ env: { STORMGLASS_TOKEN: token } });
   const ready = async (headers = {}) =>
-    JSON.stringify((await api.send('GET', '/readyz', undefined, headers)).body);
+    JSON.stringify((await api.http.send('GET', '/readyz', undefined, headers)).body);
   await expect.poll(() => ready({ authorization: `Bearer ${token}` })).toContain('private-name');
   expect(await ready()).toContain('"damagedRecords":1');
   expect(await ready()).not.toContain('private-name');

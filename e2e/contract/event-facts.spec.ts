@@ -1,7 +1,8 @@
 /**
  * What a trace says about values and reads: previews, siblings, candidates, groups and order.
  */
-import { ApiClient, type StreamEvent } from '../api-client.ts';
+import { ApiDriver } from '../api-driver.ts';
+import type { StreamEvent } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { ServerProcess } from '../server-process.ts';
 
@@ -13,7 +14,7 @@ const ofKind = (events: readonly StreamEvent[], kind: string) =>
   events.filter((event) => event.kind === kind);
 
 /** Two branches write `name` side by side, and a third node reads both values. */
-async function traceOfConflict(api: ApiClient, name: string): Promise<readonly StreamEvent[]> {
+async function traceOfConflict(api: ApiDriver, name: string): Promise<readonly StreamEvent[]> {
   await api.putFunction(`${name}_write`, WRITE);
   await api.putFunction(`${name}_read`, READ);
   await api.putDag(name, {
@@ -25,9 +26,9 @@ async function traceOfConflict(api: ApiClient, name: string): Promise<readonly S
     edges: ['a', 'b'].map((from) => ({ from, to: 'end', parameter: from })),
   });
   const args = { a: { key: name, value: 'a' }, b: { key: name, value: 'b' }, end: { key: name } };
-  const answer = await api.invokeDag(name, args, { consistency: 'causal' });
+  const answer = await api.http.invokeDag(name, args, { consistency: 'causal' });
   expect(answer.status).toBe(200);
-  return api.trace(answer.body.invocation);
+  return api.http.trace(answer.body.invocation);
 }
 
 test('writes, triggers, reads and merges show both values of a conflict', async ({
@@ -56,7 +57,7 @@ test('writes, triggers, reads and merges show both values of a conflict', async 
 test('PREVIEWS=off keeps stored values out of events', async () => {
   const server = await ServerProcess.start({ env: { PREVIEWS: 'off' } });
   try {
-    const events = await traceOfConflict(new ApiClient(server.url), 'conflict');
+    const events = await traceOfConflict(new ApiDriver(server.url), 'conflict');
     expect(JSON.stringify(events)).not.toMatch(/secret|preview/u);
     for (const kind of ['cache.read', 'storage.merged']) {
       expect(ofKind(events, kind)).toMatchObject([{ values: [{ bytes: 10 }, { bytes: 10 }] }]);
@@ -85,7 +86,7 @@ test('reads that were asked for together share a number, as misses and as hits',
   // One run more than there are workers.
   for (let run = 0; run < 3; run += 1) {
     const answer = await api.invokeFunction(name, args);
-    const reads = ofKind(await api.trace(answer.body.invocation), 'cache.read');
+    const reads = ofKind(await api.http.trace(answer.invocation), 'cache.read');
     const groups = Object.fromEntries(reads.map(({ key, together }) => [key?.at(-1), together]));
     expect(groups).toEqual({ a: 0, b: 0, c: 1, d: 1, e: 2, f: 3, g: 3, h: 3, i: 4 });
   }
@@ -101,7 +102,7 @@ test('a miss names the storage node and arrives there before the merge of its ru
     'export default async (key, cloud) => cloud.put(key, (await cloud.get(key)) + 1)',
   );
   await api.putKey(key, 41);
-  const events = await api.trace((await api.invokeFunction(key, { key })).body.invocation);
+  const events = await api.http.trace((await api.invokeFunction(key, { key })).invocation);
   const [read] = ofKind(events, 'cache.read');
   const [merged] = ofKind(events, 'storage.merged');
   expect(read).toMatchObject({

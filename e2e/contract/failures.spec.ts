@@ -3,7 +3,8 @@
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { ApiClient, type StreamEvent } from '../api-client.ts';
+import { ApiDriver } from '../api-driver.ts';
+import type { StreamEvent } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { isAlive, ServerProcess, waitUntil } from '../server-process.ts';
 
@@ -18,7 +19,7 @@ const BUSY_MS = 3_500;
 test('a function that computes for seconds, or asks its cache without end, runs once', async ({
   ownServer,
 }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   const until = (act: string): string => `export default async (ms, cloud) => {
     const end = Date.now() + ms
     while (Date.now() < end) ${act}
@@ -28,7 +29,7 @@ test('a function that computes for seconds, or asks its cache without end, runs 
   await api.putFunction('ask', until("await cloud.get('k')"));
   // Without a trace: some hundred thousand reads are too many to tell of each.
   const options = { consistency: 'causal', trace: 'off' } as const;
-  const ask = (name: string, ms: number) => api.invokeFunction(name, { ms }, options);
+  const ask = (name: string, ms: number) => api.http.invokeFunction(name, { ms }, options);
   for (const name of ['compute', 'ask']) {
     // The second one comes without warning: the last call took no time.
     await ask(name, 0);
@@ -39,7 +40,7 @@ test('a function that computes for seconds, or asks its cache without end, runs 
 test('a worker is killed in the middle of a DAG: it runs again, and takes effect once', async ({
   ownServer,
 }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('slow', SLOW);
   await api.putDag('chain', {
     nodes: [
@@ -60,7 +61,7 @@ test('a worker is killed in the middle of a DAG: it runs again, and takes effect
   });
   const worker = running?.worker ?? '';
   const pid = (await api.cluster()).workers.find(({ id }) => id === worker)!.pid;
-  const killed = await api.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
+  const killed = await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
   expect(killed.status).toBe(202);
 
   const end = await api.awaitInvocation(invocation);
@@ -82,7 +83,7 @@ test('a worker is killed in the middle of a DAG: it runs again, and takes effect
 });
 
 test('a worker killed from outside is noticed and replaced', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('id', 'export default (x) => x');
   const [victim] = (await api.cluster()).workers;
   process.kill(victim!.pid, 'SIGKILL');
@@ -92,7 +93,7 @@ test('a worker killed from outside is noticed and replaced', async ({ ownServer 
     return running.length === 2 && running.every(({ pid }) => pid !== victim!.pid);
   });
   const answers = await Promise.all(
-    Array.from({ length: 8 }, (_, x) => api.invokeFunction('id', { x })),
+    Array.from({ length: 8 }, (_, x) => api.http.invokeFunction('id', { x })),
   );
   expect(answers.map(({ body }) => body.result)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
 });
@@ -100,7 +101,7 @@ test('a worker killed from outside is noticed and replaced', async ({ ownServer 
 test('where no worker can be started, the cluster says why and tries again', async () => {
   const server = await ServerProcess.start({ openFilesMax: 80 });
   try {
-    const api = new ApiClient(server.url);
+    const api = new ApiDriver(server.url);
     await api.putFunction('id', 'export default (x) => x');
     const { workers, spares } = await api.cluster();
     const idle = Array.from({ length: 100 }, () =>
@@ -112,32 +113,32 @@ test('where no worker can be started, the cluster says why and tries again', asy
     await expect
       .poll(failedStarts, { timeout: 15_000 })
       .toMatchObject({ reason: 'The system refused: too many open files' });
-    expect(await api.get('/readyz')).toMatchObject({
+    expect(await api.http.get('/readyz')).toMatchObject({
       status: 503,
       body: { conditions: [{ type: 'worker-start-failed' }] },
     });
     expect(server.output).toContain('ulimit -n');
     for (const socket of idle) socket.destroy();
     await expect.poll(failedStarts, { timeout: 30_000 }).toBeUndefined();
-    expect((await api.invokeFunction('id', { x: 7 })).body.result).toBe(7);
+    expect((await api.invokeFunction('id', { x: 7 })).result).toBe(7);
   } finally {
     await server.dispose();
   }
 });
 
 test('a worker is added and drained', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
-  const added = await api.send<{ readonly id: string }>('POST', '/api/v1/cluster/workers');
+  const api = new ApiDriver(ownServer.url);
+  const added = await api.http.send<{ readonly id: string }>('POST', '/api/v1/cluster/workers');
   expect(added.status).toBe(201);
   const { id } = added.body;
   const stateOf = async () => (await api.cluster()).workers.find((entry) => entry.id === id)?.state;
   await expect.poll(stateOf, { timeout: 15_000 }).toBe('running');
-  expect((await api.send('DELETE', `/api/v1/cluster/workers/${id}`)).status).toBe(202);
+  expect((await api.http.send('DELETE', `/api/v1/cluster/workers/${id}`)).status).toBe(202);
   await expect.poll(stateOf, { timeout: 15_000 }).toBeUndefined();
 });
 
 test('what was acknowledged survives the death of every process', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction(
     'keep',
     `export default async (key, value, cloud) => {
@@ -153,18 +154,18 @@ test('what was acknowledged survives the death of every process', async ({ ownSe
   const dag = { nodes: [{ id: 'a', function: 'keep' }], edges: [], layout: { a: { x: 8, y: 16 } } };
   await api.putDag('keeper', dag);
   await api.putKey('deleted', 1);
-  await api.send('DELETE', '/api/v1/keys/deleted');
+  await api.http.send('DELETE', '/api/v1/keys/deleted');
   const writes = Array.from({ length: 20 }, (_, n) => api.putKey(`http:${n}`, { n }));
   await Promise.all(writes);
   let session: string | undefined;
   for (const consistency of ['lww', 'causal'] as const) {
     const args = { a: { key: consistency, value: 'kept' } };
-    ({ session } = (await api.invokeDag('keeper', args, { consistency })).body);
+    ({ session } = await api.invokeDag('keeper', args, { consistency }));
     await api.invokeFunction('add', { key: 'sum', n: 21 }, { consistency });
   }
   const versions = await Promise.all(['lww', 'causal', 'sum', 'http:7'].map((key) => api.key(key)));
   // The moment the last answer is here, everything ends without a warning.
-  expect((await api.putKey('last', 'words')).status).toBe(200);
+  expect((await api.http.putKey('last', 'words')).status).toBe(200);
   await ownServer.killEverything();
 
   await ownServer.start();
@@ -178,17 +179,17 @@ test('what was acknowledged survives the death of every process', async ({ ownSe
   }
   expect((await api.key('sum')).value).toBe(42);
   for (let n = 0; n < 20; n += 1) expect((await api.key(`http:${n}`)).value).toEqual({ n });
-  expect((await api.get('/api/v1/keys/deleted')).status).toBe(404);
+  expect((await api.http.get('/api/v1/keys/deleted')).status).toBe(404);
 
-  expect((await api.get('/api/v1/dags/keeper')).body).toMatchObject(dag);
+  expect((await api.http.get('/api/v1/dags/keeper')).body).toMatchObject(dag);
   const args = { a: { key: 'causal', value: 'again' } };
   const answer = await api.invokeDag('keeper', args, { consistency: 'causal', session });
-  expect(answer.body.result).toBe('again');
+  expect(answer.result).toBe('again');
   expect(await api.key('causal')).toMatchObject({ value: 'again', siblings: [{ value: 'again' }] });
 });
 
 test('no worker outlives the server', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('busy', 'export default () => { for (;;) {} }', { timeoutMs: 60_000 });
   await api.startFunction('busy', {}, { timeoutMs: 60_000 });
   const reported = (await api.cluster()).workers.map(({ pid }) => pid);
@@ -200,7 +201,7 @@ test('no worker outlives the server', async ({ ownServer }) => {
 });
 
 test('asked to end, it ends with everything that it started', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putKey('k', 1);
   const pids = ownServer.processes();
   ownServer.signal('SIGINT');

@@ -2,24 +2,24 @@
  * What the tests of the history ask again and again.
  */
 import { expect } from '@playwright/test';
-import type { ApiClient } from '../api-client.ts';
+import type { ApiDriver } from '../api-driver.ts';
 
 /** The body of a GET below `/api/v1/` that has to succeed. */
-export async function read(api: ApiClient, path: string) {
+export async function read(api: ApiDriver, path: string) {
   const response = await fetch(`${api.url}/api/v1/${path}`);
   expect(response.status, path).toBe(200);
   return response.json();
 }
 
 /** The ids of all pages. */
-export async function findRuns(api: ApiClient, filter: Record<string, string>): Promise<string[]> {
+export async function findRuns(api: ApiDriver, filter: Record<string, string>): Promise<string[]> {
   const { invocations, cursor } = await read(api, `invocations?${new URLSearchParams(filter)}`);
   const ids = invocations.map(({ invocation }: { invocation: string }) => invocation);
   return cursor === undefined ? ids : [...ids, ...(await findRuns(api, { ...filter, cursor }))];
 }
 
 /** Starts a run at `repeatable-read` that reads the key, waits to be resumed, and reads it again. */
-export async function startPaused(api: ApiClient, name: string, key: string) {
+export async function startPaused(api: ApiDriver, name: string, key: string) {
   await api.putFunction(`${name}_wake`, 'export default (id, cloud) => cloud.send(id, 1)');
   await api.putFunction(
     name,
@@ -35,7 +35,7 @@ export async function startPaused(api: ApiClient, name: string, key: string) {
   await expect.poll(address).toBeDefined();
   /** Resolves with the run that woke it, when both have ended. */
   const resume = async () => {
-    const { body } = await api.invokeFunction(`${name}_wake`, { id: await address() });
+    const { body } = await api.http.invokeFunction(`${name}_wake`, { id: await address() });
     await api.awaitInvocation(id);
     return body.invocation;
   };

@@ -2,7 +2,7 @@
  * Every run is kept, can be found, and opens as it was.
  */
 import { randomBytes } from 'node:crypto';
-import { ApiClient } from '../api-client.ts';
+import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { ServerProcess } from '../server-process.ts';
 import { findRuns, read, startPaused } from './history-requests.ts';
@@ -10,12 +10,12 @@ import { findRuns, read, startPaused } from './history-requests.ts';
 const oneNode = (name: string) => ({ nodes: [{ id: 'n', function: name }], edges: [] });
 
 test('after kill -9, edits and renames a run opens as it was', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   const source = 'export default async (x, cloud) => { await cloud.put("k", x); return [x] }';
   await api.putFunction('keep', source);
   await api.putDag('first', { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } });
   const x = 'line\nbreak \u001E \u2028 "key":"k" 🌧';
-  const { invocation } = (await api.invokeDag('first', { n: { x } })).body;
+  const { invocation } = await api.invokeDag('first', { n: { x } });
   const path = `invocations/${invocation}`;
   const [record, trace] = [await read(api, path), await read(api, `${path}/trace`)];
   expect(record).toMatchObject({
@@ -34,14 +34,14 @@ test('after kill -9, edits and renames a run opens as it was', async ({ ownServe
   expect(await read(api, `${path}/trace`)).toEqual(trace);
 
   await api.putFunction('keep', 'export default (x) => 0');
-  await api.send('PATCH', '/api/v1/functions/keep', { name: 'drop' });
-  await api.send('PATCH', '/api/v1/dags/first', { name: 'second' });
+  await api.http.send('PATCH', '/api/v1/functions/keep', { name: 'drop' });
+  await api.http.send('PATCH', '/api/v1/dags/first', { name: 'second' });
   await api.putDag('first', oneNode('drop'));
-  const later = (await api.invokeDag('second', { n: { x: 1 } })).body.invocation;
+  const later = (await api.invokeDag('second', { n: { x: 1 } })).invocation;
   expect(await read(api, path)).toEqual({ ...record, dag: 'second', ranAs: 'first', behind: 1 });
   expect(await findRuns(api, { dag: 'second' })).toEqual([later, invocation]);
   expect(await findRuns(api, { dag: 'first' })).toEqual([]);
-  await api.send('DELETE', '/api/v1/dags/second');
+  await api.http.send('DELETE', '/api/v1/dags/second');
   expect(await read(api, `${path}/program`)).toMatchObject({
     dag: { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } },
     functions: [{ name: 'keep', source, current: { name: 'drop', version: 2 } }],
@@ -58,7 +58,7 @@ test('each filter finds its runs, page by page', async ({ api, unique }) => {
   }`;
   await api.putFunction(name, source);
   const run = async (who: string, act: string, options = {}) =>
-    (await api.invokeFunction(name, { who, act }, options)).body.invocation;
+    (await api.http.invokeFunction(name, { who, act }, options)).body.invocation;
   const put = await run('Zoë', 'put');
   const get = await run('ben', 'get', { consistency: 'causal' });
   const { etag } = await read(api, `keys/${key}`);
@@ -94,7 +94,7 @@ test('each filter finds its runs, page by page', async ({ api, unique }) => {
     { version: 2, runs: 3 },
     { version: 1, runs: 2 },
   ]);
-  expect((await api.get('/api/v1/invocations?from=yesterday')).body.detail).toContain(
+  expect((await api.http.get('/api/v1/invocations?from=yesterday')).body.detail).toContain(
     'expected a time',
   );
 });
@@ -102,7 +102,7 @@ test('each filter finds its runs, page by page', async ({ api, unique }) => {
 test('a run that ends late keeps its place in the list, and its pin', async ({ api, unique }) => {
   const key = unique('key');
   const slow = await startPaused(api, unique('slow'), key);
-  await api.send('PATCH', `/api/v1/invocations/${slow.id}`, { pinned: true });
+  await api.http.send('PATCH', `/api/v1/invocations/${slow.id}`, { pinned: true });
   const { startedAt: from } = await read(api, `invocations/${slow.id}`);
   const waker = await slow.resume();
   expect(await findRuns(api, { from, limit: '1' })).toEqual([waker, slow.id]);
@@ -110,10 +110,10 @@ test('a run that ends late keeps its place in the list, and its pin', async ({ a
 });
 
 test('a trace has the crash that hit its run', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   const { id } = await startPaused(api, 'slow', 'k');
   const worker = (await api.trace(id)).find(({ kind }) => kind === 'function.started')?.worker;
-  await api.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
+  await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
   const outline = async () =>
     (await api.trace(id)).filter(({ kind }) => /^(?:cluster|invocation)/u.test(kind));
   await expect
@@ -124,17 +124,16 @@ test('a trace has the crash that hit its run', async ({ ownServer }) => {
 test('a full history forgets whole old runs, pinned ones last, and says so', async () => {
   const server = await ServerProcess.start({ env: { HISTORY_MB: '1' } });
   try {
-    const api = new ApiClient(server.url);
+    const api = new ApiDriver(server.url);
     await api.putFunction(
       'size',
       'export default async (x, cloud) => x.length + await cloud.get("k")',
     );
     await api.putKey('k', 1);
     const run = async () =>
-      (await api.invokeFunction('size', { x: randomBytes(20_000).toString('base64') })).body
-        .invocation;
+      (await api.invokeFunction('size', { x: randomBytes(20_000).toString('base64') })).invocation;
     const pinned = await run();
-    await api.send('PATCH', `/api/v1/invocations/${pinned}`, { pinned: true });
+    await api.http.send('PATCH', `/api/v1/invocations/${pinned}`, { pinned: true });
     const trace = await read(api, `invocations/${pinned}/trace?with=keys`);
     const ids: string[] = [];
     while (ids.length < 100) ids.unshift(await run());
@@ -149,7 +148,7 @@ test('a full history forgets whole old runs, pinned ones last, and says so', asy
     const { history } = await read(api, 'invocations');
     expect(history.runs + history.forgotten).toBe(101);
     expect(history.bytes).toBeLessThanOrEqual(1024 * 1024);
-    const gone = await api.get(`/api/v1/invocations/${ids.at(-1)}`);
+    const gone = await api.http.get(`/api/v1/invocations/${ids.at(-1)}`);
     expect(gone.body).toMatchObject({
       status: 404,
       detail: expect.stringContaining('HISTORY_MB=1'),
@@ -165,14 +164,14 @@ test('a full history forgets whole old runs, pinned ones last, and says so', asy
 });
 
 test('accepted runs keep their places and pins over kill -9', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('wait', 'export default (ms, cloud) => cloud.sleep(ms)');
   const ids = await Promise.all(
     Array.from({ length: 20 }, (_, n) =>
       api.startFunction('wait', { ms: n % 2 === 0 ? 9_000 : 0 }),
     ),
   );
-  await api.send('PATCH', `/api/v1/invocations/${ids[0]}`, { pinned: true });
+  await api.http.send('PATCH', `/api/v1/invocations/${ids[0]}`, { pinned: true });
   await api.awaitInvocation(ids.at(-1)!);
   const before = await findRuns(api, {});
   await ownServer.killEverything();

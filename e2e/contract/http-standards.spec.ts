@@ -4,7 +4,8 @@
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { problemTypes } from '@stormglass/contract';
-import { ApiClient, keyPath } from '../api-client.ts';
+import { ApiDriver } from '../api-driver.ts';
+import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 
 test('who offers another protocol gets an ordinary answer', async ({ api, unique }) => {
@@ -35,7 +36,7 @@ test('MessagePack has long integers as integers, and text only as UTF-8', async 
   expect(Buffer.from(packed).toString('hex')).toContain('92d30000000100000000d3ffffffff7fffffff');
   for (const value of ['a2fffe', '81a1ff01', `d940${'61'.repeat(63)}c3`, 'a3eda080']) {
     const body = new Uint8Array(Buffer.from(`81a576616c7565${value}`, 'hex'));
-    expect((await api.request('PUT', keyPath(key), { headers, body })).body.detail).toContain(
+    expect((await api.http.request('PUT', keyPath(key), { headers, body })).body.detail).toContain(
       'not UTF-8',
     );
   }
@@ -45,7 +46,7 @@ test('Prefer and Accept are parsed, not searched', async ({ api, unique }) => {
   const name = unique('preferred');
   await api.putFunction(name, 'export default () => 1');
   const call = (headers: Record<string, string>) =>
-    api.send('POST', `/api/v1/functions/${name}/invocations`, {}, headers);
+    api.http.send('POST', `/api/v1/functions/${name}/invocations`, {}, headers);
   const statuses = {
     'Respond-Async': 202,
     'wait=5, respond-async; a=b': 202,
@@ -69,14 +70,16 @@ test('Prefer and Accept are parsed, not searched', async ({ api, unique }) => {
 });
 
 test('a problem leads to a page, and every type has one', async ({ api }) => {
-  expect((await api.get(keyPath('never written'))).body['help']).toBe('/docs/errors/key-not-found');
+  expect((await api.http.get(keyPath('never written'))).body['help']).toBe(
+    '/docs/errors/key-not-found',
+  );
   for (const type of Object.keys(problemTypes)) {
-    expect((await api.get<string>(`/docs/errors/${type}`)).body).toMatch(
+    expect((await api.http.get<string>(`/docs/errors/${type}`)).body).toMatch(
       new RegExp(`<h1>${type}</h1>.*What to do`, 'su'),
     );
   }
-  expect((await api.get('/docs/errors/none')).status).toBe(404);
-  expect((await api.get('/openapi.json')).body).toMatchObject({
+  expect((await api.http.get('/docs/errors/none')).status).toBe(404);
+  expect((await api.http.get('/openapi.json')).body).toMatchObject({
     paths: { '/api/v1/keys/{key}': { put: { requestBody: { required: true } } } },
     components: { securitySchemes: { token: { scheme: 'bearer' } } },
   });
@@ -85,7 +88,7 @@ test('a problem leads to a page, and every type has one', async ({ api }) => {
 test('metrics count from the start, by function, and say 0 where there is nothing', async ({
   ownServer,
 }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('fine', 'export default () => 1');
   await api.putFunction('broken', 'export default (x) => x.y.z');
   await api.putDag('both', {
@@ -96,8 +99,8 @@ test('metrics count from the start, by function, and say 0 where there is nothin
     edges: [{ from: 'a', to: 'b', parameter: 'x' }],
   });
   await api.invokeFunction('fine', {}, { trace: 'off' });
-  await api.invokeDag('both');
-  const scrape = async () => (await api.get<string>('/metrics')).body.split('\n');
+  await api.http.invokeDag('both');
+  const scrape = async () => (await api.http.get<string>('/metrics')).body.split('\n');
   const lines = await scrape();
   expect(lines).toEqual(
     expect.arrayContaining([
@@ -114,6 +117,6 @@ test('metrics count from the start, by function, and say 0 where there is nothin
     Number(lines.find((line) => line.startsWith('process_cpu_seconds_total'))?.split(' ')[1]),
   ).toBeGreaterThan(0.1);
   for (const { id } of (await api.cluster()).workers)
-    await api.send('DELETE', `/api/v1/cluster/workers/${id}`);
+    await api.http.send('DELETE', `/api/v1/cluster/workers/${id}`);
   await expect.poll(scrape).toContain('stormglass_workers{state="running"} 0');
 });

@@ -2,14 +2,9 @@
  * `Idempotency-Key`: a request that its client has named takes effect once, however often it comes,
  * also when everything dies in between.
  */
-import {
-  ApiClient,
-  keyPath,
-  type Answer,
-  type InvocationAnswer,
-  type KeyWritten,
-  type Problem,
-} from '../api-client.ts';
+import type { InvocationResult, KeyWritten, Problem } from '@stormglass/client';
+import { ApiDriver } from '../api-driver.ts';
+import { keyPath, type RawResponse } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { waitUntil } from '../server-process.ts';
 
@@ -27,14 +22,14 @@ const FAIL = `export default async (key, cloud) => {
   throw new Error('after the flush')
 }`;
 
-const named = <Body = InvocationAnswer>(
-  api: ApiClient,
+const named = <Body = InvocationResult>(
+  api: ApiDriver,
   name: string,
   args: Readonly<Record<string, unknown>>,
   key: string,
   headers: Readonly<Record<string, string>> = {},
-): Promise<Answer<Body>> =>
-  api.send<Body>(
+): Promise<RawResponse<Body>> =>
+  api.http.send<Body>(
     'POST',
     `/api/v1/functions/${name}/invocations`,
     { arguments: args },
@@ -65,11 +60,11 @@ test('the same request is run once and answered the same', async ({ api, unique 
   const body = { arguments: { a: { key: count, n: 1 }, b: { key: count, n: 1 } } };
   const path = `/api/v1/dags/${dag}/invocations`;
   const headers = { 'idempotency-key': unique('key') };
-  const ran = await api.send<InvocationAnswer>('POST', path, body, headers);
+  const ran = await api.http.send<InvocationResult>('POST', path, body, headers);
   expect(Object.keys(ran.body.results ?? {}).toSorted()).toEqual(['a', 'b']);
   // The answer stays, also when what was invoked is gone.
-  await api.send('DELETE', `/api/v1/dags/${dag}`);
-  expect((await api.send('POST', path, body, headers)).body).toEqual(ran.body);
+  await api.http.send('DELETE', `/api/v1/dags/${dag}`);
+  expect((await api.http.send('POST', path, body, headers)).body).toEqual(ran.body);
   expect((await api.key(count)).value).toBe(7);
 });
 
@@ -115,7 +110,7 @@ test('a key that is none is refused, and nothing runs', async ({ api, unique }) 
     expect({ key, status: answer.status }).toEqual({ key, status: 400 });
     expect(answer.body.type).toBe('invalid-idempotency-key');
   }
-  expect((await api.get(`/api/v1/keys/${count}`)).status).toBe(404);
+  expect((await api.http.get(`/api/v1/keys/${count}`)).status).toBe(404);
   expect((await named(api, add, { key: count, n: 1 }, `"${'k'.repeat(255)}"`)).status).toBe(200);
 });
 
@@ -136,7 +131,7 @@ test('a failure is an answer, a refusal is none', async ({ api, unique }) => {
 });
 
 test('the answer outlives every process', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction('add', ADD);
   await api.putFunction('read', READ);
   await api.putFunction('fail', FAIL);
@@ -158,7 +153,7 @@ test('the answer outlives every process', async ({ ownServer }) => {
 test('killed in the middle of many requests: each has taken effect once when it is answered', async ({
   ownServer,
 }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction(
     'transfer',
     `export default async (n, cloud) => {
@@ -194,14 +189,14 @@ test('killed in the middle of many requests: each has taken effect once when it 
 });
 
 test('a key is written once by the same request, and deleted once', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   const write = <Body = KeyWritten>(
     method: 'PUT' | 'DELETE',
     key: string,
     name: string,
     value?: unknown,
-  ): Promise<Answer<Body>> =>
-    api.send<Body>(method, keyPath(key), value === undefined ? undefined : { value }, {
+  ): Promise<RawResponse<Body>> =>
+    api.http.send<Body>(method, keyPath(key), value === undefined ? undefined : { value }, {
       'idempotency-key': name,
     });
   const versionOf = async (key: string): Promise<unknown> => (await api.key(key)).version;
@@ -257,8 +252,8 @@ test('a write that is refused may be sent again under its name', async ({ api, u
   const [add, count, name] = [unique('add'), unique('count'), unique('name')];
   await api.putFunction(add, ADD);
   await api.invokeFunction(add, { key: count, n: 1 });
-  const put = () => api.send('PUT', keyPath(count), { value: 1 }, { 'idempotency-key': name });
+  const put = () => api.http.send('PUT', keyPath(count), { value: 1 }, { 'idempotency-key': name });
   expect((await put()).body.type).toBe('lattice-mismatch');
-  await api.send('DELETE', keyPath(count));
-  expect((await put()).status).toBe((await api.putKey(count, 1)).status);
+  await api.http.send('DELETE', keyPath(count));
+  expect((await put()).status).toBe((await api.http.putKey(count, 1)).status);
 });

@@ -2,7 +2,8 @@
  * Invocations: at every level, with references and a place to store the result, at once and later,
  * listed, cancelled.
  */
-import { levels, type InvocationAnswer, type InvocationState } from '../api-client.ts';
+import type { InvocationResult, InvocationStatus } from '@stormglass/client';
+import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from '../contract-fixture.ts';
 
 /** Waits without a clock of its own: user code has none. */
@@ -20,7 +21,7 @@ const DOUBLE_KEY = `export default async (value, key, cloud) => {
   return cloud.get([key, key + ':absent'])
 }`;
 
-for (const consistency of levels) {
+for (const consistency of consistencyLevels) {
   test(`at ${consistency} a DAG reads what it wrote, and the next one too`, async ({
     api,
     unique,
@@ -41,7 +42,7 @@ for (const consistency of levels) {
       edges: [{ from: 'bump', to: 'double', parameter: 'value' }],
     });
     const args = { bump: { key }, double: { key } };
-    const first = await api.invokeDag(dag, args, { consistency });
+    const first = await api.http.invokeDag(dag, args, { consistency });
     expect(first.status).toBe(200);
     expect(first.body).toMatchObject({
       invocation: expect.any(String),
@@ -52,7 +53,7 @@ for (const consistency of levels) {
       session: expect.any(String),
     });
     const second = await api.invokeDag(dag, args, { consistency, session: first.body.session });
-    expect(second.body.result).toEqual([6, null]);
+    expect(second.result).toEqual([6, null]);
     expect(await api.key(key)).toMatchObject({ value: 6, kind: 'register' });
   });
 }
@@ -61,9 +62,9 @@ test('the level of the DAG holds unless the call names another', async ({ api, u
   const [name, dag] = [unique('id'), unique('levelled')];
   await api.putFunction(name, 'export default (x) => x');
   await api.putDag(dag, { nodes: [{ id: 'a', function: name }], edges: [], consistency: 'causal' });
-  expect((await api.invokeDag(dag, { a: { x: 1 } })).body.consistency).toBe('causal');
+  expect((await api.invokeDag(dag, { a: { x: 1 } })).consistency).toBe('causal');
   const named = await api.invokeDag(dag, { a: { x: 1 } }, { consistency: 'repeatable-read' });
-  expect(named.body.consistency).toBe('repeatable-read');
+  expect(named.consistency).toBe('repeatable-read');
 });
 
 test('an argument may be a reference to a key', async ({ api, unique }) => {
@@ -77,15 +78,15 @@ test('an argument may be a reference to a key', async ({ api, unique }) => {
     edges: [{ from: 'a', to: 'b', parameter: 'x' }],
   });
   await api.putKey(key, 'seven77');
-  expect((await api.invokeFunction(name, { x: { $ref: key } })).body.result).toBe(7);
-  expect((await api.invokeDag(dag, { a: { x: { $ref: key } } })).body.result).toBe(7);
+  expect((await api.invokeFunction(name, { x: { $ref: key } })).result).toBe(7);
+  expect((await api.invokeDag(dag, { a: { x: { $ref: key } } })).result).toBe(7);
 });
 
 test('store writes the value of the sink to a key as well', async ({ api, unique }) => {
   const [name, key] = [unique('pair'), unique('stored')];
   await api.putFunction(name, 'export default (x) => ({ x, twice: 2 * x })');
   const answer = await api.invokeFunction(name, { x: 4 }, { store: key });
-  expect(answer.body.result).toEqual({ x: 4, twice: 8 });
+  expect(answer.result).toEqual({ x: 4, twice: 8 });
   expect((await api.key(key)).value).toEqual({ x: 4, twice: 8 });
 });
 
@@ -94,7 +95,7 @@ test('respond-async answers at once, and the end can be waited for', async ({ ap
   await api.putFunction(name, WAITING);
   const path = `/api/v1/functions/${name}/invocations`;
   const prefer = { prefer: 'respond-async' };
-  const accepted = await api.send<InvocationAnswer>(
+  const accepted = await api.http.send<InvocationResult>(
     'POST',
     path,
     { arguments: { ms: 400 } },
@@ -104,7 +105,7 @@ test('respond-async answers at once, and the end can be waited for', async ({ ap
   const { invocation } = accepted.body;
   expect(accepted.headers.get('location')).toBe(`/api/v1/invocations/${invocation}`);
 
-  const now = await api.get<InvocationState>(`/api/v1/invocations/${invocation}`);
+  const now = await api.http.get<InvocationStatus>(`/api/v1/invocations/${invocation}`);
   expect(now.body).toMatchObject({ invocation, status: 'running' });
   const end = await api.awaitInvocation(invocation);
   expect(end).toMatchObject({ invocation, status: 'succeeded', result: 400 });
@@ -114,15 +115,14 @@ test('invocations are listed newest first, in pages', async ({ api, unique }) =>
   const name = unique('listed');
   await api.putFunction(name, 'export default (x) => x');
   const made: string[] = [];
-  for (const x of [1, 2, 3, 4, 5])
-    made.push((await api.invokeFunction(name, { x })).body.invocation);
+  for (const x of [1, 2, 3, 4, 5]) made.push((await api.invokeFunction(name, { x })).invocation);
 
   const seen: string[] = [];
   let cursor: string | undefined;
   do {
     const query = cursor === undefined ? '' : `&cursor=${encodeURIComponent(cursor)}`;
-    const page = await api.get<{
-      readonly invocations: readonly InvocationState[];
+    const page = await api.http.get<{
+      readonly invocations: readonly InvocationStatus[];
       readonly cursor?: string;
     }>(`/api/v1/invocations?limit=2${query}`);
     expect(page.body.invocations.length).toBeLessThanOrEqual(2);
@@ -147,17 +147,20 @@ test('a running invocation is cancelled and changes nothing', async ({ api, uniq
   await expect
     .poll(async () => (await api.trace(invocation)).map(({ kind }) => kind))
     .toContain('cache.write');
-  const cancelled = await api.send<InvocationState>('DELETE', `/api/v1/invocations/${invocation}`);
+  const cancelled = await api.http.send<InvocationStatus>(
+    'DELETE',
+    `/api/v1/invocations/${invocation}`,
+  );
   expect(cancelled.status).toBe(200);
   const end = await api.awaitInvocation(invocation);
   expect(end.status).not.toBe('running');
   expect(end.error).toMatchObject({ type: 'cancelled' });
-  expect((await api.get(`/api/v1/keys/${key}`)).status).toBe(404);
+  expect((await api.http.get(`/api/v1/keys/${key}`)).status).toBe(404);
 });
 
 test('an invocation that is not known', async ({ api }) => {
   for (const path of ['', '/trace']) {
-    const answer = await api.get(`/api/v1/invocations/nobody${path}`);
+    const answer = await api.http.get(`/api/v1/invocations/nobody${path}`);
     expect(answer.status).toBe(404);
     expect(answer.body).toMatchObject({ type: 'invocation-not-found' });
   }
@@ -174,8 +177,8 @@ test('a function sends itself a message and receives it once', async ({ api, uni
     }`,
   );
   const answer = await api.invokeFunction(name, { text: 'hello' });
-  expect(answer.body.result).toEqual([true, { text: 'hello' }, true]);
-  const kinds = (await api.trace(answer.body.invocation)).map(({ kind }) => kind);
+  expect(answer.result).toEqual([true, { text: 'hello' }, true]);
+  const kinds = (await api.trace(answer.invocation)).map(({ kind }) => kind);
   expect(kinds).toContain('message.sent');
   expect(kinds).toContain('message.received');
 });
@@ -186,7 +189,7 @@ test('what a function logs stands in its trace', async ({ api, unique }) => {
     name,
     `export default (cloud) => { console.log('first', 1); cloud.log('second', { n: 2 }); return null }`,
   );
-  const { invocation } = (await api.invokeFunction(name)).body;
+  const { invocation } = await api.invokeFunction(name);
   const lines = (await api.trace(invocation)).filter(({ kind }) => kind === 'log');
   expect(lines.map(({ text }) => text)).toEqual([
     expect.stringContaining('first'),
@@ -198,6 +201,6 @@ test('without a trace not one event is told', async ({ api, unique }) => {
   const name = unique('quiet');
   await api.putFunction(name, 'export default (x) => x');
   const answer = await api.invokeFunction(name, { x: 1 }, { trace: 'off' });
-  expect(answer.body.result).toBe(1);
-  expect(await api.trace(answer.body.invocation)).toEqual([]);
+  expect(answer.result).toBe(1);
+  expect(await api.trace(answer.invocation)).toEqual([]);
 });

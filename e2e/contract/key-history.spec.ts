@@ -1,7 +1,8 @@
 /**
  * The past of a key: versions, writers, reads, and what other runs did to the keys of a run.
  */
-import { ApiClient, type StreamEvent } from '../api-client.ts';
+import { ApiDriver } from '../api-driver.ts';
+import type { StreamEvent } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { read, startPaused } from './history-requests.ts';
 
@@ -13,8 +14,7 @@ test('a stale read is marked, and its trace has the writes before and beside it'
 }) => {
   const [put, key] = [unique('put'), unique('user/7')];
   await api.putFunction(put, PUT);
-  const write = async (value: string) =>
-    (await api.invokeFunction(put, { key, value })).body.invocation;
+  const write = async (value: string) => (await api.invokeFunction(put, { key, value })).invocation;
   await api.putKey(key, 'oldest');
   const old = await write('old');
   const reader = await startPaused(api, unique('reader'), key);
@@ -73,11 +73,11 @@ test('siblings, untraced writes and deletes are versions', async ({ api, unique 
   expect((await read(api, `keys/${key}/history`)).versions).toMatchObject([
     { value: 'unseen', unrecorded: true },
   ]);
-  const { session, invocation } = (await api.invokeFunction(get, { key }, { consistency })).body;
+  const { session, invocation } = await api.invokeFunction(get, { key }, { consistency });
   const write = async (value: string) =>
-    (await api.invokeFunction(put, { key, value }, { consistency, session })).body.invocation;
+    (await api.invokeFunction(put, { key, value }, { consistency, session })).invocation;
   const [a, b] = [await write('a'), await write('b')];
-  await api.send('DELETE', `/api/v1/keys/${key}`);
+  await api.http.send('DELETE', `/api/v1/keys/${key}`);
   expect((await read(api, `keys/${key}/history`)).versions).toMatchObject([
     { siblings: 0 },
     {
@@ -93,16 +93,16 @@ test('siblings, untraced writes and deletes are versions', async ({ api, unique 
 });
 
 test('a read after a restart belongs to the version from before it', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   await api.putFunction(
     'add',
     'export default (cloud) => cloud.merge("n", cloud.lattice.counter(2))',
   );
   await api.putFunction('get', 'export default (cloud) => cloud.get("n")');
-  const writer = (await api.invokeFunction('add')).body.invocation;
+  const writer = (await api.invokeFunction('add')).invocation;
   await ownServer.stop();
   await ownServer.start();
-  const { invocation } = (await api.invokeFunction('get')).body;
+  const { invocation } = await api.invokeFunction('get');
   expect((await read(api, 'keys/n/history')).versions).toMatchObject([
     { value: 2, invocation: writer, reads: [{ invocation, stale: false }] },
   ]);
@@ -115,7 +115,7 @@ test('a key that ends in /history is still read, and keys are found by a part of
   unique,
 }) => {
   const key = unique('Ledger');
-  expect((await api.get(`/api/v1/keys/${key}/history`)).status).toBe(404);
+  expect((await api.http.get(`/api/v1/keys/${key}/history`)).status).toBe(404);
   await api.putKey(key, 1);
   await api.putKey(`${key}/history`, 2);
   expect((await read(api, `keys/${key}/history`)).value).toBe(2);

@@ -20,9 +20,9 @@ for (const consistency of ['lww', 'single-key-causal', 'causal'] as const) {
       }`,
       LIMITS,
     );
-    expect((await api.invokeFunction(name, { prefix }, { consistency })).body.result).toBe(2500);
+    expect((await api.invokeFunction(name, { prefix }, { consistency })).result).toBe(2500);
     for (let n = 99; n < 2500; n += 100) {
-      expect((await api.get(`/api/v1/keys/${prefix}-${n}`)).body).toMatchObject({ value: n });
+      expect((await api.http.get(`/api/v1/keys/${prefix}-${n}`)).body).toMatchObject({ value: n });
     }
   });
 }
@@ -48,8 +48,8 @@ test('among many puts, one on a counter that the cache holds can be caught', asy
     LIMITS,
   );
   const answer = await api.invokeFunction(fill, { prefix }, { consistency: 'causal' });
-  expect(answer.body.result).toEqual([100]);
+  expect(answer.result).toEqual([100]);
   // Its long token is kept apart from its record.
-  const { invocation, session } = answer.body;
-  expect((await api.get(`/api/v1/invocations/${invocation}`)).body).toMatchObject({ session });
+  const { invocation, session } = answer;
+  expect((await api.http.get(`/api/v1/invocations/${invocation}`)).body).toMatchObject({ session });
 });

@@ -1,7 +1,8 @@
 /**
  * `ETag`, `If-Match` and `If-None-Match`: of two who save the same version, one is told.
  */
-import { ApiClient, keyPath } from '../api-client.ts';
+import { ApiDriver } from '../api-driver.ts';
+import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 
 const bodies = {
@@ -22,9 +23,9 @@ for (const [collection, bodyOf] of Object.entries(bodies)) {
     const path = `/api/v1/${collection}/${unique('raced')}`;
     const race = async (headers: Record<string, string>) => {
       const answers = await Promise.all(
-        Array.from({ length: 20 }, (_, n) => api.send('PUT', path, bodyOf(n), headers)),
+        Array.from({ length: 20 }, (_, n) => api.http.send('PUT', path, bodyOf(n), headers)),
       );
-      const now = await api.get(path);
+      const now = await api.http.get(path);
       const winner = answers.findIndex(({ status }) => status < 300);
       expect(now.body).toMatchObject(bodyOf(winner));
       expect(ifMatch(answers[winner]!)).toEqual(ifMatch(now));
@@ -42,41 +43,50 @@ for (const [collection, bodyOf] of Object.entries(bodies)) {
     unique,
   }) => {
     const path = `/api/v1/${collection}/${unique('anew')}`;
-    const first = await api.send('PUT', path, bodyOf(1));
-    const second = await api.send('PUT', path, (await api.get(path)).body, ifMatch(first));
+    const first = await api.http.send('PUT', path, bodyOf(1));
+    const second = await api.http.send(
+      'PUT',
+      path,
+      (await api.http.get(path)).body,
+      ifMatch(first),
+    );
     expect(second.status).toBe(200);
-    expect((await api.send('DELETE', path, undefined, ifMatch(first))).status).toBe(412);
-    expect((await api.send('DELETE', path, undefined, ifMatch(second))).status).toBeLessThan(300);
-    expect((await api.send('PUT', path, bodyOf(2), { 'if-match': '*' })).body).toMatchObject({
+    expect((await api.http.send('DELETE', path, undefined, ifMatch(first))).status).toBe(412);
+    expect((await api.http.send('DELETE', path, undefined, ifMatch(second))).status).toBeLessThan(
+      300,
+    );
+    expect((await api.http.send('PUT', path, bodyOf(2), { 'if-match': '*' })).body).toMatchObject({
       status: 412,
       current: null,
     });
-    const tag = ifMatch(await api.send('PUT', path, bodyOf(1), IF_NEW))['if-match'];
-    expect((await api.send('PUT', path, bodyOf(2), ifMatch(first))).status).toBe(412);
-    expect((await api.send('PUT', path, bodyOf(2), { 'if-match': `W/${tag}` })).status).toBe(412);
-    expect((await api.send('PUT', path, bodyOf(2), { 'if-match': `"other", ${tag}` })).status).toBe(
-      200,
+    const tag = ifMatch(await api.http.send('PUT', path, bodyOf(1), IF_NEW))['if-match'];
+    expect((await api.http.send('PUT', path, bodyOf(2), ifMatch(first))).status).toBe(412);
+    expect((await api.http.send('PUT', path, bodyOf(2), { 'if-match': `W/${tag}` })).status).toBe(
+      412,
     );
+    expect(
+      (await api.http.send('PUT', path, bodyOf(2), { 'if-match': `"other", ${tag}` })).status,
+    ).toBe(200);
   });
 }
 
 test('tags outlast a restart, and a named write is answered the same', async ({ ownServer }) => {
-  const api = new ApiClient(ownServer.url);
+  const api = new ApiDriver(ownServer.url);
   const named = () =>
-    api.send('PUT', keyPath('named'), { value: 1 }, { ...IF_NEW, 'idempotency-key': 'k' });
+    api.http.send('PUT', keyPath('named'), { value: 1 }, { ...IF_NEW, 'idempotency-key': 'k' });
   const first = await named();
   const saved = [];
   for (const [collection, bodyOf] of Object.entries(bodies)) {
     const path = `/api/v1/${collection}/tagged`;
-    saved.push({ path, next: bodyOf(2), answer: await api.send('PUT', path, bodyOf(1)) });
+    saved.push({ path, next: bodyOf(2), answer: await api.http.send('PUT', path, bodyOf(1)) });
   }
   await ownServer.killEverything();
   await ownServer.start();
   for (const { path, next, answer } of saved) {
-    expect((await api.send('PUT', path, next, ifMatch(answer))).status).toBe(200);
+    expect((await api.http.send('PUT', path, next, ifMatch(answer))).status).toBe(200);
   }
   expect((await named()).body).toEqual(first.body);
-  expect(ifMatch(await api.get(keyPath('named')))).toEqual(ifMatch(first));
+  expect(ifMatch(await api.http.get(keyPath('named')))).toEqual(ifMatch(first));
 });
 
 test('what a function writes changes the tag, and a wide value is taken back as it came', async ({
@@ -84,32 +94,36 @@ test('what a function writes changes the tag, and a wide value is taken back as 
   unique,
 }) => {
   const key = unique('written');
-  const before = await api.putKey(key, 1);
+  const before = await api.http.putKey(key, 1);
   await api.putFunction(key, 'export default (key, cloud) => cloud.put(key, Array(20000).fill(0))');
   await api.invokeFunction(key, { key }, { consistency: 'causal' });
-  const refused = await api.send('PUT', keyPath(key), { value: 2 }, ifMatch(before));
+  const refused = await api.http.send('PUT', keyPath(key), { value: 2 }, ifMatch(before));
   expect(refused.status).toBe(412);
   expect(
-    (await api.send('PUT', keyPath(key), refused.body['current'], ifMatch(refused))).status,
+    (await api.http.send('PUT', keyPath(key), refused.body['current'], ifMatch(refused))).status,
   ).toBe(200);
 });
 
 test('a save follows a rename that its author has not seen', async ({ api, unique }) => {
   const [path, name] = [`/api/v1/functions/${unique('old')}`, unique('new')];
-  const read = await api.send('PUT', path, bodies.functions(1));
-  expect((await api.send('PATCH', path, { name }, { 'if-match': '"other"' })).status).toBe(412);
-  await api.send('PATCH', path, { name });
-  expect((await api.send('PUT', path, bodies.functions(2), ifMatch(read))).body).toMatchObject({
-    name,
-  });
-  expect((await api.invokeFunction(name)).body.result).toBe(2);
+  const read = await api.http.send('PUT', path, bodies.functions(1));
+  expect((await api.http.send('PATCH', path, { name }, { 'if-match': '"other"' })).status).toBe(
+    412,
+  );
+  await api.http.send('PATCH', path, { name });
+  expect((await api.http.send('PUT', path, bodies.functions(2), ifMatch(read))).body).toMatchObject(
+    {
+      name,
+    },
+  );
+  expect((await api.invokeFunction(name)).result).toBe(2);
 });
 
 test('replacing a function names the DAGs that break', async ({ api, unique }) => {
   const [name, dag] = [unique('changing'), unique('user')];
   const breaks = async (parameters: string, query = '?dryRun=true') =>
     (
-      await api.send('PUT', `/api/v1/functions/${name}${query}`, {
+      await api.http.send('PUT', `/api/v1/functions/${name}${query}`, {
         source: `export default (${parameters}) => 1`,
       })
     ).body['breaks'];
@@ -124,9 +138,9 @@ test('replacing a function names the DAGs that break', async ({ api, unique }) =
   expect(await breaks('cloud, x, more = 1')).toBeUndefined();
   expect(await breaks('x, needed')).toEqual([dag]);
   expect(await breaks('y')).toEqual([dag]);
-  expect((await api.invokeDag(dag)).status).toBe(200);
+  expect((await api.http.invokeDag(dag)).status).toBe(200);
   expect(await breaks('y', '')).toEqual([dag]);
-  expect((await api.invokeDag(dag)).status).toBe(400);
+  expect((await api.http.invokeDag(dag)).status).toBe(400);
   expect(await breaks('x', '')).toBeUndefined();
 });
 
@@ -138,13 +152,13 @@ test('a delete with a tag takes no merge that its sender has not read', async ({
   );
   let drained = 0;
   const drain = async () => {
-    const read = await api.get<{ value: number }>(keyPath(key));
+    const read = await api.http.get<{ value: number }>(keyPath(key));
     if (read.status !== 200) return;
-    if ((await api.send('DELETE', keyPath(key), undefined, ifMatch(read))).status === 200)
+    if ((await api.http.send('DELETE', keyPath(key), undefined, ifMatch(read))).status === 200)
       drained += read.body.value;
   };
   for (let merges = 0; merges < 200; merges += 1) {
-    await Promise.all([api.invokeFunction(key, { key }, { consistency: 'causal' }), drain()]);
+    await Promise.all([api.http.invokeFunction(key, { key }, { consistency: 'causal' }), drain()]);
   }
   await drain();
   expect(drained).toBe(200);

@@ -3,7 +3,7 @@
  * later format gets one of its own.
  */
 import { join } from 'node:path';
-import { ApiClient } from '../api-client.ts';
+import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { flipBit } from '../data-files.ts';
 import { ServerProcess } from '../server-process.ts';
@@ -11,13 +11,13 @@ import { findRuns, read } from './history-requests.ts';
 
 async function withFolder(
   format: number,
-  use: (api: ApiClient, server: ServerProcess) => Promise<void>,
+  use: (api: ApiDriver, server: ServerProcess) => Promise<void>,
 ) {
   const server = await ServerProcess.start({
     dataArchive: join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`),
   });
   try {
-    await use(new ApiClient(server.url), server);
+    await use(new ApiDriver(server.url), server);
   } finally {
     await server.dispose();
   }
@@ -25,7 +25,7 @@ async function withFolder(
 
 test('format 1: an accepted invocation moves into the history once, with the graph of then', () =>
   withFolder(1, async (api, server) => {
-    await api.send('PATCH', '/api/v1/dags/hello', { name: 'welcome' });
+    await api.http.send('PATCH', '/api/v1/dags/hello', { name: 'welcome' });
     await server.stop();
     await server.start();
     const { invocations, history } = await read(api, 'invocations?dag=welcome');
@@ -34,9 +34,7 @@ test('format 1: an accepted invocation moves into the history once, with the gra
     expect((await read(api, `invocations/${invocations[0].invocation}/trace`)).nodes).toMatchObject(
       [{ id: 'before' }],
     );
-    expect((await api.invokeDag('hello', { now: { who: 'ben' } })).body.result).toBe(
-      'grüß dich, ben',
-    );
+    expect((await api.invokeDag('hello', { now: { who: 'ben' } })).result).toBe('grüß dich, ben');
   }));
 
 // A commit of 3,000 keys was half merged, so it has a commit record in parts and dependency records.
@@ -44,10 +42,10 @@ test('format 2: an interrupted commit is completed', () =>
   withFolder(2, async (api) => {
     expect((await api.key('text')).value).toEqual({ greeting: 'grüß dich' });
     expect((await api.key('tags')).value).toEqual(['a', 'b']);
-    expect((await api.get('/api/v1/keys/deleted')).status).toBe(404);
-    expect((await api.invokeFunction('count', {})).body.result).toBe(3);
+    expect((await api.http.get('/api/v1/keys/deleted')).status).toBe(404);
+    expect((await api.invokeFunction('count', {})).result).toBe(3);
     const filled = await api.invokeFunction('filled', {}, { consistency: 'causal' });
-    expect(filled.body.result).toBe(3_000);
+    expect(filled.result).toBe(3_000);
   }));
 
 test('format 3: a pinned run has its trace, its source of then and its read', () =>
@@ -72,14 +70,14 @@ test('format 2: a record without a checksum that cannot be read fails alone', ()
     await server.stop();
     flipBit(server.dataDir, '{"greeting"');
     await server.start();
-    expect((await api.get('/api/v1/keys/text')).body.type).toBe('damaged-record');
+    expect((await api.http.get('/api/v1/keys/text')).body.type).toBe('damaged-record');
     expect((await read(api, 'keys?prefix=t')).keys).toMatchObject([{ key: 'tags' }]);
   }));
 
 test('format 4: records with checksums, also under a long key', () =>
   withFolder(4, async (api) => {
     expect((await api.key('€'.repeat(1_000))).value).toBe('long');
-    expect((await api.invokeFunction('greet')).body.result).toBe('grüß dich');
+    expect((await api.invokeFunction('greet')).result).toBe('grüß dich');
     expect((await read(api, 'functions/greet/versions/1')).source).toContain('first');
-    expect((await api.get('/readyz')).body).toEqual({ status: 'ok' });
+    expect((await api.http.get('/readyz')).body).toEqual({ status: 'ok' });
   }));

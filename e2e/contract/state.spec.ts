@@ -2,7 +2,7 @@
  * State that functions share: sessions that see their own past, merges that lose nothing,
  * concurrent writes kept or ordered as the level says.
  */
-import { keyPath } from '../api-client.ts';
+import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 
 const WRITE = 'export default async (key, value, cloud) => { await cloud.put(key, value) }';
@@ -30,9 +30,9 @@ test('with its token a session sees its write on every worker', async ({ api, un
     let session: string | undefined;
     for (const value of ['older', 'newer']) {
       const answer = await api.invokeFunction(write, { key, value }, { consistency, session });
-      ({ session } = answer.body);
+      ({ session } = answer);
       const calls = Array.from({ length: 8 }, () =>
-        api.invokeFunction(read, { key }, { consistency, session }),
+        api.http.invokeFunction(read, { key }, { consistency, session }),
       );
       const answers = await Promise.all(calls);
       expect(answers.map(({ body }) => body.result)).toEqual(answers.map(() => value));
@@ -53,7 +53,7 @@ for (const consistency of ['lww', 'causal'] as const) {
     await api.putFunction(add, ADD);
     const amounts = Array.from({ length: 20 }, (_, n) => n + 1);
     const answers = await Promise.all(
-      amounts.map((n) => api.invokeFunction(add, { key, n }, { consistency })),
+      amounts.map((n) => api.http.invokeFunction(add, { key, n }, { consistency })),
     );
     expect(answers.map(({ status }) => status)).toEqual(answers.map(() => 200));
     expect(await api.key(key)).toMatchObject({ value: 210, kind: 'counter' });
@@ -72,7 +72,7 @@ test('sets, maps and maxima join', async ({ api, unique }) => {
       return cloud.get([key + ':set', key + ':max'])
     }`,
   );
-  await Promise.all([1, 3, 2].map((n) => api.invokeFunction(name, { key, n })));
+  await Promise.all([1, 3, 2].map((n) => api.http.invokeFunction(name, { key, n })));
   const set = await api.key(`${key}:set`);
   expect(set.kind).toBe('set');
   expect((set.value as readonly string[]).toSorted()).toEqual([
@@ -94,16 +94,16 @@ test('a merge of another kind is refused and changes nothing', async ({ api, uni
   await api.putFunction(write, WRITE);
   await api.putKey(key, 'text');
   const before = await api.key(key);
-  const merged = await api.invokeFunction(add, { key, n: 1 });
+  const merged = await api.http.invokeFunction(add, { key, n: 1 });
   expect(merged.status).toBe(409);
   expect(merged.body).toMatchObject({ type: 'lattice-mismatch', status: 409, key });
   expect(await api.key(key)).toEqual(before);
 
   const counter = unique('kind');
   await api.invokeFunction(add, { key: counter, n: 5 });
-  const put = await api.invokeFunction(write, { key: counter, value: 'text' });
+  const put = await api.http.invokeFunction(write, { key: counter, value: 'text' });
   expect(put.body).toMatchObject({ type: 'lattice-mismatch', status: 409 });
-  const overHttp = await api.putKey(counter, 'text');
+  const overHttp = await api.http.putKey(counter, 'text');
   expect(overHttp.body).toMatchObject({ type: 'lattice-mismatch', status: 409 });
   expect(await api.key(counter)).toMatchObject({ value: 5, kind: 'counter' });
 });
@@ -126,20 +126,20 @@ for (const consistency of ['lww', 'causal'] as const) {
         return cloud.get(key)
       }`,
     );
-    const remove = () => api.send('DELETE', keyPath(key));
+    const remove = () => api.http.send('DELETE', keyPath(key));
     const isStored = async (wanted: Record<string, unknown>) =>
       expect(await api.key(key)).toMatchObject(wanted);
     for (const n of [5, 2]) {
-      expect((await api.putKey(key, 'text')).status).toBe(200);
+      expect((await api.http.putKey(key, 'text')).status).toBe(200);
       await remove();
-      expect((await api.invokeFunction(add, { key, n }, { consistency })).status).toBe(200);
+      expect((await api.http.invokeFunction(add, { key, n }, { consistency })).status).toBe(200);
       await isStored({ value: n, kind: 'counter' });
       await remove();
-      const put = await api.invokeFunction(write, { key, value: [n] }, { consistency });
+      const put = await api.http.invokeFunction(write, { key, value: [n] }, { consistency });
       expect(put.status).toBe(200);
       await isStored({ value: [n], kind: 'register' });
       const answer = await api.invokeFunction(both, { key }, { consistency });
-      expect(answer.body.result).toEqual(['a']);
+      expect(answer.result).toEqual(['a']);
       await isStored({ value: ['a'], kind: 'set' });
       await remove();
     }
@@ -166,13 +166,13 @@ for (const [consistency, siblings] of [
     );
     await api.putFunction(all, 'export default async (key, cloud) => cloud.siblings(key)');
     const [a, b] = await Promise.all(
-      ['a', 'b'].map((mine) => api.invokeFunction(name, { key, mine }, { consistency })),
+      ['a', 'b'].map((mine) => api.http.invokeFunction(name, { key, mine }, { consistency })),
     );
     expect([a?.body.result, b?.body.result]).toEqual(['nothing', 'nothing']);
     const stored = await api.key(key);
     expect(stored.siblings).toHaveLength(siblings);
     const seen = await api.invokeFunction(all, { key }, { consistency, session: a!.body.session });
-    expect(seen.body.result).toHaveLength(siblings);
+    expect(seen.result).toHaveLength(siblings);
 
     const write = unique('write');
     await api.putFunction(
@@ -182,7 +182,7 @@ for (const [consistency, siblings] of [
     await api.invokeFunction(
       write,
       { key, value: 'settled' },
-      { consistency, session: seen.body.session },
+      { consistency, session: seen.session },
     );
     expect(await api.key(key)).toMatchObject({
       value: 'settled',
@@ -234,14 +234,14 @@ test('a delete is a write like any other', async ({ api, unique }) => {
   await api.putFunction(read, READ);
   await api.putKey(key, 1);
   const answer = await api.invokeFunction(remove, { key }, { consistency: 'causal' });
-  expect(answer.body.result).toBe(true);
-  expect((await api.get(keyPath(key))).status).toBe(404);
+  expect(answer.result).toBe(true);
+  expect((await api.http.get(keyPath(key))).status).toBe(404);
   const after = await api.invokeFunction(
     read,
     { key },
-    { consistency: 'causal', session: answer.body.session },
+    { consistency: 'causal', session: answer.session },
   );
-  expect(after.body.result ?? null).toBeNull();
+  expect(after.result ?? null).toBeNull();
 });
 
 test('flush commits what was written so far', async ({ api, unique }) => {
@@ -255,7 +255,7 @@ test('flush commits what was written so far', async ({ api, unique }) => {
       throw new Error('after the flush')
     }`,
   );
-  expect((await api.invokeFunction(name, { key })).status).toBe(422);
+  expect((await api.http.invokeFunction(name, { key })).status).toBe(422);
   expect((await api.key(key)).value).toBe('flushed');
-  expect((await api.get(keyPath(`${key}:late`))).status).toBe(404);
+  expect((await api.http.get(keyPath(`${key}:late`))).status).toBe(404);
 });

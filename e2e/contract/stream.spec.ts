@@ -2,9 +2,9 @@
  * The live stream: filters, resuming, and what is said to a viewer who asks for something that does
  * not exist.
  */
-import type { DagBody } from '../api-client.ts';
+import type { DagBody } from '@stormglass/client';
 import { expect, test } from '../contract-fixture.ts';
-import { EventStream } from '../event-stream.ts';
+import { RawStream } from '../raw-stream.ts';
 import { expectCausalOrder } from './causal-order.ts';
 
 const COUNT = `export default async (key, input = 0, cloud) => {
@@ -24,17 +24,17 @@ test('what happens arrives as it stands in the trace', async ({ api, unique, ser
     edges: [{ from: 'a', to: 'b', parameter: 'input' }],
   };
   await api.putDag(name, dag);
-  using stream = await EventStream.open(server.url);
+  using stream = await RawStream.open(server.url);
   stream.subscribe();
   const answer = await api.invokeDag(name, { a: { key }, b: { key } }, { consistency: 'causal' });
-  const { invocation } = answer.body;
+  const { invocation } = answer;
   await stream.untilEvent(
     'the end of the invocation',
     (event) => event.kind === 'invocation.finished' && event.invocation === invocation,
   );
   const seen = stream.events.filter((event) => event.invocation === invocation);
   expectCausalOrder(seen, dag);
-  const traced = await api.trace(invocation);
+  const traced = await api.http.trace(invocation);
   expect(traced.slice(0, seen.length)).toEqual(seen);
 
   const started = seen[0];
@@ -63,12 +63,12 @@ test('a subscription to one invocation, or to some kinds, gets nothing else', as
 }) => {
   const [count, key] = [unique('count'), unique('filtered')];
   await api.putFunction(count, COUNT);
-  const first = (await api.invokeFunction(count, { key })).body.invocation;
-  using one = await EventStream.open(server.url);
+  const first = (await api.invokeFunction(count, { key })).invocation;
+  using one = await RawStream.open(server.url);
   one.subscribe({ invocation: first, since: 0 });
-  using writes = await EventStream.open(server.url);
+  using writes = await RawStream.open(server.url);
   writes.subscribe({ kinds: ['cache.write', 'invocation.finished'] });
-  const second = (await api.invokeFunction(count, { key })).body.invocation;
+  const second = (await api.invokeFunction(count, { key })).invocation;
 
   await one.untilEvent('the end of the first', ({ kind }) => kind === 'invocation.finished');
   await writes.untilEvent(
@@ -88,9 +88,9 @@ test('a subscription to one invocation, or to some kinds, gets nothing else', as
 test('since resumes without a hole and without a repetition', async ({ api, unique, server }) => {
   const [count, key] = [unique('count'), unique('resumed')];
   await api.putFunction(count, COUNT);
-  const stream = await EventStream.open(server.url);
+  const stream = await RawStream.open(server.url);
   stream.subscribe({ since: 0 });
-  const first = (await api.invokeFunction(count, { key })).body.invocation;
+  const first = (await api.invokeFunction(count, { key })).invocation;
   const ended = (invocation: string) => (event: { kind: string; invocation?: string }) =>
     event.kind === 'invocation.finished' && event.invocation === invocation;
   await stream.untilEvent('the end of the first', ended(first));
@@ -98,8 +98,8 @@ test('since resumes without a hole and without a repetition', async ({ api, uniq
   const seen = [...stream.events];
   const lastSeq = seen.at(-1)!.seq;
 
-  const missed = (await api.invokeFunction(count, { key })).body.invocation;
-  using again = await EventStream.open(server.url);
+  const missed = (await api.invokeFunction(count, { key })).invocation;
+  using again = await RawStream.open(server.url);
   expect(again.helloSeq).toBeGreaterThan(lastSeq);
   again.subscribe({ since: lastSeq });
   await again.untilEvent('the end of what was missed', ended(missed));
@@ -111,10 +111,10 @@ test('since resumes without a hole and without a repetition', async ({ api, uniq
 test('a second subscription replaces the first', async ({ api, unique, server }) => {
   const count = unique('count');
   await api.putFunction(count, COUNT);
-  using stream = await EventStream.open(server.url);
+  using stream = await RawStream.open(server.url);
   stream.subscribe({ kinds: ['log'] });
   stream.subscribe({ kinds: ['invocation.started'] });
-  const { invocation } = (await api.invokeFunction(count, { key: unique('k') })).body;
+  const { invocation } = await api.invokeFunction(count, { key: unique('k') });
   await stream.untilEvent(
     'the start',
     (event) => event.kind === 'invocation.started' && event.invocation === invocation,
@@ -132,7 +132,7 @@ for (const [what, text] of [
   test(`${what} is refused, and the subscription goes on`, async ({ api, unique, server }) => {
     const count = unique('count');
     await api.putFunction(count, COUNT);
-    using stream = await EventStream.open(server.url);
+    using stream = await RawStream.open(server.url);
     stream.subscribe({ kinds: ['invocation.finished'] });
     stream.say(text);
     await stream.until('the refusal', ({ problems }) => problems.length > 0);
@@ -142,13 +142,13 @@ for (const [what, text] of [
       title: expect.any(String),
       detail: expect.any(String),
     });
-    const { invocation } = (await api.invokeFunction(count, { key: unique('k') })).body;
+    const { invocation } = await api.invokeFunction(count, { key: unique('k') });
     await stream.untilEvent('the end', (event) => event.invocation === invocation);
   });
 }
 
 test('an unknown kind is named in the refusal', async ({ server }) => {
-  using stream = await EventStream.open(server.url);
+  using stream = await RawStream.open(server.url);
   stream.subscribe({ kinds: ['cache.exploded'] });
   await stream.until('the refusal', ({ problems }) => problems.length > 0);
   expect(JSON.stringify(stream.problems[0])).toContain('cache.exploded');
@@ -160,7 +160,7 @@ test('a write is merged into storage, and a newer one dominates it', async ({
   server,
 }) => {
   const key = unique('merged');
-  using stream = await EventStream.open(server.url);
+  using stream = await RawStream.open(server.url);
   stream.subscribe({ kinds: ['storage.merged'] });
   await api.putKey(key, 1);
   await api.putKey(key, 2);

@@ -2,7 +2,8 @@
  * What a run tells of itself: causes before effects, a miss and then a hit, versions that grow with
  * each write.
  */
-import { mainLevels, type DagBody, type StreamEvent } from '../api-client.ts';
+import type { DagBody } from '@stormglass/client';
+import type { StreamEvent } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { expectCausalOrder, isNewer } from './causal-order.ts';
 
@@ -15,7 +16,7 @@ const TOUCH = `export default async (key, input = [], cloud) => {
 const READ = 'export default async (key, cloud) => cloud.get(key)';
 const WRITE = 'export default async (key, value, cloud) => { await cloud.put(key, value) }';
 
-for (const consistency of mainLevels) {
+for (const consistency of ['lww', 'repeatable-read', 'causal'] as const) {
   test(`at ${consistency} the events of a diamond stand in causal order`, async ({
     api,
     unique,
@@ -45,9 +46,9 @@ for (const consistency of mainLevels) {
     await api.putDag(name, dag);
     const args = { top: { key }, left: { key: `${key}:l` }, right: { key: `${key}:r` } };
     for (let run = 0; run < 5; run += 1) {
-      const answer = await api.invokeDag(name, args, { consistency });
+      const answer = await api.http.invokeDag(name, args, { consistency });
       expect(answer.status).toBe(200);
-      const events = await api.trace(answer.body.invocation);
+      const events = await api.http.trace(answer.body.invocation);
       expectCausalOrder(events, dag);
       expect(events.filter(({ kind }) => kind === 'cache.write')).toHaveLength(3);
       for (const event of events.filter(({ kind }) => kind === 'cache.read')) {
@@ -73,8 +74,8 @@ for (const consistency of mainLevels) {
     const outcomes = new Map<string, (string | undefined)[]>();
     for (let run = 0; run < 4; run += 1) {
       const answer = await api.invokeFunction(read, { key }, { consistency });
-      expect(answer.body.result).toEqual({ warm: true });
-      const reads = (await api.trace(answer.body.invocation)).filter(
+      expect(answer.result).toEqual({ warm: true });
+      const reads = (await api.http.trace(answer.invocation)).filter(
         (event) => event.kind === 'cache.read' && event.key === key,
       );
       expect(reads).toHaveLength(1);
@@ -96,12 +97,12 @@ for (const consistency of mainLevels) {
   }) => {
     const [write, key] = [unique('write'), unique('growing')];
     await api.putFunction(write, WRITE);
-    let version = (await api.putKey(key, 0)).body.version;
+    let version = (await api.putKey(key, 0)).version;
     let session: string | undefined;
     for (const value of [1, 2, 3, 4]) {
       const answer = await api.invokeFunction(write, { key, value }, { consistency, session });
-      session = answer.body.session;
-      const written = (await api.trace(answer.body.invocation)).find(
+      session = answer.session;
+      const written = (await api.http.trace(answer.invocation)).find(
         ({ kind }) => kind === 'cache.write',
       );
       expect(written).toMatchObject({ key, node: write });
@@ -123,8 +124,8 @@ test('a reference is a read like any other, and a hint where to run', async ({ a
   const reads: StreamEvent[] = [];
   for (let run = 0; run < 3; run += 1) {
     const answer = await api.invokeFunction(name, { value: { $ref: key } });
-    expect(answer.body.result).toBe(1_000);
-    const events = await api.trace(answer.body.invocation);
+    expect(answer.result).toBe(1_000);
+    const events = await api.http.trace(answer.invocation);
     reads.push(...events.filter((event) => event.kind === 'cache.read' && event.key === key));
   }
   expect(reads.map(({ outcome }) => outcome)).toEqual(['miss', 'hit', 'hit']);
@@ -144,8 +145,8 @@ test('the session travels with the trigger', async ({ api, unique }) => {
   await api.putKey(key, 10);
   const args = { a: { key }, b: { key } };
   const answer = await api.invokeDag(name, args, { consistency: 'repeatable-read' });
-  expect(answer.body.result).toEqual([10, 11]);
-  const events = await api.trace(answer.body.invocation);
+  expect(answer.result).toEqual([10, 11]);
+  const events = await api.http.trace(answer.invocation);
   const triggered = events.find(({ kind }) => kind === 'function.triggered');
   expect(triggered).toMatchObject({ from: 'a', to: 'b', bytes: expect.any(Number) });
   expect(Object.keys(triggered?.['readSet'] ?? {})).toContain(key);
@@ -159,8 +160,8 @@ test('a second read in one run comes from what the first one brought', async ({ 
   );
   await api.putKey(key, 'v');
   const answer = await api.invokeFunction(name, { key }, { consistency: 'causal' });
-  expect(answer.body.result).toEqual(['v', 'v']);
-  const reads = (await api.trace(answer.body.invocation)).filter(
+  expect(answer.result).toEqual(['v', 'v']);
+  const reads = (await api.http.trace(answer.invocation)).filter(
     ({ kind }) => kind === 'cache.read',
   );
   expect(reads.map(({ outcome }) => outcome)).toEqual(['miss', 'hit']);
@@ -170,13 +171,13 @@ test('a second read in one run comes from what the first one brought', async ({ 
 test('a read says what the cache held when it was asked', async ({ api, unique }) => {
   const [read, key] = [unique('read'), unique('found')];
   await api.putFunction(read, READ);
-  const { version } = (await api.putKey(key, 1)).body;
+  const { version } = await api.putKey(key, 1);
   for (const expected of [
     { outcome: 'miss', found: undefined },
     { outcome: 'hit', found: version },
   ]) {
-    const { invocation } = (await api.invokeFunction(read, { key })).body;
-    const event = (await api.trace(invocation)).find(({ kind }) => kind === 'cache.read');
+    const { invocation } = await api.invokeFunction(read, { key });
+    const event = (await api.http.trace(invocation)).find(({ kind }) => kind === 'cache.read');
     expect({ outcome: event?.outcome, found: event?.['found'] }).toEqual(expected);
   }
 });
@@ -195,13 +196,13 @@ test('a function that reads without end is answered, and its trace says what it 
     { timeoutMs: 60_000 },
   );
   const n = 300_000;
-  const answer = await api.invokeFunction(
+  const answer = await api.http.invokeFunction(
     name,
     { n },
     { consistency: 'causal', timeoutMs: 60_000 },
   );
   expect(answer.body).toMatchObject({ result: n, attempts: 1 });
-  const events = await api.trace(answer.body.invocation);
+  const events = await api.http.trace(answer.body.invocation);
   const reads = events.filter(({ kind }) => kind === 'cache.read').length;
   const omitted = events.filter(({ kind }) => kind === 'events.omitted');
   expect(reads).toBeGreaterThan(1_000);

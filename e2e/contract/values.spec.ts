@@ -1,7 +1,9 @@
 /**
  * Values mean what was sent, in whatever form a file was saved; or the answer says why they would not.
  */
-import { keyPath, type ApiClient, type KeyDetail } from '../api-client.ts';
+import type { KeyDetail } from '@stormglass/client';
+import type { ApiDriver } from '../api-driver.ts';
+import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 
 const as = (type: string, body: string | Buffer) => ({
@@ -16,12 +18,12 @@ test('an integer that would lose digits is refused, as a value and as an argumen
   const name = unique('digits');
   await api.putFunction(name, 'export default (x) => x');
   const answers = [
-    await api.request(
+    await api.http.request(
       'PUT',
       keyPath(name),
       as('application/json', '{"value":{"id":7615917337495251231}}'),
     ),
-    await api.request(
+    await api.http.request(
       'POST',
       `/api/v1/functions/${name}/invocations`,
       as('application/json', '{"arguments":{"x":-9007199254740993}}'),
@@ -41,13 +43,13 @@ test('slashes at the end, and other marks of an address, are part of a key', asy
   );
   for (const path of [...paths, `/${name}`, '/']) {
     expect(
-      (await api.send<KeyDetail>('PUT', `/api/v1/keys/${path}?a=/`, { value: path })).body.key,
+      (await api.http.send<KeyDetail>('PUT', `/api/v1/keys/${path}?a=/`, { value: path })).body.key,
     ).toBe(decodeURIComponent(path));
   }
   for (const path of paths.toReversed()) {
-    expect((await api.get<KeyDetail>(`/api/v1/keys/${path}`)).body.value).toBe(path);
-    await api.send('DELETE', `/api/v1/keys/${path}`);
-    expect((await api.get(keyPath(decodeURIComponent(path)))).status).toBe(404);
+    expect((await api.http.get<KeyDetail>(`/api/v1/keys/${path}`)).body.value).toBe(path);
+    await api.http.send('DELETE', `/api/v1/keys/${path}`);
+    expect((await api.http.get(keyPath(decodeURIComponent(path)))).status).toBe(404);
   }
 });
 
@@ -57,15 +59,15 @@ test('a reference to a key without a value names it, unless there is a default',
 }) => {
   const name = unique('absent');
   await api.putFunction(name, 'export default (x, y = 5) => [x, y]');
-  expect((await api.invokeFunction(name, { x: { $ref: name } })).body).toMatchObject({
+  expect((await api.http.invokeFunction(name, { x: { $ref: name } })).body).toMatchObject({
     status: 400,
     type: 'missing-argument',
     key: name,
     parameter: 'x',
   });
-  expect((await api.invokeFunction(name, { x: 1, y: { $ref: name } })).body.result).toEqual([1, 5]);
+  expect((await api.invokeFunction(name, { x: 1, y: { $ref: name } })).result).toEqual([1, 5]);
   await api.putKey(name, null);
-  expect((await api.invokeFunction(name, { x: { $ref: name } })).body.result).toEqual([null, 5]);
+  expect((await api.invokeFunction(name, { x: { $ref: name } })).result).toEqual([null, 5]);
 });
 
 test('a message to a function that has finished is not worth repeating', async ({
@@ -77,8 +79,8 @@ test('a message to a function that has finished is not worth repeating', async (
     name,
     'export default (cloud, to = null) => to ? cloud.send(to, 1) : cloud.id',
   );
-  const { headers, body } = await api.invokeFunction(name, {
-    to: (await api.invokeFunction(name)).body.result,
+  const { headers, body } = await api.http.invokeFunction(name, {
+    to: (await api.invokeFunction(name)).result,
   });
   expect(body).toMatchObject({ status: 422, type: 'receiver-gone' });
   expect(headers.has('retry-after')).toBe(false);
@@ -90,7 +92,7 @@ test('the order of fields means nothing in a set, that of items does', async ({ 
     name,
     `export default async (x, cloud) => { await cloud.merge('${name}', cloud.lattice.set([x])); return cloud.get('${name}') }`,
   );
-  const add = async (x: unknown) => (await api.invokeFunction(name, { x })).body.result;
+  const add = async (x: unknown) => (await api.invokeFunction(name, { x })).result;
   await add({ name: 'Kim', seat: { row: 1, of: [1, 2, 3, 4] } });
   expect(await add({ seat: { of: [1, 2, 3, 4], row: 1 }, name: 'Kim' })).toHaveLength(1);
   await add({ name: 'Kim', seat: { row: 1, of: [1, 3, 2, 4] } });
@@ -103,7 +105,7 @@ test('a body is read with a byte order mark and as UTF-16; other forms are named
 }) => {
   const key = unique('saved');
   const put = async (body: string | Buffer) =>
-    (await api.request('PUT', keyPath(key), as('application/json', body))).body;
+    (await api.http.request('PUT', keyPath(key), as('application/json', body))).body;
   for (const encoding of ['utf8', 'utf16le'] as const) {
     await put(Buffer.from(`\uFEFF{"value":"Köln ${encoding}"}\r\n`, encoding));
     expect((await api.key(key)).value).toBe(`Köln ${encoding}`);
@@ -122,9 +124,11 @@ test('a source file is taken as it is, and only for a function', async ({ api, u
     as('text/typescript', 'export default (x: string) => x + "ö"'),
   ];
   for (const file of files) {
-    expect((await api.request('PUT', `/api/v1/functions/${name}`, file)).status).toBeLessThan(300);
-    expect((await api.invokeFunction(name, { x: 'a' })).body.result).toBe('aö');
-    expect((await api.request('PUT', keyPath(name), file)).status).toBe(415);
+    expect((await api.http.request('PUT', `/api/v1/functions/${name}`, file)).status).toBeLessThan(
+      300,
+    );
+    expect((await api.invokeFunction(name, { x: 'a' })).result).toBe('aö');
+    expect((await api.http.request('PUT', keyPath(name), file)).status).toBe(415);
   }
 });
 
@@ -146,7 +150,7 @@ const gatedMerge = `export default async (
 }`;
 
 async function deleteDuringMerge(
-  api: ApiClient,
+  api: ApiDriver,
   key: string,
   kind: keyof typeof operands,
   options: object,
@@ -161,7 +165,7 @@ async function deleteDuringMerge(
     { consistency: 'single-key-causal', timeoutMs: 60_000 },
   );
   await expect.poll(async () => (await api.trace(id)).map((event) => event.key)).toContain(gate);
-  await api.send('DELETE', keyPath(key));
+  await api.http.send('DELETE', keyPath(key));
   await api.putKey(gate, true);
   return api.awaitInvocation(id);
 }

@@ -2,7 +2,7 @@
  * The user function that a recorded run is made of: it does what its plan says and returns what it
  * saw, so the record is made on the client's side and knows nothing of the system's inside.
  */
-import type { DagBody } from '../api-client.ts';
+import type { DagBody } from '@stormglass/client';
 
 /** `label` names a write: no other write has it. */
 export type Action =
@@ -61,7 +61,7 @@ const node = (id: string): { readonly id: string; readonly function: string } =>
   function: PERFORM,
 });
 
-const link = (from: string, to: string, parameter: string): DagBody['edges'][number] => ({
+const link = (from: string, to: string, parameter: string) => ({
   from,
   to,
   parameter,

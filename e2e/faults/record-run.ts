@@ -3,14 +3,10 @@
  * they asked and were answered is written down.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import {
-  ApiClient,
-  keyPath,
-  type InvocationAnswer,
-  type KeyDetail,
-  type Level,
-  type Problem,
-} from '../api-client.ts';
+import type { InvocationResult, KeyDetail, Problem } from '@stormglass/client';
+import type { ConsistencyLevel } from '@stormglass/core';
+import { ApiDriver } from '../api-driver.ts';
+import { keyPath } from '../raw-http.ts';
 import { waitUntil, type ServerProcess } from '../server-process.ts';
 import { drawChance, drawOne, drawPlan, counterOf, registersOf } from './draw.ts';
 import {
@@ -28,7 +24,7 @@ const RETRY_TIMEOUT_MS = 30_000;
 /** An invocation as its client knows it. */
 export interface Asked {
   readonly label: string;
-  readonly level: Level;
+  readonly level: ConsistencyLevel;
   readonly shape: string;
   readonly plans: Readonly<Record<string, readonly Action[]>>;
   /** The label of the invocation whose session it continues. */
@@ -57,7 +53,7 @@ export interface RecordedRun {
 }
 
 export interface RunOptions {
-  readonly levels: readonly Level[];
+  readonly levels: readonly ConsistencyLevel[];
   readonly clientsPerLevel: number;
   readonly durationMs: number;
   /** Goes on for longer while this is false, on a slow machine; at most {@link EXTRA_TIME_MS}. */
@@ -78,7 +74,7 @@ const isPerformed = (value: unknown): value is Performed[] =>
   value.every((entry: unknown) => typeof entry === 'object' && entry !== null && 'seen' in entry);
 
 /** Every call once, whichever sinks tell of it. */
-function performedOf(answer: InvocationAnswer): readonly Performed[] {
+function performedOf(answer: InvocationResult): readonly Performed[] {
   const results = answer.results === undefined ? [answer.result] : Object.values(answer.results);
   const calls = results.flatMap((result) => {
     if (!isPerformed(result)) throw new Error(`No record: ${JSON.stringify(answer)}`);
@@ -89,13 +85,13 @@ function performedOf(answer: InvocationAnswer): readonly Performed[] {
 
 class RecordingClient {
   readonly #name: string;
-  readonly #api: ApiClient;
-  readonly #level: Level;
+  readonly #api: ApiDriver;
+  readonly #level: ConsistencyLevel;
   #count = 0;
   #previous: { readonly label: string; readonly session: string } | undefined;
   readonly asked: Asked[] = [];
 
-  constructor(name: string, api: ApiClient, level: Level) {
+  constructor(name: string, api: ApiDriver, level: ConsistencyLevel) {
     this.#name = name;
     this.#api = api;
     this.#level = level;
@@ -134,8 +130,8 @@ class RecordingClient {
     );
     const untilMs = performance.now() + RETRY_TIMEOUT_MS;
     for (let requests = 1; ; requests += 1) {
-      const answer = await this.#api
-        .send<InvocationAnswer | Problem>(
+      const answer = await this.#api.http
+        .send<InvocationResult | Problem>(
           'POST',
           `/api/v1/dags/${shape}/invocations`,
           { arguments: args, consistency: this.#level, session, timeoutMs: 10_000 },
@@ -157,7 +153,7 @@ class RecordingClient {
 }
 
 /** True when there was something to strike. */
-async function strike(server: ServerProcess, api: ApiClient, fault: Fault): Promise<boolean> {
+async function strike(server: ServerProcess, api: ApiDriver, fault: Fault): Promise<boolean> {
   if (fault === 'everything killed') {
     await server.killEverything();
     await server.start();
@@ -171,13 +167,13 @@ async function strike(server: ServerProcess, api: ApiClient, fault: Fault): Prom
     process.kill(worker.pid, 'SIGSTOP');
     await delay(PAUSE_MS);
     process.kill(worker.pid, 'SIGCONT');
-  } else await api.send('POST', `/api/v1/cluster/workers/${worker.id}/kill`);
+  } else await api.http.send('POST', `/api/v1/cluster/workers/${worker.id}/kill`);
   return true;
 }
 
 /** The server may be used by nobody else. */
 export async function recordRun(server: ServerProcess, options: RunOptions): Promise<RecordedRun> {
-  const api = new ApiClient(server.url);
+  const api = new ApiDriver(server.url);
   await api.putFunction(PERFORM, performSource);
   for (const [name, dag] of Object.entries(shapes)) await api.putDag(name, dag);
   const clients = options.levels.flatMap((level) =>
@@ -216,17 +212,20 @@ const isStored = (value: unknown): value is Stored =>
   typeof value === 'object' && value !== null && 'write' in value && 'by' in value;
 
 /** Storage as the API shows it, and every cache by functions that happened to run beside it. */
-async function lookAtRest(api: ApiClient, levels: readonly Level[]): Promise<readonly AtRest[]> {
+async function lookAtRest(
+  api: ApiDriver,
+  levels: readonly ConsistencyLevel[],
+): Promise<readonly AtRest[]> {
   const registers = new Map<string, readonly Stored[]>();
   const deleted = new Set<string>();
   const counters = new Map<string, number | null>();
   for (const level of levels) {
     for (const key of registersOf(level)) {
-      const { status, body } = await api.get<KeyDetail>(keyPath(key));
+      const { status, body } = await api.http.get<KeyDetail>(keyPath(key));
       if (status === 404) deleted.add(key);
       else registers.set(key, body.siblings.map(({ value }) => value).filter(isStored));
     }
-    const { value } = await api.key(counterOf(level));
+    const value = (await api.findKey(counterOf(level)))?.value;
     counters.set(counterOf(level), typeof value === 'number' ? value : null);
   }
   const storage: AtRest = { place: 'storage', registers, deleted, counters };
@@ -242,8 +241,8 @@ async function lookAtRest(api: ApiClient, levels: readonly Level[]): Promise<rea
 }
 
 async function lookThroughACache(
-  api: ApiClient,
-  levels: readonly Level[],
+  api: ApiDriver,
+  levels: readonly ConsistencyLevel[],
 ): Promise<readonly AtRest[]> {
   const plan = levels.flatMap((level): readonly Action[] => [
     ...registersOf(level).map((key): Action => ({ do: 'siblings', key })),
@@ -252,7 +251,7 @@ async function lookThroughACache(
   const args = Object.fromEntries(
     (shapes['fan-out']?.nodes ?? []).map(({ id }) => [id, { node: id, plan }]),
   );
-  const { status, body } = await api.invokeDag('fan-out', args, {
+  const { status, body } = await api.http.invokeDag('fan-out', args, {
     consistency: 'lww',
     trace: 'full',
   });

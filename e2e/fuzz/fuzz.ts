@@ -7,7 +7,7 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 import { createGunzip } from 'node:zlib';
-import { ApiClient } from '../api-client.ts';
+import { ApiDriver } from '../api-driver.ts';
 import { unpack } from '../contract/msgpack.ts';
 import { publishedOperations, type Operation } from '../published-api.ts';
 import { isAlive, type ServerProcess } from '../server-process.ts';
@@ -88,7 +88,7 @@ const weightOf = ({ path, requestBody, parameters = [] }: Operation): number =>
 class FuzzRun {
   readonly report: FuzzReport = { statuses: new Map(), unreached: new Set(), longestWaitMs: 0 };
   readonly #server: ServerProcess;
-  readonly #api: ApiClient;
+  readonly #api: ApiDriver;
   readonly #valid: ValidRequests;
   readonly #onFinding: FuzzOptions['onFinding'];
   /** The last two: what a request leaves behind may come to light during the next. */
@@ -97,7 +97,7 @@ class FuzzRun {
 
   constructor(server: ServerProcess, onFinding: FuzzOptions['onFinding']) {
     this.#server = server;
-    this.#api = new ApiClient(server.url);
+    this.#api = new ApiDriver(server.url);
     this.#valid = new ValidRequests(this.#api);
     this.#onFinding = onFinding;
   }
@@ -150,7 +150,7 @@ class FuzzRun {
   }
 
   async #countCrashes(told: string): Promise<void> {
-    const { body } = await this.#api.get<string>('/metrics');
+    const { body } = await this.#api.http.get<string>('/metrics');
     const crashes = Number(
       /^stormglass_worker_crashes_total (?<count>\d+)/mu.exec(body)?.groups?.['count'],
     );

@@ -1,7 +1,8 @@
 /**
  * What the fuzzer begins with: for each operation a request that succeeds, and what has to exist for it.
  */
-import type { ApiClient } from '../api-client.ts';
+import type { DagBody } from '@stormglass/client';
+import type { ApiDriver } from '../api-driver.ts';
 import type { Operation } from '../published-api.ts';
 
 const source = `export default async (x, cloud) => {
@@ -20,7 +21,7 @@ const dag = {
   consistency: 'causal',
   timeoutMs: 60_000,
   layout: { a: { x: 0, y: 0 } },
-} as const;
+} satisfies DagBody;
 
 export interface ValidRequest {
   readonly params: Readonly<Record<string, string>>;
@@ -28,11 +29,11 @@ export interface ValidRequest {
 }
 
 export class ValidRequests {
-  readonly #api: ApiClient;
+  readonly #api: ApiDriver;
   #count = 0;
   #session = '';
 
-  constructor(api: ApiClient) {
+  constructor(api: ApiDriver) {
     this.#api = api;
   }
 
@@ -41,7 +42,7 @@ export class ValidRequests {
     await this.#api.putDag('used', dag);
     this.#session = (
       await this.#api.invokeFunction('used', { x: 1 }, { consistency: 'causal' })
-    ).body.session;
+    ).session;
   }
 
   /** Throws for an operation that takes a body and is not known here, so that no new route is left out. */
@@ -61,7 +62,8 @@ export class ValidRequests {
     if (method === 'GET' || !path.includes('/workers')) return;
     const { workers } = await this.#api.cluster();
     const surplus = workers.filter(({ state }) => state !== 'draining').slice(2);
-    for (const { id } of surplus) await this.#api.send('DELETE', `/api/v1/cluster/workers/${id}`);
+    for (const { id } of surplus)
+      await this.#api.http.send('DELETE', `/api/v1/cluster/workers/${id}`);
   }
 
   #bodies(isFailing: boolean): Readonly<Record<string, object>> {
@@ -102,24 +104,30 @@ export class ValidRequests {
     if (!path.includes('{')) return {};
     switch (collection) {
       case 'keys':
-        if (method !== 'GET' || isFailing || (await api.get('/api/v1/keys/kept')).status !== 200)
+        if (
+          method !== 'GET' ||
+          isFailing ||
+          (await api.http.get('/api/v1/keys/kept')).status !== 200
+        )
           await api.putKey('kept', 1);
         return { key: 'kept' };
       case 'invocations': {
         const run = isFailing
-          ? api.invokeFunction('used', { x: 'throw' })
-          : api.invokeDag('used', { a: { x: 1 } });
+          ? api.http.invokeFunction('used', { x: 'throw' })
+          : api.http.invokeDag('used', { a: { x: 1 } });
         return { id: (await run).body.invocation };
       }
       case 'cluster':
-        return { id: (await api.send<{ id: string }>('POST', '/api/v1/cluster/workers')).body.id };
+        return {
+          id: (await api.http.send<{ id: string }>('POST', '/api/v1/cluster/workers')).body.id,
+        };
       case 'examples':
         return { id: 'composition' };
       default:
         if (method === 'GET' || method === 'POST') return { name: 'used', version: '1' };
         await (collection === 'dags'
-          ? api.putDag('changed', dag)
-          : api.putFunction('changed', source));
+          ? api.http.putDag('changed', dag)
+          : api.http.putFunction('changed', source));
         return { name: 'changed' };
     }
   }

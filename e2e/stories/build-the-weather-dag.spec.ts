@@ -39,7 +39,7 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions'
   studio,
   api,
 }) => {
-  await api.send('POST', '/api/v1/examples/weather/install');
+  await api.installExample('weather');
   await studio.open();
   await studio.startEmpty();
   await studio.renameDag('my-weather');
@@ -90,14 +90,14 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions'
 });
 
 test('what was drawn is on the server as it was drawn', async ({ studio, api }) => {
-  await api.send('POST', '/api/v1/examples/weather/install');
+  await api.installExample('weather');
   await studio.open();
   await studio.startEmpty();
   await studio.renameDag('drawn');
   await drawWeather(studio);
   await studio.save();
   await studio.expectSaved();
-  const saved = (await api.get('/api/v1/dags/drawn')).body;
+  const saved = (await api.http.get('/api/v1/dags/drawn')).body;
   expect(saved).toMatchObject({ sources: ['loadWeather'], sinks: ['rankMonths'] });
   const edges = saved['edges'] as readonly unknown[];
   expect(edges).toHaveLength(6);
@@ -117,7 +117,7 @@ test('with the stream cut nothing lights up; when it is back, everything is ther
   await studio.expectConnection('reconnecting');
 
   // Somebody else runs what is on the screen.
-  const ran = await api.invokeDag('weather', { load: { city: 'seattle' } });
+  const ran = await api.http.invokeDag('weather', { load: { city: 'seattle' } });
   expect(ran.status).toBe(200);
   await studio.expectConnection('reconnecting');
   await studio.expectNoMarks();

@@ -41,7 +41,7 @@ test('nodes are duplicated, cut, and pasted into another DAG', async ({
   await studio.expectLinks(1);
   await studio.save();
   await studio.expectSaved();
-  const saved = await api.get<{ edges: unknown }>(`/api/v1/dags/${other}`);
+  const saved = await api.http.get<{ edges: unknown }>(`/api/v1/dags/${other}`);
   expect(saved.body.edges).toEqual([{ from: 'a', to: 'b2', parameter: 'x' }]);
 
   // Text that is marked is copied as text.
@@ -118,7 +118,7 @@ test('several nodes are selected with a box, and a double click adds where it is
 });
 
 test('an example that is opened by its address has its arguments', async ({ api, studio }) => {
-  await api.send('POST', '/api/v1/examples/composition/install');
+  await api.installExample('composition');
   await studio.openDag('composition');
   await studio.run();
   await studio.expectSucceeded('increment', 'square');

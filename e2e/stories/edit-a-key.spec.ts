@@ -2,13 +2,13 @@
  * A key is created, found, edited and deleted with the keyboard, and keeps its past.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { keyPath } from '../api-client.ts';
+import { keyPath } from '../raw-http.ts';
 import { coldTest as test, expect } from '../studio-fixture.ts';
 
 const KEY = 'Größe/100% %2F?#<b>🌧/history';
 
 test('whatever characters it has', async ({ api, page, studio }) => {
-  await api.send('POST', '/api/v1/examples/timeline/install', {});
+  await api.installExample('timeline');
   const now = page.getByRole('region', { name: 'Value now' });
   const save = async (text: string) => {
     await page.getByLabel('Value, as JSON').fill(text);
@@ -56,7 +56,7 @@ test('whatever characters it has', async ({ api, page, studio }) => {
   await studio.expectSideBySide('huge', 'large');
   await studio.answer('Delete key anyway');
   await expect(now).toContainText('absent');
-  expect((await api.get(keyPath(KEY))).body).not.toHaveProperty('value');
+  expect((await api.http.get(keyPath(KEY))).body).not.toHaveProperty('value');
   await expect(page.getByTestId('key-version')).toHaveText([
     /deleted/u,
     /huge/u,

@@ -41,7 +41,7 @@ test('the second to save a function sees both, also on Run after a reload', asyn
   await studio.reload();
   await studio.pressRun();
   await studio.expectSideBySide('theirs', 'mine');
-  expect((await api.get(`/api/v1/functions/${saved.one}`)).body).toMatchObject({
+  expect((await api.http.get(`/api/v1/functions/${saved.one}`)).body).toMatchObject({
     source: returning('theirs'),
   });
   await other.typeSource(returning('late'));
@@ -142,7 +142,7 @@ test('a DAG that was deleted elsewhere comes back only when asked to', async ({
 }) => {
   await studio.openDag(saved.dag);
   await studio.renameNode('a', 'mine');
-  await api.send('DELETE', `/api/v1/dags/${saved.dag}`);
+  await api.http.send('DELETE', `/api/v1/dags/${saved.dag}`);
   await studio.pressRun();
   await expect(page.getByRole('dialog')).toContainText('has deleted');
   await studio.answer('Keep mine');

@@ -2,7 +2,8 @@
  * From "user 7 got a stale value at 10:42" to the read, its writer, and who else got that version.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { keyPath, type ApiClient } from '../api-client.ts';
+import type { ApiDriver } from '../api-driver.ts';
+import { keyPath } from '../raw-http.ts';
 import { coldTest as test, expect } from '../studio-fixture.ts';
 
 const timeZone = 'Asia/Kolkata';
@@ -18,14 +19,14 @@ const QUOTE = `export default async (cloud, user, slow = false) => {
   return { price: await cloud.get('price') }
 }`;
 
-async function openShop(api: ApiClient) {
+async function openShop(api: ApiDriver) {
   await api.putFunction('quote', QUOTE);
   await api.putFunction('setPrice', `export default (cloud, price) => cloud.put('price', price)`);
   await api.putFunction('wake', `export default (cloud, id) => cloud.send(id, 'go')`);
   await api.putDag('checkout', { nodes: [{ id: 'quote', function: 'quote' }], edges: [] });
 }
 
-async function checkOut(api: ApiClient, first: number, count: number) {
+async function checkOut(api: ApiDriver, first: number, count: number) {
   for (let user = first; user < first + count; user++)
     await api.invokeDag('checkout', { quote: { user } });
 }
@@ -35,19 +36,19 @@ test('among 400 runs, from the start page', async ({ api, page, studio }) => {
   await openShop(api);
   await api.invokeFunction('setPrice', { price: 10 });
   await checkOut(api, 100, 200);
-  const writer = (await api.invokeFunction('setPrice', { price: 12 })).body.invocation;
+  const writer = (await api.invokeFunction('setPrice', { price: 12 })).invocation;
   await checkOut(api, 1, 3);
   const reader = await api.startDag(
     'checkout',
     { quote: { user: 7, slow: true } },
     { consistency: 'repeatable-read' },
   );
-  await expect.poll(async () => (await api.get(keyPath('waiting'))).status).toBe(200);
+  await expect.poll(async () => (await api.http.get(keyPath('waiting'))).status).toBe(200);
   await api.invokeFunction('setPrice', { price: 15 });
   await api.invokeFunction('wake', { id: (await api.key('waiting')).value });
   await api.awaitInvocation(reader);
   await checkOut(api, 700, 200);
-  const { startedAt } = (await api.get<{ startedAt: string }>(`/api/v1/invocations/${reader}`))
+  const { startedAt } = (await api.http.get<{ startedAt: string }>(`/api/v1/invocations/${reader}`))
     .body;
 
   await studio.open();
@@ -100,7 +101,7 @@ test('the list pages, holds still, keeps a pin, and the palette finds runs', asy
   await page.goto('/runs');
   await expect(page.getByText('Nothing has run yet')).toBeVisible();
   await expectAccessible(page, 'no runs');
-  const { invocation } = (await api.invokeDag('checkout', { quote: { user: 'ann' } })).body;
+  const { invocation } = await api.invokeDag('checkout', { quote: { user: 'ann' } });
   const rows = page.getByRole('row', { name: 'checkout' });
   await studio.tabTo(`run-${invocation}`);
   await studio.press('Tab', 'Tab', 'Enter');

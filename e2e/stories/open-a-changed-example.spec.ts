@@ -5,7 +5,7 @@ import { expectAccessible } from '../accessibility.ts';
 import { coldTest as test, expect } from '../studio-fixture.ts';
 
 test('a changed DAG is copied, and changed data can be restored', async ({ page, studio, api }) => {
-  await api.send('POST', '/api/v1/examples/composition/install');
+  await api.installExample('composition');
   await api.putDag('composition', { nodes: [{ id: 'square', function: 'square' }], edges: [] });
   await studio.open();
   await studio.openExample('composition');

@@ -82,7 +82,7 @@ test('a run can be watched while it goes on', async ({ api, studio, unique }) =>
   // The start and the write are two events, and may come in two frames.
   await expect.poll(() => studio.writes('a')).toHaveLength(1);
   await studio.expectStatus('a', 'running');
-  const address = async () => (await api.key(`${key}-a`)).value;
+  const address = async () => (await api.findKey(`${key}-a`))?.value;
   await expect.poll(address).toBeDefined();
   await api.invokeFunction(wake, { id: await address() });
   await studio.expectSucceeded('a', 'b');

@@ -2,28 +2,20 @@
  * A run opens as it was, whatever has happened to the server, its DAG and its functions since.
  */
 import { expectAccessible } from '../accessibility.ts';
-import type { ApiClient, DagDetail } from '../api-client.ts';
+import { getDag, getFunction, listExamples, unwrap } from '@stormglass/client';
+import type { ApiDriver } from '../api-driver.ts';
 import { coldTest as test, expect } from '../studio-fixture.ts';
 
-interface Examples {
-  readonly examples: readonly {
-    readonly id: string;
-    readonly arguments: Parameters<ApiClient['invokeDag']>[1];
-  }[];
+async function runExample(api: ApiDriver, name: string) {
+  const examples = await unwrap(listExamples(api.client));
+  await api.installExample(name);
+  return await api.invokeDag(name, examples.find(({ id }) => id === name)?.arguments, {
+    consistency: 'causal',
+  });
 }
 
-async function runExample(api: ApiClient, name: string) {
-  const { examples } = (await api.get<Examples>('/api/v1/examples')).body;
-  await api.send('POST', `/api/v1/examples/${name}/install`, {});
-  return (
-    await api.invokeDag(name, examples.find(({ id }) => id === name)?.arguments, {
-      consistency: 'causal',
-    })
-  ).body;
-}
-
-async function editFunction(api: ApiClient, name: string) {
-  const { source } = (await api.get<{ source: string }>(`/api/v1/functions/${name}`)).body;
+async function editFunction(api: ApiDriver, name: string) {
+  const { source } = await unwrap(getFunction(api.client, name));
   await api.putFunction(name, `// Edited later.\n${source}`);
 }
 
@@ -32,18 +24,18 @@ test('after a crash, edits, a rename and a deletion', async ({ api, ownServer, p
   const weather = await runExample(api, 'weather');
   const timeline = await runExample(api, 'timeline');
   await expect
-    .poll(async () => (await api.get('/api/v1/invocations')).body)
+    .poll(async () => (await api.http.get('/api/v1/invocations')).body)
     .toMatchObject({ history: { runs: 2 } });
   await ownServer.killEverything();
   await ownServer.start();
   await editFunction(api, 'loadWeather');
   await editFunction(api, 'writePost');
-  const { nodes, edges } = (await api.get<DagDetail>('/api/v1/dags/weather')).body;
+  const { nodes, edges } = await unwrap(getDag(api.client, 'weather'));
   await api.putDag('weather', {
     nodes: nodes.filter(({ id }) => id !== 'rank'),
     edges: edges.filter(({ to }) => to !== 'rank'),
   });
-  await api.send('PATCH', '/api/v1/dags/weather', { name: 'climate' });
+  await api.http.send('PATCH', '/api/v1/dags/weather', { name: 'climate' });
 
   await studio.openDag(`weather/r/${weather.invocation}`);
   await expect(page).toHaveURL(`/d/climate/r/${weather.invocation}`);
@@ -71,7 +63,7 @@ test('after a crash, edits, a rename and a deletion', async ({ api, ownServer, p
 
   await studio.openDag(`timeline/r/${timeline.invocation}`);
   await expect(page.getByTestId('show-changes')).toHaveText('1 version behind: show changes');
-  await api.send('DELETE', '/api/v1/dags/timeline');
+  await api.http.send('DELETE', '/api/v1/dags/timeline');
   await studio.reload();
   await expect(page.getByRole('region', { name: 'This run' })).toContainText('deleted since');
   await studio.expectSucceeded('phone', 'compare');
@@ -90,7 +82,7 @@ test('a read leads to its writer across a restart', async ({ api, ownServer, pag
   await ownServer.start();
   await api.putFunction('look', `export default (cloud) => cloud.get('posts:ann')`);
   await api.putDag('reader', { nodes: [{ id: 'look', function: 'look' }], edges: [] });
-  await studio.openDag(`reader/r/${(await api.invokeDag('reader')).body.invocation}`);
+  await studio.openDag(`reader/r/${(await api.invokeDag('reader')).invocation}`);
   await page.getByRole('link', { name: 'Step through this run' }).click();
   await page.getByRole('button', { name: 'Next read' }).click();
   await page.getByRole('link', { name: 'Find who wrote it' }).first().click();
@@ -128,7 +120,7 @@ test('editing goes on under one’s own run, and an old run leaves the draft alo
 
 test('a function that failed alone shows the line of then', async ({ api, page, studio }) => {
   await api.putFunction('check', `export default (x) => { throw new Error('too early') }`);
-  await api.invokeFunction('check', { x: 1 });
+  await api.http.invokeFunction('check', { x: 1 });
   await api.putFunction('check', 'export default (x) => x');
   await api.invokeFunction('check', { x: 2 });
   await page.goto('/runs?status=failed');

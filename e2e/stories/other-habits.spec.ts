@@ -119,8 +119,11 @@ test('a move with the middle button does not paste, a pinch does not zoom the pa
 });
 
 test('what GET answered is taken back as it is', async ({ api, page, saved, studio, unique }) => {
-  const { body: dag } = await api.putDag(saved.dag, { ...graphOf(saved), consistency: 'causal' });
-  const { body: pair } = await api.get(`/api/v1/functions/${saved.pair}`);
+  const { body: dag } = await api.http.putDag(saved.dag, {
+    ...graphOf(saved),
+    consistency: 'causal',
+  });
+  const { body: pair } = await api.http.get(`/api/v1/functions/${saved.pair}`);
   const name = unique('copy');
   await studio.open();
   await studio.startEmpty();

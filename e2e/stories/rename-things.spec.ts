@@ -36,14 +36,16 @@ test('a DAG and a function, elsewhere, under unsaved changes', async ({
   const [dag, pair] = [unique('dag'), unique('pair')];
   await studio.renameNode('b', 'c');
   await studio.typeSource(`${PAIR_SOURCE}.reverse()`);
-  await api.send('PATCH', `/api/v1/dags/${saved.dag}`, { name: dag });
-  await api.send('PATCH', `/api/v1/functions/${saved.pair}`, { name: pair });
+  await api.http.send('PATCH', `/api/v1/dags/${saved.dag}`, { name: dag });
+  await api.http.send('PATCH', `/api/v1/functions/${saved.pair}`, { name: pair });
   await expect(page.getByTestId('dag-name')).toHaveText(dag);
   await expect(page).toHaveURL(`/d/${dag}`);
   await expect(page.getByTestId('node-c')).toContainText(pair);
   await studio.run();
   await studio.expectResult([42, 1]);
-  expect((await api.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({ name: pair });
+  expect((await api.http.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({
+    name: pair,
+  });
 
   // The former name is free for a new DAG.
   await studio.open();
@@ -83,12 +85,14 @@ test('parameters that another DAG uses, after asking', async ({
   await expect(page.getByRole('dialog')).toContainText(second);
   await expectAccessible(page, 'breaks');
   await studio.answer('Cancel');
-  expect((await api.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({ version: 1 });
+  expect((await api.http.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({
+    version: 1,
+  });
   await studio.saveFunction();
   await studio.answer('Save and update');
   await studio.expectFunctionSaved();
   for (const dag of [saved.dag, second])
-    await expect.poll(async () => (await api.invokeDag(dag)).status).toBe(200);
+    await expect.poll(async () => (await api.http.invokeDag(dag)).status).toBe(200);
 
   await page.goto(`/f/${saved.pair}/versions`);
   await page.getByTestId('restore-1').click();

@@ -46,7 +46,7 @@ async function signIn(page: Page, secret = TOKEN): Promise<void> {
 }
 
 test('a link asks who is there, and then leads where it pointed', async ({ page, studio, api }) => {
-  await api.send('POST', '/api/v1/examples/composition/install', {}, BEARER);
+  await api.http.send('POST', '/api/v1/examples/composition/install', {}, BEARER);
   await page.goto('/d/composition');
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
   await signIn(page, 'wrong');
@@ -71,7 +71,7 @@ test('a link asks who is there, and then leads where it pointed', async ({ page,
   await expect(page.getByLabel('Token')).toBeVisible();
   await page.reload();
   await Promise.all(
-    Array.from({ length: 200 }, () => api.send('POST', '/api/v1/sign-in', { secret: '' })),
+    Array.from({ length: 200 }, () => api.http.send('POST', '/api/v1/sign-in', { secret: '' })),
   );
   await signIn(page);
   const refusal = page.getByText(/Too many wrong codes just now. Try again in \d+ seconds/u);
@@ -103,10 +103,10 @@ test('a DAG page of a server in use costs at most 500 KB', async ({
   api,
   ownServer,
 }) => {
-  await api.send('POST', '/api/v1/examples/weather/install', {}, BEARER);
+  await api.http.send('POST', '/api/v1/examples/weather/install', {}, BEARER);
   const body = { arguments: { load: { city: 'seattle' } } };
   for (let runs = 0; runs < 100; runs += 1)
-    await api.send('POST', '/api/v1/dags/weather/invocations', body, BEARER);
+    await api.http.send('POST', '/api/v1/dags/weather/invocations', body, BEARER);
   let bytes = 0;
   const meter = createTcpServer((browser) => {
     const server = connect(ownServer.port, '127.0.0.1').on(

@@ -4,7 +4,8 @@
 import type { Page } from '@playwright/test';
 import { callAddress } from '@stormglass/core';
 import { expectAccessible } from '../accessibility.ts';
-import type { ApiClient, Level } from '../api-client.ts';
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { ApiDriver } from '../api-driver.ts';
 import type { StudioDriver } from '../studio-driver.ts';
 import { coldTest, expect, test } from '../studio-fixture.ts';
 
@@ -20,7 +21,7 @@ async function expectAfter(page: Page, key: string, text: string | RegExp): Prom
 async function stepIntoTimeline(
   page: Page,
   studio: StudioDriver,
-  level: Level = 'causal',
+  level: ConsistencyLevel = 'causal',
 ): Promise<void> {
   await studio.open();
   await studio.openExample('timeline');
@@ -32,7 +33,7 @@ async function stepIntoTimeline(
 }
 
 /** A run that reads a key, waits for mail, and reads it again. */
-async function startWaiting(api: ApiClient) {
+async function startWaiting(api: ApiDriver) {
   await api.putFunction('post', 'export default (cloud, price) => cloud.put("price", price)');
   await api.putFunction('wake', 'export default (cloud, to) => cloud.send(to, "go")');
   await api.putFunction(
@@ -167,7 +168,7 @@ coldTest(
     await page.goto(address);
     await expect(sentence(page)).toHaveText(/^quote reads price/u);
     const read = await lastRead();
-    await api.send('POST', `/api/v1/cluster/workers/${read?.worker}/kill`);
+    await api.http.send('POST', `/api/v1/cluster/workers/${read?.worker}/kill`);
     await expect
       .poll(async () => (await lastRead())?.attempt)
       .toBeGreaterThan(Number(read?.attempt));
@@ -219,7 +220,7 @@ test('a failed run opens where it failed, plays, and can be presented', async ({
 test('where there are no steps it says why', async ({ page, api, unique }) => {
   const name = unique('quiet');
   await api.putFunction(name, 'export default () => 1');
-  const { body } = await api.invokeFunction(name, {}, { trace: 'off' });
+  const { body } = await api.http.invokeFunction(name, {}, { trace: 'off' });
   for (const [path, words] of [
     [`/r/${body.invocation}`, 'no events of this run'],
     ['/r/unknown', 'does not have this run'],

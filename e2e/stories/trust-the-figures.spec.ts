@@ -18,14 +18,14 @@ test('many runs keep their order and hide no other DAG, whatever the clock of th
   const [quiet, busy] = [unique('quiet'), unique('busy')];
   await api.putFunction(busy, 'export default () => 1');
   for (const name of [quiet, busy]) await api.putDag(name, alone(busy));
-  await api.invokeDag(quiet);
+  await api.http.invokeDag(quiet);
   const ids: string[] = [];
-  while (ids.length < 60) ids.unshift((await api.invokeDag(busy)).body.invocation);
+  while (ids.length < 60) ids.unshift((await api.invokeDag(busy)).invocation);
   await page.clock.setSystemTime('2001-01-01');
   await studio.open();
   await expect(page.getByTestId(`dag-${quiet}`)).toContainText(DATE_AND_TIME);
   await api.putFunction(busy, 'export default () => { throw 1 }');
-  await api.invokeDag(quiet);
+  await api.http.invokeDag(quiet);
   await expect(page.getByTestId(`dag-${quiet}`)).toContainText('failed');
   await studio.openDag(busy);
   const rows = page.getByRole('region', { name: 'Runs of this DAG' }).getByRole('link');
@@ -53,7 +53,7 @@ test('a page that comes late shows how long a run has run', async ({
     .getByText(/running \d/u)
     .innerText();
   expect(text).toMatch(/running (?:[3-9]|\d\d)\.\d+ s/u);
-  await api.send('DELETE', `/api/v1/invocations/${id}`);
+  await api.http.send('DELETE', `/api/v1/invocations/${id}`);
 });
 
 test('a run has one duration, and a badge counts what it names', async ({
@@ -142,7 +142,7 @@ test('seven tabs wait for a run without a trace, and hold no request for it', as
     await tab.expectProvenance(/LIVE/u);
     tabs.push(tab);
   }
-  await api.send('DELETE', `/api/v1/invocations/${id}`);
+  await api.http.send('DELETE', `/api/v1/invocations/${id}`);
   for (const { page } of tabs)
     await expect(page.getByTestId('provenance')).toContainText('cancelled');
   expect(held).toEqual([]);

@@ -1,7 +1,8 @@
 /**
  * A viewer of the live stream: keeps every frame, and waits for the one it is asked about.
  */
-import type { Problem, StreamEvent } from './api-client.ts';
+import type { Problem } from '@stormglass/client';
+import type { StreamEvent } from './raw-http.ts';
 
 export interface Frame {
   readonly type: string;
@@ -13,7 +14,7 @@ export interface Frame {
 
 const WAIT_MS = 10_000;
 
-export class EventStream {
+export class RawStream {
   readonly frames: Frame[] = [];
   readonly #socket: WebSocket;
   readonly #listeners = new Set<() => void>();
@@ -27,9 +28,9 @@ export class EventStream {
   }
 
   /** Connects and waits until the server has said hello. */
-  static async open(serverUrl: string): Promise<EventStream> {
+  static async open(serverUrl: string): Promise<RawStream> {
     const socket = new WebSocket(`${serverUrl.replace('http', 'ws')}/api/v1/events`);
-    const stream = new EventStream(socket);
+    const stream = new RawStream(socket);
     await stream.until('hello', ({ frames }) => frames.some(({ type }) => type === 'hello'));
     return stream;
   }
@@ -56,7 +57,7 @@ export class EventStream {
   }
 
   /** Resolves when `isThere` holds, now or after a later frame. */
-  async until(what: string, isThere: (stream: EventStream) => boolean): Promise<void> {
+  async until(what: string, isThere: (stream: RawStream) => boolean): Promise<void> {
     if (isThere(this)) return;
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const check = (): void => {

@@ -1,0 +1,106 @@
+/** `@stormglass/client` against a real server. */
+import * as sdk from '@stormglass/client';
+import { expect, test } from '../contract-fixture.ts';
+import { publishedOperations } from '../published-api.ts';
+import { ServerProcess } from '../server-process.ts';
+
+const ADD = `export default (cloud) => cloud.merge('count', cloud.lattice.counter(1))`;
+
+async function callEveryRoute(client: sdk.Client, secret: string): Promise<void> {
+  await sdk.putFunction(client, 'f', { source: ADD }, { ifAbsent: true });
+  await sdk.previewFunction(client, 'f', { source: ADD });
+  await sdk.putDag(client, 'f', { nodes: [{ id: 'n', function: 'f' }] });
+  for (const route of [
+    sdk.getFunction,
+    sdk.getDag,
+    sdk.listFunctionVersions,
+    sdk.listDagVersions,
+    sdk.invokeFunction,
+    sdk.startFunction,
+    sdk.startDag,
+  ])
+    await route(client, 'f');
+  for (const route of [sdk.getFunctionVersion, sdk.getDagVersion]) await route(client, 'f', 1);
+
+  const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));
+  await sdk.pinInvocation(client, invocation, true);
+  for (const route of [sdk.getInvocation, sdk.getTrace, sdk.getProgram, sdk.cancelInvocation])
+    await route(client, invocation);
+  for (const route of [sdk.renameDag, sdk.renameFunction]) await route(client, 'f', 'g');
+  for (const route of [sdk.deleteDag, sdk.deleteFunction]) await route(client, 'g');
+
+  await sdk.putKey(client, 'a/b', 1);
+  for (const route of [sdk.getKey, sdk.getKeyHistory, sdk.deleteKey]) await route(client, 'a/b');
+  await sdk.installExample(client, 'composition');
+  await sdk.signIn(client, { secret });
+  for (const route of [
+    sdk.listFunctions,
+    sdk.listDags,
+    sdk.listInvocations,
+    sdk.listKeys,
+    sdk.listExamples,
+    sdk.getCluster,
+    sdk.getHealth,
+    sdk.getReadiness,
+    sdk.getMetrics,
+    sdk.getPerson,
+    sdk.signOut,
+    sdk.dropDamagedRecords,
+    sdk.addWorker,
+  ])
+    await route(client);
+  await sdk.drainWorker(client, 'w1');
+  await sdk.killWorker(client, 'w2');
+}
+
+test('with a token the client reaches every published operation and the stream', async () => {
+  const token = 'correct-horse-battery';
+  const server = await ServerProcess.start({ env: { STORMGLASS_TOKEN: token } });
+  const stream = new sdk.LiveStream({ url: server.url, token });
+  try {
+    stream.open();
+    await expect.poll(() => stream.connection.getState().status).toBe('live');
+    const client = sdk.createClient({ url: server.url, token });
+    const called = ['GET /api/v1/events'];
+    const recording: sdk.Client = {
+      async request(method, path, request) {
+        called.push(`${method} ${path.split('?')[0]}`);
+        const result = await client.request(method, path, request);
+        expect(result, `${method} ${path}`).not.toHaveProperty('problem');
+        return result;
+      },
+    };
+    await callEveryRoute(recording, token);
+    for (const { method, path } of await publishedOperations(server.url, {
+      authorization: `Bearer ${token}`,
+    })) {
+      const pattern = `^${method} ${path.replaceAll(/\{\w+\}/gu, '[^/]+')}$`;
+      expect.soft(called).toContainEqual(expect.stringMatching(pattern));
+    }
+  } finally {
+    stream.close();
+    await server.dispose();
+  }
+});
+
+test('an invocation whose response is lost in a crash is retried and takes effect once', async ({
+  ownServer,
+}) => {
+  const client = sdk.createClient({ url: ownServer.url });
+  await sdk.unwrap(sdk.putFunction(client, 'add', { source: ADD }));
+  let hasCrashed = false;
+  const crashingOnce: sdk.Client = {
+    async request(method, path, request) {
+      const result = await client.request(method, path, request);
+      if (hasCrashed) return result;
+      hasCrashed = true;
+      expect(result.ok).toBe(true);
+      await ownServer.killEverything();
+      const unreachable = await client.request(method, path, request);
+      await ownServer.start();
+      return unreachable;
+    },
+  };
+  await sdk.unwrap(sdk.invokeFunction(sdk.withRetries(crashingOnce), 'add'));
+  expect(await sdk.unwrap(sdk.getKey(client, 'count'))).toMatchObject({ value: 1 });
+});
