@@ -45,8 +45,11 @@ export function playwrightCounts({ stats }, code) {
 }
 
 /**
+ * A runner that left no report counts as one failure.
+ *
+ * @template Report
  * @param {string} path
- * @param {(report: any, code: number) => Counts} read
+ * @param {(report: Report, code: number) => Counts} read
  * @param {number} code
  * @returns {Counts}
  */

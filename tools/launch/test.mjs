@@ -1,20 +1,35 @@
 // `npm test`: every check there is, each under its own heading. A failing stage does not hide the others.
 // `npm test -- lint unit` runs only the stages named.
-import { mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { endingSignal, endTogether, exitCode, startProcess } from './child-process.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { secondsSince } from './progress.mjs';
+import { playwrightTimings, slowestLines, vitestTimings } from './slowest.mjs';
 import { playwrightCounts, readCounts, vitestCounts } from './test-counts.mjs';
 import { ensureToolchain, pnpmPath, projectRoot, toolchainEnvironment } from './toolchain.mjs';
 import { ensureInstalled } from './workspace.mjs';
 
 /** @typedef {import('./test-counts.mjs').Counts} Counts */
 /** @typedef {{ name: string, heading: string, run: () => Promise<Counts> }} Stage */
+/** @typedef {import('./slowest.mjs').Timing} Timing */
 
 const reports = join(projectRoot, '.cache/test');
 const passed = { passed: 0, failed: 0, skipped: 0 };
 const failed = { passed: 0, failed: 1, skipped: 0 };
+/** @type {Timing[]} */
+const stageTimings = [];
+/** @type {Timing[]} */
+const fileTimings = [];
+
+/**
+ * @template Report
+ * @param {string} path
+ * @param {(report: Report) => Timing[]} timingsOf
+ */
+function recordFileTimings(path, timingsOf) {
+  if (existsSync(path)) fileTimings.push(...timingsOf(JSON.parse(readFileSync(path, 'utf8'))));
+}
 
 /**
  * @param {string} command
@@ -56,6 +71,7 @@ async function runVitest(name, projects, env) {
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
   const where = env === undefined ? {} : { env };
   const code = await run(tool('vitest'), ['run', ...selected, ...reporters], where);
+  recordFileTimings(report, vitestTimings);
   return readCounts(report, vitestCounts, code);
 }
 
@@ -101,6 +117,7 @@ const stories = inChromium('e2e', 'Stories in a browser', async (env) => {
     ['test', '--reporter=list,json'],
     { cwd: join(projectRoot, 'e2e'), env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: report } },
   );
+  recordFileTimings(report, playwrightTimings);
   return readCounts(report, playwrightCounts, code);
 });
 
@@ -118,13 +135,14 @@ const stages = [
     'functions',
     'node',
     'contract',
+    'client',
     'server',
     'studio',
   ]),
   pages,
   check('studio', 'Build of the studio', pnpmPath, ['--filter', '@stormglass/studio', 'build']),
   stories,
-  vitest('install', 'The package, packed and installed', ['install']),
+  vitest('install', 'The packages, packed and installed', ['install']),
 ];
 
 /** @param {readonly string[]} names */
@@ -161,8 +179,14 @@ for (const { name, heading, run: runStage } of chosen) {
   const line = `${verdict.padEnd(6)}  ${heading}, ${secondsSince(stageStartedMs)}`;
   console.log(`== ${line}`);
   summary.push(line);
+  stageTimings.push({ name, durationMs: performance.now() - stageStartedMs });
 }
 console.log(`\n${summary.join('\n')}\nall of it in ${secondsSince(startedMs)}`);
+const slowest = [
+  ...slowestLines('Slowest stages', stageTimings, 3),
+  ...slowestLines('Slowest test files', fileTimings, 10),
+];
+console.log(`${slowest.join('\n')}\n`);
 if (total.skipped > 0) console.log(`${total.skipped} tests were skipped`);
 process.exitCode = total.failed === 0 ? 0 : 1;
 console.log(`tests: ${total.passed} passed, ${total.failed} failed`);
