@@ -318,7 +318,7 @@ const toolZones: readonly Zone[] = [
     name: 'tools',
     pattern: /^tools\/(?!launch\/)/u,
     own: [/^tools\//u],
-    outside: ['node:', 'oxc-parser', 'undici', 'ws', 'fastify', 'ioredis', 'bullmq'],
+    outside: ['node:', 'oxc-parser', 'undici', 'ws', 'fastify', 'ioredis', 'bullmq', 'vite'],
   },
   {
     name: 'root configuration',
