@@ -1,5 +1,5 @@
 /**
- * What axe finds on a page.
+ * Accessibility checks with axe.
  */
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
@@ -8,8 +8,8 @@ const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
 export async function expectAccessible(page: Page, where: string): Promise<void> {
   const { violations } = await new AxeBuilder({ page }).withTags(WCAG).analyze();
-  // A mark on a node is as large as the zoom makes it; the Reads tab offers the same at full size,
-  // as 2.5.8 allows.
+  // A chip's size depends on the zoom. WCAG 2.5.8 allows that, because the Reads tab has the same
+  // controls at full size.
   const isMark = (rule: string, html: string): boolean =>
     rule === 'target-size' && /data-testid="(?:read|write)-chip"/u.test(html);
   const faults = violations.flatMap(({ id, nodes }) =>

@@ -1,6 +1,6 @@
 /**
- * For tests of the contract: one running server for the tests of a Playwright worker, a client of
- * it, and names that no other test uses. Tests that end the server start one of their own.
+ * Fixtures of the contract tests: one server per Playwright worker, a driver for it, and unique names.
+ * Tests that stop or kill a server use `ownServer`.
  */
 import { test as base } from '@playwright/test';
 import { ApiDriver } from './api-driver.ts';
@@ -8,8 +8,8 @@ import { ServerProcess } from './server-process.ts';
 
 export interface PerTest {
   readonly api: ApiDriver;
-  /** A name with this beginning that nothing else in the cluster has. */
-  readonly unique: (beginning: string) => string;
+  /** Makes a name with this prefix that no other test on the server uses. */
+  readonly unique: (prefix: string) => string;
   /** A server that this test may end and start again. */
   readonly ownServer: ServerProcess;
 }
@@ -35,9 +35,9 @@ export const test = base.extend<PerTest, PerWorker>({
   },
   // oxlint-disable-next-line no-empty-pattern -- as above
   unique: async ({}, use) => {
-    await use((beginning) => {
+    await use((prefix) => {
       named += 1;
-      return `${beginning}_${named}`;
+      return `${prefix}_${named}`;
     });
   },
   // oxlint-disable-next-line no-empty-pattern -- as above

@@ -1,10 +1,10 @@
 /**
- * What a failing disk does to the files of a data folder.
+ * Simulates disk corruption in a data folder.
  */
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Flips a bit wherever the stores have this text, or so many bytes after its start. */
+/** Flips a bit `offset` bytes after the start of each occurrence of `text` in the stores. */
 export function flipBit(dataDir: string, text: string, offset = 0): void {
   let flips = 0;
   for (const file of globSync(join(dataDir, '**/data.mdb'))) {

@@ -9,8 +9,8 @@ import { defineConfig } from '@playwright/test';
 const SYSTEM_CHROMIUM = '/usr/bin/chromium';
 
 function chromiumPath(): string | undefined {
-  const given = process.env['STORMGLASS_CHROMIUM'];
-  if (given !== undefined && given !== '') return given;
+  const configured = process.env['STORMGLASS_CHROMIUM'];
+  if (configured !== undefined && configured !== '') return configured;
   return existsSync(SYSTEM_CHROMIUM) ? SYSTEM_CHROMIUM : undefined;
 }
 

@@ -15,7 +15,7 @@ export interface Operation extends Published {
   readonly method: string;
   readonly path: string;
   /** Why an answer does not fit the document; `undefined` where it does. */
-  readonly misfit: (status: number, mediaType: string, body: unknown) => string | undefined;
+  readonly schemaError: (status: number, mediaType: string, body: unknown) => string | undefined;
 }
 
 const pointerTo = (...steps: readonly string[]): string =>
@@ -33,7 +33,7 @@ export async function publishedOperations(
     ...published,
     method: method.toUpperCase(),
     path,
-    misfit: (status, mediaType, body) => {
+    schemaError: (status, mediaType, body) => {
       const name = status in published.responses ? String(status) : 'default';
       if (published.responses[name]?.content?.[mediaType] === undefined) {
         return `${status} as ${mediaType} is not in the document`;

@@ -1,5 +1,6 @@
 /**
- * A viewer of the live stream: keeps every frame, and waits for the one it is asked about.
+ * A plain WebSocket for tests of the stream's protocol. Unlike the client's `LiveStream` it sends any
+ * text, and records every frame without validating or deduplicating.
  */
 import type { Problem } from '@stormglass/client';
 import type { StreamEvent } from './raw-http.ts';

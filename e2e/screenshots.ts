@@ -34,7 +34,7 @@ async function take(page: Page, name: string, scheme: Scheme): Promise<void> {
   await page.screenshot({ path: `${IMAGES}${name}-${scheme}.png`, animations: 'disabled' });
 }
 
-/** The weather DAG with one branch that takes its time. */
+/** Registers a copy of the weather DAG with one slow branch. */
 async function installWatched(api: ApiDriver): Promise<void> {
   const { source } = await unwrap(getFunction(api.client, 'summariseWarmth'));
   const slow = source.replace(

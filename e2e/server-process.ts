@@ -1,7 +1,6 @@
 /**
- * The server as `npm start` runs it: a process of its own with its workers, on a free port, over a
- * data folder that outlives it. It can be stopped, killed, and started again on what it left
- * behind.
+ * Runs the server as a child process, on a free port and a temporary data folder. Tests can stop or kill
+ * the server, and restart it on the same data.
  */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -44,10 +43,7 @@ export async function waitUntil(
   }
 }
 
-/**
- * What follows the command in /proc/<pid>/stat: state, parent. Absent where there is no such
- * process, or no /proc.
- */
+/** The state and parent from `/proc/<pid>/stat`; `undefined` without such a process or without `/proc`. */
 function processState(
   pid: number,
 ): { readonly state: string; readonly parent: number } | undefined {
@@ -60,7 +56,7 @@ function processState(
   }
 }
 
-/** A process that ended and was not waited for by its parent has ended all the same. */
+/** A zombie counts as dead. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
@@ -71,7 +67,7 @@ export function isAlive(pid: number): boolean {
   return state !== 'Z' && state !== 'X';
 }
 
-/** One that is gone already, because its parent went first, is fine. */
+/** Ignores a process that has already exited. */
 function kill(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
@@ -105,10 +101,10 @@ interface ServerOptions {
   readonly dataArchive?: string | undefined;
 }
 
-/** For one start. */
+/** Options that apply to a single start. */
 interface StartOptions {
   readonly env?: ServerOptions['env'];
-  /** A command that becomes the server, such as `prlimit` with its options. */
+  /** A command that execs the server, such as `prlimit` with its options. */
   readonly wrapper?: readonly string[];
 }
 
@@ -151,7 +147,7 @@ export class ServerProcess {
     return this.#dataDir;
   }
 
-  /** What it has printed so far. */
+  /** The tail of the server's stdout and stderr. */
   get output(): string {
     return this.#output;
   }
@@ -161,7 +157,7 @@ export class ServerProcess {
     return [this.pid, ...descendantsOf(this.pid)];
   }
 
-  /** Starts it (again) on the same port and data, and waits until it takes work. */
+  /** Starts or restarts the server on the same port and data. Resolves when it is ready. */
   async start({ env, wrapper = [] }: StartOptions = {}): Promise<void> {
     const [command = '', ...rest] = [...wrapper, ...this.#command];
     const child = spawn(command, rest, {
@@ -205,7 +201,7 @@ export class ServerProcess {
     await this.#waitForEnd(pids);
   }
 
-  /** Asks it to end, as Ctrl-C does; resolves when it and its workers are gone. */
+  /** Sends SIGTERM. Resolves when the server and its workers have exited. */
   async stop(): Promise<void> {
     if (this.#child?.exitCode !== null || this.#child.signalCode !== null) return;
     const pids = this.processes();
@@ -218,7 +214,7 @@ export class ServerProcess {
     }
   }
 
-  /** Stops it for good, and removes its data. */
+  /** Stops the server and removes its data. */
   async dispose(): Promise<void> {
     try {
       await this.stop();

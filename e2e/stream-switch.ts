@@ -1,6 +1,6 @@
 /**
- * The wire of the live stream between page and server, with a switch: what a network does to it in
- * the wild. While it is off no frame gets through, and the page cannot connect again.
+ * A proxy for the page's live stream that simulates a network outage. While it is off, no frame passes
+ * and reconnections fail.
  */
 import type { Page, WebSocketRoute } from '@playwright/test';
 
@@ -21,9 +21,9 @@ export class StreamSwitch {
   /** Cuts every connection, and refuses new ones until it is on again. */
   async turnOff(): Promise<void> {
     this.#isOn = false;
-    const cut = [...this.#open].map((route) => route.close({ code: CLOSED_BY_NETWORK }));
+    const closing = [...this.#open].map((route) => route.close({ code: CLOSED_BY_NETWORK }));
     this.#open.clear();
-    await Promise.all(cut);
+    await Promise.all(closing);
   }
 
   turnOn(): void {

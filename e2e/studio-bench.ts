@@ -1,6 +1,6 @@
 /**
- * How smooth the studio is: `node e2e/studio-bench.ts [step|editor]`, after the studio is built. Frames
- * depend on what else the machine does; the CPU time of the page's thread hardly does.
+ * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor]`, after the studio is built.
+ * The page's CPU time depends less on the machine's load than the frame rate does.
  */
 import type { Page } from '@playwright/test';
 import { ApiDriver } from './api-driver.ts';

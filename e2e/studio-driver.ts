@@ -1,6 +1,5 @@
 /**
- * What a person does in the studio and sees there, as verbs. Stories use nothing else of the page,
- * so how it is built is known here only.
+ * The page object of the studio: the actions and assertions that stories share.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ConsistencyLevel } from '@stormglass/core';
@@ -43,7 +42,7 @@ export class StudioDriver {
     this.page = page;
   }
 
-  // Getting somewhere
+  // Navigation
 
   async open(): Promise<void> {
     await this.page.goto('/');
@@ -109,7 +108,7 @@ export class StudioDriver {
     await expect(this.#edges()).toHaveCount(before + 1);
   }
 
-  /** Draws as far as the parameter, and holds the button down there. */
+  /** Drags a link to the parameter without releasing the button. */
   async holdLink(from: string, to: string, parameter: string): Promise<void> {
     const start = await center(this.page.getByTestId(`port-${from}-result`));
     const end = await center(this.page.getByTestId(`port-${to}-${parameter}`));
@@ -233,7 +232,7 @@ export class StudioDriver {
     await expect(this.page.getByTestId('save-function')).toHaveText(/^Saved/u);
   }
 
-  /** The place is said in words, and marked at the line in the text. */
+  /** Expects the line and column in the message, and a marker at that line. */
   async expectSourceProblem(place: {
     readonly line: number;
     readonly column: number;
@@ -287,7 +286,7 @@ export class StudioDriver {
     await this.page.getByTestId('run').click();
   }
 
-  /** Runs, and answers with the invocation that the address names then. */
+  /** Presses Run. Resolves to the invocation id that then appears in the URL. */
   async run(): Promise<string> {
     const before = this.#shownInvocation();
     await this.pressRun();
@@ -335,7 +334,7 @@ export class StudioDriver {
     await expect(this.page.getByTestId('write-chip')).toHaveCount(0);
   }
 
-  /** What a node says about where it ran, such as `w1/e2`. */
+  /** The executor that a node shows, such as `w1/e2`. */
   async executorOf(node: string): Promise<string> {
     const text = (await this.#runOf(node).textContent()) ?? '';
     return /w\d\/e\d/u.exec(text)?.[0] ?? '';
@@ -407,7 +406,7 @@ export class StudioDriver {
     if (await close.isVisible()) await close.click();
   }
 
-  /** What a node shows of the run. */
+  /** The run status element of a node. */
   #runOf(node: string): Locator {
     return this.page.getByTestId(`node-${node}-status`);
   }
@@ -415,8 +414,8 @@ export class StudioDriver {
   // Explaining
 
   /**
-   * Presses the mark of a key that a node read: the Why panel opens. Where the picture is too small for
-   * marks, the way goes over the counts that stand in for them.
+   * Opens the Why panel for a key that a node read: through its chip, or through the access counts that
+   * replace the chips at low zoom.
    */
   async explain(node: string, key: string): Promise<void> {
     const counts = this.#runOf(node).getByTestId('access-counts');
@@ -435,7 +434,7 @@ export class StudioDriver {
     for (const text of texts) await expect(why).toContainText(text);
   }
 
-  /** Everything about a mark appears when the pointer rests on it. */
+  /** Hovers over the chip of a read, and returns the text of its tooltip. */
   async hoverRead(node: string, key: string): Promise<string> {
     await this.page.mouse.move(0, 0);
     await this.#runOf(node).locator(`[data-testid="read-chip"][data-key="${key}"]`).hover();
@@ -480,7 +479,7 @@ export class StudioDriver {
 
   // Finding by name
 
-  /** Opens the palette, types, and takes what is on top. */
+  /** Searches the palette and picks the first result. */
   async find(text: string, expected: string): Promise<void> {
     await this.page.keyboard.press('ControlOrMeta+k');
     await this.page.getByTestId('palette-input').fill(text);
@@ -489,7 +488,7 @@ export class StudioDriver {
     await expect(this.page.getByTestId('palette-input')).toHaveCount(0);
   }
 
-  /** The sentence that tells what was just done. */
+  /** Expects the canvas note that reports the last action. */
   async expectNote(sentence: RegExp): Promise<void> {
     await expect(this.page.getByTestId('canvas-note')).toHaveText(sentence);
   }
@@ -504,7 +503,7 @@ export class StudioDriver {
     await this.page.keyboard.type(text);
   }
 
-  /** Presses Tab until this has the keyboard. */
+  /** Presses Tab until the element has the focus. */
   async tabTo(testId: string): Promise<void> {
     // A screen that is still loading has nothing to reach.
     await expect(this.page.getByTestId(testId)).toBeVisible();
@@ -519,7 +518,7 @@ export class StudioDriver {
     await expect.poll(() => this.#hasKeyboard(testId)).toBe(true);
   }
 
-  /** The thing itself, or what holds it, such as a node around its name. */
+  /** Whether the focus is inside the element, or on its direct wrapper. */
   #hasKeyboard(testId: string): Promise<boolean> {
     return this.page.evaluate((id) => {
       const { activeElement } = document;

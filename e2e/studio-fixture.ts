@@ -1,6 +1,5 @@
 /**
- * For stories: a driver in a fresh browser page on the server of the contract tests, or on a server
- * of its own whose caches are cold.
+ * Fixtures of the stories: a studio driver in a new page, on the shared server or on a cold one.
  */
 import { ApiDriver } from './api-driver.ts';
 import { test as contract } from './contract-fixture.ts';
@@ -8,7 +7,7 @@ import { StudioDriver } from './studio-driver.ts';
 
 export interface PerStory {
   readonly studio: StudioDriver;
-  /** Errors that the page has thrown or logged so far; a story ends with none. */
+  /** The page's uncaught errors. Any such error fails the story. */
   readonly pageErrors: string[];
 }
 
@@ -32,9 +31,7 @@ export const test = contract.extend<PerStory>({
   },
 });
 
-/**
- * The same over a server of its own: nothing has run there, so the first read of every key misses.
- */
+/** Gives the story its own server, so the first read of every key misses. */
 export const coldTest = test.extend({
   baseURL: async ({ ownServer }, use) => {
     await use(ownServer.url);

@@ -1,6 +1,6 @@
 /**
- * `Prefer: respond-async`: what was answered with 202 runs, takes effect once and can be asked for,
- * also when everything dies in between.
+ * `Prefer: respond-async`: an invocation accepted with 202 takes effect once and can be looked up, even
+ * if every process is killed in between.
  */
 import type { InvocationStatus } from '@stormglass/client';
 import { ApiDriver } from '../api-driver.ts';
@@ -29,12 +29,12 @@ const accept = async (
 const stateOf = async (api: ApiDriver, id: string, waitMs = 0): Promise<InvocationStatus> =>
   (await api.http.get<InvocationStatus>(`/api/v1/invocations/${id}?wait=${waitMs}`)).body;
 
-test('what ran when everything was killed runs again, and takes effect once', async ({
+test('an invocation interrupted by a crash runs again, and takes effect once', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('add', ADD);
-  const [plain, named] = [
+  const [plain, idempotent] = [
     await accept(api, { n: 1, ms: 2_000 }),
     await accept(api, { n: 10, ms: 2_000 }, { 'idempotency-key': 'ten' }),
   ];
@@ -43,18 +43,18 @@ test('what ran when everything was killed runs again, and takes effect once', as
   await ownServer.killEverything();
   await ownServer.start();
   expect(await stateOf(api, plain)).toEqual(before);
-  expect(await accept(api, { n: 10, ms: 2_000 }, { 'idempotency-key': 'ten' })).toBe(named);
+  expect(await accept(api, { n: 10, ms: 2_000 }, { 'idempotency-key': 'ten' })).toBe(idempotent);
   expect(await stateOf(api, plain, 20_000)).toMatchObject({ status: 'succeeded', result: 1 });
-  expect(await stateOf(api, named, 20_000)).toMatchObject({ status: 'succeeded', result: 10 });
+  expect(await stateOf(api, idempotent, 20_000)).toMatchObject({ status: 'succeeded', result: 10 });
   expect((await api.key('count')).value).toBe(11);
 });
 
-test('how one has ended is known after a restart', async ({ ownServer }) => {
+test('the outcome of an accepted invocation survives restarts', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('add', ADD);
   const ids = [
     await accept(api, { n: 2 }),
-    // A counter takes numbers.
+    // This invocation fails: a counter takes only numbers.
     await accept(api, { n: 'two' }),
     await accept(api, { n: 4, ms: 20_000 }),
   ];
@@ -74,22 +74,22 @@ test('how one has ended is known after a restart', async ({ ownServer }) => {
   expect((await api.key('count')).value).toBe(2);
 });
 
-test('killed in the middle of many: whatever was accepted takes effect once', async ({
+test('after a crash under load every accepted invocation takes effect once', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('add', ADD);
   const accepted: string[] = [];
-  let asked = 0;
-  const acceptUntilCut = async (): Promise<void> => {
+  let sent = 0;
+  const acceptUntilDown = async (): Promise<void> => {
     for (;;) {
-      asked += 1;
+      sent += 1;
       const id = await accept(api, { n: 1 }).catch(() => undefined);
       if (id === undefined) return;
       accepted.push(id);
     }
   };
-  const clients = Array.from({ length: 20 }, acceptUntilCut);
+  const clients = Array.from({ length: 20 }, acceptUntilDown);
   await waitUntil('some are accepted', 20_000, () => accepted.length > 100);
   await ownServer.killEverything();
   await Promise.all(clients);
@@ -98,5 +98,5 @@ test('killed in the middle of many: whatever was accepted takes effect once', as
   expect(new Set(ended.map(({ status }) => status))).toEqual(new Set(['succeeded']));
   const count = (await api.key('count')).value;
   expect(count).toBeGreaterThanOrEqual(accepted.length);
-  expect(count).toBeLessThanOrEqual(asked);
+  expect(count).toBeLessThanOrEqual(sent);
 });

@@ -1,6 +1,5 @@
 /**
- * Bad input of every kind is answered with a problem document, changes nothing, and leaves the
- * cluster well.
+ * Bad input gets a problem document, changes nothing, and leaves the cluster healthy.
  */
 import type { Problem } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
@@ -24,7 +23,7 @@ function expectProblem(
   return problem;
 }
 
-async function expectWell(api: ApiDriver, unique: (beginning: string) => string): Promise<void> {
+async function expectHealthy(api: ApiDriver, unique: (prefix: string) => string): Promise<void> {
   const name = unique('well');
   await api.putFunction(name, 'export default (x) => x + 1');
   const answer = await api.http.invokeFunction(name, { x: 41 });
@@ -64,10 +63,10 @@ test('an argument of 20 MB, and an oversized value', async ({ api, unique }) => 
   const key = unique('large');
   expectProblem(await api.http.putKey(key, large), 413, 'body-too-large');
   expect((await api.http.get(`/api/v1/keys/${key}`)).status).toBe(404);
-  await expectWell(api, unique);
+  await expectHealthy(api, unique);
 });
 
-test('an unknown level names those that there are', async ({ api, unique }) => {
+test('the refusal of an unknown level lists the valid ones', async ({ api, unique }) => {
   const name = unique('id');
   await api.putFunction(name, 'export default (x) => x');
   const answer = await api.http.send('POST', `/api/v1/functions/${name}/invocations`, {
@@ -122,12 +121,12 @@ test('an argument for a node or parameter that is not there, or that an edge bin
     ],
     edges: [{ from: 'a', to: 'b', parameter: 'x' }],
   });
-  const given = { a: { x: 1 } };
-  const noNode = await api.http.invokeDag(dag, { ...given, z: { x: 1 } });
+  const args = { a: { x: 1 } };
+  const noNode = await api.http.invokeDag(dag, { ...args, z: { x: 1 } });
   expect(expectProblem(noNode, 400, 'unknown-node')).toMatchObject({ node: 'z' });
   const noParameter = await api.http.invokeDag(dag, { a: { x: 1, y: 2 } });
   expect(expectProblem(noParameter, 400, 'unknown-parameter')).toMatchObject({ parameter: 'y' });
-  const twice = await api.http.invokeDag(dag, { ...given, b: { x: 2 } });
+  const twice = await api.http.invokeDag(dag, { ...args, b: { x: 2 } });
   expectProblem(twice, 400, 'parameter-bound-twice');
 });
 
@@ -193,7 +192,7 @@ for (const [what, source] of [
     const startedMs = performance.now();
     expectProblem(await api.http.invokeFunction(name), 504, 'timeout');
     expect(performance.now() - startedMs).toBeLessThan(10_000);
-    await expectWell(api, unique);
+    await expectHealthy(api, unique);
   });
 }
 
@@ -232,13 +231,13 @@ for (const [what, source] of [
       422,
       what === 'a string' ? /memory-limit|function-failed/u : 'memory-limit',
     );
-    await expectWell(api, unique);
+    await expectHealthy(api, unique);
     const { workers } = await api.cluster();
     expect(workers.filter(({ state }) => state === 'running').length).toBeGreaterThan(0);
   });
 }
 
-test('a session token that is none', async ({ api, unique }) => {
+test('an invalid session token is refused', async ({ api, unique }) => {
   const name = unique('id');
   await api.putFunction(name, 'export default (x) => x');
   const answer = await api.http.invokeFunction(name, { x: 1 }, { session: 'not a token' });
@@ -249,7 +248,7 @@ test('a result that cannot be sent is refused, not lost', async ({ api, unique }
   const name = unique('circular');
   await api.putFunction(name, 'export default () => { const a = {}; a.self = a; return a }');
   expectProblem(await api.http.invokeFunction(name), 422, 'function-failed');
-  await expectWell(api, unique);
+  await expectHealthy(api, unique);
 });
 
 test('a function may write ten thousand keys and more, again and again, and go on with its session', async ({
@@ -277,16 +276,13 @@ test('a function may write ten thousand keys and more, again and again, and go o
     expect(written.status).toBe(200);
     expect((await write()).status).toBe(200);
     expect(await api.key(`${prefix}${n - 1}`)).toMatchObject({ value: n - 1, siblings: [{}] });
-    // Its session names all of them, and can be continued.
+    // The session token covers all these keys, and is still accepted.
     expect((await write(written.body.session)).status).toBe(200);
   }
-  await expectWell(api, unique);
+  await expectHealthy(api, unique);
 });
 
-test('a counter that would leave the numbers is refused before it is written', async ({
-  api,
-  unique,
-}) => {
+test('a counter that would overflow is refused before it is written', async ({ api, unique }) => {
   const [name, key] = [unique('add'), unique('count')];
   await api.putFunction(
     name,
@@ -300,7 +296,7 @@ test('a counter that would leave the numbers is refused before it is written', a
   expectProblem(refused, 422, 'function-failed');
   const most = Number.MAX_SAFE_INTEGER;
   expect((await api.invokeFunction(name, { key, n: most })).result).toBe(2 * most);
-  await expectWell(api, unique);
+  await expectHealthy(api, unique);
 });
 
 test('writes that are too large together are refused at once', async ({ api, unique }) => {
@@ -315,7 +311,7 @@ test('writes that are too large together are refused at once', async ({ api, uni
   const answer = await api.http.invokeFunction(name, { key });
   expect(expectProblem(answer, 413, 'value-too-large').detail).toContain('64 MB');
   expect((await api.http.get(`/api/v1/keys/${key}0`)).status).toBe(404);
-  await expectWell(api, unique);
+  await expectHealthy(api, unique);
 });
 
 test('very many requests that are not awaited do not keep others waiting', async ({
@@ -342,13 +338,11 @@ test('very many requests that are not awaited do not keep others waiting', async
   ] as const) {
     const answer = await api.http.invokeFunction(name, { key }, { consistency, timeoutMs: 40_000 });
     expect(answer.body).toMatchObject({ result: 20_000 });
-    await expectWell(api, unique);
+    await expectHealthy(api, unique);
   }
 });
 
-test('a cursor from nowhere, a compressed body, a key or an address that cannot be', async ({
-  api,
-}) => {
+test('invalid cursors, encodings, keys and paths are refused', async ({ api }) => {
   for (const cursor of ['_', 'gICA', '!', 'A'.repeat(9_000), btoa('k'.repeat(2_000))]) {
     const page = await api.http.get(`/api/v1/keys?cursor=${encodeURIComponent(cursor)}`);
     expect(expectProblem(page, 400, 'invalid-request')).toMatchObject({

@@ -1,5 +1,5 @@
 /**
- * MessagePack says what JSON says, and bytes stay bytes there.
+ * MessagePack bodies mean the same as JSON bodies, and carry bytes as binary.
  */
 import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
@@ -64,7 +64,7 @@ test('a body that is no MessagePack is refused', async ({ api, unique }) => {
   expect(answer.body).toMatchObject({ status: 400, type: expect.stringMatching(/^malformed-/u) });
 });
 
-test('the contract is published, and the server says how it is', async ({ api }) => {
+test('the contract is published, and the server reports its health', async ({ api }) => {
   const document = await api.http.get<{ openapi: string; paths: Record<string, object> }>(
     '/openapi.json',
   );

@@ -1,6 +1,5 @@
 /**
- * What "in causal order" means for the events of one invocation: every cause stands before its
- * effect.
+ * Asserts that an invocation's events are in causal order: every cause precedes its effect.
  */
 import type { DagBody } from '@stormglass/client';
 import type { VersionVector } from '@stormglass/contract';
@@ -14,7 +13,7 @@ const ofKind =
   (event) =>
     event.kind === kind && Object.entries(fields).every(([name, value]) => event[name] === value);
 
-/** The place of the one event that matches; more or fewer are an error. */
+/** The index of the matching event. Fails unless there is exactly one. */
 function placeOf(events: readonly StreamEvent[], what: string, matches: Matches): number {
   const places = [...events.keys()].filter((place) => matches(events[place]!));
   expect(places, `exactly one ${what}`).toHaveLength(1);
@@ -23,9 +22,7 @@ function placeOf(events: readonly StreamEvent[], what: string, matches: Matches)
 
 const readsAndWrites = new Set(['cache.read', 'cache.write']);
 
-/**
- * For an invocation that succeeded at its first attempt, and whose functions take no references.
- */
+/** Requires an invocation that succeeded at its first attempt and has no `$ref` arguments. */
 export function expectCausalOrder(events: readonly StreamEvent[], dag: DagBody): void {
   const place = (what: string, matches: Matches): number => placeOf(events, what, matches);
   const begun = place('invocation.started', ofKind('invocation.started'));
@@ -59,7 +56,7 @@ export function expectCausalOrder(events: readonly StreamEvent[], dag: DagBody):
   expect(new Set(numbers).size, 'and are used once').toBe(numbers.length);
 }
 
-/** Whether `newer` counts everything that `older` counts, and more. */
+/** Whether `newer` strictly dominates `older`. */
 export function isNewer(newer: VersionVector, older: VersionVector): boolean {
   const covers = Object.entries(older).every(([writer, count]) => (newer[writer] ?? 0) >= count);
   const differs = Object.entries(newer).some(([writer, count]) => count > (older[writer] ?? 0));

@@ -5,8 +5,8 @@ import type { DagBody, DagDetail } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 
-/** `double(x)` and `add(a, b)`, under names of their own. */
-async function functionsFor(api: ApiDriver, unique: (beginning: string) => string) {
+/** Registers `double(x)` and `add(a, b)` under unique names. */
+async function functionsFor(api: ApiDriver, unique: (prefix: string) => string) {
   const [double, add] = [unique('double'), unique('add')];
   await api.putFunction(double, 'export default (x) => 2 * x');
   await api.putFunction(add, 'export default (a, b) => a + b');
@@ -90,7 +90,7 @@ test('a cycle is refused with its nodes in order', async ({ api, unique }) => {
   expect(answer.status).toBe(400);
   expect(answer.body).toMatchObject({ type: 'dag-cycle', status: 400 });
   const { cycle } = answer.body as unknown as { cycle: readonly string[] };
-  // Where a circle begins does not matter; its order does.
+  // The cycle may start at any node, so rotate it before comparing.
   const turned = cycle.indexOf('a');
   expect([...cycle.slice(turned), ...cycle.slice(0, turned)]).toEqual(['a', 'b', 'c']);
   expect((await api.http.get(`/api/v1/dags/${name}`)).status).toBe(404);

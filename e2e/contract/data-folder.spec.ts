@@ -1,5 +1,5 @@
 /**
- * What is acknowledged stays, or its loss is said: whatever happens to the clock, the disk and the files.
+ * Acknowledged writes survive faults of the clock, the disk and the files, or their loss is reported.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, renameSync, statSync, truncateSync, writeFileSync } from 'node:fs';
@@ -251,7 +251,7 @@ test('merges that would make a key too large to read are refused', async ({
   expect((await api.http.invokeFunction('size')).body).toMatchObject({ result: 6 });
 });
 
-test('a stranger learns that a record is damaged, and not which', async ({ ownServer: server }) => {
+test('without the token /readyz does not name damaged records', async ({ ownServer: server }) => {
   const api = new ApiDriver(server.url);
   const token = 'correct-horse-battery-staple-0123456789';
   await api.putKey('private-name', 'to be damaged');

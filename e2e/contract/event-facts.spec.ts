@@ -1,5 +1,5 @@
 /**
- * What a trace says about values and reads: previews, siblings, candidates, groups and order.
+ * The fields of a trace that describe values and reads: previews, siblings, candidates, groups, order.
  */
 import { ApiDriver } from '../api-driver.ts';
 import type { StreamEvent } from '../raw-http.ts';
@@ -83,7 +83,7 @@ test('reads that were asked for together share a number, as misses and as hits',
   );
   await Promise.all(['a', 'b'].map((letter) => api.putKey(name + letter, 1)));
   const args = { p: name, a: { $ref: `${name}a` }, b: { $ref: `${name}b` } };
-  // One run more than there are workers.
+  // With more runs than workers, at least one run finds a warm cache.
   for (let run = 0; run < 3; run += 1) {
     const answer = await api.invokeFunction(name, args);
     const reads = ofKind(await api.http.trace(answer.invocation), 'cache.read');

@@ -16,7 +16,7 @@ const SLOW = `export default async (key, ms, before = 0, cloud) => {
 
 const BUSY_MS = 3_500;
 
-test('a function that computes for seconds, or asks its cache without end, runs once', async ({
+test('a function that computes for seconds, or reads in a tight loop, runs once', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);
@@ -27,13 +27,13 @@ test('a function that computes for seconds, or asks its cache without end, runs 
   }`;
   await api.putFunction('compute', until(';'));
   await api.putFunction('ask', until("await cloud.get('k')"));
-  // Without a trace: some hundred thousand reads are too many to tell of each.
+  // Tracing is off because the function makes hundreds of thousands of reads.
   const options = { consistency: 'causal', trace: 'off' } as const;
-  const ask = (name: string, ms: number) => api.http.invokeFunction(name, { ms }, options);
+  const invoke = (name: string, ms: number) => api.http.invokeFunction(name, { ms }, options);
   for (const name of ['compute', 'ask']) {
-    // The second one comes without warning: the last call took no time.
-    await ask(name, 0);
-    expect((await ask(name, BUSY_MS)).body).toMatchObject({ result: 'done', attempts: 1 });
+    // A short call first, so that the worker does not expect the long one.
+    await invoke(name, 0);
+    expect((await invoke(name, BUSY_MS)).body).toMatchObject({ result: 'done', attempts: 1 });
   }
 });
 
@@ -164,7 +164,7 @@ test('what was acknowledged survives the death of every process', async ({ ownSe
     await api.invokeFunction('add', { key: 'sum', n: 21 }, { consistency });
   }
   const versions = await Promise.all(['lww', 'causal', 'sum', 'http:7'].map((key) => api.key(key)));
-  // The moment the last answer is here, everything ends without a warning.
+  // Kill every process right after the last acknowledgement.
   expect((await api.http.putKey('last', 'words')).status).toBe(200);
   await ownServer.killEverything();
 
@@ -173,7 +173,7 @@ test('what was acknowledged survives the death of every process', async ({ ownSe
   for (const { version, dependencies: _, ...kept } of versions) {
     const after = await api.key(kept.key);
     expect(after).toMatchObject(kept);
-    // With every process went whoever could ask for more than what is there.
+    // No cache survived, so storage may drop dependencies and old clock entries.
     expect(Object.keys(after.version).length).toBeLessThanOrEqual(Object.keys(version).length);
     expect(after.dependencies).toEqual({});
   }
@@ -200,7 +200,7 @@ test('no worker outlives the server', async ({ ownServer }) => {
   expect(pids.filter(isAlive)).toEqual([]);
 });
 
-test('asked to end, it ends with everything that it started', async ({ ownServer }) => {
+test('SIGINT ends the server and all its processes', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putKey('k', 1);
   const pids = ownServer.processes();

@@ -1,10 +1,10 @@
 /**
- * A short part of `npm run fuzz`. It also holds every operation's answers against the OpenAPI document.
+ * A short run of `npm run fuzz`, which also validates responses against the OpenAPI document.
  */
 import { expect, test } from '../contract-fixture.ts';
 import { fuzz } from '../fuzz/fuzz.ts';
 
-test('odd requests get answers that fit their schemas, and hurt nobody', async ({ ownServer }) => {
+test('odd requests get answers that fit their schemas, and stall nobody', async ({ ownServer }) => {
   test.slow();
   const findings: string[] = [];
   const report = await fuzz(ownServer, {

@@ -1,5 +1,5 @@
 /**
- * What the tests of the history ask again and again.
+ * Requests shared by the tests of the history.
  */
 import { expect } from '@playwright/test';
 import type { ApiDriver } from '../api-driver.ts';
@@ -11,7 +11,7 @@ export async function read(api: ApiDriver, path: string) {
   return response.json();
 }
 
-/** The ids of all pages. */
+/** The ids of the matching invocations, across all pages. */
 export async function findRuns(api: ApiDriver, filter: Record<string, string>): Promise<string[]> {
   const { invocations, cursor } = await read(api, `invocations?${new URLSearchParams(filter)}`);
   const ids = invocations.map(({ invocation }: { invocation: string }) => invocation);
@@ -33,7 +33,7 @@ export async function startPaused(api: ApiDriver, name: string, key: string) {
   const id = await api.startFunction(name, { key }, { consistency: 'repeatable-read' });
   const address = async () => (await api.trace(id)).find(({ kind }) => kind === 'log')?.['text'];
   await expect.poll(address).toBeDefined();
-  /** Resolves with the run that woke it, when both have ended. */
+  /** Wakes the paused invocation. Resolves to the waker's id when both have ended. */
   const resume = async () => {
     const { body } = await api.http.invokeFunction(`${name}_wake`, { id: await address() });
     await api.awaitInvocation(id);

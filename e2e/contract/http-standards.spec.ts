@@ -1,5 +1,5 @@
 /**
- * What client libraries, generators and Prometheus expect of a server.
+ * HTTP behaviour that client libraries, code generators and Prometheus rely on.
  */
 import { once } from 'node:events';
 import { request } from 'node:http';
@@ -8,7 +8,7 @@ import { ApiDriver } from '../api-driver.ts';
 import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 
-test('who offers another protocol gets an ordinary answer', async ({ api, unique }) => {
+test('a request with an unsupported Upgrade is served normally', async ({ api, unique }) => {
   for (const upgrade of ['h2c', 'TLS/1.2']) {
     const key = unique('upgrade');
     const headers = {

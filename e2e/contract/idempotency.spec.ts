@@ -1,6 +1,6 @@
 /**
- * `Idempotency-Key`: a request that its client has named takes effect once, however often it comes,
- * also when everything dies in between.
+ * A request with an `Idempotency-Key` takes effect once, however often it is sent, even if every process
+ * is killed in between.
  */
 import type { InvocationResult, KeyWritten, Problem } from '@stormglass/client';
 import { ApiDriver } from '../api-driver.ts';
@@ -22,7 +22,7 @@ const FAIL = `export default async (key, cloud) => {
   throw new Error('after the flush')
 }`;
 
-const named = <Body = InvocationResult>(
+const idempotent = <Body = InvocationResult>(
   api: ApiDriver,
   name: string,
   args: Readonly<Record<string, unknown>>,
@@ -39,12 +39,12 @@ const named = <Body = InvocationResult>(
 test('the same request is run once and answered the same', async ({ api, unique }) => {
   const [add, dag, count] = [unique('add'), unique('dag'), unique('count')];
   await api.putFunction(add, ADD);
-  const first = await named(api, add, { key: count, n: 2 }, unique('key'));
+  const first = await idempotent(api, add, { key: count, n: 2 }, unique('key'));
   expect(first.status).toBe(200);
   expect(first.headers.get('idempotent-replayed')).toBeNull();
   const key = unique('key');
-  const second = await named(api, add, { key: count, n: 3 }, key);
-  const again = await named(api, add, { n: 3, key: count }, `"${key}"`);
+  const second = await idempotent(api, add, { key: count, n: 3 }, key);
+  const again = await idempotent(api, add, { n: 3, key: count }, `"${key}"`);
   expect(again.headers.get('idempotent-replayed')).toBe('true');
   expect(again.body).toEqual(second.body);
   expect(again.body.invocation).not.toBe(first.body.invocation);
@@ -62,7 +62,7 @@ test('the same request is run once and answered the same', async ({ api, unique 
   const headers = { 'idempotency-key': unique('key') };
   const ran = await api.http.send<InvocationResult>('POST', path, body, headers);
   expect(Object.keys(ran.body.results ?? {}).toSorted()).toEqual(['a', 'b']);
-  // The answer stays, also when what was invoked is gone.
+  // The response is replayed even after the DAG is deleted.
   await api.http.send('DELETE', `/api/v1/dags/${dag}`);
   expect((await api.http.send('POST', path, body, headers)).body).toEqual(ran.body);
   expect((await api.key(count)).value).toBe(7);
@@ -72,19 +72,19 @@ test('a request that comes while the first one runs joins it', async ({ api, uni
   const [add, count, key] = [unique('add'), unique('count'), unique('key')];
   await api.putFunction(add, ADD);
   const args = { key: count, n: 1, ms: 500 };
-  const started = await named(api, add, args, key, { prefer: 'respond-async' });
+  const started = await idempotent(api, add, args, key, { prefer: 'respond-async' });
   expect(started.status).toBe(202);
   const joined = await Promise.all([
-    named(api, add, args, key),
-    named(api, add, args, key),
-    named(api, add, args, key, { prefer: 'respond-async' }),
+    idempotent(api, add, args, key),
+    idempotent(api, add, args, key),
+    idempotent(api, add, args, key, { prefer: 'respond-async' }),
   ]);
   expect(joined.map(({ status }) => status)).toEqual([200, 200, 202]);
   expect(new Set(joined.map(({ body }) => body.invocation))).toEqual(
     new Set([started.body.invocation]),
   );
   expect((await api.key(count)).value).toBe(1);
-  const other = await named<Problem>(api, add, { ...args, n: 2 }, key);
+  const other = await idempotent<Problem>(api, add, { ...args, n: 2 }, key);
   expect(other.status).toBe(422);
 });
 
@@ -92,42 +92,44 @@ test('a key belongs to one request', async ({ api, unique }) => {
   const [add, read, count, key] = [unique('add'), unique('read'), unique('count'), unique('key')];
   await api.putFunction(add, ADD);
   await api.putFunction(read, READ);
-  await named(api, add, { key: count, n: 1 }, key);
-  const other = await named<Problem>(api, add, { key: count, n: 2 }, key);
+  await idempotent(api, add, { key: count, n: 1 }, key);
+  const other = await idempotent<Problem>(api, add, { key: count, n: 2 }, key);
   expect(other.status).toBe(422);
   expect(other.headers.get('content-type')).toContain('application/problem+json');
   expect(other.body).toMatchObject({ type: 'idempotency-key-reused', differs: ['arguments'] });
-  const elsewhere = await named<Problem>(api, read, { key: count }, key);
+  const elsewhere = await idempotent<Problem>(api, read, { key: count }, key);
   expect(elsewhere.body).toMatchObject({ status: 422, differs: ['arguments', 'path'] });
   expect((await api.key(count)).value).toBe(1);
 });
 
-test('a key that is none is refused, and nothing runs', async ({ api, unique }) => {
+test('an invalid key is refused, and nothing runs', async ({ api, unique }) => {
   const [add, count] = [unique('add'), unique('count')];
   await api.putFunction(add, ADD);
   for (const key of ['', '""', 'two words', 'k'.repeat(256), 'ké', '"open']) {
-    const answer = await named<Problem>(api, add, { key: count, n: 1 }, key);
+    const answer = await idempotent<Problem>(api, add, { key: count, n: 1 }, key);
     expect({ key, status: answer.status }).toEqual({ key, status: 400 });
     expect(answer.body.type).toBe('invalid-idempotency-key');
   }
   expect((await api.http.get(`/api/v1/keys/${count}`)).status).toBe(404);
-  expect((await named(api, add, { key: count, n: 1 }, `"${'k'.repeat(255)}"`)).status).toBe(200);
+  expect((await idempotent(api, add, { key: count, n: 1 }, `"${'k'.repeat(255)}"`)).status).toBe(
+    200,
+  );
 });
 
-test('a failure is an answer, a refusal is none', async ({ api, unique }) => {
+test('a failed invocation is replayed, a refused request is not', async ({ api, unique }) => {
   const [fail, late, count, key] = [unique('fail'), unique('late'), unique('count'), unique('key')];
   await api.putFunction(fail, FAIL);
-  const first = await named<Problem>(api, fail, { key: count }, key);
+  const first = await idempotent<Problem>(api, fail, { key: count }, key);
   expect(first.body).toMatchObject({ status: 422, type: 'function-failed' });
-  const again = await named<Problem>(api, fail, { key: count }, key);
+  const again = await idempotent<Problem>(api, fail, { key: count }, key);
   expect(again.body).toEqual(first.body);
   expect((await api.key(count)).value).toBe(1);
 
   const other = unique('key');
-  expect((await named(api, late, { key: count, n: 1 }, other)).status).toBe(404);
+  expect((await idempotent(api, late, { key: count, n: 1 }, other)).status).toBe(404);
   await api.putFunction(late, ADD);
-  expect((await named(api, late, { n: 1 }, other)).status).toBe(400);
-  expect((await named(api, late, { key: count, n: 1 }, other)).status).toBe(200);
+  expect((await idempotent(api, late, { n: 1 }, other)).status).toBe(400);
+  expect((await idempotent(api, late, { key: count, n: 1 }, other)).status).toBe(200);
 });
 
 test('the answer outlives every process', async ({ ownServer }) => {
@@ -137,7 +139,7 @@ test('the answer outlives every process', async ({ ownServer }) => {
   await api.putFunction('fail', FAIL);
   const requests = ['add', 'read', 'fail'].map((name) => {
     const args = name === 'add' ? { key: 'count', n: 2 } : { key: 'count' };
-    return () => named(api, name, args, `the ${name}`.replace(' ', '-'));
+    return () => idempotent(api, name, args, `the ${name}`.replace(' ', '-'));
   });
   const before: unknown[] = [];
   for (const request of requests) before.push((await request()).body);
@@ -163,29 +165,29 @@ test('killed in the middle of many requests: each has taken effect once when it 
       return n
     }`,
   );
-  const transfer = (n: number) => named(api, 'transfer', { n }, `transfer-${n}`);
-  let asked = 0;
+  const transfer = (n: number) => idempotent(api, 'transfer', { n }, `transfer-${n}`);
+  let sent = 0;
   let answered = 0;
-  /** Asks for one after the other until the server is gone, so some are under way when it goes. */
-  const askUntilCut = async (): Promise<void> => {
+  /** Sends requests until the server is gone, so that some are in flight when it dies. */
+  const sendUntilDown = async (): Promise<void> => {
     for (;;) {
-      const n = asked;
-      asked += 1;
+      const n = sent;
+      sent += 1;
       if (!(await transfer(n).then(Boolean, () => false))) return;
       answered += 1;
     }
   };
-  const clients = Array.from({ length: 30 }, askUntilCut);
+  const clients = Array.from({ length: 30 }, sendUntilDown);
   await waitUntil('some are answered', 20_000, () => answered > 5);
   await ownServer.killEverything();
   await Promise.all(clients);
-  const numbers = Array.from({ length: asked }, (_, n) => n);
-  expect(answered).toBe(asked - clients.length);
+  const numbers = Array.from({ length: sent }, (_, n) => n);
+  expect(answered).toBe(sent - clients.length);
   await ownServer.start();
   const answers = await Promise.all(numbers.map((n) => transfer(n)));
   expect(answers.map(({ body }) => body.result)).toEqual(numbers);
-  expect((await api.key('to')).value).toBe(asked);
-  expect((await api.key('from')).value).toBe(-asked);
+  expect((await api.key('to')).value).toBe(sent);
+  expect((await api.key('from')).value).toBe(-sent);
 });
 
 test('a key is written once by the same request, and deleted once', async ({ ownServer }) => {
@@ -248,7 +250,7 @@ test('a key is written once by the same request, and deleted once', async ({ own
   expect((await write('DELETE', 'never', 'third')).body).toEqual(none.body);
 });
 
-test('a write that is refused may be sent again under its name', async ({ api, unique }) => {
+test('a write that is refused may be sent again with the same key', async ({ api, unique }) => {
   const [add, count, name] = [unique('add'), unique('count'), unique('name')];
   await api.putFunction(add, ADD);
   await api.invokeFunction(add, { key: count, n: 1 });

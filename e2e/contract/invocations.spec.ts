@@ -1,12 +1,11 @@
 /**
- * Invocations: at every level, with references and a place to store the result, at once and later,
- * listed, cancelled.
+ * Invocations: levels, `$ref` arguments, `store`, asynchronous starts, listing and cancelling.
  */
 import type { InvocationResult, InvocationStatus } from '@stormglass/client';
 import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from '../contract-fixture.ts';
 
-/** Waits without a clock of its own: user code has none. */
+/** Waits `ms` milliseconds for a message that never comes. */
 const WAITING =
   'export default async (ms, cloud) => { await cloud.recv({ timeoutMs: ms }); return ms }';
 
@@ -63,8 +62,8 @@ test('the level of the DAG holds unless the call names another', async ({ api, u
   await api.putFunction(name, 'export default (x) => x');
   await api.putDag(dag, { nodes: [{ id: 'a', function: name }], edges: [], consistency: 'causal' });
   expect((await api.invokeDag(dag, { a: { x: 1 } })).consistency).toBe('causal');
-  const named = await api.invokeDag(dag, { a: { x: 1 } }, { consistency: 'repeatable-read' });
-  expect(named.consistency).toBe('repeatable-read');
+  const idempotent = await api.invokeDag(dag, { a: { x: 1 } }, { consistency: 'repeatable-read' });
+  expect(idempotent.consistency).toBe('repeatable-read');
 });
 
 test('an argument may be a reference to a key', async ({ api, unique }) => {
@@ -172,8 +171,8 @@ test('a function sends itself a message and receives it once', async ({ api, uni
     name,
     `export default async (text, cloud) => {
       await cloud.send(cloud.id, { text })
-      const got = await cloud.recv({ timeoutMs: 5000 })
-      return [got.from === cloud.id, got.message, (await cloud.recv({ timeoutMs: 10 })) === undefined]
+      const received = await cloud.recv({ timeoutMs: 5000 })
+      return [received.from === cloud.id, received.message, (await cloud.recv({ timeoutMs: 10 })) === undefined]
     }`,
   );
   const answer = await api.invokeFunction(name, { text: 'hello' });
@@ -197,7 +196,7 @@ test('what a function logs stands in its trace', async ({ api, unique }) => {
   ]);
 });
 
-test('without a trace not one event is told', async ({ api, unique }) => {
+test('without a trace no event is emitted', async ({ api, unique }) => {
   const name = unique('quiet');
   await api.putFunction(name, 'export default (x) => x');
   const answer = await api.invokeFunction(name, { x: 1 }, { trace: 'off' });

@@ -1,5 +1,5 @@
 /**
- * The past of a key: versions, writers, reads, and what other runs did to the keys of a run.
+ * The history of a key: versions, writers, reads, and the writes of other invocations in a trace.
  */
 import { ApiDriver } from '../api-driver.ts';
 import type { StreamEvent } from '../raw-http.ts';
@@ -18,14 +18,14 @@ test('a stale read is marked, and its trace has the writes before and beside it'
   await api.putKey(key, 'oldest');
   const old = await write('old');
   const reader = await startPaused(api, unique('reader'), key);
-  const fresh = await write('new');
+  const latest = await write('new');
   await reader.resume();
 
   const { versions, held } = await read(api, `keys/${key}/history`);
   expect(versions).toMatchObject([
     {
       value: 'new',
-      invocation: fresh,
+      invocation: latest,
       function: put,
       node: put,
       replaces: [versions[1].etag],
@@ -55,8 +55,8 @@ test('a stale read is marked, and its trace has the writes before and beside it'
   ).toEqual([
     ['cache.write', old],
     ['storage.merged', old],
-    ['cache.write', fresh],
-    ['storage.merged', fresh],
+    ['cache.write', latest],
+    ['storage.merged', latest],
   ]);
   expect(others.at(-1)).toMatchObject({ kind: 'cache.update', version: versions[0].version });
   expect(before).toContainEqual(

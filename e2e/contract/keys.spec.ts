@@ -1,6 +1,6 @@
 /**
- * Keys: written, read, listed in pages, deleted; any text may name one, and no name reaches
- * anything else.
+ * Keys: writing, reading, paging and deleting. Any text is a valid key, and none collides with a function
+ * or DAG.
  */
 import type { KeyPage, KeyWritten } from '@stormglass/client';
 import { keyPath } from '../raw-http.ts';
@@ -37,7 +37,7 @@ test('a key is written, read, overwritten and deleted', async ({ api, unique }) 
   expect((await api.key(key)).value).toBe('back');
 });
 
-test('null is a value, and no value is none', async ({ api, unique }) => {
+test('null is a value, and a missing value is refused', async ({ api, unique }) => {
   const key = unique('null');
   await api.putKey(key, null);
   expect((await api.key(key)).value).toBeNull();
@@ -103,7 +103,7 @@ for (const key of [
   });
 }
 
-test('topologies, functions and keys of one name do not meet', async ({ api, unique }) => {
+test('a DAG, a function and a key may share a name', async ({ api, unique }) => {
   const name = unique('same');
   await api.putFunction(name, 'export default (x) => x + 1');
   await api.putDag(name, { nodes: [{ id: 'a', function: name }], edges: [] });

@@ -49,7 +49,7 @@ test('among many puts, one on a counter that the cache holds can be caught', asy
   );
   const answer = await api.invokeFunction(fill, { prefix }, { consistency: 'causal' });
   expect(answer.result).toEqual([100]);
-  // Its long token is kept apart from its record.
+  // The server stores a long session token separately from the invocation's record.
   const { invocation, session } = answer;
   expect((await api.http.get(`/api/v1/invocations/${invocation}`)).body).toMatchObject({ session });
 });

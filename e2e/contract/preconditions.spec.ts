@@ -1,5 +1,5 @@
 /**
- * `ETag`, `If-Match` and `If-None-Match`: of two who save the same version, one is told.
+ * `ETag`, `If-Match` and `If-None-Match`: when two clients replace the same version, one gets a conflict.
  */
 import { ApiDriver } from '../api-driver.ts';
 import { keyPath } from '../raw-http.ts';
@@ -16,7 +16,7 @@ const IF_NEW = { 'if-none-match': '*' };
 test.beforeEach(({ api }) => api.putFunction('tagged', 'export default () => 1'));
 
 for (const [collection, bodyOf] of Object.entries(bodies)) {
-  test(`${collection}: of twenty who save at once one wins, and the others get that version`, async ({
+  test(`${collection}: one of twenty concurrent writes wins, and the others get that version`, async ({
     api,
     unique,
   }) => {
@@ -29,16 +29,16 @@ for (const [collection, bodyOf] of Object.entries(bodies)) {
       const winner = answers.findIndex(({ status }) => status < 300);
       expect(now.body).toMatchObject(bodyOf(winner));
       expect(ifMatch(answers[winner]!)).toEqual(ifMatch(now));
-      for (const { status, headers: told, body } of answers.toSpliced(winner, 1)) {
+      for (const { status, headers: responseHeaders, body } of answers.toSpliced(winner, 1)) {
         expect([status, body.type, body['current']]).toEqual([412, 'version-conflict', now.body]);
-        expect(told.get('content-type')).toContain('application/problem+json');
+        expect(responseHeaders.get('content-type')).toContain('application/problem+json');
       }
       return now;
     };
     await race(ifMatch(await race(IF_NEW)));
   });
 
-  test(`${collection}: an old tag neither deletes, nor fits what was made anew`, async ({
+  test(`${collection}: an old tag matches neither a changed nor a recreated resource`, async ({
     api,
     unique,
   }) => {
@@ -70,11 +70,11 @@ for (const [collection, bodyOf] of Object.entries(bodies)) {
   });
 }
 
-test('tags outlast a restart, and a named write is answered the same', async ({ ownServer }) => {
+test('tags outlast a restart, and an idempotent write is replayed', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
-  const named = () =>
+  const idempotent = () =>
     api.http.send('PUT', keyPath('named'), { value: 1 }, { ...IF_NEW, 'idempotency-key': 'k' });
-  const first = await named();
+  const first = await idempotent();
   const saved = [];
   for (const [collection, bodyOf] of Object.entries(bodies)) {
     const path = `/api/v1/${collection}/tagged`;
@@ -85,7 +85,7 @@ test('tags outlast a restart, and a named write is answered the same', async ({ 
   for (const { path, next, answer } of saved) {
     expect((await api.http.send('PUT', path, next, ifMatch(answer))).status).toBe(200);
   }
-  expect((await named()).body).toEqual(first.body);
+  expect((await idempotent()).body).toEqual(first.body);
   expect(ifMatch(await api.http.get(keyPath('named')))).toEqual(ifMatch(first));
 });
 
@@ -144,7 +144,10 @@ test('replacing a function names the DAGs that break', async ({ api, unique }) =
   expect(await breaks('x', '')).toBeUndefined();
 });
 
-test('a delete with a tag takes no merge that its sender has not read', async ({ api, unique }) => {
+test('a delete with a tag never removes a merge that its sender has not read', async ({
+  api,
+  unique,
+}) => {
   const key = unique('drained');
   await api.putFunction(
     key,

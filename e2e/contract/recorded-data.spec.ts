@@ -1,6 +1,6 @@
 /**
- * Data folders of every format open whole. Each was recorded by `kill -9`. A recording is never made anew: a
- * later format gets one of its own.
+ * Data folders of every storage format open without loss. Each was recorded after `kill -9`. Never
+ * replace a recording: add one for a new format.
  */
 import { join } from 'node:path';
 import { ApiDriver } from '../api-driver.ts';
@@ -23,7 +23,7 @@ async function withFolder(
   }
 }
 
-test('format 1: an accepted invocation moves into the history once, with the graph of then', () =>
+test('format 1: an accepted invocation moves into the history once, with its original graph', () =>
   withFolder(1, async (api, server) => {
     await api.http.send('PATCH', '/api/v1/dags/hello', { name: 'welcome' });
     await server.stop();
@@ -48,7 +48,7 @@ test('format 2: an interrupted commit is completed', () =>
     expect(filled.result).toBe(3_000);
   }));
 
-test('format 3: a pinned run has its trace, its source of then and its read', () =>
+test('format 3: a pinned run has its trace, its original source and its read', () =>
   withFolder(3, async (api) => {
     const [invocation] = await findRuns(api, { dag: 'hello', read: 'greeting' });
     const path = `invocations/${invocation}`;

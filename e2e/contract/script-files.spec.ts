@@ -1,5 +1,5 @@
 /**
- * The scripts read files as people save them, or say what is wrong with them.
+ * The command-line scripts accept common file encodings, and explain why they refuse a file.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * State that functions share: sessions that see their own past, merges that lose nothing,
- * concurrent writes kept or ordered as the level says.
+ * Shared state: sessions read their own writes, merges lose nothing, and concurrent writes become
+ * siblings or are ordered, depending on the level.
  */
 import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
@@ -22,7 +22,7 @@ test('with its token a session sees its write on every worker', async ({ api, un
     }`,
   );
   const workers = new Set<string | undefined>();
-  // The other worker may be busy, or just being replaced, with what another test has asked for.
+  // An earlier test may have left a worker busy or restarting, so repeat until both took part.
   const isEnough = (round: number): boolean => round >= 3 && (workers.size > 1 || round >= 30);
   for (let round = 0; !isEnough(round); round += 1) {
     const key = unique('past');
@@ -150,10 +150,7 @@ for (const [consistency, siblings] of [
   ['lww', 1],
   ['causal', 2],
 ] as const) {
-  test(`two writes that did not know of each other at ${consistency}: ${siblings} kept`, async ({
-    api,
-    unique,
-  }) => {
+  test(`two concurrent writes at ${consistency}: ${siblings} kept`, async ({ api, unique }) => {
     const [name, all, key] = [unique('overlap'), unique('all'), unique('contested')];
     await api.putFunction(
       name,

@@ -1,6 +1,5 @@
 /**
- * The live stream: filters, resuming, and what is said to a viewer who asks for something that does
- * not exist.
+ * The live stream: filters, resuming, and the refusal of invalid subscriptions.
  */
 import type { DagBody } from '@stormglass/client';
 import { expect, test } from '../contract-fixture.ts';
@@ -13,7 +12,7 @@ const COUNT = `export default async (key, input = 0, cloud) => {
   return input + n
 }`;
 
-test('what happens arrives as it stands in the trace', async ({ api, unique, server }) => {
+test('the stream delivers the same events as the trace', async ({ api, unique, server }) => {
   const [count, name, key] = [unique('count'), unique('chain'), unique('streamed')];
   await api.putFunction(count, COUNT);
   const dag: DagBody = {
@@ -126,7 +125,7 @@ for (const [what, text] of [
   ['an unknown kind', '{"type":"subscribe","kinds":["cache.read","cache.exploded"]}'],
   ['an unknown type', '{"type":"follow"}'],
   ['an unknown field', '{"type":"subscribe","invocations":["a"]}'],
-  ['a number that is none', '{"type":"subscribe","since":-1}'],
+  ['a negative sequence number', '{"type":"subscribe","since":-1}'],
   ['no JSON', 'hello?'],
 ] as const) {
   test(`${what} is refused, and the subscription goes on`, async ({ api, unique, server }) => {

@@ -1,6 +1,5 @@
 /**
- * What a run tells of itself: causes before effects, a miss and then a hit, versions that grow with
- * each write.
+ * Traces: causes precede effects, a miss precedes hits, and versions grow with each write.
  */
 import type { DagBody } from '@stormglass/client';
 import type { StreamEvent } from '../raw-http.ts';
@@ -152,7 +151,7 @@ test('the session travels with the trigger', async ({ api, unique }) => {
   expect(Object.keys(triggered?.['readSet'] ?? {})).toContain(key);
 });
 
-test('a second read in one run comes from what the first one brought', async ({ api, unique }) => {
+test('a second read in one run hits what the first one fetched', async ({ api, unique }) => {
   const [name, key] = [unique('twice'), unique('again')];
   await api.putFunction(
     name,

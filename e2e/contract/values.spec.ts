@@ -1,5 +1,5 @@
 /**
- * Values mean what was sent, in whatever form a file was saved; or the answer says why they would not.
+ * Values arrive unchanged in every supported encoding, or the request is refused with a reason.
  */
 import type { KeyDetail } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
@@ -33,10 +33,7 @@ test('an integer that would lose digits is refused, as a value and as an argumen
     expect(body).toMatchObject({ status: 400, detail: expect.stringContaining('send it as text') });
 });
 
-test('slashes at the end, and other marks of an address, are part of a key', async ({
-  api,
-  unique,
-}) => {
+test('slashes at the end, and other URL syntax, are part of a key', async ({ api, unique }) => {
   const name = unique('users');
   const paths = ['', '/', '//', '//a', ';a', '%252F', '%3F/', '+/', '/history/'].map(
     (end) => name + end,
@@ -70,7 +67,7 @@ test('a reference to a key without a value names it, unless there is a default',
   expect((await api.invokeFunction(name, { x: { $ref: name } })).result).toEqual([null, 5]);
 });
 
-test('a message to a function that has finished is not worth repeating', async ({
+test('a message to a function that has finished fails without Retry-After', async ({
   api,
   unique,
 }) => {
@@ -139,7 +136,7 @@ const operands = {
   max: [5, 1],
 };
 
-/** Merges, also into `others` more counters, and goes on when the key `gate` is there. */
+/** Merges into `key` and into `others` further counters, then waits until the key `gate` exists. */
 const gatedMerge = `export default async (
   kind, key, operand, cloud, gate = key, others = 0, flushes = false,
 ) => {
@@ -184,7 +181,10 @@ for (const kind of ['counter', 'set', 'map', 'max'] as const) {
   });
 }
 
-test('who has flushed is told of the delete, and does not run again', async ({ api, unique }) => {
+test('after a flush a concurrent delete fails the run, without a retry', async ({
+  api,
+  unique,
+}) => {
   const key = unique('flushed');
   expect((await deleteDuringMerge(api, key, 'counter', { flushes: true })).error).toMatchObject({
     type: 'key-deleted',
@@ -193,7 +193,7 @@ test('who has flushed is told of the delete, and does not run again', async ({ a
   expect((await api.key(`${key}/flushed`)).value).toBe(1);
 });
 
-test('who reads a counter and deletes it has seen all that goes', async ({ api, unique }) => {
+test('reading and deleting a counter loses no concurrent merge', async ({ api, unique }) => {
   const [key, take, gate] = [unique('taken'), unique('take'), unique('gate')];
   const source = `export default async (key, gate, cloud) => {
     const taken = await cloud.get(key);

@@ -1,6 +1,6 @@
 /**
- * What a client does next, by chance. A run over real processes cannot be replayed, so nothing here
- * has a seed: the recorded history is what is kept.
+ * Random plans for the clients. There is no seed, because a run over real processes cannot be replayed;
+ * the recorded history is the evidence.
  */
 import { randomInt } from 'node:crypto';
 import type { Action } from './perform.ts';
@@ -23,7 +23,7 @@ export const registersOf = (level: string): readonly string[] =>
 
 export const counterOf = (level: string): string => `${level}/counter`;
 
-/** Earlier keys are drawn more often: conflicts need keys that many want. */
+/** Skewed towards the first keys, because conflicts need contention. */
 const drawKey = (level: string): string => {
   const keys = registersOf(level);
   return drawOne(keys.slice(0, randomInt(1, keys.length + 1)));
@@ -33,11 +33,11 @@ export function drawPlan(level: string, label: string): readonly Action[] {
   return Array.from({ length: randomInt(1, ACTIONS_MAX + 1) }, (_, index): Action => {
     const write = `${label}.${index}`;
     const chance = randomInt(100);
-    if (chance < 45) return { do: 'get', key: drawKey(level) };
-    if (chance < 50) return { do: 'siblings', key: drawKey(level) };
-    if (chance < 80) return { do: 'put', key: drawKey(level), label: write };
-    if (chance < 84) return { do: 'delete', key: drawKey(level), label: write };
-    if (chance < 96) return { do: 'add', key: counterOf(level), label: write };
-    return { do: 'count', key: counterOf(level) };
+    if (chance < 45) return { kind: 'get', key: drawKey(level) };
+    if (chance < 50) return { kind: 'siblings', key: drawKey(level) };
+    if (chance < 80) return { kind: 'put', key: drawKey(level), label: write };
+    if (chance < 84) return { kind: 'delete', key: drawKey(level), label: write };
+    if (chance < 96) return { kind: 'add', key: counterOf(level), label: write };
+    return { kind: 'count', key: counterOf(level) };
   });
 }

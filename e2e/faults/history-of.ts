@@ -1,11 +1,17 @@
 /**
- * A recorded run as the checkers read it. A value says which write it is and which call made it, so
- * a write of an attempt that was given up shows when anybody has read it.
+ * Converts a recorded run to the checkers' format. Each value names its write and its call, so reading a
+ * write of an abandoned attempt is detected.
  */
-import { shapes, type Action, type Performed, type Seen, type Stored } from './perform.ts';
-import type { Asked, AtRest, RecordedRun } from './record-run.ts';
+import {
+  shapes,
+  type Action,
+  type Performed,
+  type Observation,
+  type TaggedValue,
+} from './perform.ts';
+import type { RecordedInvocation, AtRest, RecordedRun } from './record-run.ts';
 
-/** The JSON form of the checkers' format; what is not said has its default there. */
+/** The checkers' JSON format. Omitted fields take their defaults. */
 export interface HistoryJson {
   readonly isComplete: boolean;
   readonly invocations: readonly unknown[];
@@ -13,11 +19,11 @@ export interface HistoryJson {
   readonly atRest: readonly unknown[];
 }
 
-/** Call, as in `<invocation label>.<node>`, of a write that it labels. */
+/** The call (`<invocation label>.<node>`) that a write's label belongs to. */
 const callOf = (write: string): string => write.slice(0, write.lastIndexOf('.'));
 
 const isWrite = (action: Action): action is Extract<Action, { label: string }> =>
-  action.do === 'put' || action.do === 'delete' || action.do === 'add';
+  action.kind === 'put' || action.kind === 'delete' || action.kind === 'add';
 
 /** Which attempt of a call each value comes from. */
 class Calls {
@@ -30,8 +36,8 @@ class Calls {
     this.#counted.set(call, by);
   }
 
-  /** A name for the write that this value is. */
-  nameOf({ write, by }: Stored): string {
+  /** The label of the write that produced this value. Writes of other attempts get a suffix. */
+  nameOf({ write, by }: TaggedValue): string {
     const call = callOf(write);
     const counted = this.#counted.get(call) ?? by;
     this.#counted.set(call, counted);
@@ -42,14 +48,14 @@ class Calls {
   }
 }
 
-function operationOf({ action, found, state }: Seen, calls: Calls): unknown {
+function operationOf({ action, found, state }: Observation, calls: Calls): unknown {
   const { key } = action;
   if (isWrite(action)) return writeOf(action);
-  if (action.do === 'count') {
+  if (action.kind === 'count') {
     return { kind: 'read', key, ...(typeof state === 'number' ? { state } : { values: [] }) };
   }
   const names = (found ?? []).map((stored) => calls.nameOf(stored));
-  return action.do === 'get'
+  return action.kind === 'get'
     ? { kind: 'read', key, value: names[0] ?? null }
     : { kind: 'read', key, values: names };
 }
@@ -60,7 +66,7 @@ const effects = {
   add: { kind: 'counter', add: 1 },
 };
 
-const writeOf = ({ do: operation, key, label }: Extract<Action, { label: string }>): unknown => ({
+const writeOf = ({ kind: operation, key, label }: Extract<Action, { label: string }>): unknown => ({
   kind: 'write',
   key,
   value: label,
@@ -69,8 +75,8 @@ const writeOf = ({ do: operation, key, label }: Extract<Action, { label: string 
 
 const ABANDONED = 100;
 
-function sessionsOf(asked: Asked, calls: Calls): readonly unknown[] {
-  const { outcome, label, plans } = asked;
+function sessionsOf(invocation: RecordedInvocation, calls: Calls): readonly unknown[] {
+  const { outcome, label, plans } = invocation;
   if (outcome.status === 'ok') {
     return outcome.performed.map(({ node, by, seen }) => ({
       id: by,
@@ -89,8 +95,8 @@ function sessionsOf(asked: Asked, calls: Calls): readonly unknown[] {
   }));
 }
 
-/** What attempts that do not count wrote, as far as anybody has seen it. */
-function foreignSessionsOf({ label, plans }: Asked, calls: Calls): readonly unknown[] {
+/** Sessions for the abandoned attempts whose writes somebody has read. */
+function foreignSessionsOf({ label, plans }: RecordedInvocation, calls: Calls): readonly unknown[] {
   return Object.entries(plans).flatMap(([node, plan]) =>
     [...(calls.foreign.get(`${label}.${node}`) ?? [])].map((by) => ({
       id: by,
@@ -99,20 +105,20 @@ function foreignSessionsOf({ label, plans }: Asked, calls: Calls): readonly unkn
       node,
       operations: plan
         .filter(isWrite)
-        .filter(({ do: operation }) => operation === 'put')
+        .filter(({ kind: operation }) => operation === 'put')
         .map((action) => writeOf({ ...action, label: `${action.label} by ${by}` })),
     })),
   );
 }
 
-const attemptsOf = ({ outcome }: Asked, hasForeign: boolean): readonly unknown[] => [
+const attemptsOf = ({ outcome }: RecordedInvocation, hasForeign: boolean): readonly unknown[] => [
   outcome.status === 'ok'
     ? { number: outcome.attempts, status: 'committed' }
     : { number: 1, status: outcome.status === 'failed' ? 'abandoned' : 'unknown' },
   ...(hasForeign ? [{ number: ABANDONED, status: 'abandoned' }] : []),
 ];
 
-const answersOf = ({ outcome }: Asked): readonly unknown[] =>
+const answersOf = ({ outcome }: RecordedInvocation): readonly unknown[] =>
   outcome.status === 'unknown'
     ? []
     : [
@@ -133,19 +139,19 @@ const heldOf = (place: AtRest, calls: Calls): readonly unknown[] => [
   ),
 ];
 
-export function historyOf({ asked, atRest }: RecordedRun): HistoryJson {
+export function historyOf({ invocations, atRest }: RecordedRun): HistoryJson {
   const calls = new Calls();
-  for (const { label, outcome } of asked) {
+  for (const { label, outcome } of invocations) {
     if (outcome.status !== 'ok') continue;
     const noteCall = ({ node, by }: Performed): void => calls.count(`${label}.${node}`, by);
     outcome.performed.forEach(noteCall);
   }
-  const sessions = asked.flatMap((invocation) => sessionsOf(invocation, calls));
+  const sessions = invocations.flatMap((invocation) => sessionsOf(invocation, calls));
   const places = atRest.map((place) => ({ place: place.place, held: heldOf(place, calls) }));
-  const foreign = asked.flatMap((invocation) => foreignSessionsOf(invocation, calls));
+  const foreign = invocations.flatMap((invocation) => foreignSessionsOf(invocation, calls));
   return {
-    isComplete: asked.every(({ outcome }) => outcome.status !== 'unknown'),
-    invocations: asked.map((invocation) => ({
+    isComplete: invocations.every(({ outcome }) => outcome.status !== 'unknown'),
+    invocations: invocations.map((invocation) => ({
       id: invocation.label,
       level: invocation.level,
       ...(invocation.continues === undefined ? {} : { continues: invocation.continues }),

@@ -1,34 +1,34 @@
 /**
- * The user function that a recorded run is made of: it does what its plan says and returns what it
- * saw, so the record is made on the client's side and knows nothing of the system's inside.
+ * The user function of a recorded run. It executes a plan and returns its observations, so the history is
+ * recorded by the client, independently of the system's own events.
  */
 import type { DagBody } from '@stormglass/client';
 
-/** `label` names a write: no other write has it. */
+/** `label` identifies a write uniquely. */
 export type Action =
-  | { readonly do: 'get' | 'siblings' | 'count'; readonly key: string }
-  | { readonly do: 'put' | 'delete' | 'add'; readonly key: string; readonly label: string };
+  | { readonly kind: 'get' | 'siblings' | 'count'; readonly key: string }
+  | { readonly kind: 'put' | 'delete' | 'add'; readonly key: string; readonly label: string };
 
-/** What is stored by a put: which write it is, and the call that made it. */
-export interface Stored {
+/** The value of a put: the write's label, and the `cloud.id` of the call that made it. */
+export interface TaggedValue {
   readonly write: string;
   readonly by: string;
 }
 
-export interface Seen {
+export interface Observation {
   readonly action: Action;
-  /** Of `get` and `siblings`: what was there. */
-  readonly found?: readonly Stored[];
-  /** Of `count`; null when the key was absent. */
+  /** The values that `get` or `siblings` returned. */
+  readonly found?: readonly TaggedValue[];
+  /** The value that `count` returned; null if the key was absent. */
   readonly state?: number | null;
 }
 
-/** What one call did. */
+/** The observations of one call. */
 export interface Performed {
   readonly node: string;
-  /** `cloud.id`: another one in every attempt. */
+  /** The call's `cloud.id`, which differs between attempts. */
   readonly by: string;
-  readonly seen: readonly Seen[];
+  readonly seen: readonly Observation[];
 }
 
 export const PERFORM = 'perform';
@@ -40,15 +40,15 @@ export const performSource = `export default async function perform(
   const seen = []
   for (const action of plan) {
     const { key, label } = action
-    if (action.do === 'put') await cloud.put(key, { write: label, by })
-    else if (action.do === 'delete') await cloud.delete(key)
-    else if (action.do === 'add') await cloud.merge(key, cloud.lattice.counter(1))
-    if (action.do === 'get') {
+    if (action.kind === 'put') await cloud.put(key, { write: label, by })
+    else if (action.kind === 'delete') await cloud.delete(key)
+    else if (action.kind === 'add') await cloud.merge(key, cloud.lattice.counter(1))
+    if (action.kind === 'get') {
       const value = await cloud.get(key)
       seen.push({ action, found: value === undefined ? [] : [value] })
-    } else if (action.do === 'siblings') {
+    } else if (action.kind === 'siblings') {
       seen.push({ action, found: await cloud.siblings(key) })
-    } else if (action.do === 'count') {
+    } else if (action.kind === 'count') {
       seen.push({ action, state: (await cloud.get(key)) ?? null })
     } else seen.push({ action })
   }

@@ -37,9 +37,9 @@ const drawFault = (): Fault =>
   drawChance(0.2) ? 'everything killed' : drawChance(0.3) ? 'worker paused' : 'worker killed';
 
 /** `3 ok, 1 unavailable`. */
-function outcomesOf({ asked }: RecordedRun): string {
+function outcomesOf({ invocations }: RecordedRun): string {
   const found = new Map<string, number>();
-  for (const { outcome } of asked) {
+  for (const { outcome } of invocations) {
     const name = outcome.status === 'failed' ? outcome.problem.type : outcome.status;
     found.set(name, (found.get(name) ?? 0) + 1);
   }

@@ -1,6 +1,5 @@
 /**
- * Clients call a running cluster at every level while its processes are killed; everything that
- * they asked and were answered is written down.
+ * Records the requests and responses of clients at every level while the cluster's processes are killed.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { InvocationResult, KeyDetail, Problem } from '@stormglass/client';
@@ -15,21 +14,21 @@ import {
   shapes,
   type Action,
   type Performed,
-  type Stored,
+  type TaggedValue,
 } from './perform.ts';
 
 const RETRY_DELAY_MS = 50;
 const RETRY_TIMEOUT_MS = 30_000;
 
 /** An invocation as its client knows it. */
-export interface Asked {
+export interface RecordedInvocation {
   readonly label: string;
   readonly level: ConsistencyLevel;
   readonly shape: string;
   readonly plans: Readonly<Record<string, readonly Action[]>>;
   /** The label of the invocation whose session it continues. */
   readonly continues: string | undefined;
-  /** How often it was sent before there was an answer. */
+  /** The number of times the request was sent. */
   readonly requests: number;
   readonly outcome:
     | { readonly status: 'ok'; readonly performed: readonly Performed[]; readonly attempts: number }
@@ -37,17 +36,17 @@ export interface Asked {
     | { readonly status: 'unknown' };
 }
 
-/** What one place holds at the end: key → what it shows. */
+/** The final contents of storage or of one cache. */
 export interface AtRest {
   readonly place: string;
-  readonly registers: ReadonlyMap<string, readonly Stored[]>;
-  /** Registers whose newest write is a delete: a plain get finds nothing, whatever stands beside. */
+  readonly registers: ReadonlyMap<string, readonly TaggedValue[]>;
+  /** Registers whose newest write is a delete. A plain get finds nothing, even if there are siblings. */
   readonly deleted: ReadonlySet<string>;
   readonly counters: ReadonlyMap<string, number | null>;
 }
 
 export interface RecordedRun {
-  readonly asked: readonly Asked[];
+  readonly invocations: readonly RecordedInvocation[];
   readonly atRest: readonly AtRest[];
   readonly faults: ReadonlyMap<Fault, number>;
 }
@@ -56,9 +55,9 @@ export interface RunOptions {
   readonly levels: readonly ConsistencyLevel[];
   readonly clientsPerLevel: number;
   readonly durationMs: number;
-  /** Goes on for longer while this is false, on a slow machine; at most {@link EXTRA_TIME_MS}. */
-  readonly isEnough?: ((soFar: Pick<RecordedRun, 'asked' | 'faults'>) => boolean) | undefined;
-  /** Between two faults, on average. */
+  /** Extends the run while it returns false, by at most {@link EXTRA_TIME_MS}. For slow machines. */
+  readonly isEnough?: ((soFar: Pick<RecordedRun, 'invocations' | 'faults'>) => boolean) | undefined;
+  /** The mean time between faults. */
   readonly faultEveryMs: number;
   readonly nextFault: () => Fault;
 }
@@ -73,7 +72,7 @@ const isPerformed = (value: unknown): value is Performed[] =>
   Array.isArray(value) &&
   value.every((entry: unknown) => typeof entry === 'object' && entry !== null && 'seen' in entry);
 
-/** Every call once, whichever sinks tell of it. */
+/** The calls of an invocation, deduplicated: several sinks may report the same call. */
 function performedOf(answer: InvocationResult): readonly Performed[] {
   const results = answer.results === undefined ? [answer.result] : Object.values(answer.results);
   const calls = results.flatMap((result) => {
@@ -89,7 +88,7 @@ class RecordingClient {
   readonly #level: ConsistencyLevel;
   #count = 0;
   #previous: { readonly label: string; readonly session: string } | undefined;
-  readonly asked: Asked[] = [];
+  readonly invocations: RecordedInvocation[] = [];
 
   constructor(name: string, api: ApiDriver, level: ConsistencyLevel) {
     this.#name = name;
@@ -113,18 +112,18 @@ class RecordingClient {
       plans,
       continues: before?.label,
     };
-    const { requests, outcome, session } = await this.#ask(label, shape, plans, before?.session);
-    this.asked.push({ ...known, requests, outcome });
+    const { requests, outcome, session } = await this.#send(label, shape, plans, before?.session);
+    this.invocations.push({ ...known, requests, outcome });
     if (session !== undefined) this.#previous = { label, session };
   }
 
-  /** The key makes a question that is asked again the same question. */
-  async #ask(
+  /** Retries under one idempotency key until the server answers or the retry time-out passes. */
+  async #send(
     label: string,
     shape: string,
     plans: Readonly<Record<string, readonly Action[]>>,
     session: string | undefined,
-  ): Promise<Pick<Asked, 'requests' | 'outcome'> & { readonly session?: string }> {
+  ): Promise<Pick<RecordedInvocation, 'requests' | 'outcome'> & { readonly session?: string }> {
     const args = Object.fromEntries(
       Object.entries(plans).map(([node, plan]) => [node, { node, plan }]),
     );
@@ -152,14 +151,14 @@ class RecordingClient {
   }
 }
 
-/** True when there was something to strike. */
-async function strike(server: ServerProcess, api: ApiDriver, fault: Fault): Promise<boolean> {
+/** Returns false if there was no worker process to inject the fault into. */
+async function injectFault(server: ServerProcess, api: ApiDriver, fault: Fault): Promise<boolean> {
   if (fault === 'everything killed') {
     await server.killEverything();
     await server.start();
     return true;
   }
-  // One that is being replaced has no process.
+  // A worker that is being replaced has no process.
   const running = (await api.cluster()).workers.filter(({ pid }) => pid > 0);
   if (running.length === 0) return false;
   const worker = drawOne(running);
@@ -171,7 +170,7 @@ async function strike(server: ServerProcess, api: ApiDriver, fault: Fault): Prom
   return true;
 }
 
-/** The server may be used by nobody else. */
+/** Needs exclusive use of the server. */
 export async function recordRun(server: ServerProcess, options: RunOptions): Promise<RecordedRun> {
   const api = new ApiDriver(server.url);
   await api.putFunction(PERFORM, performSource);
@@ -184,16 +183,17 @@ export async function recordRun(server: ServerProcess, options: RunOptions): Pro
   );
   const faults = new Map<Fault, number>();
   const untilMs = performance.now() + options.durationMs;
-  const askedSoFar = (): readonly Asked[] => clients.flatMap((client) => client.asked);
+  const invocationsSoFar = (): readonly RecordedInvocation[] =>
+    clients.flatMap((client) => client.invocations);
   const isOver = (): boolean => {
     const overMs = performance.now() - untilMs;
     if (overMs < 0 || overMs > EXTRA_TIME_MS) return overMs > 0;
-    return options.isEnough?.({ asked: askedSoFar(), faults }) ?? true;
+    return options.isEnough?.({ invocations: invocationsSoFar(), faults }) ?? true;
   };
   const work = clients.map(async (client) => {
     while (!isOver()) await client.call();
   });
-  const fight = async (): Promise<void> => {
+  const injectFaults = async (): Promise<void> => {
     while (!isOver()) {
       const pauseMs = options.faultEveryMs * (0.5 + Math.random());
       const leftMs = untilMs - performance.now();
@@ -201,29 +201,29 @@ export async function recordRun(server: ServerProcess, options: RunOptions): Pro
       await delay(leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs - leftMs / 4);
       if (isOver()) return;
       const fault = options.nextFault();
-      if (await strike(server, api, fault)) faults.set(fault, (faults.get(fault) ?? 0) + 1);
+      if (await injectFault(server, api, fault)) faults.set(fault, (faults.get(fault) ?? 0) + 1);
     }
   };
-  await Promise.all([...work, fight()]);
-  return { asked: askedSoFar(), atRest: await lookAtRest(api, options.levels), faults };
+  await Promise.all([...work, injectFaults()]);
+  return { invocations: invocationsSoFar(), atRest: await lookAtRest(api, options.levels), faults };
 }
 
-const isStored = (value: unknown): value is Stored =>
+const isTaggedValue = (value: unknown): value is TaggedValue =>
   typeof value === 'object' && value !== null && 'write' in value && 'by' in value;
 
-/** Storage as the API shows it, and every cache by functions that happened to run beside it. */
+/** Reads storage through the API, and each cache through functions that run on its worker. */
 async function lookAtRest(
   api: ApiDriver,
   levels: readonly ConsistencyLevel[],
 ): Promise<readonly AtRest[]> {
-  const registers = new Map<string, readonly Stored[]>();
+  const registers = new Map<string, readonly TaggedValue[]>();
   const deleted = new Set<string>();
   const counters = new Map<string, number | null>();
   for (const level of levels) {
     for (const key of registersOf(level)) {
       const { status, body } = await api.http.get<KeyDetail>(keyPath(key));
       if (status === 404) deleted.add(key);
-      else registers.set(key, body.siblings.map(({ value }) => value).filter(isStored));
+      else registers.set(key, body.siblings.map(({ value }) => value).filter(isTaggedValue));
     }
     const value = (await api.findKey(counterOf(level)))?.value;
     counters.set(counterOf(level), typeof value === 'number' ? value : null);
@@ -245,8 +245,8 @@ async function lookThroughACache(
   levels: readonly ConsistencyLevel[],
 ): Promise<readonly AtRest[]> {
   const plan = levels.flatMap((level): readonly Action[] => [
-    ...registersOf(level).map((key): Action => ({ do: 'siblings', key })),
-    { do: 'count', key: counterOf(level) },
+    ...registersOf(level).map((key): Action => ({ kind: 'siblings', key })),
+    { kind: 'count', key: counterOf(level) },
   ]);
   const args = Object.fromEntries(
     (shapes['fan-out']?.nodes ?? []).map(({ id }) => [id, { node: id, plan }]),
@@ -255,7 +255,7 @@ async function lookThroughACache(
     consistency: 'lww',
     trace: 'full',
   });
-  // Whoever waits for all caches asks again.
+  // The caller retries until it has seen every cache.
   if (status !== 200) return [];
   const trace = await api.trace(body.invocation);
   const workerOf = new Map(

@@ -1,5 +1,5 @@
 /**
- * Choices that a seed decides.
+ * Seeded random choices.
  */
 import { hash } from 'node:crypto';
 

@@ -1,5 +1,5 @@
 /**
- * A valid request with one thing about it made odd, so that it gets as far into the server as it can.
+ * Mutates one part of a valid request, so that the request gets as deep into the server as possible.
  */
 import { pack } from '../contract/msgpack.ts';
 import type { Operation } from '../published-api.ts';
@@ -16,7 +16,7 @@ import {
 import type { ValidRequest } from './valid-requests.ts';
 
 export interface DrawnRequest {
-  /** What is odd about it. */
+  /** Describes the mutation. */
   readonly what: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -105,12 +105,12 @@ export function drawRequest(dice: Dice, operation: Operation, valid: ValidReques
   const format = dice.oneOf(['json', 'msgpack'] as const);
   const request = validRequest(operation, valid, format);
   if (valid.body !== undefined && dice.chance(80)) {
-    const named = dice.chance(20) ? { 'idempotency-key': String(dice.below(1e9)) } : {};
+    const idempotent = dice.chance(20) ? { 'idempotency-key': String(dice.below(1e9)) } : {};
     const later = dice.chance(20) ? { prefer: 'respond-async' } : {};
     return {
       ...request,
       ...oddBody(dice, format, valid.body),
-      headers: { ...request.headers, ...named, ...later },
+      headers: { ...request.headers, ...idempotent, ...later },
     };
   }
   const parameters = operation.parameters?.filter((parameter) => parameter.in !== 'header') ?? [];

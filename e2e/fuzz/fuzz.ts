@@ -17,7 +17,7 @@ import { ValidRequests } from './valid-requests.ts';
 
 const STALL_MS = 200;
 const ANSWER_TIMEOUT_MS = 70_000;
-/** A refusal that repeats what it was sent is no sentence any more. */
+/** A longer `detail` means that the server echoes the input without truncating it. */
 const DETAIL_LENGTH_MAX = 20_000;
 
 export interface FuzzOptions {
@@ -34,18 +34,18 @@ export interface FuzzReport {
   longestWaitMs: number;
 }
 
-interface Answer {
+interface FuzzResponse {
   readonly status: number;
   readonly mediaType: string;
   readonly body: unknown;
 }
 
-/** Not `fetch`, which would mend the address and refuse the headers. */
+/** Avoids `fetch`, which would normalise the path and reject invalid headers. */
 async function send(
   url: string,
   method: string,
   { path, headers, body }: DrawnRequest,
-): Promise<Answer> {
+): Promise<FuzzResponse> {
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {
     const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS);
     httpRequest(url, { method, path, headers, signal }, resolve).on('error', reject).end(body);
@@ -65,7 +65,7 @@ async function send(
 function faultOf(
   operation: Operation,
   { what }: DrawnRequest,
-  { status, mediaType, body }: Answer,
+  { status, mediaType, body }: FuzzResponse,
 ): string | undefined {
   const { detail = '' } = (body ?? {}) as { detail?: string };
   const isAskedFor = status === 504 && /timeoutMs|changed at/u.test(what);
@@ -74,12 +74,12 @@ function faultOf(
     return `${status} with a detail of ${detail.length} characters`;
   // An odd name may lead to another operation.
   if (body === undefined || (what === 'path' && status < 400)) return undefined;
-  return operation.misfit(status, mediaType, body);
+  return operation.schemaError(status, mediaType, body);
 }
 
 const nameOf = ({ method, path }: Operation): string => `${method} ${path}`;
 
-/** Bodies and parameters have the most ways to be odd; changing the cluster starts a process. */
+/** Favours operations with bodies and parameters. Worker operations are rare, since each starts a process. */
 const weightOf = ({ path, requestBody, parameters = [] }: Operation): number =>
   path.includes('/workers')
     ? 1
@@ -91,7 +91,7 @@ class FuzzRun {
   readonly #api: ApiDriver;
   readonly #valid: ValidRequests;
   readonly #onFinding: FuzzOptions['onFinding'];
-  /** The last two: what a request leaves behind may come to light during the next. */
+  /** The last two requests: a stall caused by one may only show during the next. */
   #recent: readonly string[] = [];
   #explainedCrashes = 0;
 
@@ -129,8 +129,8 @@ class FuzzRun {
   }
 
   async #try(label: string, operation: Operation, request: DrawnRequest): Promise<void> {
-    const told = `${label}: ${operation.method} ${request.path.slice(0, 100)} (${request.what})`;
-    this.#recent = [told, ...this.#recent.slice(0, 1)];
+    const description = `${label}: ${operation.method} ${request.path.slice(0, 100)} (${request.what})`;
+    this.#recent = [description, ...this.#recent.slice(0, 1)];
     try {
       const answer = await send(this.#server.url, operation.method, request);
       const { status } = answer;
@@ -138,25 +138,25 @@ class FuzzRun {
       if (status < 300) this.report.unreached.delete(nameOf(operation));
       if (status < 300 && operation.path.endsWith('/kill')) this.#explainedCrashes += 1;
       const fault = faultOf(operation, request, answer);
-      if (fault !== undefined) this.#onFinding(`${told}: ${fault}`);
+      if (fault !== undefined) this.#onFinding(`${description}: ${fault}`);
       await this.#valid.tidy(operation);
-      if (operation.method === 'POST') await this.#countCrashes(told);
+      if (operation.method === 'POST') await this.#countCrashes(description);
     } catch (error) {
       const ended = isAlive(this.#server.pid)
         ? ''
         : `; the server has ended:\n${this.#server.output}`;
-      this.#onFinding(`${told}: ${String(error)}${ended}`);
+      this.#onFinding(`${description}: ${String(error)}${ended}`);
     }
   }
 
-  async #countCrashes(told: string): Promise<void> {
+  async #countCrashes(description: string): Promise<void> {
     const { body } = await this.#api.http.get<string>('/metrics');
     const crashes = Number(
       /^stormglass_worker_crashes_total (?<count>\d+)/mu.exec(body)?.groups?.['count'],
     );
     if (crashes <= this.#explainedCrashes) return;
     this.#explainedCrashes = crashes;
-    this.#onFinding(`a worker has ended by ${told}`);
+    this.#onFinding(`a worker has ended by ${description}`);
   }
 }
 

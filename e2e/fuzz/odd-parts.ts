@@ -1,5 +1,5 @@
 /**
- * What the fuzzer puts into requests. Parts of bodies are made as bytes: no encoder would write most of them.
+ * The fuzzer's inputs. Body parts are built as bytes, because no encoder would produce most of them.
  */
 import type { Dice } from './dice.ts';
 
@@ -168,7 +168,7 @@ function widePart(dice: Dice, format: Format, usual: Buffer): OddPart {
   const item = dice.oneOf([usual.subarray(0, 100), arrayPart(format, []), objectPart(format, [])]);
   const isArray = dice.chance(50);
   const what = `${count} ${isArray ? 'items' : 'fields'}`;
-  // Joined as text, a character for each byte: so many buffers would take seconds.
+  // Joined as Latin-1 text, because concatenating this many buffers would take seconds.
   const text = item.toString('latin1');
   const nameOf = (name: string): string =>
     format === 'json' ? `"${name}":` : String.fromCodePoint(0xa0 + name.length) + name;

@@ -1,6 +1,6 @@
 /**
- * The second client, on a thread of its own: asks `/healthz` again and again, and reports its waits. Time in
- * which it or the server stood in line for a core is the machine's, and does not count.
+ * A thread that polls `/healthz` and reports the latencies. Time that this thread or the server spends
+ * waiting for a core is subtracted.
  */
 import { readFileSync } from 'node:fs';
 import { Agent, get } from 'node:http';
@@ -12,7 +12,7 @@ const INTERVAL_MS = 20;
 const { url, pid }: { url: string; pid: number } = workerData;
 const agent = new Agent({ keepAlive: true });
 
-/** 0 where there is no `/proc`. */
+/** The thread's total time in the run queue; 0 without `/proc`. */
 function queuedMs(thread: string): number {
   try {
     return Number(readFileSync(`/proc/${thread}/schedstat`, 'latin1').split(' ')[1]) / 1e6;
@@ -23,8 +23,8 @@ function queuedMs(thread: string): number {
 
 const ownTimeMs = (): number => performance.now() - queuedMs(String(pid)) - queuedMs('thread-self');
 
-/** That the server has ended is for the fuzzer to say. */
-const ask = (): Promise<unknown> =>
+/** Ignores connection errors: the fuzzer itself reports a dead server. */
+const probe = (): Promise<unknown> =>
   new Promise((resolve) => {
     get(`${url}/healthz`, { agent }, (answer) => answer.resume().on('close', resolve)).on(
       'error',
@@ -32,10 +32,10 @@ const ask = (): Promise<unknown> =>
     );
   });
 
-await ask();
+await probe();
 for (;;) {
   const startMs = ownTimeMs();
-  await ask();
+  await probe();
   parentPort?.postMessage(ownTimeMs() - startMs);
   await delay(INTERVAL_MS);
 }

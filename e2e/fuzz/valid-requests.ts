@@ -1,5 +1,5 @@
 /**
- * What the fuzzer begins with: for each operation a request that succeeds, and what has to exist for it.
+ * The fuzzer's corpus: a valid request for each operation, and the resources that it needs.
  */
 import type { DagBody } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
@@ -57,7 +57,7 @@ export class ValidRequests {
     return { params, body };
   }
 
-  /** Keeps the cluster as large as it began. */
+  /** Drains the workers that a request has added. */
   async tidy({ method, path }: Operation): Promise<void> {
     if (method === 'GET' || !path.includes('/workers')) return;
     const { workers } = await this.#api.cluster();

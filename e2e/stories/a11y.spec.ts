@@ -1,6 +1,5 @@
 /**
- * No fault that axe can find, on each screen in both themes; and an example without a
- * mouse.
+ * axe finds no violation on any screen in either theme, and the studio works without a mouse.
  */
 import { coldTest, expect, test } from '../studio-fixture.ts';
 import { expectAccessible } from '../accessibility.ts';
@@ -43,7 +42,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 }
 
-// On servers of their own: the library is in the way of Tab, and short there.
+// These stories use their own servers, where the library is short enough to tab through.
 coldTest(
   'an example is opened, changed, run and explained with the keyboard alone',
   async ({ studio }) => {

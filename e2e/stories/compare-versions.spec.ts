@@ -20,7 +20,7 @@ test.beforeEach(async ({ api }) => {
   await api.invokeDag('sum');
 });
 
-test('of a DAG', async ({ api, page, studio }) => {
+test('versions of a DAG are compared and restored', async ({ api, page, studio }) => {
   await api.putDag('sum', chain('five', 'b'));
   await api.putDag('sum', chain('five', 'c'));
   await studio.openDag('sum');
@@ -42,7 +42,7 @@ test('of a DAG', async ({ api, page, studio }) => {
   await studio.expectResult(2);
 });
 
-test('of a function, renamed under an unsaved DAG', async ({ api, page, studio }) => {
+test('versions follow a function renamed under an unsaved DAG', async ({ api, page, studio }) => {
   await api.putFunction('double', 'export default (x) => {\n  return x * 3\n}');
   await studio.openDag('sum');
   await studio.moveNode('b', 0, 80);

@@ -44,7 +44,7 @@ test('nodes are duplicated, cut, and pasted into another DAG', async ({
   const saved = await api.http.get<{ edges: unknown }>(`/api/v1/dags/${other}`);
   expect(saved.body.edges).toEqual([{ from: 'a', to: 'b2', parameter: 'x' }]);
 
-  // Text that is marked is copied as text.
+  // Selected text is copied as text, not as nodes.
   await page.getByTestId('dag-name').click();
   await page.getByTestId('dag-name-field').press('ControlOrMeta+a');
   await studio.press('ControlOrMeta+c');

@@ -1,5 +1,5 @@
 /**
- * A key is created, found, edited and deleted with the keyboard, and keeps its past.
+ * A key is created, found, edited and deleted with the keyboard, and keeps its history.
  */
 import { expectAccessible } from '../accessibility.ts';
 import { keyPath } from '../raw-http.ts';
@@ -7,7 +7,7 @@ import { coldTest as test, expect } from '../studio-fixture.ts';
 
 const KEY = 'Größe/100% %2F?#<b>🌧/history';
 
-test('whatever characters it has', async ({ api, page, studio }) => {
+test('a key with special characters is edited by keyboard', async ({ api, page, studio }) => {
   await api.installExample('timeline');
   const now = page.getByRole('region', { name: 'Value now' });
   const save = async (text: string) => {

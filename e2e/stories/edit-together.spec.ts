@@ -6,7 +6,7 @@ import { StudioDriver } from '../studio-driver.ts';
 
 const returning = (text: string) => `export default () => '${text}'`;
 
-/** Lets somebody else be faster at the last moment, when the page's write is already on its way. */
+/** Runs `interfere` while the page's next PUT is in flight. */
 async function beforeNextPut(page: Page, name: string, interfere: () => Promise<unknown>) {
   let done: Promise<unknown> | undefined;
   await page.route(`**/api/v1/*/${name}`, async (route) => {
@@ -57,7 +57,7 @@ test('the second to save a function sees both, also on Run after a reload', asyn
   await other.expectSource(returning('late'));
 });
 
-test('of two saves of a DAG at the same moment, one is asked', async ({
+test('of two saves of a DAG at the same moment, one shows a conflict', async ({
   other,
   page,
   saved,
@@ -87,14 +87,14 @@ test('a function saved or created at the last moment is not replaced', async ({
   studio,
   unique,
 }) => {
-  const fresh = unique('fresh');
-  for (const name of [fresh, saved.one])
+  const created = unique('fresh');
+  for (const name of [created, saved.one])
     await beforeNextPut(page, name, () => api.putFunction(name, returning('theirs')));
   await studio.openDag(saved.dag);
   await studio.press('n');
-  await page.getByTestId('quick-add').fill(fresh);
+  await page.getByTestId('quick-add').fill(created);
   await studio.press('Enter');
-  await expect(page.getByRole('alert')).toHaveText(`There is already a ${fresh}.`);
+  await expect(page.getByRole('alert')).toHaveText(`There is already a ${created}.`);
   await studio.openFunction(saved.one);
   await studio.typeSource(returning('mine'));
   await studio.saveFunction();
@@ -191,7 +191,7 @@ const storageFaults = {
 };
 
 for (const [fault, cause] of Object.entries(storageFaults)) {
-  test(`storage that is ${fault} is said, and leaving asks until all is saved`, async ({
+  test(`storage that is ${fault} is reported, and leaving asks until all is saved`, async ({
     page,
     saved,
     studio,

@@ -3,7 +3,7 @@
  */
 import { coldTest as test, expect } from '../studio-fixture.ts';
 
-/** The sentence as recorded; versions in it may be printed for people. */
+/** Matches the recorded sentence, ignoring how its version vectors are formatted. */
 function sentence(because: unknown): RegExp {
   const parts = String(because).split(/\{[^}]*\}/u);
   return new RegExp(parts.map((part) => RegExp.escape(part)).join('\\{[^}]*\\}'), 'u');
@@ -17,7 +17,7 @@ test('the Why panel tells where a read came from, and why', async ({ api, studio
     const invocation = await studio.run();
     await studio.expectSucceeded('load', 'rank');
     await studio.expectEveryReadIs('load', outcome);
-    // The picture shows the last attempt; one that was moved has read the key before.
+    // The canvas shows the last attempt; an earlier attempt may also have read the key.
     const recorded = (await api.trace(invocation)).findLast(
       (event) => event.kind === 'cache.read' && event.key === key,
     );
@@ -51,7 +51,7 @@ test('a read of concurrent values shows each of them', async ({ page, studio }) 
   await expect(values.getByTestId('preview')).toHaveText([/ann-2-/u, /ann-2-/u]);
 });
 
-test('in a small window no sentence of it is cut off', async ({ page, studio }) => {
+test('in a small window no sentence of the Why panel is cut off', async ({ page, studio }) => {
   await page.setViewportSize({ width: 1_024, height: 700 });
   await studio.open();
   await studio.openExample('timeline');

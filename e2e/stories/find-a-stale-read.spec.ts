@@ -9,7 +9,7 @@ import { coldTest as test, expect } from '../studio-fixture.ts';
 const timeZone = 'Asia/Kolkata';
 test.use({ timezoneId: timeZone });
 
-/** A slow one reads again when it is woken; at repeatable read it gets the old price then. */
+/** With `slow`, the function reads again when woken. At repeatable read it gets the old price. */
 const QUOTE = `export default async (cloud, user, slow = false) => {
   const price = await cloud.get('price')
   if (!slow) return { price }
@@ -31,7 +31,7 @@ async function checkOut(api: ApiDriver, first: number, count: number) {
     await api.invokeDag('checkout', { quote: { user } });
 }
 
-test('among 400 runs, from the start page', async ({ api, page, studio }) => {
+test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   test.slow();
   await openShop(api);
   await api.invokeFunction('setPrice', { price: 10 });

@@ -1,5 +1,5 @@
 /**
- * What a direct link to a DAG has to load before it shows something stays small (studio.md 3.7).
+ * The size budget for the JavaScript that a direct link to a DAG loads before it renders.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -20,7 +20,7 @@ const importsOf = (chunk: string): readonly string[] =>
 
 function closureOf(chunks: readonly string[]): ReadonlySet<string> {
   const found = new Set(chunks);
-  // A set that grows while it is walked: what is added is walked too.
+  // The loop also visits the chunks that it adds.
   for (const chunk of found) for (const name of importsOf(chunk)) found.add(name);
   return found;
 }

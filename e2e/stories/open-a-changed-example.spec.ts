@@ -1,5 +1,5 @@
 /**
- * The card of an example opens it as delivered, whatever somebody else has made of it.
+ * An example's card opens the original example, even after somebody has changed it.
  */
 import { expectAccessible } from '../accessibility.ts';
 import { coldTest as test, expect } from '../studio-fixture.ts';

@@ -102,7 +102,7 @@ test('a reload shows the same run of the same DAG', async ({ studio }) => {
 });
 
 coldTest('a worker is killed from the page while a run uses it', async ({ api, studio }) => {
-  // The first attempt ends with its worker, however long it takes to get there; the next one at once.
+  // The first attempt waits until its worker is killed. The second finds `go` set and returns at once.
   await api.putFunction(
     'slow',
     `export default async (x, cloud) => {

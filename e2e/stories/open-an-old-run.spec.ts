@@ -19,7 +19,12 @@ async function editFunction(api: ApiDriver, name: string) {
   await api.putFunction(name, `// Edited later.\n${source}`);
 }
 
-test('after a crash, edits, a rename and a deletion', async ({ api, ownServer, page, studio }) => {
+test('a run opens after a crash, edits and a deletion', async ({
+  api,
+  ownServer,
+  page,
+  studio,
+}) => {
   test.slow();
   const weather = await runExample(api, 'weather');
   const timeline = await runExample(api, 'timeline');
@@ -118,7 +123,7 @@ test('editing goes on under one’s own run, and an old run leaves the draft alo
   await expect(page.getByTestId('change-square')).toContainText('removed');
 });
 
-test('a function that failed alone shows the line of then', async ({ api, page, studio }) => {
+test('a function that failed alone shows the source as it ran', async ({ api, page, studio }) => {
   await api.putFunction('check', `export default (x) => { throw new Error('too early') }`);
   await api.http.invokeFunction('check', { x: 1 });
   await api.putFunction('check', 'export default (x) => x');

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { PAIR_SOURCE, expect, graphOf, test } from '../editing-fixture.ts';
 
-/** At once, or with the next event of a type, as Firefox pastes when the middle button is released. */
+/** Pastes now, or on the next `trigger` event: Firefox pastes when the middle button is released. */
 const paste = (page: Page, text: string, trigger?: string) =>
   page.evaluate(
     ([pasted, type]) => {
@@ -20,7 +20,7 @@ const paste = (page: Page, text: string, trigger?: string) =>
     [text, trigger] as const,
   );
 
-/** As the desktop does it: the browser decides whether the page takes the file. */
+/** Drops a file through the browser's own drag handling, so the page has to accept the drop. */
 async function drop(page: Page, testId: string, bytes: Buffer) {
   const file = test.info().outputPath('flow.json');
   await writeFile(file, bytes);
@@ -38,13 +38,13 @@ async function drop(page: Page, testId: string, bytes: Buffer) {
 
 test.beforeEach(({ saved, studio }) => studio.openDag(saved.dag));
 
-test('where a key writes no Latin letter, its place decides', async ({ page, studio }) => {
+test('shortcuts use the physical key on non-Latin layouts', async ({ page, studio }) => {
   const press = (key: string, code: string, ctrlKey = true) =>
     page.locator('body').dispatchEvent('keydown', { key, code, ctrlKey });
   await studio.deleteNode('a');
   await press('я', 'KeyZ');
   await studio.expectNodes('a', 'b');
-  // German: this is redo, not undo.
+  // On a German keyboard this key is Y, which means redo.
   await press('y', 'KeyZ');
   await studio.expectNodes('b');
   await press('ы', 'KeyS');
@@ -118,7 +118,7 @@ test('a move with the middle button does not paste, a pinch does not zoom the pa
   expect([await isLeftToBrowser(true), await isLeftToBrowser(false)]).toEqual([false, true]);
 });
 
-test('what GET answered is taken back as it is', async ({ api, page, saved, studio, unique }) => {
+test('the body of a GET can be pasted unchanged', async ({ api, page, saved, studio, unique }) => {
   const { body: dag } = await api.http.putDag(saved.dag, {
     ...graphOf(saved),
     consistency: 'causal',
@@ -139,7 +139,7 @@ test('what GET answered is taken back as it is', async ({ api, page, saved, stud
   await studio.expectSideBySide(PAIR_SOURCE, '=> 7');
 });
 
-test('a drop is a paste, and what is no DAG is told so', async ({ page, saved, studio }) => {
+test('a dropped file is pasted, or refused with a reason', async ({ page, saved, studio }) => {
   const problem = page.getByTestId('paste-problem');
   await drop(page, 'canvas', Buffer.from('{"Köln": 1}', 'latin1'));
   await expect(problem).toContainText(/flow.json is not a DAG.*UTF-8/u);

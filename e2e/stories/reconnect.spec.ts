@@ -1,6 +1,5 @@
 /**
- * Connections break. The page says so, nothing pretends to be live, and afterwards nothing is
- * missing.
+ * The page shows that its connection is lost, marks its data as stale, and catches up afterwards.
  */
 import { StreamSwitch } from '../stream-switch.ts';
 import { coldTest, expect, test } from '../studio-fixture.ts';
@@ -27,7 +26,7 @@ test('the stream is cut in the middle of a run, and resumes where it was', async
     edges: [{ from: 'a', to: 'b', parameter: 'before' }],
   });
   await studio.openDag(dag);
-  // The first one goes on until the stream is cut, also on a machine that is busy.
+  // Node `a` must still be running when the stream is cut, even on a busy machine.
   for (const [node, ms] of [
     ['a', '3000'],
     ['b', '400'],
@@ -50,7 +49,7 @@ test('the stream is cut in the middle of a run, and resumes where it was', async
   await studio.expectSucceeded('a', 'b');
   await studio.expectReads('a', { [`${dag}:a`]: 'miss' });
   await studio.expectResult(3_400);
-  // Not from the beginning, but from after the last event that the page had.
+  // The page resumed after its last event instead of replaying everything.
   expect(wire.subscriptions[before]).toBeGreaterThan(0);
 });
 
@@ -61,7 +60,7 @@ coldTest('the server dies and comes back', async ({ ownServer, page, studio }) =
   await studio.expectResult(25);
   await ownServer.killEverything();
   await studio.expectConnection('reconnecting');
-  // What was on the screen stays, and so does what can be done without a server.
+  // The page keeps showing the DAG and the run.
   await studio.expectNodes('increment', 'square');
   await studio.expectShownRun(invocation);
   await studio.pressRun();

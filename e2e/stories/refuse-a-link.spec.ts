@@ -1,5 +1,5 @@
 /**
- * A link that may not be is refused while it is being drawn, with the reason at the pointer.
+ * An invalid link is refused while it is being drawn, with the reason at the pointer.
  */
 import { test } from '../studio-fixture.ts';
 

@@ -9,7 +9,7 @@ test.beforeEach(async ({ saved, studio }) => {
   await studio.setArgument('b', 'y', '42');
 });
 
-test('a node, through undo and redo, and its DAG', async ({ page, studio, unique }) => {
+test('renaming a node, with undo and redo, and its DAG', async ({ page, studio, unique }) => {
   const run = await studio.run();
   await studio.expectSucceeded('b');
   await studio.renameNode('b', 'b-2');
@@ -26,7 +26,7 @@ test('a node, through undo and redo, and its DAG', async ({ page, studio, unique
   await studio.expectResult([1, 42]);
 });
 
-test('a DAG and a function, elsewhere, under unsaved changes', async ({
+test('renaming a DAG and a function elsewhere, under unsaved changes', async ({
   api,
   page,
   saved,
@@ -56,7 +56,7 @@ test('a DAG and a function, elsewhere, under unsaved changes', async ({
   await studio.expectResult(1);
 });
 
-test('parameters, on Run, and undo does not bring the old names back', async ({ page, studio }) => {
+test('parameters renamed on Run stay renamed after undo', async ({ page, studio }) => {
   await studio.selectNode('b');
   await studio.press('x');
   await studio.link('a', 'b', 'x');
@@ -70,7 +70,7 @@ test('parameters, on Run, and undo does not bring the old names back', async ({ 
   await studio.expectSaved();
 });
 
-test('parameters that another DAG uses, after asking', async ({
+test('renaming parameters that another DAG uses asks first', async ({
   api,
   page,
   saved,

@@ -37,7 +37,7 @@ test("a function that throws: the node, the words, the user's own line", async (
   await studio.expectSourceProblem({ line: 3, column: 16 });
 });
 
-// Each meets one limit: on a busy machine V8 takes seconds to fill 16 MB and to find nothing to free.
+// Each case sets only its own limit: on a busy machine V8 takes seconds to give up at 16 MB.
 for (const [what, source, limits, type] of [
   ['an infinite loop', 'export default () => { for (;;) {} }', { timeoutMs: 1_500 }, 'timeout'],
   [
@@ -47,7 +47,7 @@ for (const [what, source, limits, type] of [
     'memory-limit',
   ],
 ] as const) {
-  test(`${what} fails at its node, and the next run is well`, async ({ api, studio, unique }) => {
+  test(`${what} fails at its node, and the next run succeeds`, async ({ api, studio, unique }) => {
     const [bad, dag] = [unique('bad'), unique('limits')];
     await api.putFunction(bad, source, limits);
     await api.putDag(dag, { nodes: [{ id: 'stuck', function: bad }], edges: [] });
@@ -62,7 +62,7 @@ for (const [what, source, limits, type] of [
   });
 }
 
-test('a missing argument is said at its field, and nothing runs', async ({
+test('a missing argument is reported at its field, and nothing runs', async ({
   api,
   studio,
   unique,

@@ -45,7 +45,7 @@ async function signIn(page: Page, secret = TOKEN): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a link asks who is there, and then leads where it pointed', async ({ page, studio, api }) => {
+test('a deep link leads through sign-in to its target', async ({ page, studio, api }) => {
   await api.http.send('POST', '/api/v1/examples/composition/install', {}, BEARER);
   await page.goto('/d/composition');
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
@@ -133,10 +133,10 @@ test('a DAG page of a server in use costs at most 500 KB', async ({
 test('exactly the origins named can use the API from a page', async ({ page, api, otherPort }) => {
   const put = (headers: Record<string, string>) =>
     page.evaluate(
-      async ([url, given]) => {
+      async ([url, extraHeaders]) => {
         const init = {
           method: 'PUT',
-          headers: { ...given, 'content-type': 'application/json' },
+          headers: { ...extraHeaders, 'content-type': 'application/json' },
           body: '{"value":1}',
         };
         const answer = await fetch(`${url}/api/v1/keys/k`, init);

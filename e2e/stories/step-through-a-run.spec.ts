@@ -1,5 +1,5 @@
 /**
- * Step: any moment of a run, what every place knew then, and which of two events could know of the other.
+ * Step: the state of caches and storage at any moment of a run, and the causal order of two events.
  */
 import type { Page } from '@playwright/test';
 import { callAddress } from '@stormglass/core';
@@ -236,7 +236,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     coldTest.slow();
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await stepIntoTimeline(page, studio);
-    // What the editor's Run button has announced stays in the page for some seconds.
+    // Reload to clear the Run button's live-region announcement, which stays for some seconds.
     await page.reload();
     await page.getByRole('slider').press('c');
     for (const name of ['Keys', 'Run', 'Why']) {

@@ -110,7 +110,7 @@ test('a pinned read is explained by its pin throughout', async ({ page, studio, 
   const reads = async () => (await api.trace(id)).filter(({ kind }) => kind === 'cache.read');
   await expect.poll(reads).not.toEqual([]);
   await api.putKey(name, 'new');
-  // A key that was read as absent stays so for this run: the signal is one that it has not reached.
+  // Repeatable read pins absent keys too, so signal through a key that the run has not read yet.
   while ((await api.awaitInvocation(id, 300)).status === 'running')
     await api.putKey(`${name}:${(await reads()).length + 2}`, true);
   await studio.openDag(`${name}/r/${id}`);

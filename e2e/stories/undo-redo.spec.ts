@@ -1,5 +1,5 @@
 /**
- * Every gesture can be taken back and made again, also after a reload.
+ * Every edit can be undone and redone, also after a reload.
  */
 import { expect, test } from '../studio-fixture.ts';
 

@@ -1,5 +1,6 @@
 /**
- * The HTTP API for benches that read their answers. Every answer but a success throws.
+ * A minimal client for benches that read responses; any failure throws. It avoids the `fetch` and
+ * validation of `@stormglass/client`, whose CPU time would compete with the server's.
  */
 import { Pool } from 'undici';
 
@@ -16,8 +17,8 @@ export interface Invoked {
   readonly attempts: number;
 }
 
-export class Refused extends Error {
-  override readonly name = 'Refused';
+export class RequestError extends Error {
+  override readonly name = 'RequestError';
   readonly status: number;
 
   constructor(request: string, status: number, text: string) {
@@ -45,7 +46,7 @@ export class ApiClient {
     });
     const text = await response.body.text();
     if (response.statusCode >= 300)
-      throw new Refused(`${method} ${path}`, response.statusCode, text);
+      throw new RequestError(`${method} ${path}`, response.statusCode, text);
     return text;
   }
 

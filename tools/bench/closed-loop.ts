@@ -1,22 +1,22 @@
 /**
- * Clients that ask again as soon as they have their answer, each over a connection of its own. They are as
- * cheap as a client can be: on a small machine they share the cores with the server.
+ * Closed-loop load over raw sockets, one per client. The clients are kept as cheap as possible, because
+ * they share the cores with the server.
  */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 
-export interface Request {
+export interface BenchRequest {
   readonly path: string;
   readonly body: object;
 }
 
-export interface Run {
+export interface LoadResult {
   readonly calls: number;
   readonly seconds: number;
   readonly medianUs: number;
 }
 
-function textOf(method: 'POST' | 'PUT', { path, body }: Request): string {
+function textOf(method: 'POST' | 'PUT', { path, body }: BenchRequest): string {
   const text = JSON.stringify(body);
   return (
     `${method} ${path} HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-type: application/json\r\n` +
@@ -24,8 +24,8 @@ function textOf(method: 'POST' | 'PUT', { path, body }: Request): string {
   );
 }
 
-/** Every answer here says how long it is, and nobody asks before it is whole. */
-const ask = (socket: Socket, text: string): Promise<void> =>
+/** Sends one request and reads its response. Assumes `content-length`, and no pipelining. */
+const roundTrip = (socket: Socket, text: string): Promise<void> =>
   new Promise((done, fail) => {
     let answer = '';
     const stop = (): void => {
@@ -56,18 +56,18 @@ async function open(url: string): Promise<Socket> {
   return socket;
 }
 
-export async function put(url: string, request: Request): Promise<void> {
+export async function put(url: string, request: BenchRequest): Promise<void> {
   const socket = await open(url);
-  await ask(socket, textOf('PUT', request));
+  await roundTrip(socket, textOf('PUT', request));
   socket.destroy();
 }
 
-/** Ends after so many seconds, or so many calls, whatever comes first. */
+/** Sends the request repeatedly until `seconds` or `calls` is reached. */
 export async function drive(
   url: string,
-  request: Request,
+  request: BenchRequest,
   until: { readonly clients: number; readonly seconds: number; readonly calls?: number },
-): Promise<Run> {
+): Promise<LoadResult> {
   const { clients, seconds, calls = Number.POSITIVE_INFINITY } = until;
   const text = textOf('POST', request);
   const sockets = await Promise.all(Array.from({ length: clients }, () => open(url)));
@@ -77,7 +77,7 @@ export async function drive(
   await Promise.all(
     sockets.map(async (socket) => {
       for (let at = performance.now(); at < end && durations.length < calls;) {
-        await ask(socket, text);
+        await roundTrip(socket, text);
         const now = performance.now();
         durations.push(now - at);
         at = now;

@@ -7,8 +7,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { drawComposition } from './composition-chart.ts';
-import { fillStormglass, requests } from './library.ts';
-import { reportWaiting, waitAlone, type Asked } from './one-client.ts';
+import { fillStormglass, requests } from './workloads.ts';
+import { reportLatency, measureLatency, type Target } from './one-client.ts';
 import {
   missingFor,
   startContestant,
@@ -33,23 +33,23 @@ export async function compareCompositions(args: readonly string[]): Promise<void
     return server;
   };
   try {
-    const asked: Asked[] = [];
+    const targets: Target[] = [];
     for (const [contestant, name] of others) {
       const missing = missingFor(contestant);
       if (missing === undefined) {
         const server = await started(startContestant(contestant));
-        asked.push({ name, server, request: requests.composition() });
+        targets.push({ name, server, request: requests.composition() });
       } else console.log(missing);
     }
     const server = await started(startStormglass());
     await fillStormglass(server.url);
     const own = [
       { name: 'Stormglass', server, request: requests.composition() },
-      { name: 'Stormglass, both results kept', server, request: requests.keptComposition() },
+      { name: 'Stormglass, both results kept', server, request: requests.storedComposition() },
     ];
-    asked.splice(1, 0, ...own);
-    const figures = await waitAlone(asked, { calls: 1_000, turn: 500, settle: 1_000 });
-    reportWaiting(figures);
+    targets.splice(1, 0, ...own);
+    const figures = await measureLatency(targets, { calls: 1_000, batch: 500, settle: 1_000 });
+    reportLatency(figures);
     if (values['no-chart'] === true || figures.length < others.length + own.length) return;
     const file = join(import.meta.dirname, '../../docs/images/composition.svg');
     await writeFile(file, drawComposition(figures));

@@ -1,6 +1,5 @@
 /**
- * Closed-loop timings of several requests, taken in turns so that whatever else the machine does
- * hits all of them.
+ * Closed-loop timings of several requests, interleaved so that background load affects all alike.
  */
 export interface Contestant {
   readonly name: string;
@@ -23,36 +22,36 @@ const timeUs = async (call: () => Promise<void>): Promise<number> => {
   return Number(process.hrtime.bigint() - start) / 1_000;
 };
 
-/** Who takes so long a call is no longer disturbed by where it runs. */
+/** Caps the settling calls: core placement hardly matters for a contestant this slow. */
 const SETTLE_MS_MAX = 1_000;
 
 /**
- * Each turn begins with calls that do not count: while client and server still run where the turn
- * before has left them, a bare route takes half or twice the time that it takes from then on.
+ * Each batch begins with unmeasured calls. Until the kernel has settled client and server on their cores,
+ * a bare route takes between half and twice its steady time.
  *
- * @param calls of each contestant, in turns of `turn` calls
- * @param settle calls before each turn that do not count
+ * @param calls measured calls per contestant, in batches of `batch`
+ * @param settle unmeasured calls before each batch
  */
 export const measure = async (
   contestants: readonly Contestant[],
   {
     calls,
-    turn,
+    batch,
     settle,
   }: {
     readonly calls: number;
-    readonly turn: number;
+    readonly batch: number;
     readonly settle: number;
   },
 ): Promise<readonly Figures[]> => {
   const durations = new Map(contestants.map(({ name }) => [name, [] as number[]]));
-  // The first round does not count: whoever comes first on a server would pay for all that V8 compiles.
-  for (let done = -turn; done < calls; done += turn) {
+  // The first round is a warm-up, or the first contestant on a server would pay for V8's compilation.
+  for (let done = -batch; done < calls; done += batch) {
     for (const { name, call } of contestants) {
       const settled = performance.now() + SETTLE_MS_MAX;
       for (let n = 0; n < settle && performance.now() < settled; n += 1) await call();
       if (done < 0) continue;
-      for (let n = 0; n < turn; n += 1) durations.get(name)?.push(await timeUs(call));
+      for (let n = 0; n < batch; n += 1) durations.get(name)?.push(await timeUs(call));
     }
   }
   return [...durations].map(([name, taken]) => {

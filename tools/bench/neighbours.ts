@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- neighbours [words]`: how long small requests wait while somebody else computes, loops
- * or touches very much. Each load has a fresh server. The neighbour makes three kinds of requests: one that
+ * or moves much data. Each load has a new server. The neighbour makes three kinds of requests: one that
  * the server answers alone, a call of a small function, and a call that gets and puts a key.
  *
  *     npm run bench -- neighbours 10,000 keys     only the loads whose name has these words
@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import { ApiClient, Refused, type Invoked } from './api-client.ts';
+import { ApiClient, RequestError, type Invoked } from './api-client.ts';
 import type { NeighbourTimes } from './neighbour-main.ts';
 import { startStormglass } from './server-process.ts';
 
@@ -35,13 +35,13 @@ const functions = {
 
 interface Caller {
   readonly api: ApiClient;
-  /** At the level of the load, with time enough. */
+  /** Invokes at the load's consistency level, with a long time-out. */
   readonly invoke: (name: string, args: object, session?: string) => Promise<Invoked>;
 }
 
 interface Load {
   readonly name: string;
-  /** Before the neighbour begins. */
+  /** Runs before the measurement starts. */
   readonly prepare?: (caller: Caller) => Promise<unknown>;
   readonly run: (caller: Caller) => Promise<unknown>;
 }
@@ -54,7 +54,7 @@ const atOnce = (callers: number, call: () => Promise<unknown>): Promise<unknown>
   Promise.all(Array.from({ length: callers }, call));
 
 function expectTimeout(error: unknown): void {
-  if (!(error instanceof Refused && error.status === 504)) throw error;
+  if (!(error instanceof RequestError && error.status === 504)) throw error;
 }
 
 const putKeys = ({ invoke }: Caller, batch: number, session?: string): Promise<Invoked> =>
@@ -166,7 +166,7 @@ async function measureLoad({ name, prepare, run }: Load, consistency: string): P
     const times: NeighbourTimes = (await once(neighbour, 'message'))[0];
     row(name, `${seconds.toFixed(1)} s`, ...[times.server, times.call, times.write].map(summary));
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
+    if (!(error instanceof RequestError)) throw error;
     console.log(`${name}: ${error.message}`);
     process.exitCode = 1;
   } finally {

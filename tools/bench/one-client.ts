@@ -1,23 +1,22 @@
 /**
- * What one client waits for f(g(x)), with the HTTP client that most programs have (undici): of Stormglass,
- * and of others that do the same.
+ * The latency of f(g(x)) for a single undici client, on Stormglass and on the other contestants.
  */
 import { Client } from 'undici';
-import type { Request } from './closed-loop.ts';
+import type { BenchRequest } from './closed-loop.ts';
 import { measure, type Contestant, type Figures } from './measure.ts';
 import type { ServerProcess } from './server-process.ts';
 
 /** A bare route took up to 1,400 calls until its time no longer changed. */
-const CALLS = { calls: 3_000, turn: 1_000, settle: 1_500 };
+const CALLS = { calls: 3_000, batch: 1_000, settle: 1_500 };
 
-export interface Asked {
+export interface Target {
   readonly name: string;
   readonly server: ServerProcess;
-  /** Has to answer 25. */
-  readonly request: Request;
+  /** The result of the request must be 25. */
+  readonly request: BenchRequest;
 }
 
-function post(client: Client, { name, request: { path, body } }: Asked): Contestant {
+function post(client: Client, { name, request: { path, body } }: Target): Contestant {
   const text = JSON.stringify(body);
   return {
     name,
@@ -32,12 +31,12 @@ function post(client: Client, { name, request: { path, body } }: Asked): Contest
   };
 }
 
-export async function waitAlone(
-  asked: readonly Asked[],
+export async function measureLatency(
+  targets: readonly Target[],
   calls: typeof CALLS = CALLS,
 ): Promise<readonly Figures[]> {
-  const clients = new Map(asked.map(({ server }) => [server, new Client(server.url)]));
-  const contestants = asked.flatMap((one) => {
+  const clients = new Map(targets.map(({ server }) => [server, new Client(server.url)]));
+  const contestants = targets.flatMap((one) => {
     const client = clients.get(one.server);
     return client === undefined ? [] : [post(client, one)];
   });
@@ -48,8 +47,8 @@ export async function waitAlone(
   }
 }
 
-/** The first is what the others are compared with. */
-export function reportWaiting(figures: readonly Figures[]): void {
+/** Prints a table, with the first entry as the baseline. */
+export function reportLatency(figures: readonly Figures[]): void {
   const [first] = figures;
   if (first === undefined) return;
   const width = Math.max(36, ...figures.map(({ name }) => name.length + 2));

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** Nanoseconds on a core, all threads; 0 where the system does not tell. */
+/** The CPU time of all threads; 0 without `/proc`. */
 export function cpuNs(pid: number): number {
   let sum = 0;
   for (const task of namesIn(`/proc/${pid}/task`)) {
@@ -17,7 +17,7 @@ export function cpuNs(pid: number): number {
   return sum;
 }
 
-/** 0 where the system does not tell, or the process has ended. */
+/** Resident memory; 0 without `/proc`, or if the process has exited. */
 export function residentMb(pid: number): number {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
@@ -27,7 +27,7 @@ export function residentMb(pid: number): number {
   }
 }
 
-/** Children of a process, and theirs. */
+/** The pids of all direct and indirect children. */
 export function descendantsOf(pid: number): number[] {
   const found: number[] = [];
   for (const name of namesIn('/proc')) {

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- ratios [words]`: what calls of several kinds cost, each beside something that a reader
- * can judge it by. Both take turns, so whatever else the machine does hits both. CPU time, from Linux's
+ * `npm run bench -- ratios [words]`: the cost of several kinds of calls, each compared with a
+ * baseline. The two sides alternate, so background load affects both alike. CPU time, from Linux's
  * `/proc`, hardly depends on that; calls a second and waiting times do.
  *
  *     npm run bench -- ratios traced            only those whose name has the word
@@ -9,9 +9,9 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { drive, type Request, type Run } from './closed-loop.ts';
+import { drive, type BenchRequest, type LoadResult } from './closed-loop.ts';
 import { cpuNs, descendantsOf } from './process-usage.ts';
-import { fillStormglass, requests } from './library.ts';
+import { fillStormglass, requests } from './workloads.ts';
 import {
   contestants,
   missingFor,
@@ -21,7 +21,7 @@ import {
   type ServerProcess,
 } from './server-process.ts';
 
-/** Until V8 has compiled what is hot, which takes it calls and not seconds. */
+/** One warm-up round. V8 optimises after a number of calls, not after a time. */
 const WARM_UP = { calls: 4_000, seconds: 1 };
 const WARM_UP_ROUNDS = 10;
 
@@ -30,32 +30,32 @@ type ServerName = ContestantName | 'stormglass' | 'history' | 'no history' | 'an
 interface Side {
   readonly server: ServerName;
   readonly label: string;
-  readonly request: Request;
+  readonly request: BenchRequest;
 }
 
 interface Comparison {
   readonly name: string;
   readonly clients: number;
-  readonly request: Request;
-  /** One of its own, where both sides must have served the same calls before. */
+  readonly request: BenchRequest;
+  /** A dedicated server, for comparisons in which both sides must have served the same calls before. */
   readonly server?: ServerName;
   readonly beside: Side;
-  /** Measured until there were so many: for what may grow with the number of calls. */
+  /** The minimum number of measured calls, for costs that may grow with use. */
   readonly callsMin?: number;
 }
 
-const besideContestant = (server: ContestantName, request: Request): Side => ({
+const besideContestant = (server: ContestantName, request: BenchRequest): Side => ({
   server,
   label: contestants[server],
   request,
 });
-const besideItself = (label: string, request: Request): Side => ({
+const besideItself = (label: string, request: BenchRequest): Side => ({
   server: 'stormglass',
   label,
   request,
 });
 
-const withHistory = (name: string, request: Request): Comparison => ({
+const withHistory = (name: string, request: BenchRequest): Comparison => ({
   name: `history of ${name}`,
   clients: 32,
   request,
@@ -66,7 +66,7 @@ const withHistory = (name: string, request: Request): Comparison => ({
 const causal = { consistency: 'causal' };
 const lww = { consistency: 'lww' };
 const untraced = { trace: 'off' } as const;
-const { composition, keptComposition, countMany, replace, count, readTen, lengthOf } = requests;
+const { composition, storedComposition, countMany, replace, count, readTen, lengthOf } = requests;
 
 const comparisons: readonly Comparison[] = [
   {
@@ -108,14 +108,14 @@ const comparisons: readonly Comparison[] = [
   {
     name: 'f(g(x)), both results kept',
     clients: 32,
-    request: keptComposition(),
+    request: storedComposition(),
     beside: besideContestant('durable-objects', composition()),
   },
   {
     name: 'two functions put a key each, causal',
     clients: 1,
-    request: keptComposition(causal),
-    beside: besideItself('lww', keptComposition(lww)),
+    request: storedComposition(causal),
+    beside: besideItself('lww', storedComposition(lww)),
     callsMin: 20_000,
   },
   {
@@ -138,17 +138,17 @@ const comparisons: readonly Comparison[] = [
   },
   withHistory('f(g(x))', composition()),
   withHistory('ten keys read', readTen()),
-  withHistory('two puts', keptComposition()),
+  withHistory('two puts', storedComposition()),
 ];
 
-interface Round extends Run {
+interface Round extends LoadResult {
   readonly serverUs: number;
   readonly workersUs: number;
 }
 
 async function measureRound(
   { child, url }: ServerProcess,
-  request: Request,
+  request: BenchRequest,
   until: { readonly clients: number; readonly seconds: number },
 ): Promise<Round> {
   const pid = child.pid ?? 0;
@@ -163,11 +163,11 @@ async function measureRound(
   };
 }
 
-/** Whatever else runs only ever adds to a time: the lower quartile is nearer to the truth than the mean. */
+/** Background load only adds time, so the lower quartile is a better estimate than the mean. */
 const lowerQuartile = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 2] ?? Number.NaN;
 
-interface Figures {
+interface RatioFigures {
   readonly cpuUs: number;
   readonly serverUs: number;
   readonly callsPerSecond: number;
@@ -176,7 +176,7 @@ interface Figures {
   readonly growth: number;
 }
 
-function figuresOf(rounds: readonly Round[]): Figures {
+function figuresOf(rounds: readonly Round[]): RatioFigures {
   const quarter = Math.ceil(rounds.length / 4);
   const timeOf = (some: readonly Round[]): number =>
     lowerQuartile(some.map((round) => round.seconds / round.calls));
@@ -193,8 +193,8 @@ function row(name: string, ...cells: readonly string[]): void {
   console.log(name.padEnd(42) + cells.map((cell) => cell.padStart(12)).join(''));
 }
 
-function report(name: string, side: string, own: Figures, beside: Figures): void {
-  const absolute = (label: string, figures: Figures): void =>
+function report(name: string, side: string, own: RatioFigures, beside: RatioFigures): void {
+  const absolute = (label: string, figures: RatioFigures): void =>
     row(
       label,
       figures.cpuUs.toFixed(0),
@@ -279,7 +279,7 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
         { server: await servers.get(server), request, taken: [] as Round[] },
         { server: await servers.get(other.server), request: other.request, taken: [] as Round[] },
       ] as const;
-      // In turns: the side that rested while the other warmed up came out a tenth slower.
+      // Alternate the sides: a side that idled during the other's warm-up measured a tenth slower.
       for (let round = 0; round < (callsMin === 0 ? WARM_UP_ROUNDS : 0); round += 1) {
         for (const side of sides)
           await drive(side.server.url, side.request, { clients, ...WARM_UP });

@@ -5,8 +5,8 @@
  *
  *     npm run bench -- retwis --users 200 --seconds 60 --trace off
  *
- * Each level has a server of its own. They take turns, so that whatever else the machine does hits both.
- * `--quarters 1` is for a look, `--levels causal` for a profile, `--checkout FOLDER` for another version.
+ * Each level has a server of its own. The levels alternate, so background load affects both alike.
+ * `--quarters 1` is for a quick run, `--levels causal` for a profile, `--checkout FOLDER` for another version.
  */
 import { parseArgs } from 'node:util';
 import { Client } from 'undici';
@@ -17,7 +17,7 @@ const SKEW = 1.5;
 const POST_SHARE = 0.1;
 const POSTS_EACH_AT_FIRST = 5;
 const LISTED_POSTS = 10;
-const TURN_SECONDS = 1;
+const BATCH_SECONDS = 1;
 
 function readOptions(args: readonly string[]) {
   const { values } = parseArgs({
@@ -83,7 +83,7 @@ function randomFrom(seed: number): () => number {
   };
 }
 
-/** People by rank: the first is drawn most often. */
+/** Draws Zipf-distributed ranks; rank 0 is the most frequent. */
 function zipf(size: number, skew: number, random: () => number): () => number {
   const sums: number[] = [];
   let sum = 0;
@@ -100,7 +100,7 @@ function zipf(size: number, skew: number, random: () => number): () => number {
   };
 }
 
-interface Answer {
+interface RetwisResponse {
   readonly result?: { readonly posts: readonly { readonly id: number }[]; hasReplyAlone: boolean };
   readonly session: string;
 }
@@ -121,9 +121,9 @@ class Network {
   readonly #options: Options;
   readonly #random = randomFrom(1);
   readonly #connections: readonly Client[];
-  /** Of the people with an even number. */
+  /** Session tokens by user. Only even-numbered users continue their sessions. */
   readonly #sessions = new Map<number, string>();
-  /** What each person has seen last, to reply to. */
+  /** The newest post that each user has seen, as the target of a reply. */
   readonly #seen = new Map<number, number>();
   readonly quarters: Quarter[] = [];
   #lastPost = 0;
@@ -147,7 +147,7 @@ class Network {
     const people = Array.from({ length: users }, (_, user) => {
       const followees = new Set<number>();
       for (let tries = 0; followees.size < followeeCount; tries += 1) {
-        // The last of them take long to draw where nearly everybody is followed.
+        // Fall back to uniform draws: Zipf rarely reaches the tail when nearly everybody is followed.
         const drawn = tries < 100 * followeeCount ? draw() : Math.floor(this.#random() * users);
         if (drawn !== user) followees.add(drawn);
       }
@@ -186,13 +186,13 @@ class Network {
     quarter.cpuNs += cpuOfAll() - cpuBefore;
   }
 
-  /** Each client acts for people of its own: nobody does two things at once. */
+  /** Each client has its own users, so no user has concurrent requests. */
   async #requestOf(client: Client, place: number, quarter: Quarter): Promise<void> {
     const { users, clients } = this.#options;
     const own = Math.ceil((users - place) / clients);
     const user = place + clients * Math.floor(this.#random() * own);
     const start = performance.now();
-    let answer: Answer;
+    let answer: RetwisResponse;
     if (this.#random() < POST_SHARE) {
       const replyTo = this.#random() < 0.5 ? this.#seen.get(user) : undefined;
       answer = await this.#post(client, user, replyTo ?? null);
@@ -209,19 +209,24 @@ class Network {
     quarter.requests += 1;
   }
 
-  #post(client: Client, user: number, replyTo: number | null): Promise<Answer> {
+  #post(client: Client, user: number, replyTo: number | null): Promise<RetwisResponse> {
     this.#lastPost += 1;
     const id = this.#lastPost;
     return this.#invoke(client, 'writePost', { id, user, text: `Post ${id}`, replyTo }, user);
   }
 
-  async #invoke(client: Client, name: string, args: object, user?: number): Promise<Answer> {
+  async #invoke(
+    client: Client,
+    name: string,
+    args: object,
+    user?: number,
+  ): Promise<RetwisResponse> {
     const session = user === undefined ? undefined : this.#sessions.get(user);
     const path = `/api/v1/functions/${name}/invocations`;
     const { trace } = this.#options;
     const body = { arguments: args, consistency: this.#level, trace, session };
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server's contract
-    const answer = JSON.parse(await this.#send(client, 'POST', path, body)) as Answer;
+    const answer = JSON.parse(await this.#send(client, 'POST', path, body)) as RetwisResponse;
     if (user !== undefined && user % 2 === 0) this.#sessions.set(user, answer.session);
     return answer;
   }
@@ -234,7 +239,7 @@ class Network {
     return text;
   }
 
-  /** Siblings, and clock entries, of the lists of posts, which people write again and again. */
+  /** The numbers of siblings and clock entries of each user's list of posts, the most rewritten keys. */
   async versions(): Promise<{ readonly siblings: number[]; readonly entries: number[] }> {
     const [siblings, entries]: [number[], number[]] = [[], []];
     for (let user = 0; user < this.#options.users; user += 1) {
@@ -313,11 +318,11 @@ export async function measureRetwis(args: readonly string[]): Promise<void> {
     }
     row('quarter', 'level', 'requests/s', 'CPU µs', 'median ms', 'p99 ms', 'token', 'largest');
     const secondsOfLevel = seconds / quarters / levels.length;
-    const turns = Math.max(1, Math.round(secondsOfLevel / TURN_SECONDS));
+    const batches = Math.max(1, Math.round(secondsOfLevel / BATCH_SECONDS));
     for (let number = 1; number <= quarters; number += 1) {
       for (const network of networks.values()) network.quarters.push(emptyQuarter());
-      for (let turn = 0; turn < turns; turn += 1) {
-        for (const network of networks.values()) await network.run(secondsOfLevel / turns);
+      for (let batch = 0; batch < batches; batch += 1) {
+        for (const network of networks.values()) await network.run(secondsOfLevel / batches);
       }
       reportQuarter(number, new Map([...networks].map(([level, one]) => [level, one.quarter])));
     }

@@ -5,9 +5,9 @@
  */
 import { compareCompositions } from './composition.ts';
 import { measureGrowth } from './growth.ts';
-import { fillStormglass, requests } from './library.ts';
+import { fillStormglass, requests } from './workloads.ts';
 import { measureNeighbours } from './neighbours.ts';
-import { reportWaiting, waitAlone } from './one-client.ts';
+import { reportLatency, measureLatency } from './one-client.ts';
 import { measureRatios } from './ratios.ts';
 import { measureRetwis } from './retwis.ts';
 import { startContestant, startStormglass } from './server-process.ts';
@@ -23,14 +23,14 @@ async function measureWaiting(): Promise<void> {
       server: stormglass,
       request,
     });
-    const figures = await waitAlone([
+    const figures = await measureLatency([
       { name: 'bare Fastify route', server: bare, request: composition() },
       own('square(increment(x)), traced', composition()),
       own('square(increment(x)), trace off', composition({ trace: 'off' })),
       own('one function, one cached read', lookup()),
       own('the same at causal', lookup({ consistency: 'causal' })),
     ]);
-    reportWaiting(figures);
+    reportLatency(figures);
   } finally {
     await bare.end();
     await stormglass.end();

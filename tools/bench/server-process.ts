@@ -28,7 +28,7 @@ async function freePort(): Promise<number> {
   return address.port;
 }
 
-/** Starts a program that listens on `PORT` and keeps what it has in `DATA_DIR`. */
+/** Starts a server with `PORT` and `DATA_DIR` set, and waits until it is ready. */
 async function start(
   command: string,
   args: readonly string[],
@@ -64,7 +64,7 @@ export const startStormglass = (
 ): Promise<ServerProcess> =>
   start(process.execPath, [...V8_FLAGS, join(checkout, 'apps/server/src/main.ts')], env);
 
-/** What Stormglass is compared with: the files in `contestants/`. */
+/** The baselines, named after their files in `contestants/`. */
 export const contestants = {
   bare: 'bare route',
   floor: 'floor',

@@ -1,7 +1,7 @@
-// Starting programs so that none of them outlives the launcher.
+// Starts programs so that none outlives the launcher.
 //
-// Every program gets a process group of its own: a Ctrl-C in the terminal then reaches only the launcher,
-// which passes it on once, waits, and ends the whole group of a program that does not stop in time.
+// Each program has its own process group, so Ctrl-C reaches only the launcher. The launcher forwards the
+// signal once, waits, and kills the group of a program that does not exit in time.
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 
@@ -20,11 +20,11 @@ let endedBy;
  * @param {string} command
  * @param {readonly string[]} args
  * @param {import('node:child_process').SpawnOptions} options
- * @param {'program' | 'group'} told who is told to end: a program that ends its own children, or all of them
+ * @param {'program' | 'group'} signalTarget `program` if the program stops its own children on a signal
  */
-export function startProcess(command, args, options, told = 'group') {
+export function startProcess(command, args, options, signalTarget = 'group') {
   const child = spawn(command, args, { ...options, detached: true });
-  running.set(child, told);
+  running.set(child, signalTarget);
   child.once('error', () => running.delete(child));
   child.once('exit', () => {
     running.delete(child);
@@ -67,8 +67,8 @@ function endAll(signal) {
   endedBy = signal;
   if (running.size === 0) process.exit(128 + constants.signals[signal]);
   const passedOn = signal === 'SIGHUP' ? 'SIGTERM' : signal;
-  for (const [child, told] of running) {
-    if (told === 'group') signalGroup(child, passedOn);
+  for (const [child, signalTarget] of running) {
+    if (signalTarget === 'group') signalGroup(child, passedOn);
     else child.kill(passedOn);
   }
   setTimeout(killAll, graceMs).unref();

@@ -1,4 +1,4 @@
-// The promise of the launcher: when it ends, in whatever way, nothing that it started remains.
+// However the launcher ends, no process that it started survives.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
@@ -7,7 +7,7 @@ import { afterEach, expect, test } from 'vitest';
 
 const moduleUrl = pathToFileURL(join(import.meta.dirname, 'child-process.mjs')).href;
 
-/** A server with a child of its own. Told to end, it ends cleanly; without its launcher it ends as well. */
+/** A server with a child process. Exits cleanly on SIGINT, and when its launcher is gone. */
 const server = `
   const { spawn } = require('node:child_process');
   const worker = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });

@@ -9,11 +9,11 @@ const browsersFolder = join(projectRoot, '.toolchain/browsers');
 const systemCommands = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
 /**
- * A snap stub is called chromium too, but cannot run; so the answer to `--version` decides.
+ * Whether `--version` works. A snap stub is also called chromium, but cannot run.
  *
  * @param {string} command
  */
-function answers(command) {
+function isRunnable(command) {
   try {
     return execFileSync(command, ['--version'], { stdio: 'pipe', timeout: 20_000 }).length > 0;
   } catch {
@@ -33,7 +33,7 @@ function whereIs(command) {
 function systemChromium() {
   return systemCommands
     .map(whereIs)
-    .find((candidate) => candidate !== undefined && answers(candidate));
+    .find((candidate) => candidate !== undefined && isRunnable(candidate));
 }
 
 function hasPlaywrightChromium() {
@@ -59,15 +59,15 @@ function isDebian() {
 }
 
 /**
- * Finds or installs a Chromium. The environment it answers tells the Playwright configuration where:
- * STORMGLASS_CHROMIUM is the path of a system browser; without it Playwright uses its own.
+ * Finds or installs a Chromium, and returns the environment for Playwright. STORMGLASS_CHROMIUM is the
+ * path of a system browser; without it Playwright uses its own.
  *
  * @returns {Promise<NodeJS.ProcessEnv | undefined>} undefined when no browser could be had
  */
 export async function ensureChromium() {
   const env = { ...toolchainEnvironment(), PLAYWRIGHT_BROWSERS_PATH: browsersFolder };
-  const given = process.env['STORMGLASS_CHROMIUM'] ?? systemChromium();
-  if (given !== undefined) return { ...env, STORMGLASS_CHROMIUM: given };
+  const configured = process.env['STORMGLASS_CHROMIUM'] ?? systemChromium();
+  if (configured !== undefined) return { ...env, STORMGLASS_CHROMIUM: configured };
   if (hasPlaywrightChromium()) return env;
   const isRoot = process.getuid?.() === 0;
   if (isRoot && isDebian()) {
@@ -79,6 +79,6 @@ export async function ensureChromium() {
   }
   const playwright = join(projectRoot, 'e2e/node_modules/.bin/playwright');
   const withLibraries = isRoot && process.platform === 'linux' ? ['--with-deps'] : [];
-  const got = await attempt(playwright, ['install', ...withLibraries, 'chromium'], env);
-  return got ? env : undefined;
+  const isInstalled = await attempt(playwright, ['install', ...withLibraries, 'chromium'], env);
+  return isInstalled ? env : undefined;
 }

@@ -1,19 +1,18 @@
-// Keeps the server running: one that ended although nobody asked it to is started again. Everything
-// that it has acknowledged is on the disk, and the pages that were open come back by themselves.
+// Restarts a server that exits unexpectedly. Acknowledged writes are on disk, and open pages reconnect.
 import { constants } from 'node:os';
 import { endingSignal, exitCode } from './child-process.mjs';
 
-/** What the server ends with after it has said, in one line, what a person has to change. */
+/** The server's exit code for a problem that a restart cannot fix. The server has printed the remedy. */
 const CANNOT_START = 1;
 const firstDelayMs = 1_000;
 const delayMsMax = 30_000;
-/** A server that answered for this long did not end because of its start. */
+/** After this much uptime the restart back-off is reset. */
 const longLifeMs = 60_000;
 
 /** @param {number} delayMs */
 const pause = (delayMs) => new Promise((resolve) => setTimeout(resolve, delayMs));
 
-/** A process that a signal ends has no time to say why. */
+/** Likely causes by signal, since a killed process cannot print its own. */
 const causes = new Map([
   [constants.signals.SIGKILL, 'somebody killed it, or the system ran out of memory'],
   [constants.signals.SIGBUS, 'a file in DATA_DIR was cut short, or its disk failed'],
@@ -23,7 +22,7 @@ const causes = new Map([
   ],
 ]);
 
-/** How LMDB ends a process when it meets a damaged page. */
+/** The signals with which LMDB crashes on a damaged page. */
 const crashSignals = [
   constants.signals.SIGSEGV,
   constants.signals.SIGBUS,
@@ -35,15 +34,15 @@ const describe = (code) =>
   `${code > 128 ? `signal ${code - 128}` : `exit code ${code}`}; ${causes.get(code - 128) ?? 'the lines above say why'}`;
 
 /**
- * Resolves with the exit code for the launcher when the server was told to end, or can't start.
+ * Resolves to the launcher's exit code when the server was asked to stop, or cannot start.
  *
  * @param {(settings: NodeJS.ProcessEnv) => import('node:child_process').ChildProcess} start a server,
  * with these further variables, that sends `ready` once it answers
- * @param {{ firstDelayMs: number }} pace
+ * @param {{ firstDelayMs: number }} backoff
  * @returns {Promise<number>}
  */
-export async function keepRunning(start, pace = { firstDelayMs }) {
-  let delayMs = pace.firstDelayMs;
+export async function keepRunning(start, backoff = { firstDelayMs }) {
+  let delayMs = backoff.firstDelayMs;
   let hasEverAnswered = false;
   let hasCrashed = false;
   for (;;) {
@@ -61,7 +60,7 @@ export async function keepRunning(start, pace = { firstDelayMs }) {
       return code;
     }
     if (readyAtMs !== undefined && performance.now() - readyAtMs > longLifeMs) {
-      delayMs = pace.firstDelayMs;
+      delayMs = backoff.firstDelayMs;
     }
     console.error(
       `The server ended by itself with ${describe(code)}. ` +

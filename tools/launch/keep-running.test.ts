@@ -1,5 +1,4 @@
-// The promise of `npm start`: a server that ends by itself comes back, one that was told to end, or
-// can't start, does not.
+// `npm start` restarts a server that crashes, but not one that was stopped or cannot start.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { join } from 'node:path';
@@ -23,7 +22,7 @@ afterEach(() => {
   for (const child of started.splice(0)) child.kill('SIGKILL');
 });
 
-/** Each server prints `server <pid>` when it answers; the launcher's own lines come the same way. */
+/** Collects the launcher's output. Each server prints `server <pid>` when it is ready. */
 function launch(server: string, delayMs = 10) {
   const child = spawn(process.execPath, ['--input-type=module', '-e', launcher], {
     env: { ...process.env, SERVER: server, DELAY_MS: String(delayMs) },
@@ -73,7 +72,7 @@ test('the pause grows, and Ctrl-C ends it too', async () => {
 
 test.each([
   ['that can never work', 'process.exit(1)', 1],
-  ['of which nobody knows why it fails', 'process.exit(70)', 70],
+  ['that fails for an unknown reason', 'process.exit(70)', 70],
 ])('a start %s is not tried again', async (_what, server, code) => {
   const { ended, lines } = launch(server);
   expect(await ended).toBe(code);

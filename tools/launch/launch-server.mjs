@@ -1,4 +1,4 @@
-// Runs the server of a project that is installed and built, until it is told to stop.
+// Runs the server of a project that is installed and built, until it is stopped.
 //
 // The server holds one end of an IPC channel to this process. When this process is gone, however it
 // ended, the channel closes, and the server ends itself and its workers.

@@ -19,6 +19,6 @@ test.each([
   [{ glibc: '2.9' }, /glibc 2\.9: it needs glibc 2\.34/u],
   [{ libstdcxx: '6.0.29' }, /6\.0\.29: .*6\.0\.30/u],
   [{ node: '18.20.4' }, /Node 18\.20\.4: it needs Node 20/u],
-])('%o is told what it needs', (machine, sentence) => {
+])('%o is refused with the requirement', (machine, sentence) => {
   expect(packagesFor({ ...debian, ...machine })).toMatch(sentence);
 });

@@ -1,4 +1,4 @@
-// What a person sees while the launcher works: a line when a step begins, signs of life, a line when it ends.
+// Progress output: a line when a step begins, one every ten seconds, and one when it ends.
 import { constants } from 'node:os';
 import { endingSignal, exitCode, startProcess } from './child-process.mjs';
 
@@ -10,7 +10,7 @@ export function secondsSince(startedMs) {
 }
 
 /**
- * Runs one program to its end, its output kept back.
+ * Runs a program to completion and captures its output.
  *
  * @param {string} title
  * @param {string} command
@@ -33,7 +33,8 @@ async function run(title, command, args, env) {
   }, signOfLifeMs);
   const code = await exitCode(child);
   clearInterval(signOfLife);
-  // Also when the program finished all the same: the signal is passed on only once.
+  // Exit even if the program succeeded: the signal is forwarded only once, so the next step would miss
+  // it.
   const signal = endingSignal();
   if (signal !== undefined) process.exit(128 + constants.signals[signal]);
   if (code === 0) console.log(`    done in ${secondsSince(startedMs)}`);
@@ -41,7 +42,7 @@ async function run(title, command, args, env) {
 }
 
 /**
- * Runs one program that can be done without.
+ * Runs an optional step.
  *
  * @param {Parameters<typeof run>} program
  * @returns {Promise<boolean>} whether it did its work
@@ -51,7 +52,7 @@ export async function attempt(...program) {
 }
 
 /**
- * Runs one program that everything else needs: when it fails, the launcher shows its output and ends.
+ * Runs a required step. On failure the launcher prints the program's output and exits.
  *
  * @param {Parameters<typeof run>} program
  * @returns {Promise<true>}

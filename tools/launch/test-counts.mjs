@@ -4,8 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 /** @typedef {{ passed: number, failed: number, skipped: number }} Counts */
 
 /**
- * A file that did not load has no tests to count, yet it failed; so has a run that ended badly
- * although every test in it passed.
+ * Counts a non-zero exit code as one failure if no test has failed.
  *
  * @param {Counts} counts
  * @param {number} code
@@ -34,7 +33,7 @@ export function vitestCounts(report, code) {
 }
 
 /**
- * A flaky test passed only when it was tried again: it failed.
+ * A flaky test counts as failed.
  *
  * @param {{ stats: { expected: number, unexpected: number, flaky: number, skipped: number } }} report
  * @param {number} code

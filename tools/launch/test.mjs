@@ -43,7 +43,7 @@ function run(command, args, { env = toolchainEnvironment(), cwd = projectRoot } 
 }
 
 /**
- * A stage that is one program: good or bad, nothing to count.
+ * A stage that passes or fails by one program's exit code, and has no tests to count.
  *
  * @param {string} name
  * @param {string} heading

@@ -1,4 +1,4 @@
-// The toolchain of a project of its own, from the real registry.
+// Installs the toolchain into a temporary project, from the real registry.
 import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -8,7 +8,7 @@ import { step } from './progress.mjs';
 
 // Node has `import.meta.dirname` only since 20.11.
 export const projectRoot = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
-/** From the root of a project. */
+/** Relative to the project root. */
 export const NODE_BINARY = '.toolchain/bin/node';
 
 const toolchainFolder = join(projectRoot, '.toolchain');
@@ -56,7 +56,7 @@ export async function ensureToolchain() {
     if (!isOlder(version, nodeMin)) return;
     console.log(`  Node ${version} in .toolchain lacks the security fixes of ${nodeMin}.`);
   }
-  // npm would take a package that was unpacked half-way for a whole one.
+  // Start clean: npm would mistake a partly unpacked package for a complete one.
   for (const path of [stampFile, binFolder, packagesFolder]) {
     rmSync(path, { recursive: true, force: true });
   }
@@ -75,7 +75,7 @@ export async function ensureToolchain() {
   writeFileSync(stampFile, stamp);
 }
 
-/** For a copy in which nothing is built again: pnpm and Node's headers are half of the toolchain. */
+/** Removes pnpm and Node's headers, half of the toolchain's size, from a copy that is already built. */
 export function keepOnlyNode() {
   const { nodePackage, pnpmPackage } = requirePlatform();
   rmSync(pnpmPath);

@@ -6,7 +6,7 @@ export const V8_FLAGS = [
   '--invocation-count-for-maglev=50',
   '--invocation-count-for-turbofan=500',
   '--minimum-invocations-after-ic-update=50',
-  // Half of the memory in use is garbage otherwise, and it grows for minutes until V8 looks.
+  // Without these limits half of the heap is garbage, and it grows for minutes before V8 collects.
   '--max-semi-space-size=8',
   '--heap-growing-percent=40',
 ];

@@ -1,7 +1,7 @@
-// Work that is done again only when the files it is made from have changed: an installation, a build.
+// Repeats an installation or a build only when the contents of its input files have changed.
 //
-// What they contain decides. Reading a thousand files takes longer than everything else the launcher does,
-// so it reads them only when one looks different from when they were last read.
+// Reading a thousand files would dominate the launcher's time, so contents are hashed only when some
+// file's metadata has changed.
 import { createHash } from 'node:crypto';
 import {
   existsSync,
@@ -48,43 +48,45 @@ export function digest(files, describe) {
 }
 
 /**
- * Changes with every change of the file, also when somebody sets its time back.
+ * A fingerprint of the file's metadata. Includes `ctime`, so resetting `mtime` does not hide an edit.
  *
  * @param {string} file
  */
-function looksOf(file) {
+function metadataOf(file) {
   const { ino, size, mtimeMs, ctimeMs } = statSync(file);
   return [ino, size, mtimeMs, ctimeMs].join(' ');
 }
 
 /**
- * @typedef {object} Made all paths are from the root
+ * @typedef {object} BuildStep all paths are relative to `root`
  * @property {string} root
- * @property {readonly string[]} files what the work reads
- * @property {string} result what it makes
+ * @property {readonly string[]} files the inputs
+ * @property {string} result the output
  * @property {string} stampFile where its last success is noted
  */
 
 /**
- * False when the work had to be done and failed; it is tried again the next time.
+ * Returns false if the work was needed and failed. The next call then tries again.
  *
- * @param {Made} made
+ * @param {BuildStep} buildStep
  * @param {() => Promise<boolean>} work
  */
 export async function whenChanged({ root, files, result, stampFile }, work) {
   const stampPath = join(root, stampFile);
   const isThere = existsSync(join(root, result)) && existsSync(stampPath);
-  const [contentsThen, looksThen] = isThere ? readFileSync(stampPath, 'utf8').split('\n') : [];
-  // Before the contents: what changes meanwhile looks different the next time.
-  const looks = digest(files, (file) => looksOf(join(root, file)));
-  if (looks === looksThen) return true;
+  const [previousContents, previousMetadata] = isThere
+    ? readFileSync(stampPath, 'utf8').split('\n')
+    : [];
+  // Read the metadata first, so that the next call notices an edit made while the contents are read.
+  const metadata = digest(files, (file) => metadataOf(join(root, file)));
+  if (metadata === previousMetadata) return true;
   const contents = digest(files, (file) => readFileSync(join(root, file)));
-  if (contents !== contentsThen) {
+  if (contents !== previousContents) {
     // Work that fails, or is ended half-way, may leave half of a result.
     rmSync(stampPath, { force: true });
     if (!(await work())) return false;
   }
   mkdirSync(dirname(stampPath), { recursive: true });
-  writeFileSync(stampPath, `${contents}\n${looks}`);
+  writeFileSync(stampPath, `${contents}\n${metadata}`);
   return true;
 }

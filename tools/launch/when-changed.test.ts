@@ -1,4 +1,4 @@
-// The promise behind `npm start` running what is written now: a build is never older than its sources.
+// A build is never older than its sources.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,12 +20,12 @@ const write = (path: string, text: string): void => {
   writeFileSync(join(root, path), text);
 };
 
-/** A build that joins its sources; answers whether it ran, and what is built then. */
+/** A build that concatenates its sources. Returns whether it ran, and its output. */
 async function build({ fails = false } = {}) {
   const files = sourcesBelow(root, 'src');
   let hasRun = false;
-  const made = { root, files, result: 'built', stampFile: '.cache/stamp' };
-  const isCurrent = await whenChanged(made, () => {
+  const buildStep = { root, files, result: 'built', stampFile: '.cache/stamp' };
+  const isCurrent = await whenChanged(buildStep, () => {
     hasRun = true;
     write('built', fails ? 'half of' : files.map((file) => readFileSync(join(root, file))).join());
     return Promise.resolve(!fails);
@@ -57,13 +57,13 @@ test('a file that is added, renamed or removed is a change, a test is none', asy
   expect(await build()).toMatchObject({ hasRun: false });
 });
 
-test('files that only look different are read, and not built', async () => {
+test('a change of metadata alone causes no build', async () => {
   await build();
   write('src/one.ts', 'one');
   expect(await build()).toMatchObject({ hasRun: false, isCurrent: true });
 });
 
-test('what a failed build left is not taken for built, whatever becomes of the sources', async () => {
+test('a failed build is repeated, even after its sources are reverted', async () => {
   await build();
   write('src/one.ts', 'broken');
   expect(await build({ fails: true })).toMatchObject({ hasRun: true, isCurrent: false });

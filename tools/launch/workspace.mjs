@@ -1,4 +1,4 @@
-// The dependencies, and what is built for `npm start`: made only when what they are made from has changed.
+// Installs the dependencies and builds the apps, each only when its inputs have changed.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { attempt, step } from './progress.mjs';
@@ -41,7 +41,7 @@ export function installCommand(...selection) {
 export function buildCommand(app) {
   const env = {
     ...toolchainEnvironment(),
-    // A build is kept, so it must not depend on the shell of the start that made it.
+    // Builds are cached, so they must not depend on the caller's environment.
     NODE_ENV: 'production',
     // Where only a part is installed, pnpm would first install the rest.
     pnpm_config_verify_deps_before_run: 'false',
@@ -51,13 +51,13 @@ export function buildCommand(app) {
 
 /** Installs exactly what the lockfile says. */
 export async function ensureInstalled() {
-  const made = {
+  const buildStep = {
     root: projectRoot,
     files: manifests,
     result: 'node_modules/.pnpm',
     stampFile: 'node_modules/.stormglass-install',
   };
-  await whenChanged(made, () => step('Installing the dependencies', ...installCommand()));
+  await whenChanged(buildStep, () => step('Installing the dependencies', ...installCommand()));
 }
 
 /**

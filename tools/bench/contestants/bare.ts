@@ -1,4 +1,4 @@
-/** The physical limit: square(increment(x)) inside the route. */
+/** The lower bound: square(increment(x)) computed inside the route. */
 import { addComposition, listen } from './serve.ts';
 
 addComposition((x) => (x + 1) ** 2);

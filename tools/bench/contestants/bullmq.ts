@@ -21,12 +21,12 @@ const square = new Worker<object, number>(
   options,
 );
 const flows = new FlowProducer({ connection });
-// One for each job that is being added.
+// BullMQ adds a listener for each job that is being added.
 flows.setMaxListeners(0);
 const ends = new QueueEvents('square', { connection });
 await Promise.all([increment, square, ends].map((part) => part.waitUntilReady()));
 
-// Jobs that have ended are kept for a while, so that who waits for one still finds it.
+// Keep recent jobs, so that `waitUntilFinished` still finds a job that has already ended.
 const opts = { removeOnComplete: 1_000 };
 addComposition(async (x) => {
   const { job } = await flows.add({

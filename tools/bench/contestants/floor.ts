@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { addComposition, listen } from './serve.ts';
 
-/** What is used of isolated-vm, which is a dependency of the runtime and not of the tools. */
+/** The part of isolated-vm used here. Its own types are not a dependency of the tools. */
 interface Enter {
   readonly applySync: (self: undefined, args: [string], options: { timeout: number }) => string;
 }
@@ -23,7 +23,7 @@ interface IsolatedVm {
 
 type Message = readonly [call: number, value: number];
 
-/** Lines of JSON; those of one turn of the event loop leave in one write. */
+/** Exchanges JSON lines, batched into one write per turn of the event loop. */
 function exchange(socket: Socket, receive: (message: Message) => void): (message: Message) => void {
   let rest = '';
   let waiting = '';
@@ -61,9 +61,9 @@ function work(path: string): void {
 
 async function serve(path: string): Promise<void> {
   const waiting = new Map<number, (result: number) => void>();
-  const door = createServer().listen(path);
+  const listener = createServer().listen(path);
   const worker = fork(import.meta.filename, [path], { execArgv: ['--no-node-snapshot'] });
-  const socket = await new Promise<Socket>((connected) => door.once('connection', connected));
+  const socket = await new Promise<Socket>((connected) => listener.once('connection', connected));
   const send = exchange(socket, ([call, result]) => {
     waiting.get(call)?.(result);
     waiting.delete(call);

@@ -1,5 +1,5 @@
 /**
- * A Redis that answers when what it was told is on disk, reached over a Unix socket.
+ * A Redis on a Unix socket that syncs every write to disk before it replies.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const folder = process.env['DATA_DIR'] ?? tmpdir();
-/** Where its clients connect. */
+/** The path of the Unix socket. */
 export const redisPath = join(folder, 'redis.sock');
 
 const settings = {
@@ -17,7 +17,7 @@ const settings = {
   save: '',
   appendonly: 'yes',
   appendfsync: 'always',
-  // BullMQ asks for it.
+  // BullMQ requires this policy.
   'maxmemory-policy': 'noeviction',
 };
 

@@ -1,6 +1,6 @@
 /**
- * The door that all contestants share, so that only what is behind it differs: Fastify on loopback, which
- * takes the requests that Stormglass takes and answers as it does.
+ * The HTTP front end that the contestants share: Fastify on loopback, with the request and response
+ * shapes of Stormglass.
  */
 import Fastify from 'fastify';
 
@@ -8,7 +8,7 @@ export const COMPOSITION = '/api/v1/dags/composition/invocations';
 
 type Result = number | Promise<number>;
 
-/** `handle` gets what stands in `arguments`. */
+/** `handle` receives the `arguments` of the request body. */
 export interface Route<Arguments> {
   readonly path: string;
   readonly handle: (args: Arguments) => Result;
@@ -31,14 +31,14 @@ export function addRoute<Arguments>({ path, handle }: Route<Arguments>): void {
   );
 }
 
-/** f(g(x)) as every contestant is asked for it. */
+/** Adds the route for f(g(x)). */
 export const addComposition = (handle: (x: number) => Result): void =>
   addRoute<{ increment: { x: number } }>({
     path: COMPOSITION,
     handle: ({ increment }) => handle(increment.x),
   });
 
-/** @param end what has to end with this process */
+/** @param end cleans up before the process exits */
 export async function listen(end: () => Promise<unknown> = async () => undefined): Promise<void> {
   const stop = (): void => {
     void end().finally(() => process.exit(0));

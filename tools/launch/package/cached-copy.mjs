@@ -1,7 +1,7 @@
-// The copy of the package that runs: in the user's cache folder, named after its contents.
+// The runnable copy of the package, in the user's cache folder and named by a hash of its contents.
 //
-// It is built under a name of its own and renamed when it is whole. So an interrupted first start leaves
-// nothing that looks ready, and two at once need no lock.
+// The copy is built in a temporary folder and renamed when complete. An interrupted first start therefore
+// leaves nothing that looks ready, and concurrent first starts need no lock.
 import { existsSync, mkdirSync, mkdtempSync, renameSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
@@ -13,17 +13,17 @@ import { manifest, packageFiles } from './package-files.mjs';
 import { discard, keepInUse, removeUnused, UNFINISHED_PREFIX } from './unused-copies.mjs';
 
 export function cacheFolder() {
-  // The XDG specification has a relative path ignored.
-  const given = process.env['XDG_CACHE_HOME'] ?? '';
-  return join(isAbsolute(given) ? given : join(homedir(), '.cache'), 'stormglass');
+  // The XDG specification says to ignore a relative path.
+  const configured = process.env['XDG_CACHE_HOME'] ?? '';
+  return join(isAbsolute(configured) ? configured : join(homedir(), '.cache'), 'stormglass');
 }
 
 /**
- * Programs that free disk space remove `node_modules` and `dist` wherever they find them.
+ * Checks each part, because disk cleaners remove `node_modules` and `dist` wherever they find them.
  *
  * @param {string} copy
  */
-function isWhole(copy) {
+function isComplete(copy) {
   const parts = [NODE_BINARY, BUILT_SERVER, BUILT_STUDIO, 'node_modules/.pnpm'];
   return parts.every((path) => existsSync(join(copy, path)));
 }
@@ -62,11 +62,11 @@ async function install(files, copy) {
   process.once('exit', () => discard(unfinished));
   console.log(`  The first start installs into ${copy}`);
   await build(files, unfinished);
-  if (existsSync(copy) && !isWhole(copy)) discard(copy);
+  if (existsSync(copy) && !isComplete(copy)) discard(copy);
   try {
     renameSync(unfinished, copy);
   } catch (error) {
-    if (!isWhole(copy)) throw error;
+    if (!isComplete(copy)) throw error;
     // Another first start was faster.
     discard(unfinished);
   }
@@ -75,11 +75,11 @@ async function install(files, copy) {
 /** The folder of a copy that is ready to run. */
 export async function ensureCopy() {
   const files = packageFiles();
-  // Two commits have the same version, and two kinds of machine may share a home folder.
+  // The version alone is not unique: commits share it, and different machines may share a home folder.
   const contents = digest([...files.keys()], (path) => files.get(path) ?? '').slice(0, 12);
   const name = [manifest.version, process.platform, process.arch, contents].join('-');
   const copy = join(cacheFolder(), name);
-  if (!isWhole(copy)) await install(files, copy);
+  if (!isComplete(copy)) await install(files, copy);
   keepInUse(copy);
   return copy;
 }

@@ -44,7 +44,7 @@ export function readCommandLine(args, inherited) {
   const env = { ...inherited };
   for (const [option, variable] of Object.entries(variables)) {
     const value = values[option];
-    // Mostly a shell variable that is not set. The default would open other data than was meant.
+    // An empty value is usually an unset shell variable. Using the default could open the wrong data.
     if (value === '') return { kind: 'mistake', message: `Option '--${option}' is empty` };
     if (typeof value === 'string') env[variable] = value;
   }

@@ -1,5 +1,5 @@
-// The project inside the package, with what packing did to it undone: the same files, whichever package
-// manager packed and installed them.
+// The project's files inside the installed package, normalised so that they are the same whichever
+// package manager packed and installed them.
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../toolchain.mjs';

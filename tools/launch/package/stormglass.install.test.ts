@@ -1,4 +1,4 @@
-// The checkout as somebody without one gets it: packed, installed in an empty folder, and run.
+// Packs the checkout, installs it in an empty folder, and runs it.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
@@ -15,13 +15,13 @@ vi.setConfig({ testTimeout: FIRST_START_MS_MAX, hookTimeout: FIRST_START_MS_MAX 
 const home = mkdtempSync(join(tmpdir(), 'stormglass für alle '));
 const folder = join(home, 'my project');
 const command = join(folder, 'node_modules/.bin/stormglass');
-/** The one that ran `npm test`, which may be Node 20. */
+/** The Node that ran `npm test`, which may be Node 20. */
 const usersNode = process.env['npm_node_execpath'] ?? process.execPath;
 const env = {
   ...process.env,
   PATH: `${dirname(usersNode)}${delimiter}${process.env['PATH']}`,
   XDG_CACHE_HOME: join(home, '.cache'),
-  // As on a server; what builds the studio has to be installed all the same.
+  // The build tools must be installed even in a production environment.
   NODE_ENV: 'production',
   DATA_DIR: undefined,
   PORT: '0',
@@ -82,7 +82,7 @@ test('help, the version and a mistake are answered without installing', async ()
   expect(existsSync(cache.XDG_CACHE_HOME)).toBe(false);
 });
 
-test('a cache folder that cannot be made is said in one line', async () => {
+test('a cache folder that cannot be made is reported in one line', async () => {
   const refused = run(command, [], { XDG_CACHE_HOME: join(folder, 'package.json') });
   const stderr = expect.stringMatching(/^Stormglass cannot .* Set XDG_CACHE_HOME .*\n$/u);
   await expect(refused).rejects.toMatchObject({ code: 1, stderr });

@@ -20,8 +20,8 @@ async function main() {
     return 0;
   }
   requirePlatform();
-  // A package manager may end without passing a signal on. A script that says `stormglass &` means it
-  // to stay.
+  // Follow the parent only under a package manager, which may exit without forwarding a signal. After
+  // `stormglass &` in a script the server must outlive the script.
   endTogether({ withParent: process.env['npm_config_user_agent'] !== undefined });
   console.log(`Stormglass ${manifest.version}`);
   const copy = await ensureCopy().catch(endIfUnwritable);

@@ -1,4 +1,4 @@
-// Keeps the cache folder from growing with every update. The time of a copy's folder says when it last ran.
+// Removes old copies from the cache folder. A copy's modification time records when it last ran.
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { utimes } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -15,13 +15,13 @@ export function discard(folder) {
   try {
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   } catch {
-    // What stays only takes room, and the next installation tries again.
+    // A leftover folder only takes space, and the next installation tries again.
   }
 }
 
 /** @param {string} copy */
 export function keepInUse(copy) {
-  // It fails in a read-only cache, from which nothing is removed either.
+  // Touching fails in a read-only cache. That is harmless: nothing can be removed there either.
   const touch = () => void utimes(copy, new Date(), new Date()).catch(() => undefined);
   touch();
   setInterval(touch, HOUR_MS).unref();

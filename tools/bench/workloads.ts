@@ -1,7 +1,7 @@
 /**
- * What the benches call: the functions and DAGs that they register in a Stormglass server, and requests.
+ * The benches' workloads: the functions, DAGs and keys to register, and the requests to send.
  */
-import { put, type Request } from './closed-loop.ts';
+import { put, type BenchRequest } from './closed-loop.ts';
 
 const functions = {
   increment: '(x) => x + 1',
@@ -41,7 +41,7 @@ const chain = (first: string, second: string) => ({
 
 const LARGE_BYTES = 8_000_000;
 
-/** What `readTen` reads, and what `lengthOf` may read. */
+/** The keys that `readTen` reads. */
 const tenKeys = Array.from({ length: 10 }, (_, n) => `ten-${n}`);
 
 export async function fillStormglass(url: string): Promise<void> {
@@ -61,7 +61,7 @@ export async function fillStormglass(url: string): Promise<void> {
 
 type Options = { readonly consistency?: string; readonly trace?: 'off' };
 
-const invocation = (target: string, args: object, options: Options): Request => ({
+const invocation = (target: string, args: object, options: Options): BenchRequest => ({
   path: `/api/v1/${target}/invocations`,
   body: { arguments: args, ...options },
 });
@@ -70,9 +70,9 @@ export const requests = {
   composition: (options: Options = {}) =>
     invocation('dags/composition', { increment: { x: 4 } }, options),
   /** Both functions keep their result: two keys, one commit. */
-  keptComposition: (options: Options = {}) => {
+  storedComposition: (options: Options = {}) => {
     const { consistency = 'lww' } = options;
-    // At every level one storage node has both: a commit over two is written to the disk twice.
+    // These names put both keys on one storage node: a commit across two would write to disk twice.
     const args = {
       increment: { x: 4, key: `${consistency}/first` },
       square: { key: `${consistency}/second` },
