@@ -1,6 +1,5 @@
 /**
- * What a cache did: answered a read, took a write, received a push, evicted, pinned, released.
- * Emitted by caches.
+ * Events of caches: reads, writes, updates, evictions, pins and releases.
  */
 import * as z from 'zod';
 import { readRules } from '@stormglass/core';
@@ -21,7 +20,7 @@ export const cacheRead = z.object({
   /** The version returned; empty when the key is absent. */
   version: versionVector,
   siblings: z.number(),
-  /** Of the state returned; absent when the key is. */
+  /** The tag of the state returned; omitted if the key is absent. */
   etag: z.string().optional(),
   /** The value's JSON text, cut at 200 characters; `PREVIEWS=off` leaves it out. */
   preview: z.string().optional(),
@@ -31,17 +30,17 @@ export const cacheRead = z.object({
   because: z.string(),
   required: versionVector.optional(),
   found: versionVector.optional(),
-  /** What the cache considered, nearest first. */
+  /** The copies that the cache considered, nearest first. */
   held: z.array(readCandidate),
-  /** Shared by the reads of one call that were asked for together; 0 for its `$ref` arguments. */
+  /** A batch number shared by reads that one call requested together; 0 for its `$ref` arguments. */
   together: z.number().optional(),
-  /** Where storage was asked: the request's `arrival` there, as in `storage.merged`. */
+  /** If the read went to storage: the request's `arrival` number there, as in `storage.merged`. */
   arrival: z.number().optional(),
-  /** The cache or storage node that served it. */
+  /** The cache or storage node that served the version. */
   from: z.string().optional(),
   bytes: z.number(),
   durationUs: z.number(),
-  /** Invocations whose write it is that is not durable yet: this one commits after them. */
+  /** Invocations whose writes were read before they were durable. The reader commits after them. */
   commitsAfter: z.array(z.string()).optional(),
 });
 
@@ -51,7 +50,7 @@ export const cacheWrite = z.object({
   key: z.string(),
   version: versionVector,
   dependencies: versionVectors,
-  /** How many there are, where `dependencies` tells only those that the session met last. */
+  /** The total, if `dependencies` is truncated to the most recent ones. */
   dependencyCount: z.number().optional(),
   before: versionVector.optional(),
   operation: z.enum(['put', 'delete', 'merge']),
@@ -65,7 +64,7 @@ export const cacheUpdate = z.object({
   key: z.string(),
   version: versionVector,
   from: z.string(),
-  /** How the version came where storage did not push it: with the end of a commit, or in a fetch. */
+  /** How the version arrived, unless storage pushed it: at the end of a commit, or by a fetch. */
   via: z.enum(['commit', 'fetch']).optional(),
 });
 

@@ -1,6 +1,5 @@
 /**
- * What every event carries besides its kind: `seq` and `at` are put on by the event log (house.md
- * 3.6, api.md).
+ * Fields that several kinds of event share. The event log adds `seq` and `at`.
  */
 import * as z from 'zod';
 

@@ -44,9 +44,9 @@ export const functionTriggered = z.object({
   bytes: z.number(),
   readSet: z.record(z.string(), z.object({ version: versionVector, cache: z.string() })),
   dependencies: versionVectors,
-  /** The invocation's uncommitted writes that travel along; left out where there are none. */
+  /** The uncommitted writes that the trigger carries; omitted if there are none. */
   writes: versionVectors.optional(),
-  /** How many there are, where `writes` has only the first of them. */
+  /** The total, if `writes` is truncated. */
   writeCount: z.number().optional(),
 });
 

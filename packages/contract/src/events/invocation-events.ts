@@ -15,7 +15,7 @@ export const invocationStarted = z.object({
   schedule: z.record(z.string(), z.object({ worker: z.string(), executor: z.string() })),
   /** Why this attempt exists, when it is not the first. */
   cause: z.string().optional(),
-  /** Nodes of the attempt before whose result, or request to start again, the scheduler had. */
+  /** Nodes of the previous attempt whose result or restart request had reached the scheduler. */
   heardFrom: z.array(z.string()).optional(),
 });
 
@@ -25,7 +25,7 @@ export const invocationFinished = z.object({
   status: z.enum(['succeeded', 'failed', 'cancelled']),
   durationUs: z.number(),
   attempts: z.number(),
-  /** Unless it succeeded: the nodes whose result or failure the scheduler had. */
+  /** Unless the invocation succeeded: the nodes whose result or failure had reached the scheduler. */
   heardFrom: z.array(z.string()).optional(),
   /** The slug and sentence of the problem, when the invocation failed. */
   error: z.object({ type: z.string(), detail: z.string(), node: z.string().optional() }).optional(),

@@ -1,7 +1,6 @@
 /**
- * An event on its way into the log: what the log has to know of it at hand, the rest as text or as
- * the event itself, whichever its origin had. One is made from the other when somebody asks for it,
- * because most events are never looked at.
+ * A log entry: parsed metadata plus a body kept as text or as an object. The other form is made on first
+ * use, because most events are never looked at.
  */
 import type * as z from 'zod';
 import type { InvocationId, StorageId, WorkerId } from '@stormglass/core';
@@ -20,22 +19,22 @@ export interface LogEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
-  /** Of a `cache.read`, what is counted of it: known without reading its text. */
+  /** For a `cache.read`, the fields that totals count, available without parsing the text. */
   readonly read: CountedRead | undefined;
-  /** Of a `storage.merged`, where it was. */
+  /** For a `storage.merged`, the storage node. */
   readonly mergedAt: StorageId | undefined;
-  /** About how many characters its text has, known without making it. */
+  /** The approximate length of the text in characters, available without serializing. */
   readonly length: number;
   readonly event: () => RuntimeEvent;
   /** JSON text of the event, an object. */
   readonly text: () => string;
-  /** The same as it was heard, not looked at yet: a read may lack `because` and `held`. */
+  /** The text as received, not validated. A read may lack `because` and `held`. */
   readonly rawText: () => string;
-  /** The process that told it; absent for this one. */
+  /** The worker that emitted the event; absent for an event of this process. */
   readonly worker?: WorkerId | undefined;
 }
 
-/** A class, because the log keeps tens of thousands: functions of their own double what one takes. */
+/** A class, because the log retains tens of thousands of entries and closures would double their size. */
 class LocalEvent implements LogEntry {
   readonly at: number;
   readonly length: number;
@@ -82,12 +81,12 @@ class LocalEvent implements LogEntry {
 export const logEntry = (at: number, event: EmittedEvent): LogEntry =>
   new LocalEvent(at, publicEventOf(event));
 
-/** Most are about as long. */
+/** The length of a typical event in characters. */
 const USUAL_LENGTH = 300;
-/** Of a version vector, with what its entry takes in memory. */
+/** The cost of one version vector entry in characters, including its memory overhead. */
 const ENTRY_LENGTH = 32;
 
-/** Of the events that are told in this process, only those of storage have clocks of any size. */
+/** Among the server's own events, only `storage.merged` can have large clocks. */
 function estimatedLengthOf(event: RuntimeEvent): number {
   if (event.kind !== 'storage.merged') return USUAL_LENGTH;
   const { before = {}, incoming, after, preview = '', values = [] } = event;
@@ -101,7 +100,7 @@ export interface EncodedEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation?: InvocationId | undefined;
-  /** Of a `cache.read`. */
+  /** Set for a `cache.read`. */
   readonly outcome?: ReadOutcome | undefined;
   readonly text: string;
 }
@@ -111,11 +110,11 @@ class RemoteEvent implements LogEntry {
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
   readonly length: number;
-  /** Storage nodes are in the server, which does not tell itself what it did. */
+  /** Storage nodes run in the server, so their events are never remote. */
   readonly mergedAt = undefined;
   readonly worker: WorkerId;
   readonly #outcome: ReadOutcome | undefined;
-  /** As it was heard, until somebody asks for it. */
+  /** The text as received, until `text()` replaces it with the public form. */
   #text: string;
   #isNormalized = false;
   #event: RuntimeEvent | undefined;
@@ -159,8 +158,8 @@ class RemoteEvent implements LogEntry {
 }
 
 /**
- * An event as another process told it. A text that turns out to be no event of that kind reads as a
- * line that says so.
+ * An event received from a worker, parsed on first use. If the text is invalid or contradicts its
+ * metadata, the entry reads as an error log line.
  */
 export const encodedEntry = (encoded: EncodedEntry, worker: WorkerId): LogEntry =>
   new RemoteEvent(encoded, worker);
@@ -199,7 +198,7 @@ export type EmittedEvent =
   | Exclude<RuntimeEvent, { kind: 'cache.read' }>
   | z.infer<typeof emittedRead>;
 
-/** Keep the JSON itself: zod leaves out a dictionary entry named `__proto__`. */
+/** A guard, so that callers keep the original JSON: zod's output drops entries named `__proto__`. */
 const isEmittedEvent = (json: unknown, kind: EventKind): json is EmittedEvent =>
   (kind === 'cache.read' ? emittedRead : runtimeEvent).safeParse(json).data?.kind === kind;
 

@@ -1,6 +1,5 @@
 /**
- * Direct messages between running functions, log lines of user code, how much of a call is not told,
- * and changes of the cluster.
+ * Events for messages between functions, user log lines, truncated traces, and changes of the cluster.
  */
 import * as z from 'zod';
 import { ofNode } from './envelope.ts';
@@ -29,8 +28,8 @@ export const logLine = z.object({
 });
 
 /**
- * What a call did with `cloud` beyond what its trace tells, so far: told when that begins, and
- * again when the call has ended. The last one of a call counts.
+ * Counts the `cloud` operations of a call that its trace leaves out. Emitted when truncation begins and
+ * again when the call ends; the later event supersedes the earlier.
  */
 export const eventsOmitted = z.object({
   kind: z.literal('events.omitted'),
@@ -61,21 +60,21 @@ export const clusterChanged = z.object({
 /** More workers, or fewer. `why` is one sentence for people. */
 const workersAction = z.object({
   type: z.literal('workers'),
-  /** Negative: so many are drained. */
+  /** The number of workers to add or, if negative, to drain. */
   add: z.number(),
   why: z.string(),
 });
 
-/** The cluster has decided how large it is, from what it saw then. */
+/** A scaling decision, with the load that it was based on. */
 export const planMade = z.object({
   kind: z.literal('plan.made'),
   actions: z.array(workersAction),
-  /** What no action mends, as one sentence each. */
+  /** Problems that no action can solve, one sentence each. */
   unmet: z.array(z.string()),
   snapshot: z.object({
-    /** Those that are there or starting. */
+    /** Workers that are running or starting. */
     workers: z.number(),
-    /** Of them, those whose thread one call keeps for itself. */
+    /** Workers whose thread is occupied by a single call. */
     computing: z.number(),
     /** Invocations that wait for a worker. */
     waiting: z.number(),

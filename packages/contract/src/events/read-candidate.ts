@@ -27,9 +27,9 @@ export const readCandidate = z.object({
     'too-new',
     'unused',
   ]),
-  /** Empty for an absent key. Left out where there is no copy, and for `served`: that is the read's. */
+  /** Empty for an absent key. Omitted if there is no copy, and for `served`, which has the read's version. */
   version: versionVector.optional(),
-  /** For `too-new`: the first 16 of those newer versions. */
+  /** For `too-new`: the first 16 dependencies that are newer than the invocation's reads. */
   dependsOn: versionVectors.optional(),
 });
 export type ReadCandidate = z.infer<typeof readCandidate>;

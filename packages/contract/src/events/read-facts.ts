@@ -1,5 +1,5 @@
 /**
- * Lists what a read decision had to choose from. Only traced reads and restarts pay for this.
+ * Lists the copies that a read decision chose from. Only traced reads and restarts pay for this.
  */
 import {
   type CacheId,
@@ -21,7 +21,7 @@ import { becauseOf } from './read-sentences.ts';
 /** `undefined`: the place has no copy. */
 type Found = CapsuleOrAbsent | 'unreachable' | undefined;
 
-/** What the fetches of one read have found; its last question has only their join. */
+/** The individual results of a read's fetches. The final `ReadInput` has only their join. */
 export interface ReadFetches {
   /** The cache's live copy before the first fetch. */
   readonly localBefore?: CapsuleOrAbsent | undefined;
@@ -48,7 +48,7 @@ function copiesOf(input: ReadInput, fetches: ReadFetches): readonly Copy[] {
   return copies;
 }
 
-/** The copy that was served, or those whose join was. */
+/** The copy that was served, or the copies whose join was served. */
 function takenOf(copies: readonly Copy[], decision: ReadDecision): readonly Copy[] {
   if (decision.kind !== 'serve') return [];
   const served = versionOf(decision.read ?? decision.capsule);

@@ -30,7 +30,7 @@ const versionText = (version: VersionVector = {}): string =>
 const listText = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
 
-/** Whether the read returned it, alone or joined with others. */
+/** Whether the read returned this candidate, alone or joined with others. */
 export const isTaken = ({ verdict }: ReadCandidate): boolean =>
   verdict === 'served' || verdict === 'joined';
 
@@ -40,7 +40,7 @@ const candidateAt = ({ held }: ReadFacts, source: Source): ReadCandidate | undef
 const isTakenFrom = ({ held }: ReadFacts, source: Source): boolean =>
   held.some((candidate) => candidate.source === source && isTaken(candidate));
 
-/** What storage answered has replaced the cache's own copy. */
+/** After a fetch, the copy from storage is the cache's live copy. */
 const liveCopyOf = (read: ReadFacts): ReadCandidate | undefined =>
   candidateAt(read, 'store') ?? candidateAt(read, 'local');
 
@@ -49,7 +49,7 @@ const upstreamText = (held: readonly ReadCandidate[]): string =>
 
 const sendersText = ({ held }: ReadFacts): string => upstreamText(held.filter(isTaken));
 
-/** Without the invocation's own write, which no cache holds. */
+/** The version served, without the invocation's own write, which no cache holds. */
 function takenVersionOf({ held, version }: ReadFacts): VersionVector {
   const taken = held.filter((candidate) => candidate.source !== 'own-write' && isTaken(candidate));
   return (taken.length === 1 ? taken[0]?.version : undefined) ?? version;
@@ -207,7 +207,7 @@ type ShowVersion = (version: VersionVector) => string;
 const wantsSameVersion = ({ rule, required }: ReadFacts): boolean =>
   rule === 'causal-cut/same' || (rule.startsWith('repeatable-read') && required !== undefined);
 
-/** These levels ask for nothing, whatever the run has read. */
+/** At these levels, the run's earlier reads place no requirement on later ones. */
 const ignoresEarlierReads = ({ rule }: ReadFacts): boolean =>
   /^(?:lww|single-key|multi-key)/u.test(rule);
 

@@ -1,6 +1,5 @@
 /**
- * The one union of everything that roles tell (house.md 3.6), and the record of an event in the log
- * (api.md, flat).
+ * The union of all events that roles emit, and the flat record that the log makes of each.
  */
 import * as z from 'zod';
 import {

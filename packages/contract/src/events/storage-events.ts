@@ -19,7 +19,7 @@ export const storageMerged = z.object({
   siblings: z.number().optional(),
   preview: z.string().optional(),
   values: z.array(siblingPreview).optional(),
-  /** The tag of the state before. */
+  /** The etag of the state before the merge. */
   replaces: z.string().optional(),
   /** Counts the gets and merges that have reached this storage node since it started. */
   arrival: z.number().optional(),

@@ -1,5 +1,5 @@
 /**
- * What events show of a stored value.
+ * Truncated previews of stored values, for events and listings.
  */
 import * as z from 'zod';
 import { clockOfWrite, copyOfText, isDeleted, siblingsOf, valueOf } from '@stormglass/core';
@@ -20,14 +20,14 @@ export const siblingPreview = z.object({
 });
 export type SiblingPreview = z.infer<typeof siblingPreview>;
 
-/** Never between the halves of a surrogate pair. */
+/** Never splits a surrogate pair. */
 function truncate(text: string): string {
   if (text.length <= VALUE_PREVIEW_LENGTH_MAX) return text;
   const isInPair = (text.codePointAt(VALUE_PREVIEW_LENGTH_MAX - 1) ?? 0) > 0xff_ff;
   return copyOfText(text.slice(0, VALUE_PREVIEW_LENGTH_MAX - Number(isInPair)));
 }
 
-/** A collection with more members than fit is not sorted whole: its first members stand for it. */
+/** Limits a large collection to its first members, so that a preview does not sort all of them. */
 function sampleOf(capsule: Capsule): Capsule {
   const count = VALUE_PREVIEW_LENGTH_MAX;
   if (capsule.kind === 'set' && capsule.elements.size > count) {
@@ -45,7 +45,7 @@ export function valuePreviewOf(capsule: Capsule): string | undefined {
   return text === undefined ? undefined : truncate(text);
 }
 
-/** The one that `get` returns comes first. `undefined` unless there are several. */
+/** The sibling that `get` returns comes first. `undefined` unless there are several. */
 export function siblingPreviewsOf(
   capsule: Capsule,
   withValues = true,
@@ -62,7 +62,7 @@ export function siblingPreviewsOf(
   }));
 }
 
-/** As `cloud.siblings` has them: none of a deleted key, one of a merged one. */
+/** Counts as `cloud.siblings` does: 0 for a deleted key, 1 for a counter, set, map or max. */
 export function siblingCountOf(capsule: Capsule): number {
   return capsule.kind === 'register' ? siblingsOf(capsule).length : Number(!isDeleted(capsule));
 }

@@ -1,9 +1,9 @@
 /**
- * The body of `/api/v1/cluster` (api.md, "Cluster").
+ * The body of `/api/v1/cluster` (docs/http.md).
  */
 import * as z from 'zod';
 
-/** A call that has kept its worker's thread for a while, and still does. */
+/** A call that has occupied its worker's thread for a while and is still running. */
 export const computingStatus = z.object({
   function: z.string(),
   invocation: z.string(),
@@ -23,7 +23,7 @@ export const executorStatus = z.object({
   /** Share of the last second in which calls ran or waited here, 0 to 1. */
   utilisation: z.number(),
   pinnedFunctions: z.array(z.string()),
-  /** Absent while calls take turns. */
+  /** Absent unless one call occupies the thread. */
   computing: computingStatus.optional(),
 });
 
@@ -44,8 +44,8 @@ export const workerStatus = z.object({
   /** Whether the process runs in a jail without network and environment. */
   jailed: z.boolean(),
   /**
-   * The one thread on which all functions of the worker take turns: `computing` while one call keeps it
-   * for itself, `stuck` when that has lasted for more than a second.
+   * The thread that all functions of the worker share: `computing` while one call occupies it, `stuck`
+   * once that has lasted more than a second.
    */
   thread: z.enum(['free', 'computing', 'stuck']),
   executors: z.array(executorStatus),
@@ -53,7 +53,7 @@ export const workerStatus = z.object({
 });
 export type WorkerStatus = z.infer<typeof workerStatus>;
 
-/** A process that waits to become a worker: in place of one that is lost, or one more. */
+/** A standby process, ready to replace a lost worker or to become an additional one. */
 export const spareStatus = z.object({
   id: z.string(),
   pid: z.number(),
@@ -62,10 +62,10 @@ export const spareStatus = z.object({
 });
 export type SpareStatus = z.infer<typeof spareStatus>;
 
-/** Starts of worker processes that failed in a row, the newest one included; they are tried again. */
+/** Consecutive failures to start a worker process. The server keeps retrying. */
 export const failedStarts = z.object({
   count: z.number(),
-  /** Of the newest one, for people. */
+  /** A readable reason for the latest failure. */
   reason: z.string(),
 });
 export type FailedStarts = z.infer<typeof failedStarts>;
@@ -79,7 +79,7 @@ const storageStatus = z.object({
   tier: z.enum(['memory', 'disk']),
 });
 
-/** Something that does not work while the rest goes on. */
+/** A partial failure: the rest of the cluster keeps working. */
 export const condition = z.object({
   type: z.enum([
     'damaged-records',
@@ -88,7 +88,7 @@ export const condition = z.object({
     'history-unavailable',
     'worker-start-failed',
   ]),
-  /** What is the matter, and what to do. */
+  /** The problem and its remedy. */
   detail: z.string(),
 });
 export type Condition = z.infer<typeof condition>;
@@ -102,14 +102,14 @@ export const clusterStatus = z.object({
   failedStarts: failedStarts.optional(),
   /** Absent while everything works. */
   conditions: z.array(condition).optional(),
-  /** How many have been found since the start and are still there; absent where there is none. */
+  /** Damaged records found since the start that still exist; absent if there are none. */
   damagedRecords: z.number().optional(),
   storage: z.array(storageStatus),
   schedulers: z.array(
     z.object({
       id: z.string(),
       running: z.number(),
-      /** Those of `running` that wait for a worker. */
+      /** The number of `running` invocations that wait for a worker. */
       waiting: z.number().optional(),
       completed: z.number(),
     }),

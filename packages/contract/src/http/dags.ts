@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/dags` (api.md, "DAGs").
+ * Bodies of `/api/v1/dags` (docs/http.md).
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
@@ -15,7 +15,7 @@ export const dagBody = z.strictObject({
   consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: z.number().int().min(1).max(600_000).optional(),
   layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
-  // Ignored: a PUT takes back what GET answered.
+  // This field and those below are ignored, so that the body of a GET can be sent back in a PUT.
   name: z.string().optional(),
   version: z.number().optional(),
   sources: z.array(z.string()).optional(),

@@ -9,9 +9,9 @@ export const example = z.object({
   title: z.string(),
   /** One or two sentences: what it computes and what to watch. */
   summary: z.string(),
-  /** The DAG it registers when installed. */
+  /** The DAG that installing the example registers. */
   dag: z.string(),
-  /** Node → parameter → value, to run it with. */
+  /** Suggested arguments: node → parameter → value. */
   arguments: z.record(z.string(), z.record(z.string(), z.unknown())),
   consistency: z.enum(consistencyLevels).optional(),
 });
@@ -20,14 +20,14 @@ export type Example = z.infer<typeof example>;
 export const exampleList = z.object({ examples: z.array(example) });
 
 export const exampleInstallBody = z.object({
-  /** Writes the keys that the example reads also where they hold something else. */
+  /** Overwrites the example's input keys even if they were changed. */
   restoreKeys: z.boolean().optional(),
 });
 
 export const exampleInstalled = z.object({
-  /** The example's own DAG, or a copy where that or one of its functions was changed. */
+  /** The example's DAG, or a copy if the user has changed that DAG or one of its functions. */
   dag: z.string(),
-  /** Keys that the example reads, and that hold something else than was delivered. */
+  /** The example's input keys that no longer hold their original values. */
   changedKeys: z.array(z.string()).optional(),
 });
 export type ExampleInstalled = z.infer<typeof exampleInstalled>;

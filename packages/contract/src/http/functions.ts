@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/functions` (api.md, "Functions").
+ * Bodies of `/api/v1/functions` (docs/http.md).
  */
 import * as z from 'zod';
 
@@ -15,7 +15,7 @@ export const functionBody = z.strictObject({
   language: z.enum(['javascript', 'typescript']).optional(),
   timeoutMs: z.number().int().min(1).max(FUNCTION_TIMEOUT_MS_MAX).optional(),
   memoryMb: z.number().int().min(FUNCTION_MEMORY_MB_MIN).max(FUNCTION_MEMORY_MB_MAX).optional(),
-  // Ignored: a PUT takes back what GET answered.
+  // This field and those below are ignored, so that the body of a GET can be sent back in a PUT.
   name: z.string().optional(),
   version: z.number().optional(),
   parameters: z.array(z.string()).optional(),

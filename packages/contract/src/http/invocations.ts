@@ -1,5 +1,5 @@
 /**
- * Bodies of invocations (api.md, "Invocations").
+ * Bodies of invocations and their traces (docs/http.md).
  */
 import * as z from 'zod';
 import { consistencyLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
@@ -9,7 +9,7 @@ import { dagDetail } from './dags.ts';
 import { functionDetail } from './functions.ts';
 import { problem } from './problem.ts';
 
-/** Its length also as the published schema can say it. */
+/** Repeats the length limits of `isKey`, because the published schema cannot show a refinement. */
 const keyText = z.string().min(1).max(KEY_LENGTH_MAX).refine(isKey, 'expected well-formed text');
 
 const options = {
@@ -65,22 +65,22 @@ export const invocationStatus = z.object({
   results: z.record(z.string(), z.unknown()).optional(),
   session: z.string().optional(),
   error: problem.optional(),
-  /** As in the request. A list leaves out long ones. */
+  /** The arguments of the request. Lists omit them if they are long. */
   arguments: z.record(z.string(), z.unknown()).optional(),
   /** In a list, the beginning of the JSON text that was too long. */
   argumentsPreview: z.string().optional(),
   resultPreview: z.string().optional(),
   dagVersion: z.number().optional(),
-  /** By the names that the functions had then. */
+  /** Keyed by the names that the functions had at the time of the run. */
   functionVersions: z.record(z.string(), z.number()).optional(),
-  /** How many later versions its DAG has, or its function where it ran alone. */
+  /** The number of versions of the DAG, or single function, saved after the one that ran. */
   behind: z.number().optional(),
-  /** `dag` and `function` are today's names; this is the one of then, where it differs. */
+  /** The name at the time of the run, if it differs from the current one in `dag` or `function`. */
   ranAs: z.string().optional(),
-  /** Its DAG or function has been deleted; another one may have the name now. */
+  /** The DAG or function has been deleted; its name may have been reused. */
   deleted: z.boolean().optional(),
   pinned: z.boolean().optional(),
-  /** Of all its attempts; known when it has ended. */
+  /** The workers of all attempts; known once the invocation has ended. */
   workers: z.array(z.string()).optional(),
 });
 export type InvocationStatus = z.infer<typeof invocationStatus>;
@@ -114,13 +114,13 @@ export const invocationProgram = z.object({
 });
 export type InvocationProgram = z.infer<typeof invocationProgram>;
 
-/** What a cache or storage node was last known to hold when a run began. */
+/** The last known version of a key at a cache or storage node when a run began. */
 const heldBefore = z.object({
   key: z.string(),
   place: z.string(),
   version: versionVector,
   preview: z.string().optional(),
-  /** At storage: the run that wrote it. */
+  /** For a storage node: the run that wrote the version. */
   invocation: z.string().optional(),
 });
 export type HeldBefore = z.infer<typeof heldBefore>;
@@ -128,7 +128,7 @@ export type HeldBefore = z.infer<typeof heldBefore>;
 export const invocationList = z.object({
   history: historyStatus.optional(),
   invocations: z.array(invocationStatus),
-  /** Hand it back as `?cursor=` for the next page. A long search may end a page before it is full. */
+  /** Pass as `?cursor=` to get the next page. A long search may end a page before it is full. */
   cursor: z.string().optional(),
 });
 export type InvocationPage = z.infer<typeof invocationList>;
@@ -147,13 +147,13 @@ export const invocationTrace = traceHead.extend({
   /** The DAG as it was when it ran: its nodes and edges. */
   nodes: z.array(z.object({ id: z.string(), function: z.string() })),
   edges: z.array(z.object({ from: z.string(), to: z.string(), parameter: z.string() })),
-  /** With `?with=keys` also other runs' writes and the pushes of its keys, marked by `of`. */
+  /** `?with=keys` adds other runs' writes to this run's keys, and pushes of those keys, marked by `of`. */
   events: z.array(z.intersection(eventRecord, z.object({ of: z.literal('others').optional() }))),
   /** With `?with=keys`. */
   before: z.array(heldBefore).optional(),
-  /** With `?with=keys`: others did more with its keys than a trace holds. */
+  /** With `?with=keys`: the events of other runs were truncated. */
   othersOmitted: z.boolean().optional(),
-  /** The moment at which `at` of its events is 0 (ISO 8601). */
+  /** The time from which the events' `at` counts (ISO 8601). */
   clusterStartedAt: z.string().optional(),
   /** One sentence: why events are missing. Absent when all are there. */
   missing: z.string().optional(),

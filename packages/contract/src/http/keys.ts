@@ -1,5 +1,5 @@
 /**
- * Bodies of `/api/v1/keys` (api.md, "Keys").
+ * Bodies of `/api/v1/keys` (docs/http.md).
  */
 import * as z from 'zod';
 import { siblingPreview } from '../events/value-preview.ts';
@@ -7,7 +7,7 @@ import { versionVector, versionVectors } from '../values/version-vector.ts';
 
 export const keyBody = z.strictObject({
   value: z.unknown(),
-  // Ignored: a PUT takes back what GET answered.
+  // This field and those below are ignored, so that the body of a GET can be sent back in a PUT.
   key: z.string().optional(),
   siblings: z.array(z.unknown()).optional(),
   version: z.unknown().optional(),
@@ -51,12 +51,12 @@ export const keyList = z.object({
 });
 export type KeyPage = z.infer<typeof keyList>;
 
-/** Where in which run something happened. The name is today's, and absent where the run is not kept. */
+/** Locates an event in a run. Names are current ones, and absent if the history has dropped the run. */
 const moment = {
   dag: z.string().optional(),
   function: z.string().optional(),
   node: z.string().optional(),
-  /** Of the event in the run's trace. */
+  /** The event's sequence number in the run's trace. */
   seq: z.number().optional(),
 };
 
@@ -67,7 +67,7 @@ const keyRead = z.object({
   at: z.string(),
   worker: z.string(),
   outcome: z.enum(['hit', 'miss', 'upstream']),
-  /** When it was served, storage had a version that this one does not cover. */
+  /** At the time of the read, storage had a version that the one served does not cover. */
   stale: z.boolean(),
 });
 export type KeyRead = z.infer<typeof keyRead>;
@@ -75,17 +75,17 @@ export type KeyRead = z.infer<typeof keyRead>;
 const keyVersion = z.object({
   etag: z.string(),
   version: versionVector,
-  /** When it was stored (ISO 8601); with `unrecorded`, when it was first seen. */
+  /** When the version was stored or, with `unrecorded`, first seen (ISO 8601). */
   at: z.string(),
-  /** Absent where it was written over HTTP. */
+  /** Absent if the version was written over HTTP. */
   invocation: z.string().optional(),
   ...moment,
-  /** Where `preview` is all of it, and of the newest version up to 256 KB. */
+  /** Present if `preview` holds the whole value, and for the newest version up to 256 KB. */
   value: z.unknown().optional(),
   preview: z.string().optional(),
   /** 0: the key was deleted. */
   siblings: z.number(),
-  /** With its writer, where that is on the same page. */
+  /** The siblings, each with the run that wrote it if that write is on the same page. */
   values: z
     .array(siblingPreview.extend({ invocation: z.string().optional(), ...moment }))
     .optional(),
@@ -94,7 +94,7 @@ const keyVersion = z.object({
   reads: z.array(keyRead),
   /** There may be more reads than these: `GET /api/v1/invocations?read=key@etag` pages through their runs. */
   readsOmitted: z.boolean().optional(),
-  /** The history has no write of it: that was untraced or is forgotten, or a cache joined it of others. */
+  /** The history has no write of this version: it was untraced, has expired, or is a join made by a cache. */
   unrecorded: z.boolean().optional(),
 });
 export type KeyVersion = z.infer<typeof keyVersion>;
@@ -103,9 +103,9 @@ export const keyHistory = z.object({
   key: z.string(),
   /** Newest first. */
   versions: z.array(keyVersion),
-  /** What storage and each cache hold now; a place without the key is left out. */
+  /** The current version in storage and in each cache that has the key. */
   held: z.array(z.object({ place: z.string(), etag: z.string(), version: versionVector })),
-  /** Workers that were too busy to say what they hold. */
+  /** Workers that were too busy to report their version. */
   silent: z.array(z.string()).optional(),
   cursor: z.string().optional(),
 });

@@ -1,6 +1,5 @@
 /**
- * RFC 9457 problem documents: the stable slugs, their titles and statuses (api.md; docs/errors.md
- * explains each).
+ * RFC 9457 problem documents: the title and status of each problem type (see docs/errors.md).
  */
 import * as z from 'zod';
 import type { ProblemType } from '@stormglass/core';

@@ -14,7 +14,7 @@ export const personDetail = z.object({
   name: z.string(),
   role: z.literal('owner'),
   space: z.string(),
-  /** When the cookie expires (ISO 8601); null for whoever came without one. */
+  /** When the cookie expires (ISO 8601); null if the request had no cookie. */
   until: z.string().nullable(),
 });
 export type PersonDetail = z.infer<typeof personDetail>;

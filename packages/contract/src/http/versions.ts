@@ -10,9 +10,9 @@ export const versionList = z.object({
   versions: z.array(
     z.object({
       version: z.number(),
-      /** ISO 8601; absent where a release saved it that kept no versions. */
+      /** ISO 8601; absent if saved by a release without version history. */
       savedAt: z.string().optional(),
-      /** How many of the kept runs ran it. */
+      /** The number of runs of this version in the history. */
       runs: z.number(),
     }),
   ),

@@ -1,5 +1,5 @@
 /**
- * What the server says on the live stream.
+ * The frames that the server sends on the live stream (docs/http.md).
  */
 import * as z from 'zod';
 import { eventRecord } from '../events/runtime-event.ts';
@@ -13,16 +13,16 @@ const hello = z.object({
   /** The oldest sequence number that the log can still replay. */
   oldest: z.number(),
   protocol: z.number(),
-  /** Changes when the server starts anew: sequence numbers of another cluster mean nothing. */
+  /** Changes with every start of the server. Sequence numbers are only valid within one start. */
   cluster: z.string(),
 });
 
 const events = z.object({ type: z.literal('events'), events: z.array(eventRecord) });
-/** A slow viewer, or one that asked for records that are gone, was skipped past these. */
+/** These records were skipped: the viewer was too slow, or the log no longer has them. */
 const gap = z.object({ type: z.literal('gap'), from: z.number(), to: z.number() });
 /** The whole current state; follows a gap for a subscription without an invocation filter. */
 const image = z.object({ type: z.literal('image'), seq: z.number(), view: clusterView });
-/** What the viewer sent was refused; the subscription stays as it was. */
+/** The viewer's frame was refused; the subscription is unchanged. */
 const refused = z.object({ type: z.literal('problem'), problem });
 /** The watched invocation has ended, or is not known. */
 const ended = z.object({ type: z.literal('ended'), invocation: z.string() });
@@ -30,7 +30,7 @@ const pong = z.object({
   type: z.literal('pong'),
   /** The server's time, in milliseconds since 1970. */
   nowMs: z.number(),
-  /** The same moment as events tell it: microseconds since the cluster started. */
+  /** The same instant on the clock of events: microseconds since the cluster started. */
   at: z.number(),
 });
 

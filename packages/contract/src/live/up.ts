@@ -1,6 +1,6 @@
 /**
- * What a viewer says on the live stream (api.md, "The live stream"). An unknown `kinds` entry is a
- * problem, not ignored.
+ * The frames that a viewer sends on the live stream (docs/http.md). An unknown entry in `kinds` is
+ * refused, not ignored.
  */
 import * as z from 'zod';
 import { eventKinds } from '../events/runtime-event.ts';
@@ -10,13 +10,13 @@ const subscribe = z.strictObject({
   /** Only events of this invocation. */
   invocation: z.string().optional(),
   kinds: z.array(z.enum(eventKinds)).optional(),
-  /** Replay from after this sequence number; without it only what comes is sent. */
+  /** Replays the records after this sequence number. By default only new records are sent. */
   since: z.number().int().min(0).optional(),
   /** Begin with an `image` of the present state in place of a replay. Not with `invocation`. */
   image: z.boolean().optional(),
 });
 
-/** Asks for `ended`. An invocation without a trace has no event that would say so. */
+/** Requests an `ended` frame, because an untraced invocation has no event for its end. */
 const watch = z.strictObject({ type: z.literal('watch'), invocation: z.string() });
 /** Asks for `pong`. A page cannot send the ping of the WebSocket protocol. */
 const ping = z.strictObject({ type: z.literal('ping') });

@@ -1,6 +1,6 @@
 /**
- * The direct causes of each event: the edges of happened-before. Knowledge travels along a call, with
- * results and mail, and with the versions of a key. Sharing a machine is no cause.
+ * The direct causes of each event: the edges of happened-before. Causality follows a call, its results and
+ * messages, and the versions of a key. Running on the same machine is not a cause.
  */
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { RecordOf } from '../views/run-view.ts';
@@ -21,7 +21,7 @@ interface Attempt {
   readonly record: RecordOf<'invocation.started'>;
   /** Nodes that have not returned yet. */
   readonly open: Set<string | undefined>;
-  /** By node, the ends that triggered no other node: they go to the scheduler. */
+  /** By node, the index of each end that triggered no other node and so went to the scheduler. */
   readonly ends: Map<string | undefined, number>;
   readonly crashes: number[];
 }
@@ -104,7 +104,7 @@ class ControlFlow {
 
   #giveUp({ record, start, crashes }: Attempt, heardFrom: readonly string[] = []): Found {
     const calls = heardFrom.map((node) => callId(record, node));
-    // A node that finds its inputs at odds reports before it has an event of its own.
+    // A node whose inputs conflict requests a restart before it has any event of its own.
     const reports = calls.flatMap((call) => this.#lastOfCall.get(call) ?? this.#triggers.get(call));
     return [start, ...crashes, ...reports];
   }

@@ -1,17 +1,17 @@
 /**
- * Which events could know of which: A happened before B if a path of causes leads from A to B.
+ * Happened-before: A happened before B if a path of causes leads from A to B.
  */
 import type { Moment } from './steps.ts';
 import type { Timeline } from './timeline.ts';
 
-/** All that could have reached it, and itself. */
+/** The moment and all moments that happened before it. */
 export function causalPastOf(moment: Moment): ReadonlySet<Moment> {
   const ancestors = new Set([moment]);
   for (const { causes } of ancestors) for (const cause of causes) ancestors.add(cause);
   return ancestors;
 }
 
-/** All that could know of it, and itself. */
+/** The moment and all moments that it happened before. */
 export function causalFutureOf({ moments }: Timeline, moment: Moment): ReadonlySet<Moment> {
   const future = new Set([moment]);
   for (const later of moments.slice(moment.index + 1)) {

@@ -1,29 +1,29 @@
 /**
- * Who held which version of a key at a step, as far as the events say.
+ * The version of a key that each place held at a step, as far as the events show.
  */
 import { coversVersion, joinVersions, type VersionVector } from '../values/version-vector.ts';
 import { Multimap } from './multimap.ts';
 import { BEFORE_THE_RUN, type Moment } from './steps.ts';
 import type { Timeline } from './timeline.ts';
 
-/** The place of what the current attempt has read and written. Others are workers and storage nodes. */
+/** A pseudo-place for the current attempt's reads and writes. Other places are workers and storage nodes. */
 export const THIS_RUN = 'this run';
 
 export interface Holding {
   readonly version: VersionVector;
-  /** `concurrent`: no place has more, and yet another one has something that this lacks. */
+  /** `concurrent`: no place has a strictly newer version, but some place has a write that this one lacks. */
   readonly standing: 'newest' | 'older' | 'concurrent';
-  /** The step at which an older one catches up. */
+  /** The step at which a place that is behind catches up. */
   readonly untilStep: number | undefined;
 }
 
 interface Change {
   readonly step: number;
-  /** `undefined`: the place has lost what it had. */
+  /** `undefined`: the place has lost its copy. */
   readonly version: VersionVector | undefined;
 }
 
-/** By place. A place of which nothing is known yet is left out. */
+/** The holdings by place. Places of which nothing is known yet are omitted. */
 export function heldAt(
   timeline: Timeline,
   key: string,
@@ -52,7 +52,7 @@ export function heldAt(
   );
 }
 
-/** By the accesses of a key, which belong to one timeline. */
+/** Keyed by a key's list of accesses, which identifies both the key and the timeline. */
 const memo = new WeakMap<readonly Moment[], Multimap<Change>>();
 
 function changesOf(timeline: Timeline, key: string): Multimap<Change> {

@@ -1,5 +1,5 @@
 /**
- * The life of one key: for every event, the latest accesses of the key that it could know.
+ * For each event, the latest accesses of one key that happened before it.
  */
 import type { Moment } from './steps.ts';
 import type { Timeline } from './timeline.ts';
@@ -7,7 +7,7 @@ import type { Timeline } from './timeline.ts';
 /** By `Moment.index`. */
 export type KeyThreads = readonly (readonly Moment[])[];
 
-/** Giving up leaves a thread that is true but redundant, and keeps a hot key linear. */
+/** Bounds the search, so that a hot key takes linear time. Stopping early only leaves redundant threads. */
 const SEARCHED_MAX = 200;
 
 export function keyThreadsOf({ moments }: Timeline, key: string | undefined): KeyThreads {
@@ -15,7 +15,7 @@ export function keyThreadsOf({ moments }: Timeline, key: string | undefined): Ke
   if (key === undefined) return threads;
   const through = (cause: Moment) => (cause.key === key ? [cause] : (threads[cause.index] ?? []));
   for (const moment of moments) {
-    // A new attempt takes no version along.
+    // A new attempt inherits no versions from the previous one.
     const causes = moment.record.kind === 'invocation.started' ? [] : moment.causes;
     const [first] = causes;
     threads.push(

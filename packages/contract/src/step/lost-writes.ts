@@ -13,11 +13,11 @@ export interface Loss {
   readonly losers: readonly Moment[];
 }
 
-/** By the first read or merge at which the writes meet. */
+/** The losses, keyed by the first read or merge at which the competing writes meet. */
 export function lossesOf(moments: readonly Moment[]): ReadonlyMap<Moment, Loss> {
   const losses = new Map<Moment, Loss>();
   const firstOfCall = new Map<string | undefined, Moment>();
-  // What is upstream is the same for a whole call.
+  // Memoized by a call's first moment: all moments of a call have the same upstream nodes.
   const causalPasts = new Map<Moment, ReadonlySet<Moment>>();
   const upstreamOf = (moment: Moment): ReadonlySet<Moment> => {
     if (moment.record.kind === 'storage.merged') return new Set(moment.causes);

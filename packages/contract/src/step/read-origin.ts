@@ -10,11 +10,11 @@ export interface Staleness {
   readonly storage: string;
   /** The first merge that the read lacks. */
   readonly missed: Moment;
-  /** The push that brought it to the reader's cache afterwards. */
+  /** The push that later brought the missed version to the reader's cache. */
   readonly arrival: Moment | undefined;
 }
 
-/** `undefined` unless it is a read that lacks what storage had merged by then. */
+/** `undefined` unless the moment is a read that lacks a write which storage had already merged. */
 export function stalenessOf(
   timeline: Timeline,
   { record: read, atUs }: Moment,
@@ -42,8 +42,8 @@ export function stalenessOf(
 }
 
 /**
- * The writes in the version of an access that no other write in it replaced. A merge stands for a
- * write that the trace does not have, such as a client's.
+ * The writes that make up the version of an access, without those already replaced. A merge stands in for
+ * a write that is not in the trace, such as a client's.
  */
 export function writesBehind(timeline: Timeline, access: Moment): readonly Moment[] {
   const { key = '', version = {}, record } = access;

@@ -1,6 +1,6 @@
 /**
- * Which events make a step. A step is what a person would stop at: a hand-over, a commit, or several
- * keys asked for together are one each.
+ * Groups events into steps, the points at which a person would pause. A hand-over between nodes, a commit,
+ * and a batch of reads are one step each.
  */
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { VersionVector } from '../values/version-vector.ts';
@@ -11,18 +11,18 @@ import { callOf } from './causes.ts';
 export interface Moment {
   readonly record: EventRecord;
   readonly causes: readonly Moment[];
-  /** Since the run started. */
+  /** Microseconds since the run started. */
   readonly atUs: number;
-  /** How much later than its machine's clock said, so that it follows its causes. */
+  /** Microseconds added to the event's own timestamp so that it follows its causes. */
   readonly movedUs: number;
   /** False for other runs' events, pushes and crashes. */
   readonly isOwn: boolean;
-  /** Of a read, write, push or merge. */
+  /** Set for a read, write, push or merge. */
   readonly key: string | undefined;
   readonly version: VersionVector | undefined;
-  /** In `Timeline.moments`. */
+  /** The position in `Timeline.moments`. */
   index: number;
-  /** The step that it is part of or follows; negative for what was settled before the run. */
+  /** The step that the event belongs to or follows; negative if it was settled before the run. */
   step: number;
 }
 
@@ -30,12 +30,12 @@ export type Step = readonly [Moment, ...Moment[]];
 
 export const BEFORE_THE_RUN = -1;
 const AFTER_THE_RUN = Number.POSITIVE_INFINITY;
-/** Reads that do not say whether they were asked for together were, if they began this close. */
+/** Reads without a `together` field count as one batch if they began within this many microseconds. */
 const TOGETHER_WITHIN_US = 20;
 
 const runOf = ({ record }: Moment) => ('invocation' in record ? record.invocation : undefined);
 
-/** Only events of one track can share a step. `undefined` for those that are no step. */
+/** Only events of one track can share a step. `undefined` for events that never form a step. */
 function trackOf({ record }: Moment): string | undefined {
   switch (record.kind) {
     case 'cache.read':
@@ -87,7 +87,7 @@ function continues([first]: Step, { record, causes, isOwn }: Moment): boolean {
   }
 }
 
-/** Sets `step` of every moment. They come in the order of time. */
+/** Also sets `step` on every moment. `moments` must be sorted by time. */
 export function groupIntoSteps(moments: readonly Moment[]): readonly Step[] {
   const steps: [Moment, ...Moment[]][] = [];
   const newestOfTrack = new Map<string, [Moment, ...Moment[]]>();
@@ -126,6 +126,6 @@ export function groupIntoSteps(moments: readonly Moment[]): readonly Step[] {
   return steps;
 }
 
-/** After the answer only the run's own events matter, and the pushes of what was stored until then. */
+/** After the run's end, only its own events and pushes of versions stored before the end are shown. */
 const isAftermath = ({ isOwn, record, causes }: Moment): boolean =>
   (isOwn || record.kind === 'cache.update') && causes.every(({ step }) => step !== AFTER_THE_RUN);

@@ -14,12 +14,12 @@ export interface Call {
   readonly worker: string;
   readonly attempt: number;
   readonly moments: Step;
-  /** Its own end, or what ended it: a crash, the next attempt, the end of the run. */
+  /** The call's own end, or the crash, next attempt or end of the run that cut it short. */
   readonly end: Moment | undefined;
 }
 
 export interface Timeline {
-  /** By step, and every cause before its effects. */
+  /** Sorted by step, with every cause before its effects. */
   readonly moments: readonly Moment[];
   readonly steps: readonly Step[];
   /** For a `RunCursor`: the run's own records. */
@@ -28,7 +28,7 @@ export interface Timeline {
   readonly calls: readonly Call[];
   readonly bySeq: ReadonlyMap<number, Moment>;
   readonly byKey: ReadonlyMap<string, readonly Moment[]>;
-  /** By key, its merges and pushes alone. */
+  /** The merges and pushes of each key. */
   readonly transfers: ReadonlyMap<string, readonly Moment[]>;
   /** Starts of attempts, crashes, and the end. */
   readonly breaks: readonly Moment[];

@@ -1,5 +1,5 @@
 /**
- * The causes that a version brings with it: from a write to storage, on to caches, and into reads.
+ * The causes that follow a version: from a write to storage, on to caches, and into reads.
  */
 import type { EventRecord } from '../events/runtime-event.ts';
 import { coversVersion, type VersionVector } from '../values/version-vector.ts';
@@ -10,7 +10,7 @@ type Merge = RecordOf<'storage.merged'>;
 type Update = RecordOf<'cache.update'>;
 type Indexed<Record> = { readonly index: number; readonly record: Record };
 
-/** A restart shortens version vectors and keeps tags. */
+/** Tags identify a state across a restart of the cluster, which compacts version vectors. */
 export const hasSameTag = (received: ReadRecord | Update, merge: Merge): boolean =>
   'etag' in received && received.etag !== undefined && received.etag === merge.etag;
 
@@ -66,7 +66,7 @@ export class VersionFlow {
     }
   }
 
-  /** The last write of each node, of the newest attempt that has a part in the version. */
+  /** The last write of each node that `version` covers, from the newest attempt that has any. */
   #writesIn(version: VersionVector, invocation: string | undefined, key: string): number[] {
     const writes = this.#writes
       .get(`${invocation} ${key}`)

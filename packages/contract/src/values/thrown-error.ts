@@ -1,5 +1,5 @@
 /**
- * Schema of what a function threw, held to its domain type.
+ * The schema of an error that a function threw, checked against core's `ThrownError`.
  */
 import * as z from 'zod';
 import type { ThrownError } from '@stormglass/core';

@@ -1,5 +1,5 @@
 /**
- * The public form of a vector clock: an object from writer id to count (api.md, "Keys"), writers sorted.
+ * The public form of a vector clock: an object from writer id to count, with writers sorted.
  */
 import * as z from 'zod';
 import {
@@ -23,10 +23,10 @@ export function toVersionVector(clock: VectorClock): VersionVector {
   return vector;
 }
 
-/** The same versions are told again and again. */
+/** Memoized, because many events report the same version. */
 const vectors = new WeakMap<VectorClock, VersionVector>();
 
-/** @param writers of the clock, sorted */
+/** @param writers the clock's writers, sorted */
 function vectorOf(clock: VectorClock, writers: Iterable<WriterId>): VersionVector {
   const vector: Record<string, number> = {};
   for (const writer of writers) setOwn(vector, writer, countOf(clock, writer));
@@ -39,7 +39,7 @@ export type VersionVectors = Readonly<Record<string, VersionVector>>;
 
 export function toVersionVectors(clocks: ReadonlyMap<string, VectorClock>): VersionVectors {
   if (clocks.size === 0) return {};
-  // Without a prototype V8 starts it as a dictionary, and makes no hidden class for each key.
+  // V8 starts an object without a prototype in dictionary mode, which avoids a hidden class per key.
   const byKey: Record<string, VersionVector> = Object.create(null);
   for (const [key, clock] of clocks) byKey[key] = toVersionVector(clock);
   Object.setPrototypeOf(byKey, Object.prototype);

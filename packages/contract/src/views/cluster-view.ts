@@ -1,5 +1,5 @@
 /**
- * What a viewer knows of the cluster: the state that `reduceClusterView` builds from events alone.
+ * The view of the cluster, which `foldClusterView` builds from events alone.
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';

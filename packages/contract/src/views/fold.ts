@@ -1,6 +1,7 @@
 /**
- * What each event changes in a run. The server's image, the editor and Step all fold with this. The
- * newest attempt wins, and late records of an earlier one change nothing.
+ * The one incremental fold of events into views. `RunFold` holds the rules for a run: the newest attempt
+ * wins, and late records of an earlier one change nothing. `RunCursor` drives it for the editor and Step;
+ * `foldClusterView` drives it for the server's image and the live view, and adds workers and storage.
  */
 import { type NodeId, setOwn } from '@stormglass/core';
 import type { EventKind, EventRecord } from '../events/runtime-event.ts';
@@ -36,12 +37,12 @@ type Draft = { -readonly [K in keyof NodeRun]: NodeRun[K] } & {
 
 export class RunFold {
   #summary: InvocationSummary | undefined;
-  /** The nodes of the image that this fold continues. One gets a draft when a record touches it. */
+  /** The nodes of the image that this fold continues. A node gets a draft with its first record. */
   #imaged: InvocationView['nodes'] = {};
   readonly #drafts = new Map<NodeId, Draft>();
   readonly #merges: RecordOf<'storage.merged'>[] = [];
   #published: RunView['nodes'] = new Map();
-  /** Drafts that differ from what was published. */
+  /** Drafts that have changed since the last `view()`. */
   readonly #changed = new Set<Draft>();
 
   constructor(image?: InvocationView) {
@@ -51,7 +52,7 @@ export class RunFold {
     this.#imaged = nodes;
   }
 
-  /** Returns false for a record of an attempt that was given up, and for a repeated start. */
+  /** Returns false, and changes nothing, for a record of an abandoned attempt or a repeated start. */
   apply(record: EventRecord): boolean {
     const attempt = this.#summary?.attempt ?? 0;
     if ('attempt' in record && record.attempt < attempt) return false;
@@ -71,7 +72,7 @@ export class RunFold {
     return true;
   }
 
-  /** Immutable. A node that did not change keeps its object, so that only changed nodes draw again. */
+  /** An immutable view. Unchanged nodes keep their identity, so that only changed nodes render again. */
   view(): RunView {
     if (this.#changed.size > 0) {
       const nodes = new Map(this.#published);
@@ -82,7 +83,7 @@ export class RunFold {
     return { summary: this.#summary, nodes: this.#published };
   }
 
-  /** The run as an image has it: counts in place of records. */
+  /** The run in the compact form of an image: counts instead of records. */
   image(): InvocationView | undefined {
     if (this.#summary === undefined) return undefined;
     const { invocation, dag, consistency, status, attempt, startedAt, durationUs } = this.#summary;
@@ -134,7 +135,7 @@ export class RunFold {
       Object.assign(this.#edit(node), place);
   }
 
-  /** No node outlives its run. One that the problem names failed, even when it could not say so. */
+  /** Ends every open node. The node that the error names has failed, even without an event of its own. */
   #finish({ status, durationUs, error, at }: RecordOf<'invocation.finished'>): void {
     this.#summary &&= { ...this.#summary, status, durationUs, error };
     if (status !== 'succeeded') this.#markUncommitted();
@@ -154,7 +155,7 @@ export class RunFold {
     }
   }
 
-  /** A write is kept if storage joined it, or a later one that follows from it. */
+  /** A write counts as committed if storage merged a version that covers it. */
   #markUncommitted(): void {
     const merges = Map.groupBy(this.#merges, ({ key }) => key);
     const isLost = ({ key, version }: WriteRecord) =>
@@ -225,13 +226,16 @@ function imageOf(draft: Draft, before: NodeView | undefined): NodeView {
   };
 }
 
-/** A position in the records of one run. Going on costs the new records; going back folds anew. */
+/** A position in the records of one run. Seeking forward folds only new records; seeking back starts over. */
 export class RunCursor {
   #fold = new RunFold();
   #position = 0;
   #last: EventRecord | undefined;
 
-  /** The run after the first `count` records. The list may have grown, or be another one. */
+  /**
+   * The view after the first `count` records. The list may have grown or been replaced since the last
+   * call.
+   */
   seek(records: readonly EventRecord[], count = records.length): RunView {
     if (count < this.#position || records[this.#position - 1] !== this.#last) {
       this.#fold = new RunFold();
@@ -275,7 +279,7 @@ export function foldClusterView(view: ClusterView, records: readonly EventRecord
     const fold = foldOf(record);
     const isCurrent = fold?.apply(record) ?? true;
     if (isCurrent && fold !== undefined) changed.add(fold);
-    // A cache has served a read even if its attempt was given up.
+    // A read counts for its cache even if its attempt was abandoned.
     if (isCurrent || record.kind === 'cache.read') next = changeMachines(next, record);
   }
   if (changed.size === 0) return next;

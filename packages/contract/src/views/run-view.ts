@@ -1,5 +1,5 @@
 /**
- * What a viewer knows of one run: the state that `RunFold` builds from its events.
+ * The view of one run, which `RunFold` builds from its events.
  */
 import type { ConsistencyLevel, NodeId } from '@stormglass/core';
 import type { EventRecord } from '../events/runtime-event.ts';
@@ -40,15 +40,15 @@ export interface NodeRun {
   readonly durationUs?: number | undefined;
   /** Parameter → JSON text, cut by the server when long. */
   readonly arguments?: Readonly<Record<string, string>> | undefined;
-  /** JSON text of what it returned, cut by the server when long. */
+  /** JSON text of the return value, truncated by the server when long. */
   readonly result?: string | undefined;
   readonly error?: NodeError | undefined;
   readonly reads: readonly ReadRecord[];
   readonly writes: readonly WriteRecord[];
-  /** The run did not succeed: these of its writes are not kept. What it had flushed is. */
+  /** If the run did not succeed: the node's writes that were discarded. Flushed writes are durable. */
   readonly uncommitted?: ReadonlySet<ReadRecord | WriteRecord> | undefined;
   readonly logs: readonly LogRecord[];
-  /** What it did beyond what is told of it. */
+  /** Counts of the operations that the trace leaves out. */
   readonly omitted?: OmittedRecord | undefined;
   /** The results that arrived here, in order of arrival. */
   readonly triggeredBy: readonly TriggerRecord[];
@@ -60,7 +60,7 @@ export interface InvocationSummary {
   readonly invocation: string;
   /** The DAG, or `function:<name>`. */
   readonly dag: string;
-  /** An image does not have it. */
+  /** Unknown if the fold began from an image. */
   readonly dagVersion?: number | undefined;
   readonly consistency: ConsistencyLevel;
   readonly status: InvocationView['status'];
@@ -76,9 +76,9 @@ export interface InvocationSummary {
 }
 
 export interface RunView {
-  /** `undefined` while no record tells of a start. */
+  /** `undefined` until an `invocation.started` record is folded. */
   readonly summary: InvocationSummary | undefined;
-  /** Of the newest attempt. A node without any record is not in the map. */
+  /** The nodes of the newest attempt. A node without any record is not in the map. */
   readonly nodes: ReadonlyMap<NodeId, NodeRun>;
 }
 
@@ -86,8 +86,8 @@ export const hasEnded = (node: NodeStatus): boolean =>
   node === 'succeeded' || node === 'failed' || node === 'cancelled';
 
 /**
- * What became of a node whose own end nobody told: the run would not have succeeded without it, and
- * did not wait for it otherwise.
+ * Infers the status of a node that has no end event. If the run succeeded, so did the node; otherwise the
+ * node was cancelled or never started.
  */
 export function statusAfter(run: InvocationView['status'], node: NodeStatus): NodeStatus {
   if (run === 'running' || hasEnded(node)) return node;
@@ -95,7 +95,7 @@ export function statusAfter(run: InvocationView['status'], node: NodeStatus): No
   return node === 'running' ? 'cancelled' : 'skipped';
 }
 
-/** For a run whose end is known though its last events are missing. */
+/** Applies {@link statusAfter} to a run that is known to have ended although its last events are missing. */
 export function nodesAfter(
   run: InvocationView['status'] | undefined,
   nodes: ReadonlyMap<NodeId, NodeRun>,
@@ -116,10 +116,10 @@ export interface OutcomeCounts {
   readonly write: number;
 }
 
-/** In the order in which counts are told. */
+/** In display order. */
 export const outcomeKinds = ['hit', 'miss', 'upstream', 'write'] as const;
 
-/** Over these nodes, of the newest attempt. */
+/** Totals the reads, by outcome, and the writes of these nodes. */
 export function outcomeCountsOf(nodes: Iterable<Pick<NodeRun, 'reads' | 'writes'>>): OutcomeCounts {
   const counts = { hit: 0, miss: 0, upstream: 0, write: 0 };
   for (const { reads, writes } of nodes) {

@@ -6,7 +6,7 @@ class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure';
 }
 
-/** @param message a function where writing it on every call would take time, as numbers in it do */
+/** @param message pass a function on hot paths, so that the text is only built on failure */
 export function assert(condition: boolean, message: string | (() => string)): asserts condition {
   if (!condition) throw new AssertionFailure(typeof message === 'string' ? message : message());
 }

@@ -1,7 +1,6 @@
 /**
- * The address of a running function, what `cloud.id` gives: the executor, the attempt, the node
- * (protocols.md 1.8 and X7: unique per invocation, so mail for one call never reaches the next on
- * the same executor).
+ * The address of a running function, as `cloud.id` returns it: executor, attempt and node. It is unique to
+ * the call, so a message for one call never reaches the next on the same executor (X7).
  */
 import type { ExecutorId, InvocationId, NodeId } from './ids.ts';
 
@@ -17,7 +16,7 @@ export const callAddress = ({ executor, invocation, attempt, node }: CallPlace):
 
 const PATTERN = /^(?<executor>[^#]+)#(?<invocation>[^.]+)\.(?<attempt>\d+)\.(?<node>[^.]+)$/u;
 
-/** `undefined` when the text is no call address. */
+/** `undefined` if the text is not a call address. */
 export const parseCallAddress = (address: string): CallPlace | undefined => {
   const { executor, invocation, attempt, node } = PATTERN.exec(address)?.groups ?? {};
   if (executor === undefined || invocation === undefined || node === undefined) return undefined;

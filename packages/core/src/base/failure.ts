@@ -1,6 +1,5 @@
 /**
- * Operating failures are values (house.md 3.8): the slug of a problem, a sentence, and the fields
- * that api.md names.
+ * Operating failures are values: a problem type, a sentence, and fields that locate the cause.
  */
 
 const problemSlugs = [
@@ -70,10 +69,10 @@ export interface ThrownError {
   /** 1-based position in the user's source, where it is known. */
   readonly line?: number | undefined;
   readonly column?: number | undefined;
-  /** What the error has as `code`. */
+  /** The error's `code` property. */
   readonly code?: string | undefined;
   readonly cause?: ThrownError | undefined;
-  /** Of an `AggregateError`. */
+  /** The inner errors of an `AggregateError`. */
   readonly errors?: readonly ThrownError[] | undefined;
 }
 
@@ -85,7 +84,7 @@ export interface Failure {
   readonly function?: string | undefined;
   readonly parameter?: string | undefined;
   readonly key?: string | undefined;
-  /** Parts of a request that are not as they were. */
+  /** The parts of a request that differ from the first request with the same idempotency key. */
   readonly differs?: readonly string[] | undefined;
   readonly cycle?: readonly string[] | undefined;
   readonly line?: number | undefined;

@@ -1,10 +1,10 @@
 /**
- * The names that travel: each is a string, and each says in its comment what it names.
+ * The identifiers that all packages share, and their formats.
  */
 
 /**
- * A user key. Any non-empty, well-formed string of at most {@link KEY_LENGTH_MAX} characters,
- * `__proto__` included: half of a surrogate pair does not survive UTF-8, so two such keys were one.
+ * A user key: any non-empty string of at most {@link KEY_LENGTH_MAX} characters, `__proto__` included. It
+ * must be well-formed, because keys with lone surrogates would collide in UTF-8.
  */
 export type Key = string;
 /** A registered function, `[A-Za-z_][A-Za-z0-9_-]{0,63}`. */
@@ -19,15 +19,15 @@ export type InvocationId = string;
 export type AttemptId = string;
 /** A worker process slot, for example `w2`; it survives a crash, its incarnation does not. */
 export type WorkerId = string;
-/** The cache of a worker. One cache a worker, so the two share their name. */
+/** Each worker has one cache, which shares its id. */
 export type CacheId = WorkerId;
 /** An executor of a worker, for example `w2/e1`. */
 export type ExecutorId = string;
 /** A storage node, for example `s1`. */
 export type StorageId = string;
 /**
- * Who wrote: a worker and its incarnation, `w2.5`, and for writers that overlap in time on one
- * worker a lane, `w2.5-2`. A restart raises the incarnation, so a dot is never used twice.
+ * The author of a write: a worker and its incarnation, `w2.5`, plus a writer slot for concurrent writers
+ * on one worker, `w2.5-2`. A restart raises the incarnation, so a dot is never used twice.
  */
 export type WriterId = string;
 /** JSON text of a user's value; bytes inside it are `{"$bytes": base64}`. Opaque to every role. */
@@ -44,7 +44,7 @@ export const attemptIdOf = (attempt: {
   readonly attempt: number;
 }): AttemptId => `${attempt.invocation}#${attempt.attempt}`;
 
-/** Unique in the cluster: an invocation counts its commits. */
+/** Unique in the cluster: `ordinal` numbers the commits of an invocation. */
 export const commitIdOf = (commit: {
   readonly invocation: InvocationId;
   readonly attempt: number;

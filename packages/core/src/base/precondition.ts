@@ -1,5 +1,5 @@
 /**
- * What a write expects to find (RFC 9110, section 13).
+ * The preconditions of a conditional write: `If-Match` and `If-None-Match` of RFC 9110.
  */
 import type { Failure } from './failure.ts';
 
@@ -15,7 +15,8 @@ const matches = (tags: EntityTags, etag: string | undefined): boolean =>
   etag !== undefined && (tags === '*' || tags.includes(etag));
 
 /**
- * @param etag of what is there now; `undefined` where nothing is
+ * The failure to report if the precondition does not hold.
+ * @param etag the current tag; `undefined` if the resource does not exist
  * @param subject begins the sentence: "The DAG orders"
  */
 export function versionConflict(

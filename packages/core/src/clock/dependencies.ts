@@ -11,8 +11,8 @@ export type Dependencies = ReadonlyMap<Key, VectorClock>;
 export const NO_DEPENDENCIES: Dependencies = new Map();
 
 /**
- * The requirement on `key` raised to cover `clock` too; `dependencies` itself when that adds nothing.
- * @param inPlace `dependencies` are the caller's own, and grow
+ * Raises the dependency on `key` to cover `clock`. Returns `dependencies` itself if that adds nothing.
+ * @param inPlace mutates `dependencies`, which must not be shared
  */
 export function addDependency(
   dependencies: Dependencies,
@@ -26,14 +26,14 @@ export function addDependency(
 }
 
 /**
- * Key by key the pointwise maximum; `a` itself when `b` adds nothing.
- * @param inPlace `a` is the caller's own, and grows
+ * The join, key by key. Returns `a` itself if `b` adds nothing.
+ * @param inPlace mutates `a`, which must not be shared
  */
 export function joinDependencies(a: Dependencies, b: Dependencies, inPlace = false): Dependencies {
   if (a === b || b.size === 0) return a;
   if (inPlace) return joinInto(a, b, true);
   if (a.size === 0) return b;
-  // All keys that two commits have written join the same two sets.
+  // Memoized: every key that the same two commits wrote joins the same two sets.
   const known = lastJoins.get(a);
   if (known?.other === b) return known.join;
   const join = joinInto(a, b, false);
@@ -58,11 +58,11 @@ function joinInto(a: Dependencies, b: Dependencies, inPlace: boolean): Dependenc
   return grown ?? a;
 }
 
-/** Key by key the pointwise maximum of all of them, in one pass over their entries. */
+/** The join of all the sets, in one pass over their entries. */
 export function joinAllDependencies(all: readonly Dependencies[]): Dependencies {
   let first = NO_DEPENDENCIES;
   let joined: Map<Key, VectorClock> | undefined;
-  /** Of `joined`, the clocks that were made here. */
+  /** The clocks in `joined` that this call created, and may therefore mutate. */
   const grown = new Map<Key, Map<WriterId, number>>();
   for (const dependencies of all) {
     if (dependencies.size === 0) continue;
@@ -99,10 +99,10 @@ export function withoutKey(dependencies: Dependencies, key: Key): Dependencies {
 export type StableClockOf = (key: Key) => VectorClock | undefined;
 
 /**
- * Dependencies without those that can no longer be missed. A dependency goes as a whole or not at
- * all: what is left of its clock would not be the clock of a version, and a write that takes it for
- * what its session has seen would cover a version without covering what that one has replaced.
- * @returns the argument itself when all of it still counts
+ * Drops the stable dependencies, which no reader can miss any more. A dependency is dropped whole or not
+ * at all: a partial clock is not a version, and a write with that context would cover a version without
+ * covering the writes that this version replaced.
+ * @returns the argument itself if nothing is stable
  */
 export function withoutStable(dependencies: Dependencies, stableOf: StableClockOf): Dependencies {
   const rest = new Map<Key, VectorClock>();

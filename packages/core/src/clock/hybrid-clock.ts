@@ -1,7 +1,7 @@
 /**
- * Hybrid logical clock (protocols.md 2.2): wall time when it is ahead, one tick more than what was
- * seen when it is not. So a writer that has read a version always writes a larger timestamp,
- * however wrong its wall clock is.
+ * Hybrid logical clock (docs/protocol.md#versions): the wall time, or one tick more than the largest
+ * timestamp seen if that is later. A writer that has read a version therefore always writes a larger
+ * timestamp, however wrong its wall clock is.
  */
 import { assert } from '../base/assert.ts';
 import type { WriterId } from '../base/ids.ts';
@@ -12,17 +12,16 @@ export type HybridTimestamp = number;
 export const HYBRID_TICKS_PER_MS = 4096;
 
 /**
- * Numbered writers (workers, by the number in their name) issue timestamps of different residues. A
- * tie would make two writes of one key look like the same version, because an LWW version is known
- * by its timestamp alone; and two writers behind the same newer version tie easily, as both go one
- * tick beyond it.
+ * Each worker issues timestamps congruent to its number modulo this constant, so workers do not tie. An
+ * LWW version is identified by its timestamp alone, so a tie would make two writes look like one. Ties
+ * would be common: two writers whose clocks lag behind the same version both add one tick to it.
  */
 const RESIDUES = 64;
 
 /**
- * @param previous the largest timestamp that this writer has issued or seen; 0 when there is none
- * @param wallMs milliseconds since 1970; a fraction is used
- * @param writer of a key that others write as well
+ * @param previous the largest timestamp that this writer has issued or seen; 0 if there is none
+ * @param wallMs milliseconds since 1970, with fraction
+ * @param writer selects the residue; pass it if other writers may write the same key
  */
 export function nextTimestamp(
   previous: HybridTimestamp,

@@ -1,6 +1,6 @@
 /**
- * Vector clocks: writer → count, absent is 0 (protocols.md 2.4, "order used everywhere"; T1).
- * A `Map`, not an object: a writer named `__proto__` must not disappear.
+ * Vector clocks: writer → count, where a missing writer counts 0 (T1). A clock is a `Map`, not an object,
+ * so that a writer named `__proto__` does not disappear.
  */
 import type { WriterId } from '../base/ids.ts';
 import { copyOfMap } from '../collections/grown-map.ts';
@@ -52,7 +52,7 @@ export function joinClocks(a: VectorClock, b: VectorClock): VectorClock {
   return joined;
 }
 
-/** The pointwise maximum of all of them, in one pass over their entries. */
+/** The pointwise maximum of all clocks, in one pass over their entries. */
 export function joinAllClocks(clocks: readonly VectorClock[]): VectorClock {
   const first = clocks[0] ?? EMPTY_CLOCK;
   let joined: Map<WriterId, number> | undefined;
@@ -66,14 +66,14 @@ export function joinAllClocks(clocks: readonly VectorClock[]): VectorClock {
   return joined ?? first;
 }
 
-/** Raises `clock`, which is the caller's own, to cover `other`. */
+/** Joins `other` into `clock` in place. `clock` must not be shared. */
 export function growClock(clock: Map<WriterId, number>, other: VectorClock): void {
   for (const [writer, count] of other) {
     if (count > countOf(clock, writer)) clock.set(writer, count);
   }
 }
 
-/** With one more count, which is larger than what it has of this writer. */
+/** A copy of `clock` with the writer's entry set to `count`, which must be larger than before. */
 export const withCount = (clock: VectorClock, writer: WriterId, count: number): VectorClock =>
   copyOfMap(clock).set(writer, count);
 
@@ -88,13 +88,10 @@ export function meetClocks(a: VectorClock, b: VectorClock): VectorClock {
   return met;
 }
 
-/** A sentence names no more writers of a clock than this: those of a hot key can be thousands. */
+/** The most writers that a formatted clock lists. A hot key can have thousands. */
 const WRITERS_SHOWN_MAX = 8;
 
-/**
- * For people and logs: `{w1.1:3,w2.1:1}`, writers sorted, zeros left out; of very many writers the
- * first, and how many more there are.
- */
+/** For people and logs: `{w1.1:3,w2.1:1}`, with writers sorted, zeros omitted and long clocks truncated. */
 export function formatClock(clock: VectorClock): string {
   if (clock.size < 2) {
     for (const [writer, count] of clock) return count > 0 ? `{${writer}:${count}}` : '{}';
@@ -107,7 +104,7 @@ export function formatClock(clock: VectorClock): string {
   return text;
 }
 
-/** The same versions are named again and again. */
+/** Memoized, because many sentences name the same version. */
 const formatted = new WeakMap<VectorClock, string>();
 
 function formatEntries(clock: VectorClock): string {
@@ -120,5 +117,5 @@ function formatEntries(clock: VectorClock): string {
   return `{${parts.join(',')}}`;
 }
 
-/** A cache's counts begin at its incarnation times this, and go on from any larger one that it meets. */
+/** A cache's counts begin at its incarnation times this constant, and continue from any larger count seen. */
 export const COUNTS_PER_INCARNATION = 1_000_000;

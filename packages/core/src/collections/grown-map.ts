@@ -1,48 +1,49 @@
 /**
- * A large Map that shares its entries with the one it grew from: what a session knows after each of
- * thousands of steps takes the memory of what it knows in the end, and each step the time of what it
- * adds.
+ * Maps with structural sharing, so that each of a session's thousands of steps costs only the time and
+ * memory of the entries it adds.
  *
- * Maps that grew one from the other are views of one store, numbered in the order they were made; an
- * entry is seen by the view that added it and by later ones. Only the newest view can grow in the store.
- * What grows from an older one begins a store of its own on top of it: so requests that overlap, each
- * from the same session, cost what each of them adds.
+ * Maps derived from one another are numbered views of one store. An entry is visible to the view that set
+ * it and to later views. Only the newest view can extend the store. A map derived from an older view, as
+ * when requests of one session overlap, starts a new store layered on top of that view.
  */
 import { assert } from '../base/assert.ts';
 
 interface Cell<V> {
-  /** The number of the view that set it. */
+  /** The number of the view that set this value. */
   readonly since: number;
   value: V;
-  /** What earlier views see. */
+  /** The cell that earlier views see. */
   readonly older: Cell<V> | undefined;
 }
 
 interface SharedStore<K, V> {
   readonly cells: Map<K, Cell<V>>;
-  /** What was set, in its order. */
+  /** The keys that were set, in order. */
   readonly changes: K[];
   newest: number;
-  /** Has the entries that are not among the cells. */
+  /** The underlying view, which supplies the entries that `cells` lacks. */
   readonly below: GrownMap<K, V> | undefined;
   /** How many stores are below. */
   readonly depth: number;
 }
 
-/** More changes than this for each entry, and the next one starts anew, without those of the past. */
+/** Beyond this many changes per entry, the next view starts a new store without the outdated values. */
 const CHANGES_PER_ENTRY_MAX = 2;
-/** Each store below takes a look-up more. */
+/** Each layer costs one more lookup. */
 const DEPTH_MAX = 4;
 
-/** It only grows: nothing is taken out of it. */
+/**
+ * A grow-only map. It extends `Map`, whose own table stays empty, so that schemas and MessagePack accept
+ * it as it is. A wrapper would have to be copied into a `Map` for every message.
+ */
 export class GrownMap<K, V> extends Map<K, V> {
   readonly #store: SharedStore<K, V>;
   readonly #number: number;
   #size: number;
-  /** How many changes of the store it sees. */
+  /** The number of the store's changes that this view sees. */
   #end: number;
 
-  /** With the entries of `from`, which must not change any more. */
+  /** Starts with the entries of `from`, which must not change afterwards. */
   constructor(from: ReadonlyMap<K, V>) {
     super();
     this.#size = from.size;
@@ -65,7 +66,7 @@ export class GrownMap<K, V> extends Map<K, V> {
     return this.#store.below?.has(key) ?? false;
   }
 
-  /** Only before another one has grown from this one. */
+  /** Throws once a newer view shares this map's store. */
   override set(key: K, value: V): this {
     const { cells, newest, below, changes } = this.#store;
     assert(newest === this.#number, 'A map that another one has grown from does not change');
@@ -123,8 +124,8 @@ export class GrownMap<K, V> extends Map<K, V> {
   }
 
   /**
-   * The entries that were set since the two maps were one; all of them where they never were. Some may
-   * come twice.
+   * The entries set since this map and `other` diverged; all entries if they have no common ancestor. An
+   * entry may be yielded twice.
    */
   *entriesBeyond(other: ReadonlyMap<K, V>): Generator<[K, V], undefined> {
     if (!(other instanceof GrownMap)) return yield* this.entries();
@@ -142,7 +143,7 @@ export class GrownMap<K, V> extends Map<K, V> {
     return undefined;
   }
 
-  /** Those set last, in that order: `count` of them, or fewer where too few were set in this store. */
+  /** The `count` entries set last, oldest first; fewer if the top store has too few changes. */
   lastSet(count: number): Map<K, V> {
     const { changes, cells } = this.#store;
     // The usual case: no key was set twice among the last `count` changes.
@@ -164,7 +165,7 @@ export class GrownMap<K, V> extends Map<K, V> {
     return new Map(last.toReversed());
   }
 
-  /** The view of a store that this one is, or has grown from. */
+  /** This map or its nearest underlying view that belongs to `store`. */
   #viewIn(store: SharedStore<K, V>): GrownMap<K, V> | undefined {
     const { below } = this.#store;
     if (this.#store === store) return this;
@@ -196,10 +197,10 @@ function storeOf<K, V>(entries: ReadonlyMap<K, V>): SharedStore<K, V> {
   return { cells, changes: [], newest: 0, below: undefined, depth: 0 };
 }
 
-// Encoders know a Map by its constructor.
+// Encoders recognise a Map by its constructor.
 Object.defineProperty(GrownMap.prototype, 'constructor', { value: Map });
 
-/** Copying less takes no more time than sharing. */
+/** Smaller maps are as fast to copy as to share. */
 const SHARED_SIZE_MIN = 64;
 
 /** A map to add entries to: a cheap copy, or with `inPlace` the map itself, which must not be shared. */
@@ -208,10 +209,7 @@ export const writableMap = <K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map
   return map.size < SHARED_SIZE_MIN ? copyOfMap(map) : new GrownMap(map);
 };
 
-/**
- * What has to be looked at of `added` when it is joined into `map`: where one has grown from the other, or
- * both from a third, only what is not common.
- */
+/** The entries of `added` that a join into `map` must visit. Entries that both share are skipped. */
 export const entriesToJoin = <K, V>(
   map: ReadonlyMap<K, V>,
   added: ReadonlyMap<K, V>,
@@ -220,7 +218,7 @@ export const entriesToJoin = <K, V>(
   return added instanceof GrownMap ? added.entriesBeyond(map) : added;
 };
 
-/** At most `count`, those that came last. The others take no time where a session has grown them. */
+/** The last `count` entries at most. For a `GrownMap` this usually avoids visiting the others. */
 export function lastEntries<K, V>(map: ReadonlyMap<K, V>, count: number): ReadonlyMap<K, V> {
   if (map.size <= count) return map;
   const last = map instanceof GrownMap ? map.lastSet(count) : undefined;
@@ -244,7 +242,7 @@ export function joinEntries<K, V>(
   return joined ?? a;
 }
 
-/** In half the time that `new Map(map)` takes, which goes through iterator results. */
+/** Twice as fast as `new Map(map)`, which allocates an iterator result for each entry. */
 export function copyOfMap<K, V>(map: ReadonlyMap<K, V>): Map<K, V> {
   const copy = new Map<K, V>();
   for (const [key, value] of map) copy.set(key, value);

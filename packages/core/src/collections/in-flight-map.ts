@@ -1,9 +1,9 @@
 /**
- * A map for what is under way: few entries, each soon deleted.
+ * A map for work in flight: few entries, each soon deleted.
  *
- * Deletes make V8 rehash a `Map` again and again. Once its table is in the old generation, so is every later
- * one, and the discarded tables keep their entries alive until a full collection. Copying the map now and
- * then keeps its table young.
+ * Deletes make V8 rehash a `Map` repeatedly. Once its table is in the old generation, so is every later
+ * table, and discarded tables keep their entries alive until a full collection. Copying the map
+ * periodically keeps its table young.
  */
 const SETS_PER_COPY_MIN = 128;
 
@@ -40,7 +40,7 @@ export class InFlightMap<K, V> {
     this.#entries.clear();
   }
 
-  /** Oldest first, without those deleted meanwhile. Those added meanwhile may be left out. */
+  /** Oldest first. Skips entries deleted during the iteration, and may miss those added during it. */
   *keys(): Generator<K, undefined> {
     for (const key of this.#entries.keys()) if (this.has(key)) yield key;
   }

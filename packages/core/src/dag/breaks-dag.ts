@@ -1,5 +1,5 @@
 /**
- * Whether a DAG stops working when one of its functions gets other parameters.
+ * Whether a DAG stops working when the parameters of one of its functions change.
  */
 import type { FunctionDefinition } from './dag.ts';
 import type { DagShape } from './dag-shape.ts';
@@ -25,7 +25,7 @@ export function breaksDag(dag: DagShape, before: Signature, after: Signature): b
     const fits = (signature: Signature): boolean =>
       connected.every((name) => parameterOf(signature, name) !== undefined);
     if (!fits(after)) return true;
-    // No call worked before: this change mends it.
+    // The DAG was already broken, and this change repairs it.
     if (!fits(before)) return false;
     return hasLostParameter || newlyRequired.some(({ name }) => !connected.includes(name));
   });

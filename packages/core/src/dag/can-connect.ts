@@ -1,6 +1,5 @@
 /**
- * Whether an edge may be drawn, and the sentence to show where it may not (studio.md 3.4, "Rules
- * for links").
+ * Whether an edge may be added to a DAG, and the reason to show if not.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';

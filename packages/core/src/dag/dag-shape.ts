@@ -1,11 +1,11 @@
 /**
- * The shape of a DAG, apart from its name and options: orders, ends, and the edges of a node.
+ * The graph structure of a DAG: its sources, sinks and topological order.
  */
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Dag } from './dag.ts';
 
-/** Enough of a DAG to ask about its shape; a draft that is not registered yet will do. */
+/** Nodes and edges alone, so that an unregistered draft qualifies too. */
 export type DagShape = Pick<Dag, 'nodes' | 'edges'>;
 
 /** The nodes that wait for nothing, in the order of the DAG. */
@@ -28,9 +28,8 @@ export function topologicalOrder(dag: DagShape): readonly NodeId[] {
 }
 
 /**
- * Takes away what waits for nothing until nothing more can be taken.
- * @returns the nodes in the order taken, and the blocked rest: every node of a cycle and all that
- *   wait for one
+ * Kahn's algorithm: repeatedly removes the nodes that have no incoming edge.
+ * @returns the nodes in order of removal, and the blocked rest: those on a cycle or downstream of one
  */
 export function peel(dag: DagShape): {
   readonly order: readonly NodeId[];

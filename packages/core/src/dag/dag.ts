@@ -1,5 +1,5 @@
 /**
- * The DAG model: nodes name functions, edges carry a result into a parameter (api.md, "DAGs").
+ * The DAG model: nodes name functions, and edges carry a result into a parameter.
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { DagName, ExecutorId, FunctionName, NodeId, WorkerId } from '../base/ids.ts';
@@ -21,9 +21,9 @@ export interface NodePlace {
   readonly y: number;
 }
 
-/** Absent where an earlier release saved it. */
+/** Both fields are missing in definitions that an earlier release saved. */
 interface Saved {
-  /** The same in all versions, whatever they are called. */
+  /** Stable across versions and renames. */
   readonly id?: string | undefined;
   /** Milliseconds since 1970. */
   readonly savedAtMs?: number | undefined;
@@ -37,7 +37,7 @@ export interface Dag extends Saved {
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
   readonly layout?: ReadonlyMap<NodeId, NodePlace> | undefined;
-  /** Of each node's function when this version was saved, as its name may go to another one later. */
+  /** The id of each node's function when this version was saved: a name may later be reused. */
   readonly functionIds?: readonly string[] | undefined;
 }
 
@@ -52,9 +52,9 @@ export interface FunctionDefinition extends Saved {
   readonly name: FunctionName;
   readonly version: number;
   readonly language: 'javascript' | 'typescript';
-  /** What the author wrote. */
+  /** The code as its author wrote it. */
   readonly source: string;
-  /** What the isolate compiles: same lines and columns as `source`, types blanked out. */
+  /** The code that the isolate compiles: `source` with types blanked out, so positions match. */
   readonly javascript: string;
   /** In signature order, without `cloud`. */
   readonly parameters: readonly Parameter[];

@@ -1,6 +1,6 @@
 /**
- * What functions can still read once a result has gone along an edge (protocols.md 2.8): known where
- * no function behind the edge is given `cloud`, because then it reads what its arguments name.
+ * The keys that can still be read downstream of an edge. They are known if no downstream function takes
+ * `cloud`, because such functions read only the keys that their arguments name.
  */
 import type { Key, NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
@@ -8,11 +8,11 @@ import type { DagShape } from './dag-shape.ts';
 export interface ReadingNodes {
   /** The keys that the node's arguments name; `undefined` where its function may read any key. */
   readonly keysOf: (node: NodeId) => Iterable<Key> | undefined;
-  /** Whether to count as well what branches read that meet those behind the edge. */
+  /** Whether to include the reads of other branches that join the downstream nodes. */
   readonly withBranches: boolean;
 }
 
-/** @returns `undefined` when it can be any key */
+/** @returns `undefined` if any key may be read */
 export function keysReadAfter(
   dag: Pick<DagShape, 'edges'>,
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
@@ -34,7 +34,7 @@ export function keysReadAfter(
   return keys;
 }
 
-/** These nodes, and those that edges lead to, or come from. */
+/** `nodes` and all their descendants (`to`) or ancestors (`from`). */
 function reachedFrom(
   nodes: Iterable<NodeId>,
   edges: DagShape['edges'],

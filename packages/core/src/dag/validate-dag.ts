@@ -1,6 +1,5 @@
 /**
- * What is wrong with a DAG that somebody wants to register (api.md, "DAGs"). The server and the
- * studio ask the same.
+ * Validates a DAG before it is registered. The server and the studio share these checks.
  */
 import type { FunctionName, NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';

@@ -11,26 +11,24 @@ import { addToShare, NO_SHARE } from './counter-capsule.ts';
 import type { LatticeMismatch } from './join-capsules.ts';
 import { partOf, withTombstonesOf } from './kinds.ts';
 
-/** The dot, time and causal past of one merge or delete. */
+/** The dot, timestamp and dependencies of one merge or delete. */
 export interface MergeStamp {
   readonly writer: WriterId;
   readonly counter: number;
   readonly timestamp: HybridTimestamp;
   readonly dependencies: Dependencies;
   /**
-   * For a counter, the writer's share of the key before this merge, where the caller knows better
-   * than `held`: what it has written but not yet published counts too.
+   * For a counter, the writer's share before this merge, including unpublished writes. Defaults to the
+   * share in `held`.
    */
   readonly total?: CounterShare | undefined;
 }
 
 /**
- * The capsule to join, or the mismatch when the key holds another kind and is not deleted. It carries
- * only what this merge adds; by rule [LAT6] a writer publishes it joined with what it published for the
- * key before.
- * @param held the key as it is known here. Its epoch is taken over: made without it, a merge into a
- *   key that was once deleted belongs to the time before the delete and is absorbed, so read the
- *   key first.
+ * The capsule to join into the key, or a mismatch if the key has a value of another kind. The capsule
+ * holds only this merge; the writer publishes it joined with its earlier merges into the key [LAT6].
+ * @param held the known state of the key, whose epoch the merge adopts. Read the key first: a merge with
+ * an outdated epoch is absorbed by the last delete.
  */
 export function applyMerge(
   held: Capsule | undefined,

@@ -1,6 +1,6 @@
 /**
- * The capsule: the one lattice that a key holds, with the metadata that orders it (protocols.md
- * decisions 1 and 2). Immutable plain data. A key keeps the kind of its first write until it is deleted.
+ * The capsule: the lattice that a key holds, with the metadata that orders it (docs/protocol.md#versions).
+ * Immutable plain data. A key keeps the kind of its first write until it is deleted.
  */
 import type { EncodedValue, WriterId } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';
@@ -29,12 +29,11 @@ export interface RegisterWrite {
   readonly value: EncodedValue | null;
 }
 
-/** What is left of a key from before it was of this kind. */
+/** The remains of other kinds of lattice that the key held earlier. */
 interface AfterDelete {
   /**
-   * One for each other kind that the key has held, each of them deleted. They are joined kind by kind, so
-   * whatever still arrives of an earlier time meets the delete that it belongs to. Left out where there is
-   * none.
+   * One deleted capsule for each earlier kind; omitted if there is none. Joins go kind by kind, so a late
+   * write of an earlier kind still meets the delete that removed it.
    */
   readonly tombstones?: readonly Capsule[] | undefined;
 }
@@ -45,7 +44,7 @@ export interface RegisterCapsule extends AfterDelete {
   readonly writes: readonly RegisterWrite[];
 }
 
-/** What every capsule but the register carries: a clock with one count a merge, and joined dependencies. */
+/** The metadata of every kind but the register: a clock that counts merges, and joined dependencies. */
 export interface MergedMetadata {
   /**
    * Hybrid timestamp of the last delete, 0 when there was none. Compared first and totally ordered,
@@ -96,7 +95,7 @@ export interface MaxCapsule extends MergedMetadata, AfterDelete {
 
 export type Capsule = RegisterCapsule | CounterCapsule | SetCapsule | MapCapsule | MaxCapsule;
 
-/** What `cloud.lattice.…` makes and `cloud.merge` hands over: an operand, not yet owned by a writer. */
+/** The argument of `cloud.merge`, as `cloud.lattice.…` builds it. It has no writer or clock yet. */
 export type MergeOperand =
   | { readonly kind: 'counter'; readonly add: number }
   | { readonly kind: 'set'; readonly elements: readonly EncodedValue[] }

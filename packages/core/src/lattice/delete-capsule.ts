@@ -15,9 +15,8 @@ import { holdsCausalWrites, registerWrite } from './write-register.ts';
 
 export interface DeletionStamp extends Omit<MergeStamp, 'total'> {
   /**
-   * The session's level, which decides what the tombstone of a register is, as for a put. Without
-   * it the tombstone is causal when there is anything causal to keep: causal writes below it, or
-   * dependencies of its own.
+   * The session's level, which decides whether a register's tombstone is a causal or an LWW write. Without
+   * a level the tombstone is causal if it replaces causal writes or has dependencies.
    */
   readonly level?: ConsistencyLevel | undefined;
   /** The deleted key, which the tombstone must not depend on. */
@@ -25,9 +24,8 @@ export interface DeletionStamp extends Omit<MergeStamp, 'total'> {
 }
 
 /**
- * The capsule to join. It removes what `held` holds and whatever is merged into an older epoch; a
- * causal write to a register that did not see the tombstone, and that the tombstone did not see,
- * stays beside it.
+ * The capsule that deletes a key when joined into it. It removes the contents of `held` and any merge into
+ * an older epoch. A concurrent causal write to a register survives beside the tombstone.
  */
 export const deletion = (held: Capsule | undefined, by: DeletionStamp): Capsule =>
   withTombstonesOf(held, deletionOf(held, by));
@@ -37,7 +35,7 @@ function deletionOf(held: Capsule | undefined, by: DeletionStamp): Capsule {
   const metadata: MergedMetadata = {
     epoch: Math.max(newestTimestamp(held) + 1, by.timestamp),
     clock: joinClocks(held.clock, clockOf([[by.writer, by.counter]])),
-    // Its clock covers what it removes, so it has to depend on all that this did (invariant I).
+    // The delete covers the removed version, so it must inherit that version's dependencies [CR7].
     dependencies: joinDependencies(held.dependencies, by.dependencies),
   };
   switch (held.kind) {
@@ -67,7 +65,11 @@ function tombstone(held: Capsule | undefined, by: DeletionStamp): Capsule {
   return registerOf(write);
 }
 
-/** @param after the key with `incoming` joined in */
+/**
+ * Refuses a merge that was made without knowing of a delete: the join would silently absorb it, although
+ * it commits later. The scheduler then has the merge made again.
+ * @param after the key with `incoming` joined in
+ */
 export function lateMergeFailure(key: Key, incoming: Capsule, after: Capsule): Failure | undefined {
   if (incoming.kind === 'register' || isDeleted(incoming)) return undefined;
   const part = partOf(after, incoming.kind);

@@ -1,6 +1,6 @@
 /**
- * Elements of a set that differ only in the order of their fields are one. That is settled when the set is
- * read: an element keeps the order in which it was written, and with it its place among the others.
+ * Set elements that differ only in the order of their fields are equal. Duplicates are removed when the
+ * set is read, so that each element keeps its field order, and with it its position in the sorted set.
  */
 import { must } from '../base/assert.ts';
 import type { EncodedValue } from '../base/ids.ts';
@@ -9,11 +9,11 @@ import { canonicalJson } from '../text/canonical-json.ts';
 const mix = (hash: number, part: number): number =>
   Math.imul(hash ^ (hash >>> 15) ^ part, 0x5b_d1_e9_95);
 
-/** The same whatever the order of fields, and much quicker than parsing: their hashes are added up. */
+/** A hash that ignores field order by summing the hashes of fields. Much faster than parsing. */
 function fingerprintOf(element: EncodedValue): number {
   const outer: { readonly hash: number; readonly fields: number | undefined }[] = [];
   let hash = 0;
-  /** The sum so far; `undefined` in an array. */
+  /** The sum of the current object's field hashes; `undefined` inside an array. */
   let fields: number | undefined;
   let [isQuoted, isEscaped] = [false, false];
   for (let at = 0; at < element.length; at += 1) {
@@ -43,7 +43,7 @@ function fingerprintOf(element: EncodedValue): number {
 const mayHaveFields = (element: EncodedValue): boolean =>
   !element.startsWith('"') && element.includes('{');
 
-/** Of equal ones the first stays. */
+/** Keeps the first of each group of equal elements. */
 export function distinctElements(elements: readonly EncodedValue[]): readonly EncodedValue[] {
   const repeated = new Set<EncodedValue>();
   for (const alike of Map.groupBy(elements.filter(mayHaveFields), fingerprintOf).values()) {

@@ -1,11 +1,11 @@
 /**
- * The tag of a key's state. It is made of what is stored with the value and survives a restart, so not of
- * the version vector, which gets shorter then.
+ * The entity tag of a key's state. It must survive a restart, so it is derived from the stored writes and
+ * not from the version vector, which a restart compacts.
  */
 import { isDeleted } from './capsule-view.ts';
 import type { Capsule, CounterCapsule } from './capsule.ts';
 
-/** Larger sets only grow, so their size tells their states at the owner apart. */
+/** Larger sets are tagged by size: a set only grows, so its size identifies its state at the owner. */
 const HASHED_ELEMENTS_MAX = 256;
 const HASHED_LENGTH_MAX = 256;
 const MODULUS = 2 ** 48;
@@ -21,7 +21,7 @@ function hashOf(text: string): number {
   return (high >>> 16) * 2 ** 32 + (low >>> 0);
 }
 
-/** The same in whatever order the items come. */
+/** A hash of the items that does not depend on their order. */
 function sumOf<Item>(items: Iterable<Item>, textOf: (item: Item) => string): number {
   let sum = 0;
   for (const item of items) sum = (sum + hashOf(textOf(item))) % MODULUS;

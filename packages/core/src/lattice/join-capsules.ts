@@ -1,5 +1,5 @@
 /**
- * The join of any two capsules of one key, their order, and what an incoming capsule meant to a replica.
+ * The join of any two states of one key, and how an incoming version relates to a stored one.
  */
 import type { Failure } from '../base/failure.ts';
 import type { Key } from '../base/ids.ts';
@@ -14,8 +14,8 @@ import { joinRegisters } from './register-capsule.ts';
 import { joinSets } from './set-capsule.ts';
 
 /**
- * The key holds one kind of lattice, the offered value is of another, and neither has seen the other
- * deleted; nothing was changed (`lattice-mismatch`).
+ * The result of joining two kinds of lattice that both have a value. The key is unchanged, and the writer
+ * gets a `lattice-mismatch` failure.
  */
 export interface LatticeMismatch {
   readonly mismatch: { readonly held: CapsuleKind; readonly offered: CapsuleKind };
@@ -59,13 +59,13 @@ function joinKinds(a: Capsule, b: Capsule): Capsule | LatticeMismatch {
   return capsuleOfParts([...joined.values()]) ?? { mismatch: { held: a.kind, offered: b.kind } };
 }
 
-/** Nothing was ever written to the bottom of a lattice, and so there is nothing to keep of it. */
+/** A part that was never written is the bottom of its lattice, and is dropped. */
 const isWritten = (part: Capsule): boolean => versionOf(part).size > 0;
 
 function joinOfKind(a: Capsule, b: Capsule): Capsule {
   if (a.kind === 'register' && b.kind === 'register') {
     const joined = joinRegisters(a, b);
-    // Of many siblings it is known from the versions of both, without a look at each.
+    // Joining the two versions is cheaper than recomputing the version from all siblings.
     if (joined !== a && joined !== b && joined.writes.length > 1) {
       rememberVersion(joined, joinClocks(versionOf(a), versionOf(b)));
     }
@@ -88,8 +88,8 @@ const RELATION: Readonly<Record<Ordering, MergeRelation>> = {
 };
 
 /**
- * What `incoming` was to `before`, for `storage.merged`, by their versions: a write that arrives
- * once more, with dependencies that were forgotten meanwhile, is nothing new.
+ * How `incoming` relates to `before`, for `storage.merged`. Only versions are compared, so a repeated
+ * write is not new even if it carries dependencies that storage has since dropped.
  */
 export function relationOf(before: Capsule | undefined, incoming: Capsule): MergeRelation {
   if (before === undefined) return 'new';

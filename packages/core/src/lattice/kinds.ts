@@ -1,24 +1,24 @@
 /**
- * A key that was deleted is free for any kind of lattice. What it was before stays beside as a tombstone,
- * so the state of a key is the product of one lattice for each kind, of which one at most has a value.
+ * A deleted key may take any kind of lattice; its earlier kinds stay as tombstones. The state of a key is
+ * thus the product of one lattice per kind, of which at most one has a value.
  */
 import { isDeleted, newestTimestamp } from './capsule-view.ts';
 import { capsuleKinds, type Capsule, type CapsuleKind } from './capsule.ts';
 
-/** One for each kind that the key has held, this one first. */
+/** One capsule for each kind that the key has held, the current kind first. */
 export function partsOf(capsule: Capsule): readonly Capsule[] {
   const { tombstones, ...alone } = capsule;
   return tombstones === undefined ? [capsule] : [alone, ...tombstones];
 }
 
-/** What the key is, or has been, as a lattice of this kind. */
+/** The current or deleted part of the given kind, if the key ever held that kind. */
 export function partOf(capsule: Capsule | undefined, kind: CapsuleKind): Capsule | undefined {
   return capsule && partsOf(capsule).find((part) => part.kind === kind);
 }
 
 /**
- * The capsule of parts of different kinds; `undefined` where more than one has a value. Where none has,
- * the key is of the kind that was deleted last.
+ * The inverse of {@link partsOf}; `undefined` if more than one part has a value. If none has, the key
+ * takes the kind that was deleted last.
  */
 export function capsuleOfParts(parts: readonly Capsule[]): Capsule | undefined {
   const [first, ...others] = parts.toSorted(compareParts);
@@ -35,8 +35,8 @@ function compareParts(a: Capsule, b: Capsule): number {
 }
 
 /**
- * What is written to a key comes with what was deleted there, so that whoever still has that takes it. A
- * put beside others says itself what it has seen: `made` itself.
+ * Adds the deleted parts of `held` to a new write, so that a replica that missed those deletes can still
+ * join it. A put over an existing value is returned unchanged: its context says what it replaces.
  */
 export function withTombstonesOf(held: Capsule | undefined, made: Capsule): Capsule {
   if (held === undefined || (held.kind === made.kind && held.tombstones === undefined)) return made;

@@ -1,19 +1,17 @@
 /**
- * What counter, set, map and max share: a clock and dependencies that only grow, and an epoch that
- * a delete raises. The capsule is the product of three lattices: clocks × dependencies × (epoch,
- * state) compared epoch first. The epoch is totally ordered, which is what makes such a pair a
- * lattice.
+ * The join that counter, set, map and max share. Each is the product of three lattices: clock ×
+ * dependencies × (epoch, state), the pair compared by epoch first. A delete raises the epoch. Epochs are
+ * totally ordered, which makes the pair a lattice.
  */
 import { joinDependencies } from '../clock/dependencies.ts';
 import { joinClocks } from '../clock/vector-clock.ts';
 import type { MergedMetadata } from './capsule.ts';
 
 /**
- * Joins two capsules of one kind. The clock is joined across epochs as well: a merge that a delete
- * has absorbed has been seen, and a session that asks for it is served.
- * @param joinStates joins the states of two capsules of one epoch; returns its first argument when
- *   nothing is added
- * @param withMetadata the first argument with this epoch, clock and dependencies
+ * Joins two capsules of one kind. Clocks are joined across epochs too, so that a session that requires a
+ * merge can be served after a delete has absorbed that merge.
+ * @param joinStates joins two states of one epoch; returns its first argument when nothing is added
+ * @param withMetadata returns its first argument with the given epoch, clock and dependencies
  */
 export function joinMerged<T extends MergedMetadata>(
   a: T,

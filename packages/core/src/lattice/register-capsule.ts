@@ -1,10 +1,9 @@
 /**
- * The register: an antichain of writes (protocols.md decision 2 and 2.4). The published form, one
- * clock over a set of payloads, is not associative and loses or revives writes (T3,
- * `not-lattices.test.ts`); writes with dots are.
+ * The register: an antichain of dotted writes (docs/protocol.md#versions). The published form, one clock
+ * over a set of payloads, is not associative and loses or revives writes (T3, `not-lattices.test.ts`).
  *
- * The order is transitive, and so the join a lattice, as long as every writer keeps one rule [CR4]:
- * what it publishes for a key includes what it published for that key before.
+ * The order is transitive, and so the join is a lattice, as long as every writer publishes each write
+ * joined with its earlier writes to that key [CR4].
  */
 import { assert } from '../base/assert.ts';
 import type { WriterId } from '../base/ids.ts';
@@ -55,7 +54,7 @@ export const registerOf = (write: RegisterWrite): RegisterCapsule => ({
   writes: [write],
 });
 
-/** Whether a write is among some, or has been replaced by one of them. */
+/** Whether a given set of writes contains `write` or has replaced it. */
 type Knows = (write: RegisterWrite) => boolean;
 
 const anyOf =
@@ -63,12 +62,12 @@ const anyOf =
   (write) =>
     writes.some((held) => isSameWrite(held, write) || isBelow(write, held));
 
-/** As {@link anyOf}, but no question takes longer when there are more writes. */
+/** Like {@link anyOf}, with lookups in constant time. */
 function indexOf(writes: readonly RegisterWrite[]): Knows {
   const causal = writes.filter(isCausalWrite);
   const byDot = new Map(causal.map((write) => [dotText(write), write]));
   const seen = joinAllClocks(causal.map(({ context }) => context));
-  // One at most: the later one replaces the earlier.
+  // There is at most one LWW write, because the later one replaces the earlier.
   const amongLww = anyOf(writes.filter((write) => !isCausalWrite(write)));
   return (write) => {
     if (!isCausalWrite(write)) {
@@ -82,7 +81,7 @@ function indexOf(writes: readonly RegisterWrite[]): Knows {
 
 const dotText = ({ writer, counter }: RegisterWrite): string => `${counter} ${writer}`;
 
-/** Up to so many writes an index costs more than it saves. */
+/** Up to this many writes or lookups, an index costs more than it saves. */
 const FEW_WRITES = 8;
 
 const knowsOf = (writes: readonly RegisterWrite[], lookups: number): Knows =>
@@ -111,7 +110,7 @@ export function clockOfWrite(write: RegisterWrite): VectorClock {
   return withCount(write.context, writer, count);
 }
 
-/** The join of their clocks. */
+/** The join of the clocks of all writes. */
 export function clockOfWrites(writes: readonly RegisterWrite[]): VectorClock {
   const clock = new Map<WriterId, number>();
   for (const write of writes) {

@@ -1,5 +1,5 @@
 /**
- * The set: JSON texts, joined by union. distinct-elements.ts says which of them a reader gets.
+ * The set: JSON texts, joined by union. `distinct-elements.ts` removes duplicates on reading.
  */
 import type { SetCapsule } from './capsule.ts';
 import { joinMerged } from './merged-metadata.ts';

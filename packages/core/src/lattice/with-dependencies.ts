@@ -1,12 +1,12 @@
 /**
- * A capsule with other dependencies: of a register each write has its own.
+ * Maps over the dependency sets of a capsule. In a register, each write has its own.
  */
 import type { Dependencies } from '../clock/dependencies.ts';
 import type { Capsule, RegisterCapsule } from './capsule.ts';
 
 /**
- * @param change is asked about each place that has dependencies, in their order
- * @returns the capsule itself when all of them stay the same object
+ * @param change called for each set, in the order of `dependencyPlacesOf`
+ * @returns the capsule itself if `change` replaced no set
  */
 export function withDependencies(
   capsule: Capsule,

@@ -1,12 +1,12 @@
 /**
- * Each capsule that comes over a link has empty maps of its own, which take more memory than most values.
- * Where many capsules are kept, all of them have the same ones.
+ * A decoded capsule has its own empty maps, which take more memory than most values. Before a capsule is
+ * retained, they are replaced by shared constants.
  */
 import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { EMPTY_CLOCK } from '../clock/vector-clock.ts';
 import type { Capsule, RegisterWrite } from './capsule.ts';
 
-/** Equal to the argument; itself when it has none. */
+/** An equal capsule; the argument itself if there is nothing to replace. */
 export function withoutEmptyMaps(capsule: Capsule): Capsule {
   if (capsule.kind !== 'register') {
     return isSpare(capsule.dependencies, NO_DEPENDENCIES)

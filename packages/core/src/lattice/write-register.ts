@@ -1,5 +1,5 @@
 /**
- * `cloud.put`: which write a level makes of a value (protocols.md decision 2 and the write rule of 2.8).
+ * `cloud.put`: the register write that each level makes of a value (docs/protocol.md#writes).
  */
 import { type ConsistencyLevel, isCausal, ordersAcrossKeys } from '../base/consistency-level.ts';
 import type { EncodedValue, Key, WriterId } from '../base/ids.ts';
@@ -23,13 +23,13 @@ export interface RegisterWriteInput {
   /** The version of this key that the session read or wrote, if any. */
   readonly seen: Capsule | undefined;
   /**
-   * The clock of what the session read of this key in another cache, where the version itself is
-   * not at hand. Its dependencies must then be in `past`.
+   * The clock of a version that the session read at another cache, if the capsule is not available here.
+   * The dependencies of that version must then be in `causalContext`.
    */
   readonly seenClock?: VectorClock | undefined;
   /**
-   * The dependencies of versions that the write replaces beside `seen`; at the levels that order
-   * across keys they may be in `past` as well.
+   * The dependencies of replaced versions other than `seen`. At levels that order across keys they may be
+   * in `causalContext` as well.
    */
   readonly replaced?: Dependencies | undefined;
   /** Everything else that the session read or wrote. */
@@ -42,16 +42,13 @@ export interface RegisterWriteInput {
 }
 
 /**
- * At `lww` and `repeatable-read` an LWW write, without clock or dependencies, except when the
- * version seen holds causal writes: an LWW write is never above a causal one, so the put would not
- * replace what its author saw. There it becomes a causal write that covers what was seen and
- * inherits its dependencies (those of a version known by its clock alone come with the past), which
- * keeps invariant (I) and the register a lattice.
+ * At the causal levels, a dotted write whose context is the version seen; a blind write replaces nothing.
+ * It inherits the dependencies of the versions it replaces [CR7]. Levels that order across keys add the
+ * session's causal context.
  *
- * At the causal levels a dotted write. What it saw is its context, and its dependencies are the
- * session's past joined with those of the version it replaces (I); written blind, it replaces
- * nothing. `single-key-causal` promises no order across keys: it adds none of its own past, but
- * still inherits, because others may rely on what it replaces.
+ * At the other levels, an LWW write without clock or dependencies. But an LWW write never replaces a
+ * causal one, so a put that has seen causal writes becomes a causal write that covers them and inherits
+ * their dependencies [CR6].
  */
 export function registerWrite(input: RegisterWriteInput): RegisterWrite {
   const { level, value, seen, key, writer, counter, timestamp } = input;
@@ -75,8 +72,8 @@ export function registerWrite(input: RegisterWriteInput): RegisterWrite {
 }
 
 /**
- * What is known of the key itself through dependencies, and is not in the context, stays: the write
- * does not replace it, so whoever sees the write has to see that beside it.
+ * Drops the dependency on the written key if `context` covers it. Otherwise it stays: the write does not
+ * replace that version, so a reader of the write must see both.
  */
 function withoutCoveredKey(known: Dependencies, key: Key, context: VectorClock): Dependencies {
   const ofKey = known.get(key);
@@ -84,7 +81,7 @@ function withoutCoveredKey(known: Dependencies, key: Key, context: VectorClock):
   return ofKey === undefined || covers(context, ofKey) ? others : new Map(others).set(key, ofKey);
 }
 
-/** Without what was there of other kinds: that is deleted, and no write has to replace it. */
+/** The version of the register part alone. Other kinds are already deleted and need no replacing. */
 function writtenOf(seen: Capsule | undefined): VectorClock {
   const register = partOf(seen, 'register');
   return versionOf(register);

@@ -1,8 +1,7 @@
 /**
- * Every decision of the consistency protocols as one replaceable pure function, with the corrected
- * one as default. The roles take their decisions from here and decide nothing themselves, so a test
- * that puts a published defect back replaces one function and leaves production code alone
- * (protocols.md decision 9).
+ * Every decision of the consistency protocols as a replaceable pure function. Roles take their decisions
+ * from here, so the simulator can plant a published defect by replacing one function. Defect numbers refer
+ * to docs/protocol.md#published-defects.
  */
 import {
   attemptIdOf,
@@ -24,40 +23,38 @@ import type { Session } from './session.ts';
 import { valueFor } from './value-for.ts';
 
 export interface ProtocolStrategies {
-  /** What a cache does next about a read (2.3 rows 1 to 4, 6, 9 and 10). */
+  /** The next step of a read (defects 1 to 4, 6, 9 and 10). */
   readonly decideRead: (input: ReadInput) => ReadDecision;
-  /** What a read leaves in its session: read set, bounds, past (2.3 rows 5, 12 and 15). */
+  /** Adds a read to the session's reads, requirements and causal context (defects 5, 12 and 15). */
   readonly recordRead: (session: Session, read: ReadToRecord) => Session;
-  /** What a write leaves in its session (2.3 row 10). */
+  /** Adds a write to the session (defect 10). */
   readonly recordWrite: (session: Session, write: WriteToRecord) => Session;
-  /** Fan-in, several sinks, and requests of one function that overlap (2.3 rows 7 and 11). */
+  /** Joins sessions at a fan-in, at several sinks, and after overlapping requests (defects 7 and 11). */
   readonly mergeSessions: (sessions: readonly Session[]) => MergedSessions;
-  /** The session as a trigger carries it: the bounds have to be the transitive ones (2.8). */
+  /** The session that a trigger carries. Its read requirements must be transitively closed. */
   readonly sessionOfTrigger: (session: Session) => Session;
-  /** Whose pins and lanes these are (2.3 row 13). */
+  /** The id under which a cache keeps an attempt's pins and writer slots (defect 13). */
   readonly attemptId: (attempt: AttemptName) => string;
-  /**
-   * What a cache hands out of what it pinned for an attempt, given what it holds live (2.3 row 14).
-   */
+  /** The version that a cache serves as an attempt's pin, given its pinned and live copies (defect 14). */
   readonly pinnedVersion: <Found>(
     pinned: Found | undefined,
     live: Found | undefined,
   ) => Found | undefined;
-  /** Nothing in a causal cut may be older than these say, once the version is in it (2.6). */
+  /** The dependencies that a causal cut must cover before it admits this version. */
   readonly requirementsOf: (capsule: Capsule) => readonly Dependencies[];
-  /** Dot, context and dependencies of a put or delete (2.8). */
+  /** The dot, context and dependencies of a put or delete. */
   readonly registerWrite: (input: RegisterWriteInput) => RegisterWrite;
-  /** What a writer publishes, given what it has published for the key before (a_latest, 2.4). */
+  /** The capsule that a writer publishes, given its earlier writes to the key [CR4]. */
   readonly published: (before: Capsule | undefined, write: Capsule) => Capsule;
-  /** The join of two capsules wherever a role holds versions of a key (2.4). */
+  /** The join that roles apply to versions of a key. */
   readonly joinCapsules: (a: Capsule, b: Capsule) => Capsule | LatticeMismatch;
-  /** The one value that a function is given of what was found (T8). */
+  /** The value that a function receives from the capsule served (T8). */
   readonly valueFor: (
     session: Pick<Session, 'writes'>,
     key: Key,
     found: CapsuleOrAbsent,
   ) => EncodedValue | undefined;
-  /** Whether the trigger of an upstream node has come before (X4). */
+  /** Whether the trigger from this upstream node is a duplicate (X4). */
   readonly isRepeatedTrigger: (arrived: ReadonlyMap<NodeId, unknown>, from: NodeId) => boolean;
 }
 

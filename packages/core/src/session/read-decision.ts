@@ -1,7 +1,5 @@
 /**
- * The one place that decides a read, and names the rule (protocols.md decision 8). Pure: the cache
- * gathers what it holds, asks, does what it is told, and emits the decision as the `cache.read`
- * event.
+ * The input and output of `decideRead`, and the names of its rules (docs/protocol.md#read-rules).
  */
 import type { CacheId, Key } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';
@@ -48,32 +46,29 @@ export const readSources = ['own-write', 'pin', 'local', 'upstream', 'store'] as
 export type ReadSource = (typeof readSources)[number];
 
 /**
- * Everything the decision may look at. A cache asks again after each fetch, with what the fetch brought;
- * `undefined` means "not here", a capsule of a tombstone or the `ABSENT` marker means "known to be absent".
+ * Everything that the decision may look at. In the fields that hold copies, `undefined` means that there
+ * is no copy, while `'absent'` or a tombstone means that the key is known to have no value.
  */
 export interface ReadInput {
   readonly key: Key;
   readonly session: Session;
   readonly self: CacheId;
-  /**
-   * What this cache would serve to a newcomer: its live copy, or `'absent'` when storage said there
-   * is none.
-   */
+  /** The live copy, which this cache would serve to a new session. */
   readonly local: CapsuleOrAbsent | undefined;
-  /** What is pinned here for this attempt. */
+  /** The version pinned here for this attempt. */
   readonly pinned: CapsuleOrAbsent | undefined;
-  /** The join of what upstream holders answered in this read, once asked. */
+  /** The join of the upstream holders' replies; `undefined` until this read has fetched them. */
   readonly upstream: CapsuleOrAbsent | 'unreachable' | undefined;
   /**
-   * What this cache had when the attempt first read here, where that has been replaced since.
-   * Looked at where what is live is too new for what was read.
+   * The version that this cache had at the attempt's first read here, if it has been replaced since. Used
+   * when the live copy is too new for the session's reads.
    */
   readonly snapshot?: CapsuleOrAbsent | undefined;
-  /** The answers of upstream holders one by one: their pins, or else what their snapshots have. */
+  /** The individual replies of upstream holders: the pinned version, or else the snapshot's. */
   readonly older?: readonly CapsuleOrAbsent[] | undefined;
   /** Whether storage was asked in this read; its answer is then in `local`. */
   readonly storeAsked: boolean;
-  /** True where an earlier read has added all that this version depends on to the session. Saves time. */
+  /** An optimisation: true if an earlier read already added all of this version's dependencies. */
   readonly isRecorded?: ((capsule: Capsule) => boolean) | undefined;
 }
 
@@ -81,7 +76,7 @@ interface Reasoned {
   readonly rule: ReadRule;
   /** The clock that the answer has to match (repeatable read) or cover (causal), where there is one. */
   readonly required?: VectorClock | undefined;
-  /** The version that this cache held when asked, where it held one. */
+  /** The version of the live copy, if there was one. */
   readonly found?: VectorClock | undefined;
 }
 
@@ -91,8 +86,8 @@ export type ReadDecision =
       readonly source: ReadSource;
       readonly capsule: CapsuleOrAbsent;
       /**
-       * What was read of the key, where the session's own writes are joined to it in `capsule`:
-       * nobody else has those, so this is what is recorded and pinned.
+       * If `capsule` includes the session's own writes: the version read without them. Uncommitted writes
+       * are private, so this version is the one to record and pin.
        */
       readonly read?: CapsuleOrAbsent | undefined;
     })
@@ -100,6 +95,6 @@ export type ReadDecision =
   | (Reasoned & { readonly kind: 'fetch-store' })
   | (Reasoned & {
       readonly kind: 'restart';
-      /** What the next attempt has to read at least, where this one read too little. */
+      /** The versions that the next attempt's reads must cover, if this attempt's were too old. */
       readonly minimumVersions?: Dependencies | undefined;
     });

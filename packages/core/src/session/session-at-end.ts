@@ -1,7 +1,6 @@
 /**
- * What is left of a session when its attempt has ended: what it has written, what those writes depend on,
- * and what its token says. A call may have read hundreds of thousands of keys, and its token names the last
- * hundred.
+ * Shrinks a finished session to the parts that its commit and its token need. A call may have read
+ * hundreds of thousands of keys, while its token names only the last hundred.
  */
 import { levelTraits } from '../base/consistency-level.ts';
 import type { Key } from '../base/ids.ts';
@@ -10,23 +9,23 @@ import { lastEntries } from '../collections/grown-map.ts';
 import { SEEN_KEYS_MAX } from './session-token.ts';
 import type { Session } from './session.ts';
 
-/** Whether its token says of every key that was read in which version, as nothing else does. */
+/** Whether the token needs more than the last reads, because the causal context does not record reads. */
 export const reportsAllReads = ({ level, reads }: Session): boolean =>
   levelTraits[level].ordersPerKeyOnly && reads.size > SEEN_KEYS_MAX;
 
 /**
- * With the same token and the same commit. Only for a session that is joined with no other one: what two
- * branches have read is compared.
- * @param unstable where {@link reportsAllReads}: the versions read
- * that are not known to be covered everywhere
- * @returns the session itself when it has no more than that
+ * A smaller session with the same token and commit. Not for a session that will be merged with another,
+ * because a merge compares all reads.
+ * @param unstable if {@link reportsAllReads}: the versions read that are not known to be covered
+ * everywhere
+ * @returns the session itself if nothing can be dropped
  */
 export function sessionAtEnd(session: Session, unstable?: Dependencies): Session {
   const { reads, inheritedContext, writes } = session;
   if (unstable === undefined && reportsAllReads(session)) return session;
   if (Math.max(reads.size, inheritedContext.size) <= SEEN_KEYS_MAX) return session;
   const lastReads = lastOf(reads, writes.keys());
-  // Nobody has read these, and others would have to be there for them.
+  // Keys pinned ahead were never read, so the token would need earlier reads in their place.
   if (lastReads.values().some(({ isAhead }) => isAhead === true)) return session;
   return {
     ...session,
@@ -36,7 +35,7 @@ export function sessionAtEnd(session: Session, unstable?: Dependencies): Session
   };
 }
 
-/** Those that came last, and before them those of these keys. */
+/** The last entries, preceded by the entries of `keys`. */
 function lastOf<T>(entries: ReadonlyMap<Key, T>, keys: Iterable<Key>): ReadonlyMap<Key, T> {
   if (entries.size <= SEEN_KEYS_MAX) return entries;
   const last = lastEntries(entries, SEEN_KEYS_MAX);

@@ -1,16 +1,15 @@
 /**
- * What a trigger has to carry when it is known which keys can still be read (protocols.md 2.8): what
- * the session knows of those keys. The rest is for what the session writes and for its token, so
- * whoever leaves it out hands the whole session in elsewhere.
+ * Shrinks the session that a trigger carries to the keys that can still be read downstream. The commit and
+ * the token need the rest, so the sending node reports the whole session to the scheduler.
  */
 import { levelTraits } from '../base/consistency-level.ts';
 import type { Key, NodeId } from '../base/ids.ts';
 import type { Session } from './session.ts';
 
 /**
- * @param keys all that can be read from here on; nothing can be written
- * @param by the node that hands the whole session in
- * @returns the session itself when it knows of nothing but these keys and what it has read itself
+ * @param keys all keys that downstream nodes can read; those nodes cannot write
+ * @param by the node that reports the whole session
+ * @returns the session itself if it concerns only `keys` and keys that it has read
  */
 export function sessionForKeys(session: Session, keys: ReadonlySet<Key>, by: NodeId): Session {
   const {

@@ -1,6 +1,6 @@
 /**
- * The session: what one attempt of one invocation has read and written, carried on every trigger
- * (protocols.md decision 4 and sections 2.5 and 2.7).
+ * The session: the reads and writes of one attempt of one invocation, carried on every trigger
+ * (docs/protocol.md#sessions).
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { AttemptId, CacheId, InvocationId, Key, NodeId } from '../base/ids.ts';
@@ -8,12 +8,12 @@ import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 
-/** The version of a key that a read returned; the empty clock is ABSENT, which is a version too (T7). */
+/** The version of a key that a read returned. The empty clock means absent, which is a version too (T7). */
 export interface SessionRead {
   readonly version: VectorClock;
   /** Caches that hold this version pinned for this attempt. */
   readonly holders: readonly CacheId[];
-  /** Pinned before the attempt, and no function has read it: a put does not replace it. */
+  /** Pinned before the attempt began and not yet read by a function, so a put does not replace it. */
   readonly isAhead?: boolean | undefined;
 }
 
@@ -32,25 +32,25 @@ export interface Session {
   readonly readRequirements: ReadonlyMap<Key, ReadRequirement>;
   /** The session's own writes, one capsule a key, not yet visible to anybody else. */
   readonly writes: ReadonlyMap<Key, Capsule>;
-  /** What a new write of this session depends on: every version read or written so far. */
+  /** The dependencies of the session's next write: every version read or written so far. */
   readonly causalContext: Dependencies;
-  /** What the sessions that this one continues have read or written of each key. */
+  /** The versions that earlier sessions read or wrote, as their token records them. */
   readonly inheritedContext: Dependencies;
-  /** Caches that hold a pin for this attempt and have to be told when it ends. */
+  /** Caches that hold a pin for this attempt and must be notified when it ends. */
   readonly participants: readonly CacheId[];
   /**
-   * Nodes upstream that have left something out of their triggers, and have told the scheduler the
-   * whole. Absent when nothing was left out.
+   * Upstream nodes that shrank the session in their triggers and reported the whole session to the
+   * scheduler. Absent if nothing was left out.
    */
   readonly reportedBy?: readonly NodeId[] | undefined;
   /**
-   * Its commit dependencies: attempts whose writes it has read before they were durable. It commits after
-   * them or with them, and not at all when one of them does not. Absent when there are none.
+   * Commit dependencies: attempts whose writes this session read before they were durable. The session
+   * commits with or after them, and fails to commit if one of them does. Absent if there are none.
    */
   readonly commitsAfter?: readonly AttemptId[] | undefined;
 }
 
-/** Steps of a session copy what they change ({@link Session}), so all sessions may share these. */
+/** Session steps copy the maps that they change, so all empty sessions can share these constants. */
 const EMPTY_MAP = new Map<never, never>();
 const EMPTY_LIST: readonly never[] = [];
 

@@ -1,6 +1,6 @@
 /**
- * The one value that a session is given of a key. A version that is served to it may hold what others
- * wrote at the same time, and newer by the clock: its own write still comes first.
+ * Picks the value that a session receives from a capsule. The session's own write wins over concurrent
+ * siblings, even those with later timestamps.
  */
 import type { EncodedValue, Key } from '../base/ids.ts';
 import { covers } from '../clock/vector-clock.ts';
@@ -23,10 +23,10 @@ export function valueFor(
   if (found === 'absent') return undefined;
   const own = writes.get(key);
   if (found.kind !== 'register' || own === undefined) return valueOf(found);
-  // What was merged comes with what had been deleted before, mostly by others: that is not what it did last.
+  // The session's merge may carry register tombstones from earlier deletes; those are not its last write.
   if (own.kind !== 'register') return isDeletedBeside(found, own) ? undefined : valueOf(found);
   const there = own.writes.filter((one) => found.writes.some((write) => isSame(write, one)));
-  // One branch may have deleted what another has put: a value beside a deletion is visible.
+  // One branch may have deleted the key while another put it: the value wins over the tombstone.
   const last = there.find(({ value }) => value !== null) ?? there[0];
   return last === undefined ? valueOf(found) : (last.value ?? undefined);
 }
@@ -34,8 +34,8 @@ export function valueFor(
 type MergedCapsule = Exclude<Capsule, RegisterCapsule>;
 
 /**
- * Whether the session's delete of what was merged stands beside this text. It does not where a later delete
- * has taken it along, nor where the text was written with it in sight or, at `lww`, after it.
+ * Whether the session's delete of a counter, set, map or max hides the register's value. It does not if a
+ * later delete superseded it, or if the value was written after it, causally or by LWW timestamp.
  */
 function isDeletedBeside(found: RegisterCapsule, own: MergedCapsule): boolean {
   if (!isDeleted(own)) return false;

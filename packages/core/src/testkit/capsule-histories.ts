@@ -1,7 +1,6 @@
 /**
- * Generators of what can really happen to one key: writers that keep [CR4] and [LAT6], replicas
- * that lag, and every capsule that existed on the way. Arbitrary capsules would not do: the laws
- * hold for histories, not for noise.
+ * Generates possible histories of one key: writers that keep [CR4] and [LAT6], and replicas that lag. The
+ * laws hold only for capsules that such a history can produce, not for arbitrary ones.
  */
 import * as fc from 'fast-check';
 import { must } from '../base/assert.ts';
@@ -64,9 +63,8 @@ export const historyArbitrary: fc.Arbitrary<readonly HistoryStep[]> = fc.array(s
 });
 
 export interface PublishedWrite {
-  /** What the writer published. */
   readonly capsule: Capsule;
-  /** What it looked at, nothing for a blind write. */
+  /** The version that the writer read; `undefined` for a blind write. */
   readonly seen: Capsule | undefined;
 }
 
@@ -115,7 +113,7 @@ export function playHistory(
     clocks.set(writer, timestamp);
     const counter = (counts.get(writer) ?? 0) + 1;
     counts.set(writer, counter);
-    // Every write has a past of its own, so that losing a dependency shows.
+    // Every write has a distinct dependency, so that a test notices when one is lost.
     const dependencies = new Map([['causalContext', new Map([[writer, counter]])]]);
     const by = { writer, counter, timestamp, dependencies };
     const made = make(kind, step, seen, joinAll([seen, last]), by);

@@ -1,7 +1,6 @@
 /**
- * What a lattice is: a set of values with a join that is associative, commutative and idempotent,
- * has `bottom` as its unit, and orders the values (a ≤ b iff join(a, b) is b). `lawViolations` in
- * `laws.ts` checks exactly this.
+ * The lattice laws, checked over samples: a join is associative, commutative and idempotent, has `bottom`
+ * as its unit, and orders the values (a ≤ b iff join(a, b) is b).
  */
 import type { Ordering } from '../clock/vector-clock.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Generators of what can happen to a key that is deleted and written again as something else: one owner,
- * writers of which some have not heard of the last writes, and every capsule that existed on the way.
+ * Generates histories of a key that is deleted and rewritten as another kind, with one owner and writers
+ * that may have missed the latest writes.
  */
 import * as fc from 'fast-check';
 import { must } from '../base/assert.ts';
@@ -20,7 +20,7 @@ export interface ReuseStep {
   readonly level: 'lww' | 'causal';
   /** `delete` removes whatever is there. */
   readonly write: CapsuleKind | 'delete';
-  /** Whether the writer looks at what the owner has, or still has what it saw last. */
+  /** Whether the writer reads the owner's current state first, or relies on its last read. */
   readonly looks: boolean;
   readonly value: number;
   readonly wallMs: number;
@@ -44,7 +44,7 @@ export const reuseArbitrary: fc.Arbitrary<readonly ReuseStep[]> = fc.array(
 );
 
 export interface ReusedKey {
-  /** What was written and accepted, and what the owner then had. */
+  /** Each accepted write, followed by the owner's state after it. */
   readonly capsules: readonly Capsule[];
   readonly stored: Capsule | undefined;
   readonly kinds: ReadonlySet<CapsuleKind>;
@@ -68,7 +68,7 @@ export function reuseKey(steps: readonly ReuseStep[]): ReusedKey {
     );
     timestamps.set(writer, timestamp);
     const made = write(seen, { ...step, writer, counter: index + 1, timestamp });
-    // What it wrote before may be of another kind, which is deleted.
+    // The writer's previous write may be of another kind that has since been deleted.
     const published = made && (joined(last, made) ?? made);
     const after = published && joined(stored, published);
     if (published === undefined || after === undefined) continue;
@@ -80,7 +80,7 @@ export function reuseKey(steps: readonly ReuseStep[]): ReusedKey {
   return { capsules, stored, kinds };
 }
 
-/** `undefined` where there is nothing, or two kinds. */
+/** `undefined` if both are missing or their kinds conflict. */
 function joined(a: Capsule | undefined, b: Capsule | undefined): Capsule | undefined {
   if (a === undefined || b === undefined) return a ?? b;
   const both = joinCapsules(a, b);
@@ -96,7 +96,7 @@ interface Written extends Omit<ReuseStep, 'writer'> {
 /** `undefined` where the writer sees another kind, or nothing to delete. */
 function write(seen: Capsule | undefined, step: Written): Capsule | undefined {
   const { writer, counter, timestamp, level } = step;
-  // Every write has a past of its own, so that losing a dependency shows.
+  // Every write has a distinct dependency, so that a test notices when one is lost.
   const dependencies = new Map([['causalContext', new Map([[writer, counter]])]]);
   const by = { writer, counter, timestamp, dependencies };
   if (step.write === 'delete') return seen && deletion(seen, { ...by, level });

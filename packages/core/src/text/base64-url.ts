@@ -1,9 +1,9 @@
 /**
- * Text to URL-safe base64 of its UTF-8 bytes and back, without padding (RFC 4648 section 5).
- * Written out because neither `Buffer` nor `btoa` nor `TextEncoder` is part of the language.
+ * Converts text to and from unpadded URL-safe base64 of its UTF-8 bytes (RFC 4648). Hand-written because
+ * `Buffer`, `btoa` and `TextEncoder` are not part of the language.
  */
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-/** By character code. */
+/** The value of each base64 digit, by character code. */
 const VALUES: (number | undefined)[] = Array.from({ length: 128 }, () => undefined);
 for (let value = 0; value < ALPHABET.length; value += 1) {
   VALUES[ALPHABET.charCodeAt(value)] = value;
@@ -14,12 +14,12 @@ const CODES = Uint8Array.from(ALPHABET, (character) => character.charCodeAt(0));
 /** Lone surrogates have no UTF-8 form; `JSON.stringify` escapes them, so its output is always safe here. */
 export const toBase64Url = (text: string): string => textOfBytes(utf8Of(text));
 
-/** The same for a text that comes in parts, none of which ends within a character. */
+/** {@link toBase64Url} for a text that arrives in parts. No part may end inside a surrogate pair. */
 export class Base64UrlWriter {
   #text = '';
   /** Short parts are encoded together: each encoding has a fixed cost. */
   #pending = '';
-  /** Fewer than make a group. */
+  /** The remaining bytes that do not fill a group of three. */
   #left: readonly number[] = [];
 
   add(part: string): void {
@@ -38,8 +38,8 @@ export class Base64UrlWriter {
 }
 
 /**
- * To allocate a typed array takes longer than to encode a short token, so one is used again. What it holds
- * is valid until the next call.
+ * A reusable buffer, because allocating a typed array takes longer than encoding a short token. Its
+ * contents are valid until the next call.
  */
 function scratchBytes(): (length: number) => Uint8Array {
   const retained = new Uint8Array(32 * 1024);
@@ -56,12 +56,12 @@ const URL_SAFE = { alphabet: 'base64url', omitPadding: true } as const;
 function textOfBytes(bytes: Bytes): string {
   if (bytes.toBase64 !== undefined) return bytes.toBase64(URL_SAFE);
   const { length } = bytes;
-  // Typed arrays and one step a group: tokens of large sessions have hundreds of thousands of bytes.
+  // Encodes a whole group per iteration: the token of a large session has hundreds of kilobytes.
   const codes = codesOfLength(Math.ceil((length * 4) / 3));
   let to = 0;
   for (let at = 0; at < length; at += 3) {
     const group = ((bytes[at] ?? 0) << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-    // What would stand behind the end is left out.
+    // A typed array ignores writes beyond its end, which drops the padding.
     codes[to] = CODES[group >> 18] ?? 0;
     codes[to + 1] = CODES[(group >> 12) & 63] ?? 0;
     codes[to + 2] = CODES[(group >> 6) & 63] ?? 0;
@@ -71,13 +71,13 @@ function textOfBytes(bytes: Bytes): string {
   return textOfCodes(codes);
 }
 
-/** More arguments at once may be too many for the stack. */
+/** A call with more arguments could overflow the stack. */
 const CODES_AT_ONCE = 4_096;
 
 function textOfCodes(codes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < codes.length; at += CODES_AT_ONCE) {
-    // To spread a typed array takes ten times as long.
+    // Spreading a typed array takes ten times as long.
     text += Reflect.apply(String.fromCharCode, undefined, codes.subarray(at, at + CODES_AT_ONCE));
   }
   return text;
@@ -102,7 +102,7 @@ export function fromBase64Url(encoded: string): string | undefined {
     bytes[length] = byte;
     length += 1;
   }
-  // A whole character too many, or bits behind the last byte.
+  // Refuses a surplus character, and non-zero bits after the last byte.
   if (bitCount === 6 || (bits & ((1 << bitCount) - 1)) !== 0) return undefined;
   if (isAscii) return textOfCodes(bytes);
   const text = textOf(bytes);
@@ -128,7 +128,7 @@ function utf8Of(text: string, before: readonly number[] = []): Uint8Array {
       continue;
     }
     const point = text.codePointAt(at) ?? 0;
-    // Two of its units are one character.
+    // Skips the second half of a surrogate pair.
     if (point > 0xffff) at += 1;
     const addTail = (shift: number): void => add(0x80 | ((point >> shift) & 0x3f));
     if (point < 0x800) add(0xc0 | (point >> 6));
@@ -145,7 +145,7 @@ function utf8Of(text: string, before: readonly number[] = []): Uint8Array {
   return bytes.subarray(0, length);
 }
 
-/** Over-long and cut-off forms come out as another text, which encodes differently: the caller compares. */
+/** Does not detect overlong or truncated sequences: the caller re-encodes the result and compares. */
 function textOf(bytes: Uint8Array): string | undefined {
   let text = '';
   let at = 0;

@@ -1,14 +1,16 @@
-/** V8 copies a shorter part of a text by itself. */
+/**
+ * V8 copies shorter substrings instead of slicing them.
+ */
 const SLICED_LENGTH_MIN = 13;
-/** Beside a longer text the message around it hardly counts. */
+/** For a longer string, the rest of its message adds too little memory to be worth a copy. */
 const COPIED_LENGTH_MAX = 8_192;
 
 /**
- * For a text that is kept for long. One that was decoded from a message is a slice of that message to V8, and
- * keeps kilobytes of it in memory.
+ * Copies a string that will be retained for long. V8 represents a string decoded from a message as a slice
+ * of that message, which keeps the whole message in memory.
  */
 export function copyOfText(text: string): string {
   if (text.length < SLICED_LENGTH_MIN || text.length > COPIED_LENGTH_MAX) return text;
-  // Joining writes the characters anew; `+` would only refer to both parts.
+  // `join` allocates a flat string; `+` would only reference both parts.
   return [text.slice(0, 1), text.slice(1)].join('');
 }

@@ -1,20 +1,20 @@
 /**
- * Bytes as people save them → text. The one place for the API, the scripts and the studio.
+ * Decodes the bytes of a text file or request body, for the API, the scripts and the studio.
  */
 import { placeIn } from './text-place.ts';
 
-/** The platform's `TextDecoder`, which this package cannot name itself. */
+/** The platform's `TextDecoder`. It is passed in because core uses no platform globals. */
 export type Decoder = new (
   encoding: string,
   options: { readonly fatal: boolean },
 ) => { decode: (bytes: Uint8Array) => string };
 
-/** `reason` goes on from a subject: "The file" + " is not UTF-8 …". */
+/** `reason` is a predicate to which the caller adds a subject: "The file" + " is not UTF-8 …". */
 export type DecodedText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly reason: string };
 
-/** By the byte order mark, or by the zeros of a first character that is ASCII. */
+/** Detects the encoding by its byte order mark, or by the zero bytes of a leading ASCII character. */
 function encodingOf(bytes: Uint8Array): 'UTF-8' | 'UTF-16LE' | 'UTF-16BE' | 'UTF-32' {
   const first = bytes[0];
   const second = bytes[1];
@@ -30,7 +30,7 @@ const refused = (why: string): DecodedText => ({
   reason: `is not UTF-8: ${why}. Save it as UTF-8.`,
 });
 
-/** Reads UTF-8 and UTF-16, without the byte order mark. It never guesses what another byte stands for. */
+/** Decodes UTF-8 or UTF-16 and strips the byte order mark. Other encodings are refused, not guessed. */
 export function decodeText(bytes: Uint8Array, TextDecoder: Decoder): DecodedText {
   const encoding = encodingOf(bytes);
   if (encoding === 'UTF-32') return refused('it looks like UTF-32, or is no text');

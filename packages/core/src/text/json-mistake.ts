@@ -1,6 +1,6 @@
 /**
- * Where and why a text is not JSON. Engines word that differently, often without a place, and know nothing
- * of the usual causes.
+ * Locates and explains a JSON syntax error. Engines word such errors differently, often without a
+ * position, and do not recognise common causes such as comments or trailing commas.
  */
 export interface JsonMistake {
   readonly offset: number;

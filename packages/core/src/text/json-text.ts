@@ -1,12 +1,12 @@
 /**
- * JSON as people send, save and type it → its value, or why it would not mean what it says. Linear in the
- * length of the text.
+ * Parses JSON from users, in linear time. Refuses with a reason any text that is malformed, is nested too
+ * deeply, or holds a number that a double would corrupt.
  */
 import { type DecodedText, type Decoder, decodeText } from './decode-text.ts';
 import { findJsonMistake } from './json-mistake.ts';
 import { placeIn } from './text-place.ts';
 
-/** `reason` goes on from a subject: "The body" + " is not JSON: …". */
+/** `reason` is a predicate to which the caller adds a subject: "The body" + " is empty." */
 interface RefusedJson {
   readonly ok: false;
   readonly cause: 'syntax' | 'number' | 'depth';
@@ -15,13 +15,13 @@ interface RefusedJson {
 
 export type ParsedJson = { readonly ok: true; readonly value: unknown } | RefusedJson;
 
-/** A double holds every number of so many digits. */
+/** A double preserves every number with up to this many digits. */
 const EXACT_DIGITS_MAX = 15;
-/** With so many a program prints a double, and not always in the shortest way. */
+/** Programs print a double with up to this many digits, not always in its shortest form. */
 const PRINTED_DIGITS_MAX = 17;
 const SHOWN_LENGTH_MAX = 40;
 
-/** Without sign, point, exponent and the zeros at both ends. */
+/** The digits without sign, point, exponent, and leading or trailing zeros. */
 function significantDigits(literal: string): string {
   const [mantissa = ''] = literal.split(/e/iu);
   const digits = mantissa.replace('.', '').replace(/^-?0*/u, '');
@@ -30,7 +30,7 @@ function significantDigits(literal: string): string {
   return digits.slice(0, end);
 }
 
-/** Fractions are rounded, as everywhere. An integer is often an id, and then every digit counts. */
+/** Describes how parsing would corrupt a number. Fractions may be rounded; integers, often ids, may not. */
 function lossOf(literal: string): string | undefined {
   const value = Number(literal);
   const size = Math.abs(value);
@@ -63,7 +63,7 @@ function skipString(text: string, start: number): number {
   return at + 1;
 }
 
-/** What `JSON.parse` takes without a word. */
+/** Finds the problems that `JSON.parse` accepts silently: deep nesting and lost precision. */
 function scan(text: string, depthMax: number): { isTooDeep: boolean; loss: string | undefined } {
   let depth = 0;
   let loss: string | undefined;
@@ -93,9 +93,8 @@ function syntaxReason(text: string): string {
 }
 
 /**
- * `JSON.parse` makes own properties whatever their names, so an entry called `__proto__` is data.
- *
- * @param depthMax arrays and objects inside each other
+ * An entry named `__proto__` is plain data, because `JSON.parse` creates own properties.
+ * @param depthMax the deepest nesting of arrays and objects allowed
  */
 export function parseJsonText(marked: string, depthMax = Infinity): ParsedJson {
   const text = marked.startsWith('\uFEFF') ? marked.slice(1) : marked;
