@@ -63,6 +63,8 @@ const turns = /^packages\/runtime\/src\/turns\//u;
 const messaging = /^packages\/runtime\/src\/messaging\//u;
 const protocol = /^packages\/runtime\/src\/protocol\//u;
 const idempotency = /^packages\/runtime\/src\/idempotency\//u;
+const encoding = /^packages\/runtime\/src\/encoding\//u;
+const records = /^packages\/runtime\/src\/storage\/records\//u;
 const anyRole = new RegExp(`^packages/runtime/src/(?:${roles.join('|')})/`, 'u');
 const cluster = /^packages\/runtime\/src\/cluster\//u;
 const memory = /^packages\/runtime\/src\/memory\//u;
@@ -79,6 +81,8 @@ const roleZones: readonly Zone[] = roles.map((role) => ({
     turns,
     messaging,
     ...(role === 'gateway' || role === 'storage' ? [idempotency] : []),
+    ...(role === 'storage' ? [encoding] : []),
+    ...(role === 'scheduler' ? [records] : []),
   ],
   outside: ['@stormglass/core', '@stormglass/contract', ...purePackages],
 }));
@@ -105,14 +109,22 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime protocol',
     pattern: protocol,
-    own: [],
+    own: [encoding],
     outside: ['@stormglass/core', '@stormglass/contract', 'zod'],
   },
   {
     name: 'runtime idempotency',
     pattern: idempotency,
-    own: [protocol, ports, limits],
+    own: [records, protocol, ports, limits],
     outside: ['@stormglass/core'],
+  },
+  { name: 'runtime encoding', pattern: encoding, own: [], outside: ['@stormglass/core'] },
+  // Neither messages nor the public contract: a change there must not change what is on disk.
+  {
+    name: 'runtime records',
+    pattern: records,
+    own: [encoding, /^packages\/runtime\/src\/ports\/codec\.ts$/u],
+    outside: ['@stormglass/core', 'zod'],
   },
   ...roleZones,
   {
@@ -136,7 +148,18 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime index',
     pattern: /^packages\/runtime\/src\/index\.ts$/u,
-    own: [protocol, ports, limits, turns, messaging, idempotency, anyRole, cluster, memory],
+    own: [
+      protocol,
+      ports,
+      limits,
+      turns,
+      messaging,
+      encoding,
+      idempotency,
+      anyRole,
+      cluster,
+      memory,
+    ],
     outside: [],
   },
 ];
@@ -365,7 +388,7 @@ function testZone(path: string): Zone | undefined {
       ...(folder?.outside ?? []),
       ...(owner[0] === 'packages/core/' ? [] : ['node:']),
       ...(isRuntime
-        ? ['msgpackr', '@stormglass/core', '@stormglass/contract', ...purePackages]
+        ? ['msgpackr', 'zod', '@stormglass/core', '@stormglass/contract', ...purePackages]
         : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/server/' ? ['undici'] : []),

@@ -2,12 +2,8 @@
  * The roles and the ports they stand on.
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
-export {
-  createServerRoles,
-  recordCheckOf,
-  type ServerRoles,
-  startServerRoles,
-} from './cluster/server-roles.ts';
+export { createServerRoles, type ServerRoles, startServerRoles } from './cluster/server-roles.ts';
+export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
 export { Gateway, type InvocationRequest, type RegistryChange } from './gateway/gateway.ts';
@@ -89,7 +85,7 @@ export { type Argument, type ArgumentMap, argumentMap } from './protocol/to-exec
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
 export { dag, functionDefinition } from './protocol/values/dag.ts';
-export { partPacker, partUnpacker } from './protocol/values/packed-writes.ts';
+export { partPacker, partUnpacker } from './encoding/packed-writes.ts';
 export {
   type InvocationAnswer,
   invocationAnswer,
@@ -107,7 +103,9 @@ export {
   parseStoreKey,
   storeKeyOf,
   USER_PREFIX,
-} from './storage/store-key.ts';
-export type { StoredCapsule } from './storage/stored-capsule.ts';
+} from './storage/records/store-key.ts';
+export type { StoredCapsule } from './storage/records/stored-capsule.ts';
 export { chunksOf } from './turns/pieces.ts';
 export { partsOfWrites } from './turns/write-parts.ts';
+export { storedDag, storedFunction } from './storage/records/definitions.ts';
+export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';

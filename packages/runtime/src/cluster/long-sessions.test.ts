@@ -1,4 +1,3 @@
-// Sessions that have met very many keys, at the scheduler.
 import {
   type Capsule,
   clockOf,
@@ -7,16 +6,18 @@ import {
   type Session,
   startSession,
 } from '@stormglass/core';
-import type { AnswerRecord } from '../protocol/values/request-identity.ts';
-import type { CommitRecord } from '../protocol/to-storage.ts';
 import { expect, test } from 'vitest';
+import { BULK_AFTERMATH_MS, BULK_NEIGHBOUR_MS, KEYS_PER_TURN_MAX } from '../limits.ts';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';
-import { BULK_AFTERMATH_MS, BULK_NEIGHBOUR_MS, KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Role } from '../ports/transport.ts';
+import { Scheduler } from '../scheduler/scheduler.ts';
+import type { CommitRecord } from '../storage/records/commit-record.ts';
+import type { IdempotencyRecord } from '../storage/records/idempotency-record.ts';
 import { StorageNode } from '../storage/storage-node.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
-import { Scheduler } from '../scheduler/scheduler.ts';
+
+// Sessions that have met very many keys, at the scheduler.
 
 const definition: FunctionDefinition = {
   name: 'f',
@@ -55,7 +56,7 @@ async function started(): Promise<{ stage: RoleStage; scheduler: Scheduler }> {
     ...{ id: 's1', incarnation: 1, ports, ring, store: memoryStore() },
     codec: plainDataCodec((value) => value as Capsule),
     recordCodec: plainDataCodec((value) => value as CommitRecord),
-    answerCodec: plainDataCodec((value) => value as AnswerRecord),
+    answerCodec: plainDataCodec((value) => value as IdempotencyRecord),
     onStoreFailure: (cause) => {
       throw cause;
     },

@@ -3,17 +3,12 @@
  * number and bytes; the oldest go first. What is kept is always on the disk, this is its index.
  */
 import type { Failure } from '@stormglass/core';
-import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { ANSWER_BYTES_MAX, ANSWER_LIFE_MS, ANSWERS_MAX } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
-import { StoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
-
-/** The field names are those on disk. */
-export interface IdempotencyRecord extends IdempotentResult {
-  /** When the record was made, in milliseconds since 1970. */
-  readonly keptAtMs: number;
-}
+import { type Store, type StoreEntry, StoreRefusal } from '../ports/store.ts';
+import type { IdempotentResult } from '../protocol/values/request-identity.ts';
+import type { IdempotencyRecord } from '../storage/records/idempotency-record.ts';
 
 interface IndexEntry {
   readonly keptAtMs: number;

@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import { capsuleOrAbsent, dependencies, vectorClock } from './values/capsule.ts';
 import { failure } from './values/failure.ts';
-import { invocationAnswer, keptAnswer } from './values/request-identity.ts';
+import { invocationAnswer, idempotentResult } from './values/request-identity.ts';
 import { keyedCapsule } from './values/packed-writes.ts';
 import { space } from './to-storage.ts';
 
@@ -53,7 +53,7 @@ const recalled = z.object({
   type: z.literal('storage.recall-result'),
   request: z.number(),
   from: z.string(),
-  found: keptAnswer.optional(),
+  found: idempotentResult.optional(),
   /** There was an answer, and it cannot be read. */
   failure: failure.optional(),
 });

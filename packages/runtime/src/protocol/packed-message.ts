@@ -2,7 +2,7 @@
  * A message to a role as it crosses a link: with its writes packed where that saves something. Its
  * schema unpacks them.
  */
-import { isPacked, packWrites, unpack } from './values/packed-writes.ts';
+import { isPacked, packWrites, unpack } from '../encoding/packed-writes.ts';
 import type { RoleMessage } from './role-message.ts';
 
 /** The message itself where nothing is packed. */

@@ -1,6 +1,5 @@
-import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import * as z from 'zod';
+import { fingerprintOf } from '../testkit/schema-fingerprint.ts';
 import { linkFrame } from './link-frame.ts';
 import { PROTOCOL_VERSION, protocolMismatch } from './protocol-version.ts';
 import { threadReport } from './thread-report.ts';
@@ -13,34 +12,8 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: '3e94eae6',
 };
 
-/** JSON Schema cannot express maps and sets, so the schemas of their entries are added to it. */
-function jsonSchemaOf(schema: z.core.$ZodType): unknown {
-  return z.toJSONSchema(schema, {
-    io: 'input',
-    unrepresentable: 'any',
-    override: ({ zodSchema, jsonSchema }) => {
-      if (zodSchema instanceof z.ZodMap) {
-        jsonSchema['map'] = [zodSchema.keyType, zodSchema.valueType].map(entrySchemaOf);
-      } else if (zodSchema instanceof z.ZodSet) {
-        jsonSchema['set'] = entrySchemaOf(zodSchema.def.valueType);
-      }
-    },
-  });
-}
-
-const visiting = new Set<z.core.$ZodType>();
-
-function entrySchemaOf(schema: z.core.$ZodType): unknown {
-  if (visiting.has(schema)) return 'recursive';
-  visiting.add(schema);
-  const json = jsonSchemaOf(schema);
-  visiting.delete(schema);
-  return json;
-}
-
 test('the schemas between processes are those of this protocol version', () => {
-  const schemas = JSON.stringify([jsonSchemaOf(linkFrame), jsonSchemaOf(threadReport)]);
-  const fingerprint = createHash('sha256').update(schemas).digest('hex').slice(0, 8);
+  const fingerprint = fingerprintOf([linkFrame, threadReport]);
   expect(fingerprint).toBe(fingerprints[PROTOCOL_VERSION]);
   expect(Math.max(...Object.keys(fingerprints).map(Number))).toBe(PROTOCOL_VERSION);
 });

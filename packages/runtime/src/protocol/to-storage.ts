@@ -4,11 +4,10 @@
  */
 import * as z from 'zod';
 import { capsuleKinds } from '@stormglass/core';
-import { capsule, dependencies, vectorClock } from './values/capsule.ts';
-import { growth } from './values/growing-dependencies.ts';
-import { keyedWrites } from './values/packed-writes.ts';
-import { keptAnswer } from './values/request-identity.ts';
 import { executorDeliver, executorReceipt } from './to-executor.ts';
+import { capsule, dependencies, vectorClock } from './values/capsule.ts';
+import { keyedWrites } from './values/packed-writes.ts';
+import { idempotentResult } from './values/request-identity.ts';
 
 export const spaces = ['user', 'functions', 'dags'] as const;
 export const space = z.enum(spaces);
@@ -148,7 +147,7 @@ const storageCommit = z.object({
   ordinal: z.number(),
   writes: keyedWrites,
   conditions,
-  kept: keptAnswer.optional(),
+  kept: idempotentResult.optional(),
   trace: z.boolean(),
   /**
    * Commits of the same key that this one counts on. It is neither made nor answered unless each of them is
@@ -156,23 +155,6 @@ const storageCommit = z.object({
    */
   follows: z.array(z.string()).optional(),
 });
-
-/**
- * What is durable of a commit before its first merge; `identityKey` is the key of the request whose
- * answer became durable with it.
- */
-export const commitRecord = storageCommit
-  .pick({ invocation: true, attempt: true, ordinal: true, writes: true })
-  .extend({
-    // Records of an earlier version have none.
-    ordinal: z.number().default(1),
-    identityKey: z.string().optional(),
-    /** Of a large commit: how many further records hold its writes. This one has none then. */
-    parts: z.number().optional(),
-    /** Of such a part: the dependencies of its writes, by what they add to those of the writes before. */
-    growths: z.array(growth).optional(),
-  });
-export type CommitRecord = z.infer<typeof commitRecord>;
 
 /**
  * Answered with `scanned`: keys after `after` that start with `prefix`, in order, at most `limit`,

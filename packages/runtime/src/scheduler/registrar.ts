@@ -3,7 +3,6 @@
  * registry, then answered. Changes of one name are applied in the order they came.
  */
 import {
-  type Capsule,
   describeDagProblem,
   EMPTY_CLOCK,
   type Failure,
@@ -13,13 +12,17 @@ import {
   NO_DEPENDENCIES,
   registerOf,
   validateDag,
-  valueOf,
 } from '@stormglass/core';
-import { dag as dagSchema, functionDefinition as functionSchema } from '../protocol/values/dag.ts';
-import type { MessageOf } from '../protocol/role-message.ts';
-import { SCHEDULER } from '../protocol/address.ts';
-import type { Keyspace } from '../protocol/to-storage.ts';
 import type { Ports } from '../ports/ports.ts';
+import { SCHEDULER } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { Keyspace } from '../protocol/to-storage.ts';
+import {
+  decodeDag,
+  decodeFunction,
+  encodeDag,
+  encodeFunction,
+} from '../storage/records/definitions.ts';
 import type { Registry } from './registry.ts';
 import type { StorageLink } from './storage-link.ts';
 
@@ -63,13 +66,13 @@ export class Registrar {
     this.#isBusy = true;
     this.#storage.scanAll('functions', (functions) => {
       for (const [, capsule] of functions) {
-        const parsed = functionSchema.safeParse(parseStored(capsule));
-        if (parsed.success) this.#registry.putFunction(parsed.data);
+        const definition = decodeFunction(capsule);
+        if (definition !== undefined) this.#registry.putFunction(definition);
       }
       this.#storage.scanAll('dags', (dags) => {
         for (const [, capsule] of dags) {
-          const parsed = dagSchema.safeParse(parseStored(capsule));
-          if (parsed.success) this.#registry.putDag(parsed.data);
+          const dag = decodeDag(capsule);
+          if (dag !== undefined) this.#registry.putDag(dag);
         }
         this.#isBusy = false;
         onLoaded();
@@ -163,7 +166,7 @@ export class Registrar {
     return {
       space: 'functions',
       name: given.name,
-      text: JSON.stringify(definition),
+      text: encodeFunction(definition),
       version,
       created: this.#registry.function(given.name) === undefined,
       apply: () => this.#registry.putFunction(definition),
@@ -209,10 +212,7 @@ export class Registrar {
     return {
       space: 'dags',
       name: given.name,
-      text: JSON.stringify({
-        ...dag,
-        layout: dag.layout === undefined ? undefined : [...dag.layout],
-      }),
+      text: encodeDag(dag),
       version,
       created: this.#registry.dag(given.name) === undefined,
       apply: () => this.#registry.putDag(dag),
@@ -234,13 +234,3 @@ export class Registrar {
     };
   }
 }
-
-/** The stored form of a DAG has its layout as pairs, because JSON has no maps. */
-const parseStored = (capsule: Capsule): unknown => {
-  const text = valueOf(capsule);
-  if (text === undefined) return undefined;
-  const stored: unknown = JSON.parse(text);
-  if (typeof stored !== 'object' || stored === null) return stored;
-  if (!('layout' in stored) || !Array.isArray(stored.layout)) return stored;
-  return { ...stored, layout: new Map(stored.layout) };
-};

@@ -8,19 +8,19 @@
  * A large commit always has a record, and takes each step part by part, so that others pass in between.
  */
 import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
-import { RecentSet } from '../messaging/recent-set.ts';
-import type { CommitRecord } from '../protocol/to-storage.ts';
-import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
-import type { MessageOf } from '../protocol/role-message.ts';
+import { IdempotencyQueue } from '../idempotency/idempotency-queue.ts';
+import type { IdempotencyStore } from '../idempotency/idempotency-store.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
-import type { Pieces } from '../turns/pieces.ts';
+import { RecentSet } from '../messaging/recent-set.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Address } from '../ports/transport.ts';
-import type { IdempotencyStore } from '../idempotency/idempotency-store.ts';
-import { Commit, kindRequestOf, type CommitPart } from './commit.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
+import type { Pieces } from '../turns/pieces.ts';
 import type { CommitRecords } from './commit-records.ts';
+import { Commit, type CommitPart, kindRequestOf } from './commit.ts';
 import { OwnerLink } from './owner-link.ts';
-import { IdempotencyQueue } from '../idempotency/idempotency-queue.ts';
+import type { CommitRecord } from './records/commit-record.ts';
 import type { KindRequest, Merge } from './storage-requests.ts';
 
 export interface CommitCoordinatorOptions {

@@ -3,13 +3,13 @@
  * between, and then a head that counts the parts. The head decides: parts without one are dropped.
  */
 import { commitIdOf, must } from '@stormglass/core';
-import type { CommitRecord } from '../protocol/to-storage.ts';
-import { partPacker, partUnpacker } from '../protocol/values/packed-writes.ts';
+import { partPacker, partUnpacker } from '../encoding/packed-writes.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store, StoreEntry } from '../ports/store.ts';
 import type { Commit } from './commit.ts';
 import type { Saved } from './group-commit.ts';
-import { RECORD_PART_PREFIX, RECORD_PREFIX } from './store-key.ts';
+import type { CommitRecord } from './records/commit-record.ts';
+import { RECORD_PART_PREFIX, RECORD_PREFIX } from './records/store-key.ts';
 
 export interface CommitRecordsOptions {
   readonly store: Store;

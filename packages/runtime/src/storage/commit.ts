@@ -1,11 +1,11 @@
 /**
  * One commit under way at its coordinator.
  */
-import { commitIdOf, type Key, type StorageId, versionOf, capsuleOfParts } from '@stormglass/core';
-import type { CommitRecord } from '../protocol/to-storage.ts';
-import type { IdempotentResult } from '../protocol/values/request-identity.ts';
+import { capsuleOfParts, commitIdOf, type Key, type StorageId, versionOf } from '@stormglass/core';
 import type { Address } from '../ports/transport.ts';
+import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { partsOfWrites, type Writes } from '../turns/write-parts.ts';
+import type { CommitRecord } from './records/commit-record.ts';
 import type { KindRequest, MergeRequest } from './storage-requests.ts';
 
 export interface CommitOptions {

@@ -6,8 +6,8 @@
 import { isDeleted } from '@stormglass/core';
 import type { Codec } from '../ports/codec.ts';
 import { ignoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
-import { DELETED_PREFIX, USER_PREFIX } from './store-key.ts';
-import type { StoredCapsule } from './stored-capsule.ts';
+import { DELETED_PREFIX, USER_PREFIX } from './records/store-key.ts';
+import type { StoredCapsule } from './records/stored-capsule.ts';
 
 /** Says that tombstones lie apart from values. Earlier versions left them in the same place. */
 const APART_KEY = '!deleted';

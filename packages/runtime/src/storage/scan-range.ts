@@ -8,9 +8,9 @@ import {
   isDeleted,
   type Key,
 } from '@stormglass/core';
-import type { MessageOf } from '../protocol/role-message.ts';
 import type { Store, StoreEntry, StoreRange } from '../ports/store.ts';
-import { parseStoreKey, storeKeyOf } from './store-key.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { parseStoreKey, storeKeyOf } from './records/store-key.ts';
 
 export interface ScannedRange {
   readonly entries: readonly [Key, Capsule][];

@@ -1,4 +1,3 @@
-// X1: when a dependency is forgotten, and when not.
 import {
   type Capsule,
   clockOf,
@@ -8,15 +7,17 @@ import {
   registerOf,
   type VectorClock,
 } from '@stormglass/core';
-import type { AnswerRecord } from '../protocol/values/request-identity.ts';
-import type { CommitRecord } from '../protocol/to-storage.ts';
 import { expect, test, vi } from 'vitest';
+import { ATTEMPT_TIMEOUT_MS_DEFAULT, SILENT_ATTEMPT_TIMEOUTS } from '../limits.ts';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';
-import { ATTEMPT_TIMEOUT_MS_DEFAULT, SILENT_ATTEMPT_TIMEOUTS } from '../limits.ts';
 import type { Store } from '../ports/store.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
+import type { CommitRecord } from './records/commit-record.ts';
+import type { IdempotencyRecord } from './records/idempotency-record.ts';
 import { StorageNode } from './storage-node.ts';
+
+// X1: when a dependency is forgotten, and when not.
 
 const PACE = { intervalMs: 1_000, leaseMs: 30_000 };
 /** How long storage counts on a cache that is silent. */
@@ -127,7 +128,7 @@ class TwoNodes extends RoleStage {
       store,
       codec: plainDataCodec((value) => value as Capsule),
       recordCodec: plainDataCodec((value) => value as CommitRecord),
-      answerCodec: plainDataCodec((value) => value as AnswerRecord),
+      answerCodec: plainDataCodec((value) => value as IdempotencyRecord),
       ring: { nodes: ['s1', 's2'], ownerOf: (_space, key) => (key === 'b' ? 's1' : 's2') },
       pace: PACE,
       onStoreFailure: (cause) => {

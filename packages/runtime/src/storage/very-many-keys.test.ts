@@ -1,14 +1,15 @@
-// What concerns very many keys is done in pieces: nobody else waits for it, and in the end it is done.
 import { type Capsule, EMPTY_CLOCK, registerOf, versionOf } from '@stormglass/core';
-import type { AnswerRecord } from '../protocol/values/request-identity.ts';
-import type { CommitRecord } from '../protocol/to-storage.ts';
 import { expect, test } from 'vitest';
+import { KEYS_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';
-import { KEYS_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
 import type { Store } from '../ports/store.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
+import type { CommitRecord } from './records/commit-record.ts';
+import type { IdempotencyRecord } from './records/idempotency-record.ts';
 import { StorageNode } from './storage-node.ts';
+
+// What concerns very many keys is done in pieces: nobody else waits for it, and in the end it is done.
 
 const KEYS = Array.from({ length: 2.5 * KEYS_PER_TURN_MAX }, (_, index) => `k${index}`);
 const written: Capsule = registerOf({
@@ -37,7 +38,7 @@ const nodeOn = (stage: RoleStage, store: Store): StorageNode =>
     store,
     codec: plainDataCodec((value) => value as Capsule),
     recordCodec: plainDataCodec((value) => value as CommitRecord),
-    answerCodec: plainDataCodec((value) => value as AnswerRecord),
+    answerCodec: plainDataCodec((value) => value as IdempotencyRecord),
     ring: { nodes: ['s1'], ownerOf: () => 's1' },
     onStoreFailure: (cause) => {
       throw cause;

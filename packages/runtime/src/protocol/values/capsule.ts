@@ -4,22 +4,7 @@
 import * as z from 'zod';
 import { nested } from '@stormglass/contract';
 import type { Capsule, Dependencies, RegisterWrite, VectorClock } from '@stormglass/core';
-
-export function isVectorClock(value: unknown): value is VectorClock {
-  if (!(value instanceof Map)) return false;
-  for (const [writer, count] of value) {
-    if (typeof writer !== 'string' || !Number.isFinite(count)) return false;
-  }
-  return true;
-}
-
-function isDependencies(value: unknown): value is Dependencies {
-  if (!(value instanceof Map)) return false;
-  for (const [key, clock] of value) {
-    if (typeof key !== 'string' || !isVectorClock(clock)) return false;
-  }
-  return true;
-}
+import { isDependencies, isPlainRegister, isVectorClock } from '../../encoding/capsule-guards.ts';
 
 /**
  * Looked through and not copied, as schemas of maps do: the writes of one session name each other,
@@ -36,39 +21,6 @@ const registerWrite: z.ZodType<RegisterWrite> = z.object({
   dependencies,
   value: z.string().nullable(),
 });
-
-function isRegisterWrite(written: unknown): written is RegisterWrite {
-  if (typeof written !== 'object' || written === null) return false;
-  const {
-    writer,
-    timestamp,
-    counter,
-    context,
-    dependencies: depends,
-    value,
-    ...more
-  }: Partial<Record<keyof RegisterWrite, unknown>> = written;
-  return (
-    typeof writer === 'string' &&
-    Number.isFinite(timestamp) &&
-    (counter === undefined || Number.isFinite(counter)) &&
-    isVectorClock(context) &&
-    isDependencies(depends) &&
-    (value === null || typeof value === 'string') &&
-    Object.keys(more).length === 0
-  );
-}
-
-/**
- * A register that was never deleted, as most values are, with nothing besides. By hand, because a session
- * may write ten thousand, and a schema takes ten times as long.
- */
-function isPlainRegister(value: unknown): value is Capsule {
-  if (typeof value !== 'object' || value === null) return false;
-  const { kind, writes, ...more }: { readonly kind?: unknown; readonly writes?: unknown } = value;
-  const isRegister = kind === 'register' && Array.isArray(writes) && Object.keys(more).length === 0;
-  return isRegister && writes.every(isRegisterWrite);
-}
 
 const metadata = { epoch: z.number(), clock: vectorClock, dependencies };
 const afterDelete = { tombstones: z.array(nested((): z.ZodType<Capsule> => capsule)).optional() };

@@ -1,19 +1,25 @@
-// Very many writes of one session cross a link without telling again and again what they share.
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
-import type { Capsule, Dependencies } from '@stormglass/core';
 import {
   applyMerge,
+  type Capsule,
+  type Dependencies,
   EMPTY_CLOCK,
   isMismatch,
   recordWrite,
   registerOf,
   startSession,
 } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import {
+  DependencyDeltaDecoder,
+  DependencyDeltaEncoder,
+} from '../../encoding/dependency-deltas.ts';
+import { packWrites } from '../../encoding/packed-writes.ts';
 import { packedMessage } from '../packed-message.ts';
 import { roleMessage, type RoleMessage } from '../role-message.ts';
-import { DependencyDeltaDecoder, DependencyDeltaEncoder } from './growing-dependencies.ts';
-import { keyedWrites, packWrites, writesByKey } from './packed-writes.ts';
+import { keyedWrites, writesByKey } from './packed-writes.ts';
+
+// Very many writes of one session cross a link without telling again and again what they share.
 
 const entriesOf = (depends: Dependencies) => [...depends].map(([key, clock]) => [key, [...clock]]);
 

@@ -28,9 +28,5 @@ export const invocationAnswer = z.object({
 export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 
 /** The answer that the request of this identity has got. */
-export const keptAnswer = z.object({ identity: requestIdentity, answer: invocationAnswer });
-export type IdempotentResult = z.infer<typeof keptAnswer>;
-
-/** As it lies on disk; milliseconds since 1970. */
-export const answerRecord = keptAnswer.extend({ keptAtMs: z.number() });
-export type AnswerRecord = z.infer<typeof answerRecord>;
+export const idempotentResult = z.object({ identity: requestIdentity, answer: invocationAnswer });
+export type IdempotentResult = z.infer<typeof idempotentResult>;

@@ -2,9 +2,14 @@
  * Schema of the session, held to its domain type.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
-import type { Session, ReadRequirement, SessionRead } from '@stormglass/core';
-import { dependencies, isVectorClock } from './capsule.ts';
+import {
+  consistencyLevels,
+  type ReadRequirement,
+  type Session,
+  type SessionRead,
+} from '@stormglass/core';
+import { isVectorClock } from '../../encoding/capsule-guards.ts';
+import { dependencies } from './capsule.ts';
 import { writesByKey } from './packed-writes.ts';
 
 const isTexts = (value: unknown): boolean =>

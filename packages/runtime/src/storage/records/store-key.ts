@@ -3,7 +3,6 @@
  * keys have prefixes of their own.
  */
 import { assert, type Key, must } from '@stormglass/core';
-import { type Keyspace, spaces } from '../protocol/to-storage.ts';
 
 /** Starts every commit record; no space begins with it. */
 export const RECORD_PREFIX = '!commit/';
@@ -20,21 +19,24 @@ export const ANSWER_PREFIX = '!answer/';
  */
 export const DELETED_PREFIX = '!deleted/';
 
-export const storeKeyOf = (space: Keyspace, key: Key): string => `${space}/${key}`;
+const keyspaces = ['user', 'functions', 'dags'] as const;
+type StoredKeyspace = (typeof keyspaces)[number];
+
+export const storeKeyOf = (space: StoredKeyspace, key: Key): string => `${space}/${key}`;
 
 /** Starts every key of a user. */
 export const USER_PREFIX = storeKeyOf('user', '');
 
 export const parseStoreKey = (
   storeKey: string,
-): { readonly space: Keyspace; readonly key: Key } => {
-  const cut = storeKey.indexOf('/');
-  assert(cut > 0, `Not a store key: ${storeKey}`);
+): { readonly space: StoredKeyspace; readonly key: Key } => {
+  const slash = storeKey.indexOf('/');
+  assert(slash > 0, `Not a store key: ${storeKey}`);
   const space = must(
-    spaces.find((candidate) => candidate === storeKey.slice(0, cut)),
+    keyspaces.find((candidate) => candidate === storeKey.slice(0, slash)),
     `Not a space: ${storeKey}`,
   );
-  return { space, key: storeKey.slice(cut + 1) };
+  return { space, key: storeKey.slice(slash + 1) };
 };
 
 /** Where the tombstone of a key lies; `undefined` where it lies in the place of the value. */

@@ -1,0 +1,54 @@
+/**
+ * Hand-written type guards for core's clocks and registers. Message and record schemas use them on hot
+ * paths, because a guard neither copies its input nor pays for a generic schema.
+ */
+import type { Capsule, Dependencies, RegisterWrite, VectorClock } from '@stormglass/core';
+
+export function isVectorClock(value: unknown): value is VectorClock {
+  if (!(value instanceof Map)) return false;
+  for (const [writer, count] of value) {
+    if (typeof writer !== 'string' || !Number.isFinite(count)) return false;
+  }
+  return true;
+}
+
+export function isDependencies(value: unknown): value is Dependencies {
+  if (!(value instanceof Map)) return false;
+  for (const [key, clock] of value) {
+    if (typeof key !== 'string' || !isVectorClock(clock)) return false;
+  }
+  return true;
+}
+
+function isRegisterWrite(written: unknown): written is RegisterWrite {
+  if (typeof written !== 'object' || written === null) return false;
+  const {
+    writer,
+    timestamp,
+    counter,
+    context,
+    dependencies: depends,
+    value,
+    ...more
+  }: Partial<Record<keyof RegisterWrite, unknown>> = written;
+  return (
+    typeof writer === 'string' &&
+    Number.isFinite(timestamp) &&
+    (counter === undefined || Number.isFinite(counter)) &&
+    isVectorClock(context) &&
+    isDependencies(depends) &&
+    (value === null || typeof value === 'string') &&
+    Object.keys(more).length === 0
+  );
+}
+
+/**
+ * A register that was never deleted, as most values are, with nothing besides. By hand, because a session
+ * may write ten thousand, and a schema takes ten times as long.
+ */
+export function isPlainRegister(value: unknown): value is Capsule {
+  if (typeof value !== 'object' || value === null) return false;
+  const { kind, writes, ...more }: { readonly kind?: unknown; readonly writes?: unknown } = value;
+  const isRegister = kind === 'register' && Array.isArray(writes) && Object.keys(more).length === 0;
+  return isRegister && writes.every(isRegisterWrite);
+}

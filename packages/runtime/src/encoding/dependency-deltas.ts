@@ -1,0 +1,88 @@
+/**
+ * Delta encoding for the dependencies of a list of writes. A session's writes depend on all its earlier
+ * writes, so full dependency maps would grow with the square of their number.
+ */
+import { type Dependencies, type Key, type VectorClock, writableMap } from '@stormglass/core';
+
+/** The dependencies of one write, relative to the map accumulated from the earlier deltas. */
+export interface DependencyDelta {
+  /** Discards the accumulated map: `added` is complete. */
+  readonly isWhole: boolean;
+  /** Accumulated keys on which this write does not depend. They stay for later deltas. */
+  readonly without: Key[];
+  /** New keys in order, and new clocks of accumulated keys. */
+  readonly added: Dependencies;
+}
+
+/** Of the same entries in the same order. */
+function isUnchanged(clock: VectorClock, previous: VectorClock): boolean {
+  if (clock === previous) return true;
+  if (clock.size !== previous.size) return false;
+  const known = previous.entries();
+  for (const [writer, count] of clock) {
+    const [knownWriter, knownCount] = known.next().value ?? [];
+    if (writer !== knownWriter || count !== knownCount) return false;
+  }
+  return true;
+}
+
+/** The same as the one before. */
+const NO_CHANGE: DependencyDelta = { isWhole: false, without: [], added: new Map() };
+
+/** At the sender. */
+export class DependencyDeltaEncoder {
+  #accumulated = new Map<Key, VectorClock>();
+  #last: Dependencies | undefined;
+
+  next(depends: Dependencies): DependencyDelta {
+    if (depends === this.#last) return NO_CHANGE;
+    this.#last = depends;
+    const change = this.#changeTo(depends);
+    if (change === undefined || change.without.length + change.added.size > depends.size) {
+      this.#accumulated = new Map(depends);
+      return { isWhole: true, without: [], added: depends };
+    }
+    for (const [key, clock] of change.added) this.#accumulated.set(key, clock);
+    return { isWhole: false, ...change };
+  }
+
+  /** `undefined` where the order is another one: who is told must have the keys in the same order. */
+  #changeTo(depends: Dependencies): Omit<DependencyDelta, 'isWhole'> | undefined {
+    const without: Key[] = [];
+    const added = new Map<Key, VectorClock>();
+    const entries = depends.entries();
+    let entry = entries.next();
+    for (const [key, known] of this.#accumulated) {
+      if (!entry.done && entry.value[0] === key) {
+        const clock = entry.value[1];
+        if (!isUnchanged(clock, known)) added.set(key, clock);
+        entry = entries.next();
+      } else if (depends.has(key)) return undefined;
+      else without.push(key);
+    }
+    for (; !entry.done; entry = entries.next()) added.set(entry.value[0], entry.value[1]);
+    return { without, added };
+  }
+}
+
+/** At the receiver: what was told, in the same order, becomes what it was. */
+export class DependencyDeltaDecoder {
+  #accumulated = new Map<Key, VectorClock>();
+  #last: Dependencies = this.#accumulated;
+
+  /** What is the same is the same object. */
+  next({ isWhole, without, added }: DependencyDelta): Dependencies {
+    if (!isWhole && without.length === 0 && added.size === 0) return this.#last;
+    this.#last = this.#next({ isWhole, without, added });
+    return this.#last;
+  }
+
+  #next({ isWhole, without, added }: DependencyDelta): Dependencies {
+    this.#accumulated = isWhole ? new Map() : writableMap(this.#accumulated, false);
+    for (const [key, clock] of added) this.#accumulated.set(key, clock);
+    if (without.length === 0) return this.#accumulated;
+    const depends = new Map(this.#accumulated);
+    for (const key of without) depends.delete(key);
+    return depends;
+  }
+}

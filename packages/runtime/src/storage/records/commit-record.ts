@@ -1,0 +1,35 @@
+/**
+ * The write-ahead record of a commit: durable before the first merge, removed after the last.
+ */
+import * as z from 'zod';
+import { hasAllDeltas, unpack } from '../../encoding/packed-writes.ts';
+import { storedDependencies } from './fields.ts';
+import { capsuleRecord } from './stored-capsule.ts';
+
+const writes = z.array(z.tuple([z.string(), capsuleRecord]));
+const deltas = z.array(
+  z.object({
+    isWhole: z.boolean(),
+    without: z.array(z.string()),
+    added: storedDependencies,
+  }),
+);
+const packedWrites = z
+  .object({ writes, growths: deltas })
+  .refine(hasAllDeltas)
+  .transform((packed) => unpack(packed));
+
+export const commitRecord = z.object({
+  invocation: z.string(),
+  attempt: z.number(),
+  /** Counts the commits of the invocation. The oldest records lack it. */
+  ordinal: z.number().default(1),
+  writes: z.union([writes, packedWrites]),
+  /** The key of the idempotency record that became durable in the same batch. */
+  identityKey: z.string().optional(),
+  /** In the head of a large commit, whose `writes` are empty: the number of part records. */
+  parts: z.number().optional(),
+  /** In a part record: the dependencies of its writes, as deltas that continue from the previous part. */
+  growths: deltas.optional(),
+});
+export type CommitRecord = z.infer<typeof commitRecord>;

@@ -1,0 +1,60 @@
+/**
+ * The records of registered functions and DAGs. The registry stores each as JSON text in a register, in the
+ * keyspaces `functions` and `dags`.
+ */
+import * as z from 'zod';
+import { type Capsule, type Dag, type FunctionDefinition, valueOf } from '@stormglass/core';
+import { type FieldsOf, storedLevel } from './fields.ts';
+
+const saved = { id: z.string().optional(), savedAtMs: z.number().optional() };
+const dagNode = z.object({ id: z.string(), function: z.string() });
+const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
+
+export const storedDag: z.ZodType<Dag> = z.object({
+  ...saved,
+  name: z.string(),
+  version: z.number(),
+  nodes: z.array(dagNode),
+  edges: z.array(dagEdge),
+  functionIds: z.array(z.string()).optional(),
+  consistency: storedLevel.optional(),
+  timeoutMs: z.number().optional(),
+  layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
+} satisfies FieldsOf<Dag>);
+
+export const storedFunction: z.ZodType<FunctionDefinition> = z.object({
+  ...saved,
+  name: z.string(),
+  version: z.number(),
+  language: z.enum(['javascript', 'typescript']),
+  source: z.string(),
+  javascript: z.string(),
+  parameters: z.array(z.object({ name: z.string(), required: z.boolean() })),
+  cloudPosition: z.number().optional(),
+  timeoutMs: z.number(),
+  memoryMb: z.number(),
+} satisfies FieldsOf<FunctionDefinition>);
+
+/** JSON has no maps, so a DAG's layout is stored as pairs. */
+export const encodeDag = (dag: Dag): string =>
+  JSON.stringify({ ...dag, layout: dag.layout && [...dag.layout] });
+
+export const encodeFunction = (definition: FunctionDefinition): string =>
+  JSON.stringify(definition);
+
+/** `undefined` if the register is deleted or holds something else. */
+export const decodeDag = (capsule: Capsule): Dag | undefined =>
+  storedDag.safeParse(parseStored(capsule)).data;
+
+/** `undefined` if the register is deleted or holds something else. */
+export const decodeFunction = (capsule: Capsule): FunctionDefinition | undefined =>
+  storedFunction.safeParse(parseStored(capsule)).data;
+
+const parseStored = (capsule: Capsule): unknown => {
+  const text = valueOf(capsule);
+  if (text === undefined) return undefined;
+  const stored: unknown = JSON.parse(text);
+  if (typeof stored !== 'object' || stored === null) return stored;
+  if (!('layout' in stored) || !Array.isArray(stored.layout)) return stored;
+  return { ...stored, layout: new Map(stored.layout) };
+};

@@ -1,0 +1,55 @@
+/**
+ * The record of a request with an idempotency key and its answer. A retry is answered from this record.
+ */
+import * as z from 'zod';
+import { type Failure, isProblemType, type ProblemType, type ThrownError } from '@stormglass/core';
+import { type FieldsOf, storedLevel } from './fields.ts';
+
+const innerError = z.custom<ThrownError>((value): boolean => thrownError.safeParse(value).success);
+
+const thrownError: z.ZodType<ThrownError> = z.object({
+  name: z.string(),
+  message: z.string(),
+  stack: z.string(),
+  line: z.number().optional(),
+  column: z.number().optional(),
+  code: z.string().optional(),
+  cause: innerError.optional(),
+  errors: z.array(innerError).optional(),
+} satisfies FieldsOf<ThrownError>);
+
+const failure: z.ZodType<Failure> = z.object({
+  type: z.custom<ProblemType>(isProblemType),
+  detail: z.string(),
+  node: z.string().optional(),
+  dag: z.string().optional(),
+  function: z.string().optional(),
+  parameter: z.string().optional(),
+  key: z.string().optional(),
+  differs: z.array(z.string()).optional(),
+  cycle: z.array(z.string()).optional(),
+  line: z.number().optional(),
+  column: z.number().optional(),
+  error: thrownError.optional(),
+} satisfies FieldsOf<Failure>);
+
+export const storedIdentity = z.object({ key: z.string(), digests: z.map(z.string(), z.string()) });
+
+export const storedAnswer = z.object({
+  invocation: z.string(),
+  consistency: storedLevel,
+  attempts: z.number(),
+  durationUs: z.number(),
+  results: z.map(z.string(), z.string().optional()),
+  sessionToken: z.string(),
+  failure: failure.optional(),
+  workers: z.array(z.string()).readonly().optional(),
+});
+
+export const idempotencyRecord = z.object({
+  identity: storedIdentity,
+  answer: storedAnswer,
+  /** When the record was written, in milliseconds since 1970. */
+  keptAtMs: z.number(),
+});
+export type IdempotencyRecord = z.infer<typeof idempotencyRecord>;

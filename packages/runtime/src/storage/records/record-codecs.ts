@@ -1,0 +1,34 @@
+/**
+ * Connects the record schemas to a byte encoding.
+ */
+import { valueOf } from '@stormglass/core';
+import { packWrites } from '../../encoding/packed-writes.ts';
+import type { Codec } from '../../ports/codec.ts';
+import { commitRecord, type CommitRecord } from './commit-record.ts';
+import { idempotencyRecord } from './idempotency-record.ts';
+import { ANSWER_PREFIX, RECORD_PART_PREFIX, RECORD_PREFIX } from './store-key.ts';
+import { parseStoredCapsule } from './stored-capsule.ts';
+
+/** Makes a codec from a parser that throws on anything but a `T`. */
+export type CodecFactory = <T>(parse: (value: unknown) => T) => Codec<T>;
+
+/** Of a record with very many writes, what they share is stored once. */
+export const commitCodecOf = (plain: Codec<unknown>): Codec<CommitRecord> => ({
+  encode: (record) =>
+    plain.encode({ ...record, writes: packWrites(record.writes) ?? record.writes }),
+  decode: (bytes) => commitRecord.parse(plain.decode(bytes)),
+});
+
+/** Makes what throws on a record that a storage node cannot read. */
+export function recordCheckOf(codecOf: CodecFactory): (key: string, bytes: Uint8Array) => void {
+  const { decode } = codecOf((value) => value);
+  return (key, bytes) => {
+    if (key.startsWith(ANSWER_PREFIX)) idempotencyRecord.parse(decode(bytes));
+    else if (key.startsWith(RECORD_PREFIX) || key.startsWith(RECORD_PART_PREFIX))
+      commitRecord.parse(decode(bytes));
+    else if (key.includes('/')) {
+      const capsule = parseStoredCapsule(decode(bytes));
+      if (capsule.kind === 'register') JSON.parse(valueOf(capsule) ?? 'null');
+    }
+  };
+}

@@ -1,0 +1,23 @@
+/**
+ * How data on disk is versioned.
+ *
+ * `STORAGE_VERSION` numbers the format of a data folder. The number itself is not stored, and nothing is
+ * migrated in bulk: records carry their field names, a version only adds optional fields or new kinds of
+ * record, and so the schemas in this folder read records of all supported versions side by side.
+ *
+ * The format byte of a value (`storedCodec` in `@stormglass/node`) is not this version. It names the encoding,
+ * MessagePack with field names, and is 1 in all versions so far. A change that older code would misread must
+ * change that byte too, because older code refuses a byte that it does not know.
+ *
+ * To change a schema: raise the version, add a line below and a fingerprint in `storage-version.test.ts`,
+ * and record a data folder for `e2e/contract/recorded-data`.
+ *
+ * 1: capsules, commit records, idempotency records, definitions, accepted invocations.
+ * 2: commit records in parts.
+ * 3: the history; ids, archived versions and former names of definitions.
+ * 4: checksums on records; marks that tie the stores of a folder together.
+ */
+export const STORAGE_VERSION = 4;
+
+/** The oldest version whose data folders still open whole. */
+export const STORAGE_VERSION_MIN = 1;

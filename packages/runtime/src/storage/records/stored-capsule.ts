@@ -1,0 +1,55 @@
+/**
+ * The record of a key's value.
+ */
+import * as z from 'zod';
+import type { Capsule, RegisterWrite } from '@stormglass/core';
+import { isPlainRegister } from '../../encoding/capsule-guards.ts';
+import { type FieldsOf, storedClock, storedDependencies } from './fields.ts';
+
+const registerWrite = z.object({
+  writer: z.string(),
+  timestamp: z.number(),
+  counter: z.number().optional(),
+  context: storedClock,
+  dependencies: storedDependencies,
+  value: z.string().nullable(),
+} satisfies FieldsOf<RegisterWrite>);
+
+const tombstones = z
+  .array(z.custom<Capsule>((value): boolean => capsuleRecord.safeParse(value).success))
+  .optional();
+const metadata = {
+  epoch: z.number(),
+  clock: storedClock,
+  dependencies: storedDependencies,
+  tombstones,
+};
+const counterShare = z.object({ up: z.number(), down: z.number() });
+const mapField = z.object({ timestamp: z.number(), writer: z.string(), value: z.string() });
+
+export const capsuleRecord: z.ZodType<Capsule> = z.union([
+  z.custom<Capsule>(isPlainRegister).transform((plain) => ({ ...plain })),
+  z.discriminatedUnion('kind', [
+    z.object({ kind: z.literal('register'), writes: z.array(registerWrite), tombstones }),
+    z.object({ kind: z.literal('counter'), ...metadata, shares: z.map(z.string(), counterShare) }),
+    z.object({ kind: z.literal('set'), ...metadata, elements: z.set(z.string()) }),
+    z.object({ kind: z.literal('map'), ...metadata, fields: z.map(z.string(), mapField) }),
+    z.object({ kind: z.literal('max'), ...metadata, max: z.number().optional() }),
+  ]),
+]);
+
+/**
+ * A capsule with the number of the cluster start in which it was written. A value from an earlier start, or
+ * without `start`, is compacted when it is read.
+ */
+export type StoredCapsule = Capsule & { readonly start?: number | undefined };
+
+/** Throws if the value is not a capsule. */
+export function parseStoredCapsule(value: unknown): StoredCapsule {
+  const parsed = capsuleRecord.parse(value);
+  const hasStart = typeof value === 'object' && value !== null && 'start' in value;
+  return hasStart && typeof value.start === 'number' ? { ...parsed, start: value.start } : parsed;
+}
+
+export const storedCapsuleOf = (written: Capsule, start: number | undefined): StoredCapsule =>
+  start === undefined ? written : { ...written, start };
