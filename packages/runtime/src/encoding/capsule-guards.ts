@@ -43,8 +43,8 @@ function isRegisterWrite(written: unknown): written is RegisterWrite {
 }
 
 /**
- * A register that was never deleted, as most values are, with nothing besides. By hand, because a session
- * may write ten thousand, and a schema takes ten times as long.
+ * The common case: a register without tombstones or extra fields. A session may write ten thousand, and a
+ * schema takes ten times as long.
  */
 export function isPlainRegister(value: unknown): value is Capsule {
   if (typeof value !== 'object' || value === null) return false;

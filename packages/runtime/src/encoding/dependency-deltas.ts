@@ -14,7 +14,7 @@ export interface DependencyDelta {
   readonly added: Dependencies;
 }
 
-/** Of the same entries in the same order. */
+/** Whether both clocks have the same entries in the same order. */
 function isUnchanged(clock: VectorClock, previous: VectorClock): boolean {
   if (clock === previous) return true;
   if (clock.size !== previous.size) return false;
@@ -26,10 +26,10 @@ function isUnchanged(clock: VectorClock, previous: VectorClock): boolean {
   return true;
 }
 
-/** The same as the one before. */
+/** The dependencies are those of the previous write. */
 const NO_CHANGE: DependencyDelta = { isWhole: false, without: [], added: new Map() };
 
-/** At the sender. */
+/** Encodes each dependency map as a delta to the earlier ones. */
 export class DependencyDeltaEncoder {
   #accumulated = new Map<Key, VectorClock>();
   #last: Dependencies | undefined;
@@ -46,7 +46,7 @@ export class DependencyDeltaEncoder {
     return { isWhole: false, ...change };
   }
 
-  /** `undefined` where the order is another one: who is told must have the keys in the same order. */
+  /** `undefined` if the keys are in another order, which a delta cannot express. */
   #changeTo(depends: Dependencies): Omit<DependencyDelta, 'isWhole'> | undefined {
     const without: Key[] = [];
     const added = new Map<Key, VectorClock>();
@@ -65,12 +65,12 @@ export class DependencyDeltaEncoder {
   }
 }
 
-/** At the receiver: what was told, in the same order, becomes what it was. */
+/** Decodes the deltas, in order, into full dependency maps. */
 export class DependencyDeltaDecoder {
   #accumulated = new Map<Key, VectorClock>();
   #last: Dependencies = this.#accumulated;
 
-  /** What is the same is the same object. */
+  /** An empty delta returns the previous object, so that writes keep sharing their dependencies. */
   next({ isWhole, without, added }: DependencyDelta): Dependencies {
     if (!isWhole && without.length === 0 && added.size === 0) return this.#last;
     this.#last = this.#next({ isWhole, without, added });

@@ -26,10 +26,10 @@ export interface PackedWrites {
 export const hasAllDeltas = ({ writes, growths }: PackedWrites): boolean =>
   dependenciesIn(writes).length === growths.length;
 
-/** Entries of dependencies, all writes together; fewer cross as they are. */
+/** Writes with fewer dependency entries in total are not packed. */
 const ENTRIES_MIN = 256;
 
-/** `undefined` where there is too little to gain. */
+/** `undefined` if packing would save too little. */
 export function packWrites(writes: Iterable<readonly [Key, Capsule]>): PackedWrites | undefined {
   const all = [...writes];
   if (all.length < 2) return undefined;
@@ -38,13 +38,13 @@ export function packWrites(writes: Iterable<readonly [Key, Capsule]>): PackedWri
   return pack(all, new DependencyDeltaEncoder());
 }
 
-/** Packs the parts of one list of writes, in their order: what they share is told once. */
+/** Packs successive parts of one list of writes. Dependencies shared between parts are encoded once. */
 export function partPacker(): (writes: readonly (readonly [Key, Capsule])[]) => PackedWrites {
   const encoder = new DependencyDeltaEncoder();
   return (writes) => pack(writes, encoder);
 }
 
-/** Unpacks what one {@link partPacker} has made, in the same order. */
+/** Unpacks the output of one {@link partPacker}, in the same order. */
 export function partUnpacker(): (part: PackedWrites) => [Key, Capsule][] {
   const decoder = new DependencyDeltaDecoder();
   return (part) => unpack(part, decoder);
@@ -65,7 +65,7 @@ function pack(
   return { writes: bare, growths };
 }
 
-/** What {@link packWrites} made, where the schemas are not asked. */
+/** Recognises the output of {@link packWrites} without validating it. */
 export const isPacked = (writes: object): writes is PackedWrites => 'growths' in writes;
 
 export function unpack(

@@ -197,7 +197,7 @@ export class KeyWriter {
         ordinal: 1,
         writes: sent === undefined ? [] : [[key, sent]],
         ...conditionsOf(write),
-        kept: { identity, answer },
+        idempotentResult: { identity, answer },
         trace: true,
       });
     };

@@ -1,5 +1,5 @@
 /**
- * How what storage nodes keep lies on the disks of one simulation.
+ * Codecs for the records on simulated disks.
  */
 import type { Codec } from '../ports/codec.ts';
 import { commitRecord, type CommitRecord } from '../storage/records/commit-record.ts';
@@ -8,8 +8,8 @@ import {
   type IdempotencyRecord,
 } from '../storage/records/idempotency-record.ts';
 import { parseStoredCapsule, type StoredCapsule } from '../storage/records/stored-capsule.ts';
-import { keptDataCodec } from './kept-data-codec.ts';
 import { plainDataCodec } from './plain-data-codec.ts';
+import { referenceCodec } from './reference-codec.ts';
 
 export interface DiskCodecs {
   readonly value: Codec<StoredCapsule>;
@@ -17,7 +17,7 @@ export interface DiskCodecs {
   readonly answer: Codec<IdempotencyRecord>;
 }
 
-/** As text that is parsed with its schema, or not as bytes at all. */
+/** Strict codecs serialise to text and parse with the record schemas. The others only store references. */
 export const diskCodecs = (isStrict: boolean): DiskCodecs =>
   isStrict
     ? {
@@ -25,4 +25,4 @@ export const diskCodecs = (isStrict: boolean): DiskCodecs =>
         record: plainDataCodec((data) => commitRecord.parse(data)),
         answer: plainDataCodec((data) => idempotencyRecord.parse(data)),
       }
-    : { value: keptDataCodec(), record: keptDataCodec(), answer: keptDataCodec() };
+    : { value: referenceCodec(), record: referenceCodec(), answer: referenceCodec() };

@@ -1,12 +1,12 @@
 /**
- * A Codec without any package behind it: canonical text, two bytes a character. For the simulated
- * disk, where equal values have to give equal bytes in every host and size does not matter.
+ * A dependency-free codec: canonical text, two bytes per character. For simulated disks, where equal values
+ * must give equal bytes on every host and size does not matter.
  */
 import { assert } from '@stormglass/core';
 import type { Codec } from '../ports/codec.ts';
 import { canonicalText } from './plain-data.ts';
 
-/** `parse` tells what was stored from what was not; it throws on anything else. */
+/** `parse` validates decoded data and throws on anything but a `T`. */
 export function plainDataCodec<T>(parse: (data: unknown) => T): Codec<T> {
   return {
     encode: (value) => bytesOfText(canonicalText(value)),

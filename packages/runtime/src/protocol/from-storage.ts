@@ -1,5 +1,5 @@
 /**
- * What storage nodes answer. `request` is the asker's number.
+ * Replies of storage nodes. `request` repeats the number of the request.
  */
 import * as z from 'zod';
 import { capsuleOrAbsent, dependencies, vectorClock } from './values/capsule.ts';
@@ -8,18 +8,18 @@ import { invocationAnswer, idempotentResult } from './values/request-identity.ts
 import { keyedCapsule } from './values/packed-writes.ts';
 import { space } from './to-storage.ts';
 
-const got = z.object({
+const getResult = z.object({
   type: z.literal('storage.get-result'),
   request: z.number(),
   from: z.string(),
   space,
   key: z.string(),
   found: capsuleOrAbsent,
-  /** Of the asking cache, where it subscribed. */
+  /** The id of the cache's registration, if the request subscribed. */
   registration: z.number().optional(),
-  /** For the `cache.read` event. */
+  /** The request's position in the node's order of arrival, for the `cache.read` event. */
   arrival: z.number().optional(),
-  /** The value cannot be served; `found` says nothing then. */
+  /** The value cannot be served; `found` is then meaningless. */
   failure: failure.optional(),
 });
 
@@ -29,42 +29,51 @@ const cacheRegistered = z.object({
   from: z.string(),
   registration: z.number(),
   round: z.number(),
-  /** False: the registration that was named is over, nothing was renewed; announce every key again. */
+  /** False: the registration has expired or is unknown, and the cache must announce every key again. */
   isRenewed: z.boolean(),
-  /** Where storage is newer than what the cache has told: a push was missed (T16). */
+  /** Values newer than the cache's reported versions, because a push was missed (T16). */
   newer: z.array(keyedCapsule),
-  /** What every place where a key could be read covers now, for keys of this cache where it grew. */
+  /** Stable clocks of the queried keys, and of the cache's keys whose stable clock has advanced. */
   stable: dependencies,
 });
 
-/** Durable, or refused as a whole. */
-const stored = z.object({
+/** All writes are durable or, with `failure`, none was applied. */
+const writeResult = z.object({
   type: z.literal('storage.write-result'),
   request: z.number(),
   from: z.string(),
   /** The versions after the join, in the order of the request. */
   versions: z.array(z.tuple([z.string(), vectorClock])),
   failure: failure.optional(),
-  /** Of a commit that was not made: another invocation has answered the same request. */
+  /** Another invocation's answer for the same idempotency key. The commit was not applied. */
   earlier: invocationAnswer.optional(),
 });
 
-const recalled = z.object({
+const recallResult = z.object({
   type: z.literal('storage.recall-result'),
   request: z.number(),
   from: z.string(),
   found: idempotentResult.optional(),
-  /** There was an answer, and it cannot be read. */
+  /** The idempotency record exists but is damaged. */
   failure: failure.optional(),
 });
 
-const scanned = z.object({
+const scanResult = z.object({
   type: z.literal('storage.scan-result'),
   request: z.number(),
   from: z.string(),
   entries: z.array(keyedCapsule),
-  /** False when `limit` cut the answer. */
+  /** False if `limit` truncated the result. */
   complete: z.boolean(),
 });
 
-export const fromStorage = [got, cacheRegistered, stored, recalled, scanned] as const;
+export const fromStorage = [
+  getResult,
+  cacheRegistered,
+  writeResult,
+  recallResult,
+  scanResult,
+] as const;
+
+/** The replies to a get, a write and a scan. */
+export type StorageReply = z.infer<typeof getResult | typeof writeResult | typeof scanResult>;

@@ -1,11 +1,10 @@
 /**
- * A message to a role as it crosses a link: with its writes packed where that saves something. Its
- * schema unpacks them.
+ * Packs the writes of a role message for a link, if that saves space. The message's schema unpacks them.
  */
 import { isPacked, packWrites, unpack } from '../encoding/packed-writes.ts';
 import type { RoleMessage } from './role-message.ts';
 
-/** The message itself where nothing is packed. */
+/** Returns the same object if nothing is worth packing. */
 export function packedMessage(message: RoleMessage): object {
   let packed: object = message;
   if ('session' in message) {
@@ -23,10 +22,7 @@ export function packedMessage(message: RoleMessage): object {
   return packed;
 }
 
-/**
- * The message as it was before {@link packedMessage}, unchecked: for what comes from a process that is
- * trusted anyway. Everybody else's goes through the schema.
- */
+/** Reverses {@link packedMessage} without validation. Only for messages from a trusted process. */
 export function unpackedMessage(packed: RoleMessage): RoleMessage {
   let message = packed;
   if ('session' in message && isPacked(message.session.writes)) {

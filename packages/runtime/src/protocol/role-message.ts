@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { fromStorage } from './from-storage.ts';
 import { toCache } from './to-cache.ts';
-import { toClient } from './to-gateway.ts';
+import { toGateway } from './to-gateway.ts';
 import { toExecutor } from './to-executor.ts';
 import { toScheduler } from './to-scheduler.ts';
 import { toStorage } from './to-storage.ts';
@@ -16,7 +16,7 @@ export const roleMessage = z.discriminatedUnion('type', [
   ...toCache,
   ...toExecutor,
   ...toScheduler,
-  ...toClient,
+  ...toGateway,
 ]);
 export type RoleMessage = z.infer<typeof roleMessage>;
 export type MessageOf<Type extends RoleMessage['type']> = Extract<RoleMessage, { type: Type }>;

@@ -1,5 +1,5 @@
 /**
- * What caches are told, besides what storage answers.
+ * Messages to caches. Replies from storage are in `from-storage.ts`.
  */
 import * as z from 'zod';
 import type { MergeOperand } from '@stormglass/core';
@@ -21,8 +21,8 @@ export const writeOperation = z.discriminatedUnion('type', [
 ]);
 export type WriteOperation = z.infer<typeof writeOperation>;
 
-/** Who asks, and for whom. `trace: false` suppresses events. */
-const asker = {
+/** Identifies the requesting call. `trace: false` suppresses events. */
+const requester = {
   request: z.number(),
   /** Address of the executor. */
   from: z.string(),
@@ -34,18 +34,18 @@ const asker = {
   isOnlyCall: z.boolean().optional(),
 };
 
-/** Answered with `cache.got`, at once when every key is here. */
+/** Answered with `cache.get-result`, synchronously if the cache can serve every key. */
 const cacheGet = z.object({
   type: z.literal('cache.get'),
-  ...asker,
+  ...requester,
   keys: z.array(z.string()),
-  /** For the `cache.read` events. */
+  /** Groups the `cache.read` events of keys that were requested together. */
   together: z.number().optional(),
 });
 
 /**
- * Before an attempt begins: pin one version of each key that earlier attempts read in versions that
- * did not go together. Answered with `cache.got`, whose session the attempt starts with.
+ * Pins one version of each key on which earlier attempts conflicted. Answered with `cache.get-result`,
+ * whose session the next attempt starts with.
  */
 const cachePin = z.object({
   type: z.literal('cache.pin'),
@@ -57,10 +57,10 @@ const cachePin = z.object({
   trace: z.boolean(),
 });
 
-/** Answered with `cache.wrote`. The write is visible to the session only, until the invocation commits. */
+/** Answered with `cache.write-result`. The write stays in the session until the invocation commits. */
 const cacheWriteRequest = z.object({
   type: z.literal('cache.write'),
-  ...asker,
+  ...requester,
   key: z.string(),
   write: writeOperation,
 });
@@ -87,10 +87,7 @@ const cacheReturned = z.object({
   session,
 });
 
-/**
- * What of this session still matters, now that it has read all that it will? Answered with `cache.wrote`.
- * The cache knows which of the versions every place covers.
- */
+/** Trims stable versions from a session that has finished reading. Answered with `cache.write-result`. */
 const cacheEnd = z.object({
   type: z.literal('cache.end'),
   request: z.number(),
@@ -98,7 +95,7 @@ const cacheEnd = z.object({
   session,
 });
 
-/** One cache asks another for what it holds for an attempt; answered with `cache.fetched`. */
+/** Requests the version that another cache holds for an attempt. Answered with `cache.fetched`. */
 const cacheFetch = z.object({
   type: z.literal('cache.fetch'),
   request: z.number(),
@@ -113,7 +110,7 @@ const cacheFetched = z.object({
   request: z.number(),
   from: z.string(),
   key: z.string(),
-  /** `undefined`: nothing is held for this attempt. Its dependencies are transitive (2.7). */
+  /** `undefined` if the cache holds nothing for the attempt. The dependencies are transitively closed. */
   found: capsuleOrAbsent.optional(),
 });
 
@@ -125,19 +122,19 @@ const cacheUpdateMessage = z.object({
   capsule,
 });
 
-/** As many of these, of keys that became durable together: they are looked at together. */
+/** A push of several keys that became durable together. The cache considers them as a group. */
 const cacheUpdates = z.object({
   type: z.literal('cache.updates'),
   from: z.string(),
   writes: keyedWrites,
 });
 
-/** Writes of an attempt are durable, or it ended without any: take them over. */
+/** Hands the cache an attempt's durable writes, or reports that the attempt ended without any. */
 const cacheFinish = z.object({
   type: z.literal('cache.finish'),
   invocation: z.string(),
   attempt: z.number(),
-  /** True when the attempt is over: release its pins and its writer lane. False after a flush. */
+  /** The attempt is over: release its pins and writer slots. False after a flush. */
   final: z.boolean(),
   committed: keyedWrites,
   /** More than `committed` may be durable: the writers of this attempt are not used again. */
@@ -145,7 +142,7 @@ const cacheFinish = z.object({
   trace: z.boolean(),
 });
 
-/** Answers `scheduler.attempts`: these run on, keep what is kept for them. */
+/** Answers `scheduler.attempts`: these attempts still run, so their pins and writers must stay. */
 const cacheRenew = z.object({
   type: z.literal('cache.renew'),
   attempts: z.array(z.object({ invocation: z.string(), attempt: z.number() })),

@@ -1,5 +1,5 @@
 /**
- * What executors are told.
+ * Messages to executors.
  */
 import * as z from 'zod';
 import { capsuleOrAbsent } from './values/capsule.ts';
@@ -17,35 +17,35 @@ export const argumentMap = z.map(z.string(), z.map(z.string(), argument));
 export type ArgumentMap = z.infer<typeof argumentMap>;
 
 /**
- * One attempt, sent once to every executor that takes part: the whole schedule, so functions
- * trigger each other without asking anybody. Source nodes placed on the addressee start at once.
+ * Starts an attempt on each participating executor. It has the whole schedule, so nodes trigger each other
+ * directly. Source nodes placed on the recipient start at once.
  */
 const executorStart = z.object({
   type: z.literal('executor.start'),
-  /** Goes into session tokens. Without it the scheduler makes all of them. */
+  /** The cluster start, for session tokens. If absent, the scheduler makes the token. */
   clusterStart: z.number().optional(),
   dag: z.string(),
   nodes: z.array(dagNode),
   edges: z.array(dagEdge),
   schedule,
   arguments: argumentMap,
-  /** Nodes whose functions are not given `cloud`: they read what their arguments name. */
+  /** Nodes whose functions take no `cloud` parameter, and so read only the keys in their arguments. */
   withoutCloud: z.array(z.string()),
   /** Definitions that this executor has not been sent before, in the version to run. */
   definitions: z.array(functionDefinition),
   /** Function → version, for every node placed on the addressee. */
   versions: z.map(z.string(), z.number()),
   session,
-  /** Of the session that is continued; `session` is then a fresh one. */
+  /** The token of the session to continue; `session` is then empty. */
   sessionToken: z.string().optional(),
   /** Milliseconds that the attempt has left. */
   timeoutMs: z.number(),
   /**
-   * A function may compute for so long at a time; then it is cut off, and the attempt runs again on a
-   * worker of its own. Absent: as long as its own time-out lets it.
+   * The time slice. A function that computes for longer without yielding is cut off, and the attempt
+   * restarts on a dedicated worker. If absent, only the function's time-out applies.
    */
   sliceMs: z.number().optional(),
-  /** Nobody knows yet how long its functions take: where calls wait for each other, it is last. */
+  /** One of the functions has never succeeded, so its duration is unknown. Such calls queue last. */
   isUntried: z.boolean().optional(),
   /** The key that the only sink's value is also written to. */
   store: z.string().optional(),
@@ -75,8 +75,8 @@ const executorCancel = z.object({
 });
 
 /**
- * A worker that ran these nodes of the attempt is lost. Who waits for something that they have not
- * handed on sends `scheduler.restart`; to everybody else nothing has happened.
+ * The worker that ran these nodes is lost. An executor that still awaits one of their results sends
+ * `scheduler.restart`; the others continue.
  */
 const executorLost = z.object({
   type: z.literal('executor.lost'),
@@ -87,18 +87,18 @@ const executorLost = z.object({
 });
 
 /** The cache's answer to `cache.get` and `cache.pin`, in the order of the keys. */
-const cacheGot = z.object({
+const cacheGetResult = z.object({
   type: z.literal('cache.get-result'),
   request: z.number(),
   found: z.array(capsuleOrAbsent),
   session,
-  /** Instead of values: the attempt has to start anew, or the key cannot be reached. */
+  /** `failure` or `restart` replaces the values: a key cannot be read, or the attempt must restart. */
   failure: failure.optional(),
   restart: restartReason.optional(),
 });
 
 /** The cache's answer to `cache.write` and `cache.end`. */
-const cacheWrote = z.object({
+const cacheWriteResult = z.object({
   type: z.literal('cache.write-result'),
   request: z.number(),
   session,
@@ -106,8 +106,8 @@ const cacheWrote = z.object({
 });
 
 /**
- * A direct message for a running function. May come more than once, and before earlier ones.
- * Answered with `executor.receipt` when it and those before it are there.
+ * A direct message for a running function; may be duplicated or reordered. Answered with `executor.receipt`
+ * once the message and its predecessors have arrived.
  */
 export const executorDeliver = z.object({
   type: z.literal('executor.deliver'),
@@ -121,17 +121,17 @@ export const executorDeliver = z.object({
   recipient: z.string(),
   /** Counts the messages of this sender to this recipient, from 1. */
   sequence: z.number(),
-  /** The sender waits for an answer to this one, and to those before it, no longer. */
+  /** The sender no longer awaits receipts up to and including this sequence number. */
   settled: z.number(),
   message: z.string(),
-  /** The storage node that forwards it; the receipt goes the same way. */
+  /** The storage node that relays the message. The receipt takes the same route. */
   by: z.string().optional(),
 });
 
 export const executorReceipt = z.object({
   type: z.literal('executor.receipt'),
   request: z.number(),
-  /** False: the recipient has finished, or never was. */
+  /** False if the recipient has finished or never existed. */
   delivered: z.boolean(),
 });
 
@@ -145,14 +145,14 @@ const executorFlushed = z.object({
   failure: failure.optional(),
 });
 
-/** What runs of this attempt? Answered with `scheduler.progress`. */
+/** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
   invocation: z.string(),
   attempt: z.number(),
 });
 
-/** The key of a `cache.prefetch` is held here, and is no register. */
+/** Answers `cache.prefetch` if the cached value is not a register. */
 const cacheOtherKind = z.object({ type: z.literal('cache.other-kind'), key: z.string() });
 
 export const toExecutor = [
@@ -161,8 +161,8 @@ export const toExecutor = [
   executorTrigger,
   executorCancel,
   executorLost,
-  cacheGot,
-  cacheWrote,
+  cacheGetResult,
+  cacheWriteResult,
   executorDeliver,
   executorReceipt,
   executorFlushed,

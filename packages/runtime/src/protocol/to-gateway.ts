@@ -1,6 +1,5 @@
 /**
- * What the client role is told: it turns requests of the server into messages and their answers
- * into promises.
+ * Replies to the gateway from the scheduler and from caches.
  */
 import * as z from 'zod';
 import { versionVector } from '@stormglass/contract';
@@ -29,4 +28,4 @@ const peeked = z.object({
   held: z.object({ etag: z.string(), version: versionVector }).optional(),
 });
 
-export const toClient = [registered, invoked, peeked] as const;
+export const toGateway = [registered, invoked, peeked] as const;

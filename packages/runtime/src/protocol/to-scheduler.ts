@@ -1,5 +1,5 @@
 /**
- * What the scheduler is told by executors, caches, the supervisor of the workers, and the client role.
+ * Messages to the scheduler from executors, caches, the worker supervisor and the gateway.
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
@@ -15,7 +15,7 @@ const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string(
 /** A sink finished. */
 const schedulerSink = z.object({
   type: z.literal('scheduler.sink'),
-  /** Of an attempt that has only read. Then `session` is without the keys, which nothing else needs. */
+  /** The finished token of a read-only attempt. `session` then omits its keys. */
   sessionToken: z.string().optional(),
   ...ofAttempt,
   value: z.string().optional(),
@@ -23,8 +23,8 @@ const schedulerSink = z.object({
 });
 
 /**
- * A function finished whose triggers leave out part of its session (`reportedBy`): the whole of it,
- * for the commit and the token. May arrive after the sinks are done, and more than once.
+ * The full session of a node whose triggers omit part of it (`reportedBy`), needed for the commit and the
+ * token. May arrive after the sinks, and more than once.
  */
 const schedulerSession = z.object({
   type: z.literal('scheduler.session'),
@@ -32,20 +32,22 @@ const schedulerSession = z.object({
   session,
 });
 
-/** A call has touched so many keys or bytes that small calls are better placed elsewhere. A hint. */
+/** A hint that a call accesses so many keys or bytes that small calls are better placed elsewhere. */
 const schedulerBulk = z.object({
   type: z.literal('scheduler.bulk'),
   ...ofAttempt,
   worker: z.string(),
 });
 
-/** A function failed: the invocation fails. `touched` are the caches that hold pins for the attempt. */
+/**
+ * A function failed, and with it the invocation. `participants` are the caches with state for the attempt.
+ */
 const schedulerFailed = z.object({
   type: z.literal('scheduler.failed'),
   ...ofAttempt,
   failure,
   participants: z.array(z.string()),
-  /** As in the session. */
+  /** Attempts whose uncommitted writes this attempt has read. */
   commitsAfter: z.array(z.string()).optional(),
 });
 
@@ -55,7 +57,7 @@ const schedulerRestart = z.object({
   ...ofAttempt,
   reason: restartReason,
   participants: z.array(z.string()),
-  /** The executor that lacks a definition: it has to be sent all of them again. */
+  /** An executor that lacks a definition. The scheduler then sends it all definitions again. */
   unknownTo: z.string().optional(),
   /** The function of this node computed for longer than its time slice. */
   isCutOff: z.boolean().optional(),
@@ -83,7 +85,7 @@ const schedulerProgress = z.object({
   finished: z.number(),
 });
 
-/** A cache tells what it gained and lost since its last report. A hint, never a promise. */
+/** Keys that a cache has added and removed since its last report. Only a hint for placement. */
 const schedulerReport = z.object({
   type: z.literal('scheduler.report'),
   worker: z.string(),
@@ -91,7 +93,7 @@ const schedulerReport = z.object({
   removed: z.array(z.string()),
 });
 
-/** The supervisor has heard from a worker how busy its executors are: shares of time, 0 to 1. */
+/** The share of time, 0 to 1, that each executor of a worker was busy. Forwarded by the supervisor. */
 const schedulerUtilisation = z.object({
   type: z.literal('scheduler.utilisation'),
   executors: z.array(z.tuple([z.string(), z.number()])),
@@ -101,7 +103,7 @@ const schedulerUtilisation = z.object({
 const schedulerBusy = z.object({
   type: z.literal('scheduler.busy'),
   worker: z.string(),
-  /** The call that has kept its thread for a while, and still does; absent when calls take turns. */
+  /** The call that is blocking the worker's thread, if any. */
   computing: z.object({ ...ofAttempt, function: z.string(), forMs: z.number() }).optional(),
 });
 
@@ -110,9 +112,9 @@ export const workerStatusMessage = z.object({
   worker: z.string(),
   executors: z.array(z.string()),
   status: z.enum(['joined', 'draining', 'lost']),
-  /** The policy has added it, and may let it go. */
+  /** The pool policy added the worker and may remove it. */
   isExtra: z.boolean().optional(),
-  /** Why it was lost, when a call brought it down: that call fails, the others run again. */
+  /** The call that brought the worker down. Its invocation fails; the others run again. */
   culprit: z
     .object({ ...ofAttempt, type: z.enum(['timeout', 'memory-limit']), detail: z.string() })
     .optional(),
@@ -148,7 +150,7 @@ const schedulerInvoke = z.object({
   invocation: z.string(),
   target: z.union([z.object({ dag: z.string() }), z.object({ function: z.string() })]),
   arguments: argumentMap,
-  /** The answer is kept for it, durable with what the invocation writes. */
+  /** If present, the answer becomes durable with the invocation's writes, as an idempotency record. */
   identity: requestIdentity.optional(),
   ...invokeOptions,
 });
@@ -159,8 +161,8 @@ const schedulerCancel = z.object({
 });
 
 /**
- * A cache has kept something for these attempts for long. Answered with `cache.finish` for each that
- * is over, and `cache.renew` for the others.
+ * A cache checks on attempts for which it has long held state. Answered with `cache.finish` for each ended
+ * attempt and `cache.renew` for the rest.
  */
 const schedulerAttempts = z.object({
   type: z.literal('scheduler.attempts'),

@@ -1,6 +1,6 @@
 /**
- * What storage nodes are told.
- * Spaces keep user keys apart from the topology, so a user key may have any name (decision 10).
+ * Messages to storage nodes. Keyspaces separate user keys from functions and DAGs, so a user key may have
+ * any name.
  */
 import * as z from 'zod';
 import { capsuleKinds } from '@stormglass/core';
@@ -13,17 +13,17 @@ export const spaces = ['user', 'functions', 'dags'] as const;
 export const space = z.enum(spaces);
 export type Keyspace = (typeof spaces)[number];
 
-/** What a cache holds of a key. */
+/** A cache's newest version of a key. */
 const heldEntry = z.object({
   key: z.string(),
   version: vectorClock,
-  /** What everything that the cache could serve covers, where that is less than `version`. */
+  /** A clock covered by every version that the cache may serve. Omitted if it equals `version`. */
   floor: vectorClock.optional(),
 });
 
 /**
- * Answered with `got`. `subscribe` puts the asking cache into the cache index for the key, absent
- * keys included.
+ * Answered with `storage.get-result`. `subscribe` registers the cache for pushes of the key, even an absent
+ * one.
  */
 const storageGet = z.object({
   type: z.literal('storage.get'),
@@ -35,18 +35,18 @@ const storageGet = z.object({
 });
 
 /**
- * A cache renews its registration, and tells what changed in what it serves of the addressee's
- * keys. Answered with `cache.registered`.
+ * Renews a cache's registration and reports the keys whose versions have changed. Answered with
+ * `cache.registered`.
  */
 const storageRegister = z.object({
   type: z.literal('storage.register'),
   from: z.string(),
-  /** The one that the cache knows of; without it, it asks for one. */
+  /** The registration to renew. If absent, the cache requests a new one. */
   registration: z.number().optional(),
   /** Counts the rounds of this cache. */
   round: z.number(),
   entries: z.array(heldEntry),
-  /** Keys that what the cache holds depends on, and that it does not hold: are they stable? */
+  /** Keys that cached values depend on but that are not cached. The reply has their stable clocks. */
   asks: z.array(z.string()).optional(),
 });
 
@@ -58,11 +58,11 @@ const storageUnsubscribe = z.object({
 
 const entityTags = z.union([z.literal('*'), z.array(z.string()).readonly()]);
 
-/** What the owner of a key checks before it takes a write. */
+/** A precondition that the key's owner checks before it accepts a write. */
 const writeCondition = z.object({
   ifMatch: entityTags.optional(),
   ifNoneMatch: entityTags.optional(),
-  /** Where it deletes a merged value, it has seen every merge. */
+  /** A delete of a counter, set, map or maximum must cover every merge so far. */
   ifAllSeen: z.boolean().optional(),
 });
 export type WriteCondition = z.infer<typeof writeCondition>;
@@ -70,8 +70,8 @@ export type WriteCondition = z.infer<typeof writeCondition>;
 const conditions = z.map(z.string(), writeCondition).optional();
 
 /**
- * Join these capsules and answer `stored` when they are durable. Idempotent. All keys are owned by
- * the addressee.
+ * Joins capsules into keys that the recipient owns. Answered with `storage.write-result` once they are
+ * durable. Idempotent.
  */
 const storageMerge = z.object({
   type: z.literal('storage.merge'),
@@ -81,28 +81,28 @@ const storageMerge = z.object({
   writes: keyedWrites,
   conditions,
   invocation: z.string().optional(),
-  /** For which the kinds of the keys were promised. */
+  /** The id under which the writes were prepared, if they were. */
   commit: z.string().optional(),
   trace: z.boolean(),
 });
 
-/** What a commit will write to a key that then has a value. */
+/** One write of a commit, announced in a prepare. */
 const kindOffer = z.object({
   key: z.string(),
   kind: z.enum(capsuleKinds),
-  /** Where this has come before, there is nothing to promise. */
+  /** If the key already covers this version, the write is a retry and cannot mismatch. */
   version: vectorClock,
-  /** What it deletes there of other kinds. */
+  /** The write's tombstones for other kinds of lattice. */
   deleted: capsule.optional(),
-  /** The write itself, for which there has to be room in the key and on the disk. */
+  /** The write itself, for the checks of value size and disk space. */
   capsule: capsule.optional(),
   condition: writeCondition.optional(),
 });
 export type KindOffer = z.infer<typeof kindOffer>;
 
 /**
- * Before a commit over several nodes is recorded: promise that these keys will take these kinds of
- * lattice, also where they do not exist yet. Answered with `stored`. Idempotent by `commit`.
+ * First phase of a recorded commit: the owner promises that the keys will accept these writes. Answered
+ * with `storage.write-result`. Idempotent by `commit`.
  */
 const storagePrepare = z.object({
   type: z.literal('storage.prepare'),
@@ -112,9 +112,7 @@ const storagePrepare = z.object({
   offers: z.array(kindOffer),
 });
 
-/**
- * The commit was refused: what was promised for it is not needed any more. Answered with `stored`.
- */
+/** Ends the promises of an aborted commit. Answered with `storage.write-result`. */
 const storageRelease = z.object({
   type: z.literal('storage.release'),
   request: z.number(),
@@ -122,7 +120,7 @@ const storageRelease = z.object({
   commit: z.string(),
 });
 
-/** What has the request with this key been answered? Answered with `recalled`. */
+/** Looks up an idempotency key. Answered with `storage.recall-result`. */
 const storageRecall = z.object({
   type: z.literal('storage.recall'),
   request: z.number(),
@@ -131,11 +129,11 @@ const storageRecall = z.object({
 });
 
 /**
- * Make an invocation's writes durable as one record, then bring them to the owners of their keys,
- * then answer `stored` (decision 5). Keys may belong to any storage node. Idempotent by
- * (invocation, attempt, ordinal). With `kept`, the answer of the invocation becomes durable with
- * its writes, unless the request has been answered before: then nothing is written, and `stored`
- * brings that earlier answer.
+ * Commits an invocation's writes atomically, whichever nodes own the keys (docs/protocol.md#commits).
+ * Answered with `storage.write-result`. Idempotent by (invocation, attempt, ordinal).
+ *
+ * `idempotentResult` becomes durable with the writes. If its key already has a record, nothing is written
+ * and the reply has the earlier answer.
  */
 const storageCommit = z.object({
   type: z.literal('storage.commit'),
@@ -143,22 +141,21 @@ const storageCommit = z.object({
   from: z.string(),
   invocation: z.string(),
   attempt: z.number(),
-  /** Counts the commits of the invocation: every flush is one, and the end. */
+  /** Counts the commits of the invocation: one per flush, and the final one. */
   ordinal: z.number(),
   writes: keyedWrites,
   conditions,
-  kept: idempotentResult.optional(),
+  idempotentResult: idempotentResult.optional(),
   trace: z.boolean(),
   /**
-   * Commits of the same key that this one counts on. It is neither made nor answered unless each of them is
-   * made or under way at this node.
+   * Earlier commits of the same key that this commit builds on. The message is ignored unless each of them
+   * is committed or in progress at the recipient.
    */
   follows: z.array(z.string()).optional(),
 });
 
 /**
- * Answered with `scanned`: keys after `after` that start with `prefix`, in order, at most `limit`,
- * tombstones left out.
+ * Lists up to `limit` live keys with `prefix` after `after`, in order. Answered with `storage.scan-result`.
  */
 const storageScan = z.object({
   type: z.literal('storage.scan'),
@@ -170,10 +167,10 @@ const storageScan = z.object({
   limit: z.number(),
 });
 
-/** A cache is gone: forget what it held. */
+/** Drops the registration of a lost cache. */
 const storageForget = z.object({ type: z.literal('storage.forget'), cache: z.string() });
 
-/** Another storage node holds values that depend on these keys of the addressee. Answered with `storage.stable`. */
+/** Requests the stable clocks of keys on which the sender's values depend. Answered with `storage.stable`. */
 const storageStability = z.object({
   type: z.literal('storage.stability'),
   request: z.number(),
@@ -181,14 +178,14 @@ const storageStability = z.object({
   keys: z.array(z.string()),
 });
 
-/** What every place where these keys could be read covers; keys of which nothing is known are left out. */
+/** Stable clocks by key. Keys whose stable clock is unknown or empty are omitted. */
 const storageStable = z.object({
   type: z.literal('storage.stable'),
   request: z.number(),
   stable: dependencies,
 });
 
-/** Forward this: the sender may not reach the recipient, and its mail is not delivered yet. */
+/** Relays mail between executors that may not reach each other directly. */
 const storageRelay = z.object({
   type: z.literal('storage.relay'),
   to: z.string(),

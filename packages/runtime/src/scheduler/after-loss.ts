@@ -1,7 +1,7 @@
 /**
- * Whether an attempt can go on although a worker is lost: its nodes there had all finished, and
- * what they handed on has arrived. The versions pinned there are gone, which only a read that needs
- * one has to notice (protocols.md 2.10).
+ * Decides whether an attempt survives the loss of a worker: its nodes there must have finished and their
+ * results arrived. Versions pinned there are gone, which only matters to a read that needs one
+ * (docs/protocol.md#failures).
  */
 import {
   type ConsistencyLevel,
@@ -15,8 +15,8 @@ import type { Ports } from '../ports/ports.ts';
 import type { Invocation } from './invocation.ts';
 
 /**
- * A cache that keeps the older version which was read keeps what depends on a newer one from being
- * forgotten; without it a later read could not tell that the two do not go together.
+ * A pinned version keeps dependencies on newer versions from being dropped. Without the pin, a later read
+ * could miss a conflict with that version.
  */
 const needsItsPins = (level: ConsistencyLevel): boolean => levelTraits[level].readsFormCut;
 
@@ -26,23 +26,20 @@ export interface Remainder {
   readonly schedule: Schedule;
 }
 
-/** What is left of the attempt without the worker; `undefined` when it has to start again. */
+/** The attempt's schedule without the worker; `undefined` if the attempt must restart. */
 export const remainderWithout = (
-  { plan, schedule, results, state, level }: Invocation,
+  { plan, schedule, results, status, level }: Invocation,
   worker: WorkerId,
 ): Remainder | undefined => {
-  if (state !== 'running' || needsItsPins(level)) return undefined;
+  if (status !== 'running' || needsItsPins(level)) return undefined;
   const lost = [...schedule].filter(([, place]) => place.worker === worker).map(([node]) => node);
   const isUnfinished = lost.some((node) => plan.sinks.includes(node) && !results.has(node));
   if (isUnfinished) return undefined;
   return { lost, schedule: new Map([...schedule].filter(([node]) => !lost.includes(node))) };
 };
 
-/**
- * Asks the executors that wait for something from the lost nodes; who misses something answers with
- * `scheduler.restart`.
- */
-export const askForMissing = (
+/** Notifies the executors downstream of the lost nodes. One that lacks an input sends `scheduler.restart`. */
+export const sendLost = (
   { id, attempt, plan }: Invocation,
   { lost, schedule }: Remainder,
   { cause, ports }: { readonly cause: string; readonly ports: Ports },

@@ -1,7 +1,7 @@
 /**
- * Looks after attempts: one that nothing runs for, and from which nothing arrives, has lost a
- * message, and a partitioned executor does not answer. Both are run again. An executor whose worker
- * runs user code is waited for. With the same timer it ends an invocation at its deadline.
+ * Detects stuck attempts by probing their executors. An attempt is stuck if nothing runs and nothing
+ * progresses (a lost message), or if an executor does not reply (a partition) although its worker is not
+ * running user code. The same timer enforces the invocation's deadline.
  */
 import type { WorkerId } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -12,8 +12,8 @@ import type { Cancel } from '../ports/timers.ts';
 import type { Fleet } from './fleet.ts';
 import { executorsOf, isUnderWay, type Invocation } from './invocation.ts';
 
-/** An attempt is given up when two looks, this part of its time-out apart, see the same silence. */
-const LOOKS_PER_TIMEOUT = 2;
+/** An attempt is stuck when two successive probes see the same idle state. */
+const PROBES_PER_TIMEOUT = 2;
 
 export interface AttemptWatchOptions {
   readonly ports: Ports;
@@ -35,11 +35,11 @@ export class AttemptWatch {
   begin(invocation: Invocation): void {
     const { ports, timeoutMs } = this.#options;
     const leftMs = Math.max(0, (invocation.deadlineUs - ports.clock.nowUs()) / 1_000);
-    const delayMs = Math.min(leftMs, timeoutMs / LOOKS_PER_TIMEOUT);
+    const delayMs = Math.min(leftMs, timeoutMs / PROBES_PER_TIMEOUT);
     invocation.cancelTimer = ports.timers.after(delayMs, () => this.#onTimer(invocation));
   }
 
-  /** @param invocation runs the attempt that is meant */
+  /** @param invocation its current attempt must be the one in the message */
   onProgress(invocation: Invocation, message: MessageOf<'scheduler.progress'>): void {
     const executors = executorsOf(invocation.schedule);
     if (!executors.includes(message.executor)) return;
@@ -48,9 +48,9 @@ export class AttemptWatch {
     progress.set(message.executor, message);
     const answers = executors.flatMap((executor) => progress.get(executor) ?? []);
     if (answers.length < executors.length) return;
-    const seen = describeSilence(answers);
-    const isStuck = seen !== undefined && seen === invocation.lastSeen;
-    invocation.lastSeen = seen;
+    const seen = idleProgressOf(answers);
+    const isStuck = seen !== undefined && seen === invocation.previousProgress;
+    invocation.previousProgress = seen;
     if (!isStuck) return;
     const cause = 'Nothing of it ran any more, and no result had come: a message was lost.';
     this.#giveUp(invocation, cause);
@@ -61,21 +61,23 @@ export class AttemptWatch {
   }
 
   #onTimer(invocation: Invocation): void {
-    // What is being committed takes effect, so it is answered as what it is.
-    if (invocation.state === 'committing') return;
+    // A commit in progress may take effect, so its result decides the answer even after the deadline.
+    if (invocation.status === 'committing') return;
     if (this.#options.ports.clock.nowUs() >= invocation.deadlineUs) {
       this.#options.onDeadline(invocation);
       return;
     }
     this.begin(invocation);
-    if (isUnderWay(invocation)) this.#look(invocation);
+    if (isUnderWay(invocation)) this.#probe(invocation);
   }
 
-  #look(invocation: Invocation): void {
+  #probe(invocation: Invocation): void {
     const { id, attempt, progress } = invocation;
     const executors = executorsOf(invocation.schedule);
-    const wasAsked = invocation.askedAttempt === attempt;
-    const silent = wasAsked ? executors.filter((executor) => progress?.has(executor) !== true) : [];
+    const wasProbed = invocation.probedAttempt === attempt;
+    const silent = wasProbed
+      ? executors.filter((executor) => progress?.has(executor) !== true)
+      : [];
     for (const executor of silent) this.#suspect(executor);
     const nowUs = this.#options.ports.clock.nowUs();
     const lost = silent.filter((executor) => !this.#options.fleet.isBusy(executor, nowUs));
@@ -83,8 +85,8 @@ export class AttemptWatch {
       this.#giveUp(invocation, `${lost.join(', ')} did not answer.`);
       return;
     }
-    if (!wasAsked || silent.length > 0) invocation.lastSeen = undefined;
-    invocation.askedAttempt = attempt;
+    if (!wasProbed || silent.length > 0) invocation.previousProgress = undefined;
+    invocation.probedAttempt = attempt;
     progress?.clear();
     for (const executor of executors) {
       this.#options.ports.transport.send(executorAddress(executor), {
@@ -96,16 +98,16 @@ export class AttemptWatch {
   }
 
   #giveUp(invocation: Invocation, cause: string): void {
-    // What was lost may have been the message with the definitions.
+    // The lost message may have been the one with the definitions.
     for (const executor of executorsOf(invocation.schedule)) {
       this.#options.fleet.forgetDefinitions(executor);
     }
     invocation.progress?.clear();
-    invocation.lastSeen = undefined;
+    invocation.previousProgress = undefined;
     this.#options.onStuck(invocation, cause);
   }
 
-  /** Nothing is placed there for a while, if there is another place. */
+  /** Placement avoids the executor's worker for `SUSPICION_MS`, if another worker is available. */
   #suspect(executor: string): void {
     const { fleet, ports } = this.#options;
     const worker = fleet.executor(executor)?.worker;
@@ -128,8 +130,8 @@ export class AttemptWatch {
   }
 }
 
-/** The same text means that nothing has happened; `undefined` when a call runs. */
-const describeSilence = (
+/** The executors' combined progress as comparable text; `undefined` while a call runs. */
+const idleProgressOf = (
   progress: readonly MessageOf<'scheduler.progress'>[],
 ): string | undefined => {
   if (progress.some(({ isBusy }) => isBusy)) return undefined;

@@ -1,17 +1,17 @@
 /**
- * Tracks the workers that run bulk calls: calls that touch very many keys or bytes. Some of their steps
- * cannot be cut short (copying a value into an isolate, admitting a commit to the causal cut), so placement
- * keeps small calls away from these workers, and sends the next bulk call there.
+ * Tracks the workers that run bulk calls, which access very many keys or bytes. Some of their steps cannot
+ * be split (copying a value into an isolate, admitting a commit to the causal cut), so placement keeps
+ * small calls away from these workers and sends the next bulk call there.
  */
 import type { WorkerId } from '@stormglass/core';
 import { BULK_AFTERMATH_MS, BULK_BYTES_MIN, BULK_KEYS_MIN, BULK_NEIGHBOUR_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
-import { hasBulkWork, type Fleet, type WorkerBelief } from './fleet.ts';
+import { hasBulkWork, type Fleet, type WorkerState } from './fleet.ts';
 import { isUnderWay, workersOf, type Invocation } from './invocation.ts';
 import type { Plan } from './plan.ts';
 
 interface BulkAttempt {
-  readonly workers: Set<WorkerBelief>;
+  readonly workers: Set<WorkerState>;
   /** A worker has reported the bulk call; until then it is only expected. */
   isConfirmed: boolean;
 }
@@ -32,7 +32,7 @@ export class BulkCalls {
     return this.#plans.has(invocation.plan) || hasLargeInput(invocation);
   }
 
-  /** For an attempt that is expected to make a bulk call. */
+  /** Marks the workers of an attempt that is expected to make a bulk call. */
   onPlaced(invocation: Invocation): void {
     this.#mark(invocation, workersOf(invocation.schedule));
   }
@@ -42,7 +42,7 @@ export class BulkCalls {
     this.#plans.add(invocation.plan);
   }
 
-  /** Whether it is a small call that was placed on this worker just before its bulk call showed. */
+  /** Whether the invocation is small, was placed on the worker just before the bulk report, and can move. */
   isHeldUp(invocation: Invocation, worker: WorkerId): boolean {
     const nowUs = this.#clock.nowUs();
     return (
@@ -81,7 +81,7 @@ export class BulkCalls {
   }
 }
 
-/** Characters, for a key with a short name and one writer. */
+/** Characters that a session token takes for a key with a short name and one writer. */
 const TOKEN_LENGTH_PER_KEY = 30;
 
 function hasLargeInput({ request }: Invocation): boolean {

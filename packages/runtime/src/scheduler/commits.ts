@@ -1,11 +1,13 @@
 /**
- * Commits what attempts have written, in an order: who has read a write before it was durable commits after
- * it, or not at all. What writes the same key does not wait for that: it is sent at once, and storage makes
- * both in their order, often with one write to the disk.
+ * Commits the writes of attempts and flushes to storage, and passes them on to the caches.
+ *
+ * An attempt that has read an uncommitted write commits after that write or not at all. If both write only
+ * the same key, the commits are pipelined: storage applies them in order, often in one batch.
  */
 import {
   type AttemptId,
   attemptIdOf,
+  type CacheId,
   type Capsule,
   commitIdOf,
   type Failure,
@@ -13,25 +15,33 @@ import {
   InFlightMap,
   isCausal,
   type Key,
+  must,
   type Session,
   writesToCommit,
 } from '@stormglass/core';
+import { ENDED_ATTEMPTS_MAX, REQUEST_RETRY_MS } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
-import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
+import { Requests } from '../messaging/requests.ts';
+import type { Ownership } from '../ports/ownership.ts';
+import type { Ports } from '../ports/ports.ts';
+import { cacheAddress, SCHEDULER, storageAddress } from '../protocol/address.ts';
+import type { StorageReply } from '../protocol/from-storage.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteCondition } from '../protocol/to-storage.ts';
-import { ENDED_ATTEMPTS_MAX } from '../limits.ts';
-import { nextCommit, type Invocation } from './invocation.ts';
-import type { StorageLink } from './storage-link.ts';
+import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
+import { Pieces } from '../turns/pieces.ts';
+import { partsOfWrites } from '../turns/write-parts.ts';
+import type { Invocation } from './invocation.ts';
 
-type Writes = ReadonlyMap<Key, Capsule>;
+type WritesByKey = ReadonlyMap<Key, Capsule>;
 
-/** An attempt that is complete. */
+/** An attempt that is ready to commit. */
 interface Complete {
   readonly invocation: Invocation;
   readonly session: Session;
 }
 
-/** An attempt that goes on, or fails, when what it has read is durable. */
+/** A flush or failure that has to wait until the writes that its attempt has read are durable. */
 interface Dependent {
   readonly invocation: Invocation;
   readonly attempt: AttemptId;
@@ -41,40 +51,52 @@ interface Dependent {
 
 type Waiting = Complete | Dependent;
 
-/** Sent and not answered. */
+/** A commit that awaits its reply. */
 interface Sent {
   readonly invocation: Invocation;
   readonly commit: string;
-  /** What writes this key as well may follow at once. */
+  /** The commit's only key. Other commits of just this key may be pipelined behind it. */
   readonly key: Key | undefined;
   readonly follows: readonly AttemptId[];
-  giveUp: () => void;
+  readonly request: number;
+}
+
+interface CommitNotice {
+  readonly caches: readonly CacheId[];
+  readonly committed: ReadonlyMap<Key, Capsule>;
+  readonly attempt: number;
+  /** The attempt ends with this commit; false for a flush. */
+  readonly final: boolean;
 }
 
 export interface CommitsOptions {
-  readonly storage: StorageLink;
+  readonly ports: Ports;
+  readonly ring: Ownership;
+  readonly requests: Requests<StorageReply>;
+  readonly pieces: Pieces;
+  readonly writesPerPartMax: number | undefined;
   /** Whether the attempt runs, or is being committed. */
   readonly isAlive: (attempt: AttemptId) => boolean;
-  /** To be kept for the request, where that has an identity. */
+  /** The answer for the idempotency record, if the request has an idempotency key. */
   readonly answerFor: (invocation: Invocation, session: Session) => InvocationAnswer | undefined;
   readonly onCommitted: (
     invocation: Invocation,
     session: Session,
-    committed: Writes,
+    committed: WritesByKey,
     answer?: InvocationAnswer,
   ) => void;
   readonly onFailed: (invocation: Invocation, failure: Failure) => void;
   /** The request was answered before, by another invocation. */
   readonly onEarlier: (invocation: Invocation, session: Session, earlier: InvocationAnswer) => void;
-  /** It has read something that was never committed. */
+  /** The attempt has read a write that will never be committed. */
   readonly onLost: (invocation: Invocation) => void;
 }
 
 export class Commits {
   readonly #options: CommitsOptions;
-  /** Of those that others may have read. */
+  /** Committed attempts whose writes other attempts may have read early. */
   readonly #committed = new RecentSet(ENDED_ATTEMPTS_MAX);
-  /** By the attempt that they wait for. */
+  /** Waiters by the attempt whose commit they await. */
   readonly #waiting = new InFlightMap<AttemptId, Waiting[]>();
   readonly #sent = new InFlightMap<AttemptId, Sent>();
 
@@ -82,30 +104,33 @@ export class Commits {
     this.#options = options;
   }
 
-  /** The attempt is complete. */
+  /** Commits a finished attempt, after the attempts whose writes it has read. */
   take(invocation: Invocation, session: Session): void {
     const one = { invocation, session };
     if (session.commitsAfter !== undefined) {
-      invocation.state = 'committing';
-      this.#goOn([one]);
-    } else this.#commit(one, { key: onlyKeyOf(one), follows: NOBODY });
+      invocation.status = 'committing';
+      this.#advance([one]);
+    } else this.#commit(one, { key: onlyKeyOf(one), follows: NO_ATTEMPTS });
   }
 
-  /** Calls back when what the attempt has read is durable. Not when it is lost: then it begins again. */
+  /**
+   * Calls `run` when the writes that the attempt has read are durable, or `onLost` if one of them is lost.
+   */
   whenCommitted(
     invocation: Invocation,
     { commitsAfter }: Pick<Session, 'commitsAfter'>,
     run: () => void,
   ): void {
     if (commitsAfter === undefined) run();
-    else this.#goOn([{ invocation, attempt: attemptOf(invocation), commitsAfter, run }]);
+    else this.#advance([{ invocation, attempt: attemptOf(invocation), commitsAfter, run }]);
   }
 
-  /** The attempt that ran has ended, and is not committed. */
+  /** The current attempt has ended without a commit. Attempts that read its writes are lost too. */
   onStopped(invocation: Invocation): void {
     if (this.#waiting.size + this.#sent.size === 0) return;
     const stopped = attemptOf(invocation);
-    this.#sent.get(stopped)?.giveUp();
+    const sent = this.#sent.get(stopped);
+    if (sent !== undefined) this.#options.requests.cancel(sent.request);
     this.#sent.delete(stopped);
     const lost = new Set<Invocation>();
     for (const one of this.#waitingFor(stopped)) {
@@ -117,9 +142,88 @@ export class Commits {
     for (const one of lost) this.#options.onLost(one);
   }
 
-  #goOn(ready: readonly Waiting[]): void {
+  /** Makes the answer of a failed invocation durable. `then` gets the first answer stored for its request. */
+  recordFailure(
+    invocation: Invocation,
+    answer: InvocationAnswer,
+    then: (first: InvocationAnswer) => void,
+  ): void {
+    this.#send(this.#nextCommit(invocation, new Map(), answer), ({ earlier }) =>
+      then(earlier ?? answer),
+    );
+  }
+
+  /**
+   * Sends committed writes to the attempt's caches; a large commit goes in parts, one per turn. `sent` runs
+   * after the last part, synchronously unless the commit is large.
+   */
+  notifyCaches(invocation: Invocation, notice: CommitNotice, sent: () => void): void {
+    const parts = partsOfWrites(notice.committed, this.#options.writesPerPartMax);
+    if (parts.length <= 1) {
+      sendFinish(invocation, notice, this.#options.ports);
+      sent();
+      return;
+    }
+    this.#options.pieces.eachAlone(
+      parts,
+      (committed) => {
+        const final = notice.final && committed === parts.at(-1);
+        // An earlier part may be lost, so the cache must not treat missing writes as aborted.
+        sendFinish(
+          invocation,
+          { ...notice, committed, final, isUncertain: true },
+          this.#options.ports,
+        );
+      },
+      sent,
+    );
+  }
+
+  /**
+   * `cloud.flush()`: commits the session's writes so far. A retried flush is committed once and answered
+   * again.
+   */
+  flush(invocation: Invocation, message: MessageOf<'scheduler.flush'>): void {
+    const { session } = message;
+    const id = `${message.node}.${message.flush}`;
+    const known = invocation.flushes?.get(id);
+    if (known !== undefined) {
+      if (known.status === 'done') this.#replyToFlush(message, known.failure);
+      return;
+    }
+    if (session.writes.size === 0) {
+      this.#replyToFlush(message, undefined);
+      return;
+    }
+    const flushes = (invocation.flushes ??= new Map());
+    flushes.set(id, { status: 'pending' });
+    const committed = writesToCommit(session);
+    this.#send(this.#nextCommit(invocation, committed), ({ failure }) => {
+      const { attempt } = message;
+      const end = (): void => {
+        if (invocation.attempt === attempt) flushes.set(id, { status: 'done', failure });
+        this.#replyToFlush(message, failure);
+      };
+      const notice = { caches: session.participants, committed, final: false, attempt };
+      if (failure === undefined) this.notifyCaches(invocation, notice, end);
+      else end();
+    });
+  }
+
+  #replyToFlush(message: MessageOf<'scheduler.flush'>, failure: Failure | undefined): void {
+    this.#options.ports.transport.send(message.from, {
+      type: 'executor.flushed',
+      invocation: message.invocation,
+      attempt: message.attempt,
+      node: message.node,
+      flush: message.flush,
+      failure,
+    });
+  }
+
+  #advance(ready: readonly Waiting[]): void {
     for (const one of ready) {
-      // It may have begun again meanwhile.
+      // The invocation may have restarted meanwhile.
       if ('run' in one && !this.#options.isAlive(one.attempt)) continue;
       const missing = dependenciesOf(one).filter((id) => !this.#committed.has(id));
       const key = onlyKeyOf(one);
@@ -152,57 +256,99 @@ export class Commits {
       this.#options.onCommitted(invocation, session, session.writes);
       return;
     }
-    invocation.state = 'committing';
+    invocation.status = 'committing';
     const answer = this.#options.answerFor(invocation, session);
     const writes = writesToCommit(session);
-    const plain = nextCommit(invocation, writes, answer);
+    const plain = this.#nextCommit(invocation, writes, answer);
     const conditions = conditionsOf({ invocation, session });
     const commit = conditions === undefined ? plain : { ...plain, conditions };
-    // Others may have read it, or may read it still.
+    // Only a single write at a causal level can be read early by other attempts.
     const id = isCausal(session.level) && writes.size === 1 ? attemptIdOf(session) : undefined;
     const sent: Sent = {
       invocation,
       commit: commitIdOf(commit),
       key,
       follows,
-      giveUp: () => undefined,
+      request: commit.request,
     };
     if (id !== undefined) this.#sent.set(id, sent);
-    const giveUp = this.#options.storage.commit(
-      follows.length === 0 ? commit : { ...commit, follows: () => this.#unanswered(follows) },
+    this.#send(
+      commit,
       ({ failure, earlier }) => {
         if (id !== undefined) this.#sent.delete(id);
         if (earlier !== undefined) this.#options.onEarlier(invocation, session, earlier);
         else if (failure !== undefined) this.#options.onFailed(invocation, failure);
         else {
           if (id !== undefined) this.#committed.add(id);
-          const next = id === undefined ? NOTHING : this.#waitingFor(id);
+          const next = id === undefined ? NO_WAITERS : this.#waitingFor(id);
           this.#options.onCommitted(invocation, session, writes, answer);
-          this.#goOn(next);
+          this.#advance(next);
         }
       },
+      follows,
     );
-    // It may have been answered already.
+    // The reply may have arrived synchronously.
     if (id === undefined || this.#sent.get(id) !== sent) return;
-    sent.giveUp = giveUp;
-    // Those that write the same key need not wait for the answer.
-    this.#goOn(this.#waitingFor(id));
+    // Waiters that write the same key need not wait for the reply.
+    this.#advance(this.#waitingFor(id));
   }
 
-  #unanswered(attempts: readonly AttemptId[]): readonly string[] {
+  /** @param answer becomes durable with the writes, if the request has an idempotency key */
+  #nextCommit(
+    invocation: Invocation,
+    writes: WritesByKey,
+    answer?: InvocationAnswer,
+  ): MessageOf<'storage.commit'> {
+    const { identity, trace } = invocation.request;
+    invocation.commits += 1;
+    return {
+      type: 'storage.commit',
+      request: this.#options.requests.nextNumber(),
+      from: SCHEDULER,
+      invocation: invocation.id,
+      attempt: invocation.attempt,
+      ordinal: invocation.commits,
+      writes: [...writes],
+      idempotentResult: answer && identity && { identity, answer },
+      trace,
+    };
+  }
+
+  /** Retries until storage replies. Each try names those of `follows` that are still unanswered. */
+  #send(
+    commit: MessageOf<'storage.commit'>,
+    then: (result: MessageOf<'storage.write-result'>) => void,
+    follows = NO_ATTEMPTS,
+  ): void {
+    const { ports, requests, ring } = this.#options;
+    // An idempotency record is looked up at the owner of its key, so that node has to coordinate.
+    const key = commit.idempotentResult?.identity.key ?? commit.writes[0]?.[0];
+    const to = storageAddress(ring.ownerOf('user', must(key, 'there is something to commit')));
+    const transmit = (): void =>
+      ports.transport.send(
+        to,
+        follows.length === 0 ? commit : { ...commit, follows: this.#unanswered(follows) },
+      );
+    const onReply = (reply: StorageReply): void => {
+      if (reply.type === 'storage.write-result') then(reply);
+    };
+    requests.start(commit.request, transmit, onReply, { retryMs: REQUEST_RETRY_MS });
+  }
+
+  #unanswered(attempts: readonly AttemptId[]): string[] {
     return attempts.flatMap((id) => this.#sent.get(id)?.commit ?? []);
   }
 }
 
-/** After so many a delete takes what is there, or a busy key could never be deleted. */
-const CAREFUL_ATTEMPTS_MAX = 5;
+/** After this many attempts a delete is unconditional; otherwise a busy key could never be deleted. */
+const CONDITIONAL_ATTEMPTS_MAX = 5;
 
 /**
- * Who reads a merged value and deletes it has to see all that goes. A blind delete would take the same in
- * another attempt, and one that has flushed gets none.
+ * A session that reads a merged value and deletes it must have seen every merge that it deletes. Blind
+ * deletes are exempt, since a restart would change nothing, and so are attempts that have flushed.
  */
 function conditionsOf({ invocation, session }: Complete): Map<Key, WriteCondition> | undefined {
-  if (invocation.attempt > CAREFUL_ATTEMPTS_MAX || invocation.flushes !== undefined)
+  if (invocation.attempt > CONDITIONAL_ATTEMPTS_MAX || invocation.flushes !== undefined)
     return undefined;
   let conditions: Map<Key, WriteCondition> | undefined;
   for (const [key, capsule] of session.writes) {
@@ -215,16 +361,44 @@ function conditionsOf({ invocation, session }: Complete): Map<Key, WriteConditio
 const attemptOf = ({ id, attempt }: Invocation): AttemptId =>
   attemptIdOf({ invocation: id, attempt });
 
-const NOBODY: readonly AttemptId[] = [];
-const NOTHING: readonly Waiting[] = [];
+const NO_ATTEMPTS: readonly AttemptId[] = [];
+const NO_WAITERS: readonly Waiting[] = [];
 
 const dependenciesOf = (one: Waiting): readonly AttemptId[] =>
-  ('run' in one ? one.commitsAfter : one.session.commitsAfter) ?? NOBODY;
+  ('run' in one ? one.commitsAfter : one.session.commitsAfter) ?? NO_ATTEMPTS;
 
-/** Where the commit is about one key, and nothing besides. */
+/** The commit's key, if it writes exactly one key and no idempotency record. */
 const onlyKeyOf = (one: Waiting): Key | undefined => {
   if ('run' in one || one.invocation.request.identity !== undefined) return undefined;
   const { writes } = one.session;
   const [key] = writes.keys();
   return writes.size === 1 ? key : undefined;
+};
+
+/** Sends durable writes to caches. With `final`, the attempt is over. */
+export const sendFinish = (
+  invocation: Invocation,
+  finish: {
+    readonly caches: readonly CacheId[];
+    readonly committed: Iterable<readonly [Key, Capsule]>;
+    readonly final: boolean;
+    /** Defaults to the current attempt. */
+    readonly attempt?: number | undefined;
+    /** The attempt may have committed writes that are not in `committed`. */
+    readonly isUncertain?: boolean | undefined;
+  },
+  ports: Ports,
+): void => {
+  const committed = [...finish.committed].map(([key, capsule]): [Key, Capsule] => [key, capsule]);
+  for (const cache of finish.caches) {
+    ports.transport.send(cacheAddress(cache), {
+      type: 'cache.finish',
+      invocation: invocation.id,
+      attempt: finish.attempt ?? invocation.attempt,
+      final: finish.final,
+      isUncertain: finish.isUncertain ?? false,
+      committed,
+      trace: invocation.request.trace,
+    });
+  }
 };

@@ -1,6 +1,6 @@
 /**
- * To end an invocation whose session has met very many keys takes long. Each such step has a turn
- * of its own, so that others have theirs in between; what else comes for the invocation waits behind it.
+ * Runs slow steps, such as ending an invocation with a very large session, in separate turns so that other
+ * requests run in between. Steps of one invocation stay in order.
  */
 import type { InvocationId } from '@stormglass/core';
 import type { Timers } from '../ports/timers.ts';
@@ -14,7 +14,7 @@ export class LongSteps {
     this.#timers = timers;
   }
 
-  /** At once, unless it is long or follows one that has not had its turn. */
+  /** Runs `step` synchronously, unless it is long or an earlier step is still queued. */
   take(invocation: InvocationId, isLong: boolean, step: () => void): void {
     const before = this.#waiting.get(invocation);
     if (before !== undefined) before.push(step);

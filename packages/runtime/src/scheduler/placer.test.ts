@@ -1,12 +1,12 @@
-import { expect, test } from 'vitest';
 import { type FunctionDefinition, must } from '@stormglass/core';
+import { expect, test } from 'vitest';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Fleet } from './fleet.ts';
 import { Placer } from './placer.ts';
-import { Plans, type Plan } from './plan.ts';
+import { makePlan, type Plan } from './plan.ts';
 import { Registry } from './registry.ts';
 
-const NOTHING = new Map<string, readonly string[]>();
+const NO_WAITERS = new Map<string, readonly string[]>();
 const slow: FunctionDefinition = {
   name: 'slow',
   version: 1,
@@ -21,7 +21,7 @@ const slow: FunctionDefinition = {
 function planOfSlow(): Plan {
   const registry = new Registry();
   registry.putFunction(slow);
-  const plan = new Plans(registry).planOf({ function: 'slow' });
+  const plan = makePlan({ function: 'slow' }, registry);
   if (!plan.ok) throw new Error(plan.failure.detail);
   return plan.value;
 }
@@ -33,7 +33,7 @@ function stageOfTwo() {
   const placer = new Placer(fleet, clock, 10);
   const plan = planOfSlow();
   const workerFor = (isLong: boolean): string | undefined =>
-    placer.place(plan, NOTHING, { isLong, isBulk: false })?.schedule.get('slow')?.worker;
+    placer.place(plan, NO_WAITERS, { isLong, isBulk: false })?.schedule.get('slow')?.worker;
   return { fleet, workerFor };
 }
 

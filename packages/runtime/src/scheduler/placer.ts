@@ -1,19 +1,26 @@
 /**
- * Places a plan by the policy, and remembers the answer of a fleet that was idle: called again while
- * nothing runs and nothing changed, the same DAG lands on the same executors without another look.
+ * Chooses an executor for every node of a plan. The schedule for an idle fleet is cached until the fleet
+ * changes.
  *
- * It keeps one worker answering: where no other worker is sure to be free, functions get time slices,
- * and what is known to compute for long waits for a worker of its own.
+ * One worker always stays responsive: if no other worker is sure to be free, functions get time slices, and
+ * functions expected to compute for long wait for a dedicated worker.
  */
-import type { Key, NodeId, Schedule, WorkerId } from '@stormglass/core';
-import { SLICE_MS } from '../limits.ts';
+import {
+  type DagEdge,
+  type DagNode,
+  type Key,
+  must,
+  type NodeId,
+  type Schedule,
+  type WorkerId,
+} from '@stormglass/core';
+import { SLICE_MS, UTILISATION_MAX, UTILISATION_PERIOD_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
-import { hasBulkWork, type Fleet, type WorkerBelief } from './fleet.ts';
+import { type ExecutorState, type Fleet, hasBulkWork, type WorkerState } from './fleet.ts';
 import { workersOf } from './invocation.ts';
 import type { Plan } from './plan.ts';
-import { placeByLocality } from './policy/locality.ts';
 
-interface Remembered {
+interface CachedSchedule {
   readonly revision: number;
   readonly schedule: Schedule;
 }
@@ -23,27 +30,24 @@ export interface Placed {
   readonly sliceMs: number | undefined;
 }
 
-/**
- * A function that has these may have had an effect before it is cut off: a flush is durable, a message
- * is read.
- */
+/** A function that flushes or sends may have a visible effect before it is cut off. */
 const hasEffects = /\b(?:flush|send)\b/u;
 
 export class Placer {
   readonly #fleet: Fleet;
   readonly #clock: Clock;
   readonly #workersMax: number;
-  readonly #idle = new WeakMap<Plan, Remembered>();
+  readonly #idle = new WeakMap<Plan, CachedSchedule>();
   readonly #sliceable = new WeakMap<Plan, boolean>();
 
-  /** @param workersMax how many workers there may be at a time; 0 where nobody adds any */
+  /** @param workersMax the limit of the worker pool; 0 without a pool */
   constructor(fleet: Fleet, clock: Clock, workersMax: number) {
     this.#fleet = fleet;
     this.#clock = clock;
     this.#workersMax = workersMax;
   }
 
-  /** `undefined` while there is no executor for it. */
+  /** `undefined` if the invocation has to wait for a worker. */
   place(
     plan: Plan,
     refs: ReadonlyMap<NodeId, readonly Key[]>,
@@ -78,13 +82,13 @@ export class Placer {
     return { schedule, sliceMs: isLong ? undefined : this.#sliceFor(plan, schedule) };
   }
 
-  /** Whether there is, or can be, a worker for others beside one that computes. */
+  /** Whether there is a pool, and it has or can add a second worker. */
   get #isShared(): boolean {
     return Math.max(this.#fleet.size, this.#workersMax) > 1 && this.#workersMax > 0;
   }
 
   #sliceFor(plan: Plan, schedule: Schedule): number | undefined {
-    // While nothing else runs nobody waits, and for whoever comes a spare stands by.
+    // On an idle fleet the call delays nobody, and a spare process stands by for new arrivals.
     if (!this.#isShared || this.#fleet.load === 0) return undefined;
     const isOtherSure = this.#fleet
       .freeWorkers()
@@ -109,7 +113,7 @@ export class Placer {
  * but does not queue behind one that still runs. `undefined` where no worker has bulk work.
  */
 function preferredOf(
-  free: readonly WorkerBelief[],
+  free: readonly WorkerState[],
   isBulk: boolean,
   nowUs: number,
 ): ReadonlySet<WorkerId> | undefined {
@@ -120,13 +124,12 @@ function preferredOf(
 }
 
 /**
- * One that is sure to stay free, and has most to do already: the others are for calls that compute. Of
- * equals one that was there before the pool grew, the last of them, as the first is where a DAG lands on a
- * quiet cluster, and has its keys; else the one where most functions are warm, so that short calls do not
- * have to begin anew with every worker that joins.
+ * The worker to reserve for short calls: the most loaded of those sure to stay free. Ties go to the last
+ * permanent worker, because DAGs land on the first in a quiet cluster and have their keys there; then to
+ * the worker with most warm functions, so that short calls do not start cold whenever a worker joins.
  */
 const sparedOf = (
-  free: readonly WorkerBelief[],
+  free: readonly WorkerState[],
   fleet: Fleet,
   nowUs: number,
 ): WorkerId | undefined => {
@@ -137,5 +140,120 @@ const sparedOf = (
     .toSorted((a, b) => fleet.loadOf(b) - fleet.loadOf(a) || warmthOf(b) - warmthOf(a))[0]?.id;
 };
 
-const warmthOf = ({ isExtra, executors }: WorkerBelief): number =>
+const warmthOf = ({ isExtra, executors }: WorkerState): number =>
   isExtra ? executors.reduce((sum, { warm }) => sum + warm.size, 0) : Number.MAX_SAFE_INTEGER;
+
+export interface PlacementRequest {
+  readonly nodes: readonly DagNode[];
+  readonly edges: readonly DagEdge[];
+  /** The nodes in topological order. */
+  readonly order: readonly NodeId[];
+  /** Keys that the arguments of a node name, as `{"$ref": key}`. */
+  readonly keysOf: (node: NodeId) => readonly Key[];
+  /** Microseconds since the cluster started. */
+  readonly nowUs: number;
+  /** Workers that rank first, unless their executors are full. */
+  readonly preferred?: ReadonlySet<WorkerId> | undefined;
+  /** A worker to exclude. */
+  readonly spared?: WorkerId | undefined;
+}
+
+/** With this many nodes an executor is full, and its cached keys no longer attract more. */
+const BUSY_LOAD = 4;
+
+/**
+ * The placement policy (docs/protocol.md#scheduling). Returns `undefined` if no executor is available.
+ *
+ * Executors are ranked by: preferred worker; not busy; most argument keys cached; lowest load; known
+ * utilisation; lowest load of the worker, whose executors share a thread; nearness to the upstream result;
+ * warm isolate. The first of equals wins, so a repeated DAG lands on the same caches.
+ *
+ * An executor without load is never busy, because the scheduler's count is newer than any report.
+ */
+export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedule | undefined => {
+  const { spared } = request;
+  const candidates =
+    spared === undefined
+      ? fleet.candidates()
+      : fleet.candidates().filter(({ worker }) => worker !== spared);
+  if (candidates.length === 0) return undefined;
+  const schedule = new Map<NodeId, { worker: string; executor: string }>();
+  /** Indexed like `candidates`. */
+  const loads = candidates.map(({ load }) => load);
+  const continued = new Set<NodeId>();
+  let rank: number[] = [];
+  let highest: number[] = [];
+  for (const node of request.order) {
+    const upstream = request.edges.find(
+      ({ from, to }) => to === node && !continued.has(from),
+    )?.from;
+    const placed = upstream === undefined ? undefined : schedule.get(upstream);
+    const keys = request.keysOf(node);
+    const name = must(
+      request.nodes.find(({ id }) => id === node),
+      `${node} is a node of the DAG`,
+    ).function;
+    let chosenAt = 0;
+    for (let at = 0; at < candidates.length; at += 1) {
+      const candidate = must(candidates[at], 'a candidate');
+      const isInherited = candidate.id === placed?.executor;
+      const load = loads[at] ?? 0;
+      // The upstream function has returned when this one starts, so its place counts as free.
+      const ahead = isInherited ? Math.max(0, load - 1) : load;
+      const utilisation = ahead === 0 ? 0 : utilisationOf(candidate, request.nowUs);
+      const isFull = ahead >= BUSY_LOAD;
+      rank[0] = !isFull && request.preferred?.has(candidate.worker) === true ? 1 : 0;
+      rank[1] = isFull || (utilisation ?? 0) > UTILISATION_MAX ? 0 : 1;
+      rank[2] = isFull || keys.length === 0 ? 0 : cachedKeys(candidate, keys, fleet);
+      rank[3] = -ahead;
+      rank[4] = utilisation === undefined ? 0 : 1;
+      rank[5] = -workerLoad(candidates, loads, candidate.worker, placed?.executor);
+      rank[6] = isInherited ? 1 : 0;
+      rank[7] = placed?.worker === candidate.worker ? 1 : 0;
+      rank[8] = candidate.warm.has(name) ? 1 : 0;
+      if (at > 0 && !isHigher(rank, highest)) continue;
+      chosenAt = at;
+      [rank, highest] = [highest, rank];
+    }
+    const chosen = must(candidates[chosenAt], 'there is a candidate');
+    schedule.set(node, { worker: chosen.worker, executor: chosen.id });
+    if (chosen.id === placed?.executor && upstream !== undefined) continued.add(upstream);
+    else loads[chosenAt] = (loads[chosenAt] ?? 0) + 1;
+  }
+  return schedule;
+};
+
+/** `undefined` without a recent report: the executor then counts as neither busy nor idle. */
+const utilisationOf = ({ report }: ExecutorState, nowUs: number): number | undefined =>
+  report !== undefined && nowUs - report.atUs <= 2 * UTILISATION_PERIOD_MS * 1_000
+    ? report.utilisation
+    : undefined;
+
+const workerLoad = (
+  candidates: readonly ExecutorState[],
+  loads: readonly number[],
+  worker: string,
+  inherited: string | undefined,
+): number => {
+  let load = 0;
+  for (let at = 0; at < candidates.length; at += 1) {
+    const candidate = candidates[at];
+    if (candidate?.worker !== worker) continue;
+    const count = loads[at] ?? 0;
+    load += candidate.id === inherited ? Math.max(0, count - 1) : count;
+  }
+  return load;
+};
+
+const cachedKeys = (candidate: ExecutorState, keys: readonly Key[], fleet: Fleet): number => {
+  const cached = fleet.worker(candidate.worker)?.keys;
+  return cached === undefined ? 0 : keys.filter((key) => cached.has(key)).length;
+};
+
+const isHigher = (a: readonly number[], b: readonly number[]): boolean => {
+  for (let at = 0; at < a.length; at += 1) {
+    const difference = (a[at] ?? 0) - (b[at] ?? 0);
+    if (difference !== 0) return difference > 0;
+  }
+  return false;
+};

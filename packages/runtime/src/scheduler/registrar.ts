@@ -1,6 +1,6 @@
 /**
- * Registers, replaces and deletes functions and DAGs: durable in storage first, then in the
- * registry, then answered. Changes of one name are applied in the order they came.
+ * Registers, replaces and deletes functions and DAGs. Each change is made durable, then applied to the
+ * registry, then answered, in order of arrival.
  */
 import {
   describeDagProblem,
@@ -23,15 +23,15 @@ import {
   encodeDag,
   encodeFunction,
 } from '../storage/records/definitions.ts';
+import type { RegistryStore } from './registry-store.ts';
 import type { Registry } from './registry.ts';
-import type { StorageLink } from './storage-link.ts';
 
 type Register = MessageOf<'scheduler.register'>;
 
 interface Change {
   readonly space: Keyspace;
   readonly name: string;
-  /** JSON text of what is registered; `null` deletes. */
+  /** The definition as JSON text; `null` deletes. */
   readonly text: string | null;
   readonly version: number;
   readonly created: boolean;
@@ -42,7 +42,7 @@ interface Change {
 export class Registrar {
   readonly #ports: Ports;
   readonly #registry: Registry;
-  readonly #storage: StorageLink;
+  readonly #storage: RegistryStore;
   readonly #isFirst: boolean;
   #lastTimestamp: HybridTimestamp = 0;
   /** Changes wait for each other, so a check never runs against a registry that is about to change. */
@@ -52,7 +52,7 @@ export class Registrar {
   constructor(options: {
     readonly ports: Ports;
     readonly registry: Registry;
-    readonly storage: StorageLink;
+    readonly storage: RegistryStore;
     readonly incarnation: number;
   }) {
     this.#ports = options.ports;
@@ -61,7 +61,7 @@ export class Registrar {
     this.#isFirst = options.incarnation === 1;
   }
 
-  /** Reads what an earlier run of the cluster registered. */
+  /** Loads the stored definitions into the registry. Changes wait until then. */
   load(onLoaded: () => void): void {
     this.#isBusy = true;
     this.#storage.scanAll('functions', (functions) => {
@@ -92,7 +92,7 @@ export class Registrar {
     if (message === undefined) return;
     const change = this.#changeOf(message.change);
     if ('type' in change) {
-      this.#answer(message, { version: 0, created: false, failure: change });
+      this.#reply(message, { version: 0, created: false, failure: change });
       this.#next();
       return;
     }
@@ -101,7 +101,7 @@ export class Registrar {
       this.#store(message, change);
       return;
     }
-    // An earlier scheduler, whose clock was further, may have left a value or a tombstone there.
+    // The write must win over one by an earlier scheduler whose clock was ahead.
     this.#storage.get(change.space, change.name, (found) => {
       if (found !== 'absent')
         this.#lastTimestamp = Math.max(this.#lastTimestamp, newestTimestamp(found));
@@ -118,18 +118,18 @@ export class Registrar {
       dependencies: NO_DEPENDENCIES,
       value: change.text,
     });
-    this.#storage.merge(change.space, change.name, capsule, ({ failure }) => {
+    this.#storage.merge(change.space, change.name, capsule, (failure) => {
       this.#isBusy = false;
       if (failure === undefined) {
         change.apply();
         this.#ports.events.emit({ kind: 'cluster.changed', change: change.event, id: change.name });
       }
-      this.#answer(message, { ...change, failure });
+      this.#reply(message, { ...change, failure });
       this.#next();
     });
   }
 
-  #answer(
+  #reply(
     message: Register,
     answer: {
       readonly version: number;
@@ -159,16 +159,16 @@ export class Registrar {
     }
   }
 
-  #putFunction(given: Extract<Register['change'], { type: 'put-function' }>['definition']): Change {
-    // A renamed one keeps its version, unless executors may know another function by that name and number.
-    const version = Math.max(given.version, this.#registry.nextFunctionVersion(given.name));
-    const definition = { ...given, version };
+  #putFunction(input: Extract<Register['change'], { type: 'put-function' }>['definition']): Change {
+    // A renamed function keeps its version, unless executors may know another by that name and version.
+    const version = Math.max(input.version, this.#registry.nextFunctionVersion(input.name));
+    const definition = { ...input, version };
     return {
       space: 'functions',
-      name: given.name,
+      name: input.name,
       text: encodeFunction(definition),
       version,
-      created: this.#registry.function(given.name) === undefined,
+      created: this.#registry.function(input.name) === undefined,
       apply: () => this.#registry.putFunction(definition),
       event: 'function-registered',
     };
@@ -202,19 +202,19 @@ export class Registrar {
     };
   }
 
-  #putDag(given: Extract<Register['change'], { type: 'put-dag' }>['dag']): Change | Failure {
+  #putDag(input: Extract<Register['change'], { type: 'put-dag' }>['dag']): Change | Failure {
     // A rename brings its version, and must work also for a DAG that a changed function has broken.
-    const isRename = given.version > 0 && given.id !== undefined;
-    const [problem] = isRename ? [] : validateDag(given, (name) => this.#registry.function(name));
+    const isRename = input.version > 0 && input.id !== undefined;
+    const [problem] = isRename ? [] : validateDag(input, (name) => this.#registry.function(name));
     if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem) };
-    const version = isRename ? given.version : this.#registry.nextDagVersion(given.name);
-    const dag = { ...given, version };
+    const version = isRename ? input.version : this.#registry.nextDagVersion(input.name);
+    const dag = { ...input, version };
     return {
       space: 'dags',
-      name: given.name,
+      name: input.name,
       text: encodeDag(dag),
       version,
-      created: this.#registry.dag(given.name) === undefined,
+      created: this.#registry.dag(input.name) === undefined,
       apply: () => this.#registry.putDag(dag),
       event: 'dag-registered',
     };

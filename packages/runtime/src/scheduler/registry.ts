@@ -1,17 +1,16 @@
 /**
- * Functions and DAGs by name. Persisted in storage, in spaces of their own (decision 10); this is
- * the working copy.
+ * The in-memory copy of the registered functions and DAGs. `Registrar` persists them.
  */
 import type { Dag, DagName, FunctionDefinition, FunctionName } from '@stormglass/core';
 
 export class Registry {
   readonly #functions = new Map<FunctionName, FunctionDefinition>();
   readonly #dags = new Map<DagName, Dag>();
-  /** Survives a delete: executors keep functions by name and version, so no such pair may come twice. */
+  /** Survives deletes: executors cache functions by name and version, so a pair must never be reused. */
   readonly #lastVersions = new Map<string, number>();
   #revision = 0;
 
-  /** Grows with every change; what was derived from an older one is stale. */
+  /** Grows with every change, which invalidates cached plans. */
   get revision(): number {
     return this.#revision;
   }

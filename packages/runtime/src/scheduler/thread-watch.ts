@@ -1,24 +1,23 @@
 /**
- * What follows when one call keeps the thread of a worker, on which all functions there take turns:
- * nothing new is placed there, what has not begun goes on elsewhere, and a call that nobody waits for
- * any more costs its worker when it does not end.
+ * Reacts when a call blocks the thread that all functions of a worker share: nothing new is placed there,
+ * held-up attempts move, and the worker is ended if the call outlives its attempt by `OVERTIME_MS`.
  */
 import type { WorkerId } from '@stormglass/core';
-import type { MessageOf } from '../protocol/role-message.ts';
 import { OVERTIME_MS, SLICE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
-import type { ComputingCall, Fleet, WorkerBelief } from './fleet.ts';
-import type { Pace } from './pace.ts';
-import type { Runs } from './runs.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { ComputeHistory } from './compute-history.ts';
+import type { ComputingCall, Fleet, WorkerState } from './fleet.ts';
+import type { Invocations } from './invocations.ts';
 
 export interface ThreadWatchOptions {
   readonly clock: Clock;
   readonly fleet: Fleet;
-  readonly pace: Pace;
-  readonly runs: Runs;
-  /** Which workers compute has changed. */
+  readonly computeHistory: ComputeHistory;
+  readonly invocations: Invocations;
+  /** The set of blocked workers may have changed. */
   readonly onChange: () => void;
-  /** The call is over and computes on: nothing but the end of the process ends it. */
+  /** A call keeps computing after its attempt has ended. Only ending its worker stops it. */
   readonly onOvertime: (worker: WorkerId, call: ComputingCall) => void;
 }
 
@@ -33,27 +32,27 @@ export class ThreadWatch {
 
   onBusy({ worker, computing }: MessageOf<'scheduler.busy'>): void {
     const { fleet, clock } = this.#options;
-    const belief = fleet.worker(worker);
-    if (belief === undefined) return;
+    const state = fleet.worker(worker);
+    if (state === undefined) return;
     fleet.noteBusy(worker, clock.nowUs());
-    if (computing !== undefined) this.#onComputing(belief, computing);
-    else if (fleet.noteFree(belief, clock.nowUs())) {
-      this.#options.runs.beginWaiting();
+    if (computing !== undefined) this.#onComputing(state, computing);
+    else if (fleet.noteFree(state, clock.nowUs())) {
+      this.#options.invocations.beginWaiting();
       this.#options.onChange();
     }
   }
 
-  #onComputing(belief: WorkerBelief, computing: Computing): void {
-    const { fleet, pace, runs, clock, onChange, onOvertime } = this.#options;
+  #onComputing(state: WorkerState, computing: Computing): void {
+    const { fleet, computeHistory, invocations, clock, onChange, onOvertime } = this.#options;
     const { invocation, attempt, node, function: name, forMs } = computing;
-    // It ends by itself, unless it is in an operation that cannot be cut off.
-    if (runs.isSliced(invocation) && forMs < 2 * SLICE_MS) return;
+    // The time slice will end the call, unless it is in an operation that cannot be interrupted.
+    if (invocations.isSliced(invocation) && forMs < 2 * SLICE_MS) return;
     const nowUs = clock.nowUs();
-    const definition = runs.definitionOf(invocation, node);
-    if (definition !== undefined) pace.noteLong(definition, forMs);
-    const before = belief.computing;
+    const definition = invocations.definitionOf(invocation, node);
+    if (definition !== undefined) computeHistory.noteLong(definition, forMs);
+    const before = state.computing;
     const isSame = before?.invocation === invocation && before.attempt === attempt;
-    const overSinceUs = runs.isAlive(invocation, attempt)
+    const overSinceUs = invocations.isAlive(invocation, attempt)
       ? undefined
       : ((isSame ? before.overSinceUs : undefined) ?? nowUs);
     const call = {
@@ -64,12 +63,12 @@ export class ThreadWatch {
       sinceUs: nowUs - forMs * 1_000,
       overSinceUs,
     };
-    fleet.noteComputing(belief, call);
+    fleet.noteComputing(state, call);
     if (overSinceUs !== undefined && nowUs - overSinceUs >= OVERTIME_MS * 1_000) {
-      onOvertime(belief.id, call);
+      onOvertime(state.id, call);
       return;
     }
-    runs.moveFrom(belief);
+    invocations.moveFrom(state);
     onChange();
   }
 }

@@ -86,14 +86,14 @@ class Load {
   #turn(): void {
     for (const [worker, call] of this.#running) {
       call.leftMs -= STEP_MS;
-      const belief = this.fleet.worker(worker);
-      if (belief === undefined) continue;
+      const state = this.fleet.worker(worker);
+      if (state === undefined) continue;
       const { name } = call;
       const computing = {
         ...{ invocation: name, attempt: 1, node: 'f', function: name, overSinceUs: undefined },
         sinceUs: call.sinceMs * 1_000,
       };
-      this.fleet.noteComputing(belief, call.leftMs > 0 ? computing : undefined);
+      this.fleet.noteComputing(state, call.leftMs > 0 ? computing : undefined);
       if (call.leftMs <= 0) this.#running.delete(worker);
     }
     // One worker is for others.
@@ -101,7 +101,7 @@ class Load {
       const next = this.#running.has(id) ? undefined : this.#waiting.shift();
       if (next !== undefined) this.#running.set(id, { ...next, sinceMs: this.#nowMs });
     }
-    this.#pool.look();
+    this.#pool.evaluate();
   }
 
   #join(isExtra: boolean): void {

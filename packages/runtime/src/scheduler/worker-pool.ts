@@ -1,26 +1,26 @@
 /**
- * Carries out what the policy says of the number of workers (`policy/pool-size.ts`): looks when
- * something changes, and again as long as a call computes or there are more workers than usual.
+ * Applies the pool policy (`policy/pool-size.ts`). The policy is evaluated on every change, and
+ * periodically while a call has just begun to compute or extra workers exist.
  */
 import type { WorkerId } from '@stormglass/core';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
-import type { Fleet, WorkerBelief } from './fleet.ts';
+import type { Fleet, WorkerState } from './fleet.ts';
 import { planPoolSize, TAKEN_MS, type PoolSnapshot } from './policy/pool-size.ts';
 
-/** For so long the most workers that were needed are kept. */
+/** How long the pool stays at its peak need. */
 const MEMORY_MS = 15_000;
-const IDLE_LOOK_MS = 1_000;
+const IDLE_EVALUATION_MS = 1_000;
 
-/** Whoever starts and ends workers. */
+/** Starts and stops worker processes for the pool. */
 export interface PoolControl {
-  /** As many as the policy may make of them. */
+  /** The policy does not grow the pool beyond this size. */
   readonly workersMax: number;
   readonly cores: number;
   /** `over` is called when the worker has joined, or could not be started. */
   readonly add: (over: () => void) => void;
   readonly drain: (worker: WorkerId) => void;
-  /** Workers that are not there and that `add` was not called for. */
+  /** The number of workers that will join without a call of `add`, such as replacements. */
   readonly missing: () => number;
 }
 
@@ -33,15 +33,15 @@ export interface WorkerPoolOptions {
 }
 
 /**
- * A worker that is kept for a call counts as taken, whether the call computes yet or waits: nothing
- * else is placed there, so what waits for a worker needs another one.
+ * A worker reserved for a long call counts as blocked even before the call computes, because nothing else
+ * is placed there.
  */
-const takenSinceUs = ({ computing, longAttempts, longPlacedUs }: WorkerBelief) =>
+const takenSinceUs = ({ computing, longAttempts, longPlacedUs }: WorkerState) =>
   computing?.sinceUs ?? (longAttempts > 0 ? longPlacedUs : undefined);
 
 export class WorkerPool {
   readonly #options: WorkerPoolOptions;
-  /** Newest last; each higher than those after it. */
+  /** Sliding-window maximum of the need: oldest and highest first. */
   #needs: { readonly atUs: number; readonly needed: number }[] = [];
   #starting = 0;
   #changedAtUs = -Infinity;
@@ -53,26 +53,26 @@ export class WorkerPool {
     this.#options = options;
   }
 
-  /** To be called when a worker joined, left, or began or ended to compute, and when a call waits. */
-  look(): void {
+  /** Call when a worker joins, leaves, blocks or unblocks, and when an invocation has to wait. */
+  evaluate(): void {
     if (this.#isClosed) return;
     const { ports, control } = this.#options;
     const nowUs = ports.clock.nowUs();
     const snapshot = this.#snapshot(nowUs);
     const plan = planPoolSize(snapshot, control.workersMax);
     this.#remember(plan.needed, nowUs);
-    const isNews = plan.event.unmet.length > 0 && !this.#isUnmet;
+    const isNewlyUnmet = plan.event.unmet.length > 0 && !this.#isUnmet;
     this.#isUnmet = plan.event.unmet.length > 0;
-    if (plan.event.actions.length > 0 || isNews) {
+    if (plan.event.actions.length > 0 || isNewlyUnmet) {
       ports.events.emit({ kind: 'plan.made', ...plan.event });
     }
     if (plan.add > 0 || plan.release !== undefined) this.#changedAtUs = nowUs;
     this.#starting += plan.add;
-    this.#lookAgain(snapshot);
+    this.#scheduleEvaluation(snapshot);
     for (let count = 0; count < plan.add; count += 1) {
       control.add(() => {
         this.#starting -= 1;
-        this.#lookAfter(IDLE_LOOK_MS);
+        this.#evaluateAfter(IDLE_EVALUATION_MS);
       });
     }
     if (plan.release !== undefined) control.drain(plan.release);
@@ -108,21 +108,21 @@ export class WorkerPool {
     this.#needs = [...this.#needs.filter((before) => before.needed > needed), { atUs, needed }];
   }
 
-  #lookAgain({ workers }: PoolSnapshot): void {
+  #scheduleEvaluation({ workers }: PoolSnapshot): void {
     const isComputing = workers.some(({ computingMs }) => computingMs > 0 && computingMs < 1_000);
     const isMore = workers.some(({ isExtra }) => isExtra);
     if (!isComputing && !isMore) return;
-    this.#lookAfter(isComputing ? TAKEN_MS : IDLE_LOOK_MS);
+    this.#evaluateAfter(isComputing ? TAKEN_MS : IDLE_EVALUATION_MS);
   }
 
-  #lookAfter(delayMs: number): void {
+  #evaluateAfter(delayMs: number): void {
     const { clock, timers } = this.#options.ports;
     const atUs = clock.nowUs() + delayMs * 1_000;
     if (this.#isClosed || (this.#next !== undefined && this.#next.atUs <= atUs)) return;
     this.#next?.cancel();
     const cancel = timers.after(delayMs, () => {
       this.#next = undefined;
-      this.look();
+      this.evaluate();
     });
     this.#next = { atUs, cancel };
   }

@@ -107,7 +107,7 @@ const commit = (
   request: number,
   invocation: string,
   writes: [string, Capsule][],
-  kept?: IdempotentResult,
+  idempotentResult?: IdempotentResult,
 ): MessageOf<'storage.commit'> => ({
   type: 'storage.commit',
   request,
@@ -116,7 +116,7 @@ const commit = (
   attempt: 1,
   ordinal: 1,
   writes,
-  kept,
+  idempotentResult,
   trace: false,
 });
 

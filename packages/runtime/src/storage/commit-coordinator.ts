@@ -1,27 +1,33 @@
 /**
- * Commits the writes of an invocation as one (protocols.md decision 5): first every owner of a key
- * promises to take its part, then a durable record of all of them, then a merge at each owner, then
- * the answer. After a crash the record is read again and the merges are repeated; they are joins of
- * the same dots, so repeating them changes nothing. When one node owns every key, its atomic batch
- * is the record. The answer that is kept for a request becomes durable in the same batch.
+ * Commits an invocation's writes atomically (docs/protocol.md#commits): prepare at every owner, save a
+ * commit record, merge at every owner, reply. After a crash the merges are repeated from the record, which
+ * is safe because joins are idempotent.
  *
- * A large commit always has a record, and takes each step part by part, so that others pass in between.
+ * If this node owns every key, one atomic batch replaces prepare and record. An idempotency record becomes
+ * durable in the batch that decides the commit. A large commit always has a record, and takes each step in
+ * parts so that other requests run in between.
  */
 import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
 import { IdempotencyQueue } from '../idempotency/idempotency-queue.ts';
 import type { IdempotencyStore } from '../idempotency/idempotency-store.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
+import { Requests } from '../messaging/requests.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Address } from '../ports/transport.ts';
+import { storageAddress } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
-import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
+import type { IdempotentResult, InvocationAnswer } from '../protocol/values/request-identity.ts';
 import type { Pieces } from '../turns/pieces.ts';
+import { partsOfWrites, type Writes } from '../turns/write-parts.ts';
 import type { CommitRecords } from './commit-records.ts';
-import { Commit, type CommitPart, kindRequestOf } from './commit.ts';
-import { OwnerLink } from './owner-link.ts';
 import type { CommitRecord } from './records/commit-record.ts';
-import type { KindRequest, Merge } from './storage-requests.ts';
+import {
+  type Merge,
+  type MergeRequest,
+  type PrepareRequest,
+  prepareRequestOf,
+} from './storage-requests.ts';
 
 export interface CommitCoordinatorOptions {
   readonly address: Address;
@@ -31,85 +37,163 @@ export interface CommitCoordinatorOptions {
   readonly ports: Ports;
   readonly pieces: Pieces;
   readonly records: CommitRecords;
-  readonly answers: IdempotencyStore;
+  readonly idempotency: IdempotencyStore;
   readonly writesPerPartMax: number | undefined;
   readonly mergeHere: Merge;
-  readonly promiseHere: (
-    request: KindRequest,
+  readonly prepareHere: (
+    request: PrepareRequest,
     done: (failure: Failure | undefined) => void,
   ) => void;
-  /** Why there is no room for the record of these writes, beside the writes themselves. */
+  /** Reserves disk space for the commit record, in addition to that for the writes. */
   readonly reserveRecord: (writes: CommitRecord['writes']) => Failure | undefined;
   readonly releaseHere: (commit: string) => void;
 }
 
-type Answered = (failure: Failure | undefined) => void;
+type OnResult = (failure: Failure | undefined) => void;
 
-/** More than are refused while a message that was sent twice is on its way. */
+/** Enough to remember a refusal for as long as a duplicate of its request can be in transit. */
 const REFUSALS_MAX = 1_000;
-const MADE_MAX = 1_000;
+const COMMITTED_MAX = 1_000;
+
+interface CommitOptions {
+  readonly record: CommitRecord;
+  readonly trace: boolean;
+  readonly idempotentResult?: IdempotentResult | undefined;
+  readonly conditions?: MergeRequest['conditions'];
+  readonly ownerOf: (key: Key) => StorageId;
+  readonly writesPerPartMax: number | undefined;
+}
+
+/** Writes that one owner promises to take, and later merges, in one step. */
+interface CommitPart {
+  /** Identifies the promise at the owner. */
+  readonly id: string;
+  readonly owner: StorageId;
+  readonly writes: Writes;
+}
+
+/** One commit in progress at its coordinator. */
+class Commit {
+  readonly record: CommitRecord;
+  readonly id: string;
+  readonly idempotentResult: IdempotentResult | undefined;
+  readonly conditions: MergeRequest['conditions'];
+  /** One part per owner; a large commit may have several per owner. */
+  readonly parts: readonly CommitPart[];
+  /** The writes exceed one turn's limits, so the parts are processed sequentially. */
+  readonly isLarge: boolean;
+  /** Address → latest request number, for each role that awaits the result. */
+  readonly requesters = new Map<Address, number>();
+  readonly #trace: boolean;
+
+  constructor({
+    record,
+    trace,
+    idempotentResult,
+    conditions,
+    ownerOf,
+    writesPerPartMax,
+  }: CommitOptions) {
+    this.record = record;
+    this.id = commitIdOf(record);
+    this.idempotentResult = idempotentResult;
+    this.conditions = conditions;
+    this.isLarge =
+      record.writes.length > 1 && partsOfWrites(record.writes, writesPerPartMax).length > 1;
+    const parts: CommitPart[] = [];
+    for (const [owner, owned] of Map.groupBy(record.writes, ([key]) => ownerOf(key))) {
+      if (!this.isLarge) parts.push({ id: this.id, owner, writes: owned });
+      else {
+        for (const writes of partsOfWrites(owned, writesPerPartMax)) {
+          parts.push({ id: `${this.id}/${parts.length}`, owner, writes });
+        }
+      }
+    }
+    this.parts = parts;
+    this.#trace = trace;
+  }
+
+  /** @param part `undefined` to merge all writes at once, without a prepare */
+  mergeOf(part?: CommitPart): MergeRequest {
+    return {
+      space: 'user',
+      writes: (part ?? this.record).writes,
+      invocation: this.record.invocation,
+      commit: part?.id,
+      conditions: part === undefined ? this.conditions : undefined,
+      trace: this.#trace,
+    };
+  }
+}
 
 export class CommitCoordinator {
   readonly #options: CommitCoordinatorOptions;
-  readonly #owners: OwnerLink;
-  readonly #underWay = new InFlightMap<string, Commit>();
-  /** By commit. Its key may be free a moment later, and a message that comes twice is answered alike. */
+  readonly #requests: Requests<Failure | undefined>;
+  readonly #inFlight = new InFlightMap<string, Commit>();
+  /** Refusals by commit id. A duplicate gets the same refusal, even if its cause has gone. */
   readonly #refused = new Map<string, Failure>();
-  /** The last ones; what follows one that is not among them is asked for again without it. */
-  readonly #made = new RecentSet(MADE_MAX);
-  readonly #turns = new IdempotencyQueue();
+  /** Recent commits. A commit that follows an evicted one is ignored until a retry no longer names it. */
+  readonly #committed = new RecentSet(COMMITTED_MAX);
+  readonly #idempotencyQueue = new IdempotencyQueue();
   #isClosed = false;
   #whenIdle: (() => void)[] = [];
 
   constructor(options: CommitCoordinatorOptions) {
     this.#options = options;
-    const { address, incarnation, ports } = options;
-    this.#owners = new OwnerLink({ address, incarnation, ports });
+    this.#requests = new Requests(options.ports, options.incarnation);
   }
 
   commit(message: MessageOf<'storage.commit'>): void {
-    const { invocation, attempt, ordinal, writes, trace, kept, conditions, follows } = message;
-    if (follows?.every((id) => this.#underWay.has(id) || this.#made.has(id)) === false) return;
-    const record = { invocation, attempt, ordinal, writes, identityKey: kept?.identity.key };
+    const { invocation, attempt, ordinal, writes, trace, idempotentResult, conditions, follows } =
+      message;
+    if (follows?.every((id) => this.#inFlight.has(id) || this.#committed.has(id)) === false) return;
+    const record = {
+      invocation,
+      attempt,
+      ordinal,
+      writes,
+      identityKey: idempotentResult?.identity.key,
+    };
     const { ownerOf, writesPerPartMax } = this.#options;
-    const known = this.#underWay.get(commitIdOf(record));
+    const known = this.#inFlight.get(commitIdOf(record));
     const commit =
-      known ?? new Commit({ record, trace, kept, conditions, ownerOf, writesPerPartMax });
-    commit.askers.set(message.from, message.request);
+      known ??
+      new Commit({ record, trace, idempotentResult, conditions, ownerOf, writesPerPartMax });
+    commit.requesters.set(message.from, message.request);
     if (known !== undefined) return;
     const refused = this.#refused.get(commit.id);
     if (refused !== undefined) {
-      this.#answer(commit, refused);
+      this.#reply(commit, refused);
       return;
     }
-    this.#underWay.set(commit.id, commit);
-    if (kept === undefined) this.#decide(commit, follows);
-    else this.#turns.take(kept.identity.key, () => this.#decideOnce(commit));
+    this.#inFlight.set(commit.id, commit);
+    if (idempotentResult === undefined) this.#decide(commit, follows);
+    else this.#idempotencyQueue.take(idempotentResult.identity.key, () => this.#decideOnce(commit));
   }
 
-  /** Goes on with a record found after a restart. Nobody waits for the answer any more. */
+  /** Finishes a commit whose record was found after a restart. */
   resume(record: CommitRecord): void {
-    const { id, ownerOf, promiseHere, writesPerPartMax } = this.#options;
+    const { id, ownerOf, prepareHere, writesPerPartMax } = this.#options;
     const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax });
-    this.#underWay.set(commit.id, commit);
-    const goOn = (): void => {
-      // What was promised before the crash holds: nobody has been served since.
+    this.#inFlight.set(commit.id, commit);
+    const finish = (): void => {
+      // Restores the promises from before the crash. No request has been served since, so they hold.
       for (const part of commit.parts) {
         if (part.owner === id)
-          promiseHere({ ...kindRequestOf(part), isRecorded: true }, () => undefined);
+          prepareHere({ ...prepareRequestOf(part), isRecorded: true }, () => undefined);
       }
       this.#mergeAll(commit);
     };
-    if (record.identityKey === undefined) goOn();
-    else this.#turns.take(record.identityKey, goOn);
+    if (record.identityKey === undefined) finish();
+    else this.#idempotencyQueue.take(record.identityKey, finish);
   }
 
-  /** Waits for a commit of the same request, if one is under way. */
+  /** Looks up an idempotency record, after any commit in progress for the same idempotency key. */
   recall(message: MessageOf<'storage.recall'>): void {
-    const { answers, address, ports } = this.#options;
+    const { idempotency, address, ports } = this.#options;
     const { key, request, from } = message;
-    this.#turns.take(key, () =>
-      answers.find(key, (found, failure) => {
+    this.#idempotencyQueue.take(key, () =>
+      idempotency.find(key, (found, failure) => {
         ports.transport.send(from, {
           type: 'storage.recall-result',
           request,
@@ -117,31 +201,31 @@ export class CommitCoordinator {
           found,
           failure,
         });
-        this.#turns.leave(key);
+        this.#idempotencyQueue.leave(key);
       }),
     );
   }
 
-  onStored(message: MessageOf<'storage.write-result'>): void {
-    this.#owners.onStored(message);
+  onWriteResult(message: MessageOf<'storage.write-result'>): void {
+    this.#requests.onReply(message.request, message.failure);
   }
 
   /** Calls back when no commit is under way. */
   whenIdle(then: () => void): void {
-    if (this.#underWay.size === 0) then();
+    if (this.#inFlight.size === 0) then();
     else this.#whenIdle.push(then);
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#owners.close();
+    this.#requests.close();
   }
 
-  /** The first commit for a request wins; the others learn its answer. */
+  /** The first commit for an idempotency key wins; later ones get its answer. */
   #decideOnce(commit: Commit): void {
-    const { kept } = commit;
-    if (kept === undefined) return;
-    this.#options.answers.find(kept.identity.key, (found, damage) => {
+    const { idempotentResult } = commit;
+    if (idempotentResult === undefined) return;
+    this.#options.idempotency.find(idempotentResult.identity.key, (found, damage) => {
       if (damage !== undefined) this.#settle(commit, damage);
       else if (found === undefined) this.#decide(commit);
       else if (found.answer.invocation === commit.record.invocation) this.#settle(commit);
@@ -149,104 +233,132 @@ export class CommitCoordinator {
     });
   }
 
-  /** @param follows commits of the same key that had their turn before, and may have been refused then */
+  /** @param follows earlier commits of the same key; if one of them is refused, this commit is void */
   #decide(commit: Commit, follows?: readonly string[]): void {
     const { id, mergeHere } = this.#options;
-    const kept = commit.kept === undefined ? undefined : this.#options.answers.entryOf(commit.kept);
+    const encoded =
+      commit.idempotentResult === undefined
+        ? undefined
+        : this.#options.idempotency.entryOf(commit.idempotentResult);
     const isAllHere = !commit.isLarge && commit.parts.every(({ owner }) => owner === id);
     if (isAllHere) {
-      const records = kept === undefined ? [] : [kept.entry];
+      const records = encoded === undefined ? [] : [encoded.entry];
       const isVoid = follows && (() => follows.some((one) => this.#refused.has(one)));
       mergeHere({ records, isVoid, ...commit.mergeOf() }, (_, failure) => {
-        if (isVoid?.() === true) commit.askers.clear();
-        if (failure === undefined && kept !== undefined) this.#options.answers.onDurable(kept);
+        if (isVoid?.() === true) commit.requesters.clear();
+        if (failure === undefined && encoded !== undefined)
+          this.#options.idempotency.onDurable(encoded);
         this.#settle(commit, failure);
       });
       return;
     }
-    const { answers, records, reserveRecord } = this.#options;
+    const { idempotency, records, reserveRecord } = this.#options;
     const onRecorded = (failure?: Failure): void => {
       if (failure === undefined) {
-        if (kept !== undefined) answers.onDurable(kept);
+        if (encoded !== undefined) idempotency.onDurable(encoded);
         this.#mergeAll(commit);
       } else {
         records.remove(commit.id);
-        this.#giveUp(commit, failure);
+        this.#abort(commit, failure);
       }
     };
-    this.#promiseAll(commit, () => {
+    this.#prepareAll(commit, () => {
       const refused = reserveRecord(commit.record.writes);
-      if (refused !== undefined) this.#giveUp(commit, refused);
-      else records.save(commit, kept === undefined ? [] : [kept.entry], onRecorded);
+      if (refused !== undefined) this.#abort(commit, refused);
+      else records.save(commit, encoded === undefined ? [] : [encoded.entry], onRecorded);
     });
   }
 
-  #promiseAll(commit: Commit, then: () => void): void {
-    const { id, promiseHere } = this.#options;
-    const promise = (part: CommitPart, answered: Answered): void => {
-      const request = kindRequestOf(part, commit.conditions);
-      if (part.owner === id) promiseHere(request, answered);
-      else this.#owners.prepare(part.owner, request, answered);
+  #prepareAll(commit: Commit, then: () => void): void {
+    const { id, prepareHere } = this.#options;
+    const prepare = (part: CommitPart, onResult: OnResult): void => {
+      const request = prepareRequestOf(part, commit.conditions);
+      if (part.owner === id) prepareHere(request, onResult);
+      else {
+        const offers = [...request.offers];
+        this.#send(
+          part.owner,
+          { type: 'storage.prepare', ...this.#header(), commit: part.id, offers },
+          onResult,
+        );
+      }
     };
-    this.#askOwners(commit, promise, (refused) => {
+    this.#forEachPart(commit, prepare, (refused) => {
       if (refused === undefined) then();
-      else this.#giveUp(commit, refused);
+      else this.#abort(commit, refused);
     });
   }
 
-  #giveUp(commit: Commit, failure: Failure): void {
+  #abort(commit: Commit, failure: Failure): void {
     const { id, releaseHere } = this.#options;
     for (const part of commit.parts) {
       if (part.owner === id) releaseHere(part.id);
-      else this.#owners.release(part.owner, part.id);
+      else this.#send(part.owner, { type: 'storage.release', ...this.#header(), commit: part.id });
     }
     this.#settle(commit, failure);
   }
 
   #mergeAll(commit: Commit): void {
     const { id, mergeHere, records, ports } = this.#options;
-    const merge = (part: CommitPart, answered: Answered): void => {
+    const merge = (part: CommitPart, onResult: OnResult): void => {
       if (this.#isClosed) return;
-      // It is recorded, so it cannot be refused any more: a part that finds no room after all waits for it.
-      const onMerged: Answered = (failure) => {
-        if (failure?.type !== 'storage-full') answered(failure);
-        else ports.timers.after(REQUEST_RETRY_MS, () => merge(part, answered));
+      // A recorded commit cannot be refused any more, so a part that meets a full disk is retried.
+      const onMerged: OnResult = (failure) => {
+        if (failure?.type !== 'storage-full') onResult(failure);
+        else ports.timers.after(REQUEST_RETRY_MS, () => merge(part, onResult));
       };
       if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));
-      else this.#owners.merge(part.owner, commit.mergeOf(part), onMerged);
+      else {
+        const { space, invocation, trace } = commit.mergeOf(part);
+        const fields = { space, writes: part.writes, invocation, commit: part.id, trace };
+        this.#send(part.owner, { type: 'storage.merge', ...this.#header(), ...fields }, onMerged);
+      }
     };
-    this.#askOwners(commit, merge, (failure) => {
+    this.#forEachPart(commit, merge, (failure) => {
       records.remove(commit.id);
       this.#settle(commit, failure);
     });
   }
 
   /**
-   * Asks about every part: all at once, or for a large commit each in a later turn than the answer to the
-   * one before. `done` gets the first failure when all have answered.
+   * Runs `send` for every part: concurrently, or for a large commit one after another in separate turns.
+   * When all parts have a result, `done` gets the first failure, if any.
    */
-  #askOwners(
+  #forEachPart(
     { parts, isLarge }: Commit,
-    ask: (part: CommitPart, answered: Answered) => void,
-    done: Answered,
+    send: (part: CommitPart, onResult: OnResult) => void,
+    done: OnResult,
   ): void {
-    let answers = 0;
+    let replies = 0;
     let firstFailure: Failure | undefined;
-    const askNextLater = (): void => {
+    const sendNextLater = (): void => {
       this.#options.pieces.later(() => {
-        const next = parts[answers];
+        const next = parts[replies];
         if (next === undefined) done(firstFailure);
-        else ask(next, answered);
+        else send(next, onResult);
       });
     };
-    const answered: Answered = (failure) => {
+    const onResult: OnResult = (failure) => {
       firstFailure ??= failure;
-      answers += 1;
-      if (isLarge) askNextLater();
-      else if (answers === parts.length) done(firstFailure);
+      replies += 1;
+      if (isLarge) sendNextLater();
+      else if (replies === parts.length) done(firstFailure);
     };
-    if (isLarge || parts.length === 0) askNextLater();
-    else for (const part of parts) ask(part, answered);
+    if (isLarge || parts.length === 0) sendNextLater();
+    else for (const part of parts) send(part, onResult);
+  }
+
+  #header(): { readonly request: number; readonly from: Address } {
+    return { request: this.#requests.nextNumber(), from: this.#options.address };
+  }
+
+  /** Retries until the owner replies; all three requests are idempotent. */
+  #send(
+    owner: StorageId,
+    message: MessageOf<'storage.prepare' | 'storage.merge' | 'storage.release'>,
+    onResult: OnResult = () => undefined,
+  ): void {
+    this.#requests.send(storageAddress(owner), message, onResult, { retryMs: REQUEST_RETRY_MS });
   }
 
   #noteRefusal(id: string, failure: Failure): void {
@@ -258,22 +370,22 @@ export class CommitCoordinator {
     }
   }
 
-  #answer(commit: Commit, failure?: Failure, earlier?: InvocationAnswer): void {
+  #reply(commit: Commit, failure?: Failure, earlier?: InvocationAnswer): void {
     const { ports, address } = this.#options;
-    for (const [from, request] of commit.askers) {
+    for (const [from, request] of commit.requesters) {
       const answer = { request, from: address, versions: [], failure, earlier };
       ports.transport.send(from, { type: 'storage.write-result', ...answer });
     }
   }
 
   #settle(commit: Commit, failure?: Failure, earlier?: InvocationAnswer): void {
-    this.#underWay.delete(commit.id);
-    if (failure === undefined) this.#made.add(commit.id);
+    this.#inFlight.delete(commit.id);
+    if (failure === undefined) this.#committed.add(commit.id);
     else this.#noteRefusal(commit.id, failure);
-    this.#answer(commit, failure, earlier);
+    this.#reply(commit, failure, earlier);
     const { identityKey } = commit.record;
-    if (identityKey !== undefined) this.#turns.leave(identityKey);
-    if (this.#underWay.size > 0) return;
+    if (identityKey !== undefined) this.#idempotencyQueue.leave(identityKey);
+    if (this.#inFlight.size > 0) return;
     for (const idle of this.#whenIdle.splice(0)) idle();
   }
 }

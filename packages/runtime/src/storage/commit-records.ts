@@ -1,12 +1,12 @@
 /**
- * The record of a commit on the disk. A large one is saved in parts, with the saves of other commits in
- * between, and then a head that counts the parts. The head decides: parts without one are dropped.
+ * Saves, removes and recovers commit records. A large commit is saved as parts, then a head that counts
+ * them. The head is the commit point: recovery drops parts that have no head.
  */
 import { commitIdOf, must } from '@stormglass/core';
 import { partPacker, partUnpacker } from '../encoding/packed-writes.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store, StoreEntry } from '../ports/store.ts';
-import type { Commit } from './commit.ts';
+import type { Writes } from '../turns/write-parts.ts';
 import type { Saved } from './group-commit.ts';
 import type { CommitRecord } from './records/commit-record.ts';
 import { RECORD_PART_PREFIX, RECORD_PREFIX } from './records/store-key.ts';
@@ -19,12 +19,19 @@ export interface CommitRecordsOptions {
   readonly failed: (cause: unknown) => void;
 }
 
+interface CommitToRecord {
+  readonly id: string;
+  readonly record: CommitRecord;
+  readonly parts: readonly { readonly writes: Writes }[];
+  readonly isLarge: boolean;
+}
+
 export class CommitRecords {
   readonly #options: CommitRecordsOptions;
-  /** Commit → how many parts of it are on the disk. */
+  /** Commit id → number of part records. */
   readonly #partCounts = new Map<string, number>();
-  /** What the store refused to remove. */
-  readonly #left: string[] = [];
+  /** Store keys whose removal failed. The next removal includes them. */
+  readonly #unremoved: string[] = [];
   #lastRemoval: Promise<void> = Promise.resolve();
 
   constructor(options: CommitRecordsOptions) {
@@ -32,7 +39,7 @@ export class CommitRecords {
   }
 
   /** @param beside entries that become durable at the same moment as the commit */
-  save(commit: Commit, beside: readonly StoreEntry[], durable: Saved): void {
+  save(commit: CommitToRecord, beside: readonly StoreEntry[], durable: Saved): void {
     const { codec, save } = this.#options;
     const { id, record, parts } = commit;
     const saveHead = (head: CommitRecord): void =>
@@ -60,18 +67,18 @@ export class CommitRecords {
   remove(id: string): void {
     const { store, failed } = this.#options;
     const partKeys = partKeysOf(id, this.#partCounts.get(id) ?? 0);
-    const keys = [`${RECORD_PREFIX}${id}`, ...partKeys, ...this.#left.splice(0)];
+    const keys = [`${RECORD_PREFIX}${id}`, ...partKeys, ...this.#unremoved.splice(0)];
     this.#lastRemoval = store.remove(keys).catch((cause: unknown) => {
-      for (const key of keys) this.#left.push(key);
+      for (const key of keys) this.#unremoved.push(key);
       failed(cause);
     });
     this.#partCounts.delete(id);
   }
 
-  /** Resolves when what was removed so far has left the disk; the store removes in order. */
+  /** Resolves when all removals so far are durable. The store applies them in order. */
   async whenRemoved(): Promise<void> {
     await this.#lastRemoval;
-    if (this.#left.length > 0) await this.#options.store.remove(this.#left.splice(0));
+    if (this.#unremoved.length > 0) await this.#options.store.remove(this.#unremoved.splice(0));
   }
 
   /** The commits that an earlier incarnation had decided and not finished, each with all its writes. */
@@ -86,7 +93,7 @@ export class CommitRecords {
       if (parts === undefined) return record;
       const id = commitIdOf(record);
       if (!partKeysOf(id, parts).every((key) => unclaimed.has(key))) {
-        // A part is damaged, so it cannot be finished. The store goes on reporting that part.
+        // A part is damaged, so the commit cannot be finished. The store keeps reporting that part.
         unclaimed.set(head.key, head.bytes);
         return [];
       }

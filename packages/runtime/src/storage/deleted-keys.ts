@@ -1,7 +1,7 @@
 /**
- * The end of deleted keys. While the cluster runs, a cache, a session token or a commit under way may
- * name the version of a tombstone. None of an earlier start of the cluster is left, so after a start the
- * tombstones of earlier ones are removed, in small steps beside everything else.
+ * Garbage collection of tombstones. While the cluster runs, a cache, session token or commit may refer to a
+ * tombstone's version. No such reference counts after a cluster start, so tombstones of earlier starts are
+ * then removed in the background.
  */
 import { isDeleted } from '@stormglass/core';
 import type { Codec } from '../ports/codec.ts';
@@ -9,10 +9,10 @@ import { ignoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
 import { DELETED_PREFIX, USER_PREFIX } from './records/store-key.ts';
 import type { StoredCapsule } from './records/stored-capsule.ts';
 
-/** Says that tombstones lie apart from values. Earlier versions left them in the same place. */
+/** Marks a store whose tombstones are all under `DELETED_PREFIX`. Earlier releases mixed them with values. */
 const APART_KEY = '!deleted';
 
-/** What is read in one step. */
+/** Limits for one page of the scan. */
 const STEP = { limit: 500, bytesMax: 1024 * 1024 };
 
 export interface DeletedKeysOptions {
@@ -20,7 +20,7 @@ export interface DeletedKeysOptions {
   readonly codec: Codec<StoredCapsule>;
   /** Whether a write to the key is on its way to the disk. */
   readonly isWritten: (storeKey: string) => boolean;
-  /** Saves the entry behind all writes so far. */
+  /** Saves the entry after all pending writes. */
   readonly save: (entry: StoreEntry, durable: () => void) => void;
   readonly failed: (cause: unknown) => void;
 }
@@ -37,7 +37,7 @@ export class DeletedKeys {
     this.#isClosed = true;
   }
 
-  /** @param moved runs when tombstones of earlier versions have left the keys that have a value */
+  /** @param moved runs once the tombstones that earlier releases left among the values are gone */
   removeEarlier(clusterStart: number, moved: () => void): void {
     this.#removeAll(clusterStart, moved).catch(this.#options.failed);
   }

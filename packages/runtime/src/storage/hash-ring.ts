@@ -1,13 +1,12 @@
 /**
- * The consistent-hash ring: which storage node owns a key (protocols.md 3.3). Every role computes
- * the same answer.
+ * The consistent-hash ring that maps each key to its storage node. Every role computes the same owner.
  */
 import { assert, copyOfText, type Key, must, type StorageId } from '@stormglass/core';
 import type { Keyspace } from '../protocol/to-storage.ts';
 import murmurhash from 'murmurhash';
 import type { Ownership } from '../ports/ownership.ts';
 
-/** Keys whose owner is remembered; asking again costs a hundredth of computing it. */
+/** Size of the owner cache. A lookup costs a hundredth of computing the owner. */
 const REMEMBERED_KEYS_MAX = 10_000;
 /** Points on the ring for each node; more points even out the shares. */
 const POINTS_PER_NODE = 256;
@@ -21,7 +20,7 @@ interface Point {
 const ASCII_MAX = 0x7f;
 const asciiBytes = new Uint8Array(256);
 
-/** The library allocates the UTF-8 of a text, which takes longer than the hash. Most keys need none. */
+/** Hashes short ASCII keys from a reused buffer: the library's UTF-8 allocation costs more than the hash. */
 function positionOf(text: string): number {
   if (text.length > asciiBytes.length) return murmurhash.v3(text);
   for (let at = 0; at < text.length; at += 1) {
@@ -35,7 +34,7 @@ function positionOf(text: string): number {
 export class HashRing implements Ownership {
   readonly nodes: readonly StorageId[];
   readonly #points: readonly Point[];
-  /** Of user keys. */
+  /** Cached owners of user keys. */
   readonly #owners = new Map<Key, StorageId>();
 
   constructor(nodes: readonly StorageId[]) {

@@ -1,7 +1,7 @@
 /**
- * What this storage node has promised to commits over several nodes: that a key will take a lattice of
- * this kind when the merge comes. A key may be deleted and become something else meanwhile, so each of
- * them needs a promise, whatever it holds.
+ * Promises made to prepared commits: a key will accept a lattice of the offered kind when the merge
+ * arrives. Existing keys need a promise too, because they could be deleted and recreated as another kind
+ * meanwhile.
  */
 import {
   type Capsule,
@@ -17,9 +17,9 @@ import {
 } from '@stormglass/core';
 import { RecentSet } from '../messaging/recent-set.ts';
 import type { KindOffer } from '../protocol/to-storage.ts';
-import type { KindRequest } from './storage-requests.ts';
+import type { PrepareRequest } from './storage-requests.ts';
 
-/** More than come while a message that was sent twice is on its way. */
+/** Enough to remember a prepare for as long as a duplicate of it can be in transit. */
 const ENDED_COMMITS_MAX = 10_000;
 
 interface KindPromise {
@@ -29,53 +29,59 @@ interface KindPromise {
 
 export class KindPromises {
   readonly #promises = new Map<Key, KindPromise>();
-  readonly #given = new Map<string, { readonly keys: readonly Key[]; readonly asked?: string }>();
-  /** Questions about commits that are over: nobody would release what is promised now. */
-  readonly #over = new RecentSet(ENDED_COMMITS_MAX);
+  readonly #byCommit = new Map<
+    string,
+    { readonly keys: readonly Key[]; readonly messageId?: string }
+  >();
+  /** Prepare messages of finished commits. A late duplicate must not make a promise that nobody releases. */
+  readonly #released = new RecentSet(ENDED_COMMITS_MAX);
 
-  /** Promises all of it, or nothing. */
+  /** Promises all offers, or none and returns the mismatch. */
   take(
-    { commit, asked, offers }: KindRequest,
+    { commit, messageId, offers }: PrepareRequest,
     heldOf: (key: Key) => Capsule | undefined,
   ): Failure | undefined {
-    if (asked !== undefined && this.#over.has(asked)) return undefined;
+    if (messageId !== undefined && this.#released.has(messageId)) return undefined;
     const free: KindOffer[] = [];
     for (const offer of offers) {
       const { key, kind: offered } = offer;
       const here = heldOf(key);
-      // What another commit will delete is still there, and may come after this one.
+      // Another commit's pending delete does not free the key, because it may be merged after this commit.
       const kinds = [this.#promises.get(key)?.kind, kindLeft(here, offer)];
       const held = kinds.find((kind) => kind !== undefined && kind !== offered);
       if (held === undefined) free.push(offer);
-      else if (!hasCome(here, offer)) return mismatchFailure(key, { held, offered });
+      else if (!isApplied(here, offer)) return mismatchFailure(key, { held, offered });
     }
     for (const { key, kind } of free) {
       const known = this.#promises.get(key);
       if (known === undefined) this.#promises.set(key, { kind, commits: new Set([commit]) });
       else known.commits.add(commit);
     }
-    this.#given.set(commit, { keys: free.map(({ key }) => key), ...(asked && { asked }) });
+    this.#byCommit.set(commit, {
+      keys: free.map(({ key }) => key),
+      ...(messageId && { messageId }),
+    });
     return undefined;
   }
 
   has(commit: string): boolean {
-    return this.#given.has(commit);
+    return this.#byCommit.has(commit);
   }
 
-  /** Why this must not be merged, if another kind was promised. */
+  /** Fails if the key is promised to another kind. */
   check(key: Key, incoming: Capsule): Failure | undefined {
     const held = this.#promises.get(key)?.kind;
     const isFree = held === undefined || held === incoming.kind || isDeleted(incoming);
     return isFree ? undefined : mismatchFailure(key, { held, offered: incoming.kind });
   }
 
-  /** The commit has come, or was given up. */
+  /** Ends the promises of a commit that is merged or aborted. */
   release(commit: string): void {
-    const given = this.#given.get(commit);
-    if (given === undefined) return;
-    this.#given.delete(commit);
-    if (given.asked !== undefined) this.#over.add(given.asked);
-    for (const key of given.keys) {
+    const promised = this.#byCommit.get(commit);
+    if (promised === undefined) return;
+    this.#byCommit.delete(commit);
+    if (promised.messageId !== undefined) this.#released.add(promised.messageId);
+    for (const key of promised.keys) {
       const promise = this.#promises.get(key);
       promise?.commits.delete(commit);
       if (promise?.commits.size === 0) this.#promises.delete(key);
@@ -83,13 +89,13 @@ export class KindPromises {
   }
 }
 
-/** What the key is when the commit has deleted there what it deletes; `undefined` when it is free. */
+/** The key's kind after the offer's deletes are applied; `undefined` if the key then accepts any kind. */
 function kindLeft(held: Capsule | undefined, { deleted }: KindOffer): CapsuleKind | undefined {
   if (held === undefined || isDeleted(held)) return undefined;
   const left = deleted === undefined ? held : joinCapsules(held, deleted);
   return !isMismatch(left) && isDeleted(left) ? undefined : held.kind;
 }
 
-/** The commit was made before, and whoever asked for it was not told. */
-const hasCome = (held: Capsule | undefined, { version }: KindOffer): boolean =>
+/** Whether the offer is a retry of a write that was already merged. */
+const isApplied = (held: Capsule | undefined, { version }: KindOffer): boolean =>
   held !== undefined && covers(versionOf(held), version);

@@ -1,13 +1,13 @@
 /**
- * Which start of the whole cluster a storage node has served last. Values are read as that start had them
- * until the commits that it left are finished: their counters go on from there.
+ * Persists the number of the last cluster start that a storage node served. Recovery reads values as of
+ * that start until its interrupted commits are finished, because their clocks continue from those values.
  */
 import { ignoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
 
-/** No space begins with it. */
+/** No keyspace begins with `!`. */
 const START_KEY = '!start';
 
-/** `undefined` before the first one, where it is damaged, and in data of versions that did not write it. */
+/** `undefined` before the first start, if the record is damaged, or if an earlier release wrote the data. */
 export async function readStart(store: Store): Promise<number | undefined> {
   const bytes = await store.load(START_KEY).catch(ignoreRefusal);
   return bytes === undefined ? undefined : Number(String.fromCharCode(...bytes));
@@ -18,6 +18,6 @@ export const startEntry = (start: number): StoreEntry => ({
   bytes: Uint8Array.from(String(start), (digit) => digit.charCodeAt(0)),
 });
 
-/** Durable when it resolves. */
+/** Resolves when the number is durable. */
 export const saveStart = (store: Store, start: number): Promise<void> =>
   store.save([startEntry(start)]);

@@ -1,5 +1,5 @@
 /**
- * Reads a range of a space from the store, in key order and in short steps. Deleted keys are left out.
+ * Reads a range of a keyspace from the store, in key order and page by page. Skips deleted keys.
  */
 import {
   type Capsule,
@@ -14,23 +14,23 @@ import { parseStoreKey, storeKeyOf } from './records/store-key.ts';
 
 export interface ScannedRange {
   readonly entries: readonly [Key, Capsule][];
-  /** False when `limit` cut the answer. */
+  /** False if `limit` truncated the result. */
   readonly complete: boolean;
 }
 
-/** What is read in one step. */
+/** Limits for one page of the scan. */
 const STEP = { limit: 100, bytesMax: 1024 * 1024 };
 
 export interface ScanRangeOptions {
   readonly store: Store;
-  /** What the node has in memory of what is durable. */
+  /** The key's durable value, if it is in memory. */
   readonly known: (storeKey: string) => CapsuleOrAbsent | undefined;
-  /** Known keys that the store may have dropped before that is durable. */
+  /** Keys whose delete the store may already show, although the delete is not durable. */
   readonly leaving: () => readonly string[];
   readonly decode: (entry: StoreEntry) => CapsuleOrAbsent;
 }
 
-/** With those of the keys that lie in the part of the range which this step has read. */
+/** Adds to a page the `leaving` keys that fall in its range. */
 function withLeaving(
   found: readonly StoreEntry[],
   leaving: readonly string[],
@@ -55,7 +55,7 @@ export const scanRange = async (
   const prefix = storeKeyOf(space, range.prefix);
   const entries: [Key, Capsule][] = [];
   let after = range.after === undefined ? undefined : storeKeyOf(space, range.after);
-  // A value may leave the memory before its entry is looked at.
+  // Holds the values, which could be evicted before the page is processed.
   const inMemory = new Map<string, CapsuleOrAbsent>();
   const isKnown = (storeKey: string): boolean => {
     const capsule = known(storeKey);

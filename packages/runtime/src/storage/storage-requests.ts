@@ -1,21 +1,30 @@
 /**
- * What a storage node is asked to do with the keys it owns, by a message or by its own coordinator.
+ * Merge and prepare requests, which reach a key's owner by message or from its local coordinator.
  */
-import type { Capsule, Failure, InvocationId, Key, VectorClock } from '@stormglass/core';
-import type { KindOffer, Keyspace, WriteCondition } from '../protocol/to-storage.ts';
+import {
+  type Capsule,
+  capsuleOfParts,
+  type Failure,
+  type InvocationId,
+  type Key,
+  type VectorClock,
+  versionOf,
+} from '@stormglass/core';
 import type { StoreEntry } from '../ports/store.ts';
+import type { Keyspace, KindOffer, WriteCondition } from '../protocol/to-storage.ts';
+import type { Writes } from '../turns/write-parts.ts';
 
 export interface MergeRequest {
   readonly space: Keyspace;
   readonly writes: readonly (readonly [Key, Capsule])[];
   readonly conditions?: ReadonlyMap<Key, WriteCondition> | undefined;
   readonly invocation?: InvocationId | undefined;
-  /** For which the kinds of the keys were promised. */
+  /** The id under which the writes were prepared, if they were. */
   readonly commit?: string | undefined;
   readonly trace: boolean;
-  /** Asked when the writes have their turn: whether they are not to be made any more. */
+  /** Evaluated just before the merge; true drops the writes. */
   readonly isVoid?: (() => boolean) | undefined;
-  /** Becomes durable in the same batch. */
+  /** Entries that become durable in the same batch. */
   readonly records?: readonly StoreEntry[] | undefined;
 }
 
@@ -24,12 +33,32 @@ export type Merge = (
   done: (versions: readonly [Key, VectorClock][], failure?: Failure) => void,
 ) => void;
 
-export interface KindRequest {
+export interface PrepareRequest {
   /** Unique in the cluster. */
   readonly commit: string;
-  /** Names the message, where one may come twice. */
-  readonly asked?: string | undefined;
-  /** The commit is decided already, and is not asked whether it fits. */
+  /** Identifies a remote request, to detect duplicates. */
+  readonly messageId?: string | undefined;
+  /** The commit is already decided, so conditions and size limits are not checked. */
   readonly isRecorded?: boolean | undefined;
   readonly offers: readonly KindOffer[];
 }
+
+/** The prepare request for one part of a commit. */
+export const prepareRequestOf = (
+  { id, writes }: { readonly id: string; readonly writes: Writes },
+  conditions?: MergeRequest['conditions'],
+): PrepareRequest => ({
+  commit: id,
+  offers: writes.map(([key, capsule]) => {
+    const { kind, tombstones } = capsule;
+    const deleted = tombstones && capsuleOfParts(tombstones);
+    return {
+      key,
+      kind,
+      version: versionOf(capsule),
+      deleted,
+      capsule,
+      condition: conditions?.get(key),
+    };
+  }),
+});

@@ -1,11 +1,13 @@
 /**
- * Whether a storage node takes a write: its key must stay small enough to be sent, and the disk must have
- * room. What was promised to commits over several nodes counts as written, as it cannot be refused later.
+ * Decides whether a storage node accepts a write: its condition must hold, the value must stay small enough
+ * to send, and the disk must have space. Prepared writes count as written, since they cannot be refused
+ * later.
  */
 import {
   type Capsule,
   covers,
   encodedBytes,
+  etagOfValue,
   type Failure,
   InFlightMap,
   isDeleted,
@@ -13,30 +15,34 @@ import {
   type Key,
   lateMergeFailure,
   NO_DEPENDENCIES,
+  partOf,
+  versionConflict,
   versionOf,
   withDependencies,
 } from '@stormglass/core';
-import type { WriteCondition } from '../protocol/to-storage.ts';
 import { KEY_BYTES_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
-import { partsOf } from './memory-bytes.ts';
-import type { KindRequest, MergeRequest } from './storage-requests.ts';
-import { unmetCondition } from './unmet-condition.ts';
+import type { WriteCondition } from '../protocol/to-storage.ts';
+import { partsOf } from './durable-values.ts';
+import type { MergeRequest, PrepareRequest } from './storage-requests.ts';
 
 const MEGABYTE = 1024 * 1024;
-/** What a record takes beside its key and its value, and a part of a value beside its text, at most. */
+/** Upper estimates of the disk overhead per record and per part of a value. */
 const RECORD_BYTES = 200;
 const PART_BYTES = 16;
-/** A character takes up to so many bytes in UTF-8. */
+/** UTF-8 bytes per UTF-16 code unit, at most. */
 const CHARACTER_BYTES_MAX = 3;
-/** From here on a promised value is measured: its estimate could be wrong by more than the disk's reserve. */
+/**
+ * Prepared values of this size are measured, because an estimate could miss by more than the disk's
+ * reserve.
+ */
 const MEASURED_BYTES_MIN = 64 * 1024;
 
 const estimatedBytes = (capsule: Capsule): number =>
   RECORD_BYTES + encodedBytes(capsule) + PART_BYTES * partsOf(capsule);
 
-/** Deletes count as nothing: they are how one gets room. */
+/** Estimated disk space for the writes. Deletes count as zero, so that a full disk can be freed. */
 export function diskBytesOf(writes: readonly (readonly [string, Capsule])[]): number {
   let bytes = 0;
   for (const [key, capsule] of writes) {
@@ -45,14 +51,17 @@ export function diskBytesOf(writes: readonly (readonly [string, Capsule])[]): nu
   return bytes;
 }
 
-/** It is sent once more, perhaps with dependencies that were forgotten here: it was accepted. */
-export const hasCome = (before: Capsule | undefined, incoming: Capsule): boolean =>
+/**
+ * Whether the write is a retry of one already merged. Only versions count: dependencies may have been
+ * dropped.
+ */
+export const isApplied = (before: Capsule | undefined, incoming: Capsule): boolean =>
   before !== undefined && covers(versionOf(before), versionOf(incoming));
 
 export interface WriteAdmissionOptions {
   readonly store: Store;
   readonly codec: Codec<Capsule>;
-  /** With what is on its way to the disk. */
+  /** The key's value including pending writes. */
   readonly heldOf: (key: Key) => Capsule | undefined;
   readonly damageOf: (key: Key) => Failure | undefined;
   /** Default {@link KEY_BYTES_MAX}. */
@@ -63,10 +72,10 @@ export class WriteAdmission {
   readonly #options: WriteAdmissionOptions;
   readonly #keyBytesMax: number;
   readonly #byCommit = new InFlightMap<string, { readonly keys: Key[]; readonly bytes: number }>();
-  /** Key → commit → what it will write. */
+  /** Key → commit id → prepared write. */
   readonly #byKey = new InFlightMap<Key, Map<string, Capsule>>();
   readonly #measured = new WeakMap<Capsule, number>();
-  /** Promised, or on their way to the disk. */
+  /** Bytes of prepared and pending writes. */
   #unsavedBytes = 0;
 
   constructor(options: WriteAdmissionOptions) {
@@ -74,10 +83,10 @@ export class WriteAdmission {
     this.#keyBytesMax = options.keyBytesMax ?? KEY_BYTES_MAX;
   }
 
-  /** Why the key must not become `after`. */
+  /** Fails if `after` is too large, or is a merge into a damaged record. */
   checkKey(key: Key, after: Capsule): Failure | undefined {
     if (isDeleted(after)) return undefined;
-    // A put replaces what is lost. A merge would pass a part off as the whole.
+    // A put may replace a damaged value. A merge would present its operand as the whole value.
     const isMerge = after.kind !== 'register' && after.tombstones === undefined;
     return (isMerge ? this.#options.damageOf(key) : undefined) ?? this.#checkGrowth(key, after);
   }
@@ -92,23 +101,23 @@ export class WriteAdmission {
     return undefined;
   }
 
-  /** For a value that an earlier release let grow beyond what can be sent. */
+  /** Fails for a value that an earlier release let grow too large to send. */
   checkStored(key: Key, capsule: Capsule): Failure | undefined {
     return this.#checkBytes(key, encodedBytes(capsule));
   }
 
-  /** @param bytes beside those that are promised */
+  /** Fails unless the disk has space for `bytes` on top of the prepared and pending writes. */
   reserve(bytes: number, isBinding = false): Failure | undefined {
     return this.#options.store.reserve?.(bytes === 0 ? 0 : bytes + this.#unsavedBytes, isBinding);
   }
 
-  /** Negative when they have been saved or refused. */
+  /** `bytes` is negative when writes have been saved or refused. */
   addUnsaved(bytes: number): void {
     this.#unsavedBytes += bytes;
   }
 
-  /** Promises room for all of it, or for nothing. */
-  promise({ commit, offers }: KindRequest): Failure | undefined {
+  /** Checks all offers and reserves space for them. On failure nothing is reserved. */
+  promise({ commit, offers }: PrepareRequest): Failure | undefined {
     if (this.#byCommit.has(commit)) return undefined;
     const writes = new Map<Key, Capsule>();
     let bytes = 0;
@@ -116,7 +125,7 @@ export class WriteAdmission {
       const unmet = capsule && condition && this.#checkCondition(key, capsule, condition);
       if (unmet !== undefined) return unmet;
       const held = this.#options.heldOf(key);
-      if (capsule === undefined || isDeleted(capsule) || hasCome(held, capsule)) continue;
+      if (capsule === undefined || isDeleted(capsule) || isApplied(held, capsule)) continue;
       const after = joinCopies(held, capsule);
       const refused = lateMergeFailure(key, capsule, after) ?? this.checkKey(key, after);
       if (refused !== undefined) return refused;
@@ -137,7 +146,7 @@ export class WriteAdmission {
     return undefined;
   }
 
-  /** The commit has come, or was given up. */
+  /** Ends the reservation of a commit that is merged or aborted. */
   release(commit: string): void {
     const promised = this.#byCommit.get(commit);
     if (promised === undefined) return;
@@ -152,7 +161,7 @@ export class WriteAdmission {
 
   #checkCondition(key: Key, incoming: Capsule, condition: WriteCondition): Failure | undefined {
     const held = this.#options.heldOf(key);
-    if (hasCome(held, incoming)) return undefined;
+    if (isApplied(held, incoming)) return undefined;
     return unmetCondition(key, incoming, condition, { held, isPromised: this.#byKey.has(key) });
   }
 
@@ -164,7 +173,7 @@ export class WriteAdmission {
     );
     if (this.#surelyFits(estimate)) return undefined;
     const bytes = this.#bytesOf(after);
-    // Each of them may yet be given up, so what it would replace is not taken off.
+    // A prepared write may still be aborted, so it never counts as shrinking the value.
     const growths = promised.map((one) =>
       Math.max(0, this.#bytesOf(joinCopies(after, one)) - bytes),
     );
@@ -193,4 +202,40 @@ export class WriteAdmission {
     this.#measured.set(capsule, bytes);
     return bytes;
   }
+}
+
+/** The etag of a key with a prepared write. No header can contain a line break, so no listed etag matches. */
+const ETAG_IN_FLUX = '\n';
+
+interface AtOwner {
+  readonly held: Capsule | undefined;
+  /** Another commit has prepared a write of the key. */
+  readonly isPromised: boolean;
+}
+
+function deletesUnseen(incoming: Capsule, { held, isPromised }: AtOwner): boolean {
+  if (held === undefined || held.kind === 'register' || isDeleted(held)) return false;
+  const part = partOf(incoming, held.kind);
+  if (part === undefined || part.kind === 'register' || part.epoch <= held.epoch) return false;
+  return isPromised || !covers(part.clock, held.clock);
+}
+
+/** Checked at the owner, because only the owner knows the writes that are not durable yet. */
+function unmetCondition(
+  key: Key,
+  incoming: Capsule,
+  condition: WriteCondition,
+  atOwner: AtOwner,
+): Failure | undefined {
+  const subject = `The key ${JSON.stringify(key)}`;
+  if (condition.ifAllSeen === true) {
+    const detail = `${subject} was merged into between its delete and the commit.`;
+    return deletesUnseen(incoming, atOwner) ? { type: 'key-deleted', key, detail } : undefined;
+  }
+  const conflict = versionConflict(
+    condition,
+    atOwner.isPromised ? ETAG_IN_FLUX : etagOfValue(atOwner.held),
+    subject,
+  );
+  return conflict && { ...conflict, key };
 }

@@ -1,5 +1,5 @@
 /**
- * What every Store owes (ports/store.ts). Call it with a way to open an empty store.
+ * Contract tests for the Store port. `open` must return an empty store.
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Store } from '../ports/store.ts';
@@ -87,15 +87,15 @@ export function describeStoreContract(
     test('of what the caller knows a scan needs no bytes, and the rest is whole', async () => {
       const store = await openStore();
       await savePairs(store, { a: 'is a', b: 'is b', c: 'is c' });
-      const asked: string[] = [];
+      const queried: string[] = [];
       const isKnown = (key: string): boolean => {
-        asked.push(key);
+        queried.push(key);
         return key === 'b';
       };
       const found = await store.scan({ prefix: '', after: 'a', limit: 10, isKnown });
       expect(found.map(({ key }) => key)).toEqual(['b', 'c']);
       expect(textOf(found[1]?.bytes)).toBe('is c');
-      expect(asked).not.toContain('a');
+      expect(queried).not.toContain('a');
     });
 
     test('a scan is in key order, page by page', async () => {

@@ -1,6 +1,6 @@
 /**
- * What every Transport owes (ports/transport.ts). Call it with a way to open two processes that
- * reach each other: `a` hosts the addresses `cache/a` and `executor/a/…`, `b` those of `b`.
+ * Contract tests for the Transport port. `open` must return two connected endpoints: `a` hosts `cache/a`
+ * and `executor/a/…`, and `b` likewise.
  */
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';

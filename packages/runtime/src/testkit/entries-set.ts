@@ -1,9 +1,9 @@
 /**
- * What an act costs, counted instead of timed.
+ * Measures cost by counting map operations, which unlike time is deterministic.
  */
 import { vi } from 'vitest';
 
-/** How many entries are put into maps meanwhile, copies of maps included. */
+/** Counts the map insertions during `act`, including those that copy a map. */
 export function entriesSet(act: () => void): number {
   const set = vi.spyOn(Map.prototype, 'set');
   try {
@@ -14,7 +14,7 @@ export function entriesSet(act: () => void): number {
   }
 }
 
-/** How many entries are looked up in maps meanwhile. */
+/** Counts the map lookups during `act`. */
 export function entriesLookedUp(act: () => void): number {
   const get = vi.spyOn(Map.prototype, 'get');
   try {

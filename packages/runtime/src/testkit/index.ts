@@ -1,5 +1,5 @@
 /**
- * What tests of roles and adapters stand on.
+ * Contract tests for adapters of the ports.
  */
 export { describeStoreContract } from './describe-store-contract.ts';
 export { describeTransportContract } from './describe-transport-contract.ts';

@@ -1,5 +1,5 @@
 /**
- * A stage for one role: what it sends and tells is recorded, time moves when the test says so.
+ * Fake ports for testing one role: messages and events are recorded, and the test advances time.
  */
 import { publicEventOf, type RuntimeEvent } from '@stormglass/contract';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
@@ -33,7 +33,7 @@ export class RoleStage {
     events: { emit: (event) => this.emitted.push(publicEventOf(event)), isListening: () => true },
   };
 
-  /** Moves time and runs what is due, in order. */
+  /** Advances time and runs the timers that are due, in order. */
   advance(ms: number): void {
     this.#nowMs += ms;
     const due = [...this.#wakes]
@@ -45,12 +45,12 @@ export class RoleStage {
   /** Takes the messages of one type sent since the last call, oldest first. */
   take<Type extends RoleMessage['type']>(type: Type): MessageOf<Type>[] {
     const taken: MessageOf<Type>[] = [];
-    const kept = this.sent.filter(({ message }) => {
+    const others = this.sent.filter(({ message }) => {
       if (!isOfType(message, type)) return true;
       taken.push(message);
       return false;
     });
-    this.sent.splice(0, this.sent.length, ...kept);
+    this.sent.splice(0, this.sent.length, ...others);
     return taken;
   }
 }

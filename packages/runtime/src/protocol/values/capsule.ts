@@ -1,5 +1,5 @@
 /**
- * Schemas of the capsule and of the clocks inside it, held to their domain types.
+ * Message schemas of capsules and clocks.
  */
 import * as z from 'zod';
 import { nested } from '@stormglass/contract';
@@ -7,8 +7,8 @@ import type { Capsule, Dependencies, RegisterWrite, VectorClock } from '@stormgl
 import { isDependencies, isPlainRegister, isVectorClock } from '../../encoding/capsule-guards.ts';
 
 /**
- * Looked through and not copied, as schemas of maps do: the writes of one session name each other,
- * so thousands of them have millions of entries here, most of which are the same few clocks.
+ * Validated in place, because `z.map` would copy. The writes of a session depend on each other, so
+ * thousands of writes have millions of entries, which mostly share a few clocks.
  */
 export const vectorClock = z.custom<VectorClock>(isVectorClock, 'Expected a clock');
 export const dependencies = z.custom<Dependencies>(isDependencies, 'Expected dependencies');

@@ -1,5 +1,5 @@
 /**
- * Schemas of DAGs, function definitions and schedules, held to their domain types.
+ * Message schemas of DAGs, function definitions and schedules.
  */
 import * as z from 'zod';
 import type { Dag, FunctionDefinition, Schedule } from '@stormglass/core';

@@ -1,5 +1,5 @@
 /**
- * Schema of a failure, held to its domain type.
+ * Message schema of a failure.
  */
 import * as z from 'zod';
 import { thrownError } from '@stormglass/contract';

@@ -1,7 +1,5 @@
 /**
- * The writes of a session or a commit as they cross a link when there are many: apart from their
- * dependencies, which are told by what each adds to those of the writes before it
- * ({@link DependencyDeltaEncoder}).
+ * Message schemas for lists of writes, plain or packed (`encoding/packed-writes.ts`).
  */
 import * as z from 'zod';
 import { hasAllDeltas, unpack } from '../../encoding/packed-writes.ts';
@@ -20,7 +18,7 @@ export const keyedWrites = z.union([
   packedWrites.transform((packed) => unpack(packed)),
 ]);
 
-/** By key, packed or not. */
+/** Writes by key, packed or not. */
 export const writesByKey = z.union([
   z.map(z.string(), capsule),
   packedWrites.transform((packed) => new Map(unpack(packed))),

@@ -1,12 +1,11 @@
 /**
- * What a client calls its request by, and the answer that this request has got: kept so that the
- * same request, sent again, is answered again and takes effect once.
+ * Message schemas for idempotent requests and for the answer of an invocation.
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
 import { failure } from './failure.ts';
 
-/** `digests`: part of the request → a digest of it, to tell another request with the same key. */
+/** An idempotency key with a digest per part of the request, to detect reuse of the key. */
 export const requestIdentity = z.object({
   key: z.string(),
   digests: z.map(z.string(), z.string()),
@@ -22,11 +21,11 @@ export const invocationAnswer = z.object({
   results: z.map(z.string(), z.string().optional()),
   sessionToken: z.string(),
   failure: failure.optional(),
-  /** Where its attempts were placed. */
+  /** The workers on which any attempt was placed. */
   workers: z.array(z.string()).readonly().optional(),
 });
 export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 
-/** The answer that the request of this identity has got. */
+/** An idempotent request with its answer. */
 export const idempotentResult = z.object({ identity: requestIdentity, answer: invocationAnswer });
 export type IdempotentResult = z.infer<typeof idempotentResult>;

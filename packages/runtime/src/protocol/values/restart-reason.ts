@@ -1,5 +1,5 @@
 /**
- * Why an attempt cannot be completed consistently, and what the next one has to be given.
+ * Why an attempt cannot complete consistently, and what the next attempt needs.
  */
 import * as z from 'zod';
 import type { MergedSessions } from '@stormglass/core';
@@ -8,21 +8,21 @@ import { dependencies } from './capsule.ts';
 export const restartReason = z.object({
   /** One sentence for people. */
   cause: z.string(),
-  /** Keys that were read in versions that do not go together: one of each is pinned beforehand. */
+  /** Keys read in conflicting versions. One version of each is pinned before the next attempt. */
   conflicts: z.array(z.string()),
-  /** What reads have to cover at least. */
+  /** Clocks that the reads of the next attempt must cover. */
   minimumVersions: dependencies,
 });
 export type RestartReason = z.infer<typeof restartReason>;
 
-/** What branches that do not go together ask of the next attempt. */
+/** The reason to restart after the sessions of two branches have conflicted. */
 export const reasonOf = (merged: MergedSessions, cause: string): RestartReason => ({
   cause,
   conflicts: [...merged.conflicts],
   minimumVersions: new Map(merged.minimumVersions),
 });
 
-/** Something was lost; the next attempt needs nothing that this one did not. */
+/** A reason that puts no constraint on the next attempt, such as a lost message or worker. */
 export const lostReason = (cause: string): RestartReason => ({
   cause,
   conflicts: [],

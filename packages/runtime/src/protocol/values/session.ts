@@ -1,5 +1,5 @@
 /**
- * Schema of the session, held to its domain type.
+ * Message schema of a session.
  */
 import * as z from 'zod';
 import {
@@ -20,10 +20,12 @@ type Fields<T> = Readonly<Partial<Record<keyof T, unknown>>>;
 const isRead = ({ version, holders, isAhead }: Fields<SessionRead>): boolean =>
   isVectorClock(version) && isTexts(holders) && ['undefined', 'boolean'].includes(typeof isAhead);
 
-const isBound = ({ clock, holders }: Fields<ReadRequirement>): boolean =>
+const isRequirement = ({ clock, holders }: Fields<ReadRequirement>): boolean =>
   isVectorClock(clock) && isTexts(holders);
 
-/** By hand: a session may have met hundreds of thousands of keys, and a schema takes ten times as long. */
+/**
+ * Checked by hand: a session may have hundreds of thousands of keys, and a schema takes ten times as long.
+ */
 const isMapOf =
   (isEntry: (fields: object) => boolean) =>
   (value: unknown): boolean => {
@@ -40,7 +42,10 @@ export const session: z.ZodType<Session> = z.object({
   attempt: z.number(),
   level: z.enum(consistencyLevels),
   reads: z.custom<Session['reads']>(isMapOf(isRead), 'Expected reads'),
-  readRequirements: z.custom<Session['readRequirements']>(isMapOf(isBound), 'Expected bounds'),
+  readRequirements: z.custom<Session['readRequirements']>(
+    isMapOf(isRequirement),
+    'Expected read requirements',
+  ),
   writes: writesByKey,
   causalContext: dependencies,
   inheritedContext: dependencies,

@@ -1,46 +1,44 @@
 /**
- * How many workers there are: a pure function from what is seen to what is done, with reasons. It
- * knows no clock; what has to be remembered is part of the snapshot.
+ * The pool policy: a pure function from a snapshot to scaling actions with their reasons.
  *
- * The functions of a worker take turns on one thread. So a call that computes for long takes a worker
- * for itself, and one more has to be free for everybody else. Calls that wait, or have only begun to
- * compute, get as many workers as there are cores: more would not make them faster.
+ * A worker's functions share one thread, so each long call needs its own worker, and one more stays free.
+ * Calls that wait or have only begun to compute get at most as many workers as there are cores.
  *
- * It adds at once and takes away slowly, and only workers that it has added itself.
+ * The policy adds workers at once, removes them slowly, and removes only those that it added.
  */
 import type { RuntimeEvent } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
 
-/** A thread that one call has kept for so long is not free. */
+/** A worker counts as blocked once a call has held its thread this long. */
 export const TAKEN_MS = 75;
 /** A call that computes for so long is likely to go on for longer than others can wait. */
 const LONG_MS = 250;
-/** Between two workers that are let go. */
+/** Minimum time from any change of the pool to the next removal. */
 const RELEASE_INTERVAL_MS = 1_000;
 
 export interface PoolWorker {
   readonly id: WorkerId;
-  /** The policy has added it; a person, or the settings, the others. */
+  /** The policy added the worker, rather than a person or the settings. */
   readonly isExtra: boolean;
-  /** Nothing is placed on it. */
+  /** No node is placed on the worker. */
   readonly isIdle: boolean;
-  /** How long one call has kept its thread; 0 while calls take turns. */
+  /** How long a call has blocked the worker's thread; 0 if none does. */
   readonly computingMs: number;
 }
 
 export interface PoolSnapshot {
-  /** Without those that drain. */
+  /** Excludes draining workers. */
   readonly workers: readonly PoolWorker[];
-  /** Ordered, and not there yet. */
+  /** Workers that the policy has requested and that have not joined yet. */
   readonly starting: number;
-  /** They come without being ordered: each takes the place of one that was lost, or is one of the usual. */
+  /** Workers that will join without a request: replacements and configured workers. */
   readonly missing: number;
   /** Invocations that wait for a worker. */
   readonly waiting: number;
   readonly cores: number;
   /** The most workers that were needed lately. */
   readonly recentNeed: number;
-  /** Since a worker was ordered or let go. */
+  /** Time since the policy last added or removed a worker. */
   readonly sinceChangeMs: number;
 }
 
@@ -52,8 +50,8 @@ export interface PoolPlan {
 }
 
 /**
- * The workers that the work of now takes, the free one included. What waits while one is missing waits
- * for that one: whether it needs another shows when that is back.
+ * The workers needed now, including the free one. While a worker is missing, waiting invocations add no
+ * need, because that worker may be enough for them.
  */
 const neededFor = ({ workers, missing, waiting, cores }: PoolSnapshot): number => {
   const taken = workers.filter(({ computingMs }) => computingMs >= TAKEN_MS);
@@ -71,7 +69,7 @@ const describe = ({ workers, waiting }: PoolSnapshot): string => {
   return `${computing} of ${countText(workers.length, 'worker', 'workers')} compute${waits}`;
 };
 
-/** @param max as many workers as the policy may make of it; people may add more */
+/** @param max limits the policy only; people may add more workers */
 export const planPoolSize = (snapshot: PoolSnapshot, max: number): PoolPlan => {
   const { workers, starting, missing, waiting, recentNeed, sinceChangeMs } = snapshot;
   const needed = neededFor(snapshot);

@@ -12,14 +12,14 @@ import { parseStoredCapsule } from './stored-capsule.ts';
 /** Makes a codec from a parser that throws on anything but a `T`. */
 export type CodecFactory = <T>(parse: (value: unknown) => T) => Codec<T>;
 
-/** Of a record with very many writes, what they share is stored once. */
+/** Packs the writes of a commit record, so that shared dependencies are stored once. */
 export const commitCodecOf = (plain: Codec<unknown>): Codec<CommitRecord> => ({
   encode: (record) =>
     plain.encode({ ...record, writes: packWrites(record.writes) ?? record.writes }),
   decode: (bytes) => commitRecord.parse(plain.decode(bytes)),
 });
 
-/** Makes what throws on a record that a storage node cannot read. */
+/** Returns a check that throws on any record that a storage node could not read. */
 export function recordCheckOf(codecOf: CodecFactory): (key: string, bytes: Uint8Array) => void {
   const { decode } = codecOf((value) => value);
   return (key, bytes) => {

@@ -1,22 +1,19 @@
 /**
- * Keys of the durable store: the space, a separator, the key. Commit records, kept answers and deleted
- * keys have prefixes of their own.
+ * Store keys: `<keyspace>/<key>` for values. Other records have prefixes that begin with `!`, which no
+ * keyspace does.
  */
 import { assert, type Key, must } from '@stormglass/core';
 
-/** Starts every commit record; no space begins with it. */
+/** Prefix of commit records. */
 export const RECORD_PREFIX = '!commit/';
 
-/** Starts every part of the record of a large commit. */
+/** Prefix of the part records of large commits. */
 export const RECORD_PART_PREFIX = '!commit-part/';
 
-/** Starts every kept answer; no space begins with it. */
+/** Prefix of idempotency records. */
 export const ANSWER_PREFIX = '!answer/';
 
-/**
- * Starts what is left of every deleted key of a user, so that whoever goes through the keys of users
- * meets only those that have a value.
- */
+/** Prefix of the tombstones of user keys, so that scans and counts of user keys meet only live values. */
 export const DELETED_PREFIX = '!deleted/';
 
 const keyspaces = ['user', 'functions', 'dags'] as const;
@@ -24,7 +21,6 @@ type StoredKeyspace = (typeof keyspaces)[number];
 
 export const storeKeyOf = (space: StoredKeyspace, key: Key): string => `${space}/${key}`;
 
-/** Starts every key of a user. */
 export const USER_PREFIX = storeKeyOf('user', '');
 
 export const parseStoreKey = (
@@ -39,7 +35,7 @@ export const parseStoreKey = (
   return { space, key: storeKey.slice(slash + 1) };
 };
 
-/** Where the tombstone of a key lies; `undefined` where it lies in the place of the value. */
+/** The store key of a user key's tombstone. Other keyspaces store the tombstone in place of the value. */
 export const deletedKeyOf = (storeKey: string): string | undefined =>
   storeKey.startsWith(USER_PREFIX) ? `${DELETED_PREFIX}${storeKey}` : undefined;
 
@@ -52,7 +48,7 @@ const NOUNS = [
   [RECORD_PART_PREFIX, 'the unfinished commit'],
 ] as const;
 
-/** What a record holds, for people. */
+/** Names a record in messages for people. */
 export function describeStoreKey(storeKey: string): string {
   const [prefix, noun] = NOUNS.find(([one]) => storeKey.startsWith(one)) ?? ['', 'the entry'];
   return `${noun} ${JSON.stringify(storeKey.slice(prefix.length))}`;

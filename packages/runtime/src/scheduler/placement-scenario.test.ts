@@ -1,11 +1,12 @@
+import { expect, test } from 'vitest';
+import { UTILISATION_PERIOD_MS } from '../limits.ts';
+import { Fleet } from './fleet.ts';
+import { placeByLocality, type PlacementRequest } from './placer.ts';
+
 // X2: which executor the policy chooses. Every executor takes every function, so "pinned on E1, E2
 // and E3" is a fleet of these three, on workers of their own. What runs on an executor the scheduler
 // counts itself; where nothing runs it does not matter what was reported before. Equal candidates
 // are not drawn: the one that runs least is next, which spreads a stream of calls as evenly.
-import { expect, test } from 'vitest';
-import { UTILISATION_PERIOD_MS } from '../../limits.ts';
-import { Fleet } from '../fleet.ts';
-import { placeByLocality, type PlacementRequest } from './locality.ts';
 
 const KEYS = ['k1', 'k2', 'k3'];
 const NOW_US = 60_000_000;

@@ -1,7 +1,7 @@
 import type { Key, NodeId } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { Fleet } from '../fleet.ts';
-import { placeByLocality, type PlacementRequest } from './locality.ts';
+import { Fleet } from './fleet.ts';
+import { placeByLocality, type PlacementRequest } from './placer.ts';
 
 const fleetOf = (...workers: string[]): Fleet => {
   const fleet = new Fleet();

@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
 import type { FunctionDefinition } from '@stormglass/core';
+import { expect, test } from 'vitest';
 import { RoleStage } from '../testkit/role-stage.ts';
-import { Pace } from './pace.ts';
-import { Plans, type Plan } from './plan.ts';
+import { ComputeHistory } from './compute-history.ts';
+import { makePlan, type Plan, Plans } from './plan.ts';
 import { Registry } from './registry.ts';
 
 const functionOf = (name: string): FunctionDefinition => ({
@@ -22,18 +22,18 @@ test('[POOL5] a DAG is untried until a call of each of its functions has succeed
   registry.putDag({ name: 'both', version: 1, nodes, edges });
   const planOf = (target: Parameters<Plans['planOf']>[0]): Plan => {
     // A plan is made anew after every registration.
-    const plan = new Plans(registry).planOf(target);
+    const plan = makePlan(target, registry);
     if (!plan.ok) throw new Error(plan.failure.detail);
     return plan.value;
   };
-  const pace = new Pace(new RoleStage().ports.clock);
+  const computeHistory = new ComputeHistory(new RoleStage().ports.clock);
   const areUntried = (): boolean[] =>
     [{ function: 'first' }, { function: 'last' }, { dag: 'both' }].map((target) =>
-      pace.isUntried(planOf(target)),
+      computeHistory.isUntried(planOf(target)),
     );
   expect(areUntried()).toEqual([true, true, true]);
-  pace.noteDone(planOf({ function: 'first' }), 1_000_000);
+  computeHistory.noteDone(planOf({ function: 'first' }), 1_000_000);
   expect(areUntried()).toEqual([false, true, true]);
-  pace.noteDone(planOf({ dag: 'both' }), 1_000);
+  computeHistory.noteDone(planOf({ dag: 'both' }), 1_000);
   expect(areUntried()).toEqual([false, false, false]);
 });

@@ -1,0 +1,884 @@
+/**
+ * The life cycle of invocations: place and start an attempt, collect the results of its sinks, restart
+ * after a loss or conflict, commit, reply. Messages are fenced by (invocation, attempt).
+ */
+import {
+  type AttemptId,
+  attemptIdOf,
+  type CacheId,
+  type Capsule,
+  decodeSessionToken,
+  emptySession,
+  encodeSessionToken,
+  type ExecutorId,
+  type Failure,
+  type FunctionDefinition,
+  InFlightMap,
+  type InvocationId,
+  invocationOf,
+  joinDependencies,
+  type Key,
+  must,
+  NO_DEPENDENCIES,
+  type NodeId,
+  type ProblemType,
+  type ProtocolStrategies,
+  type Schedule,
+  type Session,
+  sessionTokenSteps,
+  startSession,
+  type WorkerId,
+} from '@stormglass/core';
+import {
+  ATTEMPTS_MAX,
+  CONFLICTS_MAX,
+  ENDED_ATTEMPTS_MAX,
+  HELD_UP_MS,
+  KEYS_PER_TURN_MAX,
+  LONG_CALL_MS,
+} from '../limits.ts';
+import { RecentSet } from '../messaging/recent-set.ts';
+import { Requests } from '../messaging/requests.ts';
+import type { Ownership } from '../ports/ownership.ts';
+import type { Ports } from '../ports/ports.ts';
+import { cacheAddress, executorAddress, SCHEDULER } from '../protocol/address.ts';
+import type { StorageReply } from '../protocol/from-storage.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
+import { lostReason, reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
+import { Pieces } from '../turns/pieces.ts';
+import { remainderWithout, sendLost } from './after-loss.ts';
+import { AttemptWatch } from './attempt-watch.ts';
+import { BulkCalls } from './bulk-calls.ts';
+import { Commits, sendFinish } from './commits.ts';
+import type { ComputeHistory } from './compute-history.ts';
+import type { ComputingCall, Fleet, WorkerState } from './fleet.ts';
+import {
+  executorsOf,
+  type Invocation,
+  type InvocationTerms,
+  isUnderWay,
+  workersOf,
+} from './invocation.ts';
+import { Placer } from './placer.ts';
+
+/** Failures that get no idempotency record, because a retry may succeed. */
+const transientFailures: ReadonlySet<ProblemType> = new Set([
+  'unavailable',
+  'overloaded',
+  'storage-full',
+  'damaged-record',
+]);
+
+export interface InvocationsOptions {
+  readonly ports: Ports;
+  readonly fleet: Fleet;
+  readonly ring: Ownership;
+  readonly requests: Requests<StorageReply>;
+  readonly strategies: ProtocolStrategies;
+  readonly clusterStart?: number | undefined;
+  /** Milliseconds without a sign of progress after which an attempt is given up. */
+  readonly attemptTimeoutMs: number;
+  readonly writesPerPartMax: number | undefined;
+  readonly computeHistory: ComputeHistory;
+  /** How many workers there may be at a time. */
+  readonly workersMax: number;
+  /** An executor of the worker has no placed nodes left. */
+  readonly onIdle: (worker: WorkerId) => void;
+  /** An invocation waits for a worker. */
+  readonly onWaiting: () => void;
+}
+
+export class Invocations {
+  readonly #ports: Ports;
+  readonly #fleet: Fleet;
+  readonly #strategies: ProtocolStrategies;
+  readonly #clusterStart: number | undefined;
+  readonly #placer: Placer;
+  readonly #pieces: Pieces;
+  readonly #bulk: BulkCalls;
+  readonly #onIdle: (worker: WorkerId) => void;
+  readonly #onWaiting: () => void;
+  readonly #computeHistory: ComputeHistory;
+  /** Invocations that wait for a worker, oldest first. */
+  readonly #waiting = new Set<Invocation>();
+  readonly #inFlight = new InFlightMap<InvocationId, Invocation>();
+  readonly #watch: AttemptWatch;
+  readonly #commits: Commits;
+  /** Recently ended invocations, to ignore duplicate requests. */
+  readonly #ended = new RecentSet(ENDED_ATTEMPTS_MAX);
+  #completed = 0;
+
+  constructor(options: InvocationsOptions) {
+    this.#ports = options.ports;
+    this.#fleet = options.fleet;
+    this.#strategies = options.strategies;
+    const { fleet, ports, computeHistory, workersMax } = options;
+    this.#clusterStart = options.clusterStart;
+    this.#pieces = new Pieces(ports.timers);
+    this.#bulk = new BulkCalls(fleet, ports.clock);
+    this.#placer = new Placer(fleet, ports.clock, workersMax);
+    this.#computeHistory = computeHistory;
+    this.#onIdle = options.onIdle;
+    this.#onWaiting = options.onWaiting;
+    this.#commits = new Commits({
+      ports,
+      ring: options.ring,
+      requests: options.requests,
+      pieces: this.#pieces,
+      writesPerPartMax: options.writesPerPartMax,
+      isAlive: (attempt) => this.#isAttemptAlive(attempt),
+      answerFor: (invocation, session) =>
+        invocation.request.identity &&
+        answerOf(
+          invocation,
+          { sessionToken: invocation.sinkToken ?? encodeSessionToken(session, this.#clusterStart) },
+          ports,
+        ),
+      onCommitted: (...committed) => this.#succeed(...committed),
+      onFailed: (invocation, failure) => this.#fail(invocation, failure),
+      onEarlier: (invocation, session, earlier) => {
+        this.#stop(invocation, session.participants);
+        this.#close(invocation, earlier);
+      },
+      onLost: (invocation) =>
+        this.#repeat(invocation, 'It had read a value that was not committed in the end.'),
+    });
+    this.#watch = new AttemptWatch({
+      ports: options.ports,
+      fleet: options.fleet,
+      timeoutMs: options.attemptTimeoutMs,
+      onDeadline: (invocation) => this.#onDeadline(invocation),
+      onStuck: (invocation, cause) => this.#restart(invocation, lostReason(cause), []),
+    });
+  }
+
+  close(): void {
+    for (const { cancelTimer } of this.#inFlight.values()) cancelTimer();
+    this.#watch.close();
+    this.#pieces.close();
+  }
+
+  /** The number of invocations in progress, including waiting ones. */
+  get running(): number {
+    return this.#inFlight.size;
+  }
+
+  get completed(): number {
+    return this.#completed;
+  }
+
+  /** The number of invocations that wait for a worker. */
+  get waiting(): number {
+    return this.#waiting.size;
+  }
+
+  /** The function of a node; `undefined` once the invocation has ended. */
+  definitionOf(id: InvocationId, node: NodeId): FunctionDefinition | undefined {
+    const plan = this.#inFlight.get(id)?.plan;
+    const name = plan?.dag.nodes.find((one) => one.id === node)?.function;
+    return name === undefined ? undefined : plan?.definitions.get(name);
+  }
+
+  /** Whether the invocation's current attempt has a time slice. */
+  isSliced(id: InvocationId): boolean {
+    return this.#inFlight.get(id)?.sliceMs !== undefined;
+  }
+
+  /** Returns a check for whether all invocations now in progress have ended. */
+  completionCheck(): () => boolean {
+    const running = [...this.#inFlight.keys()];
+    return () => running.every((id) => !this.#inFlight.has(id));
+  }
+
+  /** Whether the invocation is in progress or has recently ended. */
+  knows(id: InvocationId): boolean {
+    return this.#inFlight.has(id) || this.#ended.has(id);
+  }
+
+  take(request: MessageOf<'scheduler.invoke'>, terms: InvocationTerms): void {
+    const invocation = openInvocation(request, terms, this.#ports.clock.nowUs());
+    this.#inFlight.set(invocation.id, invocation);
+    this.#watch.begin(invocation);
+    this.#begin(invocation, undefined);
+  }
+
+  /** Places the attempt and starts it; without a worker it waits for one to join. */
+  #begin(invocation: Invocation, cause: string | undefined, heardFrom?: string[]): void {
+    const { plan, request } = invocation;
+    const isLong = invocation.wasCutOff || this.#computeHistory.isLong(plan);
+    const isBulk = this.#bulk.isExpected(invocation);
+    const isUntried = this.#computeHistory.isUntried(plan);
+    // An untried function may well use the keys of the last bulk call.
+    const expected = { isLong, isBulk: isBulk || isUntried };
+    const placement = this.#placer.place(plan, refsOf(request), expected);
+    if (placement === undefined) {
+      invocation.status = 'waiting';
+      if (this.#waiting.has(invocation)) return;
+      this.#waiting.add(invocation);
+      this.#onWaiting();
+      return;
+    }
+    this.#waiting.delete(invocation);
+    const { schedule, sliceMs } = placement;
+    invocation.schedule = schedule;
+    const workers = workersOf(schedule);
+    invocation.workers =
+      invocation.attempt === 1 ? workers : cachesOf(schedule, invocation.workers);
+    invocation.sliceMs = sliceMs;
+    invocation.isLong = isLong;
+    invocation.isUntried = isUntried;
+    invocation.placedUs = this.#ports.clock.nowUs();
+    for (const { executor } of schedule.values()) this.#addLoad(executor, 1);
+    if (isBulk) this.#bulk.onPlaced(invocation);
+    if (sliceMs === undefined) {
+      invocation.holds = workers;
+      const { placedUs: nowUs } = invocation;
+      for (const worker of invocation.holds) this.#fleet.hold(worker, { isLong, nowUs });
+    }
+    if (request.trace) {
+      this.#ports.events.emit({
+        kind: 'invocation.started',
+        invocation: invocation.id,
+        attempt: invocation.attempt,
+        dag: plan.label,
+        dagVersion: plan.dag.version,
+        consistency: invocation.level,
+        schedule: Object.fromEntries(schedule),
+        cause,
+        heardFrom,
+      });
+    }
+    const { id, attempt, level, minimumVersions } = invocation;
+    const { sessionToken } = request;
+    if (invocation.conflictKeys === undefined && minimumVersions.size === 0) {
+      this.#start(invocation, emptySession(id, attempt, level), sessionToken);
+      return;
+    }
+    const token =
+      sessionToken === undefined ? undefined : decodeSessionToken(sessionToken, this.#clusterStart);
+    const session = startSession({ invocation: id, attempt, level, token, minimumVersions });
+    if (invocation.conflictKeys === undefined) this.#start(invocation, session);
+    else {
+      invocation.status = 'pinning';
+      sendPin(invocation, session, this.#ports);
+    }
+  }
+
+  #start(invocation: Invocation, session: Session, sessionToken?: string): void {
+    invocation.status = 'running';
+    sendStart(
+      invocation,
+      { session, sessionToken },
+      {
+        fleet: this.#fleet,
+        ports: this.#ports,
+        clusterStart: this.#clusterStart,
+      },
+    );
+  }
+
+  /** Starts the attempt once its conflicting keys are pinned. */
+  onPinned({ session, failure, restart }: MessageOf<'cache.get-result'>): void {
+    const invocation = this.#current(session);
+    if (invocation?.status !== 'pinning') return;
+    if (failure !== undefined) this.#fail(invocation, failure);
+    else if (restart !== undefined) this.#restart(invocation, restart, session.participants);
+    else this.#start(invocation, session);
+  }
+
+  onSink(message: MessageOf<'scheduler.sink'>): void {
+    const invocation = this.#current(message);
+    if (invocation === undefined || invocation.results.has(message.node)) return;
+    invocation.results.set(message.node, message.value);
+    invocation.sinkSessions.push(message.session);
+    invocation.sinkToken = message.sessionToken;
+    this.#endIfComplete(invocation);
+  }
+
+  onSession({ node, session, ...attempt }: MessageOf<'scheduler.session'>): void {
+    const invocation = this.#current(attempt);
+    if (invocation === undefined) return;
+    (invocation.reportedBy ??= new Map()).set(node, session);
+    this.#endIfComplete(invocation);
+  }
+
+  #endIfComplete(invocation: Invocation): void {
+    const { plan, results, schedule, sinkSessions, reportedBy } = invocation;
+    if (results.size < plan.sinks.length) return;
+    const awaited = nodesAwaited(invocation);
+    const lost = awaited.find((node) => !schedule.has(node));
+    if (lost !== undefined) {
+      this.#restart(invocation, lostReason(`What ${lost} had seen was lost with its worker.`), []);
+    }
+    if (awaited.length > 0) return;
+    const merged = this.#strategies.mergeSessions([
+      ...sinkSessions,
+      ...(reportedBy?.values() ?? []),
+    ]);
+    const { session, conflicts, mismatches } = merged;
+    const [conflict] = conflicts;
+    const [mismatched] = mismatches;
+    if (conflict !== undefined) {
+      const cause = `Two sinks read ${conflict} in versions that do not go together.`;
+      this.#restart(invocation, reasonOf(merged, cause), session.participants);
+    } else if (mismatched !== undefined) {
+      this.#fail(invocation, {
+        type: 'lattice-mismatch',
+        key: mismatched,
+        detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
+      });
+    } else this.#commits.take(invocation, session);
+  }
+
+  #succeed(
+    invocation: Invocation,
+    session: Session,
+    committed: ReadonlyMap<Key, Capsule> = session.writes,
+    answer?: InvocationAnswer,
+  ): void {
+    // From here on, neither a cancel nor the deadline applies.
+    invocation.status = 'committing';
+    const notice = {
+      caches: session.participants,
+      committed,
+      final: true,
+      attempt: invocation.attempt,
+    };
+    this.#commits.notifyCaches(invocation, notice, () => {
+      this.#computeHistory.noteDone(
+        invocation.plan,
+        this.#ports.clock.nowUs() - invocation.placedUs,
+      );
+      if (this.#fleet.isTaken) this.#fleet.noteDone(invocation.id);
+      if (answer !== undefined) {
+        this.#close(invocation, answer);
+        return;
+      }
+      const close = (sessionToken: string): void =>
+        this.#close(invocation, answerOf(invocation, { sessionToken }, this.#ports));
+      if (invocation.sinkToken === undefined) this.#makeToken(session, close);
+      else close(invocation.sinkToken);
+    });
+  }
+
+  /** Encodes the session token: synchronously, or over several turns for a very large session. */
+  #makeToken(session: Session, then: (token: string) => void): void {
+    if (session.causalContext.size + session.readRequirements.size <= KEYS_PER_TURN_MAX) {
+      then(encodeSessionToken(session, this.#clusterStart));
+      return;
+    }
+    let token = '';
+    const start = this.#clusterStart;
+    const steps = function* steps(): Generator<undefined, void> {
+      // Yield first: this turn has already sent the session's writes.
+      yield;
+      token = yield* sessionTokenSteps(session, start);
+    };
+    this.#pieces.each(
+      steps(),
+      1,
+      () => undefined,
+      () => then(token),
+    );
+  }
+
+  onFailed(message: MessageOf<'scheduler.failed'>): void {
+    const invocation = this.#current(message);
+    if (invocation === undefined) return;
+    invocation.stoppedBy = message.node;
+    // The failure may stem from an uncommitted write. If that write is lost, the attempt restarts instead.
+    this.#commits.whenCommitted(invocation, message, () => this.#fail(invocation, message.failure));
+  }
+
+  #fail(invocation: Invocation, failure: Failure): void {
+    if (failure.type === 'key-deleted' && mayRepeat(invocation, this.#ports.clock.nowUs())) {
+      this.#repeat(invocation, failure.detail);
+      return;
+    }
+    this.#stop(invocation, []);
+    this.#endFailed(invocation, failure);
+  }
+
+  onRestart(message: MessageOf<'scheduler.restart'>): void {
+    if (message.unknownTo !== undefined) this.#fleet.forgetDefinitions(message.unknownTo);
+    const invocation = this.#current(message);
+    if (invocation === undefined) return;
+    if (message.isCutOff === true) {
+      const definition = this.definitionOf(invocation.id, message.node);
+      if (definition !== undefined) this.#computeHistory.noteLong(definition, LONG_CALL_MS);
+      invocation.moves += 1;
+      invocation.wasCutOff = true;
+    }
+    invocation.stoppedBy = message.node;
+    this.#restart(invocation, message.reason, message.participants);
+    if (message.isCutOff === true) this.#moveLong(message.reason);
+  }
+
+  /** Restarts the other time-sliced attempts that are now expected to be cut off too. */
+  #moveLong(reason: RestartReason): void {
+    for (const invocation of [...this.#inFlight.values()]) {
+      if (invocation.sliceMs === undefined || !isUnderWay(invocation)) continue;
+      if (!this.#computeHistory.isLong(invocation.plan)) continue;
+      invocation.moves += 1;
+      this.#restart(invocation, reason, []);
+    }
+  }
+
+  #restart(invocation: Invocation, reason: RestartReason, participants: readonly string[]): void {
+    const { cause, conflicts, minimumVersions } = reason;
+    this.#stop(invocation, participants);
+    for (const key of conflicts) (invocation.conflictKeys ??= new Set()).add(key);
+    invocation.minimumVersions = joinDependencies(invocation.minimumVersions, minimumVersions);
+    const conflictKeys = invocation.conflictKeys?.size ?? 0;
+    const attemptsMax = ATTEMPTS_MAX + invocation.moves + Math.min(conflictKeys, CONFLICTS_MAX);
+    if (invocation.attempt >= attemptsMax) {
+      this.#endFailed(invocation, {
+        type: 'unavailable',
+        detail: `${invocation.attempt} attempts did not complete; the last one stopped because: ${cause}`,
+      });
+      return;
+    }
+    const heardFrom = reportingNodes(invocation);
+    invocation.stoppedBy = undefined;
+    invocation.attempt += 1;
+    invocation.results.clear();
+    invocation.sinkSessions = [];
+    invocation.reportedBy = undefined;
+    invocation.flushes = undefined;
+    this.#begin(invocation, cause, heardFrom);
+  }
+
+  /** Ends the running attempt everywhere. */
+  #stop(invocation: Invocation, participants: readonly string[]): void {
+    sendCancel(invocation, this.#ports);
+    const caches = cachesOf(invocation.schedule, participants);
+    sendFinish(
+      invocation,
+      { caches, committed: [], final: true, isUncertain: invocation.flushes !== undefined },
+      this.#ports,
+    );
+    this.#unload(invocation);
+    this.#commits.onStopped(invocation);
+  }
+
+  /** Restarts an attempt that other invocations kept from committing. The attempt limit does not count it. */
+  #repeat(invocation: Invocation, cause: string): void {
+    invocation.moves += 1;
+    invocation.cancelTimer();
+    this.#watch.begin(invocation);
+    this.#restart(invocation, lostReason(cause), []);
+  }
+
+  /** With an idempotency key, a permanent failure becomes durable before the reply. */
+  #endFailed(invocation: Invocation, failure: Failure): void {
+    const answer = answerOf(invocation, { failure }, this.#ports);
+    if (invocation.request.identity === undefined || transientFailures.has(failure.type)) {
+      this.#close(invocation, answer);
+      return;
+    }
+    invocation.status = 'committing';
+    this.#commits.recordFailure(invocation, answer, (first) => this.#close(invocation, first));
+  }
+
+  #close(invocation: Invocation, answer: InvocationAnswer): void {
+    invocation.cancelTimer();
+    this.#inFlight.delete(invocation.id);
+    this.#waiting.delete(invocation);
+    this.#ended.add(invocation.id);
+    this.#completed += 1;
+    this.#unload(invocation);
+    reply(invocation, answer, this.#ports);
+    if (this.#waiting.size > 0) this.beginWaiting();
+  }
+
+  onFlush(message: MessageOf<'scheduler.flush'>): void {
+    const invocation = this.#current(message);
+    if (invocation === undefined) return;
+    this.#commits.whenCommitted(invocation, message.session, () =>
+      this.#commits.flush(invocation, message),
+    );
+  }
+
+  /** Whether the attempt runs, or is being committed. */
+  isAlive(invocation: InvocationId, attempt: number): boolean {
+    return this.#inFlight.get(invocation)?.attempt === attempt;
+  }
+
+  #isAttemptAlive(attempt: AttemptId): boolean {
+    const invocation = this.#inFlight.get(invocationOf(attempt));
+    return (
+      invocation !== undefined &&
+      attemptIdOf({ invocation: invocation.id, attempt: invocation.attempt }) === attempt
+    );
+  }
+
+  onBulk(message: MessageOf<'scheduler.bulk'>): void {
+    const invocation = this.#current(message);
+    if (invocation === undefined) return;
+    const { worker } = message;
+    this.#bulk.onReported(invocation, worker);
+    for (const other of [...this.#inFlight.values()]) {
+      if (!this.#bulk.isHeldUp(other, worker) || !this.#placer.isSliceable(other.plan)) continue;
+      other.moves += 1;
+      this.#restart(
+        other,
+        lostReason(`${invocation.plan.label} moves much data on ${worker}.`),
+        [],
+      );
+    }
+  }
+
+  onProgress(message: MessageOf<'scheduler.progress'>): void {
+    const invocation = this.#current(message);
+    if (invocation !== undefined) this.#watch.onProgress(invocation, message);
+  }
+
+  onCancel(message: MessageOf<'scheduler.cancel'>): void {
+    const invocation = this.#inFlight.get(message.invocation);
+    if (invocation === undefined || invocation.status === 'committing') return;
+    this.#fail(invocation, { type: 'cancelled', detail: 'The invocation was cancelled.' });
+  }
+
+  #onDeadline(invocation: Invocation): void {
+    const { timeoutMs } = invocation;
+    const detail =
+      invocation.status === 'waiting'
+        ? `No worker was free for it within ${timeoutMs} ms.`
+        : `${nodesAwaited(invocation).join(', ')} did not finish within ${timeoutMs} ms. ` +
+          'Raise "timeoutMs", or look for a function that waits.';
+    this.#fail(invocation, { type: 'timeout', detail });
+  }
+
+  /** Places waiting invocations. Call when a worker has joined or become free. */
+  beginWaiting(): void {
+    for (const invocation of [...this.#waiting]) {
+      if (this.#fleet.freeWorkers().length === 0) return;
+      if (this.#waiting.has(invocation)) this.#begin(invocation, undefined);
+    }
+  }
+
+  /** Restarts elsewhere the attempts that a blocking call on this worker holds up. */
+  moveFrom(worker: WorkerState): void {
+    const { computing } = worker;
+    if (computing === undefined) return;
+    const where = { fleet: this.#fleet, nowUs: this.#ports.clock.nowUs() };
+    for (const invocation of [...this.#inFlight.values()]) {
+      if (!isHeldUp(invocation, { ...worker, computing }, where)) continue;
+      invocation.moves += 1;
+      const cause = `${computing.function} computes on ${worker.id}, and nothing else runs there.`;
+      this.#restart(invocation, lostReason(cause), []);
+    }
+  }
+
+  onWorkerLost(message: MessageOf<'scheduler.worker'>): void {
+    const { worker, culprit } = message;
+    for (const invocation of [...this.#inFlight.values()]) {
+      const isHit = workersOf(invocation.schedule).includes(worker);
+      if (!isHit || !isUnderWay(invocation)) continue;
+      if (culprit?.invocation === invocation.id && culprit.attempt === invocation.attempt) {
+        const { type, detail, node } = culprit;
+        this.#fail(invocation, { type, detail, node });
+      } else this.#continueWithout(invocation, worker);
+    }
+  }
+
+  #continueWithout(invocation: Invocation, worker: WorkerId): void {
+    const cause = `The worker ${worker} was lost.`;
+    const remainder = remainderWithout(invocation, worker);
+    if (remainder === undefined) {
+      this.#restart(invocation, lostReason(cause), []);
+      return;
+    }
+    invocation.schedule = remainder.schedule;
+    sendLost(invocation, remainder, { cause, ports: this.#ports });
+    this.#endIfComplete(invocation);
+  }
+
+  #current(message: {
+    readonly invocation: string;
+    readonly attempt: number;
+  }): Invocation | undefined {
+    const invocation = this.#inFlight.get(message.invocation);
+    return invocation !== undefined &&
+      isUnderWay(invocation) &&
+      invocation.attempt === message.attempt
+      ? invocation
+      : undefined;
+  }
+
+  #addLoad(executor: ExecutorId, nodes: number): void {
+    const state = this.#fleet.executor(executor);
+    if (state === undefined) return;
+    this.#fleet.addLoad(state, nodes);
+    if (state.load === 0) this.#onIdle(state.worker);
+  }
+
+  #unload(invocation: Invocation): void {
+    const { schedule, holds, isLong } = invocation;
+    this.#bulk.onEnded(invocation);
+    invocation.schedule = NOT_PLACED;
+    invocation.holds = NO_WORKERS;
+    for (const { executor } of schedule.values()) this.#addLoad(executor, -1);
+    for (const worker of holds) this.#fleet.release(worker, isLong);
+  }
+}
+
+const NO_REFS: ReadonlyMap<string, readonly string[]> = new Map();
+
+/** Node → the keys that its arguments name. */
+const refsOf = (request: MessageOf<'scheduler.invoke'>): ReadonlyMap<string, readonly string[]> => {
+  let refs: Map<string, string[]> | undefined;
+  for (const [node, parameters] of request.arguments) {
+    for (const argument of parameters.values()) {
+      if (!('ref' in argument)) continue;
+      refs ??= new Map();
+      refs.set(node, [...(refs.get(node) ?? []), argument.ref]);
+    }
+  }
+  return refs ?? NO_REFS;
+};
+
+const NOT_PLACED: Schedule = new Map();
+
+const NO_WORKERS: readonly WorkerId[] = [];
+
+/** Most invocations need one attempt, so collections for restarts and flushes are allocated lazily. */
+const openInvocation = (
+  request: MessageOf<'scheduler.invoke'>,
+  terms: InvocationTerms,
+  startedUs: number,
+): Invocation => ({
+  // Not spread: V8 would copy the small object and then grow it field by field.
+  plan: terms.plan,
+  level: terms.level,
+  timeoutMs: terms.timeoutMs,
+  id: request.invocation,
+  request,
+  startedUs,
+  deadlineUs: startedUs + terms.timeoutMs * 1_000,
+  cancelTimer: () => undefined,
+  status: 'waiting',
+  attempt: 1,
+  moves: 0,
+  stoppedBy: undefined,
+  schedule: NOT_PLACED,
+  placedUs: startedUs,
+  sliceMs: undefined,
+  wasCutOff: false,
+  holds: NO_WORKERS,
+  isLong: false,
+  isUntried: false,
+  results: new Map(),
+  sinkSessions: [],
+  sinkToken: undefined,
+  workers: NO_WORKERS,
+  reportedBy: undefined,
+  conflictKeys: undefined,
+  minimumVersions: NO_DEPENDENCIES,
+  commits: 0,
+  flushes: undefined,
+  progress: undefined,
+  probedAttempt: 0,
+  previousProgress: undefined,
+});
+
+const NO_NODES: readonly NodeId[] = [];
+
+/** The unfinished sinks or, once there are none, the nodes whose full session has not arrived. */
+const nodesAwaited = ({
+  plan,
+  results,
+  sinkSessions,
+  reportedBy,
+}: Invocation): readonly NodeId[] => {
+  const sinks = plan.sinks.filter((sink) => !results.has(sink));
+  if (sinks.length > 0) return sinks;
+  if (sinkSessions.every((session) => session.reportedBy === undefined)) return NO_NODES;
+  const named = new Set(sinkSessions.flatMap((session) => session.reportedBy ?? []));
+  return [...named].filter((node) => reportedBy?.has(node) !== true);
+};
+
+/** Whether no flush can have taken effect, and the deadline leaves time for an equally long attempt. */
+const mayRepeat = ({ flushes, placedUs, deadlineUs }: Invocation, nowUs: number): boolean =>
+  nowUs - placedUs < deadlineUs - nowUs &&
+  (flushes?.values().every((flush) => flush.status === 'done' && flush.failure !== undefined) ??
+    true);
+
+/** Every cache that may hold state for the attempt. */
+const cachesOf = (schedule: Schedule, participants: readonly CacheId[]): readonly CacheId[] => [
+  ...new Set([...workersOf(schedule), ...participants]),
+];
+
+/** Sends the schedule to every executor that takes part; sources start when it arrives. */
+const sendStart = (
+  invocation: Invocation,
+  { session, sessionToken }: Pick<MessageOf<'executor.start'>, 'session' | 'sessionToken'>,
+  {
+    fleet,
+    ports,
+    clusterStart,
+  }: { readonly fleet: Fleet; readonly ports: Ports; readonly clusterStart: number | undefined },
+): void => {
+  const { plan, request, schedule } = invocation;
+  const { dag, nodes, edges, withoutCloud, versions } = plan.start;
+  const timeoutMs = Math.max(0, (invocation.deadlineUs - ports.clock.nowUs()) / 1_000);
+  const messages = executorsOf(schedule).map((executor) => {
+    const message: MessageOf<'executor.start'> = {
+      type: 'executor.start',
+      dag,
+      nodes,
+      edges,
+      withoutCloud,
+      versions,
+      clusterStart,
+      schedule,
+      arguments: request.arguments,
+      definitions: [...unsentDefinitions(invocation, executor, fleet)],
+      session,
+      sessionToken,
+      timeoutMs,
+      sliceMs: invocation.sliceMs,
+      isUntried: invocation.isUntried ? true : undefined,
+      store: request.store,
+      trace: request.trace,
+    };
+    return [executorAddress(executor), message] as const;
+  });
+  for (const [address, message] of messages) ports.transport.send(address, message);
+};
+
+/**
+ * After a conflict, pins one version of each conflicting key on one cache. All sources of the next attempt
+ * start with the resulting session (docs/protocol.md#sessions).
+ */
+const sendPin = (
+  { schedule, conflictKeys, request }: Invocation,
+  session: Session,
+  ports: Ports,
+): void => {
+  const [worker] = workersOf(schedule);
+  ports.transport.send(cacheAddress(must(worker, 'a DAG has a node')), {
+    type: 'cache.pin',
+    // The reply is matched by its session, not by number.
+    request: 0,
+    from: SCHEDULER,
+    session,
+    keys: [...(conflictKeys ?? [])].toSorted(),
+    trace: request.trace,
+  });
+};
+
+const unsentDefinitions = (
+  { plan, schedule }: Invocation,
+  executor: ExecutorId,
+  fleet: Fleet,
+): readonly FunctionDefinition[] => {
+  const state = must(fleet.executor(executor), `${executor} was just chosen`);
+  const unsent: FunctionDefinition[] = [];
+  for (const { id, function: name } of plan.dag.nodes) {
+    if (schedule.get(id)?.executor !== executor) continue;
+    const definition = must(plan.definitions.get(name), `${name} is part of the plan`);
+    fleet.warm(state, name);
+    const version = `${name}@${definition.version}`;
+    if (state.definitions.has(version)) continue;
+    state.definitions.add(version);
+    unsent.push(definition);
+  }
+  return unsent;
+};
+
+const sendCancel = (invocation: Invocation, ports: Ports): void => {
+  for (const executor of executorsOf(invocation.schedule)) {
+    ports.transport.send(executorAddress(executor), {
+      type: 'executor.cancel',
+      invocation: invocation.id,
+      attempt: invocation.attempt,
+    });
+  }
+};
+
+/** The results so far, in the order of the plan's sinks. */
+function resultsOf({ plan, results }: Invocation): InvocationAnswer['results'] {
+  const ordered: InvocationAnswer['results'] = new Map();
+  for (const sink of plan.sinks) if (results.has(sink)) ordered.set(sink, results.get(sink));
+  return ordered;
+}
+
+/** The invocation's answer if it ends now. */
+const answerOf = (
+  invocation: Invocation,
+  end: { readonly sessionToken?: string | undefined; readonly failure?: Failure | undefined },
+  ports: Ports,
+): InvocationAnswer => ({
+  invocation: invocation.id,
+  consistency: invocation.level,
+  attempts: invocation.attempt,
+  durationUs: ports.clock.nowUs() - invocation.startedUs,
+  results: resultsOf(invocation),
+  sessionToken: end.sessionToken ?? '',
+  failure: end.failure,
+  workers: invocation.workers,
+});
+
+const reportingNodes = ({ results, stoppedBy }: Invocation): string[] =>
+  stoppedBy === undefined ? [...results.keys()] : [...results.keys(), stoppedBy];
+
+/**
+ * Emits `invocation.finished` and answers the gateway.
+ * @param answer this invocation's, or the earlier answer for the same idempotency key
+ */
+const reply = (invocation: Invocation, answer: InvocationAnswer, ports: Ports): void => {
+  const { request } = invocation;
+  const { failure } = answer;
+  // A stored answer's duration excludes the commit. A request that the client can retry has digests and
+  // must get the same answer each time; all other durations include the commit.
+  const isRepeatable = (request.identity?.digests.size ?? 0) > 0;
+  const durationUs = isRepeatable ? answer.durationUs : ports.clock.nowUs() - invocation.startedUs;
+  if (request.trace) {
+    ports.events.emit({
+      kind: 'invocation.finished',
+      invocation: invocation.id,
+      status: statusOf(failure),
+      durationUs,
+      attempts: invocation.attempt,
+      heardFrom: failure === undefined ? undefined : reportingNodes(invocation),
+      error:
+        failure === undefined
+          ? undefined
+          : { type: failure.type, detail: failure.detail, node: failure.node },
+    });
+  }
+  ports.transport.send(request.from, {
+    type: 'invoked',
+    request: request.request,
+    ...answer,
+    durationUs,
+  });
+};
+
+const statusOf = (failure: Failure | undefined): 'succeeded' | 'failed' | 'cancelled' => {
+  if (failure === undefined) return 'succeeded';
+  return failure.type === 'cancelled' ? 'cancelled' : 'failed';
+};
+
+const computesFor =
+  ({ id, attempt }: Invocation) =>
+  ({ computing }: WorkerState): boolean =>
+    computing?.invocation === id && computing.attempt === attempt;
+
+/**
+ * Whether the attempt should move because another call blocks one of its workers. An attempt stays if it is
+ * computing itself, or if it has flushed, since a restart would repeat those writes.
+ */
+const isHeldUp = (
+  invocation: Invocation,
+  { id, computing }: WorkerState & { readonly computing: ComputingCall },
+  { fleet, nowUs }: { readonly fleet: Fleet; readonly nowUs: number },
+): boolean => {
+  if (!isUnderWay(invocation) || invocation.flushes !== undefined) return false;
+  if (!workersOf(invocation.schedule).includes(id)) return false;
+  if (fleet.workers().some(computesFor(invocation))) return false;
+  const hadBegun = computing.sinceUs - invocation.placedUs > LONG_CALL_MS * 1_000;
+  return !hadBegun || nowUs - computing.sinceUs > HELD_UP_MS * 1_000;
+};
