@@ -17,7 +17,7 @@ import type { IdempotencyRecord } from '../storage/records/idempotency-record.ts
 import { StorageNode } from '../storage/storage-node.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 
-// Sessions that have met very many keys, at the scheduler.
+// Scheduling of sessions with very many keys.
 
 const definition: FunctionDefinition = {
   name: 'f',
@@ -107,7 +107,7 @@ test('[SCHED9] a very long session begins at once, and ends in turns of its own'
     scheduler.receive({ type: 'scheduler.sink', invocation, attempt: 1, node: 'f', session });
   }
   expect(ended()).toEqual([['short', undefined]]);
-  // To take the result is one, and its token has some of its own.
+  // Taking the result needs one turn, and encoding the token needs more.
   for (const _ of ['result', 'token']) {
     stage.advance(0);
     expect(ended()).toEqual([]);
@@ -153,7 +153,7 @@ test('[POOL8] small calls keep away from the worker of a bulk call until a while
     worker: 'w1',
   });
   for (const invocation of ['bulk', 'a', 'b']) end(invocation);
-  // The next call of the function is expected to be like it, and turns out small.
+  // The next call is expected to be a bulk call too, but turns out small.
   expect(begin('c')).toBe('w1');
   end('c');
   expect(begin('d')).toBe('w2');

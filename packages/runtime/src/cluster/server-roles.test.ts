@@ -94,7 +94,7 @@ const definition = (name: string): FunctionDefinition => ({
   memoryMb: 8,
 });
 
-test('what was registered before is known once the roles have started', async () => {
+test('stored definitions are loaded once the roles have started', async () => {
   const disks = new Map(['s1', 's2'].map((id) => [id, new Map<string, Uint8Array>()]));
   const first = await startOn(disks, 1);
   for (const name of ['f', 'g', 'h']) {

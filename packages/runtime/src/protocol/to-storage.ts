@@ -18,7 +18,7 @@ const heldEntry = z.object({
   key: z.string(),
   version: vectorClock,
   /** A clock covered by every version that the cache may serve. Omitted if it equals `version`. */
-  floor: vectorClock.optional(),
+  minimumVersion: vectorClock.optional(),
 });
 
 /**
@@ -47,7 +47,7 @@ const storageRegister = z.object({
   round: z.number(),
   entries: z.array(heldEntry),
   /** Keys that cached values depend on but that are not cached. The reply has their stable clocks. */
-  asks: z.array(z.string()).optional(),
+  polledKeys: z.array(z.string()).optional(),
 });
 
 const storageUnsubscribe = z.object({

@@ -2,7 +2,7 @@ import type { FunctionDefinition } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { ComputeHistory } from './compute-history.ts';
-import { makePlan, type Plan, Plans } from './plan.ts';
+import { makePlan, type Plan, type Target } from './plan.ts';
 import { Registry } from './registry.ts';
 
 const functionOf = (name: string): FunctionDefinition => ({
@@ -20,7 +20,7 @@ test('[POOL5] a DAG is untried until a call of each of its functions has succeed
   const nodes = ['first', 'last'].map((name) => ({ id: name, function: name }));
   const edges = [{ from: 'first', to: 'last', parameter: 'x' }];
   registry.putDag({ name: 'both', version: 1, nodes, edges });
-  const planOf = (target: Parameters<Plans['planOf']>[0]): Plan => {
+  const planOf = (target: Target): Plan => {
     // A plan is made anew after every registration.
     const plan = makePlan(target, registry);
     if (!plan.ok) throw new Error(plan.failure.detail);

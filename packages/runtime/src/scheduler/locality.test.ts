@@ -65,7 +65,7 @@ test('[SCHED2] a busy executor does not draw further nodes by its keys', () => {
   expect(executors(dag([], ['a'], new Map([['a', ['k']]])), fleet)[0]).toMatch(/^w1\//);
 });
 
-test('[SCHED2] all executors busy still means a place, and a draining worker none', () => {
+test('[SCHED2] a node is placed even if all executors are busy, but never on a draining worker', () => {
   const fleet = fleetOf('w1', 'w2');
   for (const { id } of fleet.candidates()) fleet.executor(id)!.load = 1_000;
   fleet.drain('w1');

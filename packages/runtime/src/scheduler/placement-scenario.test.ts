@@ -3,10 +3,9 @@ import { UTILISATION_PERIOD_MS } from '../limits.ts';
 import { Fleet } from './fleet.ts';
 import { placeByLocality, type PlacementRequest } from './placer.ts';
 
-// X2: which executor the policy chooses. Every executor takes every function, so "pinned on E1, E2
-// and E3" is a fleet of these three, on workers of their own. What runs on an executor the scheduler
-// counts itself; where nothing runs it does not matter what was reported before. Equal candidates
-// are not drawn: the one that runs least is next, which spreads a stream of calls as evenly.
+// X2: which executor the policy chooses. Every executor runs every function, so "pinned on E1, E2 and E3"
+// is a fleet of these three on separate workers. Ties go to the lowest load instead of a random draw, which
+// spreads calls as evenly.
 
 const KEYS = ['k1', 'k2', 'k3'];
 const NOW_US = 60_000_000;
@@ -52,7 +51,7 @@ test('X2 the executor with most of the keys that is not over the threshold', () 
   expect(chosen(fleetOf({ E1, E2: { cached: 2, utilisation: 0.71 }, E3 }), KEYS)).toBe('E3');
   const free = { cached: 3, utilisation: 0.7 };
   expect(chosen(fleetOf({ E1: free, E2: { cached: 2, utilisation: 0.1 }, E3 }), KEYS)).toBe('E1');
-  // As busy as it was, nothing runs there now.
+  // The report says busy, but the executor has no load now.
   expect(chosen(fleetOf({ E1: { ...E1, load: 0 }, E3 }), KEYS)).toBe('E1');
 });
 
@@ -80,14 +79,14 @@ test('X2 a report older than two periods says nothing: neither busy nor idle', (
   const over = (age: number) => fleetOf({ E1: { cached: 3, utilisation: 0.95, age }, E2 });
   expect(chosen(over(2), KEYS)).toBe('E2');
   expect(chosen(over(2.01), KEYS)).toBe('E1');
-  // Of two that run as much, the one that is known not to be busy is first.
+  // At equal load, the executor known not to be busy wins.
   const idle = (age: number) => fleetOf({ E1: { cached: 0, utilisation: 0.1, age }, E2 });
   expect(chosen(idle(2), [])).toBe('E1');
   expect(chosen(idle(2.01), [])).toBe('E2');
 });
 
 test.each([
-  ['told so', { cached: 3, utilisation: 0.71 }],
+  ['reported so', { cached: 3, utilisation: 0.71 }],
   ['is full', { load: 50, cached: 3 }],
 ])('X2 calls without references are spread evenly over the others where E1 %s', (_, E1) => {
   const fleet = fleetOf({

@@ -37,7 +37,7 @@ function stageOfTwo() {
   return { fleet, workerFor };
 }
 
-test('[POOL4] a long call waits for another worker where a call keeps one, not where one is silent', () => {
+test('[POOL4] a long call waits if the other worker is blocked, but not if it is only suspected', () => {
   const { fleet, workerFor } = stageOfTwo();
   fleet.suspect('w1', true);
   expect(workerFor(true)).toBe('w2');

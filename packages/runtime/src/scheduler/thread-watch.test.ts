@@ -7,7 +7,7 @@ import { Scheduler } from './scheduler.ts';
 
 type Computing = MessageOf<'scheduler.busy'>['computing'];
 
-test('[POOL7] a call that is over and computes on for a second costs its worker, a new one does not', () => {
+test('[POOL7] a worker is ended only if the same call outlives its attempt by a second', () => {
   const stage = new RoleStage();
   const ended: string[] = [];
   const scheduler = new Scheduler({
@@ -29,7 +29,7 @@ test('[POOL7] a call that is over and computes on for a second costs its worker,
     executors: ['w1/e1'],
     status: 'joined',
   });
-  // Nobody waits for either of them.
+  // Both calls belong to attempts that have ended.
   say(loop('cancelled'));
   stage.advance(OVERTIME_MS / 2);
   say(undefined);

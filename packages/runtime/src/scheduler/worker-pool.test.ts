@@ -1,4 +1,4 @@
-// The size of the pool under loads over time: the policy, and what carries it out.
+// The size of the pool under changing load, with the real policy.
 import { expect, test } from 'vitest';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Fleet } from './fleet.ts';
@@ -56,7 +56,7 @@ class Load {
     this.#join(false);
   }
 
-  /** It is replaced as soon as a process is ready. What ran there waits again. */
+  /** The worker is replaced as soon as a process is ready. Its calls wait again. */
   kill(worker: string): void {
     this.fleet.leave(worker);
     this.#missing += 1;
@@ -66,7 +66,7 @@ class Load {
     this.stage.ports.timers.after(START_MS, () => {
       this.#missing -= 1;
       this.fleet.join(worker, [`${worker}/e1`], false);
-      // Short calls that waited for it are over at once.
+      // Waiting short calls finish at once.
       this.#waiting = this.#waiting.filter(({ leftMs }) => leftMs > STEP_MS);
     });
   }
@@ -96,7 +96,7 @@ class Load {
       this.fleet.noteComputing(state, call.leftMs > 0 ? computing : undefined);
       if (call.leftMs <= 0) this.#running.delete(worker);
     }
-    // One worker is for others.
+    // One worker stays free for short calls.
     for (const { id } of this.fleet.freeWorkers().slice(1)) {
       const next = this.#running.has(id) ? undefined : this.#waiting.shift();
       if (next !== undefined) this.#running.set(id, { ...next, sinceMs: this.#nowMs });
@@ -135,7 +135,7 @@ test('[POOL6] six calls that compute for seconds get six workers and leave one f
   ).toBe(0);
 });
 
-test('[POOL6] the bound holds, and the plan says what it costs', () => {
+test('[POOL6] the pool stops at its limit, and the plan reports the unmet need', () => {
   const load = new Load(3);
   for (let call = 1; call <= 6; call += 1) load.call(`f${call}`, 4_000);
   load.run(3_000);
@@ -156,7 +156,7 @@ test('[POOL6] a load of brief calls gets no more workers than there are cores fo
   expect(load.workers.length).toBeLessThanOrEqual(3);
 });
 
-test('[POOL6] what a person adds stays, whatever the load', () => {
+test('[POOL6] a worker that a person added stays, whatever the load', () => {
   const load = new Load(10);
   load.addByHand();
   for (let call = 1; call <= 4; call += 1) load.call(`f${call}`, 3_000);
@@ -176,7 +176,7 @@ test('[POOL6] workers that are killed under load are replaced, and no more than 
     expect(load.workers.toSorted()).toEqual(['w1', 'w2']);
   }
   expect(load.stage.emitted).toEqual([]);
-  // What still waits when both are back is another matter.
+  // Calls that still wait after the replacements have joined do grow the pool.
   load.kill('w1');
   for (let call = 1; call <= 3; call += 1) load.call(`f${call}`, 5_000);
   load.run(4_000);

@@ -91,7 +91,7 @@ const taken = async <Type extends RoleMessage['type']>(
   return only!;
 };
 
-const keptFor = (invocation: string, key = 'order 7'): IdempotentResult => ({
+const resultFor = (invocation: string, key = 'order 7'): IdempotentResult => ({
   identity: { key, digests: new Map([['path', 'p']]) },
   answer: {
     invocation,
@@ -120,7 +120,11 @@ const commit = (
   trace: false,
 });
 
-const stored = ({ request }: { readonly request: number }): MessageOf<'storage.write-result'> => ({
+const writeResultFor = ({
+  request,
+}: {
+  readonly request: number;
+}): MessageOf<'storage.write-result'> => ({
   type: 'storage.write-result',
   request,
   from: 'storage/s2',
@@ -143,39 +147,39 @@ const merge = (request: number, key: string, capsule: Capsule): MessageOf<'stora
   trace: false,
 });
 
-test('[STO7] the first commit for a request is made, another invocation gets its answer', async () => {
+test('[STO7] the first commit for an idempotency key wins, and later ones get its answer', async () => {
   const stage = await startNode(memoryStore());
-  stage.node.receive(commit(1, 'i1', [[here, text('first')]], keptFor('i1')));
-  stage.node.receive(commit(2, 'i2', [[here, counter]], keptFor('i2')));
+  stage.node.receive(commit(1, 'i1', [[here, text('first')]], resultFor('i1')));
+  stage.node.receive(commit(2, 'i2', [[here, counter]], resultFor('i2')));
   expect(await allTaken(stage, 'storage.write-result', 2)).toMatchObject([
     { request: 1, failure: undefined, earlier: undefined },
     { request: 2, failure: undefined, earlier: { invocation: 'i1' } },
   ]);
-  // Asked again, because the answer was lost.
-  stage.node.receive(commit(3, 'i1', [[here, text('first')]], keptFor('i1')));
+  // A retry, as after a lost reply.
+  stage.node.receive(commit(3, 'i1', [[here, text('first')]], resultFor('i1')));
   expect(await taken(stage, 'storage.write-result')).toMatchObject({
     request: 3,
     earlier: undefined,
   });
 });
 
-test('[STO7] an answer is recalled when its effects are there, and for a day', async () => {
+test('[STO7] an answer can be recalled once its writes are merged, and for a day', async () => {
   const store = memoryStore();
   const stage = await startNode(store);
   stage.node.receive(recall(1));
   expect((await taken(stage, 'storage.recall-result')).found).toBeUndefined();
-  stage.node.receive(commit(2, 'i1', [[there, text('x')]], keptFor('i1')));
-  stage.node.receive(stored(await taken(stage, 'storage.prepare')));
+  stage.node.receive(commit(2, 'i1', [[there, text('x')]], resultFor('i1')));
+  stage.node.receive(writeResultFor(await taken(stage, 'storage.prepare')));
   const merging = await taken(stage, 'storage.merge');
   stage.node.receive(recall(3));
   await new Promise((resolve) => setImmediate(resolve));
   expect(stage.take('storage.recall-result')).toEqual([]);
-  stage.node.receive(stored(merging));
-  expect((await taken(stage, 'storage.recall-result')).found).toEqual(keptFor('i1'));
+  stage.node.receive(writeResultFor(merging));
+  expect((await taken(stage, 'storage.recall-result')).found).toEqual(resultFor('i1'));
 
   const restarted = await startNode(store, 2);
   restarted.node.receive(recall(4));
-  expect((await taken(restarted, 'storage.recall-result')).found).toMatchObject(keptFor('i1'));
+  expect((await taken(restarted, 'storage.recall-result')).found).toMatchObject(resultFor('i1'));
   restarted.advance(ANSWER_LIFE_MS + 1);
   restarted.node.receive(recall(5));
   expect((await taken(restarted, 'storage.recall-result')).found).toBeUndefined();
@@ -184,8 +188,8 @@ test('[STO7] an answer is recalled when its effects are there, and for a day', a
 test('[STO7] after a crash an answer is recalled only when its commit is finished', async () => {
   const store = memoryStore();
   const crashing = await startNode(store);
-  crashing.node.receive(commit(1, 'i1', [[there, text('x')]], keptFor('i1')));
-  crashing.node.receive(stored(await taken(crashing, 'storage.prepare')));
+  crashing.node.receive(commit(1, 'i1', [[there, text('x')]], resultFor('i1')));
+  crashing.node.receive(writeResultFor(await taken(crashing, 'storage.prepare')));
   await taken(crashing, 'storage.merge');
   crashing.node.close();
 
@@ -193,11 +197,11 @@ test('[STO7] after a crash an answer is recalled only when its commit is finishe
   stage.node.receive(recall(1));
   const merging = await taken(stage, 'storage.merge');
   expect(stage.take('storage.recall-result')).toEqual([]);
-  stage.node.receive(stored(merging));
-  expect((await taken(stage, 'storage.recall-result')).found).toMatchObject(keptFor('i1'));
+  stage.node.receive(writeResultFor(merging));
+  expect((await taken(stage, 'storage.recall-result')).found).toMatchObject(resultFor('i1'));
 });
 
-test('[STO9] an answer to an earlier incarnation of the node is nobody’s', async () => {
+test('[STO9] an answer to an earlier incarnation of the node is ignored', async () => {
   const store = memoryStore();
   const crashing = await startNode(store);
   crashing.node.receive(commit(1, 'i1', [[there, text('x')]]));
@@ -206,29 +210,29 @@ test('[STO9] an answer to an earlier incarnation of the node is nobody’s', asy
 
   const stage = await startNode(store, 2);
   stage.node.receive(commit(1, 'i2', [[there, text('y')]]));
-  const asked = await taken(stage, 'storage.prepare');
-  stage.node.receive(stored(late));
+  const message = await taken(stage, 'storage.prepare');
+  stage.node.receive(writeResultFor(late));
   await new Promise((resolve) => setImmediate(resolve));
   expect(stage.take('storage.merge')).toEqual([]);
-  stage.node.receive(stored(asked));
+  stage.node.receive(writeResultFor(message));
   await taken(stage, 'storage.merge');
 });
 
-test('[STO9] a commit that is asked for twice is made once and answered once a request', async () => {
+test('[STO9] a duplicate commit is applied once and answered once per request', async () => {
   const stage = await startNode(memoryStore());
-  const asked = commit(1, 'i1', [
+  const message = commit(1, 'i1', [
     [here, text('x')],
     [there, text('y')],
   ]);
-  stage.node.receive(asked);
-  stage.node.receive(asked);
-  stage.node.receive(stored(await taken(stage, 'storage.prepare')));
-  stage.node.receive(stored(await taken(stage, 'storage.merge')));
+  stage.node.receive(message);
+  stage.node.receive(message);
+  stage.node.receive(writeResultFor(await taken(stage, 'storage.prepare')));
+  stage.node.receive(writeResultFor(await taken(stage, 'storage.merge')));
   await taken(stage, 'storage.write-result');
   expect(stage.sent).toEqual([]);
 });
 
-test('[STO8] a key that was promised to a commit takes no other kind, until that is over', async () => {
+test('[STO8] a key that was promised to a commit accepts no other kind until the commit ends', async () => {
   const stage = await startNode(memoryStore());
   const promise = (request: number, name: string, kind: CapsuleKind): RoleMessage => ({
     type: 'storage.prepare',
@@ -249,7 +253,7 @@ test('[STO8] a key that was promised to a commit takes no other kind, until that
   expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
 });
 
-test('[STO8] what was refused stays refused when its message comes again', async () => {
+test('[STO8] a duplicate of a refused commit is refused too', async () => {
   const stage = await startNode(memoryStore());
   stage.node.receive(merge(1, here, text('x')));
   await taken(stage, 'storage.write-result');
@@ -292,17 +296,17 @@ test('[STO8] a commit that one owner refuses is recorded nowhere', async () => {
       [there, text('y')],
     ]),
   );
-  const asked = await taken(stage, 'storage.prepare');
+  const message = await taken(stage, 'storage.prepare');
   const failure = { type: 'lattice-mismatch', detail: 'another kind', key: there } as const;
-  stage.node.receive({ ...stored(asked), failure });
+  stage.node.receive({ ...writeResultFor(message), failure });
   expect(await taken(stage, 'storage.write-result')).toMatchObject({ request: 1, failure });
-  stage.node.receive(stored(await taken(stage, 'storage.release')));
+  stage.node.receive(writeResultFor(await taken(stage, 'storage.release')));
   expect(await store.scan({ prefix: '', limit: 10 })).toEqual([]);
   stage.node.receive(merge(2, here, text('x')));
   expect((await taken(stage, 'storage.write-result')).failure).toBeUndefined();
 });
 
-test('[STO2] a commit of thousands of keys leaves turns to others, and is whole in the end', async () => {
+test('[STO2] a commit of thousands of keys yields to other requests and still completes', async () => {
   const store = memoryStore();
   const stage = await startNode(store);
   const keys = Array.from({ length: 6_000 }, (_, index) => `many:${index}`);
@@ -314,7 +318,7 @@ test('[STO2] a commit of thousands of keys leaves turns to others, and is whole 
       mine.map((key) => [key, text(key)]),
     ),
   );
-  // All that happens in one turn has happened then.
+  // Lets the current turn finish.
   await new Promise((resolve) => setImmediate(resolve));
   expect(stage.take('storage.write-result')).toEqual([]);
   await vi.waitFor(

@@ -1,4 +1,4 @@
-// Two storage nodes and a client, on disks that refuse.
+// Two storage nodes and a gateway, on disks that refuse writes.
 import {
   type Capsule,
   clockOf,
@@ -129,7 +129,7 @@ const sibling = (writer: string, value: string): Capsule =>
     value,
   });
 
-test('[STO16] a failed save takes along what was joined into it', async () => {
+test('[STO16] a failed save also refuses the writes that build on it', async () => {
   const { disks, commit, answers, client } = await start();
   disks.a.failingSaves = 1;
   commit({ a: set('first') });
@@ -183,7 +183,7 @@ test('[STO16] a later put does not carry one that was refused', async () => {
 });
 
 test.each([set, map, sibling])(
-  '[STO17] of writes that fit one by one, those are made that fit together: %o',
+  '[STO17] concurrent writes are accepted only while they fit the key together: %o',
   async (write) => {
     const { commit, answers, keys } = await start();
     const value = '€'.repeat(1_300);

@@ -17,7 +17,7 @@ import type { CommitRecord } from './records/commit-record.ts';
 import type { IdempotencyRecord } from './records/idempotency-record.ts';
 import { StorageNode } from './storage-node.ts';
 
-// X1: when a dependency is forgotten, and when not.
+// X1: the conditions under which a dependency is dropped.
 
 const PACE = { intervalMs: 1_000, leaseMs: 30_000 };
 /** How long storage counts on a cache that is silent. */
@@ -37,7 +37,7 @@ const causal = (
     value: '"v"',
   });
 
-/** `b` at s1 depends on `a` at s2, both as nodes of one stage; what one sends the other gets. */
+/** Two connected nodes on one stage. `b` at s1 depends on `a` at s2. */
 class TwoNodes extends RoleStage {
   readonly stores: readonly [Store, Store] = [memoryStore(), memoryStore()];
   nodes = this.stores.map((store, index) => this.#start(`s${index + 1}`, store));
@@ -73,7 +73,7 @@ class TwoNodes extends RoleStage {
     await vi.waitUntil(() => this.take('storage.write-result').length > 0);
   }
 
-  /** A cache comes to hold the key. */
+  /** Subscribes the cache to the key. */
   async get(cache: string, key: string): Promise<number> {
     this.#request += 1;
     const request = this.#request;
@@ -81,7 +81,7 @@ class TwoNodes extends RoleStage {
     this.#ownerOf(key).receive({ ...get, subscribe: true });
     await this.settle();
     return (
-      this.take('storage.get-result').find((got) => got.request === request)?.registration ??
+      this.take('storage.get-result').find((result) => result.request === request)?.registration ??
       Number.NaN
     );
   }
@@ -98,7 +98,7 @@ class TwoNodes extends RoleStage {
     await this.settle();
   }
 
-  /** Rounds until any back-off has had its turn. */
+  /** Runs enough rounds to outlast any back-off. */
   async rounds(): Promise<void> {
     for (let round = 0; round < 10; round += 1) await this.round();
   }
@@ -166,7 +166,7 @@ test('[STO6] b keeps its dependency while a registered cache may serve an older 
   const registration = await nodes.get('cache/c9', 'a');
   await nodes.merge('a', newA);
   await nodes.merge('b', b);
-  // Nothing is known yet of what it serves; then it serves the old one; then it has got the new one.
+  // The cache's version is first unknown, then the old one, then the new one.
   await nodes.rounds();
   expect(await nodes.dependenciesOfB()).toEqual(['a']);
   await nodes.register('cache/c9', registration, OLD);
@@ -210,7 +210,7 @@ test('[STO6] after a restart nothing is forgotten for as long as a lease lasts (
   expect(await nodes.dependenciesOfB()).toEqual([]);
 });
 
-test('[STO5] a push that was lost is made good when the cache registers again (S16)', async () => {
+test('[STO5] a push that was lost is repeated when the cache registers again (S16)', async () => {
   const nodes = await started();
   await nodes.merge('a', oldA);
   const registration = await nodes.get('cache/c9', 'a');

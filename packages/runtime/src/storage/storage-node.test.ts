@@ -175,11 +175,11 @@ test('[STO2] writes that arrive during a save are joined and become durable toge
   for (const [index, value] of ['a', 'b', 'c'].entries()) {
     node.receive(merge(index, [['k', write(value, 10 + index)]]));
   }
-  const stored = new Set<number>();
+  const acknowledged = new Set<number>();
   await vi.waitFor(() => {
     release();
-    for (const { request } of stage.take('storage.write-result')) stored.add(request);
-    expect(stored.size).toBe(3);
+    for (const { request } of stage.take('storage.write-result')) acknowledged.add(request);
+    expect(acknowledged.size).toBe(3);
   });
   node.receive(get(9, 'k'));
   expect(
@@ -209,7 +209,7 @@ test('[STO4] another kind is refused and nothing of the request changes', async 
   );
 });
 
-test('[STO4] a deleted key takes any kind, and nothing of what it was comes back', async () => {
+test('[STO4] a deleted key takes any kind, and its old value does not return', async () => {
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   let request = 0;
@@ -266,8 +266,8 @@ test('[STO10] a value that left the memory is found again, and one that is not d
   const node = nodeOn(stage, 's1', store, new HashRing(['s1']));
   const found = async (key: string): Promise<unknown> => {
     node.receive(get(9, key));
-    const got = await taken(stage, 'storage.get-result');
-    return got.found === 'absent' ? 'absent' : valueOf(got.found);
+    const result = await taken(stage, 'storage.get-result');
+    return result.found === 'absent' ? 'absent' : valueOf(result.found);
   };
   node.receive(merge(1, [['k', write('a', 10)]]));
   await vi.waitFor(() => {
@@ -352,10 +352,10 @@ test('[STO11] deleted keys are in no list and not counted, and are gone after th
   expect(await listed(second)).toEqual(['a', 'c']);
 });
 
-test('[STO2] a list tells only what is durable', async () => {
+test('[STO2] a list shows only durable writes', async () => {
   const stage = new RoleStage();
   const disk = memoryStore();
-  // Written, and not flushed yet: as LMDB shows it.
+  // Like LMDB, this store shows a write before it is flushed.
   const unflushed: Store = {
     ...disk,
     save: async (...saved) => {
@@ -390,8 +390,7 @@ test('[STO3] a commit over two nodes is finished from its record after a crash',
     ],
     trace: false,
   });
-  // Owners promise first; then the record is durable before the other node hears of anything;
-  // there the node dies.
+  // The node crashes after the prepare and the record, before the other node has merged.
   const prepared = await taken(before, 'storage.prepare');
   crashing.receive(done(prepared, 'storage/s2'));
   await taken(before, 'storage.merge');
@@ -470,7 +469,7 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
   await third.recover();
   await taken(stage, 'storage.merge');
   await vi.waitFor(async () => expect(await totalAt(third)).toBe('7'));
-  // Its start ends with the commit not finished at the other node.
+  // This incarnation ends before the other node has finished the commit.
   third.close();
 
   const fourth = nodeOn(stage, 's1', store, ring, 4);
@@ -511,7 +510,7 @@ test('[STO12] after a start of the cluster no value depends on anything, whateve
   expect(dependenciesOf(found as Capsule).size).toBe(0);
 });
 
-test('[STO14] what a sibling depends on is on the disk once, however often others beside it are replaced', async () => {
+test('[STO14] dependencies of a sibling are stored once, however often other siblings change', async () => {
   const ring = new HashRing(['s1']);
   const store = memoryStore();
   const stage = new RoleStage();

@@ -9,7 +9,7 @@ import type { CommitRecord } from './records/commit-record.ts';
 import type { IdempotencyRecord } from './records/idempotency-record.ts';
 import { StorageNode } from './storage-node.ts';
 
-// What concerns very many keys is done in pieces: nobody else waits for it, and in the end it is done.
+// Work on very many keys is split over turns, so that other requests do not wait for it.
 
 const KEYS = Array.from({ length: 2.5 * KEYS_PER_TURN_MAX }, (_, index) => `k${index}`);
 const written: Capsule = registerOf({
@@ -45,8 +45,8 @@ const nodeOn = (stage: RoleStage, store: Store): StorageNode =>
     },
   });
 
-/** Gives turns until the write is answered. */
-async function untilStored(stage: RoleStage, eachTurn: () => void = () => undefined) {
+/** Runs turns until the write is answered. */
+async function untilWritten(stage: RoleStage, eachTurn: () => void = () => undefined) {
   while (stage.take('storage.write-result').length === 0) {
     await new Promise((resolve) => setImmediate(resolve));
     stage.advance(0);
@@ -54,12 +54,12 @@ async function untilStored(stage: RoleStage, eachTurn: () => void = () => undefi
   }
 }
 
-/** A node whose keys are all cached by `cache/w1`, which has told nothing of them, and `cache/w2`. */
+/** A node whose keys are cached by `cache/w2`, and by `cache/w1`, which has confirmed no versions. */
 async function cachedTwice(): Promise<{ stage: RoleStage; node: StorageNode }> {
   const stage = new RoleStage();
   const node = nodeOn(stage, memoryStore());
   node.receive(merge);
-  await untilStored(stage);
+  await untilWritten(stage);
   for (const from of ['cache/w1', 'cache/w2']) {
     for (const key of KEYS) {
       const get = { type: 'storage.get', request: 1, from, space: 'user', key } as const;
@@ -69,10 +69,10 @@ async function cachedTwice(): Promise<{ stage: RoleStage; node: StorageNode }> {
   return { stage, node };
 }
 
-test('[STO13] a write of very many keys loads and tells some of them in a turn', async () => {
+test('[STO13] a write of very many keys spreads its loads and events over turns', async () => {
   const stage = new RoleStage();
   const store = memoryStore();
-  let [loaded, told, mostLoaded, mostTold] = [0, 0, 0, 0];
+  let [loaded, reported, mostLoaded, mostReported] = [0, 0, 0, 0];
   const load: Store['load'] = (key) => {
     loaded += 1;
     return store.load(key);
@@ -80,20 +80,20 @@ test('[STO13] a write of very many keys loads and tells some of them in a turn',
   const node = nodeOn(stage, { ...store, load });
   const noteTurn = (): void => {
     mostLoaded = Math.max(mostLoaded, loaded);
-    mostTold = Math.max(mostTold, stage.emitted.length - told);
-    [loaded, told] = [0, stage.emitted.length];
+    mostReported = Math.max(mostReported, stage.emitted.length - reported);
+    [loaded, reported] = [0, stage.emitted.length];
   };
   node.receive(merge);
   noteTurn();
-  await untilStored(stage, noteTurn);
+  await untilWritten(stage, noteTurn);
   expect(stage.emitted).toHaveLength(KEYS.length);
-  expect(mostTold).toBe(WRITES_PER_TURN_MAX);
+  expect(mostReported).toBe(WRITES_PER_TURN_MAX);
   // A key that is not there is looked for among the deleted ones too.
   expect(mostLoaded).toBeLessThanOrEqual(2 * WRITES_PER_TURN_MAX);
   node.close();
 });
 
-test('[STO13] the loss of a cache with very many keys is told to the others bit by bit', async () => {
+test('[STO13] the loss of a cache with very many keys reaches the other caches over several turns', async () => {
   const { stage, node } = await cachedTwice();
   const registration = stage.take('storage.get-result').at(-1)?.registration;
   let round = 0;
@@ -110,13 +110,13 @@ test('[STO13] the loss of a cache with very many keys is told to the others bit 
   };
   expect(stableNow(KEYS)).toEqual([]);
   node.receive({ type: 'storage.forget', cache: 'cache/w1' });
-  // In one turn only a piece of it happens, however often it is asked.
-  const told = new Set([...stableNow(), ...stableNow()]);
-  expect(told.size).toBe(KEYS_PER_TURN_MAX);
+  // One turn handles only one piece, however often the cache renews.
+  const reported = new Set([...stableNow(), ...stableNow()]);
+  expect(reported.size).toBe(KEYS_PER_TURN_MAX);
   for (let turn = 0; turn < 2; turn += 1) {
     stage.advance(0);
-    for (const key of stableNow()) told.add(key);
+    for (const key of stableNow()) reported.add(key);
   }
-  expect(told.size).toBe(KEYS.length);
+  expect(reported.size).toBe(KEYS.length);
   node.close();
 });

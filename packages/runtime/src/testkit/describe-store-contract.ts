@@ -63,7 +63,7 @@ export function describeStoreContract(
       expect(await scanAll(store, '', 10)).toEqual(['b', 'c']);
     });
 
-    test('keys are counted by their prefix, and what all take is known', async () => {
+    test('keys are counted by their prefix, and their total size is known', async () => {
       const store = await openStore();
       expect(await store.count('p/')).toBe(0);
       await savePairs(store, { 'a/1': '', 'p/1': '', 'p/2': 'x'.repeat(10_000), 'q/1': '', p: '' });
@@ -74,7 +74,7 @@ export function describeStoreContract(
       expect(await store.count('p/')).toBe(1);
     });
 
-    test('a scan ends where its bytes do, and is never empty while something is left', async () => {
+    test('a scan stops at its byte limit, but returns at least one entry', async () => {
       const store = await openStore();
       await savePairs(store, { a: 'x'.repeat(100), b: 'x'.repeat(100), c: 'x' });
       const keysOf = async (bytesMax: number): Promise<string[]> =>
@@ -84,7 +84,7 @@ export function describeStoreContract(
       expect(await keysOf(201)).toEqual(['a', 'b', 'c']);
     });
 
-    test('of what the caller knows a scan needs no bytes, and the rest is whole', async () => {
+    test('a scan may omit the bytes of known keys only', async () => {
       const store = await openStore();
       await savePairs(store, { a: 'is a', b: 'is b', c: 'is c' });
       const queried: string[] = [];

@@ -1,11 +1,11 @@
-// What comes over a link as a capsule is looked through before any role has it.
+// A capsule from a link is validated before any role sees it.
 import { expect, test } from 'vitest';
 import { EMPTY_CLOCK, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
 import { capsule, dependencies, vectorClock } from './capsule.ts';
 
 const write = { writer: 'w', timestamp: 1, counter: 1, value: '1' };
 
-test('[WIRE3] dependencies that arrive are those that are kept: no entry of them is copied', () => {
+test('[WIRE3] parsing does not copy dependencies', () => {
   const clock = new Map([['w', 1]]);
   const sent = new Map([
     ['a', clock],

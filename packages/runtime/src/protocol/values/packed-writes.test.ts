@@ -19,7 +19,7 @@ import { packedMessage } from '../packed-message.ts';
 import { roleMessage, type RoleMessage } from '../role-message.ts';
 import { keyedWrites, writesByKey } from './packed-writes.ts';
 
-// Very many writes of one session cross a link without telling again and again what they share.
+// Packed writes send their shared dependencies only once.
 
 const entriesOf = (depends: Dependencies) => [...depends].map(([key, clock]) => [key, [...clock]]);
 
@@ -30,12 +30,12 @@ const dependencies = fc
   .array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd', '__proto__'), clocks), { maxLength: 5 })
   .map((entries): Dependencies => new Map(entries));
 
-test('[WIRE4] dependencies that are told by what they add are heard as they were, in their order', () => {
+test('[WIRE4] dependency deltas decode to the original maps, in order', () => {
   fc.assert(
     fc.property(fc.array(dependencies, { maxLength: 12 }), (all) => {
-      const [teller, hearer] = [new DependencyDeltaEncoder(), new DependencyDeltaDecoder()];
-      const heard = all.map((depends) => hearer.next(teller.next(depends)));
-      expect(heard.map(entriesOf)).toEqual(all.map(entriesOf));
+      const [encoder, decoder] = [new DependencyDeltaEncoder(), new DependencyDeltaDecoder()];
+      const decoded = all.map((depends) => decoder.next(encoder.next(depends)));
+      expect(decoded.map(entriesOf)).toEqual(all.map(entriesOf));
     }),
     { numRuns: 500 },
   );
@@ -65,7 +65,7 @@ const finished = (count: number): RoleMessage => ({
   session: sessionOf(count),
 });
 
-test('[WIRE4] the packed writes of a message are its writes once it has arrived', () => {
+test('[WIRE4] parsing a message unpacks its writes', () => {
   const message = finished(60);
   const packed = packedMessage(message);
   expect(packed).not.toEqual(message);
@@ -75,7 +75,7 @@ test('[WIRE4] the packed writes of a message are its writes once it has arrived'
   expect(writesByKey.parse(packWrites(writes))).toEqual(new Map(writes));
 });
 
-test('[WIRE4] six times as many writes tell six times as many dependencies, not more', () => {
+test('[WIRE4] six times as many writes send six times as many dependencies, not more', () => {
   const toldOf = (count: number): number => {
     const growths = packWrites(sessionOf(count).writes)?.growths ?? [];
     return growths.reduce((sum, { added, without }) => sum + added.size + without.length, 0);
