@@ -118,15 +118,12 @@ export default defineConfig({
         'react/exhaustive-deps': 'error',
         'no-restricted-globals': [
           'error',
-          { name: 'fetch', message: 'Only live/ and api/ talk to the server.' },
-          { name: 'WebSocket', message: 'Only live/ talks to the server.' },
+          { name: 'fetch', message: 'Call a route of the client with the Backend.' },
+          { name: 'WebSocket', message: 'Use the stream of the Backend.' },
         ],
       },
     },
-    {
-      files: ['apps/studio/src/live/**', 'apps/studio/src/api/**'],
-      rules: { 'no-restricted-globals': 'off' },
-    },
+
     {
       files: testFiles,
       rules: {

@@ -40,10 +40,11 @@ const withoutNeverCalled: Plugin = {
 
 /** Small modules that the editor and most other screens share. Their imports join the same chunk. */
 const commonModules = [
-  /\/src\/api\/(?:dags|examples|functions|invocations)\.ts$/u,
-  /\/(?:open-document|function-store|run-store|question-store|fill-form)\.ts$/u,
-  /\/(?:runs-address|versions-address|use-address-query|use-presenting)\.ts$/u,
-  /\/(?:read-outcome|run-failure|short-id|status-words|written-text)\.ts$/u,
+  /\/client\/src\/routes\/(?:dags|examples|functions|invocations)\.ts$/u,
+  /\/(?:open-document|function-store|run-store|question-store|example-arguments)\.ts$/u,
+  /\/(?:request-layout|node-geometry)\.ts$/u,
+  /\/(?:addresses|use-address-query|use-presenting)\.ts$/u,
+  /\/(?:read-outcome|run-failure|run-texts|status-words|written-text)\.ts$/u,
   /\/(?:ClockInline|ClockTable|Dialog|Mark|StateMark|TopBar)\.tsx$/u,
   /\/icons\/(?:chevron-down|play|plus|trash)\.m?js$/u,
 ];

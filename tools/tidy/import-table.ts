@@ -283,6 +283,69 @@ const clientZone: Zone = {
   outside: ['@stormglass/contract'],
 };
 
+/** The studio's folders that know no screen and no document. They import no other folder. */
+const studioBase = ['design', 'storage', 'ui', 'text', 'address', 'clock-glyph', 'diff', 'backend'];
+
+/**
+ * The other folders, each with those it may import besides the base. A row names only rows above it, so
+ * there is no circle. Canvas, inspector and run share their state through `document` and `backend`.
+ */
+const studioFolders: Readonly<Record<string, readonly string[]>> = {
+  document: [],
+  page: [],
+  saving: ['document'],
+  library: ['document', 'saving'],
+  'run/marks': ['document'],
+  'run/trace': ['document', 'run/marks'],
+  'run/result': ['document', 'run/marks'],
+  'run/form': ['document', 'run/result'],
+  canvas: ['document', 'library', 'run/marks'],
+  inspector: ['document', 'run/marks'],
+  editor: ['document', 'saving', 'library', 'canvas'],
+  cluster: ['run/result'],
+  workspace: ['document', 'library', 'run/trace', 'run/result', 'canvas', 'inspector', 'editor'],
+  keys: ['page', 'saving', 'run/marks'],
+  runs: ['page', 'run/marks'],
+  versions: ['document', 'page', 'saving', 'canvas'],
+  step: ['page', 'run/marks', 'run/trace', 'canvas'],
+  past: [
+    'document',
+    'page',
+    'run/result',
+    'run/form',
+    'canvas',
+    'inspector',
+    'editor',
+    'workspace',
+    'runs',
+    'versions',
+  ],
+};
+
+/** `backend` stands for the interface only, without the implementations in its subfolders. */
+const studioPattern = (folder: string) =>
+  new RegExp(`^apps/studio/src/${folder}/${folder === 'backend' ? '[^/]+$' : ''}`, 'u');
+
+const studioZone = (folder: string, imports: readonly string[]): Zone => ({
+  name: `studio ${folder}`,
+  pattern: studioPattern(folder),
+  own: imports.map(studioPattern),
+  outside: ['@stormglass/core', '@stormglass/contract', '@stormglass/client', ...studioPackages],
+});
+
+const studioZones: readonly Zone[] = [
+  ...studioBase.map((folder) => studioZone(folder, [])),
+  ...Object.entries(studioFolders).map(([folder, imports]) =>
+    studioZone(folder, [...studioBase, ...imports]),
+  ),
+  studioZone('backend/server', ['backend']),
+  studioZone('app', [...studioBase, ...Object.keys(studioFolders)]),
+  {
+    ...studioZone('main', [...studioBase, 'app', 'backend/server']),
+    pattern: /^apps\/studio\/src\/main\.tsx$/u,
+  },
+];
+
 const appZones: readonly Zone[] = [
   {
     name: 'server',
@@ -301,12 +364,7 @@ const appZones: readonly Zone[] = [
       ...serverPackages,
     ],
   },
-  {
-    name: 'studio',
-    pattern: /^apps\/studio\/src\//u,
-    own: [],
-    outside: ['@stormglass/core', '@stormglass/contract', '@stormglass/client', ...studioPackages],
-  },
+  ...studioZones,
   {
     name: 'builds',
     pattern: /^apps\/(?:server|studio)\/[^/]+\.config\.ts$/u,

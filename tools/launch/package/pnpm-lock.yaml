@@ -330,6 +330,9 @@ importers:
       '@lezer/highlight':
         specifier: 'catalog:'
         version: 1.2.5
+      '@stormglass/client':
+        specifier: workspace:*
+        version: link:../../packages/client
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../../packages/contract

@@ -4,7 +4,7 @@
 import { lazy } from 'react';
 import { Route, Switch, useRoute, useSearchParams } from 'wouter';
 import { NotFound } from './NotFound.tsx';
-import { Region } from './Region.tsx';
+import { Region } from '../ui/Region.tsx';
 
 const loadEditor = async () => {
   const { EditorScreen } = await import('./EditorScreen.tsx');

@@ -6,18 +6,19 @@ import type { DagName } from '@stormglass/core';
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { IconButton } from '../design/primitives/Button.tsx';
+import { nowOf, useBackend } from '../backend/backend.ts';
+import { IconButton } from '../ui/Button.tsx';
 import { toDagDetail } from '../document/document.ts';
-import { currentDocument } from '../document/history.ts';
+import { currentDocument } from '../document/undo-history.ts';
 import { readStored } from '../document/stored-document.ts';
-import { countText, durationText } from '../run/format-amount.ts';
+import { countText, durationText } from '../text/format-amount.ts';
 import { StateMark } from '../run/marks/StateMark.tsx';
-import { dagAddress } from '../run/run-address.ts';
-import { statusWords } from '../run/status-words.ts';
-import { dateTimeText } from '../runs/time-text.ts';
+import { dagAddress } from '../address/addresses.ts';
+import { statusWords } from '../text/status-words.ts';
+import { dateTimeText } from '../text/time-text.ts';
 import { DagThumbnail } from './DagThumbnail.tsx';
 import { DeleteDag } from './DeleteDag.tsx';
-import { useLastRuns, type LastRun } from './use-last-runs.ts';
+import { type LastRun, useLastRuns } from './use-last-runs.ts';
 import styles from './StartScreen.module.css';
 
 interface Row {
@@ -39,6 +40,7 @@ function storedDag(name: DagName) {
 }
 
 function RunSummary({ run }: { readonly run: InvocationStatus }) {
+  const backend = useBackend();
   const { status, durationMs, startedAt } = run;
   return (
     <span className={styles['dagRun']}>
@@ -48,7 +50,7 @@ function RunSummary({ run }: { readonly run: InvocationStatus }) {
         {durationMs === undefined ? '' : ` in ${durationText(durationMs * 1_000)}`}
       </span>
       <time className={styles['dagAge']} dateTime={startedAt}>
-        {dateTimeText(startedAt)}
+        {dateTimeText(startedAt, nowOf(backend))}
       </time>
     </span>
   );

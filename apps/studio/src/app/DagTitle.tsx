@@ -1,10 +1,10 @@
 /**
  * The name of the open DAG, as a button that starts renaming.
  */
-import { Suspense, lazy, useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { useOpenDocument } from '../document/document-store.ts';
-import styles from './TopBar.module.css';
+import styles from '../page/TopBar.module.css';
 
 export async function loadRenameField() {
   const { RenameField: component } = await import('./RenameField.tsx');
@@ -15,7 +15,7 @@ const RenameField = lazy(loadRenameField);
 
 export function DagTitle() {
   const name = useOpenDocument((open) => open.name);
-  const isOpen = useOpenDocument((open) => open.phase.is === 'open');
+  const isOpen = useOpenDocument((open) => open.phase.status === 'open');
   const [isRenaming, setRenaming] = useState(false);
   if (!isOpen) return <h1 className={styles['name']}>{name}</h1>;
   if (isRenaming) {

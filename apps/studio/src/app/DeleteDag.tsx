@@ -1,13 +1,12 @@
 /** Asks before a DAG is deleted, from the server and from this browser. */
+import { type ApiResult, deleteDag, ifUnchanged, orAbsent, type Seen } from '@stormglass/client';
 import { dagDetail, type DagDetail } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
-import { deleteDag } from '../api/dags.ts';
-import type { Seen } from '../api/precondition.ts';
-import type { Answer } from '../api/request.ts';
+import { useBackend } from '../backend/backend.ts';
 import { closeDocument } from '../document/document-store.ts';
 import { removeStored } from '../document/stored-document.ts';
 import { GuardedDialog } from '../saving/GuardedDialog.tsx';
-import { dagText } from '../versions/dag-changes.ts';
+import { dagText } from '../diff/dag-changes.ts';
 
 interface DeleteDagProps {
   readonly name: DagName;
@@ -18,14 +17,17 @@ interface DeleteDagProps {
 }
 
 export function DeleteDag({ name, dag, onClose, onDeleted }: DeleteDagProps) {
+  const backend = useBackend();
   async function remove(seen: Seen) {
-    const answer: Answer<undefined> =
-      seen === undefined ? { ok: true, value: undefined } : await deleteDag(name, seen);
-    if (!answer.ok) return answer;
+    const response: ApiResult<undefined> =
+      seen === undefined
+        ? { ok: true, value: undefined }
+        : await deleteDag(backend, name, ifUnchanged(seen)).then(orAbsent);
+    if (!response.ok) return response;
     removeStored(name);
     closeDocument();
     onDeleted();
-    return answer;
+    return response;
   }
   return (
     <GuardedDialog

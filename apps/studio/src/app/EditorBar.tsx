@@ -3,27 +3,29 @@
  */
 import { useStore } from 'zustand';
 import { Redo2, Undo2 } from 'lucide-react';
-import { Button, IconButton } from '../design/primitives/Button.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { useFunctions } from '../document/function-store.ts';
+import { selectionStore } from '../document/selection-store.ts';
+import { Button, IconButton } from '../ui/Button.tsx';
 import {
   hasUnsavedChanges,
   redoLabelOf,
   undoLabelOf,
+  useDocument,
   useOpenDocument,
 } from '../document/document-store.ts';
 import { DagTitle } from './DagTitle.tsx';
 import { saveEverything } from './save-everything.ts';
-import { redoShown, undoShown } from './shown-history.ts';
-import { useHasDrafts } from './use-has-drafts.ts';
-import { commands } from './commands.ts';
-import { dagAddress, runAddress } from '../run/run-address.ts';
-import { useRun } from '../run/run-store.ts';
-import { TopBar } from './TopBar.tsx';
-import { useEditorEntries } from './palette/use-editor-entries.ts';
-import { versionsAddress } from '../versions/versions-address.ts';
+import { redoWithNote, undoWithNote } from './undo-with-note.ts';
+import { commands } from '../ui/commands.ts';
+import { dagAddress, runAddress, versionsAddress } from '../address/addresses.ts';
+import { useRun } from '../backend/run-store.ts';
+import { TopBar } from '../page/TopBar.tsx';
+import { useEditorEntries } from './use-editor-entries.ts';
 import { questionStore } from '../saving/question-store.ts';
-import styles from './TopBar.module.css';
+import styles from '../page/TopBar.module.css';
 
-function History() {
+function UndoButtons() {
   const undo = useOpenDocument(undoLabelOf);
   const redo = useOpenDocument(redoLabelOf);
   return (
@@ -33,7 +35,7 @@ function History() {
         shortcut={commands.undo.keys[0]}
         isDisabled={undo === undefined}
         data-testid="undo"
-        onPress={undoShown}
+        onPress={undoWithNote}
       >
         <Undo2 size={16} aria-hidden />
       </IconButton>
@@ -42,7 +44,7 @@ function History() {
         shortcut={commands.redo.keys[0]}
         isDisabled={redo === undefined}
         data-testid="redo"
-        onPress={redoShown}
+        onPress={redoWithNote}
       >
         <Redo2 size={16} aria-hidden />
       </IconButton>
@@ -76,6 +78,7 @@ function SaveState() {
 }
 
 function SaveButton() {
+  const backend = useBackend();
   const isSaving = useOpenDocument((open) => open.isSaving);
   const isUnsaved = useOpenDocument(hasUnsavedChanges);
   const hasDrafts = useHasDrafts();
@@ -84,7 +87,7 @@ function SaveButton() {
       isDisabled={!isUnsaved && !hasDrafts}
       isPending={isSaving}
       data-testid="save"
-      onPress={() => void saveEverything()}
+      onPress={() => void saveEverything(backend)}
     >
       Save
     </Button>
@@ -95,7 +98,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
   const shown = useRun((run) => run.invocation);
   const run = shown === undefined ? undefined : runAddress(dag, shown);
   const isOnServer = useOpenDocument((open) => open.saved !== undefined);
-  const isOpen = useOpenDocument((open) => open.phase.is === 'open');
+  const isOpen = useOpenDocument((open) => open.phase.status === 'open');
   const places = [
     { title: 'Edit', href: run ?? dagAddress(dag), isCurrent: true },
     {
@@ -116,8 +119,17 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       places={places}
       entries={useEditorEntries(dag)}
     >
-      <History />
+      <UndoButtons />
       <SaveButton />
     </TopBar>
   );
+}
+
+/** Whether a function that is on the canvas, or open, was changed and not saved. */
+function useHasDrafts(): boolean {
+  const document = useDocument();
+  const openFunction = useStore(selectionStore, (selection) => selection.openFunction);
+  const drafts = useFunctions((state) => state.drafts);
+  if (openFunction !== undefined && drafts.has(openFunction)) return true;
+  return document.nodes.some((node) => drafts.has(node.function));
 }

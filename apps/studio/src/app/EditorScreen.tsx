@@ -6,46 +6,46 @@ import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';
 import { Link, Redirect, useRoute } from 'wouter';
-import { Button } from '../design/primitives/Button.tsx';
-import { loadDialogWindow } from '../design/primitives/Dialog.tsx';
-import { useOpenDocument } from '../document/document-store.ts';
-import type { DocumentPhase } from '../document/document-store.ts';
+import { useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { loadDialogWindow } from '../ui/Dialog.tsx';
+import { type DocumentPhase, useOpenDocument } from '../document/document-store.ts';
 import { createDocument, openDocument } from '../document/open-document.ts';
-import { placeNodes } from '../canvas/tidy.ts';
+import { placeNodes } from '../canvas/layout/tidy.ts';
 import { loadCodeEditor } from '../editor/load-code-editor.ts';
-import { loadFunctions } from '../library/function-store.ts';
-import { useRunFromAddress } from '../run/use-run-from-address.ts';
+import { loadFunctions } from '../document/function-store.ts';
+import { useRunFromAddress } from './use-run-from-address.ts';
 import { loadRenameField } from './DagTitle.tsx';
-import { loadEventsPanel } from './Dock.tsx';
-import { loadSelectionInspector } from './InspectorRegion.tsx';
-import { Region } from './Region.tsx';
+import { loadEventsPanel } from '../workspace/Dock.tsx';
+import { loadSelectionInspector } from '../workspace/InspectorRegion.tsx';
+import { Region } from '../ui/Region.tsx';
 import { RunSection } from './RunSection.tsx';
 import { EditorBar } from './EditorBar.tsx';
-import { loadCommandPalette } from './Tools.tsx';
-import { Workspace } from './Workspace.tsx';
-import { useCommandKeys } from './commands.ts';
-import { saveEverything, loadSaving } from './save-everything.ts';
-import { redoShown, undoShown } from './shown-history.ts';
-import { useExampleArguments } from './use-example-arguments.ts';
-import { usePageTitle } from './use-page-title.ts';
+import { loadCommandPalette } from '../page/Tools.tsx';
+import { Workspace } from '../workspace/Workspace.tsx';
+import { useCommandKeys } from '../ui/commands.ts';
+import { loadSaving, saveEverything } from './save-everything.ts';
+import { redoWithNote, undoWithNote } from './undo-with-note.ts';
+import { useExampleArguments } from './example-arguments.ts';
+import { usePageTitle } from '../ui/use-page-title.ts';
 import { usePastRun } from '../past/use-past-run.ts';
-import { dagAddress } from '../run/run-address.ts';
-import { listedRunAddress } from '../runs/runs-address.ts';
+import { dagAddress, listedRunAddress } from '../address/addresses.ts';
 import { usePresenting } from '../page/use-presenting.ts';
 import { loadPaste } from '../canvas/interactions/PasteTarget.tsx';
-import messageStyles from './Message.module.css';
-import styles from './EditorScreen.module.css';
+import messageStyles from '../ui/Message.module.css';
+import styles from '../workspace/Workspace.module.css';
 
 /** Reloads the functions whenever the page becomes visible, since other clients may have changed them. */
-function useFreshFunctions(): void {
+function useReloadedFunctions(): void {
+  const backend = useBackend();
   useEffect(() => {
-    void loadFunctions();
+    void loadFunctions(backend);
     const onVisible = () => {
-      if (document.visibilityState === 'visible') void loadFunctions();
+      if (document.visibilityState === 'visible') void loadFunctions(backend);
     };
     document.addEventListener('visibilitychange', onVisible);
     return () => document.removeEventListener('visibilitychange', onVisible);
-  }, []);
+  }, [backend]);
 }
 
 const ClusterStrip = lazy(async () => {
@@ -97,16 +97,17 @@ function prefetchCodeEditor({ target }: Event): void {
 
 interface NotOpenProps {
   readonly name: string;
-  readonly phase: Exclude<DocumentPhase, { is: 'open' }>;
+  readonly phase: Exclude<DocumentPhase, { status: 'open' }>;
 }
 
 function NotOpen({ name, phase }: NotOpenProps) {
-  if (phase.is === 'moved')
+  const backend = useBackend();
+  if (phase.status === 'moved')
     return phase.from === name ? <Redirect replace to={dagAddress(phase.to)} /> : null;
-  if (phase.is === 'closed' || phase.is === 'loading') {
+  if (phase.status === 'closed' || phase.status === 'loading') {
     return <main className={messageStyles['message']} aria-busy aria-label={`Opening ${name}`} />;
   }
-  const isMissing = phase.is === 'missing';
+  const isMissing = phase.status === 'missing';
   return (
     <main className={messageStyles['message']}>
       <h2 className={messageStyles['title']}>
@@ -123,13 +124,13 @@ function NotOpen({ name, phase }: NotOpenProps) {
             variant="primary"
             onPress={() => {
               createDocument(new Set(), name);
-              void openDocument(name, placeNodes);
+              void openDocument(backend, name, placeNodes);
             }}
           >
             Start {name}
           </Button>
         ) : (
-          <Button variant="primary" onPress={() => void openDocument(name, placeNodes)}>
+          <Button variant="primary" onPress={() => void openDocument(backend, name, placeNodes)}>
             Retry
           </Button>
         )}
@@ -142,29 +143,30 @@ function NotOpen({ name, phase }: NotOpenProps) {
 }
 
 function Editor({ name }: { readonly name: string }) {
+  const backend = useBackend();
   const phase = useOpenDocument((open) => open.phase);
   const openName = useOpenDocument((open) => open.name);
   const presenting = usePresenting();
   usePageTitle(name);
-  useFreshFunctions();
+  useReloadedFunctions();
   useRunFromAddress();
   useExampleArguments(name);
   usePrefetchedEditor();
   useEffect(() => {
     // After a rename the address changes, but the document is already open.
-    if (openName !== name) void openDocument(name, placeNodes);
+    if (openName !== name) void openDocument(backend, name, placeNodes);
     // eslint-disable-next-line react/exhaustive-deps
-  }, [name]);
+  }, [backend, name]);
   useCommandKeys({
-    save: () => void saveEverything(),
-    undo: undoShown,
-    redo: redoShown,
+    save: () => void saveEverything(backend),
+    undo: undoWithNote,
+    redo: redoWithNote,
   });
   return (
     <ReactFlowProvider>
       <div className={styles['screen']} data-presenting={presenting}>
         <EditorBar dag={name} />
-        {phase.is === 'open' ? (
+        {phase.status === 'open' ? (
           <>
             <Region>
               <RunSection />
@@ -193,11 +195,11 @@ function Editor({ name }: { readonly name: string }) {
 export function EditorScreen({ name }: { readonly name: string }) {
   const invocation = useRoute('/d/:dag/r/:run')[1]?.run;
   const decision = usePastRun(invocation, name);
-  if (decision === undefined) return <NotOpen name={name} phase={{ is: 'loading' }} />;
+  if (decision === undefined) return <NotOpen name={name} phase={{ status: 'loading' }} />;
   const { run, isPast } = decision;
   // An open DAG may have been renamed since the run was asked for.
   if (
-    decision.askedAs === name &&
+    decision.requestedAs === name &&
     run !== undefined &&
     run.record.invocation === invocation &&
     run.record.dag !== name

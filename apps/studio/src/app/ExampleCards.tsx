@@ -1,21 +1,23 @@
 /**
  * The examples that come with the server. Pressing one installs it and opens it.
  */
+import { installExample } from '@stormglass/client';
 import type { Example, ExampleInstalled } from '@stormglass/contract';
 import { ArrowRight } from 'lucide-react';
 import { useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { useLocation } from 'wouter';
-import { installExample } from '../api/examples.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { Dialog } from '../design/primitives/Dialog.tsx';
-import { namesText } from '../run/event-sentence.ts';
-import { dagAddress } from '../run/run-address.ts';
+import { useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { Dialog } from '../ui/Dialog.tsx';
+import { namesText } from '../text/event-sentence.ts';
+import { dagAddress } from '../address/addresses.ts';
 import { ExampleThumbnail } from './ExampleThumbnail.tsx';
-import { fillForm } from './fill-form.ts';
+import { fillForm } from './example-arguments.ts';
 import styles from './StartScreen.module.css';
 
 function ExampleCard({ example }: { readonly example: Example }) {
+  const backend = useBackend();
   const [, navigate] = useLocation();
   const [isOpening, setOpening] = useState(false);
   const [error, setError] = useState<string>();
@@ -31,14 +33,14 @@ function ExampleCard({ example }: { readonly example: Example }) {
     setChanged(undefined);
     setOpening(true);
     setError(undefined);
-    const answer = await installExample(example.id, restoreKeys);
+    const response = await installExample(backend, example.id, { restoreKeys });
     setOpening(false);
-    if (!answer.ok) {
-      setError(answer.problem.detail);
+    if (!response.ok) {
+      setError(response.problem.detail);
       return;
     }
-    if (answer.value.changedKeys === undefined) show(answer.value);
-    else setChanged(answer.value);
+    if (response.value.changedKeys === undefined) show(response.value);
+    else setChanged(response.value);
   }
 
   return (

@@ -2,9 +2,9 @@
  * The screen for an address that matches no route.
  */
 import { Link } from 'wouter';
-import { Wordmark } from './Wordmark.tsx';
-import { usePageTitle } from './use-page-title.ts';
-import styles from './Message.module.css';
+import { Wordmark } from '../page/Wordmark.tsx';
+import { usePageTitle } from '../ui/use-page-title.ts';
+import styles from '../ui/Message.module.css';
 
 export function NotFound() {
   usePageTitle('Not found');

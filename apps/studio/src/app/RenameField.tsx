@@ -2,11 +2,12 @@
  * The input that renames the open DAG. Loaded lazily.
  */
 import { useState } from 'react';
-import { Field } from '../design/primitives/Field.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { Field } from '../ui/Field.tsx';
 import { renameDocument } from '../document/rename-document.ts';
 import { followInAddress } from '../saving/catch-up.ts';
-import { inTurn } from '../saving/in-turn.ts';
-import styles from './TopBar.module.css';
+import { serialize } from '../saving/serialize.ts';
+import styles from '../page/TopBar.module.css';
 
 export function RenameField({
   name,
@@ -15,12 +16,14 @@ export function RenameField({
   readonly name: string;
   readonly onDone: () => void;
 }) {
+  const backend = useBackend();
   const [text, setText] = useState(name);
   const [error, setError] = useState<string>();
 
-  async function keep() {
+  async function commit() {
     const wanted = text.trim();
-    const problem = wanted === name ? undefined : await inTurn(() => renameDocument(wanted));
+    const problem =
+      wanted === name ? undefined : await serialize(() => renameDocument(backend, wanted));
     setError(problem);
     if (problem !== undefined) return;
     onDone();
@@ -32,7 +35,7 @@ export function RenameField({
       className={styles['rename']}
       onSubmit={(event) => {
         event.preventDefault();
-        void keep();
+        void commit();
       }}
       onKeyDown={(event) => {
         if (event.key === 'Escape') onDone();
@@ -49,7 +52,7 @@ export function RenameField({
           setError(undefined);
         }}
         onBlur={() => {
-          if (error === undefined) void keep();
+          if (error === undefined) void commit();
         }}
         data-testid="dag-name-field"
       />

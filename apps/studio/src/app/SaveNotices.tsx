@@ -1,36 +1,37 @@
 /**
  * Why the DAG is not saved, and what to do about it. Stays until the next edit or save.
  */
+import type { Problem } from '@stormglass/contract';
 import { useStore } from 'zustand';
-import type { ApiProblem } from '../api/request.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { Notice } from '../design/primitives/Notice.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { Notice } from '../ui/Notice.tsx';
 import {
   documentStore,
+  hasUnsavedChanges,
   keepMine,
   takeNewer,
   useDocument,
   useOpenDocument,
-  hasUnsavedChanges,
 } from '../document/document-store.ts';
-import { useFunctions } from '../library/function-store.ts';
+import { useFunctions } from '../document/function-store.ts';
 import { selectFunction, selectNode } from '../document/selection-store.ts';
 import { draftStorage } from '../storage/draft-storage.ts';
 import { compareWithNewer } from '../saving/save.ts';
-import styles from './EditorScreen.module.css';
+import styles from '../workspace/Workspace.module.css';
 
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? value : undefined;
 
 /** The problem of the last save. A problem in a function's source disappears once that source is edited. */
-function useSaveProblem(): ApiProblem | undefined {
+function useSaveProblem(): Problem | undefined {
   const problem = useOpenDocument((open) => open.saveProblem);
   const refused = useFunctions((state) => state.problems);
   const isSource = problem?.['line'] !== undefined;
   return isSource && !refused.has(textOf(problem['function']) ?? '') ? undefined : problem;
 }
 
-function SaveProblem({ problem }: { readonly problem: ApiProblem }) {
+function SaveProblem({ problem }: { readonly problem: Problem }) {
   const { nodes } = useDocument();
   const functionName = textOf(problem['function']);
   const node = nodes.find(
@@ -70,6 +71,7 @@ function SaveProblem({ problem }: { readonly problem: ApiProblem }) {
 }
 
 function NewerOnServer() {
+  const backend = useBackend();
   const newer = useOpenDocument((open) => open.newer);
   const isUnsaved = useOpenDocument(hasUnsavedChanges);
   if (newer === undefined) return null;
@@ -79,7 +81,7 @@ function NewerOnServer() {
       data-testid="newer-on-server"
       actions={
         <>
-          <Button size="small" onPress={() => void compareWithNewer()}>
+          <Button size="small" onPress={() => void compareWithNewer(backend)}>
             Compare
           </Button>
           <Button size="small" onPress={keepMine}>

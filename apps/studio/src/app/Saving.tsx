@@ -3,31 +3,37 @@
  * any.
  */
 import { useEffect } from 'react';
-import { paced } from '../live/pace.ts';
-import { liveStore } from '../live/stream.ts';
+import { perBackend, useBackend } from '../backend/backend.ts';
+import { throttle } from '../backend/throttle.ts';
 import { Questions } from '../saving/Questions.tsx';
-import { catchUp } from '../saving/catch-up.ts';
-import { inTurn } from '../saving/in-turn.ts';
+import { catchUp, followSignatures } from '../saving/catch-up.ts';
+import { serialize } from '../saving/serialize.ts';
 import { questionStore } from '../saving/question-store.ts';
 import { SaveNotices } from './SaveNotices.tsx';
 
 const CATCH_UP_INTERVAL_MS = 1_000;
 
-let isQueued = false;
+/** Throttled, with at most one catch-up queued behind a save. */
+const throttledCatchUpOf = perBackend((backend) => {
+  let isQueued = false;
 
-const catchUpSoon = paced(CATCH_UP_INTERVAL_MS, () => {
-  if (isQueued) return;
-  isQueued = true;
-  void inTurn(() => {
-    isQueued = false;
-    return catchUp();
+  return throttle(CATCH_UP_INTERVAL_MS, () => {
+    if (isQueued) return;
+    isQueued = true;
+    void serialize(() => {
+      isQueued = false;
+      return catchUp(backend);
+    });
   });
 });
 
 export function Saving() {
+  const backend = useBackend();
   useEffect(() => {
+    followSignatures(backend);
+    const catchUpSoon = throttledCatchUpOf(backend);
     catchUpSoon();
-    const unsubscribe = liveStore.subscribe((now, before) => {
+    const unsubscribe = backend.live.subscribe((now, before) => {
       if (now.clusterChanges !== before.clusterChanges || now.cluster !== before.cluster)
         catchUpSoon();
     });
@@ -35,7 +41,7 @@ export function Saving() {
       unsubscribe();
       questionStore.getState()?.choose('cancel');
     };
-  }, []);
+  }, [backend]);
   return (
     <>
       <SaveNotices />

@@ -1,8 +1,8 @@
 /** Shows the sign-in screen in place of its children while the browser is signed out. The address stays. */
-import { Activity, lazy, useState, type ReactNode } from 'react';
+import { Activity, lazy, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { personStore } from '../api/person-store.ts';
-import { Region } from './Region.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { Region } from '../ui/Region.tsx';
 
 const SignInScreen = lazy(async () => {
   const { SignInScreen: component } = await import('./SignInScreen.tsx');
@@ -10,16 +10,17 @@ const SignInScreen = lazy(async () => {
 });
 
 export function SignInGate({ children }: { readonly children: ReactNode }) {
-  const status = useStore(personStore, (state) => state.status);
-  const [wasAdmitted, setWasAdmitted] = useState(false);
-  if (status === 'admitted' && !wasAdmitted) setWasAdmitted(true);
+  const backend = useBackend();
+  const status = useStore(backend.auth, (state) => state.status);
+  const [wasSignedIn, setWasSignedIn] = useState(false);
+  if (status === 'signed-in' && !wasSignedIn) setWasSignedIn(true);
   return (
     <>
       {/* Hidden rather than unmounted, so that typed text survives an expired cookie. */}
-      {wasAdmitted && (
-        <Activity mode={status === 'admitted' ? 'visible' : 'hidden'}>{children}</Activity>
+      {wasSignedIn && (
+        <Activity mode={status === 'signed-in' ? 'visible' : 'hidden'}>{children}</Activity>
       )}
-      {status === 'stranger' && (
+      {status === 'signed-out' && (
         <Region>
           <SignInScreen />
         </Region>

@@ -1,15 +1,17 @@
 /** The sign-in screen: exchanges the server's token for a cookie. */
+import { signIn } from '@stormglass/client';
+import type { Problem } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
-import type { ApiProblem } from '../api/request.ts';
-import { refreshPerson, signIn } from '../api/sign-in.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { Field } from '../design/primitives/Field.tsx';
-import { countText } from '../run/format-amount.ts';
-import { Wordmark } from './Wordmark.tsx';
-import { usePageTitle } from './use-page-title.ts';
+import { refreshAuth } from '../backend/auth.ts';
+import { useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { Field } from '../ui/Field.tsx';
+import { countText } from '../text/format-amount.ts';
+import { Wordmark } from '../page/Wordmark.tsx';
+import { usePageTitle } from '../ui/use-page-title.ts';
 import styles from './SignInScreen.module.css';
 
-function refusalText(problem: ApiProblem | undefined, waitSeconds: number): string | undefined {
+function refusalText(problem: Problem | undefined, waitSeconds: number): string | undefined {
   if (waitSeconds > 0)
     return `Too many wrong codes just now. Try again in ${countText(waitSeconds, 'second')}.`;
   if (problem?.type === 'unauthorized')
@@ -27,28 +29,30 @@ function useCountdown() {
   return [seconds, setSeconds] as const;
 }
 
-/** Another tab may have signed in meanwhile. */
-const onFocus = () => void refreshPerson();
-
 export function SignInScreen() {
+  const backend = useBackend();
   usePageTitle('Who is there?');
   const [secret, setSecret] = useState('');
-  const [problem, setProblem] = useState<ApiProblem>();
+  const [problem, setProblem] = useState<Problem>();
   const [isPending, setPending] = useState(false);
   const [waitSeconds, setWaitSeconds] = useCountdown();
   useEffect(() => {
+    // Another tab may have signed in meanwhile.
+    const onFocus = () => void refreshAuth(backend);
     window.addEventListener('focus', onFocus);
     return () => window.removeEventListener('focus', onFocus);
-  }, []);
+  }, [backend]);
 
   async function submit() {
     setPending(true);
     setProblem(undefined);
-    const answer = await signIn(secret.trim());
+    const signedIn = await signIn(backend, { secret: secret.trim() });
+    // The second request fails with `unauthorized` if the browser dropped the cookie.
+    const response = signedIn.ok ? await refreshAuth(backend) : signedIn;
     setPending(false);
-    if (answer.ok) return;
-    setProblem(answer.problem);
-    setWaitSeconds(Number(answer.problem['retryAfterSeconds'] ?? 0));
+    if (response.ok) return;
+    setProblem(response.problem);
+    setWaitSeconds(Number(response.problem['retryAfterSeconds'] ?? 0));
   }
 
   return (

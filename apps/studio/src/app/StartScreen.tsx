@@ -1,45 +1,43 @@
 /**
  * The first screen: three examples that run at once, an empty canvas, and the DAGs on the server.
  */
-import type { DagDetail, Example } from '@stormglass/contract';
+import { listDags, listExamples } from '@stormglass/client';
+import type { DagDetail, Example, Problem } from '@stormglass/contract';
 import { Plus } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useLocation } from 'wouter';
-import { listDags } from '../api/dags.ts';
-import { listExamples } from '../api/examples.ts';
-import type { ApiProblem } from '../api/request.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { Notice } from '../design/primitives/Notice.tsx';
-import { Shortcut } from '../design/primitives/Shortcut.tsx';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { Notice } from '../ui/Notice.tsx';
+import { Shortcut } from '../ui/Shortcut.tsx';
 import { createDocument } from '../document/open-document.ts';
 import { storedNames } from '../document/stored-document.ts';
-import { ConnectionBadge } from '../live/ConnectionBadge.tsx';
-import { dagAddress } from '../run/run-address.ts';
+import { ConnectionBadge } from '../page/ConnectionBadge.tsx';
+import { dagAddress } from '../address/addresses.ts';
 import { DagList } from './DagList.tsx';
 import { ExampleCards } from './ExampleCards.tsx';
-import { Places } from './Places.tsx';
-import { Tools } from './Tools.tsx';
-import { serverPlaces } from './server-places.ts';
-import { Wordmark } from './Wordmark.tsx';
-import { usePageTitle } from './use-page-title.ts';
+import { Places, serverPlaces } from '../page/Places.tsx';
+import { Tools } from '../page/Tools.tsx';
+import { Wordmark } from '../page/Wordmark.tsx';
+import { usePageTitle } from '../ui/use-page-title.ts';
 import styles from './StartScreen.module.css';
 
 const IDLE_AFTER_MS = 600;
 
-interface Offer {
+interface Catalog {
   readonly examples: readonly Example[] | undefined;
   readonly dags: readonly DagDetail[] | undefined;
-  readonly problem: ApiProblem | undefined;
+  readonly problem: Problem | undefined;
 }
 
-const NOTHING_YET: Offer = {
+const NOTHING_YET: Catalog = {
   examples: undefined,
   dags: undefined,
   problem: undefined,
 };
 
-async function askForOffer(): Promise<Offer> {
-  const [examples, dags] = await Promise.all([listExamples(), listDags()]);
+async function loadCatalog(backend: Backend): Promise<Catalog> {
+  const [examples, dags] = await Promise.all([listExamples(backend), listDags(backend)]);
   return {
     examples: examples.ok ? examples.value : undefined,
     dags: dags.ok ? dags.value : undefined,
@@ -47,11 +45,12 @@ async function askForOffer(): Promise<Offer> {
   };
 }
 
-function useOffer() {
-  const [offer, setOffer] = useState(NOTHING_YET);
-  const load = () => void askForOffer().then(setOffer);
-  useEffect(() => void askForOffer().then(setOffer), []);
-  return { offer, load };
+function useCatalog() {
+  const backend = useBackend();
+  const [catalog, setCatalog] = useState(NOTHING_YET);
+  const load = () => void loadCatalog(backend).then(setCatalog);
+  useEffect(() => void loadCatalog(backend).then(setCatalog), [backend]);
+  return { catalog, load };
 }
 
 /** `onIdle` is called once, shortly after the screen appears, as the time to prefetch. */
@@ -62,9 +61,9 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
     const timer = setTimeout(whenIdle, IDLE_AFTER_MS);
     return () => clearTimeout(timer);
   }, []);
-  const { offer, load } = useOffer();
+  const { catalog, load } = useCatalog();
   const [, navigate] = useLocation();
-  const { dags, examples, problem } = offer;
+  const { dags, examples, problem } = catalog;
 
   function startEmpty() {
     const taken = new Set((dags ?? []).map(({ name }) => name));

@@ -1,10 +1,10 @@
 /** The last run of each DAG, however long ago; kept up to date from the stream. */
+import { listInvocations } from '@stormglass/client';
 import type { DagDetail, InvocationStatus } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { useEffect, useState } from 'react';
-import { listInvocations } from '../api/invocations.ts';
-import { paced } from '../live/pace.ts';
-import { liveStore } from '../live/stream.ts';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { throttle } from '../backend/throttle.ts';
 
 const REFRESH_INTERVAL_MS = 1_000;
 
@@ -17,27 +17,35 @@ export interface LastRun {
 /** A DAG has no entry until its lookup has succeeded. */
 type LastRuns = ReadonlyMap<DagName, LastRun>;
 
-async function findLastRun(dag: DagName, cursor?: string): Promise<LastRun | undefined> {
-  const answer = await listInvocations({ dag, limit: 1, cursor });
-  if (!answer.ok) return undefined;
+async function findLastRun(
+  backend: Backend,
+  dag: DagName,
+  cursor?: string,
+): Promise<LastRun | undefined> {
+  const response = await listInvocations(backend, { dag, limit: 1, cursor });
+  if (!response.ok) return undefined;
   const {
     invocations: [run],
     history,
     cursor: next,
-  } = answer.value;
+  } = response.value;
   // A long search can return empty pages before the first match.
-  if (run === undefined && next !== undefined) return findLastRun(dag, next);
+  if (run === undefined && next !== undefined) return findLastRun(backend, dag, next);
   return { run, mayBeForgotten: history?.forgottenUntil !== undefined || history?.bytesMax === 0 };
 }
 
 /** Three requests at a time, because all tabs share the browser's six connections. */
-async function findLastRuns(dags: readonly DagName[], signal: AbortSignal): Promise<LastRuns> {
+async function findLastRuns(
+  backend: Backend,
+  dags: readonly DagName[],
+  signal: AbortSignal,
+): Promise<LastRuns> {
   const found = new Map<DagName, LastRun>();
   const waiting = dags.values();
   const work = async () => {
     for (const dag of waiting) {
       if (signal.aborted) return;
-      const last = await findLastRun(dag);
+      const last = await findLastRun(backend, dag);
       if (last !== undefined) found.set(dag, last);
     }
   };
@@ -45,29 +53,33 @@ async function findLastRuns(dags: readonly DagName[], signal: AbortSignal): Prom
   return found;
 }
 
-function followLastRuns(dags: readonly DagName[], show: (found: LastRuns) => void): () => void {
+function followLastRuns(
+  backend: Backend,
+  dags: readonly DagName[],
+  show: (found: LastRuns) => void,
+): () => void {
   const stopped = new AbortController();
   const outdated = new Set(dags);
-  let isAsking = false;
-  const ask = async () => {
-    if (isAsking) return;
-    isAsking = true;
-    const asked = [...outdated];
+  let isLoading = false;
+  const load = async () => {
+    if (isLoading) return;
+    isLoading = true;
+    const batch = [...outdated];
     outdated.clear();
-    const found = await findLastRuns(asked, stopped.signal);
-    isAsking = false;
+    const found = await findLastRuns(backend, batch, stopped.signal);
+    isLoading = false;
     if (stopped.signal.aborted) return;
     show(found);
     for (const [dag, { run }] of found) if (run?.status === 'running') outdated.add(dag);
-    if (outdated.size > 0) askSoon();
+    if (outdated.size > 0) loadSoon();
   };
-  const askSoon = paced(REFRESH_INTERVAL_MS, () => void ask());
-  askSoon();
-  const unsubscribe = liveStore.subscribe((now, before) => {
+  const loadSoon = throttle(REFRESH_INTERVAL_MS, () => void load());
+  loadSoon();
+  const unsubscribe = backend.live.subscribe((now, before) => {
     const isRestart = before.cluster !== undefined && now.cluster !== before.cluster;
     for (const dag of dags)
       if (isRestart || now.newestOf.get(dag) !== before.newestOf.get(dag)) outdated.add(dag);
-    if (outdated.size > 0) askSoon();
+    if (outdated.size > 0) loadSoon();
   });
   return () => {
     stopped.abort();
@@ -80,11 +92,13 @@ function followLastRuns(dags: readonly DagName[], show: (found: LastRuns) => voi
  * pointer.
  */
 export function useLastRuns(dags: readonly DagDetail[] | undefined) {
+  const backend = useBackend();
   const [known, setKnown] = useState<{ readonly first: LastRuns; readonly now: LastRuns }>();
   useEffect(
     () =>
       dags &&
       followLastRuns(
+        backend,
         dags.map(({ name }) => name),
         (found) =>
           setKnown((before) => ({
@@ -92,7 +106,7 @@ export function useLastRuns(dags: readonly DagDetail[] | undefined) {
             now: new Map([...(before?.now ?? []), ...found]),
           })),
       ),
-    [dags],
+    [backend, dags],
   );
   return known;
 }

@@ -1,19 +1,30 @@
 /**
  * Wires React Flow up: nodes and edges come from the flow model, and edits go to the document.
  */
-import { Background, BackgroundVariant, MiniMap, ReactFlow, SelectionMode } from '@xyflow/react';
-import type { ReactFlowInstance, Viewport } from '@xyflow/react';
-import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import type { RefObject } from 'react';
-import { selectNode, selectionStore } from '../document/selection-store.ts';
+import {
+  Background,
+  BackgroundVariant,
+  MiniMap,
+  ReactFlow,
+  type ReactFlowInstance,
+  SelectionMode,
+} from '@xyflow/react';
+import { useRef, useState } from 'react';
+import { selectionStore, selectNode } from '../document/selection-store.ts';
 import { useTheme } from '../design/theme.ts';
 import { CanvasControls } from './CanvasControls.tsx';
 import { CanvasKeys } from './CanvasKeys.tsx';
-import { detailAt, setPrintZoom } from './detail.ts';
-import type { Detail } from './detail.ts';
+import {
+  keepFitted,
+  MIN_ZOOM,
+  stopFittingOnUserMove,
+  useDetail,
+  useFitWhenKnown,
+  useStartViewport,
+  useSteadyView,
+} from './viewport.ts';
 import { EmptyCanvas } from './EmptyCanvas.tsx';
 import { FunctionEdge } from './edges/FunctionEdge.tsx';
-import { MIN_ZOOM, keepFitted } from './fitted-view.ts';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { CanvasNote } from './interactions/CanvasNote.tsx';
 import { ConnectionHint } from './interactions/ConnectionHint.tsx';
@@ -26,8 +37,7 @@ import { useLibraryDrop } from './interactions/use-library-drop.ts';
 import { usePaneClick } from './interactions/use-pane-click.ts';
 import { FunctionNode } from './nodes/FunctionNode.tsx';
 import { useCanvasFlow } from './use-canvas-flow.ts';
-import { useFitWhenKnown, useStartViewport, useSteadyView } from './use-fit.ts';
-import { useNoPageZoom } from '../page/use-no-page-zoom.ts';
+import { useNoPageZoom } from '../ui/use-no-page-zoom.ts';
 import { useRenamedSelection } from '../document/use-renamed-selection.ts';
 import { PasteTarget } from './interactions/PasteTarget.tsx';
 import styles from './Canvas.module.css';
@@ -47,26 +57,6 @@ const snapGrid: [number, number] = [8, 8];
 const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 
 const minimapColor = () => 'var(--edge)';
-
-/** Stops auto-fitting when the user pans or zooms. Programmatic moves have no event. */
-export const isMovedByHand = (event: MouseEvent | TouchEvent | null): void => {
-  if (event !== null) keepFitted(false);
-};
-
-export function useDetail(region: RefObject<HTMLElement | null>, start: Viewport | undefined) {
-  const [moved, setMoved] = useState<Detail>();
-  useLayoutEffect(() => {
-    if (start !== undefined) setPrintZoom(region.current, start.zoom);
-  }, [region, start]);
-  const follow = useCallback(
-    (_event: unknown, { zoom }: Viewport) => {
-      setPrintZoom(region.current, zoom);
-      setMoved(detailAt(zoom));
-    },
-    [region],
-  );
-  return { is: moved ?? detailAt(start?.zoom ?? 1), follow };
-}
 
 export function Canvas() {
   const region = useRef<HTMLDivElement>(null);
@@ -91,7 +81,7 @@ export function Canvas() {
       data-ready={instance !== undefined}
       data-testid="canvas"
       data-canvas
-      data-detail={detail.is}
+      data-detail={detail.level}
       tabIndex={-1}
       {...drop}
     >
@@ -102,7 +92,7 @@ export function Canvas() {
           nodeTypes={nodeTypes}
           edgeTypes={edgeTypes}
           onInit={setInstance}
-          onMoveStart={isMovedByHand}
+          onMoveStart={stopFittingOnUserMove}
           onMove={detail.follow}
           onNodesChange={flow.onNodesChange}
           onEdgesChange={flow.onEdgesChange}

@@ -4,10 +4,9 @@
 import { Panel, useReactFlow, useViewport } from '@xyflow/react';
 import { Maximize, Minus, Plus, Workflow } from 'lucide-react';
 import { motionMs } from '../design/motion.ts';
-import { IconButton } from '../design/primitives/Button.tsx';
-import { keepFitted } from './fitted-view.ts';
-import { useFit } from './use-fit.ts';
-import { useTidy } from './use-tidy.ts';
+import { IconButton } from '../ui/Button.tsx';
+import { keepFitted, useFit } from './viewport.ts';
+import { useTidy } from './layout/tidy.ts';
 import styles from './Canvas.module.css';
 
 function zoomBy(zoom: (options: { readonly duration: number }) => Promise<boolean>): void {

@@ -2,41 +2,38 @@
  * The keyboard on the canvas: walking, adding, connecting, moving, deleting. Everything the pointer can do.
  */
 import { useReactFlow } from '@xyflow/react';
-import { useEffect } from 'react';
-import type { RefObject } from 'react';
+import { type RefObject, useEffect } from 'react';
 import type { NodeId } from '@stormglass/core';
-import { useCommandKeys } from '../app/commands.ts';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { useCommandKeys } from '../ui/commands.ts';
 import { getDocument } from '../document/document-store.ts';
 import {
   clearSelection,
+  selectionStore,
   selectMany,
   selectNode,
-  selectionStore,
 } from '../document/selection-store.ts';
-import { openTab } from '../inspector/inspector-tab-store.ts';
-import { functionStore } from '../library/function-store.ts';
-import { keepFitted } from './fitted-view.ts';
+import { openTab } from '../document/inspector-tab-store.ts';
+import { functionStoreOf } from '../document/function-store.ts';
+import { keepFitted, useFit, usePlaceInView, useReveal } from './viewport.ts';
 import { disconnectInputs, removeSelected } from './gestures.ts';
 import {
   announce,
   clearRefusal,
   interact,
   interactionStore,
+  showNote,
   stopInteraction,
-  tell,
 } from './interactions/interaction-store.ts';
 import { targetsOf } from './interactions/link-targets.ts';
 import { duplicateSelected, useClipboard } from './interactions/use-clipboard.ts';
 import { usePickingKeys } from './interactions/use-picking-keys.ts';
 import { nudge } from './nudge.ts';
-import { usePlaceInView, useReveal } from './use-place-in-view.ts';
-import { useFit } from './use-fit.ts';
-import { useTidy } from './use-tidy.ts';
-import { walk } from './walk.ts';
-import type { WalkDirection } from './walk.ts';
+import { useTidy } from './layout/tidy.ts';
+import { walk, type WalkDirection } from './walk.ts';
 import { useNoMiddlePaste } from './interactions/use-no-middle-paste.ts';
 
-type Region = RefObject<HTMLDivElement | null>;
+type CanvasRef = RefObject<HTMLDivElement | null>;
 
 function focusNode(region: HTMLElement | null, node: NodeId): void {
   const element = region?.querySelector(`.react-flow__node[data-id="${CSS.escape(node)}"]`);
@@ -50,19 +47,19 @@ function focusedNode(region: HTMLElement | null): NodeId | undefined {
   return activeElement.closest('.react-flow__node')?.getAttribute('data-id') ?? undefined;
 }
 
-function startConnecting(): void {
+function startConnecting(backend: Backend): void {
   const { selectedNode } = selectionStore.getState();
-  const { functions } = functionStore.getState();
+  const { functions } = functionStoreOf(backend).getState();
   if (selectedNode === undefined || functions === undefined) {
-    tell('Select the function whose result you want to connect.');
+    showNote('Select the function whose result you want to connect.');
     return;
   }
   const targets = targetsOf(getDocument(), functions, selectedNode);
   if (targets.length === 0) {
-    tell(`Nothing here can take the result of ${selectedNode}.`);
+    showNote(`Nothing here can take the result of ${selectedNode}.`);
     return;
   }
-  interact({ is: 'picking-target', from: selectedNode, targets, active: 0 });
+  interact({ kind: 'picking-target', from: selectedNode, targets, active: 0 });
   const places = targets.length === 1 ? '1 place fits' : `${targets.length} places fit`;
   announce(`Connecting from ${selectedNode}, result. ${places}.`);
 }
@@ -73,13 +70,13 @@ function selectAll(): void {
 
 function stepBack(): void {
   clearRefusal();
-  if (interactionStore.getState().interaction.is === 'idle') clearSelection();
+  if (interactionStore.getState().interaction.kind === 'idle') clearSelection();
   else stopInteraction();
 }
 
 function renameSelected(): void {
   const { selectedNode } = selectionStore.getState();
-  if (selectedNode !== undefined) interact({ is: 'renaming', node: selectedNode });
+  if (selectedNode !== undefined) interact({ kind: 'renaming', node: selectedNode });
 }
 
 /** Opens the code tab and focuses its editor. */
@@ -92,7 +89,7 @@ function enterCode(): void {
 }
 
 /** Arrow-key navigation: selects and focuses the next node, and pans only if that node is out of view. */
-function useWalk(region: Region) {
+function useWalk(region: CanvasRef) {
   const reveal = useReveal();
   return (direction: WalkDirection) => {
     const { selectedNode } = selectionStore.getState();
@@ -111,12 +108,13 @@ function useWalk(region: Region) {
 }
 
 /** Returns the focus to the selected node when the quick-add list or the rename field closes. */
-function useFocusReturn(region: Region): void {
+function useFocusReturn(region: CanvasRef): void {
   useEffect(
     () =>
       interactionStore.subscribe(({ interaction }, before) => {
-        const wasOpen = before.interaction.is === 'adding' || before.interaction.is === 'renaming';
-        if (interaction.is !== 'idle' || !wasOpen) return;
+        const wasOpen =
+          before.interaction.kind === 'adding' || before.interaction.kind === 'renaming';
+        if (interaction.kind !== 'idle' || !wasOpen) return;
         requestAnimationFrame(() => {
           const { selectedNode } = selectionStore.getState();
           if (document.activeElement !== document.body) return;
@@ -127,7 +125,8 @@ function useFocusReturn(region: Region): void {
   );
 }
 
-export function CanvasKeys({ region }: { readonly region: Region }) {
+export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
+  const backend = useBackend();
   const { zoomTo } = useReactFlow();
   const fit = useFit();
   const tidyAll = useTidy();
@@ -147,15 +146,15 @@ export function CanvasKeys({ region }: { readonly region: Region }) {
       'nudge-left': () => nudge(-1, 0),
       'nudge-up': () => nudge(0, -1),
       'nudge-down': () => nudge(0, 1),
-      'quick-add': () => interact({ is: 'adding', ...middle(), link: undefined }),
-      connect: startConnecting,
+      'quick-add': () => interact({ kind: 'adding', ...middle(), link: undefined }),
+      connect: () => startConnecting(backend),
       rename: renameSelected,
       disconnect: () => disconnectInputs(selectionStore.getState().nodes),
       code: enterCode,
       remove: () =>
         removeSelected(selectionStore.getState().nodes, selectionStore.getState().edges),
       'select-all': selectAll,
-      duplicate: duplicateSelected,
+      duplicate: () => duplicateSelected(backend),
       tidy: () => void tidyAll(),
       fit: () => fit(),
       'fit-selection': () => fit(selectionStore.getState().nodes),

@@ -2,13 +2,13 @@
  * The hint on an empty canvas.
  */
 import { Plus } from 'lucide-react';
-import { Button } from '../design/primitives/Button.tsx';
+import { Button } from '../ui/Button.tsx';
 import { interact, useInteraction } from './interactions/interaction-store.ts';
-import { usePlaceInView } from './use-place-in-view.ts';
+import { usePlaceInView } from './viewport.ts';
 import styles from './EmptyCanvas.module.css';
 
 export function EmptyCanvas() {
-  const isAdding = useInteraction(({ interaction }) => interaction.is === 'adding');
+  const isAdding = useInteraction(({ interaction }) => interaction.kind === 'adding');
   const { middle } = usePlaceInView();
   if (isAdding) return null;
   return (
@@ -21,7 +21,7 @@ export function EmptyCanvas() {
       <Button
         variant="primary"
         data-testid="add-first"
-        onPress={() => interact({ is: 'adding', ...middle(), link: undefined })}
+        onPress={() => interact({ kind: 'adding', ...middle(), link: undefined })}
       >
         <Plus size={16} aria-hidden />
         Add a function

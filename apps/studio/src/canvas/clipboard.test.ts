@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { fromDagBody, type DagDocument } from '../document/document.ts';
+import { type DagDocument, fromDagBody } from '../document/document.ts';
 import { applyGesture } from '../document/command.ts';
 import { copiedText, partOf, pasteOf } from './clipboard.ts';
 import { readPasted } from './read-pasted.ts';
 
 function readCopied(text: string) {
   const read = readPasted(text);
-  return read.is === 'dag' ? fromDagBody(read.body) : undefined;
+  return read.kind === 'dag' ? fromDagBody(read.body) : undefined;
 }
 
 const functions = new Map(
@@ -45,7 +45,7 @@ const document: DagDocument = {
 const pasted = (into: DagDocument, part: DagDocument): DagDocument =>
   applyGesture(into, { label: 'Paste', commands: pasteOf(into, part, functions).commands });
 
-test('what is copied comes back from its text', () => {
+test('copied nodes survive a round trip through text', () => {
   const part = partOf(document, new Set(['a', 'b']));
   expect(part.edges).toStrictEqual([{ from: 'a', to: 'b', parameter: 'x' }]);
   expect(readCopied(copiedText(part))).toStrictEqual({
@@ -76,7 +76,7 @@ test('a second copy stands aside of the first', () => {
   expect(after.places.get('a3')).toStrictEqual({ x: 64, y: 64 });
 });
 
-test('what was cut comes back where it was', () => {
+test('a cut node is pasted at its former place', () => {
   const part = partOf(document, new Set(['c']));
   const without = applyGesture(document, {
     label: 'Cut',

@@ -4,13 +4,11 @@
  */
 import type { FunctionSummary } from '@stormglass/contract';
 import type { NodeId, NodePlace } from '@stormglass/core';
-import { applyGesture } from '../document/command.ts';
-import type { Command } from '../document/command.ts';
-import { EMPTY_DOCUMENT, toDagBody } from '../document/document.ts';
-import type { DagDocument } from '../document/document.ts';
+import { applyGesture, type Command } from '../document/command.ts';
+import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../document/document.ts';
 import { unusedNodeId } from '../document/unused-node-id.ts';
 import { refusalOf } from './connection-rule.ts';
-import { GRID } from './node-geometry.ts';
+import { freeShift } from './placement.ts';
 
 /** The given nodes, the connections among them, and their places. */
 export function partOf(document: DagDocument, ids: ReadonlySet<NodeId>): DagDocument {
@@ -32,22 +30,6 @@ export interface Paste {
   readonly ids: readonly NodeId[];
 }
 
-const ASIDE = 4 * GRID;
-
-function freeOffset(document: DagDocument, part: DagDocument): number {
-  const taken = [...document.places.values()];
-  const isFree = (offset: number) =>
-    [...part.places.values()].every(({ x, y }) =>
-      taken.every(
-        (other) =>
-          Math.abs(other.x - x - offset) >= ASIDE || Math.abs(other.y - y - offset) >= ASIDE,
-      ),
-    );
-  let offset = 0;
-  while (!isFree(offset)) offset += ASIDE;
-  return offset;
-}
-
 /**
  * The commands that add a copied part under unused ids, at a free place. Invalid connections, which
  * hand-written text may have, are left out.
@@ -57,7 +39,7 @@ export function pasteOf(
   part: DagDocument,
   functions: ReadonlyMap<string, FunctionSummary> | undefined,
 ): Paste {
-  const offset = freeOffset(document, part);
+  const shift = freeShift(document, [...part.places.values()]);
   const names = new Map<NodeId, NodeId>();
   const commands: Command[] = [];
   let after = document;
@@ -73,7 +55,7 @@ export function pasteOf(
       type: 'add-node',
       id,
       function: node.function,
-      place: { x: place.x + offset, y: place.y + offset },
+      place: shift(place),
     });
   }
   for (const { from, to, parameter } of part.edges) {

@@ -2,8 +2,7 @@
  * Applies core's `canConnect` to a document, to explain why a connection is refused.
  */
 import type { FunctionSummary } from '@stormglass/contract';
-import { canConnect } from '@stormglass/core';
-import type { DagEdge, FunctionOf, NodeId } from '@stormglass/core';
+import { canConnect, type DagEdge, type FunctionOf, type NodeId } from '@stormglass/core';
 import type { DagDocument } from '../document/document.ts';
 
 export interface Refusal {
@@ -33,8 +32,8 @@ export function refusalOf(
   functions: Functions,
   edge: DagEdge,
 ): Refusal | undefined {
-  const answer = canConnect(document, functionOf(functions), edge);
-  if (answer.ok) return undefined;
-  const [first, ...rest] = answer.cycle ?? [];
-  return { reason: answer.reason, path: first === undefined ? [] : [...rest, first] };
+  const verdict = canConnect(document, functionOf(functions), edge);
+  if (verdict.ok) return undefined;
+  const [first, ...rest] = verdict.cycle ?? [];
+  return { reason: verdict.reason, path: first === undefined ? [] : [...rest, first] };
 }

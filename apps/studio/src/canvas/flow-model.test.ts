@@ -1,8 +1,7 @@
 import type { FunctionSummary } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import type { DagDocument } from '../document/document.ts';
-import { RESULT_PORT, createFlowModel } from './flow-model.ts';
-import type { FlowInput } from './flow-model.ts';
+import { createFlowModel, type FlowInput, RESULT_PORT } from './flow-model.ts';
 import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
 
 const summary = (name: string, parameters: string[], optional: string[] = []): FunctionSummary => ({
@@ -73,7 +72,7 @@ describe('the flow model', () => {
     ]);
   });
 
-  test('what did not change keeps its identity', () => {
+  test('unchanged nodes and edges keep their identity', () => {
     const model = createFlowModel();
     const before = model(input);
     const moved = model({ ...input, dragged: new Map([['sq', { x: 300, y: 8 }]]) });

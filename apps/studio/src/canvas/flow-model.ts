@@ -4,11 +4,8 @@
  */
 import type { FunctionSummary } from '@stormglass/contract';
 import type { DagEdge, DagNode, NodeId, NodePlace } from '@stormglass/core';
-import { Position } from '@xyflow/react';
-import type { Edge, Node } from '@xyflow/react';
-import type { DagDocument } from '../document/document.ts';
-import { edgeKey } from '../document/edge-key.ts';
-import type { EdgeKey } from '../document/edge-key.ts';
+import { type Edge, type Node, Position } from '@xyflow/react';
+import { type DagDocument, edgeKey, type EdgeKey } from '../document/document.ts';
 import { NODE_WIDTH, nodeHeight, portBox } from './node-geometry.ts';
 
 export const RESULT_PORT = 'result:';

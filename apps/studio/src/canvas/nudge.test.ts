@@ -15,7 +15,7 @@ const undoLabel = () => undoLabelOf(documentStore.getState());
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['performance'] });
-  documentStore.setState({ ...closedDocument, name: 'd', phase: { is: 'open' } }, true);
+  documentStore.setState({ ...closedDocument, name: 'd', phase: { status: 'open' } }, true);
   performGesture('Add a', { type: 'add-node', id: 'a', function: 'f', place: { x: 0, y: 0 } });
   selectNode('a');
   return () => vi.useRealTimers();

@@ -4,7 +4,7 @@ import { readPasted } from './read-pasted.ts';
 const NODES = '"nodes": [{"id": "a", "function": "f"}]';
 
 test('a byte order mark is dropped', () => {
-  expect(readPasted(`\uFEFF{${NODES}}`).is).toBe('dag');
+  expect(readPasted(`\uFEFF{${NODES}}`).kind).toBe('dag');
 });
 
 test.each([
@@ -20,5 +20,5 @@ test.each([
   [`{${NODES}, "links": []}`, /no field \/links/u],
   [`{${NODES}, "timeoutMs": 1e400}`, /beyond/u],
 ])('%j is refused with %s', (text, reason) => {
-  expect(readPasted(text)).toEqual({ is: 'refused', reason: expect.stringMatching(reason) });
+  expect(readPasted(text)).toEqual({ kind: 'refused', reason: expect.stringMatching(reason) });
 });

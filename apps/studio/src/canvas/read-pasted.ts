@@ -4,11 +4,11 @@ import { parseJsonText } from '@stormglass/core';
 import { isRecord } from '../document/stored-document.ts';
 
 export type Pasted =
-  | { readonly is: 'dag'; readonly body: DagBody }
-  | { readonly is: 'function'; readonly name: string; readonly body: FunctionBody }
-  | { readonly is: 'refused'; readonly reason: string };
+  | { readonly kind: 'dag'; readonly body: DagBody }
+  | { readonly kind: 'function'; readonly name: string; readonly body: FunctionBody }
+  | { readonly kind: 'refused'; readonly reason: string };
 
-const refuse = (reason: string): Pasted => ({ is: 'refused', reason });
+const refuse = (reason: string): Pasted => ({ kind: 'refused', reason });
 
 function foreignFormatOf(value: unknown): string | undefined {
   if (Array.isArray(value) && value.some((node) => isRecord(node) && 'wires' in node))
@@ -32,12 +32,12 @@ export function readPasted(text: string): Pasted {
   if (code !== undefined) {
     return code.name === undefined
       ? refuse('It is a function without a "name".')
-      : { is: 'function', name: code.name, body: code };
+      : { kind: 'function', name: code.name, body: code };
   }
   if (!isRecord(value) || !Array.isArray(value['nodes']) || value['nodes'].length === 0)
     return refuse('It has no "nodes".');
   const dag = dagBody.safeParse(value);
-  if (dag.success) return { is: 'dag', body: dag.data };
+  if (dag.success) return { kind: 'dag', body: dag.data };
   const [issue] = dag.error.issues;
   const path = issue?.path ?? [];
   return refuse(

@@ -6,10 +6,9 @@ import type { EdgeChange, NodeChange } from '@xyflow/react';
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useDocument } from '../document/document-store.ts';
-import { selectMany, selectionStore } from '../document/selection-store.ts';
-import { useFunctions } from '../library/function-store.ts';
-import { createFlowModel } from './flow-model.ts';
-import type { FlowEdge, FlowNode } from './flow-model.ts';
+import { selectionStore, selectMany } from '../document/selection-store.ts';
+import { useFunctions } from '../document/function-store.ts';
+import { createFlowModel, type FlowEdge, type FlowNode } from './flow-model.ts';
 import { moveTo } from './gestures.ts';
 
 type Places = ReadonlyMap<NodeId, NodePlace>;

@@ -31,7 +31,7 @@ test.each([
   expect(walk(document, from, direction)).toBe(to);
 });
 
-test('what is not connected is reached by its place', () => {
+test('an unconnected node is reached by its position', () => {
   const more: DagDocument = {
     ...document,
     nodes: [...document.nodes, node('e')],

@@ -5,11 +5,11 @@
 import type { VersionVector } from '@stormglass/contract';
 import {
   clockEntriesOf,
+  type ClockEntry,
   shortCountText,
   shortHybridTimeText,
-  tellingEntries,
+  significantEntries,
 } from './clock-entries.ts';
-import type { ClockEntry } from './clock-entries.ts';
 import styles from './ClockGlyph.module.css';
 
 const WRITERS_INLINE_MAX = 4;
@@ -33,7 +33,7 @@ export function ClockInline({ version, before, isShort = false }: ClockInlinePro
       </span>
     );
   }
-  const shown = tellingEntries(entries, isShort ? shortMax(entries) : WRITERS_INLINE_MAX);
+  const shown = significantEntries(entries, isShort ? shortMax(entries) : WRITERS_INLINE_MAX);
   const rest = entries.length - shown.length;
   return (
     <span aria-hidden className={styles['inline']}>

@@ -1,5 +1,5 @@
 /** A version in full: each writer, its count, and where a reference is given, how far the two are apart. */
-import { type VersionVector, compareVersions } from '@stormglass/contract';
+import { compareVersions, type VersionVector } from '@stormglass/contract';
 import {
   clockDifferencesOf,
   clockEntriesOf,

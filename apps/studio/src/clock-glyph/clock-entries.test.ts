@@ -7,7 +7,7 @@ import {
   hybridTimeText,
   sentenceWithTimes,
   shortHybridTimeText,
-  tellingEntries,
+  significantEntries,
 } from './clock-entries.ts';
 
 const at = (hours: number, minutes: number, seconds: number, ms: number, logical = 0) =>
@@ -54,7 +54,7 @@ test('words for screen readers', () => {
   expect(clockWords({ lww: at(9, 5, 7, 12) })).toBe('version last written at 09:05:07.012');
 });
 
-test('of very many writers the first are said, and how many more there are', () => {
+test('a large clock is read out as its first writers and a count of the rest', () => {
   const version = Object.fromEntries(Array.from({ length: 1_000 }, (_, n) => [`w1.1-${n}`, 1]));
   expect(clockWords(version)).toMatch(/^version w1\.1-0 1, .* and 988 more writers$/u);
 });
@@ -80,12 +80,12 @@ test('differences name the writer that decides', () => {
   });
 });
 
-test('where there is room for few, what was added stays, then counts, then who wrote most', () => {
+test('a shortened clock prefers grown entries, then counts over times, then larger counts', () => {
   const version = { lww: at(9, 0, 0, 0), 'w1.1': 4, 'w1.3': 2, 'w2.1': 20 };
-  const telling = (max: number, before?: Record<string, number>) =>
-    tellingEntries(clockEntriesOf(version, before), max).map(({ writer }) => writer);
-  expect(telling(1, { ...version, 'w1.3': 1 })).toEqual(['w1.3']);
-  expect(telling(1)).toEqual(['w2.1']);
-  expect(telling(2)).toEqual(['w1.1', 'w2.1']);
-  expect(telling(4)).toEqual(['lww', 'w1.1', 'w1.3', 'w2.1']);
+  const mostSignificant = (max: number, before?: Record<string, number>) =>
+    significantEntries(clockEntriesOf(version, before), max).map(({ writer }) => writer);
+  expect(mostSignificant(1, { ...version, 'w1.3': 1 })).toEqual(['w1.3']);
+  expect(mostSignificant(1)).toEqual(['w2.1']);
+  expect(mostSignificant(2)).toEqual(['w1.1', 'w2.1']);
+  expect(mostSignificant(4)).toEqual(['lww', 'w1.1', 'w1.3', 'w2.1']);
 });

@@ -3,7 +3,14 @@
  * writes. Pure.
  */
 import type { VersionVector } from '@stormglass/contract';
-import { COUNTS_PER_INCARNATION, LWW_WRITER, type Ordering, type WriterId } from '@stormglass/core';
+import {
+  COUNTS_PER_INCARNATION,
+  HYBRID_TICKS_PER_MS,
+  LWW_WRITER,
+  type Ordering,
+  wallMsOf,
+  type WriterId,
+} from '@stormglass/core';
 
 export interface ClockEntry {
   readonly writer: WriterId;
@@ -17,16 +24,12 @@ export interface ClockEntry {
   readonly isNewest: boolean;
 }
 
-const TICKS_PER_MS = 4_096;
-
-export const wallMsOf = (timestamp: number): number => Math.floor(timestamp / TICKS_PER_MS);
-
 const twoDigits = (value: number) => String(value).padStart(2, '0');
 
 /** `10:42:07.123` in this computer's time zone, with `+n` for the n-th write within one millisecond. */
 export function hybridTimeText(timestamp: number): string {
   const time = new Date(wallMsOf(timestamp));
-  const logical = timestamp % TICKS_PER_MS;
+  const logical = timestamp % HYBRID_TICKS_PER_MS;
   const milliseconds = String(time.getMilliseconds()).padStart(3, '0');
   const seconds = `${twoDigits(time.getSeconds())}.${milliseconds}`;
   const clock = `${twoDigits(time.getHours())}:${twoDigits(time.getMinutes())}:${seconds}`;
@@ -39,7 +42,7 @@ export const wallTimeText = (timestamp: number): string => hybridTimeText(timest
 /** `41:58.744`, without the hour, for narrow places. */
 export const shortHybridTimeText = (timestamp: number): string => wallTimeText(timestamp).slice(3);
 
-/** A recorded sentence names versions as `{lww:7354125807329219,w1.2:6}`; says the time instead of the number. */
+/** Replaces LWW timestamps in a sentence, as in `{lww:7354125807329219,w1.2:6}`, with clock times. */
 export const sentenceWithTimes = (sentence: string): string =>
   sentence.replaceAll(
     /\blww:(\d{13,16})\b/gu,
@@ -87,7 +90,10 @@ export function clockEntriesOf(
  * The `max` most informative entries, in their original order. Entries that grew are preferred, then counts
  * over an LWW time, then larger counts.
  */
-export function tellingEntries(entries: readonly ClockEntry[], max: number): readonly ClockEntry[] {
+export function significantEntries(
+  entries: readonly ClockEntry[],
+  max: number,
+): readonly ClockEntry[] {
   if (entries.length <= max) return entries;
   const best = entries.toSorted(
     (a, b) =>
@@ -95,8 +101,8 @@ export function tellingEntries(entries: readonly ClockEntry[], max: number): rea
       Number(a.isLww) - Number(b.isLww) ||
       b.count - a.count,
   );
-  const kept = new Set(best.slice(0, max));
-  return entries.filter((entry) => kept.has(entry));
+  const chosen = new Set(best.slice(0, max));
+  return entries.filter((entry) => chosen.has(entry));
 }
 
 /** The most writers that are read out to a screen reader. */
@@ -183,7 +189,7 @@ function timeDifference(own: number, other: number): string {
   if (other === 0) return 'only here';
   if (own === 0) return 'missing';
   const sign = own > other ? '+' : '−';
-  const ms = Math.abs(own - other) / TICKS_PER_MS;
+  const ms = Math.abs(own - other) / HYBRID_TICKS_PER_MS;
   return ms >= 1_000 ? `${sign}${(ms / 1_000).toFixed(1)} s` : `${sign}${Number(ms.toFixed(3))} ms`;
 }
 
@@ -199,7 +205,10 @@ export function shortVersionText(version: VersionVector): string {
   const counted = entries.filter(({ isLww }) => !isLww);
   if (counted.length === 0)
     return entries[0] === undefined ? 'absent' : wallTimeText(entries[0].count);
-  const shown = tellingEntries(counted, counted.some(({ label }) => label.includes('.')) ? 1 : 2);
+  const shown = significantEntries(
+    counted,
+    counted.some(({ label }) => label.includes('.')) ? 1 : 2,
+  );
   const rest = counted.length > shown.length ? ` +${counted.length - shown.length}` : '';
   return shown.map(({ label, count }) => `${label}·${shortCountText(count)}`).join(' ') + rest;
 }

@@ -2,12 +2,12 @@
  * The cluster at a glance, live: workers with executors and cache, storage nodes with their share of
  * the ring.
  */
+import { isCurrent } from '@stormglass/client';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { isCurrent } from '../live/connection.ts';
-import { connectionStore } from '../live/stream.ts';
-import { useLive } from '../live/use-live.ts';
-import { bytesText, countText } from '../run/format-amount.ts';
+import { useBackend } from '../backend/backend.ts';
+import { useLive } from '../backend/use-live.ts';
+import { bytesText, countText } from '../text/format-amount.ts';
 import { useCluster, watchCluster } from './cluster-store.ts';
 import { WorkerCard } from './WorkerCard.tsx';
 import { workerRowsOf } from './worker-rows.ts';
@@ -17,11 +17,12 @@ import styles from './ClusterStrip.module.css';
 const ROOMY_WORKERS_MAX = 3;
 
 export function ClusterStrip() {
-  useEffect(() => watchCluster(), []);
+  const backend = useBackend();
+  useEffect(() => watchCluster(backend), [backend]);
   const status = useCluster((state) => state.status);
   const problem = useCluster((state) => state.problem);
   const view = useLive((state) => state.view);
-  const isLive = useStore(connectionStore, isCurrent);
+  const isLive = useStore(backend.connection, isCurrent);
   const workers = workerRowsOf(status, view);
   const spares = status?.spares ?? [];
   const failed = status?.failedStarts;

@@ -2,15 +2,15 @@
  * One worker: its executors, its cache, and the button that kills it so that people can watch the
  * recovery.
  */
-import type { ComputingStatus } from '@stormglass/contract';
+import { killWorker } from '@stormglass/client';
+import type { ComputingStatus, Problem } from '@stormglass/contract';
 import { Skull } from 'lucide-react';
 import { useState } from 'react';
-import { killWorker } from '../api/cluster.ts';
-import type { ApiProblem } from '../api/request.ts';
-import { Button, IconButton } from '../design/primitives/Button.tsx';
-import { Dialog } from '../design/primitives/Dialog.tsx';
-import { bytesText, countText, durationText } from '../run/format-amount.ts';
-import { ProblemNote } from '../run/ProblemNote.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { Button, IconButton } from '../ui/Button.tsx';
+import { Dialog } from '../ui/Dialog.tsx';
+import { bytesText, countText, durationText } from '../text/format-amount.ts';
+import { ProblemNote } from '../run/result/ProblemNote.tsx';
 import type { ExecutorRow, WorkerRow } from './worker-rows.ts';
 import styles from './ClusterStrip.module.css';
 
@@ -119,11 +119,12 @@ interface KillDialogProps {
 }
 
 function KillDialog({ worker, isOpen, onClose }: KillDialogProps) {
-  const [problem, setProblem] = useState<ApiProblem | undefined>();
+  const backend = useBackend();
+  const [problem, setProblem] = useState<Problem | undefined>();
   const kill = async () => {
-    const answer = await killWorker(worker);
-    setProblem(answer.ok ? undefined : answer.problem);
-    if (answer.ok) onClose();
+    const response = await killWorker(backend, worker);
+    setProblem(response.ok ? undefined : response.problem);
+    if (response.ok) onClose();
   };
   return (
     <Dialog

@@ -2,55 +2,55 @@
  * Polls the cluster's status while the page is visible and connected: every few seconds, and at most once a
  * second when the stream reports activity.
  */
-import type { ClusterStatus } from '@stormglass/contract';
+import { getCluster, isCurrent } from '@stormglass/client';
+import type { ClusterStatus, Problem } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
-import { getCluster } from '../api/cluster.ts';
-import type { ApiProblem } from '../api/request.ts';
-import { isCurrent } from '../live/connection.ts';
-import { connectionStore, liveStore } from '../live/stream.ts';
-import { paced } from '../live/pace.ts';
+import { type Backend, perBackend, useBackend } from '../backend/backend.ts';
+import { throttle } from '../backend/throttle.ts';
 
 export interface ClusterState {
   readonly status: ClusterStatus | undefined;
   /** Why the last request failed. `status` is then the last one received. */
-  readonly problem: ApiProblem | undefined;
+  readonly problem: Problem | undefined;
 }
 
-const clusterStore = createStore<ClusterState>(() => ({
-  status: undefined,
-  problem: undefined,
-}));
+const clusterStoreOf = perBackend(() =>
+  createStore<ClusterState>(() => ({
+    status: undefined,
+    problem: undefined,
+  })),
+);
 
 export const useCluster = <T>(select: (state: ClusterState) => T): T =>
-  useStore(clusterStore, select);
+  useStore(clusterStoreOf(useBackend()), select);
 
-const ASK_INTERVAL_MS = 1_000;
+const RELOAD_INTERVAL_MS = 1_000;
 const IDLE_INTERVAL_MS = 4_000;
 
-async function ask(): Promise<void> {
-  if (document.visibilityState === 'hidden' || !isCurrent(connectionStore.getState())) return;
-  const answer = await getCluster();
-  if (answer.ok) clusterStore.setState({ status: answer.value, problem: undefined });
-  else clusterStore.setState({ problem: answer.problem });
+async function load(backend: Backend): Promise<void> {
+  if (document.visibilityState === 'hidden' || !isCurrent(backend.connection.getState())) return;
+  const response = await getCluster(backend);
+  if (response.ok) clusterStoreOf(backend).setState({ status: response.value, problem: undefined });
+  else clusterStoreOf(backend).setState({ problem: response.problem });
 }
 
 /** Follows the cluster until the returned function is called. */
-export function watchCluster(): () => void {
-  const askSoon = paced(ASK_INTERVAL_MS, () => void ask());
-  askSoon();
-  const timer = setInterval(askSoon, IDLE_INTERVAL_MS);
+export function watchCluster(backend: Backend): () => void {
+  const loadSoon = throttle(RELOAD_INTERVAL_MS, () => void load(backend));
+  loadSoon();
+  const timer = setInterval(loadSoon, IDLE_INTERVAL_MS);
   const stops = [
-    liveStore.subscribe((now, before) => {
-      if (now.clusterChanges !== before.clusterChanges || now.view !== before.view) askSoon();
+    backend.live.subscribe((now, before) => {
+      if (now.clusterChanges !== before.clusterChanges || now.view !== before.view) loadSoon();
     }),
-    connectionStore.subscribe((now, before) => {
-      if (now.status !== before.status) askSoon();
+    backend.connection.subscribe((now, before) => {
+      if (now.status !== before.status) loadSoon();
     }),
   ];
-  document.addEventListener('visibilitychange', askSoon);
+  document.addEventListener('visibilitychange', loadSoon);
   return () => {
     clearInterval(timer);
-    document.removeEventListener('visibilitychange', askSoon);
+    document.removeEventListener('visibilitychange', loadSoon);
     for (const stop of stops) stop();
   };
 }

@@ -74,7 +74,7 @@ test('the hit rate counts every read', () => {
   expect(workerRowsOf(undefined, view)[0]).toMatchObject({ hitRate: undefined, reads: 0 });
 });
 
-test('a worker whose thread one call keeps is stuck, and says with what', () => {
+test('a worker whose thread is blocked is stuck, and names the call', () => {
   const computing = {
     ...{ function: 'loop', invocation: 'i7', node: 'loop', attempt: 1 },
     since: '2026-11-23T10:00:00Z',

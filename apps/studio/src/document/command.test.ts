@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { applyGesture } from './command.ts';
-import type { Command } from './command.ts';
+import { applyGesture, type Command } from './command.ts';
 import type { DagDocument } from './document.ts';
 
 const chain: DagDocument = {

@@ -1,16 +1,11 @@
 /**
  * Document edits as plain data, so that they can be stored and replayed.
  */
-import { addNode } from './commands/add-node.ts';
-import type { AddNode } from './commands/add-node.ts';
-import { connect } from './commands/connect.ts';
-import type { Connect } from './commands/connect.ts';
-import { moveNodes } from './commands/move-nodes.ts';
-import type { MoveNodes } from './commands/move-nodes.ts';
-import { remove } from './commands/remove.ts';
-import type { Remove } from './commands/remove.ts';
-import { renameNode } from './commands/rename-node.ts';
-import type { RenameNode } from './commands/rename-node.ts';
+import { addNode, type AddNode } from './commands/add-node.ts';
+import { connect, type Connect } from './commands/connect.ts';
+import { moveNodes, type MoveNodes } from './commands/move-nodes.ts';
+import { remove, type Remove } from './commands/remove.ts';
+import { renameNode, type RenameNode } from './commands/rename-node.ts';
 import type { DagDocument } from './document.ts';
 import { configure, type Configure } from './commands/configure.ts';
 

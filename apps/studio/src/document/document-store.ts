@@ -2,13 +2,11 @@
  * The document that the page is editing: its undo history, its last saved revision, and the state of
  * saving.
  */
-import type { DagDetail } from '@stormglass/contract';
+import type { DagDetail, Problem } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
-import type { ApiProblem } from '../api/request.ts';
 import type { Command } from './command.ts';
-import { EMPTY_DOCUMENT, fromDagBody } from './document.ts';
-import type { DagDocument } from './document.ts';
+import { type DagDocument, EMPTY_DOCUMENT, fromDagBody } from './document.ts';
 import {
   currentDocument,
   perform,
@@ -16,36 +14,35 @@ import {
   redoLabel,
   startHistory,
   undo,
+  type UndoHistory,
   undoLabel,
-} from './history.ts';
-import type { History } from './history.ts';
-import { writeStored, hasChanges } from './stored-document.ts';
-import type { SavedRevision } from './stored-document.ts';
+} from './undo-history.ts';
+import { hasChanges, type SavedRevision, writeStored } from './stored-document.ts';
 import { followNodeRenames } from './node-renames.ts';
 
 export type DocumentPhase =
-  | { readonly is: 'closed' }
-  | { readonly is: 'loading' }
-  | { readonly is: 'open' }
-  | { readonly is: 'missing' }
-  | { readonly is: 'moved'; readonly from: DagName; readonly to: DagName }
-  | { readonly is: 'unreachable'; readonly problem: ApiProblem };
+  | { readonly status: 'closed' }
+  | { readonly status: 'loading' }
+  | { readonly status: 'open' }
+  | { readonly status: 'missing' }
+  | { readonly status: 'moved'; readonly from: DagName; readonly to: DagName }
+  | { readonly status: 'unreachable'; readonly problem: Problem };
 
 export interface OpenDocument {
   readonly name: DagName;
   readonly phase: DocumentPhase;
-  readonly history: History;
+  readonly history: UndoHistory;
   readonly saved: SavedRevision | undefined;
   readonly isSaving: boolean;
   /** Why the last save was refused; cleared by the next edit or save. */
-  readonly saveProblem: ApiProblem | undefined;
+  readonly saveProblem: Problem | undefined;
   /** The server's version, if another client has saved since this browser last did. */
   readonly newer: DagDetail | undefined;
 }
 
 export const closedDocument: OpenDocument = {
   name: '',
-  phase: { is: 'closed' },
+  phase: { status: 'closed' },
   history: startHistory(EMPTY_DOCUMENT),
   saved: undefined,
   isSaving: false,
@@ -69,25 +66,25 @@ export const getDocument = (): DagDocument => documentOf(documentStore.getState(
 
 /** Whether there is something that the server does not have. */
 export function hasUnsavedChanges(open: OpenDocument): boolean {
-  return open.phase.is === 'open' && hasChanges(open);
+  return open.phase.status === 'open' && hasChanges(open);
 }
 
 export const undoLabelOf = (open: OpenDocument): string | undefined => undoLabel(open.history);
 export const redoLabelOf = (open: OpenDocument): string | undefined => redoLabel(open.history);
 
 /** Writes the document to browser storage. Must be called after every change. */
-export function keepDocument(open: OpenDocument): void {
-  if (open.phase.is === 'open') writeStored(open.name, open);
+export function persistDocument(open: OpenDocument): void {
+  if (open.phase.status === 'open') writeStored(open.name, open);
 }
 
-function change(step: (history: History) => History): void {
+function change(step: (history: UndoHistory) => UndoHistory): void {
   const open = documentStore.getState();
-  if (open.phase.is !== 'open') return;
+  if (open.phase.status !== 'open') return;
   const history = step(open.history);
   if (history === open.history) return;
   followNodeRenames(open.name, documentOf(open), currentDocument(history));
   documentStore.setState({ history, saveProblem: undefined });
-  keepDocument(documentStore.getState());
+  persistDocument(documentStore.getState());
 }
 
 /** One gesture, one entry of the log. `label` reads like a command: "Move 3 nodes". */
@@ -109,7 +106,7 @@ export function takeNewer(): void {
   followNodeRenames(documentStore.getState().name, getDocument(), document);
   const saved = { document, version: newer.version };
   documentStore.setState({ history: startHistory(document), saved, newer: undefined });
-  keepDocument(documentStore.getState());
+  persistDocument(documentStore.getState());
 }
 
 /** Resolves a conflict for the local version: the next save overwrites the server's. */
@@ -118,5 +115,5 @@ export function keepMine(): void {
   if (newer === undefined) return;
   const saved = { document: fromDagBody(newer), version: newer.version };
   documentStore.setState({ saved, newer: undefined });
-  keepDocument(documentStore.getState());
+  persistDocument(documentStore.getState());
 }

@@ -3,21 +3,22 @@
  * histories.
  */
 import type { FunctionName } from '@stormglass/core';
-import { forgetFunction, functionStore, setDraft } from '../library/function-store.ts';
+import type { Backend } from '../backend/backend.ts';
+import { forgetFunction, functionStoreOf, setDraft } from './function-store.ts';
 import { documentStore } from './document-store.ts';
 import type { DagDocument } from './document.ts';
-import { rewriteHistory } from './history.ts';
+import { rewriteHistory } from './undo-history.ts';
 import { selectFunction, selectionStore } from './selection-store.ts';
 import {
   openStored,
   printStored,
   readStored,
+  type StoredDocument,
   storedNames,
   writeStored,
-  type StoredDocument,
 } from './stored-document.ts';
 
-export function followFunctionRename(from: FunctionName, to: FunctionName): void {
+export function followFunctionRename(backend: Backend, from: FunctionName, to: FunctionName): void {
   const renamed = <T extends { readonly function: FunctionName }>(node: T): T =>
     node.function === from ? { ...node, function: to } : node;
   const inDocument = (document: DagDocument) => ({
@@ -37,10 +38,10 @@ export function followFunctionRename(from: FunctionName, to: FunctionName): void
   }
   documentStore.setState(inStored);
 
-  const { drafts } = functionStore.getState();
+  const { drafts } = functionStoreOf(backend).getState();
   if (!drafts.has(to)) {
-    setDraft(to, drafts.get(from));
-    forgetFunction(from);
+    setDraft(backend, to, drafts.get(from));
+    forgetFunction(backend, from);
   }
   if (selectionStore.getState().openFunction === from) selectFunction(to);
 }

@@ -1,9 +1,8 @@
 /** Tracks node renames, so that typed arguments and the shown run stay attached to their node. */
 import type { DagName, NodeId } from '@stormglass/core';
-import { fieldId } from '../run/invocation-form.ts';
-import { renameFields } from '../run/run-form-store.ts';
+import { fieldId, renameFields } from './run-form-store.ts';
 import type { DagDocument } from './document.ts';
-import type { History } from './history.ts';
+import type { UndoHistory } from './undo-history.ts';
 import { renamedNames } from './renamed-names.ts';
 
 type Nodes = Pick<DagDocument, 'nodes'>;
@@ -30,7 +29,7 @@ export function followNodeRenames(dag: DagName, before: Nodes, after: Nodes): vo
 }
 
 /** A node's id, then those it had before, then those that redo would give it. */
-export function idsOverTime({ gestures, done }: History, node: NodeId): readonly NodeId[] {
+export function idsOverTime({ gestures, done }: UndoHistory, node: NodeId): readonly NodeId[] {
   const [earlier, later] = [[node], [node]];
   for (const command of gestures
     .slice(0, done)

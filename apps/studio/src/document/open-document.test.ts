@@ -1,5 +1,7 @@
+import { createClient } from '@stormglass/client';
 import type { DagBody, DagDetail } from '@stormglass/contract';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { fakeBackend } from '../backend/testkit/fake-backend.ts';
 import {
   documentStore,
   getDocument,
@@ -63,6 +65,7 @@ const addNode = (id: string) =>
 const nodeIds = () => getDocument().nodes.map(({ id }) => id);
 const open = () => documentStore.getState();
 
+const backend = fakeBackend(createClient({ url: '' }));
 let server: ReturnType<typeof dagServer>;
 
 beforeEach(() => {
@@ -73,25 +76,25 @@ beforeEach(() => {
 });
 
 describe('opening', () => {
-  test('what is on the server is open and saved', async () => {
+  test('a DAG from the server opens without unsaved changes', async () => {
     server.put('d', body('a', 'b'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     expect(nodeIds()).toStrictEqual(['a', 'b']);
     expect(hasUnsavedChanges(open())).toBe(false);
   });
 
   test('a DAG without places gets some, and that is no change', async () => {
     server.put('d', { nodes: [{ id: 'a', function: 'f' }], edges: [] });
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     expect(getDocument().places.get('a')).toStrictEqual({ x: 16, y: 16 });
     expect([hasUnsavedChanges(open()), undoLabelOf(open())]).toStrictEqual([false, undefined]);
   });
 
   test('unsaved changes and undo are there after a reload', async () => {
     server.put('d', body('a'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     addNode('b');
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     expect(nodeIds()).toStrictEqual(['a', 'b']);
     expect(hasUnsavedChanges(open())).toBe(true);
     undoGesture();
@@ -99,68 +102,68 @@ describe('opening', () => {
     expect(hasUnsavedChanges(open())).toBe(false);
   });
 
-  test('without changes here, what the server has now is shown', async () => {
+  test('without local changes, the newest version on the server opens', async () => {
     server.put('d', body('a'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     server.put('d', body('a', 'z'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     expect(nodeIds()).toStrictEqual(['a', 'z']);
     expect(open().newer).toBeUndefined();
   });
 
   test('the same version number of another cluster is not taken for the same DAG', async () => {
     server.put('d', body('a'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     server.dags.clear();
     server.put('d', body('other'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     expect(nodeIds()).toStrictEqual(['other']);
   });
 
   test('a DAG that nobody has is missing; one that only this browser has is open', async () => {
-    await openDocument('nobody', placeNodes);
-    expect(open().phase.is).toBe('missing');
+    await openDocument(backend, 'nobody', placeNodes);
+    expect(open().phase.status).toBe('missing');
     expect(createDocument(new Set(['untitled']))).toBe('untitled-2');
-    await openDocument('untitled-2', placeNodes);
-    expect([open().phase.is, hasUnsavedChanges(open())]).toStrictEqual(['open', true]);
+    await openDocument(backend, 'untitled-2', placeNodes);
+    expect([open().phase.status, hasUnsavedChanges(open())]).toStrictEqual(['open', true]);
   });
 
-  test('without a server, what is kept here can be edited, and what is not says why', async () => {
+  test('without a server, a local draft opens and any other DAG is unreachable', async () => {
     server.put('d', body('a'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     addNode('b');
     server.goDown();
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     expect(nodeIds()).toStrictEqual(['a', 'b']);
-    await openDocument('e', placeNodes);
-    expect(open().phase.is).toBe('unreachable');
+    await openDocument(backend, 'e', placeNodes);
+    expect(open().phase.status).toBe('unreachable');
   });
 });
 
 describe('when someone else saved meanwhile', () => {
   beforeEach(async () => {
     server.put('d', body('a'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     addNode('mine');
     server.put('d', body('a', 'theirs'));
   });
 
   test('saving is refused, and nothing is overwritten', async () => {
-    expect(await saveDocument()).toBe('changed-elsewhere');
+    expect(await saveDocument(backend)).toBe('changed-elsewhere');
     expect(server.dags.get('d')?.nodes.map(({ id }) => id)).toStrictEqual(['a', 'theirs']);
     expect([nodeIds(), open().newer?.version]).toStrictEqual([['a', 'mine'], 2]);
   });
 
   test('keeping mine saves mine', async () => {
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     keepMine();
-    expect(await saveDocument()).toBe('saved');
+    expect(await saveDocument(backend)).toBe('saved');
     expect(server.dags.get('d')?.nodes.map(({ id }) => id)).toStrictEqual(['a', 'mine']);
     expect(hasUnsavedChanges(open())).toBe(false);
   });
 
   test('taking the server’s shows it, saved', async () => {
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     takeNewer();
     expect(nodeIds()).toStrictEqual(['a', 'theirs']);
     expect(hasUnsavedChanges(open())).toBe(false);
@@ -170,21 +173,21 @@ describe('when someone else saved meanwhile', () => {
 describe('renaming', () => {
   test('moves the DAG on the server, and keeps what is not saved', async () => {
     server.put('d', body('a'));
-    await openDocument('d', placeNodes);
+    await openDocument(backend, 'd', placeNodes);
     addNode('b');
-    expect(await renameDocument('e')).toBeUndefined();
+    expect(await renameDocument(backend, 'e')).toBeUndefined();
     expect([...server.dags.keys()]).toStrictEqual(['e']);
     expect([open().name, hasUnsavedChanges(open())]).toStrictEqual(['e', true]);
-    await openDocument('e', placeNodes);
+    await openDocument(backend, 'e', placeNodes);
     expect(nodeIds()).toStrictEqual(['a', 'b']);
   });
 
   test('a name that is taken, or not allowed, is refused with a reason', async () => {
     server.put('d', body('a'));
     server.put('e', body('a'));
-    await openDocument('d', placeNodes);
-    expect(await renameDocument('e')).toContain('already');
-    expect(await renameDocument('9 lives')).toContain('Letters');
+    await openDocument(backend, 'd', placeNodes);
+    expect(await renameDocument(backend, 'e')).toContain('already');
+    expect(await renameDocument(backend, '9 lives')).toContain('Letters');
     expect([...server.dags.keys()]).toStrictEqual(['d', 'e']);
   });
 });

@@ -1,73 +1,96 @@
 /**
  * Opens a DAG by reconciling the server's version with the local draft, losing neither.
  */
-import type { DagBody, DagDetail } from '@stormglass/contract';
+import { type ApiResult, getDag, listDags } from '@stormglass/client';
+import type { DagBody, DagDetail, Problem } from '@stormglass/contract';
 import type { DagName, NodeId, NodePlace } from '@stormglass/core';
-import { findDag, getDag } from '../api/dags.ts';
-import type { Answer, ApiProblem } from '../api/request.ts';
-import { fromDagBody, lacksPlaces, sameDocument } from './document.ts';
-import type { DagDocument } from './document.ts';
-import { closedDocument, documentStore, keepDocument } from './document-store.ts';
-import type { OpenDocument } from './document-store.ts';
-import { currentDocument, startHistory } from './history.ts';
+import type { Backend } from '../backend/backend.ts';
+import { type DagDocument, fromDagBody, lacksPlaces, sameDocument } from './document.ts';
 import {
+  closedDocument,
+  documentStore,
+  type OpenDocument,
+  persistDocument,
+} from './document-store.ts';
+import { currentDocument, startHistory } from './undo-history.ts';
+import {
+  hasChanges,
+  hasOwnDraft,
+  openStored,
   readStored,
   removeStored,
+  type SavedRevision,
+  type StoredDocument,
   storedNames,
   writeStored,
-  hasChanges,
-  openStored,
-  hasOwnDraft,
 } from './stored-document.ts';
-import type { SavedRevision, StoredDocument } from './stored-document.ts';
 import { clearSelection } from './selection-store.ts';
-import { copyForm } from '../run/run-form-store.ts';
+import { copyForm } from './run-form-store.ts';
 import { followNodeRenames } from './node-renames.ts';
 
 /** Finds places for a document that came without them. */
-export type PlaceNodes = (document: DagDocument) => Promise<ReadonlyMap<NodeId, NodePlace>>;
+export type PlaceNodes = (
+  backend: Backend,
+  document: DagDocument,
+) => Promise<ReadonlyMap<NodeId, NodePlace>>;
 
 /** Whether this browser has changes to the DAG that are not saved. */
 export function hasDraft(name: DagName): boolean {
-  const kept = readStored(name);
-  return kept !== undefined && hasChanges(kept);
+  const stored = readStored(name);
+  return stored !== undefined && hasChanges(stored);
 }
 
 /** Moves the local state of a DAG that was renamed elsewhere, unless that would overwrite a draft. */
 function followRename(from: DagName, to: DagName): Partial<OpenDocument> {
-  const kept = readStored(from);
-  if (kept !== undefined && !hasOwnDraft(to)) {
-    writeStored(to, kept);
+  const stored = readStored(from);
+  if (stored !== undefined && !hasOwnDraft(to)) {
+    writeStored(to, stored);
     removeStored(from);
     copyForm(from, to);
   }
-  return { phase: { is: 'moved', from, to } };
+  return { phase: { status: 'moved', from, to } };
 }
 
 /**
  * Compares by content, because version numbers restart on another cluster and rise when a function is
  * renamed.
  */
-export function isOf(saved: SavedRevision, detail: DagDetail): boolean {
+export function isRevisionOf(saved: SavedRevision, detail: DagDetail): boolean {
   const there = fromDagBody(detail);
   const places = lacksPlaces(detail) ? saved.document.places : there.places;
   return sameDocument({ ...there, places }, saved.document);
 }
 
-export async function placedDocument(body: DagBody, placeNodes: PlaceNodes): Promise<DagDocument> {
+export async function placedDocument(
+  backend: Backend,
+  body: DagBody,
+  placeNodes: PlaceNodes,
+): Promise<DagDocument> {
   const plain = fromDagBody(body);
-  return lacksPlaces(body) ? { ...plain, places: await placeNodes(plain) } : plain;
+  return lacksPlaces(body) ? { ...plain, places: await placeNodes(backend, plain) } : plain;
 }
 
 async function fromServer(
+  backend: Backend,
   detail: DagDetail,
   placeNodes: PlaceNodes,
 ): Promise<Partial<OpenDocument>> {
-  const document = await placedDocument(detail, placeNodes);
+  const document = await placedDocument(backend, detail, placeNodes);
   return { history: startHistory(document), saved: { document, version: detail.version } };
 }
 
-const nobodyHas = (name: DagName): ApiProblem => ({
+/** Looks a DAG up in the list, so that a name that is expected to be free logs no 404 in the console. */
+export async function findDag(
+  backend: Backend,
+  name: DagName,
+): Promise<ApiResult<DagDetail | undefined>> {
+  const response = await listDags(backend);
+  return response.ok
+    ? { ok: true, value: response.value.find((dag) => dag.name === name) }
+    : response;
+}
+
+const dagNotFound = (name: DagName): Problem => ({
   type: 'dag-not-found',
   title: 'There is no such DAG',
   status: 404,
@@ -75,54 +98,61 @@ const nobodyHas = (name: DagName): ApiProblem => ({
 });
 
 /** Fetches a DAG. One that was never saved is looked up in the list, to avoid a 404 in the console. */
-export async function askFor(
+export async function fetchDag(
+  backend: Backend,
   name: DagName,
-  kept: StoredDocument | undefined,
-): Promise<Answer<DagDetail>> {
-  if (kept === undefined || kept.saved !== undefined) return getDag(name);
-  const found = await findDag(name);
+  stored: StoredDocument | undefined,
+): Promise<ApiResult<DagDetail>> {
+  if (stored === undefined || stored.saved !== undefined) return getDag(backend, name);
+  const found = await findDag(backend, name);
   if (!found.ok) return found;
   const { value } = found;
-  return value === undefined ? { ok: false, problem: nobodyHas(name) } : { ok: true, value };
+  return value === undefined ? { ok: false, problem: dagNotFound(name) } : { ok: true, value };
 }
 
 async function combine(
-  answer: Answer<DagDetail>,
-  kept: StoredDocument | undefined,
+  backend: Backend,
+  response: ApiResult<DagDetail>,
+  stored: StoredDocument | undefined,
   placeNodes: PlaceNodes,
 ): Promise<Partial<OpenDocument>> {
-  const open = { phase: { is: 'open' } } as const;
-  if (answer.ok) {
-    const detail = answer.value;
-    if (kept?.saved !== undefined && isOf(kept.saved, detail)) {
-      return { ...open, ...kept, saved: { ...kept.saved, version: detail.version } };
+  const open = { phase: { status: 'open' } } as const;
+  if (response.ok) {
+    const detail = response.value;
+    if (stored?.saved !== undefined && isRevisionOf(stored.saved, detail)) {
+      return { ...open, ...stored, saved: { ...stored.saved, version: detail.version } };
     }
-    if (kept !== undefined && hasChanges(kept)) return { ...open, ...kept, newer: detail };
-    if (kept !== undefined) followNodeRenames(detail.name, currentDocument(kept.history), detail);
-    return { ...open, ...(await fromServer(detail, placeNodes)) };
+    if (stored !== undefined && hasChanges(stored)) return { ...open, ...stored, newer: detail };
+    if (stored !== undefined)
+      followNodeRenames(detail.name, currentDocument(stored.history), detail);
+    return { ...open, ...(await fromServer(backend, detail, placeNodes)) };
   }
-  if (kept !== undefined) {
-    const isGone = answer.problem.status === 404;
-    return { ...open, history: kept.history, saved: isGone ? undefined : kept.saved };
+  if (stored !== undefined) {
+    const isGone = response.problem.status === 404;
+    return { ...open, history: stored.history, saved: isGone ? undefined : stored.saved };
   }
-  if (answer.problem.status === 404) return { phase: { is: 'missing' } };
-  return { phase: { is: 'unreachable', problem: answer.problem } };
+  if (response.problem.status === 404) return { phase: { status: 'missing' } };
+  return { phase: { status: 'unreachable', problem: response.problem } };
 }
 
-export async function openDocument(name: DagName, placeNodes: PlaceNodes): Promise<void> {
+export async function openDocument(
+  backend: Backend,
+  name: DagName,
+  placeNodes: PlaceNodes,
+): Promise<void> {
   clearSelection();
-  documentStore.setState({ ...closedDocument, name, phase: { is: 'loading' } }, true);
-  const kept = openStored(name);
-  const answer = await askFor(name, kept);
+  documentStore.setState({ ...closedDocument, name, phase: { status: 'loading' } }, true);
+  const stored = openStored(name);
+  const response = await fetchDag(backend, name, stored);
   const next =
-    answer.ok && answer.value.name !== name
-      ? followRename(name, answer.value.name)
-      : await combine(answer, kept, placeNodes);
+    response.ok && response.value.name !== name
+      ? followRename(name, response.value.name)
+      : await combine(backend, response, stored, placeNodes);
   // The user may have navigated away during the request.
   const current = documentStore.getState();
-  if (current.name !== name || current.phase.is !== 'loading') return;
+  if (current.name !== name || current.phase.status !== 'loading') return;
   documentStore.setState(next);
-  keepDocument(documentStore.getState());
+  persistDocument(documentStore.getState());
 }
 
 /** Creates an empty local document under an unused name, and returns that name. */

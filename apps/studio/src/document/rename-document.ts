@@ -1,27 +1,29 @@
 /**
  * Renames the open DAG locally and, if it was ever saved, on the server. A taken name is refused.
  */
-import { NAME_PATTERN } from '@stormglass/core';
-import type { DagName } from '@stormglass/core';
-import { findDag, renameDag, getDag } from '../api/dags.ts';
-import { documentStore, keepDocument } from './document-store.ts';
+import { getDag, ifUnchanged, isConflict, renameDag } from '@stormglass/client';
+import { type DagName, NAME_PATTERN } from '@stormglass/core';
+import type { Backend } from '../backend/backend.ts';
+import { documentStore, persistDocument } from './document-store.ts';
+import { findDag } from './open-document.ts';
 import { readStored, removeStored } from './stored-document.ts';
-import { isConflict } from '../api/precondition.ts';
-import { copyForm } from '../run/run-form-store.ts';
+import { copyForm } from './run-form-store.ts';
 
 /** Resolves to an error message, or to `undefined` on success. */
-export async function renameDocument(name: DagName): Promise<string | undefined> {
+export async function renameDocument(backend: Backend, name: DagName): Promise<string | undefined> {
   const { name: before, saved } = documentStore.getState();
   if (name === before) return undefined;
   if (!NAME_PATTERN.test(name)) return 'Letters, digits, - and _; a letter or _ first; 64 at most.';
-  const existing = await findDag(name);
+  const existing = await findDag(backend, name);
   if (!existing.ok) return existing.problem.detail;
   if (existing.value !== undefined || readStored(name) !== undefined) {
     return `There is already a DAG called ${name}.`;
   }
   if (saved !== undefined) {
-    const current = await getDag(before);
-    const renamed = current.ok ? await renameDag(current.value.name, name, current.value) : current;
+    const current = await getDag(backend, before);
+    const renamed = current.ok
+      ? await renameDag(backend, current.value.name, name, ifUnchanged(current.value))
+      : current;
     if (isConflict(renamed)) return `Somebody else has just changed ${before}. Try again.`;
     if (!renamed.ok) return renamed.problem.detail;
   }
@@ -35,5 +37,5 @@ export function moveDocument(name: DagName): void {
   copyForm(before, name);
   documentStore.setState({ name });
   removeStored(before);
-  keepDocument(documentStore.getState());
+  persistDocument(documentStore.getState());
 }

@@ -1,19 +1,18 @@
 /**
  * Saving: refuses to overwrite what someone else saved meanwhile, and says why when the server refuses.
  */
-import type { DagDetail } from '@stormglass/contract';
-import { putDag } from '../api/dags.ts';
-import { isConflict, orAbsent } from '../api/precondition.ts';
-import type { ApiProblem } from '../api/request.ts';
+import { ifUnchanged, isConflict, orAbsent, putDag } from '@stormglass/client';
+import type { DagDetail, Problem } from '@stormglass/contract';
+import type { Backend } from '../backend/backend.ts';
 import { fromDagBody, sameDocument, toDagBody } from './document.ts';
 import {
   documentOf,
   documentStore,
   getDocument,
   hasUnsavedChanges,
-  keepDocument,
+  persistDocument,
 } from './document-store.ts';
-import { askFor, isOf } from './open-document.ts';
+import { fetchDag, isRevisionOf } from './open-document.ts';
 
 type SaveOutcome = 'saved' | 'refused' | 'changed-elsewhere' | 'deleted-elsewhere';
 
@@ -23,27 +22,27 @@ export function compareWithServer(current: DagDetail): void {
   const isShown = sameDocument(fromDagBody(current), getDocument());
   const document = isShown
     ? getDocument()
-    : saved !== undefined && isOf(saved, current)
+    : saved !== undefined && isRevisionOf(saved, current)
       ? saved.document
       : undefined;
   if (document === undefined) documentStore.setState({ newer: current });
   else documentStore.setState({ newer: undefined, saved: { document, version: current.version } });
-  keepDocument(documentStore.getState());
+  persistDocument(documentStore.getState());
 }
 
-function refuse(saveProblem: ApiProblem): SaveOutcome {
+function refuse(saveProblem: Problem): SaveOutcome {
   documentStore.setState({ saveProblem });
   return 'refused';
 }
 
 /** Saves the open document. Resolves to `saved` also if there were no changes. */
-export async function saveDocument(): Promise<SaveOutcome> {
+export async function saveDocument(backend: Backend): Promise<SaveOutcome> {
   const open = documentStore.getState();
   const { name, saved } = open;
   if (!hasUnsavedChanges(open)) return 'saved';
   const isLeft = () => documentStore.getState().name !== name;
 
-  const found = orAbsent(await askFor(name, open));
+  const found = orAbsent(await fetchDag(backend, name, open));
   if (isLeft()) return 'refused';
   if (!found.ok) return refuse(found.problem);
   const current = found.value;
@@ -54,10 +53,18 @@ export async function saveDocument(): Promise<SaveOutcome> {
 
   // Edits made while the answer is on its way belong to the next save.
   const document = documentOf(documentStore.getState());
-  const answer = await putDag(current?.name ?? name, toDagBody(document), current);
+  const response = await putDag(
+    backend,
+    current?.name ?? name,
+    toDagBody(document),
+    ifUnchanged(current),
+  );
   if (isLeft()) return 'refused';
-  if (!answer.ok) return isConflict(answer) ? saveDocument() : refuse(answer.problem);
-  documentStore.setState({ saved: { document, version: answer.value.version }, newer: undefined });
-  keepDocument(documentStore.getState());
+  if (!response.ok) return isConflict(response) ? saveDocument(backend) : refuse(response.problem);
+  documentStore.setState({
+    saved: { document, version: response.value.version },
+    newer: undefined,
+  });
+  persistDocument(documentStore.getState());
   return 'saved';
 }

@@ -3,7 +3,7 @@
  */
 import type { FunctionName, NodeId } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
-import type { EdgeKey } from './edge-key.ts';
+import type { EdgeKey } from './document.ts';
 
 export interface Selection {
   /** The one node that the inspector shows: the last one selected. */

@@ -4,16 +4,14 @@
 import { dagBody } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import type { Command, Gesture } from './command.ts';
-import { fromDagBody, toDagBody, sameDocument } from './document.ts';
-import type { DagDocument } from './document.ts';
-import { restoreHistory, currentDocument } from './history.ts';
-import type { History } from './history.ts';
+import { type DagDocument, fromDagBody, sameDocument, toDagBody } from './document.ts';
+import { currentDocument, restoreHistory, type UndoHistory } from './undo-history.ts';
 import { draftStorage } from '../storage/draft-storage.ts';
 
 const PREFIX = 'stormglass.document.';
 
 export interface StoredDocument {
-  readonly history: History;
+  readonly history: UndoHistory;
   readonly saved: SavedRevision | undefined;
 }
 

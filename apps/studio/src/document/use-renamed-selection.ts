@@ -1,7 +1,7 @@
 /** Moves the selection to a node's current id, if a run or an undone rename selected it under another. */
 import { useLayoutEffect } from 'react';
 import { useOpenDocument } from './document-store.ts';
-import { currentDocument } from './history.ts';
+import { currentDocument } from './undo-history.ts';
 import { idsOverTime } from './node-renames.ts';
 import { selectNode, useSelectedNode } from './selection-store.ts';
 

@@ -16,13 +16,11 @@ import {
 } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
-import { lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
-import type { Diagnostic } from '@codemirror/lint';
-import { Compartment, EditorState, Transaction } from '@codemirror/state';
-import type { Extension } from '@codemirror/state';
+import { type Diagnostic, lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
+import { Compartment, EditorState, type Extension, Transaction } from '@codemirror/state';
 import {
-  EditorView,
   drawSelection,
+  EditorView,
   highlightActiveLine,
   highlightActiveLineGutter,
   keymap,
@@ -38,8 +36,7 @@ import {
 import { editorTheme } from './editor-theme.ts';
 import { hangingIndent } from './hanging-indent.ts';
 import { hoverTypes } from './hover.ts';
-import type { SourceProblem } from './source-problem.ts';
-import { offsetOf } from './source-position.ts';
+import { offsetOf, type SourceProblem } from './source-problem.ts';
 import { dropFile } from './drop-file.ts';
 import styles from './CodeEditor.module.css';
 

@@ -1,24 +1,25 @@
 /**
  * The code panel of a function: editor, language, save state and errors.
  */
+import type { Problem } from '@stormglass/contract';
 import type { FunctionName } from '@stormglass/core';
 import { Check } from 'lucide-react';
-import { Suspense, lazy, useEffect, useMemo, useState } from 'react';
-import type { ApiProblem } from '../api/request.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { Notice } from '../design/primitives/Notice.tsx';
-import { Select } from '../design/primitives/Select.tsx';
+import { lazy, Suspense, useEffect, useMemo, useState } from 'react';
+import { useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { Notice } from '../ui/Notice.tsx';
+import { Select } from '../ui/Select.tsx';
 import {
   editFunction,
+  type FunctionDraft,
+  functionStoreOf,
+  type Language,
   loadSource,
   sameCode,
   useFunctions,
-  functionStore,
-} from '../library/function-store.ts';
-import type { FunctionDraft, Language } from '../library/function-store.ts';
+} from '../document/function-store.ts';
 import { loadCodeEditor } from './load-code-editor.ts';
-import { sourceProblemOf } from './source-problem.ts';
-import type { SourceProblem } from './source-problem.ts';
+import { type SourceProblem, sourceProblemOf } from './source-problem.ts';
 import { FunctionMenu } from '../library/FunctionMenu.tsx';
 import { saveFunction } from '../saving/save.ts';
 import styles from './FunctionEditor.module.css';
@@ -39,30 +40,34 @@ interface FunctionEditorProps {
 /** The draft where there is one, else what the server has; `undefined` until it is known. */
 function useSource(name: FunctionName): {
   readonly source: FunctionDraft | undefined;
-  readonly problem: ApiProblem | undefined;
+  readonly problem: Problem | undefined;
 } {
+  const backend = useBackend();
   const draft = useFunctions((state) => state.drafts.get(name));
   const detail = useFunctions((state) => state.details.get(name));
-  const [problem, setProblem] = useState<ApiProblem>();
+  const [problem, setProblem] = useState<Problem>();
   const isLoaded = detail !== undefined;
   useEffect(() => {
-    const { functions, details } = functionStore.getState();
+    const { functions, details } = functionStoreOf(backend).getState();
     if (isLoaded && functions?.get(name)?.etag === details.get(name)?.etag) return;
-    void loadSource(name).then((answer) => setProblem(answer.ok ? undefined : answer.problem));
-  }, [name, isLoaded]);
+    void loadSource(backend, name).then((response) =>
+      setProblem(response.ok ? undefined : response.problem),
+    );
+  }, [backend, name, isLoaded]);
   return { source: draft ?? detail, problem };
 }
 
 /** Offers a newer version from the server, rather than replacing code that is on the screen. */
 function NewerCode({ name }: { readonly name: FunctionName }) {
+  const backend = useBackend();
   const summary = useFunctions((state) => state.functions?.get(name));
   const detail = useFunctions((state) => state.details.get(name));
   const draft = useFunctions((state) => state.drafts.get(name));
   const isStale = summary?.etag !== detail?.etag;
   const isDirty = draft !== undefined;
   useEffect(() => {
-    if (isStale && isDirty) void loadSource(name);
-  }, [name, isStale, isDirty]);
+    if (isStale && isDirty) void loadSource(backend, name);
+  }, [backend, name, isStale, isDirty]);
   if (summary === undefined || detail === undefined) return null;
   if (isDirty ? sameCode(draft.base, detail) : !isStale) return null;
   return (
@@ -73,7 +78,7 @@ function NewerCode({ name }: { readonly name: FunctionName }) {
         actions={
           <Button
             size="small"
-            onPress={() => void (isDirty ? saveFunction(name) : loadSource(name))}
+            onPress={() => void (isDirty ? saveFunction(backend, name) : loadSource(backend, name))}
           >
             {isDirty ? 'Compare' : 'Show it'}
           </Button>
@@ -86,12 +91,13 @@ function NewerCode({ name }: { readonly name: FunctionName }) {
 }
 
 function SaveState({ name }: { readonly name: FunctionName }) {
+  const backend = useBackend();
   const isDirty = useFunctions((state) => state.drafts.has(name));
   const version = useFunctions((state) => state.details.get(name)?.version);
   const [isSaving, setSaving] = useState(false);
   async function save() {
     setSaving(true);
-    await saveFunction(name);
+    await saveFunction(backend, name);
     setSaving(false);
   }
   const saved = version === undefined ? 'Saved' : `Saved, v${version}`;
@@ -111,6 +117,7 @@ function SaveState({ name }: { readonly name: FunctionName }) {
 }
 
 export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
+  const backend = useBackend();
   const { source, problem: loadProblem } = useSource(name);
   const refused = useFunctions((state) => state.problems.get(name));
   const isDirty = useFunctions((state) => state.drafts.has(name));
@@ -137,7 +144,7 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
           size="small"
           choices={languages}
           value={source.language}
-          onChange={(language) => editFunction(name, { ...source, language })}
+          onChange={(language) => editFunction(backend, name, { ...source, language })}
         />
         <SaveState name={name} />
         <FunctionMenu name={name} />
@@ -160,7 +167,9 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
             source={source.source}
             language={source.language}
             problem={inSource}
-            onChange={(text) => editFunction(name, { source: text, language: source.language })}
+            onChange={(text) =>
+              editFunction(backend, name, { source: text, language: source.language })
+            }
           />
         </Suspense>
       </div>

@@ -3,8 +3,7 @@
  */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { localCompletionSource, scopeCompletionSource } from '@codemirror/lang-javascript';
-import { CLOUD_DOC, cloudMembers, latticeMembers } from './cloud-api.ts';
-import type { ApiMember } from './cloud-api.ts';
+import { type ApiMember, CLOUD_DOC, cloudMembers, latticeMembers } from './cloud-api.ts';
 import { drawExplanation, explanationOf } from './explanation.ts';
 import { parametersOf } from './signature.ts';
 

@@ -1,13 +1,13 @@
 /** A file dropped into the code. CodeMirror alone would silently replace what is not UTF-8. */
 import { EditorView } from '@codemirror/view';
-import { tell } from '../canvas/interactions/interaction-store.ts';
-import { readTextFile } from './read-text-file.ts';
+import { showNote } from '../canvas/interactions/interaction-store.ts';
+import { readTextFile } from '../ui/read-text-file.ts';
 
 async function insertFiles(editor: EditorView, files: readonly File[]): Promise<void> {
   for (const file of files) {
     const read = await readTextFile(file);
     if (read.ok) editor.dispatch(editor.state.replaceSelection(read.text));
-    else tell(`${file.name} ${read.reason}`);
+    else showNote(`${file.name} ${read.reason}`);
   }
 }
 

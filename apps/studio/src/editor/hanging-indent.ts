@@ -2,8 +2,13 @@
  * A wrapped line goes on under its own beginning, one step further in, not at the left edge.
  */
 import { countColumn, RangeSetBuilder } from '@codemirror/state';
-import { Decoration, EditorView, ViewPlugin } from '@codemirror/view';
-import type { DecorationSet, ViewUpdate } from '@codemirror/view';
+import {
+  Decoration,
+  type DecorationSet,
+  EditorView,
+  ViewPlugin,
+  type ViewUpdate,
+} from '@codemirror/view';
 
 const STEP = 2;
 /** Caps the indent, in columns, so that a deeply nested line still has room for text. */

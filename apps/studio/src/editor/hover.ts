@@ -1,11 +1,9 @@
 /**
  * Types on hover: for `cloud` and its members, and for the parameters of the function.
  */
-import { hoverTooltip } from '@codemirror/view';
-import type { EditorView } from '@codemirror/view';
+import { type EditorView, hoverTooltip } from '@codemirror/view';
 import { CLOUD_DOC, CLOUD_TYPE, cloudMembers, latticeMembers } from './cloud-api.ts';
-import { drawExplanation, explanationOf } from './explanation.ts';
-import type { Explanation } from './explanation.ts';
+import { drawExplanation, type Explanation, explanationOf } from './explanation.ts';
 import { parametersOf } from './signature.ts';
 
 function memberExplanation(path: string, word: string): Explanation | undefined {

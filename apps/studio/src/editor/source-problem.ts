@@ -1,7 +1,8 @@
 /**
  * Errors that point at a position in a function's source.
  */
-import type { ApiProblem } from '../api/request.ts';
+import type { Text } from '@codemirror/state';
+import type { Problem } from '@stormglass/contract';
 
 export interface SourceProblem {
   readonly message: string;
@@ -10,9 +11,18 @@ export interface SourceProblem {
   readonly column: number;
 }
 
-export function sourceProblemOf(problem: ApiProblem | undefined): SourceProblem | undefined {
+export function sourceProblemOf(problem: Problem | undefined): SourceProblem | undefined {
   if (problem === undefined) return undefined;
   const { line, column, detail } = problem;
   if (typeof line !== 'number') return undefined;
   return { message: detail, line, column: typeof column === 'number' ? column : 1 };
+}
+
+/**
+ * From a position that people count (line and column from 1) to an offset in a text; positions outside
+ * are clamped.
+ */
+export function offsetOf(text: Text, lineNumber: number, column: number): number {
+  const line = text.line(Math.min(Math.max(1, lineNumber), text.lines));
+  return Math.min(line.from + Math.max(0, column - 1), line.to);
 }

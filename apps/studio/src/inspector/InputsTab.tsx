@@ -1,15 +1,19 @@
 /** The Inputs tab: a node's arguments with their sources, its result, its triggers and its log. */
-import { thrownError } from '@stormglass/contract';
-import type { LogRecord, NodeRun, TriggerRecord } from '@stormglass/contract';
+import {
+  type LogRecord,
+  type NodeRun,
+  thrownError,
+  type TriggerRecord,
+} from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
-import { Button } from '../design/primitives/Button.tsx';
+import { Button } from '../ui/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';
-import { causesText } from '../run/causes-text.ts';
-import { useRun } from '../run/run-store.ts';
-import { bytesText, countText } from '../run/format-amount.ts';
-import { prettyJson } from '../run/sink-results.ts';
-import { argumentRowsOf, type ArgumentRow } from './argument-source.ts';
+import { causesText } from '../text/causes-text.ts';
+import { useRun } from '../backend/run-store.ts';
+import { bytesText, countText } from '../text/format-amount.ts';
+import { prettyJson } from '../text/sink-results.ts';
+import { type ArgumentRow, argumentRowsOf } from './argument-source.ts';
 import { NoRunYet } from './NoRunYet.tsx';
 import styles from './Inspector.module.css';
 

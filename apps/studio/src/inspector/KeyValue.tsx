@@ -2,14 +2,14 @@
  * Fetches a key's full value, since events hold only a preview. The store has only the current version, so
  * the caption says whether that is the one the run saw.
  */
-import { type KeyDetail, type VersionVector, compareVersions } from '@stormglass/contract';
+import { type ApiResult, getKey } from '@stormglass/client';
+import { compareVersions, type KeyDetail, type VersionVector } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useEffect, useState } from 'react';
-import { getKey } from '../api/keys.ts';
-import type { Answer } from '../api/request.ts';
+import { nowOf, useBackend } from '../backend/backend.ts';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { orderingWords } from '../clock-glyph/clock-entries.ts';
-import { writtenText } from '../run/written-text.ts';
+import { writtenText } from '../run/marks/written-text.ts';
 import styles from './Inspector.module.css';
 
 interface KeyValueProps {
@@ -18,28 +18,29 @@ interface KeyValueProps {
 }
 
 export function KeyValue({ keyName, version }: KeyValueProps) {
-  const [answer, setAnswer] = useState<Answer<KeyDetail> | undefined>();
+  const backend = useBackend();
+  const [response, setResponse] = useState<ApiResult<KeyDetail> | undefined>();
   useEffect(() => {
     let isCurrent = true;
-    void getKey(keyName).then((next) => {
-      if (isCurrent) setAnswer(next);
+    void getKey(backend, keyName).then((next) => {
+      if (isCurrent) setResponse(next);
     });
     return () => {
       isCurrent = false;
     };
-  }, [keyName]);
+  }, [backend, keyName]);
 
-  if (answer === undefined) return <p className={styles['quiet']}>Asking the store…</p>;
-  if (!answer.ok) {
-    const isAbsent = answer.problem.type === 'key-not-found';
+  if (response === undefined) return <p className={styles['quiet']}>Asking the store…</p>;
+  if (!response.ok) {
+    const isAbsent = response.problem.type === 'key-not-found';
     return (
       <p className={styles['quiet']}>
-        {isAbsent ? 'The key is absent from the store now.' : answer.problem.detail}
+        {isAbsent ? 'The key is absent from the store now.' : response.problem.detail}
       </p>
     );
   }
-  const { value, siblings } = answer.value;
-  const ordering = compareVersions(answer.value.version, version);
+  const { value, siblings } = response.value;
+  const ordering = compareVersions(response.value.version, version);
   return (
     <figure className={styles['value']}>
       <figcaption className={styles['caption']}>
@@ -51,7 +52,7 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
           <>
             <span className={styles['quiet']}>the store now, {orderingWords[ordering].words}:</span>
             <ClockGlyph
-              version={answer.value.version}
+              version={response.value.version}
               reference={version}
               referenceName="this run"
             />
@@ -61,7 +62,7 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
       {siblings.length > 1 ? (
         siblings.map((sibling) => (
           <div key={`${sibling.writer} ${sibling.timestamp}`} data-testid="sibling">
-            <p className={styles['quiet']}>{writtenText(sibling)}</p>
+            <p className={styles['quiet']}>{writtenText(sibling, nowOf(backend))}</p>
             <Json value={sibling.value} />
           </div>
         ))

@@ -1,5 +1,5 @@
 /** The placeholder of a tab when no run is shown, or the shown run does not include the node. */
-import { useRun } from '../run/run-store.ts';
+import { useRun } from '../backend/run-store.ts';
 import styles from './Inspector.module.css';
 
 export function NoRunYet({ what }: { readonly what: string }) {

@@ -1,11 +1,11 @@
 /** Everything about the selected node: its code, what went in and out, what it read and wrote, and why. */
 import type { DagEdge, NodeId } from '@stormglass/core';
 import type { ReactNode } from 'react';
-import { Tabs } from '../design/primitives/Tabs.tsx';
-import { accessCountsOf } from '../run/access-chips.ts';
-import { useNodeRun } from '../run/run-store.ts';
+import { useNodeRun } from '../document/use-node-run.ts';
+import { Tabs } from '../ui/Tabs.tsx';
+import { accessCountsOf } from '../run/marks/access-chips.ts';
 import { InputsTab } from './InputsTab.tsx';
-import { openTab, useInspectorTab } from './inspector-tab-store.ts';
+import { openTab, useInspectorTab } from '../document/inspector-tab-store.ts';
 import { ReadsTab } from './ReadsTab.tsx';
 import { WhyTab } from './WhyTab.tsx';
 

@@ -2,12 +2,13 @@
 import type { NodeRun } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { useState } from 'react';
-import { Button } from '../design/primitives/Button.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
-import { accessCountsOf, versionBefore, type Access } from '../run/access-chips.ts';
-import { AccessPreview } from '../run/AccessPreview.tsx';
-import { omittedWords } from '../run/event-sentence.ts';
-import { bytesText, countText, durationText } from '../run/format-amount.ts';
+import { type Access, accessCountsOf, versionBefore } from '../run/marks/access-chips.ts';
+import { AccessPreview } from '../run/marks/AccessPreview.tsx';
+import { omittedWords } from '../text/event-sentence.ts';
+import { bytesText, countText, durationText } from '../text/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
 import {
   markOfRead,
@@ -15,12 +16,12 @@ import {
   operationWord,
   outcomeWord,
   sourceWords,
-} from '../run/read-outcome.ts';
-import { useRun } from '../run/run-store.ts';
-import { explainAccess } from './inspector-tab-store.ts';
+} from '../run/marks/read-outcome.ts';
+import { useRun } from '../backend/run-store.ts';
+import { explainAccess } from '../document/inspector-tab-store.ts';
 import { KeyValue } from './KeyValue.tsx';
 import { NoRunYet } from './NoRunYet.tsx';
-import { KeyLink } from '../keys/KeyLink.tsx';
+import { KeyLink } from '../run/marks/KeyLink.tsx';
 import styles from './Inspector.module.css';
 
 interface ReadsTabProps {
@@ -77,6 +78,7 @@ interface AccessRowProps {
 }
 
 function AccessRow({ access, run, isSelected }: AccessRowProps) {
+  const backend = useBackend();
   const isRead = access.kind === 'cache.read';
   const isUncommitted = run.uncommitted?.has(access);
   const [isValueShown, setIsValueShown] = useState(false);
@@ -105,7 +107,7 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
               size="small"
               variant="plain"
               onPress={() => {
-                explainAccess(access);
+                explainAccess(backend, access);
               }}
             >
               Why?

@@ -5,18 +5,19 @@
 import type { NodeRun, ReadRecord } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { IconButton } from '../design/primitives/Button.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { IconButton } from '../ui/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { sentenceWithTimes } from '../clock-glyph/clock-entries.ts';
 import { ClockTable } from '../clock-glyph/ClockTable.tsx';
-import { AccessPreview } from '../run/AccessPreview.tsx';
-import { bytesText, countText, durationText } from '../run/format-amount.ts';
+import { AccessPreview } from '../run/marks/AccessPreview.tsx';
+import { bytesText, countText, durationText } from '../text/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
-import { markOfRead, outcomeWord, sourceWords } from '../run/read-outcome.ts';
-import { runStore, useRun } from '../run/run-store.ts';
+import { markOfRead, outcomeWord, sourceWords } from '../run/marks/read-outcome.ts';
+import { runStoreOf, useRun } from '../backend/run-store.ts';
 import { consideredOf } from './considered.ts';
 import { NoRunYet } from './NoRunYet.tsx';
-import { KeyLink } from '../keys/KeyLink.tsx';
+import { KeyLink } from '../run/marks/KeyLink.tsx';
 import styles from './Inspector.module.css';
 
 interface WhyTabProps {
@@ -25,6 +26,7 @@ interface WhyTabProps {
 }
 
 export function WhyTab({ node, run }: WhyTabProps) {
+  const backend = useBackend();
   const selectedSeq = useRun((state) => state.selectedSeq);
   if (run === undefined) return <NoRunYet what="reads, each with its reason" />;
   const { reads } = run;
@@ -37,7 +39,7 @@ export function WhyTab({ node, run }: WhyTabProps) {
     return <p className={styles['empty']}>{node} read no key, so there is nothing to explain.</p>;
   }
   const go = (index: number) => {
-    runStore.selectRecord(reads[index]?.seq);
+    runStoreOf(backend).selectRecord(reads[index]?.seq);
   };
   return (
     <div className={styles['tab']} data-testid="why">

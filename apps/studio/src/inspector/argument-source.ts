@@ -3,7 +3,7 @@
  */
 import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
-import { prettyJson } from '../run/sink-results.ts';
+import { prettyJson } from '../text/sink-results.ts';
 
 export interface ArgumentRow {
   readonly parameter: string;
@@ -26,7 +26,7 @@ export function argumentRowsOf(
   const feeding = new Map(
     edges.filter((edge) => edge.to === node).map((edge) => [edge.parameter, edge.from]),
   );
-  const given = Object.entries(run.arguments ?? {}).map(([parameter, text]): ArgumentRow => {
+  const recorded = Object.entries(run.arguments ?? {}).map(([parameter, text]): ArgumentRow => {
     const from = feeding.get(parameter);
     return {
       parameter,
@@ -35,7 +35,7 @@ export function argumentRowsOf(
       from,
     };
   });
-  const known = new Set(given.map((row) => row.parameter));
+  const known = new Set(recorded.map((row) => row.parameter));
   const awaited = [...feeding]
     .filter(([parameter]) => !known.has(parameter))
     .map(([parameter, from]): ArgumentRow => ({
@@ -44,5 +44,5 @@ export function argumentRowsOf(
       source: `result of ${from}`,
       from,
     }));
-  return [...given, ...awaited];
+  return [...recorded, ...awaited];
 }

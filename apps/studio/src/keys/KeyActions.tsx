@@ -1,12 +1,12 @@
 /** Editing and deleting a key. */
+import { deleteKey, ifUnchanged, orAbsent, type Seen } from '@stormglass/client';
 import { keyDetail, type KeyDetail } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useState } from 'react';
-import { deleteKey } from '../api/keys.ts';
-import { askAgain } from '../api/use-answer.ts';
-import { Button } from '../design/primitives/Button.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { reloadQueries } from '../backend/queries.ts';
+import { Button } from '../ui/Button.tsx';
 import { WriteKey } from './WriteKey.tsx';
-import type { Seen } from '../api/precondition.ts';
 import { GuardedDialog } from '../saving/GuardedDialog.tsx';
 import { valueText } from './value-text.ts';
 
@@ -17,12 +17,13 @@ export function KeyActions({
   readonly name: Key;
   readonly detail: KeyDetail | undefined;
 }) {
+  const backend = useBackend();
   const [isWriting, setWriting] = useState(false);
   const [deleting, setDeleting] = useState<KeyDetail>();
   async function remove(seen: Seen) {
-    const answer = await deleteKey(name, seen);
-    await askAgain();
-    return answer;
+    const response = await deleteKey(backend, name, ifUnchanged(seen)).then(orAbsent);
+    await reloadQueries(backend);
+    return response;
   }
   return (
     <>

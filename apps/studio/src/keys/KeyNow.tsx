@@ -1,11 +1,12 @@
 /** The current state of a key: its stored value, and the version that each place holds. */
-import { type KeyDetail, type KeyHistory, compareVersions } from '@stormglass/contract';
+import { compareVersions, type KeyDetail, type KeyHistory } from '@stormglass/contract';
 import { Link } from 'wouter';
+import { nowOf, useBackend } from '../backend/backend.ts';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { orderingWords } from '../clock-glyph/clock-entries.ts';
-import { CopyButton } from '../run/CopyButton.tsx';
-import { writtenText } from '../run/written-text.ts';
-import { keyAddress } from './key-address.ts';
+import { CopyButton } from '../ui/CopyButton.tsx';
+import { writtenText } from '../run/marks/written-text.ts';
+import { keyAddress } from '../address/addresses.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
@@ -28,6 +29,7 @@ function Value({ value, caption }: { readonly value: unknown; readonly caption: 
 }
 
 export function ValueNow({ detail }: { readonly detail: KeyDetail | undefined }) {
+  const backend = useBackend();
   const siblings = detail?.siblings ?? [];
   return (
     <section className={styles['box']} aria-label="Value now">
@@ -41,7 +43,7 @@ export function ValueNow({ detail }: { readonly detail: KeyDetail | undefined })
           <Value
             key={`${writer} ${timestamp}`}
             value={value}
-            caption={writtenText({ writer, timestamp })}
+            caption={writtenText({ writer, timestamp }, nowOf(backend))}
           />
         ))
       ) : (

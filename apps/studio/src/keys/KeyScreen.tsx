@@ -1,25 +1,25 @@
 /** The page of one key: its version history beside its current state. */
-import type { KeyVersion } from '@stormglass/contract';
+import { type ApiResult, getKey, getKeyHistory } from '@stormglass/client';
+import type { KeyDetail, KeyVersion } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { Link, useLocation } from 'wouter';
 import { usePathname } from 'wouter/use-browser-location';
-import { findKey, getKeyHistory } from '../api/keys.ts';
-import { POLL_INTERVAL_MS, useAnswer } from '../api/use-answer.ts';
-import { useCommandKeys } from '../app/commands.ts';
-import { serverPlaces } from '../app/server-places.ts';
-import { Notice } from '../design/primitives/Notice.tsx';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { POLL_INTERVAL_MS, useRequest } from '../backend/queries.ts';
+import { useCommandKeys } from '../ui/commands.ts';
+import { serverPlaces } from '../page/Places.tsx';
+import { Notice } from '../ui/Notice.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
 import { NewerButton } from '../page/NewerButton.tsx';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
-import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
+import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
 import { useSteadyList } from '../page/use-steady-list.ts';
-import { countText } from '../run/format-amount.ts';
-import { runsAddress } from '../runs/runs-address.ts';
+import { countText } from '../text/format-amount.ts';
+import { keyOfPath, runsAddress, SEARCHING } from '../address/addresses.ts';
 import { KeyActions } from './KeyActions.tsx';
 import { Holders, ValueNow } from './KeyNow.tsx';
 import { VersionCard } from './VersionCard.tsx';
-import { SEARCHING, keyOfPath } from './key-address.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
@@ -28,12 +28,27 @@ const SEARCHED_VERSIONS_MAX = 1_000;
 
 const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stale);
 
+/** Like `getKey`, but an absent key is a result rather than a problem. */
+async function findKey(
+  backend: Backend,
+  key: Key,
+): Promise<ApiResult<{ readonly detail?: KeyDetail }>> {
+  const response = await getKey(backend, key);
+  if (response.ok) return { ok: true, value: { detail: response.value } };
+  return response.problem.type === 'key-not-found' ? { ok: true, value: {} } : response;
+}
+
 function KeyPage({ name }: { readonly name: Key }) {
+  const backend = useBackend();
   const { version, run, stale } = useAddressQuery();
-  const { value: now, problem } = useAnswer(['key', name], () => findKey(name), POLL_INTERVAL_MS);
+  const { value: now, problem } = useRequest(
+    ['key', name],
+    () => findKey(backend, name),
+    POLL_INTERVAL_MS,
+  );
   const { rows, newest, newer, paging } = useSteadyList(
     ['key history', name],
-    (cursor) => getKeyHistory(name, cursor),
+    (cursor) => getKeyHistory(backend, name, { cursor }),
     ({ versions }) => versions,
     ({ etag }) => etag,
   );

@@ -1,20 +1,22 @@
 /** The keys of the store: browse, search, add one. */
+import { listKeys } from '@stormglass/client';
+import type { KeyPage } from '@stormglass/contract';
 import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { listKeys, type KeyPage } from '../api/keys.ts';
-import { usePages } from '../api/use-answer.ts';
-import { serverPlaces } from '../app/server-places.ts';
+import { useBackend } from '../backend/backend.ts';
+import { usePages } from '../backend/queries.ts';
+import { serverPlaces } from '../page/Places.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
-import { Button } from '../design/primitives/Button.tsx';
+import { Button } from '../ui/Button.tsx';
 import { FilterField } from '../page/FilterField.tsx';
 import { LinkedRow } from '../page/LinkedRow.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
 import { Page } from '../page/Page.tsx';
-import { useAddressQuery } from '../page/use-address-query.ts';
-import { bytesText, countText } from '../run/format-amount.ts';
+import { useAddressQuery } from '../address/use-address-query.ts';
+import { bytesText, countText } from '../text/format-amount.ts';
 import { WriteKey } from './WriteKey.tsx';
-import { SEARCHING, keyAddress } from './key-address.ts';
+import { keyAddress, SEARCHING } from '../address/addresses.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
@@ -65,10 +67,11 @@ function KeyTable({ keys }: Pick<KeyPage, 'keys'>) {
 }
 
 export function KeysScreen() {
+  const backend = useBackend();
   const { contains, prefix } = useAddressQuery();
   const [isAdding, setAdding] = useState(false);
   const { pages, paging } = usePages(['keys', contains, prefix], (cursor) =>
-    listKeys({ contains, prefix, cursor, limit: PAGE_LENGTH }),
+    listKeys(backend, { contains, prefix, cursor, limit: PAGE_LENGTH }),
   );
   const keys = pages.flatMap((one) => one.keys);
   const sought = contains ?? prefix;

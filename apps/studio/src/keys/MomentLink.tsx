@@ -2,8 +2,8 @@
 import type { KeyRead } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { Link } from 'wouter';
-import { shortId } from '../run/short-id.ts';
-import { listedRunAddress, type ListedRun } from '../runs/runs-address.ts';
+import { shortId } from '../text/run-texts.ts';
+import { type ListedRun, listedRunAddress } from '../address/addresses.ts';
 
 interface MomentLinkProps {
   readonly name: Key;

@@ -1,14 +1,15 @@
 /** The reads that were served one version of a key. */
+import { listInvocations } from '@stormglass/client';
 import type { KeyRead } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useState } from 'react';
-import { listInvocations } from '../api/invocations.ts';
-import { useAnswer } from '../api/use-answer.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { useAddressQuery } from '../page/use-address-query.ts';
+import { nowOf, useBackend } from '../backend/backend.ts';
+import { useRequest } from '../backend/queries.ts';
+import { Button } from '../ui/Button.tsx';
+import { useAddressQuery } from '../address/use-address-query.ts';
 import { Mark } from '../run/marks/Mark.tsx';
-import { inputText } from '../runs/run-texts.ts';
-import { timeText } from '../runs/time-text.ts';
+import { inputText } from '../text/run-texts.ts';
+import { timeText } from '../text/time-text.ts';
 import { MomentLink } from './MomentLink.tsx';
 import page from '../page/Page.module.css';
 
@@ -22,9 +23,10 @@ interface ReadTableProps {
 }
 
 export function ReadTable({ name, etag, reads }: ReadTableProps) {
+  const backend = useBackend();
   // Load the readers' inputs, which identify a run to a person better than its id does.
-  const { value: readers } = useAnswer(['readers', name, etag, reads.length], () =>
-    listInvocations({ read: `${name}@${etag}`, limit: READERS_MAX }),
+  const { value: readers } = useRequest(['readers', name, etag, reads.length], () =>
+    listInvocations(backend, { read: `${name}@${etag}`, limit: READERS_MAX }),
   );
   const inputs = new Map(
     readers?.invocations.map((reader) => [reader.invocation, inputText(reader)]),
@@ -39,7 +41,11 @@ export function ReadTable({ name, etag, reads }: ReadTableProps) {
       <table className={page['table']} aria-label="Reads, newest first">
         <thead>
           <tr>
-            <th style={{ width: `${timeText(reads.at(-1)?.at ?? 0).length + 8}ch` }}>Read at</th>
+            <th
+              style={{ width: `${timeText(reads.at(-1)?.at ?? 0, nowOf(backend)).length + 8}ch` }}
+            >
+              Read at
+            </th>
             <th>By</th>
             <th style={{ width: '22%' }}>Input</th>
             <th style={{ width: 120 }}>Cache</th>
@@ -49,7 +55,7 @@ export function ReadTable({ name, etag, reads }: ReadTableProps) {
         <tbody>
           {shown.map((read) => (
             <tr key={`${read.invocation} ${read.seq}`} aria-current={read.invocation === run}>
-              <td>{timeText(read.at, { withMs: true })}</td>
+              <td>{timeText(read.at, nowOf(backend), { withMs: true })}</td>
               <td>
                 <MomentLink name={name} moment={read} />
               </td>

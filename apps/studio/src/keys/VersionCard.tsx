@@ -3,11 +3,12 @@ import { type KeyVersion, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract'
 import type { Key } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
+import { nowOf, useBackend } from '../backend/backend.ts';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
-import { countText } from '../run/format-amount.ts';
+import { countText } from '../text/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
-import { runsAddress } from '../runs/runs-address.ts';
-import { timeText } from '../runs/time-text.ts';
+import { runsAddress } from '../address/addresses.ts';
+import { timeText } from '../text/time-text.ts';
 import { MomentLink } from './MomentLink.tsx';
 import { ReadTable } from './ReadTable.tsx';
 import page from '../page/Page.module.css';
@@ -75,6 +76,7 @@ interface VersionCardProps extends VersionProps {
 }
 
 export function VersionCard({ name, entry, replacedAt, isChosen, isStaleOnly }: VersionCardProps) {
+  const backend = useBackend();
   const { reads, siblings, readsOmitted = false } = entry;
   const card = useRef<HTMLLIElement>(null);
   const [isOpen, setOpen] = useState(false);
@@ -96,7 +98,7 @@ export function VersionCard({ name, entry, replacedAt, isChosen, isStaleOnly }: 
       <div className={page['line']}>
         <strong className={page['marked']}>
           <Mark kind={siblings > 1 ? 'siblings' : siblings === 0 ? 'left' : 'write'} />
-          {timeText(entry.at, { withMs: true })}
+          {timeText(entry.at, nowOf(backend), { withMs: true })}
         </strong>
         <span className={styles['writer']}>
           <Writer name={name} entry={entry} />
@@ -130,7 +132,9 @@ export function VersionCard({ name, entry, replacedAt, isChosen, isStaleOnly }: 
           {stale.length > 0 && (
             <p className={page['quiet']}>
               Stale: served when the store had a newer version
-              {replacedAt !== undefined && `, stored at ${timeText(replacedAt, { withMs: true })}`}.
+              {replacedAt !== undefined &&
+                `, stored at ${timeText(replacedAt, nowOf(backend), { withMs: true })}`}
+              .
             </p>
           )}
           {(isOpen || opensItself) && (

@@ -1,13 +1,13 @@
 /** The dialog that creates a key or replaces its value. */
-import { type KeyDetail, keyDetail } from '@stormglass/contract';
+import { ifUnchanged, isConflict, putKey, type Seen } from '@stormglass/client';
+import { keyDetail, type KeyDetail } from '@stormglass/contract';
 import { isKey, type Key, KEY_LENGTH_MAX, parseJsonText } from '@stormglass/core';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
-import { putKey } from '../api/keys.ts';
-import { askAgain } from '../api/use-answer.ts';
-import { Field } from '../design/primitives/Field.tsx';
-import { keyAddress } from './key-address.ts';
-import { isConflict, type Seen } from '../api/precondition.ts';
+import { useBackend } from '../backend/backend.ts';
+import { reloadQueries } from '../backend/queries.ts';
+import { Field } from '../ui/Field.tsx';
+import { keyAddress } from '../address/addresses.ts';
 import { GuardedDialog } from '../saving/GuardedDialog.tsx';
 import { valueText } from './value-text.ts';
 
@@ -19,6 +19,7 @@ interface WriteKeyProps {
 }
 
 export function WriteKey({ name, detail, onClose }: WriteKeyProps) {
+  const backend = useBackend();
   const isNew = name === undefined;
   const [key, setKey] = useState(name ?? '');
   const [text, setText] = useState(() => JSON.stringify(detail?.value, undefined, 2) ?? '');
@@ -32,12 +33,12 @@ export function WriteKey({ name, detail, onClose }: WriteKeyProps) {
         parsed.cause === 'syntax' ? ' Text without quotes is not JSON: write "hello".' : '';
       return `The value ${parsed.reason}${hint}`;
     }
-    const answer = await putKey(key, parsed.value, seen);
-    if (isNew && isConflict(answer)) return `There is already a key ${key}.`;
-    if (!answer.ok) return answer;
+    const response = await putKey(backend, key, parsed.value, ifUnchanged(seen));
+    if (isNew && isConflict(response)) return `There is already a key ${key}.`;
+    if (!response.ok) return response;
     if (isNew) navigate(keyAddress(key));
-    else await askAgain();
-    return answer;
+    else await reloadQueries(backend);
+    return response;
   }
 
   return (

@@ -2,12 +2,12 @@
  * Asks before a function is deleted for everyone; a function that a DAG uses stays, and the reason is
  * shown here.
  */
+import { deleteFunction, ifUnchanged, orAbsent, type Seen } from '@stormglass/client';
 import { functionDetail, type FunctionSummary } from '@stormglass/contract';
-import { deleteFunction } from '../api/functions.ts';
-import type { Seen } from '../api/precondition.ts';
+import { useBackend } from '../backend/backend.ts';
 import { clearSelection, selectionStore } from '../document/selection-store.ts';
 import { GuardedDialog } from '../saving/GuardedDialog.tsx';
-import { forgetFunction, useFunctions } from './function-store.ts';
+import { forgetFunction, useFunctions } from '../document/function-store.ts';
 
 interface DeleteFunctionProps {
   readonly summary: FunctionSummary;
@@ -15,15 +15,16 @@ interface DeleteFunctionProps {
 }
 
 export function DeleteFunction({ summary, onClose }: DeleteFunctionProps) {
+  const backend = useBackend();
   const { name } = summary;
   const detail = useFunctions((state) => state.details.get(name));
 
   async function remove(seen: Seen) {
-    const answer = await deleteFunction(name, seen);
-    if (!answer.ok) return answer;
+    const response = await deleteFunction(backend, name, ifUnchanged(seen)).then(orAbsent);
+    if (!response.ok) return response;
     if (selectionStore.getState().openFunction === name) clearSelection();
-    forgetFunction(name);
-    return answer;
+    forgetFunction(backend, name);
+    return response;
   }
 
   return (

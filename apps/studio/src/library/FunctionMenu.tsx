@@ -1,20 +1,20 @@
 /** A function's menu: versions and rename. */
+import { ifUnchanged, isConflict, renameFunction, type Seen } from '@stormglass/client';
 import type { FunctionName } from '@stormglass/core';
 import { Ellipsis } from 'lucide-react';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
-import { ActionDialog } from '../design/primitives/ActionDialog.tsx';
-import { IconButton } from '../design/primitives/Button.tsx';
-import { Field } from '../design/primitives/Field.tsx';
-import { Menu } from '../design/primitives/Menu.tsx';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { ActionDialog } from '../ui/ActionDialog.tsx';
+import { IconButton } from '../ui/Button.tsx';
+import { Field } from '../ui/Field.tsx';
+import { Menu } from '../ui/Menu.tsx';
 import { documentStore } from '../document/document-store.ts';
-import { versionsAddress } from '../versions/versions-address.ts';
-import { useFunctions } from './function-store.ts';
-import { renameFunction } from '../api/functions.ts';
-import { isConflict, type Seen } from '../api/precondition.ts';
+import { versionsAddress } from '../address/addresses.ts';
+import { useFunctions } from '../document/function-store.ts';
 import { catchUp } from '../saving/catch-up.ts';
 import { followFunctionRename } from '../document/follow-function-rename.ts';
-import { inTurn } from '../saving/in-turn.ts';
+import { serialize } from '../saving/serialize.ts';
 
 const items = [
   { id: 'versions', title: 'Versions' },
@@ -22,19 +22,22 @@ const items = [
 ] as const;
 
 async function rename(
+  backend: Backend,
   from: FunctionName,
   to: FunctionName,
   seen: Seen,
 ): Promise<string | undefined> {
   if (to === from) return undefined;
-  const answer = await renameFunction(from, to, seen);
-  if (answer.ok) followFunctionRename(from, to);
-  await catchUp();
-  if (isConflict(answer)) return `Somebody else has just changed ${from}. Rename it all the same?`;
-  return answer.ok ? undefined : answer.problem.detail;
+  const response = await renameFunction(backend, from, to, ifUnchanged(seen));
+  if (response.ok) followFunctionRename(backend, from, to);
+  await catchUp(backend);
+  if (isConflict(response))
+    return `Somebody else has just changed ${from}. Rename it all the same?`;
+  return response.ok ? undefined : response.problem.detail;
 }
 
 export function FunctionMenu({ name }: { readonly name: FunctionName }) {
+  const backend = useBackend();
   const summary = useFunctions((state) => state.functions?.get(name));
   const [wanted, setWanted] = useState<string>();
   return (
@@ -55,7 +58,7 @@ export function FunctionMenu({ name }: { readonly name: FunctionName }) {
         <ActionDialog
           title={`Rename ${name}`}
           action="Rename"
-          perform={() => inTurn(() => rename(name, wanted.trim(), summary))}
+          perform={() => serialize(() => rename(backend, name, wanted.trim(), summary))}
           onClose={() => setWanted(undefined)}
         >
           <Field

@@ -3,12 +3,13 @@
  */
 import { FunctionSquare, PanelLeftClose, Plus, Search } from 'lucide-react';
 import { useState } from 'react';
-import { Button, IconButton } from '../design/primitives/Button.tsx';
-import { Field } from '../design/primitives/Field.tsx';
-import { Notice } from '../design/primitives/Notice.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { Button, IconButton } from '../ui/Button.tsx';
+import { Field } from '../ui/Field.tsx';
+import { Notice } from '../ui/Notice.tsx';
 import { LibraryItem } from './LibraryItem.tsx';
 import { NewFunction } from './NewFunction.tsx';
-import { loadFunctions, useFunctions } from './function-store.ts';
+import { loadFunctions, useFunctions } from '../document/function-store.ts';
 import { matchFunctions } from './match-functions.ts';
 import styles from './Library.module.css';
 
@@ -26,6 +27,7 @@ interface LibraryListProps extends Omit<LibraryProps, 'onHide'> {
 }
 
 function LibraryList({ text, onAdd, onOpen }: LibraryListProps) {
+  const backend = useBackend();
   const functions = useFunctions((state) => state.functions);
   const problem = useFunctions((state) => state.listProblem);
   if (functions === undefined) {
@@ -35,7 +37,7 @@ function LibraryList({ text, onAdd, onOpen }: LibraryListProps) {
         <Notice
           tone="danger"
           actions={
-            <Button size="small" onPress={() => void loadFunctions()}>
+            <Button size="small" onPress={() => void loadFunctions(backend)}>
               Retry
             </Button>
           }

@@ -6,10 +6,10 @@ import { Database, GripVertical, Plus, Trash2 } from 'lucide-react';
 import { memo, useState } from 'react';
 import { useStore } from 'zustand';
 import { selectionStore } from '../document/selection-store.ts';
-import { IconButton } from '../design/primitives/Button.tsx';
+import { IconButton } from '../ui/Button.tsx';
 import { DeleteFunction } from './DeleteFunction.tsx';
 import { FUNCTION_DRAG_TYPE } from './function-drag.ts';
-import { useFunctions } from './function-store.ts';
+import { useFunctions } from '../document/function-store.ts';
 import styles from './Library.module.css';
 
 interface LibraryItemProps {

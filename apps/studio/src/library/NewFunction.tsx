@@ -2,20 +2,22 @@
  * The form that creates a function from a name.
  */
 import { useState } from 'react';
-import { Button } from '../design/primitives/Button.tsx';
-import { Field } from '../design/primitives/Field.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { Field } from '../ui/Field.tsx';
 import { createFunction } from './create-function.ts';
 import styles from './Library.module.css';
 
 /** `onDone` receives the new function's name, or nothing if the user cancelled. */
 export function NewFunction({ onDone }: { readonly onDone: (name?: string) => void }) {
+  const backend = useBackend();
   const [name, setName] = useState('');
   const [error, setError] = useState<string>();
   const [isBusy, setBusy] = useState(false);
 
   async function create() {
     setBusy(true);
-    const problem = await createFunction(name.trim());
+    const problem = await createFunction(backend, name.trim());
     setBusy(false);
     setError(problem);
     if (problem === undefined) onDone(name.trim());

@@ -22,7 +22,7 @@ test('names that begin with the text, then names that contain it, then parameter
   ]);
 });
 
-test('no text is everything, by name', () => {
+test('an empty search lists all functions by name', () => {
   const all = [summary('b'), summary('a')];
   expect(matchFunctions(all, '').map(({ name }) => name)).toStrictEqual(['a', 'b']);
 });

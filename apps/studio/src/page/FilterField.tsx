@@ -1,8 +1,8 @@
 /** A text filter that is stored in the address. It applies when typing pauses. */
+import type { Query } from '@stormglass/client';
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Query } from '../api/query.ts';
-import { Field } from '../design/primitives/Field.tsx';
-import { changeQuery } from './use-address-query.ts';
+import { Field } from '../ui/Field.tsx';
+import { changeQuery } from '../address/use-address-query.ts';
 
 export const TYPING_PAUSE_MS = 200;
 

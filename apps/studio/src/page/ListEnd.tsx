@@ -1,7 +1,7 @@
 /** The footer of a paged list: a button for the next page, a problem, or the empty state. */
-import { useEffect, type ReactNode } from 'react';
-import type { Paging } from '../api/use-answer.ts';
-import { Button } from '../design/primitives/Button.tsx';
+import { type ReactNode, useEffect } from 'react';
+import type { Paging } from '../backend/queries.ts';
+import { Button } from '../ui/Button.tsx';
 import { RetryNotice } from './RetryNotice.tsx';
 import styles from './Page.module.css';
 

@@ -1,8 +1,9 @@
 /** A button that counts the newer rows of a list, and loads them. */
 import { ArrowUp } from 'lucide-react';
-import { askAgain } from '../api/use-answer.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { countText } from '../run/format-amount.ts';
+import { useBackend } from '../backend/backend.ts';
+import { reloadQueries } from '../backend/queries.ts';
+import { Button } from '../ui/Button.tsx';
+import { countText } from '../text/format-amount.ts';
 
 interface NewerButtonProps {
   readonly count: number;
@@ -11,9 +12,10 @@ interface NewerButtonProps {
 }
 
 export function NewerButton({ count, mayBeMore, noun }: NewerButtonProps) {
+  const backend = useBackend();
   if (count === 0) return null;
   return (
-    <Button size="small" variant="primary" onPress={() => void askAgain()}>
+    <Button size="small" variant="primary" onPress={() => void reloadQueries(backend)}>
       <ArrowUp size={14} aria-hidden />
       {mayBeMore ? `${count}+ new ${noun}s` : countText(count, `new ${noun}`)}
     </Button>

@@ -1,11 +1,11 @@
 /** The frame of the scrolling screens: runs, keys, versions. */
 import type { ReactNode } from 'react';
-import type { Place } from '../app/Places.tsx';
-import { TopBar } from '../app/TopBar.tsx';
-import { useCommandKeys } from '../app/commands.ts';
-import { usePageTitle } from '../app/use-page-title.ts';
+import type { Place } from './Places.tsx';
+import { TopBar } from './TopBar.tsx';
+import { useCommandKeys } from '../ui/commands.ts';
+import { usePageTitle } from '../ui/use-page-title.ts';
 import { usePresenting } from './use-presenting.ts';
-import { changeQuery } from './use-address-query.ts';
+import { changeQuery } from '../address/use-address-query.ts';
 import styles from './Page.module.css';
 
 interface PageProps {

@@ -1,6 +1,6 @@
 /** Large type for a projector: `present=1` in the address, switched with Shift+P. */
-import { useCommandKeys } from '../app/commands.ts';
-import { changeQuery, useAddressQuery } from './use-address-query.ts';
+import { useCommandKeys } from '../ui/commands.ts';
+import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
 
 /** The value for the screen's `data-presenting`. */
 export function usePresenting(): true | undefined {

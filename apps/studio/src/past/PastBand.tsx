@@ -1,21 +1,24 @@
 /** The band above a past run: its time and version, later changes, and a link to the current version. */
 import { History } from 'lucide-react';
 import { Link } from 'wouter';
-import { Button } from '../design/primitives/Button.tsx';
-import { Dialog } from '../design/primitives/Dialog.tsx';
-import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
-import { CancelButton } from '../run/CancelButton.tsx';
-import { dagAddress } from '../run/run-address.ts';
-import { shownStatus, useRun } from '../run/run-store.ts';
+import { nowOf, useBackend } from '../backend/backend.ts';
+import { behindText } from '../text/run-texts.ts';
+import { Button } from '../ui/Button.tsx';
+import { Dialog } from '../ui/Dialog.tsx';
+import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
+import { CancelButton } from '../run/result/CancelButton.tsx';
+import { dagAddress } from '../address/addresses.ts';
+import { shownStatus, useRun } from '../backend/run-store.ts';
 import { PinButton } from '../runs/PinButton.tsx';
-import { timeText } from '../runs/time-text.ts';
+import { timeText } from '../text/time-text.ts';
 import { RunChanges } from './RunChanges.tsx';
-import { behindText, versionsBehind, type PastRun } from './past-run.ts';
+import { type PastRun, versionsBehind } from './past-run.ts';
 import styles from './Past.module.css';
 
 const closeChanges = () => changeQuery({ changes: undefined });
 
 export function PastBand({ run }: { readonly run: PastRun }) {
+  const backend = useBackend();
   const { invocation, dag, startedAt, ranAs, deleted = false } = run.record;
   const { changes } = useAddressQuery();
   const isRunning = useRun(shownStatus) === 'running';
@@ -25,7 +28,7 @@ export function PastBand({ run }: { readonly run: PastRun }) {
     <section className={styles['band']} aria-label="This run" data-region>
       <History size={16} aria-hidden />
       <p>
-        <strong>As it ran at {timeText(startedAt)}</strong>
+        <strong>As it ran at {timeText(startedAt, nowOf(backend))}</strong>
         {` · version ${(run.program.dag ?? run.program.functions[0])?.version}`}
         {ranAs !== undefined && ` · then called ${ranAs}`}
         {deleted && ' · deleted since'}

@@ -4,15 +4,20 @@ import type { NodeId } from '@stormglass/core';
 import { Background, ReactFlow } from '@xyflow/react';
 import { useMemo, useRef, useState } from 'react';
 import { CanvasControls } from '../canvas/CanvasControls.tsx';
-import { edgeTypes, isMovedByHand, nodeTypes, useDetail } from '../canvas/Canvas.tsx';
-import { MIN_ZOOM } from '../canvas/fitted-view.ts';
+import { edgeTypes, nodeTypes } from '../canvas/Canvas.tsx';
+import {
+  MIN_ZOOM,
+  stopFittingOnUserMove,
+  useDetail,
+  useStartViewport,
+  useSteadyView,
+} from '../canvas/viewport.ts';
 import { createFlowModel, type FlowEdge, type FlowNode } from '../canvas/flow-model.ts';
 import { applySelection } from '../canvas/use-canvas-flow.ts';
-import { useStartViewport, useSteadyView } from '../canvas/use-fit.ts';
 import { useTheme } from '../design/theme.ts';
 import type { DagDocument } from '../document/document.ts';
 import { useSelectedNode } from '../document/selection-store.ts';
-import { useNoPageZoom } from '../page/use-no-page-zoom.ts';
+import { useNoPageZoom } from '../ui/use-no-page-zoom.ts';
 import canvasStyles from '../canvas/Canvas.module.css';
 
 interface PastCanvasProps {
@@ -62,7 +67,7 @@ export function PastCanvas({ document, functions }: PastCanvasProps) {
       data-canvas
       data-read-only
       data-ready={isReady}
-      data-detail={detail.is}
+      data-detail={detail.level}
       // A double click on a name would begin to rename the node.
       onDoubleClickCapture={(event) => event.stopPropagation()}
     >
@@ -74,7 +79,7 @@ export function PastCanvas({ document, functions }: PastCanvasProps) {
           defaultViewport={start}
           minZoom={MIN_ZOOM}
           onInit={() => setReady(true)}
-          onMoveStart={isMovedByHand}
+          onMoveStart={stopFittingOnUserMove}
           onMove={detail.follow}
           onNodesChange={applySelection}
           nodesDraggable={false}

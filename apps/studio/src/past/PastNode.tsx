@@ -2,13 +2,13 @@
 import type { FunctionDetail } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { X } from 'lucide-react';
-import { Suspense, lazy } from 'react';
-import { useThrown } from '../app/use-thrown.ts';
-import { IconButton } from '../design/primitives/Button.tsx';
+import { lazy, Suspense } from 'react';
+import { useThrown } from '../editor/use-thrown.ts';
+import { IconButton } from '../ui/Button.tsx';
 import { clearSelection } from '../document/selection-store.ts';
 import { loadCodeEditor } from '../editor/load-code-editor.ts';
 import { NodeInspector } from '../inspector/NodeInspector.tsx';
-import editorStyles from '../app/EditorScreen.module.css';
+import editorStyles from '../workspace/Workspace.module.css';
 import styles from './Past.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);

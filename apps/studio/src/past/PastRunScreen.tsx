@@ -5,23 +5,24 @@ import type { InvocationProgram } from '@stormglass/contract';
 import { ReactFlowProvider } from '@xyflow/react';
 import { useEffect, useMemo } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
-import { Dock } from '../app/Dock.tsx';
-import { TopBar } from '../app/TopBar.tsx';
-import { usePageTitle } from '../app/use-page-title.ts';
+import { useBackend } from '../backend/backend.ts';
+import { versionsPlace } from '../page/Places.tsx';
+import { Dock } from '../workspace/Dock.tsx';
+import { TopBar } from '../page/TopBar.tsx';
+import { usePageTitle } from '../ui/use-page-title.ts';
 import { layoutRequestOf } from '../canvas/layout/request-layout.ts';
 import { tidyLayout } from '../canvas/layout/tidy-layout.ts';
 import { fromDagBody, lacksPlaces } from '../document/document.ts';
 import { clearSelection, useSelectedNode } from '../document/selection-store.ts';
-import { RunOverview } from '../run/RunOverview.tsx';
-import { runStore } from '../run/run-store.ts';
-import { listedRunAddress } from '../runs/runs-address.ts';
-import { versionsPlace } from '../versions/versions-address.ts';
+import { RunOverview } from '../run/result/RunOverview.tsx';
+import { runStoreOf } from '../backend/run-store.ts';
+import { listedRunAddress } from '../address/addresses.ts';
 import { PastBand } from './PastBand.tsx';
 import { PastCanvas } from './PastCanvas.tsx';
 import { PastNode } from './PastNode.tsx';
 import type { PastRun } from './past-run.ts';
 import { usePresenting } from '../page/use-presenting.ts';
-import editorStyles from '../app/EditorScreen.module.css';
+import editorStyles from '../workspace/Workspace.module.css';
 
 function pictureOf({ dag, functions: ran }: InvocationProgram) {
   const functions = new Map(ran.map((detail) => [detail.name, detail]));
@@ -34,6 +35,7 @@ function pictureOf({ dag, functions: ran }: InvocationProgram) {
 }
 
 export function PastRunScreen({ run }: { readonly run: PastRun }) {
+  const backend = useBackend();
   const { record, program } = run;
   const { dag, invocation } = record;
   const name = dag ?? `${record.function}()`;
@@ -45,9 +47,9 @@ export function PastRunScreen({ run }: { readonly run: PastRun }) {
   usePageTitle(name);
   useEffect(() => {
     clearSelection();
-    runStore.show(dag, invocation);
+    runStoreOf(backend).show(dag, invocation);
     return clearSelection;
-  }, [dag, invocation]);
+  }, [backend, dag, invocation]);
   const places = [
     { title: dag === undefined ? 'Run' : 'Edit', href: listedRunAddress(record), isCurrent: true },
     { title: 'Step', href: listedRunAddress(record, { t: 'live' }) },

@@ -1,16 +1,16 @@
 /** The differences between the graph and code that a run used and their current versions. */
+import { getDag, getFunction } from '@stormglass/client';
 import type { DagDetail, InvocationProgram } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { Link } from 'wouter';
-import { getDag } from '../api/dags.ts';
-import { getFunction } from '../api/functions.ts';
-import { useAnswer } from '../api/use-answer.ts';
+import { useBackend } from '../backend/backend.ts';
+import { useRequest } from '../backend/queries.ts';
 import { RetryNotice } from '../page/RetryNotice.tsx';
 import { FunctionDiff } from '../versions/Diffs.tsx';
 import { GraphDiff } from '../versions/GraphDiff.tsx';
-import { TextDiff } from '../versions/TextDiff.tsx';
-import { dagChangesOf, dagText } from '../versions/dag-changes.ts';
-import { versionsAddress } from '../versions/versions-address.ts';
+import { TextDiff } from '../diff/TextDiff.tsx';
+import { dagChangesOf, dagText } from '../diff/dag-changes.ts';
+import { versionsAddress } from '../address/addresses.ts';
 import type { PastRun } from './past-run.ts';
 import page from '../page/Page.module.css';
 
@@ -44,7 +44,8 @@ function OfDag({
   readonly ran: DagDetail;
   readonly edited: readonly string[];
 }) {
-  const { value: today, problem } = useAnswer(['dag', name], () => getDag(name));
+  const backend = useBackend();
+  const { value: today, problem } = useRequest(['dag', name], () => getDag(backend, name));
   if (today === undefined) return <RetryNotice problem={problem} />;
   const [before, after] = [dagText(ran), dagText(today)];
   return (
@@ -68,7 +69,10 @@ function OfFunction({
   readonly name: string;
   readonly ran: InvocationProgram['functions'][number];
 }) {
-  const { value: today, problem } = useAnswer(['function', name], () => getFunction(name));
+  const backend = useBackend();
+  const { value: today, problem } = useRequest(['function', name], () =>
+    getFunction(backend, name),
+  );
   if (today === undefined) return <RetryNotice problem={problem} />;
   return (
     <>

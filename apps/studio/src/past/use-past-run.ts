@@ -5,30 +5,31 @@
 import type { InvocationId } from '@stormglass/core';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useSearchParams } from 'wouter';
-import { placeNodes } from '../canvas/tidy.ts';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { placeNodes } from '../canvas/layout/tidy.ts';
 import { documentStore } from '../document/document-store.ts';
 import { hasDraft, openDocument } from '../document/open-document.ts';
-import { functionStore, loadFunctions } from '../library/function-store.ts';
-import { isOwnRun } from '../run/own-run.ts';
-import { loadPastRun, versionsBehind, type PastRun } from './past-run.ts';
+import { functionStoreOf, loadFunctions } from '../document/function-store.ts';
+import { isOwnRun } from '../run/form/own-run.ts';
+import { loadPastRun, type PastRun, versionsBehind } from './past-run.ts';
 
-function differsFromEditor(run: PastRun): boolean {
+function differsFromEditor(backend: Backend, run: PastRun): boolean {
   const { record, program } = run;
   if (record.dag === undefined || record.deleted === true || versionsBehind(run) > 0) return true;
   if (isOwnRun(record.invocation)) return false;
-  const { drafts } = functionStore.getState();
+  const { drafts } = functionStoreOf(backend).getState();
   return hasDraft(record.dag) || program.functions.some(({ name }) => drafts.has(name));
 }
 
 /** Reloads the DAG or functions if the run used versions that the editor has not loaded yet. */
-function catchUpWith({ record, program }: PastRun): void {
+function catchUpWith(backend: Backend, { record, program }: PastRun): void {
   const { name, saved } = documentStore.getState();
-  const { functions } = functionStore.getState();
+  const { functions } = functionStoreOf(backend).getState();
   if (name === record.dag && saved !== undefined && saved.version < (record.dagVersion ?? 0)) {
-    void openDocument(name, placeNodes);
+    void openDocument(backend, name, placeNodes);
   }
   if (program.functions.some((ran) => ran.version !== functions?.get(ran.name)?.version))
-    void loadFunctions();
+    void loadFunctions(backend);
 }
 
 interface Decision {
@@ -36,7 +37,7 @@ interface Decision {
   readonly run?: PastRun;
   readonly isPast: boolean;
   /** The DAG's name in the address when the decision was made. */
-  readonly askedAs?: string;
+  readonly requestedAs?: string;
 }
 
 const EDITOR: Decision = { isPast: false };
@@ -46,24 +47,25 @@ export function usePastRun(
   invocation: InvocationId | undefined,
   dag: string,
 ): Decision | undefined {
+  const backend = useBackend();
   const [decision, setDecision] = useState<Decision>();
   const wantsChanges = useSearchParams()[0].has('changes');
   if (invocation === undefined && decision !== EDITOR) setDecision(EDITOR);
-  const decide = useEffectEvent((next: Decision) => setDecision({ ...next, askedAs: dag }));
+  const decide = useEffectEvent((next: Decision) => setDecision({ ...next, requestedAs: dag }));
   useEffect(() => {
     if (invocation === undefined) return undefined;
     let isCurrent = true;
-    void loadPastRun(invocation).then((answer) => {
+    void loadPastRun(backend, invocation).then((response) => {
       if (!isCurrent) return;
-      const next = answer.ok
-        ? { run: answer.value, isPast: differsFromEditor(answer.value) }
+      const next = response.ok
+        ? { run: response.value, isPast: differsFromEditor(backend, response.value) }
         : EDITOR;
-      if (answer.ok && !next.isPast) catchUpWith(answer.value);
+      if (response.ok && !next.isPast) catchUpWith(backend, response.value);
       decide(next);
     });
     return () => {
       isCurrent = false;
     };
-  }, [invocation, wantsChanges]);
+  }, [backend, invocation, wantsChanges]);
   return decision;
 }

@@ -1,20 +1,22 @@
 /** Pins a run, so that the history forgets it last. */
+import { pinInvocation } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
 import { Pin } from 'lucide-react';
 import { useState } from 'react';
-import { pinInvocation } from '../api/invocations.ts';
-import { Button, IconButton } from '../design/primitives/Button.tsx';
-import { Dialog } from '../design/primitives/Dialog.tsx';
+import { useBackend } from '../backend/backend.ts';
+import { Button, IconButton } from '../ui/Button.tsx';
+import { Dialog } from '../ui/Dialog.tsx';
 
 export function PinButton({ run }: { readonly run: InvocationStatus }) {
+  const backend = useBackend();
   const [chosen, setChosen] = useState<boolean>();
   const [problem, setProblem] = useState<string>();
   const isPinned = chosen ?? run.pinned === true;
   const dismiss = () => setProblem(undefined);
   async function toggle() {
-    const answer = await pinInvocation(run.invocation, !isPinned);
-    if (answer.ok) setChosen(!isPinned);
-    else setProblem(answer.problem.detail);
+    const response = await pinInvocation(backend, run.invocation, !isPinned);
+    if (response.ok) setChosen(!isPinned);
+    else setProblem(response.problem.detail);
   }
   return (
     // React bubbles the dialog's clicks through the portal to the surrounding linked row.

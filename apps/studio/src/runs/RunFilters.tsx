@@ -1,16 +1,16 @@
 /** The filters of the list of runs. The address holds them under the names that the API has. */
+import { listDags, listFunctions } from '@stormglass/client';
 import { SlidersHorizontal } from 'lucide-react';
 import { useState } from 'react';
-import { listDags } from '../api/dags.ts';
-import { listFunctions } from '../api/functions.ts';
-import { useAnswer } from '../api/use-answer.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { Select, type Choice } from '../design/primitives/Select.tsx';
+import { nowOf, useBackend } from '../backend/backend.ts';
+import { useRequest } from '../backend/queries.ts';
+import { Button } from '../ui/Button.tsx';
+import { type Choice, Select } from '../ui/Select.tsx';
 import { FilterField } from '../page/FilterField.tsx';
-import { changeQuery, type AddressQuery } from '../page/use-address-query.ts';
-import { levels } from '../run/levels.ts';
-import { statusWords } from '../run/status-words.ts';
-import { inputFilterOf } from './run-texts.ts';
+import { type AddressQuery, changeQuery } from '../address/use-address-query.ts';
+import { levels } from '../text/levels.ts';
+import { statusWords } from '../text/status-words.ts';
+import { inputFilterOf } from '../text/run-texts.ts';
 import { parseTimeRange, timeRangeText } from './time-range.ts';
 import styles from './Runs.module.css';
 
@@ -45,8 +45,9 @@ const nameChoices = (named: readonly { readonly name: string }[] = []) =>
 const ANY = '*';
 
 export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
-  const dags = useAnswer(['dags'], listDags).value;
-  const functions = useAnswer(['functions'], listFunctions).value;
+  const backend = useBackend();
+  const dags = useRequest(['dags'], () => listDags(backend)).value;
+  const functions = useRequest(['functions'], () => listFunctions(backend)).value;
   const rareCount = rareNames.filter((name) => filters[name] !== undefined).length;
   const [isExpanded, setExpanded] = useState(rareCount > 0);
   const choice = (name: string, known: readonly Choice<string>[]) => {
@@ -76,8 +77,8 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
         <FilterField
           label="Time"
           placeholder="10:42, yesterday, last hour"
-          value={timeRangeText({ from: filters['from'], to: filters['to'] })}
-          parse={(typed) => parseTimeRange(typed) ?? 'Try 10:42 or 10:40 to 10:45.'}
+          value={timeRangeText({ from: filters['from'], to: filters['to'] }, nowOf(backend))}
+          parse={(typed) => parseTimeRange(typed, nowOf(backend)) ?? 'Try 10:42 or 10:40 to 10:45.'}
         />
         <FilterField
           label="Input contains"

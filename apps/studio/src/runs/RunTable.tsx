@@ -2,19 +2,21 @@
 import type { InvocationStatus } from '@stormglass/contract';
 import { memo } from 'react';
 import { Link } from 'wouter';
+import { nowOf, useBackend } from '../backend/backend.ts';
 import { LinkedRow } from '../page/LinkedRow.tsx';
-import { durationText } from '../run/format-amount.ts';
-import { levelWords } from '../run/levels.ts';
+import { durationText } from '../text/format-amount.ts';
+import { levelWords } from '../text/levels.ts';
 import { StateMark } from '../run/marks/StateMark.tsx';
-import { statusWords } from '../run/status-words.ts';
+import { statusWords } from '../text/status-words.ts';
 import { PinButton } from './PinButton.tsx';
-import { inputText, outputText } from './run-texts.ts';
-import { listedRunAddress } from './runs-address.ts';
-import { dateTimeText } from './time-text.ts';
+import { inputText, outputText } from '../text/run-texts.ts';
+import { listedRunAddress } from '../address/addresses.ts';
+import { dateTimeText } from '../text/time-text.ts';
 import page from '../page/Page.module.css';
 import styles from './Runs.module.css';
 
 function RunRowView({ run }: { readonly run: InvocationStatus }) {
+  const backend = useBackend();
   const href = listedRunAddress(run);
   const name = run.dag ?? `${run.function}()`;
   const version =
@@ -24,7 +26,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
     <LinkedRow href={href}>
       <td>
         <Link href={href} data-testid={`run-${run.invocation}`}>
-          {dateTimeText(run.startedAt)}
+          {dateTimeText(run.startedAt, nowOf(backend))}
         </Link>
       </td>
       <td title={run.ranAs === undefined ? name : `${name}, then called ${run.ranAs}`}>
@@ -69,6 +71,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
 const RunRow = memo(RunRowView);
 
 export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] }) {
+  const backend = useBackend();
   const oldest = runs.at(-1);
   if (oldest === undefined) return null;
   return (
@@ -76,7 +79,9 @@ export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] 
       <table className={styles['runs']} aria-label="Runs, newest first">
         <thead>
           <tr>
-            <th style={{ width: `${dateTimeText(oldest.startedAt).length + 4}ch` }}>Started</th>
+            <th style={{ width: `${dateTimeText(oldest.startedAt, nowOf(backend)).length + 4}ch` }}>
+              Started
+            </th>
             <th style={{ width: '16%' }}>DAG</th>
             <th style={{ width: 100 }}>Status</th>
             <th>Input</th>

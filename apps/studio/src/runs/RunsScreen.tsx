@@ -1,41 +1,47 @@
 /** The searchable list of all runs in the history. */
 import type { HistoryStatus } from '@stormglass/contract';
-import { serverPlaces } from '../app/server-places.ts';
-import { Button } from '../design/primitives/Button.tsx';
-import { Notice } from '../design/primitives/Notice.tsx';
+import { type Backend, nowOf, useBackend } from '../backend/backend.ts';
+import { serverPlaces } from '../page/Places.tsx';
+import { Button } from '../ui/Button.tsx';
+import { Notice } from '../ui/Notice.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
 import { NewerButton } from '../page/NewerButton.tsx';
 import { Page } from '../page/Page.tsx';
-import { changeQuery, useAddressQuery } from '../page/use-address-query.ts';
+import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
 import { useSteadyList } from '../page/use-steady-list.ts';
-import { bytesText, countText } from '../run/format-amount.ts';
-import { RunFilters, filterNames } from './RunFilters.tsx';
+import { bytesText, countText } from '../text/format-amount.ts';
+import { filterNames, RunFilters } from './RunFilters.tsx';
 import { RunTable } from './RunTable.tsx';
-import { searchRuns } from './search-runs.ts';
-import { timeText } from './time-text.ts';
+import { searchRuns } from '../backend/search-runs.ts';
+import { timeText } from '../text/time-text.ts';
 import page from '../page/Page.module.css';
 
 const PAGE_LENGTH = 50;
 
-function keptText({ runs, bytes, bytesMax, forgotten, forgottenUntil }: HistoryStatus): string {
+function retentionText(
+  backend: Backend,
+  { runs, bytes, bytesMax, forgotten, forgottenUntil }: HistoryStatus,
+): string {
   if (bytesMax === 0) return 'Runs are not kept on disk: HISTORY_MB is 0.';
-  const kept = `${countText(runs, 'run')} kept, ${bytesText(bytes)} of ${bytesText(bytesMax)}.`;
-  if (forgotten === 0) return `${kept} None forgotten.`;
-  const until = forgottenUntil === undefined ? '' : ` up to ${timeText(forgottenUntil)}`;
-  return `${kept} ${countText(forgotten, 'run')}${until} forgotten to make room; pinned runs go last.`;
+  const retained = `${countText(runs, 'run')} kept, ${bytesText(bytes)} of ${bytesText(bytesMax)}.`;
+  if (forgotten === 0) return `${retained} None forgotten.`;
+  const until =
+    forgottenUntil === undefined ? '' : ` up to ${timeText(forgottenUntil, nowOf(backend))}`;
+  return `${retained} ${countText(forgotten, 'run')}${until} forgotten to make room; pinned runs go last.`;
 }
 
 const clearFilters = () =>
   changeQuery(Object.fromEntries(filterNames.map((name) => [name, undefined])));
 
 export function RunsScreen() {
+  const backend = useBackend();
   const filters = Object.fromEntries(
     Object.entries(useAddressQuery()).filter(([name]) => filterNames.includes(name)),
   );
   const isFiltered = Object.keys(filters).length > 0;
   const { rows, newest, newer, paging } = useSteadyList(
     ['runs', filters],
-    (cursor) => searchRuns({ ...filters, limit: PAGE_LENGTH, cursor }),
+    (cursor) => searchRuns(backend, { ...filters, limit: PAGE_LENGTH, cursor }),
     ({ invocations }) => invocations,
     ({ invocation }) => invocation,
   );
@@ -55,7 +61,9 @@ export function RunsScreen() {
         )}
         <NewerButton {...newer} noun="run" />
         <span className={page['grow']} />
-        {history !== undefined && <p className={page['quiet']}>{keptText(history)}</p>}
+        {history !== undefined && (
+          <p className={page['quiet']}>{retentionText(backend, history)}</p>
+        )}
       </div>
       {history !== undefined && history.lost > 0 && (
         <Notice tone="warning">

@@ -1,7 +1,6 @@
 /** Times as people type them, to the filters `from` and `to` and back. */
 import { parse } from 'chrono-node/en';
-import { timeText } from './time-text.ts';
-import { serverNowMs } from '../live/server-clock.ts';
+import { timeText } from '../text/time-text.ts';
 
 type ParsedComponents = ReturnType<typeof parse>[number]['start'];
 
@@ -26,10 +25,7 @@ function spanOf(moment: ParsedComponents, daysBack: number): TimeRange {
 }
 
 /** `undefined` where the text is no time. */
-export function parseTimeRange(
-  typed: string,
-  now = new Date(serverNowMs()),
-): TimeRange | undefined {
+export function parseTimeRange(typed: string, now: Date): TimeRange | undefined {
   const text = typed.trim().toLowerCase();
   if (text === '') return { from: undefined, to: undefined };
   const [found] = parse(text, now);
@@ -48,9 +44,9 @@ export function parseTimeRange(
   };
 }
 
-export function timeRangeText({ from, to }: TimeRange, now = new Date(serverNowMs())): string {
-  const first = from === undefined ? undefined : timeText(from, { now }).replace(/:00$/u, '');
-  const last = to === undefined ? undefined : timeText(to, { now }).replace(/:59$/u, '');
+export function timeRangeText({ from, to }: TimeRange, now: Date): string {
+  const first = from === undefined ? undefined : timeText(from, now).replace(/:00$/u, '');
+  const last = to === undefined ? undefined : timeText(to, now).replace(/:59$/u, '');
   if (first === undefined) return last === undefined ? '' : `until ${last}`;
   if (last === undefined) return `since ${first}`;
   if (first === last) return first;

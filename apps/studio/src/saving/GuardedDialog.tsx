@@ -1,11 +1,10 @@
 /**
  * A dialog for a conditional write. On a conflict it shows the server's version and offers to overwrite it.
  */
+import { type ApiResult, isConflict, type Seen } from '@stormglass/client';
 import { useState } from 'react';
-import { ANY_VERSION, isConflict, type Seen } from '../api/precondition.ts';
-import type { Answer } from '../api/request.ts';
-import { ActionDialog, type ActionDialogProps } from '../design/primitives/ActionDialog.tsx';
-import { SideBySide, type Side } from '../versions/SideBySide.tsx';
+import { ActionDialog, type ActionDialogProps } from '../ui/ActionDialog.tsx';
+import { type Side, SideBySide } from '../diff/SideBySide.tsx';
 
 interface GuardedDialogProps<T> extends Omit<ActionDialogProps, 'perform'> {
   /** The version that the write expects. Read once, when the dialog opens. */
@@ -14,11 +13,12 @@ interface GuardedDialogProps<T> extends Omit<ActionDialogProps, 'perform'> {
   readonly textOf: (current: T) => string;
   readonly mine: Side | undefined;
   /** Performs the write, or resolves to a message if local validation fails. */
-  readonly perform: (seen: Seen) => Promise<Answer<unknown> | string>;
+  readonly perform: (seen: Seen) => Promise<ApiResult<unknown> | string>;
 }
 
 /** After this many conflicts the write accepts any version, or a busy key could never be edited. */
 const CONFLICTS_MAX = 3;
+const ANY_VERSION: Seen = {};
 
 export function GuardedDialog<T extends NonNullable<Seen>>(props: GuardedDialogProps<T>) {
   const { seen, schema, textOf, mine, perform, action, children, ...dialog } = props;
@@ -27,11 +27,11 @@ export function GuardedDialog<T extends NonNullable<Seen>>(props: GuardedDialogP
   const [conflicts, setConflicts] = useState(0);
 
   async function attempt(): Promise<string | undefined> {
-    const answer = await perform(expected);
-    if (typeof answer === 'string') return answer;
-    if (answer.ok) return undefined;
-    if (!isConflict(answer)) return answer.problem.detail;
-    const current = schema.safeParse(answer.problem['current']).data;
+    const response = await perform(expected);
+    if (typeof response === 'string') return response;
+    if (response.ok) return undefined;
+    if (!isConflict(response)) return response.problem.detail;
+    const current = schema.safeParse(response.problem['current']).data;
     const isBusy = current !== undefined && conflicts + 1 >= CONFLICTS_MAX;
     setConflicts(conflicts + 1);
     setExpected(isBusy ? ANY_VERSION : current);

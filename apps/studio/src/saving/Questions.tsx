@@ -1,21 +1,21 @@
 /** The dialogs that a save may need: a version conflict, or DAGs that would break. */
 import { useStore } from 'zustand';
-import { Button } from '../design/primitives/Button.tsx';
-import { Dialog } from '../design/primitives/Dialog.tsx';
+import { Button } from '../ui/Button.tsx';
+import { Dialog } from '../ui/Dialog.tsx';
 import { renamedNames } from '../document/renamed-names.ts';
-import { countText } from '../run/format-amount.ts';
-import { SideBySide } from '../versions/SideBySide.tsx';
+import { countText } from '../text/format-amount.ts';
+import { SideBySide } from '../diff/SideBySide.tsx';
 import {
-  questionStore,
   type BreaksQuestion,
-  type Choice,
   type ConflictQuestion,
+  questionStore,
+  type SaveChoice,
 } from './question-store.ts';
-import styles from '../design/primitives/Dialog.module.css';
+import styles from '../ui/Dialog.module.css';
 
 interface Asking<Question> {
   readonly question: Question;
-  readonly choose: (choice: Choice) => void;
+  readonly choose: (choice: SaveChoice) => void;
 }
 
 function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQuestion>) {
@@ -101,7 +101,7 @@ export function Questions() {
   const pending = useStore(questionStore);
   if (pending === undefined) return null;
   const { question, choose } = pending;
-  return question.is === 'conflict' ? (
+  return question.kind === 'conflict' ? (
     <Conflict question={question} choose={choose} />
   ) : (
     <Breaks question={question} choose={choose} />

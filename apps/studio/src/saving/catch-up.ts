@@ -1,16 +1,17 @@
 /** Picks up other clients' changes. Renames are applied; other changes are only flagged for the user. */
+import { getFunction } from '@stormglass/client';
 import type { DagName } from '@stormglass/core';
 import { navigate } from 'wouter/use-browser-location';
-import { getFunction } from '../api/functions.ts';
+import { type Backend, perBackend } from '../backend/backend.ts';
 import { documentStore, getDocument } from '../document/document-store.ts';
 import { followFunctionRename } from '../document/follow-function-rename.ts';
-import { askFor } from '../document/open-document.ts';
+import { fetchDag } from '../document/open-document.ts';
 import { moveDocument } from '../document/rename-document.ts';
 import { renamedNames } from '../document/renamed-names.ts';
 import { compareWithServer } from '../document/save-document.ts';
 import { selectionStore } from '../document/selection-store.ts';
-import { functionStore, loadFunctionList } from '../library/function-store.ts';
-import { dagAddress } from '../run/run-address.ts';
+import { functionStoreOf, loadFunctionList } from '../document/function-store.ts';
+import { dagAddress } from '../address/addresses.ts';
 import { followInFields } from './follow-parameters.ts';
 import { hasOwnDraft } from '../document/stored-document.ts';
 
@@ -28,42 +29,45 @@ export function followInAddress(from: DagName, to: DagName): void {
   navigate(pathname.replace(dagAddress(from), dagAddress(to)) + search, { replace: true });
 }
 
-async function catchUpWithFunctions(): Promise<void> {
-  await loadFunctionList();
-  const { functions, drafts, listProblem } = functionStore.getState();
+async function catchUpWithFunctions(backend: Backend): Promise<void> {
+  await loadFunctionList(backend);
+  const { functions, drafts, listProblem } = functionStoreOf(backend).getState();
   if (listProblem !== undefined) return;
   for (const name of new Set([...shownFunctions(), ...drafts.keys()])) {
     if (functions?.has(name) === true) continue;
     // The server resolves a former name to the renamed function.
-    const found = await getFunction(name);
-    if (found.ok && found.value.name !== name) followFunctionRename(name, found.value.name);
+    const found = await getFunction(backend, name);
+    if (found.ok && found.value.name !== name)
+      followFunctionRename(backend, name, found.value.name);
   }
 }
 
 // Makes typed arguments follow renamed parameters, whichever response brings the signature. Subscribes
 // once.
-functionStore.subscribe(({ functions }, before) => {
-  if (functions === before.functions) return;
-  for (const name of shownFunctions()) {
-    const names = renamedNames(
-      before.functions?.get(name)?.parameters ?? [],
-      functions?.get(name)?.parameters ?? [],
-    );
-    followInFields(documentStore.getState().name, getDocument(), { function: name, names });
-  }
-});
+export const followSignatures = perBackend((backend) =>
+  functionStoreOf(backend).subscribe(({ functions }, before) => {
+    if (functions === before.functions) return;
+    for (const name of shownFunctions()) {
+      const names = renamedNames(
+        before.functions?.get(name)?.parameters ?? [],
+        functions?.get(name)?.parameters ?? [],
+      );
+      followInFields(documentStore.getState().name, getDocument(), { function: name, names });
+    }
+  }),
+);
 
-export async function catchUp(): Promise<void> {
-  await catchUpWithFunctions();
-  const asked = documentStore.getState();
+export async function catchUp(backend: Backend): Promise<void> {
+  await catchUpWithFunctions(backend);
+  const open = documentStore.getState();
   // Somebody else's DAG of the same name only matters when this one is first saved.
-  if (asked.saved === undefined) return;
-  const found = await askFor(asked.name, asked);
-  if (!found.ok || documentStore.getState().saved !== asked.saved) return;
+  if (open.saved === undefined) return;
+  const found = await fetchDag(backend, open.name, open);
+  if (!found.ok || documentStore.getState().saved !== open.saved) return;
   const { name } = found.value;
-  if (name !== asked.name && !hasOwnDraft(name)) {
+  if (name !== open.name && !hasOwnDraft(name)) {
     moveDocument(name);
-    followInAddress(asked.name, name);
+    followInAddress(open.name, name);
   }
   compareWithServer(found.value);
 }

@@ -1,13 +1,11 @@
 /** Renamed parameters of a function, in connections and in typed arguments. */
+import { type ApiResult, ifUnchanged, listDags, putDag } from '@stormglass/client';
 import type { DagEdge, DagName, FunctionName, NodeId } from '@stormglass/core';
-import { listDags, putDag } from '../api/dags.ts';
-import type { Answer } from '../api/request.ts';
-import { documentStore, keepDocument } from '../document/document-store.ts';
-import type { DagDocument } from '../document/document.ts';
-import { edgeKey } from '../document/edge-key.ts';
-import { rewriteHistory } from '../document/history.ts';
-import { fieldId } from '../run/invocation-form.ts';
-import { renameFields } from '../run/run-form-store.ts';
+import type { Backend } from '../backend/backend.ts';
+import { documentStore, persistDocument } from '../document/document-store.ts';
+import { type DagDocument, edgeKey } from '../document/document.ts';
+import { rewriteHistory } from '../document/undo-history.ts';
+import { fieldId, renameFields } from '../document/run-form-store.ts';
 
 export interface ParameterRenames {
   readonly function: FunctionName;
@@ -58,7 +56,7 @@ function followInOpenDocument(renames: ParameterRenames): void {
       return { ...command, edges: removed.map((edge) => edgeKey(inEdge(document, edge, renames))) };
     }),
   });
-  keepDocument(documentStore.getState());
+  persistDocument(documentStore.getState());
 }
 
 /**
@@ -66,30 +64,31 @@ function followInOpenDocument(renames: ParameterRenames): void {
  * unsaved.
  */
 export async function followParameters(
+  backend: Backend,
   renames: ParameterRenames,
   others: readonly DagName[],
-): Promise<Answer<unknown>> {
+): Promise<ApiResult<unknown>> {
   const { name } = documentStore.getState();
   followInOpenDocument(renames);
-  const dags = await listDags();
-  let outcome: Answer<unknown> = dags;
+  const dags = await listDags(backend);
+  let outcome: ApiResult<unknown> = dags;
   for (const dag of dags.ok ? dags.value : []) {
     const isOpen = dag.name === name;
     if (!isOpen) followInFields(dag.name, dag, renames);
     if (!isOpen && !others.includes(dag.name)) continue;
     if (dag.edges.every((edge) => inEdge(dag, edge, renames) === edge)) continue;
-    const answer = await putDag(dag.name, inGraph(dag, renames), dag);
+    const response = await putDag(backend, dag.name, inGraph(dag, renames), ifUnchanged(dag));
     const open = documentStore.getState();
-    if (answer.ok && open.name === dag.name && open.saved !== undefined) {
+    if (response.ok && open.name === dag.name && open.saved !== undefined) {
       documentStore.setState({
-        saved: { document: inGraph(open.saved.document, renames), version: answer.value.version },
+        saved: { document: inGraph(open.saved.document, renames), version: response.value.version },
       });
-      keepDocument(documentStore.getState());
-    } else if (!answer.ok && !isOpen) {
-      const detail = `The DAG ${dag.name} could not follow the saved ${renames.function}. ${answer.problem.detail}`;
+      persistDocument(documentStore.getState());
+    } else if (!response.ok && !isOpen) {
+      const detail = `The DAG ${dag.name} could not follow the saved ${renames.function}. ${response.problem.detail}`;
       outcome = {
         ok: false,
-        problem: { ...answer.problem, detail, function: undefined, node: undefined },
+        problem: { ...response.problem, detail, function: undefined, node: undefined },
       };
     }
   }

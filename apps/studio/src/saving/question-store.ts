@@ -3,7 +3,7 @@ import type { DagName } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 
 export interface ConflictQuestion {
-  readonly is: 'conflict';
+  readonly kind: 'conflict';
   readonly name: string;
   readonly mine: string;
   /** The server's version; `undefined` if it was deleted. */
@@ -11,7 +11,7 @@ export interface ConflictQuestion {
 }
 
 export interface BreaksQuestion {
-  readonly is: 'breaks';
+  readonly kind: 'breaks';
   readonly name: string;
   readonly before: readonly string[];
   readonly after: readonly string[];
@@ -20,17 +20,17 @@ export interface BreaksQuestion {
 
 type Question = ConflictQuestion | BreaksQuestion;
 
-export type Choice = 'cancel' | 'save' | 'take-theirs' | 'save-and-update';
+export type SaveChoice = 'cancel' | 'save' | 'take-theirs' | 'save-and-update';
 
 interface Pending {
   readonly question: Question;
-  readonly choose: (choice: Choice) => void;
+  readonly choose: (choice: SaveChoice) => void;
 }
 
 export const questionStore = createStore<Pending | undefined>(() => undefined);
 
-export async function ask(question: Question): Promise<Choice> {
-  const choice = await new Promise<Choice>((choose) =>
+export async function promptUser(question: Question): Promise<SaveChoice> {
+  const choice = await new Promise<SaveChoice>((choose) =>
     questionStore.setState({ question, choose }, true),
   );
   questionStore.setState(undefined, true);

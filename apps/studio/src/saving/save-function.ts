@@ -1,31 +1,39 @@
 /** Saves a function's draft. Asks first if that would overwrite unseen code or break a DAG. */
-import type { FunctionDetail } from '@stormglass/contract';
+import {
+  getFunction,
+  ifUnchanged,
+  isConflict,
+  orAbsent,
+  previewFunction,
+  putFunction,
+} from '@stormglass/client';
+import type { FunctionDetail, Problem } from '@stormglass/contract';
 import type { DagName, FunctionName } from '@stormglass/core';
-import { getFunction, previewFunction, putFunction } from '../api/functions.ts';
-import { isConflict, orAbsent } from '../api/precondition.ts';
-import type { ApiProblem } from '../api/request.ts';
+import type { Backend } from '../backend/backend.ts';
 import { documentStore, getDocument } from '../document/document-store.ts';
 import { renamedNames } from '../document/renamed-names.ts';
 import {
-  functionStore,
+  type FunctionCode,
+  type FunctionDraft,
+  functionStoreOf,
   noteRefusal,
   rememberFunction,
   sameCode,
   setDraft,
-  type FunctionCode,
-  type FunctionDraft,
-} from '../library/function-store.ts';
+} from '../document/function-store.ts';
 import { calls, followParameters, type ParameterRenames } from './follow-parameters.ts';
-import { ask } from './question-store.ts';
+import { promptUser } from './question-store.ts';
 
-const draftOf = (name: FunctionName) => functionStore.getState().drafts.get(name);
+const draftOf = (backend: Backend, name: FunctionName) =>
+  functionStoreOf(backend).getState().drafts.get(name);
 
-function refuse(name: FunctionName, problem: ApiProblem): false {
-  noteRefusal(name, problem);
+function refuse(backend: Backend, name: FunctionName, problem: Problem): false {
+  noteRefusal(backend, name, problem);
   return false;
 }
 
 async function mayReplace(
+  backend: Backend,
   name: FunctionName,
   draft: FunctionDraft,
   current: FunctionDetail | undefined,
@@ -36,15 +44,15 @@ async function mayReplace(
       ? source
       : `// ${language}\n${source}`;
   const theirs = current && { version: current.version, text: textOf(current) };
-  const choice = await ask({ is: 'conflict', name, mine: textOf(draft), theirs });
-  if (choice === 'take-theirs') setDraft(name, undefined);
+  const choice = await promptUser({ kind: 'conflict', name, mine: textOf(draft), theirs });
+  if (choice === 'take-theirs') setDraft(backend, name, undefined);
   return choice === 'save';
 }
 
 /**
  * The broken DAGs to warn about. The open DAG follows renames, so it counts only if an edge loses its port.
  */
-function worthAsking(
+function dagsToWarnAbout(
   breaks: readonly DagName[],
   renames: ParameterRenames,
   parameters: readonly string[],
@@ -60,35 +68,46 @@ function worthAsking(
 }
 
 /** Resolves to whether the draft is saved. A refusal is recorded in the function store. */
-export async function saveDraft(name: FunctionName): Promise<boolean> {
-  const found = orAbsent(await getFunction(name));
-  if (!found.ok) return refuse(name, found.problem);
+export async function saveDraft(backend: Backend, name: FunctionName): Promise<boolean> {
+  const found = orAbsent(await getFunction(backend, name));
+  if (!found.ok) return refuse(backend, name, found.problem);
   const current = found.value;
-  if (current !== undefined) rememberFunction(current);
-  const draft = draftOf(name);
+  if (current !== undefined) rememberFunction(backend, current);
+  const draft = draftOf(backend, name);
   if (draft === undefined) return true;
-  if (!(await mayReplace(name, draft, current))) return false;
+  if (!(await mayReplace(backend, name, draft, current))) return false;
 
   const target = current?.name ?? name;
   const { source, language } = draft;
   const body = { source, language, timeoutMs: current?.timeoutMs, memoryMb: current?.memoryMb };
-  const preview = await previewFunction(target, body);
-  if (!preview.ok) return refuse(name, preview.problem);
+  const preview = await previewFunction(backend, target, body);
+  if (!preview.ok) return refuse(backend, name, preview.problem);
   const [before, after] = [current?.parameters ?? [], preview.value.parameters];
   const renames = { function: name, names: renamedNames(before, after) };
-  const dags = worthAsking(preview.value.breaks ?? [], renames, after);
+  const dags = dagsToWarnAbout(preview.value.breaks ?? [], renames, after);
   const choice =
-    dags.length === 0 ? 'save' : await ask({ is: 'breaks', name, before, after, dags });
+    dags.length === 0 ? 'save' : await promptUser({ kind: 'breaks', name, before, after, dags });
   if (choice === 'cancel') return false;
 
-  const answer = await putFunction(target, body, current);
-  if (!answer.ok) return isConflict(answer) ? saveDraft(name) : refuse(name, answer.problem);
+  const response = await putFunction(backend, target, body, ifUnchanged(current));
+  if (!response.ok)
+    return isConflict(response)
+      ? saveDraft(backend, name)
+      : refuse(backend, name, response.problem);
   // Text typed during the request becomes a draft on top of the version just saved.
-  const typed = draftOf(name) ?? current ?? draft;
-  rememberFunction({ ...answer.value, source });
-  setDraft(name, sameCode(typed, draft) ? undefined : { ...typed, base: { source, language } });
+  const typed = draftOf(backend, name) ?? current ?? draft;
+  rememberFunction(backend, { ...response.value, source });
+  setDraft(
+    backend,
+    name,
+    sameCode(typed, draft) ? undefined : { ...typed, base: { source, language } },
+  );
   if (renames.names.size === 0) return true;
-  const followed = await followParameters(renames, choice === 'save-and-update' ? dags : []);
+  const followed = await followParameters(
+    backend,
+    renames,
+    choice === 'save-and-update' ? dags : [],
+  );
   if (!followed.ok) documentStore.setState({ saveProblem: followed.problem });
   return followed.ok;
 }

@@ -4,6 +4,7 @@
  */
 import type { DagDetail } from '@stormglass/contract';
 import type { FunctionName } from '@stormglass/core';
+import type { Backend } from '../backend/backend.ts';
 import {
   documentStore,
   getDocument,
@@ -13,17 +14,17 @@ import {
 } from '../document/document-store.ts';
 import { toDagDetail } from '../document/document.ts';
 import { saveDocument } from '../document/save-document.ts';
-import { functionStore } from '../library/function-store.ts';
-import { dagText } from '../versions/dag-changes.ts';
+import { functionStoreOf } from '../document/function-store.ts';
+import { dagText } from '../diff/dag-changes.ts';
 import { catchUp, shownFunctions } from './catch-up.ts';
-import { inTurn } from './in-turn.ts';
-import { ask, questionStore } from './question-store.ts';
+import { serialize } from './serialize.ts';
+import { promptUser, questionStore } from './question-store.ts';
 import { saveDraft } from './save-function.ts';
 
-async function resolveConflict(newer: DagDetail | undefined): Promise<boolean> {
+async function resolveConflict(backend: Backend, newer: DagDetail | undefined): Promise<boolean> {
   const { name } = documentStore.getState();
-  const choice = await ask({
-    is: 'conflict',
+  const choice = await promptUser({
+    kind: 'conflict',
     name,
     mine: dagText(toDagDetail(getDocument(), name, 0)),
     theirs: newer && { version: newer.version, text: dagText(newer) },
@@ -33,46 +34,50 @@ async function resolveConflict(newer: DagDetail | undefined): Promise<boolean> {
   if (choice !== 'save') return false;
   if (newer === undefined) documentStore.setState({ saved: undefined });
   else keepMine();
-  return saveDag();
+  return saveDag(backend);
 }
 
-async function saveDag(): Promise<boolean> {
-  const outcome = await saveDocument();
-  if (outcome === 'changed-elsewhere') return resolveConflict(documentStore.getState().newer);
-  return outcome === 'deleted-elsewhere' ? resolveConflict(undefined) : outcome === 'saved';
+async function saveDag(backend: Backend): Promise<boolean> {
+  const outcome = await saveDocument(backend);
+  if (outcome === 'changed-elsewhere')
+    return resolveConflict(backend, documentStore.getState().newer);
+  return outcome === 'deleted-elsewhere'
+    ? resolveConflict(backend, undefined)
+    : outcome === 'saved';
 }
 
-const shownDrafts = () =>
-  [...shownFunctions()].filter((name) => functionStore.getState().drafts.has(name));
+const shownDrafts = (backend: Backend) =>
+  [...shownFunctions()].filter((name) => functionStoreOf(backend).getState().drafts.has(name));
 
-async function saveAll(): Promise<boolean> {
-  if (shownDrafts().length === 0 && !hasUnsavedChanges(documentStore.getState())) return true;
+async function saveAll(backend: Backend): Promise<boolean> {
+  if (shownDrafts(backend).length === 0 && !hasUnsavedChanges(documentStore.getState()))
+    return true;
   documentStore.setState({ isSaving: true, saveProblem: undefined });
-  await catchUp();
-  for (const name of shownDrafts()) {
+  await catchUp(backend);
+  for (const name of shownDrafts(backend)) {
     // Stop if another DAG was opened meanwhile: the user did not ask to save its drafts.
     if (!documentStore.getState().isSaving) return false;
-    if (await saveDraft(name)) continue;
-    const problem = functionStore.getState().problems.get(name);
+    if (await saveDraft(backend, name)) continue;
+    const problem = functionStoreOf(backend).getState().problems.get(name);
     if (problem !== undefined)
       documentStore.setState({ saveProblem: { ...problem, function: name } });
     return false;
   }
-  return documentStore.getState().isSaving && saveDag();
+  return documentStore.getState().isSaving && saveDag(backend);
 }
 
 /** Ctrl+S while a question is open must not queue the same question again. */
 const unlessAsking = async (task: () => Promise<boolean>): Promise<boolean> =>
-  questionStore.getState() === undefined && inTurn(task);
+  questionStore.getState() === undefined && serialize(task);
 
-export const saveOpen = (): Promise<boolean> =>
-  unlessAsking(() => saveAll().finally(() => documentStore.setState({ isSaving: false })));
+export const saveOpen = (backend: Backend): Promise<boolean> =>
+  unlessAsking(() => saveAll(backend).finally(() => documentStore.setState({ isSaving: false })));
 
-export const saveFunction = (name: FunctionName): Promise<boolean> =>
-  unlessAsking(() => saveDraft(name));
+export const saveFunction = (backend: Backend, name: FunctionName): Promise<boolean> =>
+  unlessAsking(() => saveDraft(backend, name));
 
-export const compareWithNewer = (): Promise<boolean> =>
+export const compareWithNewer = (backend: Backend): Promise<boolean> =>
   unlessAsking(async () => {
     const { newer } = documentStore.getState();
-    return newer !== undefined && resolveConflict(newer);
+    return newer !== undefined && resolveConflict(backend, newer);
   });

@@ -2,10 +2,10 @@
 import type { InvocationTrace } from '@stormglass/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
-import { Button } from '../design/primitives/Button.tsx';
-import { connectionStore } from '../live/stream.ts';
-import { sentenceText } from '../run/event-sentence.ts';
-import { levelWords } from '../run/levels.ts';
+import { useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { sentenceText } from '../text/event-sentence.ts';
+import { levelWords } from '../text/levels.ts';
 import type { Scene } from './scene.ts';
 import { SentenceView } from './SentenceView.tsx';
 import { pairSentence, stepSentence, timeText } from './step-sentence.ts';
@@ -32,8 +32,9 @@ export function Headline({
   isPresenting,
   onLive,
 }: HeadlineProps) {
+  const backend = useBackend();
   const { timeline, head, followed, pair } = scene;
-  const isLost = useStore(connectionStore, ({ status }) => status === 'reconnecting');
+  const isLost = useStore(backend.connection, ({ status }) => status === 'reconnecting');
   const isRunning = trace.status === 'running';
   const isLive = isRunning && isAtLive && !isLost;
   const sentence = pair === undefined ? stepSentence(timeline, head, followed) : pairSentence(pair);

@@ -2,6 +2,7 @@
 import {
   ChevronLeft,
   ChevronRight,
+  type LucideIcon,
   Minimize2,
   Pause,
   Play,
@@ -11,14 +12,13 @@ import {
   SkipForward,
   Skull,
   Table2,
-  type LucideIcon,
 } from 'lucide-react';
 import { memo, useState } from 'react';
 import { Button } from 'react-aria-components';
-import { commands, offeredCommands, type CommandId } from '../app/commands.ts';
-import { IconButton } from '../design/primitives/Button.tsx';
-import { Shortcut } from '../design/primitives/Shortcut.tsx';
-import { Tooltip } from '../design/primitives/Tooltip.tsx';
+import { type CommandId, commands, offeredCommands } from '../ui/commands.ts';
+import { IconButton } from '../ui/Button.tsx';
+import { Shortcut } from '../ui/Shortcut.tsx';
+import { Tooltip } from '../ui/Tooltip.tsx';
 import { Mark } from '../run/marks/Mark.tsx';
 import { jumpKinds, type Landmarks } from './moves.ts';
 import { Picker } from './Picker.tsx';

@@ -13,8 +13,8 @@ import {
   Popover,
   TextField,
 } from 'react-aria-components';
-import { Button } from '../design/primitives/Button.tsx';
-import selectStyles from '../design/primitives/Select.module.css';
+import { Button } from '../ui/Button.tsx';
+import selectStyles from '../ui/Select.module.css';
 import styles from './MovesBar.module.css';
 
 const LISTED_MAX = 50;

@@ -1,5 +1,5 @@
 /** Renders a sentence with its keys as code. */
-import type { Sentence } from '../run/event-sentence.ts';
+import type { Sentence } from '../text/event-sentence.ts';
 
 export function SentenceView({ sentence }: { readonly sentence: Sentence }) {
   return sentence.map((part, at) =>

@@ -1,7 +1,7 @@
 /** The events table in place of the lanes: the same content as text. */
-import { type EventRecord, causalFutureOf, causalPastOf, RunCursor } from '@stormglass/contract';
+import { causalFutureOf, causalPastOf, type EventRecord, RunCursor } from '@stormglass/contract';
 import { useMemo } from 'react';
-import { EventsTable } from '../run/EventsTable.tsx';
+import { EventsTable } from '../run/trace/EventsTable.tsx';
 import type { Moves } from './moves.ts';
 import type { Scene } from './scene.ts';
 import styles from './Step.module.css';

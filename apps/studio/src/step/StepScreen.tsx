@@ -5,16 +5,16 @@ import { type InvocationStatus, timelineOf } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
 import { Link } from 'wouter';
 import { usePathname, useSearch } from 'wouter/use-browser-location';
-import { TopBar } from '../app/TopBar.tsx';
-import { usePageTitle } from '../app/use-page-title.ts';
-import { CopyButton } from '../run/CopyButton.tsx';
+import { versionsPlace } from '../page/Places.tsx';
+import { TopBar } from '../page/TopBar.tsx';
+import { usePageTitle } from '../ui/use-page-title.ts';
+import { CopyButton } from '../ui/CopyButton.tsx';
 import { headAt, rankedKeys } from './scene.ts';
 import { Stepper } from './Stepper.tsx';
 import { searchOf, usePosition } from './use-position.ts';
 import { useStable } from './use-stable.ts';
 import { useSteppedRun } from './use-stepped-run.ts';
-import { versionsPlace } from '../versions/versions-address.ts';
-import messageStyles from '../app/Message.module.css';
+import messageStyles from '../ui/Message.module.css';
 import styles from './Step.module.css';
 
 interface StepScreenProps {

@@ -1,11 +1,10 @@
 /**
  * The regions of Step around one scene, and the keys that move it.
  */
-import { keyThreadsOf } from '@stormglass/contract';
-import type { Moment, Timeline } from '@stormglass/contract';
+import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
 import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { useCommandKeys } from '../app/commands.ts';
+import { useCommandKeys } from '../ui/commands.ts';
 import { StepGraph } from './graph/StepGraph.tsx';
 import { Headline } from './Headline.tsx';
 import { Lanes } from './lanes/Lanes.tsx';

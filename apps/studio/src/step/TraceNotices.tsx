@@ -1,7 +1,7 @@
 /** Warns when the trace or graph is incomplete. */
 import { callOf, type InvocationTrace } from '@stormglass/contract';
 import { memo } from 'react';
-import { Notice } from '../design/primitives/Notice.tsx';
+import { Notice } from '../ui/Notice.tsx';
 import type { SteppedRun } from './use-stepped-run.ts';
 import styles from './Step.module.css';
 
@@ -15,10 +15,10 @@ function omittedText({ events }: InvocationTrace): string | undefined {
     .values()
     .reduce((sum, { reads, writes, messages }) => sum + reads + writes + messages, 0);
   if (omitted === 0) return undefined;
-  const told = events.filter(
+  const traced = events.filter(
     ({ kind, of }) => of === undefined && (kind === 'cache.read' || kind === 'cache.write'),
   );
-  return `${told.length.toLocaleString('en')} reads and writes are here. ${omitted.toLocaleString('en')} more were only counted.`;
+  return `${traced.length.toLocaleString('en')} reads and writes are here. ${omitted.toLocaleString('en')} more were only counted.`;
 }
 
 function TraceNoticesView({ run: { trace, graph } }: { readonly run: SteppedRun }) {

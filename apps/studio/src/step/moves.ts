@@ -2,7 +2,7 @@
  * The navigation actions of Step, shared by keys, buttons and the pointer. Pure.
  */
 import type { Moment, Timeline } from '@stormglass/contract';
-import { isConflict, isCrash, leadOf, stationsOf, type Scene } from './scene.ts';
+import { isConflict, isCrash, leadOf, type Scene, stationsOf } from './scene.ts';
 import type { Position } from './use-position.ts';
 
 export const jumpKinds = ['read', 'write', 'conflict', 'crash'] as const;

@@ -1,15 +1,15 @@
 // One recorded run of the Timeline example, with a write of another run in it. Its events have none of
 // the optional fields; `past` lists the events before each, as an independent implementation found them.
 import {
+  causalPastOf,
   eventRecord,
   heldAt,
   keyThreadsOf,
-  causalPastOf,
   timelineOf,
   writesBehind,
 } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { sentenceText } from '../run/event-sentence.ts';
+import { sentenceText } from '../text/event-sentence.ts';
 import { headAt, leadOf, momentAt, pairOf, rankedKeys, stationsOf } from './scene.ts';
 import { actorOf, pairSentence, stepSentence, timeText } from './step-sentence.ts';
 import lines from './testkit/timeline-run.jsonl?raw';
@@ -79,7 +79,7 @@ test('two threads meet in the conflict, whose values name their writers', () => 
   expect(writesBehind(timeline, at(144)).map(actorOf).toSorted()).toEqual(['laptop', 'phone']);
 });
 
-test('who has what, and until when', () => {
+test('each place has its version of a key, and the step that replaces it', () => {
   expect(Object.fromEntries(heldAt(timeline, 'posts:ann', 32))).toMatchObject({
     'this run': { standing: 'newest' },
     w1: { standing: 'older' },
@@ -96,7 +96,7 @@ test('any t leads to a step', () => {
   ]);
 });
 
-test('what was stored long before is no step, and still has a writer and a chain', () => {
+test('a write stored long before the run is no step, and still has a writer and a chain', () => {
   const late = shifted((seq) => ([72, 73, 76, 77].includes(seq) ? -60_000_000 : 0));
   const read = momentAt(late, 119)!;
   expect(late.steps).toHaveLength(34);

@@ -3,15 +3,19 @@
  */
 import {
   callOf,
+  causalFutureOf,
+  causalPastOf,
   chainOf,
   coversVersion,
-  causalFutureOf,
   headOf,
-  causalPastOf,
+  type KeyThreads,
+  type Moment,
+  type Staleness,
   stalenessOf,
+  type Step,
+  type Timeline,
 } from '@stormglass/contract';
-import type { KeyThreads, Moment, Staleness, Step, Timeline } from '@stormglass/contract';
-import { markOfEvent } from '../run/event-row.ts';
+import { markOfEvent } from '../run/trace/event-row.ts';
 import type { MarkKind } from '../run/marks/mark-shapes.ts';
 import type { Position } from './use-position.ts';
 

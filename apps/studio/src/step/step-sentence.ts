@@ -2,10 +2,9 @@
  * The sentence for a step or a compared pair: the event's sentence, extended with facts from the timeline.
  * Pure.
  */
-import { stalenessOf } from '@stormglass/contract';
-import type { EventKind, Moment, Timeline } from '@stormglass/contract';
-import { capital, eventSentence, namesText, type Sentence } from '../run/event-sentence.ts';
-import { ageText, durationText } from '../run/format-amount.ts';
+import { type EventKind, type Moment, stalenessOf, type Timeline } from '@stormglass/contract';
+import { capital, eventSentence, namesText, type Sentence } from '../text/event-sentence.ts';
+import { ageText, durationText } from '../text/format-amount.ts';
 import type { Pair } from './scene.ts';
 
 /** `head` is the event that stands for its step. */
@@ -84,7 +83,7 @@ export function actorOf({ record, isOwn }: Moment): string {
   return ('node' in record ? record.node : undefined) ?? 'the run';
 }
 
-const deeds: Partial<Record<EventKind, string>> = {
+const actionNames: Partial<Record<EventKind, string>> = {
   'cache.read': 'read',
   'cache.write': 'write',
   'cache.update': 'update',
@@ -99,20 +98,20 @@ const deeds: Partial<Record<EventKind, string>> = {
   'cluster.changed': 'crash',
 };
 
-const deedOf = ({ record }: Moment): string => deeds[record.kind] ?? 'step';
+const actionNameOf = ({ record }: Moment): string => actionNames[record.kind] ?? 'step';
 
 export function pairSentence({ a, b, chain, stale }: Pair): Sentence {
   // Names of nodes and machines have no space, and keep their case.
   const first = actorOf(a).includes(' ') ? capital(actorOf(a)) : actorOf(a);
-  const second = `${actorOf(b)}’s ${deedOf(b)}`;
+  const second = `${actorOf(b)}’s ${actionNameOf(b)}`;
   if (chain !== undefined)
     return [
       `${first}’s `,
-      a.key === undefined ? deedOf(a) : { key: a.key },
+      a.key === undefined ? actionNameOf(a) : { key: a.key },
       ` came before ${second}`,
     ];
   if (stale?.arrival !== undefined && b.key !== undefined) {
     return [`${actorOf(b)} missed the new `, { key: b.key }, ` by ${delayText(b, stale.arrival)}`];
   }
-  return [`${first}’s ${deedOf(a)} and ${second}: neither knows the other`];
+  return [`${first}’s ${actionNameOf(a)} and ${second}: neither knows the other`];
 }

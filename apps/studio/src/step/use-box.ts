@@ -1,5 +1,5 @@
 /** The size of an element in CSS pixels; zero until it has been measured. */
-import { useCallback, useState, type RefCallback } from 'react';
+import { type RefCallback, useCallback, useState } from 'react';
 
 export interface Box {
   readonly width: number;

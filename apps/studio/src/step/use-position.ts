@@ -1,8 +1,8 @@
 /**
  * Step's position, stored in the query of the address: `t`, `key`, `a`, `b` and `present`.
  */
+import { queryText } from '@stormglass/client';
 import { useEffect, useRef, useState } from 'react';
-import { queryText } from '../api/query.ts';
 
 export interface Position {
   /** Events are named by `seq`. */

@@ -4,10 +4,10 @@
  */
 import { useCallback, useLayoutEffect, useRef } from 'react';
 
-export function useStable<Given extends unknown[], Result>(handler: (...given: Given) => Result) {
+export function useStable<Args extends unknown[], Result>(handler: (...args: Args) => Result) {
   const newest = useRef(handler);
   useLayoutEffect(() => {
     newest.current = handler;
   });
-  return useCallback((...given: Given) => newest.current(...given), []);
+  return useCallback((...args: Args) => newest.current(...args), []);
 }

@@ -2,12 +2,11 @@
  * Loads a run for Step. While it runs, the stream only triggers reloads, because the trace has no gaps and
  * includes crashes and other runs' writes.
  */
-import type { InvocationStatus, InvocationTrace } from '@stormglass/contract';
+import { getInvocation, getTrace } from '@stormglass/client';
+import type { InvocationStatus, InvocationTrace, Problem } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
-import { getInvocation, getTraceWithKeys } from '../api/invocations.ts';
-import type { ApiProblem } from '../api/request.ts';
-import { connectionStore, liveStore } from '../live/stream.ts';
-import { loadGraph, type Graph } from './graph/load-graph.ts';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { type Graph, loadGraph } from './graph/load-graph.ts';
 
 export interface SteppedRun {
   readonly trace: InvocationTrace;
@@ -17,27 +16,31 @@ export interface SteppedRun {
 
 interface Loaded {
   readonly run?: SteppedRun | undefined;
-  readonly problem?: ApiProblem;
+  readonly problem?: Problem;
 }
 
 const PAUSE_MIN_MS = 150;
 /** Reload at least this often, since other runs' writes cause no event of this run. */
 const QUIET_PAUSE_MS = 2_000;
 
-function followRun(invocation: string, show: (loaded: Loaded) => void): () => void {
+function followRun(
+  backend: Backend,
+  invocation: string,
+  show: (loaded: Loaded) => void,
+): () => void {
   let run: SteppedRun | undefined;
   let isStopped = false;
-  let hasNews = false;
+  let hasUpdates = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const load = async () => {
     const startMs = performance.now();
-    hasNews = false;
-    const trace = await getTraceWithKeys(invocation);
+    hasUpdates = false;
+    const trace = await getTrace(backend, invocation, { with: 'keys' });
     if (trace.ok) {
       const [graph, status] = await Promise.all([
-        run?.graph ?? loadGraph(trace.value),
-        getInvocation(invocation),
+        run?.graph ?? loadGraph(backend, trace.value),
+        getInvocation(backend, invocation),
       ]);
       run = { trace: trace.value, graph, status: status.ok ? status.value : undefined };
     }
@@ -49,16 +52,16 @@ function followRun(invocation: string, show: (loaded: Loaded) => void): () => vo
   };
   const wait = (pauseMs: number, leftMs: number) => {
     timer = setTimeout(() => {
-      if (hasNews || leftMs <= pauseMs) void load();
+      if (hasUpdates || leftMs <= pauseMs) void load();
       else wait(PAUSE_MIN_MS, leftMs - pauseMs);
     }, pauseMs);
   };
   const subscriptions = [
-    liveStore.subscribe((now, before) => {
-      hasNews ||= now.invocations.get(invocation) !== before.invocations.get(invocation);
+    backend.live.subscribe((now, before) => {
+      hasUpdates ||= now.invocations.get(invocation) !== before.invocations.get(invocation);
     }),
-    connectionStore.subscribe((now, before) => {
-      hasNews ||= now.status !== before.status;
+    backend.connection.subscribe((now, before) => {
+      hasUpdates ||= now.status !== before.status;
     }),
   ];
   void load();
@@ -70,10 +73,11 @@ function followRun(invocation: string, show: (loaded: Loaded) => void): () => vo
 }
 
 export function useSteppedRun(invocation: string | undefined): Loaded {
+  const backend = useBackend();
   const [loaded, setLoaded] = useState<Loaded>({});
   useEffect(
-    () => (invocation === undefined ? undefined : followRun(invocation, setLoaded)),
-    [invocation],
+    () => (invocation === undefined ? undefined : followRun(backend, invocation, setLoaded)),
+    [backend, invocation],
   );
   return loaded;
 }

@@ -3,7 +3,7 @@
  * that outlives the tab, under a key of its own; a tab without a copy starts from the newest backup.
  */
 import { createStore } from 'zustand/vanilla';
-import { browserStorage, tabStorage, type SafeStorage } from './safe-storage.ts';
+import { browserStorage, type SafeStorage, tabStorage } from './safe-storage.ts';
 
 /** In the tab's storage: the key of a draft's backup. */
 const BACKUP_OF = 'backup-of.';

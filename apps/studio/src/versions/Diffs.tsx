@@ -1,16 +1,16 @@
 /** Two versions of a DAG, or of a function, compared. */
 import type { DagDetail, FunctionDetail } from '@stormglass/contract';
 import { GraphDiff } from './GraphDiff.tsx';
-import { TextDiff } from './TextDiff.tsx';
-import { dagChangesOf, dagText } from './dag-changes.ts';
+import { TextDiff } from '../diff/TextDiff.tsx';
+import { dagChangesOf, dagText } from '../diff/dag-changes.ts';
 import page from '../page/Page.module.css';
 
-export interface Pair<T> {
+export interface VersionPair<T> {
   readonly before: T;
   readonly after: T;
 }
 
-export function DagDiff({ before, after }: Pair<DagDetail>) {
+export function DagDiff({ before, after }: VersionPair<DagDetail>) {
   return (
     <>
       {before.version !== after.version && dagText(before) === dagText(after) && (
@@ -25,7 +25,7 @@ export function DagDiff({ before, after }: Pair<DagDetail>) {
 const settingsText = ({ language, timeoutMs, memoryMb }: FunctionDetail): string =>
   `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`;
 
-export function FunctionDiff({ before, after }: Pair<FunctionDetail>) {
+export function FunctionDiff({ before, after }: VersionPair<FunctionDetail>) {
   return (
     <>
       {settingsText(before) !== settingsText(after) && (

@@ -3,8 +3,8 @@ import { must } from '@stormglass/core';
 import { useMemo } from 'react';
 import { tidyLayout } from '../canvas/layout/tidy-layout.ts';
 import { NODE_WIDTH } from '../canvas/node-geometry.ts';
-import { edgeText, type Change, type DagChanges } from './dag-changes.ts';
-import styles from './Diff.module.css';
+import { type Change, type DagChanges, edgeText } from '../diff/dag-changes.ts';
+import styles from '../diff/Diff.module.css';
 
 const NODE_HEIGHT = 56;
 const MARGIN = 20;

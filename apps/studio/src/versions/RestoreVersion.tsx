@@ -1,10 +1,11 @@
 /** Asks before an old version is saved as the newest, and again if that would break DAGs. */
+import type { Seen } from '@stormglass/client';
 import { useState } from 'react';
-import type { Seen } from '../api/precondition.ts';
-import { askAgain } from '../api/use-answer.ts';
-import { changeQuery } from '../page/use-address-query.ts';
+import { useBackend } from '../backend/backend.ts';
+import { reloadQueries } from '../backend/queries.ts';
+import { changeQuery } from '../address/use-address-query.ts';
 import { GuardedDialog } from '../saving/GuardedDialog.tsx';
-import type { Side } from './SideBySide.tsx';
+import type { Side } from '../diff/SideBySide.tsx';
 import type { Definition, Versioned } from './versioned.ts';
 
 interface RestoreVersionProps<T> {
@@ -20,25 +21,26 @@ export function RestoreVersion<T extends Definition>({
   version,
   onClose,
 }: RestoreVersionProps<T>) {
+  const backend = useBackend();
   const { name } = current;
   const [mine, setMine] = useState<Side>();
   const [warnedOf, setWarnedOf] = useState<readonly string[]>([]);
 
   async function restore(seen: Seen) {
-    const old = await of.get(name, version);
+    const old = await of.get(backend, name, version);
     if (!old.ok) return old;
     setMine({ title: `Version ${version}`, text: of.textOf(old.value) });
-    const preview = await of.preview?.(name, old.value);
+    const preview = await of.preview?.(backend, name, old.value);
     if (preview?.ok === false) return preview;
     const breaks = preview?.value.breaks ?? [];
     if (breaks.some((dag) => !warnedOf.includes(dag))) {
       setWarnedOf(breaks);
       return `Version ${version} has other parameters, which breaks ${breaks.join(', ')}. Restore it all the same?`;
     }
-    const answer = await of.restore(name, old.value, seen);
-    await askAgain();
-    if (answer.ok) changeQuery({ from: undefined, to: undefined });
-    return answer;
+    const response = await of.restore(backend, name, old.value, seen);
+    await reloadQueries(backend);
+    if (response.ok) changeQuery({ from: undefined, to: undefined });
+    return response;
   }
 
   return (

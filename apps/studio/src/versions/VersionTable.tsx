@@ -1,10 +1,11 @@
 /** The saved versions: which two are compared, and which one to restore. */
 import type { VersionList } from '@stormglass/contract';
 import { Link } from 'wouter';
-import { Button } from '../design/primitives/Button.tsx';
-import { changeQuery } from '../page/use-address-query.ts';
-import { countText } from '../run/format-amount.ts';
-import { timeText } from '../runs/time-text.ts';
+import { nowOf, useBackend } from '../backend/backend.ts';
+import { Button } from '../ui/Button.tsx';
+import { changeQuery } from '../address/use-address-query.ts';
+import { countText } from '../text/format-amount.ts';
+import { timeText } from '../text/time-text.ts';
 import page from '../page/Page.module.css';
 import styles from './Versions.module.css';
 
@@ -16,6 +17,7 @@ interface VersionTableProps {
 }
 
 export function VersionTable({ versions, compared, runsOf, onRestore }: VersionTableProps) {
+  const backend = useBackend();
   return (
     <div className={page['card']}>
       <table className={styles['versions']} aria-label="Versions, newest first">
@@ -54,7 +56,9 @@ export function VersionTable({ versions, compared, runsOf, onRestore }: VersionT
                       <Link href={href}>{countText(runs, 'run')}</Link>
                     )}
                   </p>
-                  <p className={page['quiet']}>{savedAt !== undefined && timeText(savedAt)}</p>
+                  <p className={page['quiet']}>
+                    {savedAt !== undefined && timeText(savedAt, nowOf(backend))}
+                  </p>
                 </td>
                 <td>
                   {index === 0 ? (

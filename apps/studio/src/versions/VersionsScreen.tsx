@@ -1,17 +1,21 @@
 /** The versions of a DAG or function: list, compare any two, restore. */
+import { listInvocations } from '@stormglass/client';
 import { useState } from 'react';
 import { Redirect } from 'wouter';
-import { listInvocations } from '../api/invocations.ts';
-import { useAnswer, usePages } from '../api/use-answer.ts';
+import { useBackend } from '../backend/backend.ts';
+import { usePages, useRequest } from '../backend/queries.ts';
 import { ListEnd } from '../page/ListEnd.tsx';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
-import { useAddressQuery } from '../page/use-address-query.ts';
-import { dagAddress } from '../run/run-address.ts';
-import { listedRunAddress, runsAddress } from '../runs/runs-address.ts';
+import { useAddressQuery } from '../address/use-address-query.ts';
+import {
+  dagAddress,
+  listedRunAddress,
+  runsAddress,
+  versionsAddress,
+} from '../address/addresses.ts';
 import { VersionTable } from './VersionTable.tsx';
-import { versionedDag, versionedFunction, type Versioned, type Definition } from './versioned.ts';
-import { versionsAddress } from './versions-address.ts';
+import { type Definition, type Versioned, versionedDag, versionedFunction } from './versioned.ts';
 import { RestoreVersion } from './RestoreVersion.tsx';
 import page from '../page/Page.module.css';
 import styles from './Versions.module.css';
@@ -27,8 +31,9 @@ function Comparison<T>({
   from,
   to,
 }: VersionsProps<T> & Readonly<Record<'from' | 'to', number>>) {
-  const before = useAnswer([of.kind, name, from], () => of.get(name, from));
-  const after = useAnswer([of.kind, name, to], () => of.get(name, to));
+  const backend = useBackend();
+  const before = useRequest([of.kind, name, from], () => of.get(backend, name, from));
+  const after = useRequest([of.kind, name, to], () => of.get(backend, name, to));
   return (
     <section className={page['stack']} aria-label="Changes">
       <h2 className={page['title']}>
@@ -43,14 +48,15 @@ function Comparison<T>({
 }
 
 function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
+  const backend = useBackend();
   const query = useAddressQuery();
   const [restoring, setRestoring] = useState<number>();
-  const current = useAnswer([of.kind, name], () => of.current(name)).value;
-  const last = useAnswer([of.kind, name, 'last run'], () =>
-    listInvocations({ [of.kind]: name, limit: 1 }),
+  const current = useRequest([of.kind, name], () => of.current(backend, name)).value;
+  const last = useRequest([of.kind, name, 'last run'], () =>
+    listInvocations(backend, { [of.kind]: name, limit: 1 }),
   ).value?.invocations[0];
   const { pages, paging } = usePages([of.kind, name, 'versions'], (cursor) =>
-    of.list(name, cursor),
+    of.list(backend, name, { cursor }),
   );
   if (current !== undefined && current.name !== name)
     return <Redirect replace to={versionsAddress(of.kind, current.name, query)} />;

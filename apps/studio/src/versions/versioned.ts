@@ -1,40 +1,61 @@
 /** One interface over the versions of DAGs and of functions. */
-import { dagDetail, functionDetail } from '@stormglass/contract';
-import type { DagDetail, FunctionDetail, VersionList } from '@stormglass/contract';
-import type { ComponentType } from 'react';
-import { getDag, getDagVersion, listDagVersions, putDag } from '../api/dags.ts';
 import {
+  type ApiResult,
+  getDag,
+  getDagVersion,
   getFunction,
   getFunctionVersion,
+  ifUnchanged,
+  listDagVersions,
   listFunctionVersions,
-  putFunction,
+  type PageQuery,
   previewFunction,
-} from '../api/functions.ts';
-import type { Answer } from '../api/request.ts';
+  putDag,
+  putFunction,
+  type Seen,
+} from '@stormglass/client';
+import {
+  dagDetail,
+  type DagDetail,
+  functionDetail,
+  type FunctionDetail,
+  type VersionList,
+} from '@stormglass/contract';
+import type { ComponentType } from 'react';
+import type { Backend } from '../backend/backend.ts';
 import { closeDocument } from '../document/document-store.ts';
-import { loadFunctions } from '../library/function-store.ts';
-import { DagDiff, FunctionDiff, type Pair } from './Diffs.tsx';
-import type { Seen } from '../api/precondition.ts';
-import { dagText } from './dag-changes.ts';
+import { loadFunctions } from '../document/function-store.ts';
+import { DagDiff, FunctionDiff, type VersionPair } from './Diffs.tsx';
+import { dagText } from '../diff/dag-changes.ts';
 
 export type Definition = DagDetail | FunctionDetail;
 
 export interface Versioned<T> {
   readonly kind: 'dag' | 'function';
-  readonly current: (name: string) => Promise<Answer<T>>;
-  readonly list: (name: string, cursor?: string) => Promise<Answer<VersionList>>;
-  readonly get: (name: string, version: number) => Promise<Answer<T>>;
-  readonly restore: (name: string, old: T, seen: Seen) => Promise<Answer<unknown>>;
-  /** The DAGs that restoring would break. */
-  readonly preview?: (
+  readonly current: (backend: Backend, name: string) => Promise<ApiResult<T>>;
+  readonly list: (
+    backend: Backend,
+    name: string,
+    page: PageQuery,
+  ) => Promise<ApiResult<VersionList>>;
+  readonly get: (backend: Backend, name: string, version: number) => Promise<ApiResult<T>>;
+  readonly restore: (
+    backend: Backend,
     name: string,
     old: T,
-  ) => Promise<Answer<{ readonly breaks?: readonly string[] | undefined }>>;
+    seen: Seen,
+  ) => Promise<ApiResult<unknown>>;
+  /** The DAGs that restoring would break. */
+  readonly preview?: (
+    backend: Backend,
+    name: string,
+    old: T,
+  ) => Promise<ApiResult<{ readonly breaks?: readonly string[] | undefined }>>;
   readonly schema: { safeParse(current: unknown): { readonly data?: T } };
   readonly textOf: (definition: T) => string;
   /** A warning shown before restoring. */
   readonly caution: string;
-  readonly Diff: ComponentType<Pair<T>>;
+  readonly Diff: ComponentType<VersionPair<T>>;
 }
 
 export const versionedDag: Versioned<DagDetail> = {
@@ -42,7 +63,8 @@ export const versionedDag: Versioned<DagDetail> = {
   current: getDag,
   list: listDagVersions,
   get: getDagVersion,
-  restore: (name, old, seen) => putDag(name, old, seen).finally(closeDocument),
+  restore: (backend, name, old, seen) =>
+    putDag(backend, name, old, ifUnchanged(seen)).finally(closeDocument),
   caution: 'Its functions keep today’s code: they have versions of their own.',
   schema: dagDetail,
   textOf: dagText,
@@ -54,10 +76,10 @@ export const versionedFunction: Versioned<FunctionDetail> = {
   current: getFunction,
   list: listFunctionVersions,
   get: getFunctionVersion,
-  restore: async (name, old, seen) => {
-    const answer = await putFunction(name, old, seen);
-    await loadFunctions();
-    return answer;
+  restore: async (backend, name, old, seen) => {
+    const response = await putFunction(backend, name, old, ifUnchanged(seen));
+    await loadFunctions(backend);
+    return response;
   },
   caution: 'Every DAG that calls this function runs that code from now on.',
   preview: previewFunction,

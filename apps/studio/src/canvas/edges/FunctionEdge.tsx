@@ -2,15 +2,15 @@
  * An edge of the DAG. It shows whether the run has sent a result along it, and a delete button while
  * selected.
  */
-import { BaseEdge, EdgeLabelRenderer, getBezierPath } from '@xyflow/react';
-import type { EdgeProps } from '@xyflow/react';
+import { BaseEdge, EdgeLabelRenderer, type EdgeProps, getBezierPath } from '@xyflow/react';
 import { X } from 'lucide-react';
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { performGesture } from '../../document/document-store.ts';
 import { selectionStore } from '../../document/selection-store.ts';
+import { runOfNode } from '../../document/use-node-run.ts';
 import type { FlowEdge } from '../flow-model.ts';
-import { useRun, runOfNode } from '../../run/run-store.ts';
+import { useRun } from '../../backend/run-store.ts';
 import { useInteraction } from '../interactions/interaction-store.ts';
 import styles from './FunctionEdge.module.css';
 

@@ -3,9 +3,9 @@
  */
 import { useConnection } from '@xyflow/react';
 import { Ban } from 'lucide-react';
-import { useEffect, useRef } from 'react';
-import type { RefObject } from 'react';
-import { functionStore } from '../../library/function-store.ts';
+import { type RefObject, useEffect, useRef } from 'react';
+import { useBackend } from '../../backend/backend.ts';
+import { functionStoreOf } from '../../document/function-store.ts';
 import { refusalOf } from '../connection-rule.ts';
 import {
   clearRefusal,
@@ -44,7 +44,7 @@ function usePointerIn(region: RefObject<HTMLDivElement | null>) {
       const bounds = element.getBoundingClientRect();
       pointer.current = { x: event.clientX - bounds.left, y: event.clientY - bounds.top };
       const { refusal, interaction } = interactionStore.getState();
-      if (refusal !== undefined && interaction.is === 'dragging-link') {
+      if (refusal !== undefined && interaction.kind === 'dragging-link') {
         interactionStore.setState({ refusal: { ...refusal, ...pointer.current } });
       }
     };
@@ -55,20 +55,21 @@ function usePointerIn(region: RefObject<HTMLDivElement | null>) {
 }
 
 export function ConnectionHint({ region }: { readonly region: RefObject<HTMLDivElement | null> }) {
+  const backend = useBackend();
   const refused = useRefusedEdge();
   const pointer = usePointerIn(region);
   const refusal = useInteraction((state) => state.refusal);
 
   useEffect(() => {
     if (refused === undefined) {
-      if (interactionStore.getState().interaction.is === 'dragging-link') clearRefusal();
+      if (interactionStore.getState().interaction.kind === 'dragging-link') clearRefusal();
       return;
     }
     const [from = '', to = '', parameter = ''] = refused.split(SEPARATOR);
-    const { functions } = functionStore.getState();
+    const { functions } = functionStoreOf(backend).getState();
     const found = refusalOf(documentForLink(), functions, { from, to, parameter });
     if (found !== undefined) showRefusal({ ...found, ...pointer.current });
-  }, [refused, pointer]);
+  }, [backend, refused, pointer]);
 
   if (refusal === undefined) return null;
   const width = region.current?.clientWidth ?? 0;

@@ -1,10 +1,11 @@
 /** Handles paste and drop on the canvas, and explains why content was refused. */
-import { useEffect, useEffectEvent, useState, type RefObject } from 'react';
-import { isTyping } from '../../app/commands.ts';
-import { Button } from '../../design/primitives/Button.tsx';
-import { Notice } from '../../design/primitives/Notice.tsx';
+import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
+import { useBackend } from '../../backend/backend.ts';
+import { isTyping } from '../../ui/commands.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Notice } from '../../ui/Notice.tsx';
 import { selectionStore } from '../../document/selection-store.ts';
-import { useReveal } from '../use-place-in-view.ts';
+import { useReveal } from '../viewport.ts';
 import type { PasteRefusal } from './paste.ts';
 import { isAboutNodes } from './use-clipboard.ts';
 import styles from './PasteTarget.module.css';
@@ -18,6 +19,7 @@ const SHAPE = `{"nodes": [
    "to": "b", "parameter": "x"}]}`;
 
 export function PasteTarget({ region }: { readonly region: RefObject<HTMLElement | null> }) {
+  const backend = useBackend();
   const [refusal, setRefusal] = useState<PasteRefusal>();
   const reveal = useReveal();
 
@@ -25,7 +27,7 @@ export function PasteTarget({ region }: { readonly region: RefObject<HTMLElement
     // The data can be read only while its event lasts.
     const items = data.files.length > 0 ? [...data.files] : [data.getData('text/plain')];
     const { paste } = await loadPaste();
-    setRefusal(await paste(items));
+    setRefusal(await paste(backend, items));
     const [first] = selectionStore.getState().nodes;
     if (first !== undefined) requestAnimationFrame(() => reveal(first));
   }

@@ -7,7 +7,7 @@ import styles from './PickTargetHint.module.css';
 
 export function PickTargetHint() {
   const interaction = useInteraction((state) => state.interaction);
-  if (interaction.is !== 'picking-target') return null;
+  if (interaction.kind !== 'picking-target') return null;
   const target = interaction.targets[interaction.active];
   return (
     <Panel position="bottom-center" className={styles['hint'] ?? ''} data-testid="picking-target">

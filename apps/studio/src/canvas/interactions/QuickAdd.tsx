@@ -2,20 +2,19 @@
  * Adding by typing: a name finds a function or makes a new one, at the place where the list opened.
  */
 import { Plus } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import type { KeyboardEvent } from 'react';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { useBackend } from '../../backend/backend.ts';
 import { createFunction, nameErrorOf } from '../../library/create-function.ts';
 import { matchFunctions } from '../../library/match-functions.ts';
-import { useFunctions } from '../../library/function-store.ts';
+import { useFunctions } from '../../document/function-store.ts';
 import { addFunctionNode } from '../gestures.ts';
-import { useReveal } from '../use-place-in-view.ts';
-import { stopInteraction, useInteraction } from './interaction-store.ts';
-import type { Interaction } from './interaction-store.ts';
+import { useReveal } from '../viewport.ts';
+import { type Interaction, stopInteraction, useInteraction } from './interaction-store.ts';
 import styles from './QuickAdd.module.css';
 
 const MATCHES_MAX = 7;
 
-type Adding = Extract<Interaction, { is: 'adding' }>;
+type Adding = Extract<Interaction, { kind: 'adding' }>;
 
 interface Option {
   readonly name: string;
@@ -24,6 +23,7 @@ interface Option {
 }
 
 function useOptions(text: string): readonly Option[] {
+  const backend = useBackend();
   const functions = useFunctions((state) => state.functions);
   const name = text.trim();
   const found = matchFunctions([...(functions?.values() ?? [])], name)
@@ -33,11 +33,12 @@ function useOptions(text: string): readonly Option[] {
       isNew: false,
       signature: `(${summary.parameters.join(', ')})`,
     }));
-  const canCreate = name !== '' && nameErrorOf(name) === undefined;
+  const canCreate = name !== '' && nameErrorOf(backend, name) === undefined;
   return canCreate ? [...found, { name, isNew: true, signature: 'new function' }] : found;
 }
 
 function QuickAddList({ adding }: { readonly adding: Adding }) {
+  const backend = useBackend();
   const [text, setText] = useState('');
   const [active, setActive] = useState(0);
   const [error, setError] = useState<string>();
@@ -48,13 +49,13 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
 
   async function choose(option: Option | undefined) {
     if (option === undefined) {
-      setError(nameErrorOf(text.trim()));
+      setError(nameErrorOf(backend, text.trim()));
       return;
     }
-    const problem = option.isNew ? await createFunction(option.name) : undefined;
+    const problem = option.isNew ? await createFunction(backend, option.name) : undefined;
     setError(problem);
     if (problem !== undefined) return;
-    const id = addFunctionNode(option.name, adding.place, adding.link);
+    const id = addFunctionNode(backend, option.name, adding.place, adding.link);
     stopInteraction();
     requestAnimationFrame(() => reveal(id));
   }
@@ -131,5 +132,5 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
 
 export function QuickAdd() {
   const interaction = useInteraction((state) => state.interaction);
-  return interaction.is === 'adding' ? <QuickAddList adding={interaction} /> : null;
+  return interaction.kind === 'adding' ? <QuickAddList adding={interaction} /> : null;
 }

@@ -4,15 +4,17 @@
 import { Panel } from '@xyflow/react';
 import { CopyPlus, Scan, Trash2 } from 'lucide-react';
 import { useStore } from 'zustand';
-import { commands } from '../../app/commands.ts';
-import { IconButton } from '../../design/primitives/Button.tsx';
+import { useBackend } from '../../backend/backend.ts';
+import { commands } from '../../ui/commands.ts';
+import { IconButton } from '../../ui/Button.tsx';
 import { selectionStore } from '../../document/selection-store.ts';
 import { removeSelected } from '../gestures.ts';
-import { useFit } from '../use-fit.ts';
+import { useFit } from '../viewport.ts';
 import { duplicateSelected } from './use-clipboard.ts';
 import styles from './SelectionBar.module.css';
 
 export function SelectionBar() {
+  const backend = useBackend();
   const nodes = useStore(selectionStore, (selection) => selection.nodes);
   const edges = useStore(selectionStore, (selection) => selection.edges);
   const fit = useFit();
@@ -30,7 +32,7 @@ export function SelectionBar() {
       <IconButton
         label="Duplicate"
         shortcut={commands.duplicate.keys[0]}
-        onPress={duplicateSelected}
+        onPress={() => duplicateSelected(backend)}
       >
         <CopyPlus size={16} aria-hidden />
       </IconButton>

@@ -3,13 +3,13 @@
  */
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
-import type { EdgeKey } from '../../document/edge-key.ts';
+import type { EdgeKey } from '../../document/document.ts';
 import type { Refusal } from '../connection-rule.ts';
 
 /** Where a link that is being drawn begins. */
 export type LinkEnd =
-  | { readonly at: 'result'; readonly node: NodeId }
-  | { readonly at: 'parameter'; readonly node: NodeId; readonly parameter: string };
+  | { readonly kind: 'result'; readonly node: NodeId }
+  | { readonly kind: 'parameter'; readonly node: NodeId; readonly parameter: string };
 
 export interface LinkTarget {
   readonly node: NodeId;
@@ -17,17 +17,17 @@ export interface LinkTarget {
 }
 
 export type Interaction =
-  | { readonly is: 'idle' }
-  | { readonly is: 'dragging-link'; readonly from: LinkEnd }
+  | { readonly kind: 'idle' }
+  | { readonly kind: 'dragging-link'; readonly from: LinkEnd }
   | {
-      readonly is: 'picking-target';
+      readonly kind: 'picking-target';
       readonly from: NodeId;
       readonly targets: readonly LinkTarget[];
       readonly active: number;
     }
-  | { readonly is: 'renaming'; readonly node: NodeId }
+  | { readonly kind: 'renaming'; readonly node: NodeId }
   | {
-      readonly is: 'adding';
+      readonly kind: 'adding';
       /** Where the node goes, canvas pixels. */
       readonly place: NodePlace;
       /** Where the list opens, pixels from the corner of the canvas region. */
@@ -54,7 +54,7 @@ interface CanvasState {
 }
 
 export const interactionStore = createStore<CanvasState>(() => ({
-  interaction: { is: 'idle' },
+  interaction: { kind: 'idle' },
   movedEdge: undefined,
   refusal: undefined,
   announcement: '',
@@ -65,39 +65,39 @@ export const useInteraction = <T>(select: (state: CanvasState) => T): T =>
   useStore(interactionStore, select);
 
 const REFUSAL_SHOWN_MS = 4_000;
-let forgetting: ReturnType<typeof setTimeout> | undefined;
+let refusalTimer: ReturnType<typeof setTimeout> | undefined;
 
 export function interact(interaction: Interaction): void {
   interactionStore.setState({ interaction });
 }
 
-export const stopInteraction = (): void => interact({ is: 'idle' });
+export const stopInteraction = (): void => interact({ kind: 'idle' });
 
 export const announce = (announcement: string): void => interactionStore.setState({ announcement });
 
 const NOTE_SHOWN_MS = 4_000;
-let leaving: ReturnType<typeof setTimeout> | undefined;
+let noteTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Shows a note on the canvas and announces it to screen readers. */
-export function tell(sentence: string): void {
-  clearTimeout(leaving);
+export function showNote(sentence: string): void {
+  clearTimeout(noteTimer);
   interactionStore.setState({ announcement: sentence, note: sentence });
-  leaving = setTimeout(() => interactionStore.setState({ note: undefined }), NOTE_SHOWN_MS);
+  noteTimer = setTimeout(() => interactionStore.setState({ note: undefined }), NOTE_SHOWN_MS);
 }
 
 export function showRefusal(refusal: ShownRefusal): void {
-  clearTimeout(forgetting);
+  clearTimeout(refusalTimer);
   interactionStore.setState({ refusal, announcement: refusal.reason });
 }
 
 export function clearRefusal(): void {
-  clearTimeout(forgetting);
+  clearTimeout(refusalTimer);
   interactionStore.setState({ refusal: undefined });
 }
 
 /** Clears the refusal after a time to read it, or at the next pointer press. */
 export function letRefusalFade(): void {
-  clearTimeout(forgetting);
+  clearTimeout(refusalTimer);
   window.addEventListener('pointerdown', clearRefusal, { capture: true, once: true });
-  forgetting = setTimeout(clearRefusal, REFUSAL_SHOWN_MS);
+  refusalTimer = setTimeout(clearRefusal, REFUSAL_SHOWN_MS);
 }

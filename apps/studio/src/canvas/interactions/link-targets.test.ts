@@ -38,7 +38,7 @@ describe('where a link may end', () => {
   });
 
   test('a link dropped on a node takes its first free parameter', () => {
-    const from = { at: 'result', node: 'a' } as const;
+    const from = { kind: 'result', node: 'a' } as const;
     expect(edgeToNode(document, functions, from, 'c')).toStrictEqual({
       from: 'a',
       to: 'c',
@@ -48,7 +48,7 @@ describe('where a link may end', () => {
   });
 
   test('a link drawn backwards from a parameter takes the result', () => {
-    const from = { at: 'parameter', node: 'c', parameter: 'right' } as const;
+    const from = { kind: 'parameter', node: 'c', parameter: 'right' } as const;
     expect(edgeToNode(document, functions, from, 'a')?.parameter).toBe('right');
     expect(edgeToNode(document, functions, from, 'c')).toBeUndefined();
   });

@@ -32,7 +32,7 @@ export function edgeToNode(
   from: LinkEnd,
   node: NodeId,
 ): DagEdge | undefined {
-  if (from.at === 'parameter') {
+  if (from.kind === 'parameter') {
     const edge = { from: node, to: from.node, parameter: from.parameter };
     return refusalOf(document, functions, edge) === undefined ? edge : undefined;
   }

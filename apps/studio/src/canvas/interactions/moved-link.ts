@@ -3,8 +3,7 @@ import type { DagEdge } from '@stormglass/core';
 import type { MouseEvent as ReactMouseEvent } from 'react';
 import { remove } from '../../document/commands/remove.ts';
 import { getDocument, performGesture } from '../../document/document-store.ts';
-import type { DagDocument } from '../../document/document.ts';
-import { edgeKey, type EdgeKey } from '../../document/edge-key.ts';
+import { type DagDocument, edgeKey, type EdgeKey } from '../../document/document.ts';
 import { connectPorts } from '../gestures.ts';
 import { announce, interactionStore } from './interaction-store.ts';
 

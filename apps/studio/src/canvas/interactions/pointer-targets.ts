@@ -29,7 +29,9 @@ export function linkEndOf(
   type: 'source' | 'target' | null,
 ): LinkEnd | undefined {
   if (typeof node !== 'string' || typeof handle !== 'string') return undefined;
-  return type === 'source' ? { at: 'result', node } : { at: 'parameter', node, parameter: handle };
+  return type === 'source'
+    ? { kind: 'result', node }
+    : { kind: 'parameter', node, parameter: handle };
 }
 
 export function portUnder(event: PointerLike): LinkEnd | undefined {
@@ -44,10 +46,10 @@ export function portUnder(event: PointerLike): LinkEnd | undefined {
 
 /** The edge between a result and a parameter, whichever came first; two of a kind make none. */
 export function edgeBetween(first: LinkEnd, second: LinkEnd): DagEdge | undefined {
-  if (first.at === 'result' && second.at === 'parameter') {
+  if (first.kind === 'result' && second.kind === 'parameter') {
     return { from: first.node, to: second.node, parameter: second.parameter };
   }
-  if (first.at === 'parameter' && second.at === 'result') {
+  if (first.kind === 'parameter' && second.kind === 'result') {
     return { from: second.node, to: first.node, parameter: first.parameter };
   }
   return undefined;

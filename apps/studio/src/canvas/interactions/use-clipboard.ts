@@ -1,13 +1,16 @@
 /**
  * Copying, cutting, duplicating and inserting nodes.
  */
-import { useEffect, useEffectEvent } from 'react';
-import type { RefObject } from 'react';
+import type { NodeId } from '@stormglass/core';
+import { type RefObject, useEffect, useEffectEvent } from 'react';
+import type { Backend } from '../../backend/backend.ts';
 import { getDocument, performGesture } from '../../document/document-store.ts';
-import { clearSelection, selectionStore } from '../../document/selection-store.ts';
-import { copiedText, partOf } from '../clipboard.ts';
-import { nodesText, putIn } from './put-in.ts';
-import { tell } from './interaction-store.ts';
+import type { DagDocument } from '../../document/document.ts';
+import { functionStoreOf } from '../../document/function-store.ts';
+import { clearSelection, selectionStore, selectMany } from '../../document/selection-store.ts';
+import { countText } from '../../text/format-amount.ts';
+import { copiedText, partOf, pasteOf } from '../clipboard.ts';
+import { showNote } from './interaction-store.ts';
 
 /**
  * Whether a clipboard event is meant for nodes: the canvas or body has the focus, and no text is selected.
@@ -24,10 +27,10 @@ export function isAboutNodes(region: HTMLElement | null): boolean {
 }
 
 /** Duplicates the selected nodes and the connections among them. */
-export function duplicateSelected(): void {
+export function duplicateSelected(backend: Backend): void {
   const { nodes } = selectionStore.getState();
-  const ids = putIn(partOf(getDocument(), nodes), 'Duplicate');
-  if (ids.length > 0) tell(`Duplicated as ${nodesText(ids)}.`);
+  const ids = insertPart(backend, partOf(getDocument(), nodes), 'Duplicate');
+  if (ids.length > 0) showNote(`Duplicated as ${nodesText(ids)}.`);
 }
 
 export function useClipboard(region: RefObject<HTMLElement | null>): void {
@@ -37,12 +40,12 @@ export function useClipboard(region: RefObject<HTMLElement | null>): void {
     event.preventDefault();
     event.clipboardData?.setData('text/plain', copiedText(partOf(getDocument(), nodes)));
     if (event.type === 'copy') {
-      tell(`Copied ${nodesText(nodes)}.`);
+      showNote(`Copied ${nodesText(nodes)}.`);
       return;
     }
     performGesture(`Cut ${nodesText(nodes)}`, { type: 'remove', nodes: [...nodes], edges: [] });
     clearSelection();
-    tell(`Cut ${nodesText(nodes)}.`);
+    showNote(`Cut ${nodesText(nodes)}.`);
   });
   useEffect(() => {
     document.addEventListener('copy', copy);
@@ -52,4 +55,20 @@ export function useClipboard(region: RefObject<HTMLElement | null>): void {
       document.removeEventListener('cut', copy);
     };
   }, []);
+}
+
+/** A single node's id, or the number of nodes. */
+export const nodesText = (ids: Iterable<NodeId>): string => {
+  const [only, ...more] = ids;
+  return more.length === 0 && only !== undefined ? only : countText(more.length + 1, 'node');
+};
+
+/** Inserts a copied part into the open document and selects it. Returns the new node ids. */
+export function insertPart(backend: Backend, part: DagDocument, verb: string): readonly NodeId[] {
+  const { functions } = functionStoreOf(backend).getState();
+  const { commands, ids } = pasteOf(getDocument(), part, functions);
+  if (ids.length === 0) return ids;
+  performGesture(`${verb} ${nodesText(ids)}`, ...commands);
+  selectMany(new Set(ids), new Set());
+  return ids;
 }

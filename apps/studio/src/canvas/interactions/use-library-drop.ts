@@ -2,13 +2,14 @@
  * A function dragged from the library and dropped on the canvas becomes a node there.
  */
 import { useReactFlow } from '@xyflow/react';
-import { useMemo } from 'react';
-import type { DragEvent } from 'react';
+import { type DragEvent, useMemo } from 'react';
+import { useBackend } from '../../backend/backend.ts';
 import { FUNCTION_DRAG_TYPE } from '../../library/function-drag.ts';
 import { addFunctionNode } from '../gestures.ts';
 import { HEADER_HEIGHT, NODE_WIDTH } from '../node-geometry.ts';
 
 export function useLibraryDrop() {
+  const backend = useBackend();
   const { screenToFlowPosition } = useReactFlow();
   return useMemo(
     () => ({
@@ -22,9 +23,12 @@ export function useLibraryDrop() {
         if (name === '') return;
         event.preventDefault();
         const point = screenToFlowPosition({ x: event.clientX, y: event.clientY });
-        addFunctionNode(name, { x: point.x - NODE_WIDTH / 2, y: point.y - HEADER_HEIGHT / 2 });
+        addFunctionNode(backend, name, {
+          x: point.x - NODE_WIDTH / 2,
+          y: point.y - HEADER_HEIGHT / 2,
+        });
       },
     }),
-    [screenToFlowPosition],
+    [backend, screenToFlowPosition],
   );
 }

@@ -1,6 +1,6 @@
 /** Suppresses Linux's middle-click paste outside text fields, because that button pans the canvas. */
 import { useEffect } from 'react';
-import { isTyping } from '../../app/commands.ts';
+import { isTyping } from '../../ui/commands.ts';
 
 const MIDDLE_BUTTON = 1;
 /** A paste within this time of the button's release is attributed to the button. */

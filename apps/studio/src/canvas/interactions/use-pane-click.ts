@@ -2,8 +2,7 @@
  * A click on the empty pane clears the selection; a double click opens quick add.
  */
 import { useReactFlow } from '@xyflow/react';
-import { useMemo } from 'react';
-import type { MouseEvent } from 'react';
+import { type MouseEvent, useMemo } from 'react';
 import { clearSelection } from '../../document/selection-store.ts';
 import { HEADER_HEIGHT, NODE_WIDTH } from '../node-geometry.ts';
 import { interact, stopInteraction } from './interaction-store.ts';
@@ -28,7 +27,7 @@ export function usePaneClick() {
         const place = { x: point.x - NODE_WIDTH / 2, y: point.y - HEADER_HEIGHT / 2 };
         const corner = currentTarget.getBoundingClientRect();
         const anchor = { x: clientX - corner.left - FIELD.x, y: clientY - corner.top - FIELD.y };
-        interact({ is: 'adding', place, anchor, link: undefined });
+        interact({ kind: 'adding', place, anchor, link: undefined });
       },
     }),
     [screenToFlowPosition],

@@ -1,13 +1,17 @@
 /**
  * The keys while a target is picked: arrows and digits choose, Enter connects, Esc leaves.
  */
-import { useEffect } from 'react';
-import type { RefObject } from 'react';
+import { type RefObject, useEffect } from 'react';
 import { connectPorts } from '../gestures.ts';
-import { announce, interact, interactionStore, stopInteraction } from './interaction-store.ts';
-import type { Interaction } from './interaction-store.ts';
+import {
+  announce,
+  interact,
+  type Interaction,
+  interactionStore,
+  stopInteraction,
+} from './interaction-store.ts';
 
-type Picking = Extract<Interaction, { is: 'picking-target' }>;
+type Picking = Extract<Interaction, { kind: 'picking-target' }>;
 
 function activate(picking: Picking, index: number): void {
   const active = (index + picking.targets.length) % picking.targets.length;
@@ -43,7 +47,7 @@ export function usePickingKeys(region: RefObject<HTMLDivElement | null>): void {
       const { interaction } = interactionStore.getState();
       // A French keyboard writes digits only with Shift.
       const key = event.code.startsWith('Digit') ? event.code.slice(-1) : event.key;
-      if (interaction.is !== 'picking-target' || !press(interaction, key)) return;
+      if (interaction.kind !== 'picking-target' || !press(interaction, key)) return;
       event.preventDefault();
       event.stopPropagation();
     };

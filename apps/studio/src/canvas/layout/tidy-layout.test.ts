@@ -45,7 +45,7 @@ describe('the tidy layout', () => {
     expect(places.map(([, { y }]) => y)).toStrictEqual([0, 0, 0]);
   });
 
-  test('names of the language are names like others', () => {
+  test('__proto__ and constructor are ordinary node ids', () => {
     const places = new Map(
       tidyLayout({
         nodes: nodes('__proto__', 'constructor'),

@@ -2,13 +2,11 @@
  * A function on the canvas: its name, one port for each parameter on the left, its result on the right,
  * its run below.
  */
-import { Handle, Position } from '@xyflow/react';
-import type { NodeProps } from '@xyflow/react';
+import { Handle, type NodeProps, Position } from '@xyflow/react';
 import { Database, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
-import { NodeRunBody } from '../../run/NodeRunBody.tsx';
-import { RESULT_PORT } from '../flow-model.ts';
-import type { FlowNode } from '../flow-model.ts';
+import { NodeRunBody } from '../../run/marks/NodeRunBody.tsx';
+import { type FlowNode, RESULT_PORT } from '../flow-model.ts';
 import { interact, useInteraction } from '../interactions/interaction-store.ts';
 import { portMiddle } from '../node-geometry.ts';
 import { NodeName } from './NodeName.tsx';
@@ -32,12 +30,12 @@ function NodeMarks({ usesCloud, problem }: Pick<FlowNode['data'], 'usesCloud' | 
 
 function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
   const isRenaming = useInteraction(
-    ({ interaction }) => interaction.is === 'renaming' && interaction.node === id,
+    ({ interaction }) => interaction.kind === 'renaming' && interaction.node === id,
   );
   const isLinkSource = useInteraction(
     ({ interaction }) =>
-      (interaction.is === 'picking-target' && interaction.from === id) ||
-      (interaction.is === 'dragging-link' && interaction.from.node === id),
+      (interaction.kind === 'picking-target' && interaction.from === id) ||
+      (interaction.kind === 'dragging-link' && interaction.from.node === id),
   );
   const { functionName, ports, isSink, problem, usesCloud } = data;
   return (
@@ -50,7 +48,7 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
     >
       <div
         className={styles['header']}
-        onDoubleClick={() => interact({ is: 'renaming', node: id })}
+        onDoubleClick={() => interact({ kind: 'renaming', node: id })}
       >
         {isRenaming ? (
           <NodeName node={id} />

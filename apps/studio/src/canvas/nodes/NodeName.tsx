@@ -1,8 +1,7 @@
 /**
  * The input that renames a node. Enter commits, Esc cancels, and errors appear below it.
  */
-import { NAME_PATTERN } from '@stormglass/core';
-import type { NodeId } from '@stormglass/core';
+import { NAME_PATTERN, type NodeId } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
 import { getDocument, performGesture } from '../../document/document-store.ts';
 import { selectNode } from '../../document/selection-store.ts';
@@ -25,7 +24,7 @@ export function NodeName({ node }: { readonly node: NodeId }) {
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.select(), []);
 
-  function keep() {
+  function commit() {
     const found = errorOf(node, name);
     setError(found);
     if (found !== undefined) return;
@@ -49,10 +48,10 @@ export function NodeName({ node }: { readonly node: NodeId }) {
           setName(event.target.value);
           setError(undefined);
         }}
-        onBlur={() => (errorOf(node, name) === undefined ? keep() : stopInteraction())}
+        onBlur={() => (errorOf(node, name) === undefined ? commit() : stopInteraction())}
         onKeyDown={(event) => {
           event.stopPropagation();
-          if (event.key === 'Enter') keep();
+          if (event.key === 'Enter') commit();
           if (event.key === 'Escape') stopInteraction();
         }}
       />

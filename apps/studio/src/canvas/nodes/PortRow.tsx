@@ -3,25 +3,25 @@
  */
 import { Handle, Position } from '@xyflow/react';
 import { memo } from 'react';
-import { functionStore } from '../../library/function-store.ts';
+import { type Backend, useBackend } from '../../backend/backend.ts';
+import { functionStoreOf } from '../../document/function-store.ts';
 import { refusalOf } from '../connection-rule.ts';
 import type { PortModel } from '../flow-model.ts';
-import { useInteraction } from '../interactions/interaction-store.ts';
-import type { Interaction } from '../interactions/interaction-store.ts';
+import { type Interaction, useInteraction } from '../interactions/interaction-store.ts';
 import { portMiddle } from '../node-geometry.ts';
 import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
-import { edgeKey } from '../../document/edge-key.ts';
+import { edgeKey } from '../../document/document.ts';
 import styles from './FunctionNode.module.css';
 
 type Fit = 'fits' | 'refused' | undefined;
 
-function fitOf(interaction: Interaction, node: string, parameter: string): Fit {
-  if (interaction.is === 'dragging-link' && interaction.from.at === 'result') {
+function fitOf(backend: Backend, interaction: Interaction, node: string, parameter: string): Fit {
+  if (interaction.kind === 'dragging-link' && interaction.from.kind === 'result') {
     const edge = { from: interaction.from.node, to: node, parameter };
-    const { functions } = functionStore.getState();
+    const { functions } = functionStoreOf(backend).getState();
     return refusalOf(documentForLink(), functions, edge) === undefined ? 'fits' : 'refused';
   }
-  if (interaction.is === 'picking-target') {
+  if (interaction.kind === 'picking-target') {
     const isTarget = interaction.targets.some(
       (target) => target.node === node && target.parameter === parameter,
     );
@@ -34,7 +34,7 @@ function fitOf(interaction: Interaction, node: string, parameter: string): Fit {
  * The number to type for this port while a target is picked by keyboard, and whether it is the marked one.
  */
 function pickOf(interaction: Interaction, node: string, parameter: string): string | undefined {
-  if (interaction.is !== 'picking-target') return undefined;
+  if (interaction.kind !== 'picking-target') return undefined;
   const index = interaction.targets.findIndex(
     (target) => target.node === node && target.parameter === parameter,
   );
@@ -49,7 +49,8 @@ interface PortRowProps {
 }
 
 function PortRowView({ node, port, row }: PortRowProps) {
-  const fit = useInteraction(({ interaction }) => fitOf(interaction, node, port.name));
+  const backend = useBackend();
+  const fit = useInteraction(({ interaction }) => fitOf(backend, interaction, node, port.name));
   const pick = useInteraction(({ interaction }) => pickOf(interaction, node, port.name));
   const [pickState, pickNumber] = pick?.split(' ') ?? [];
   return (

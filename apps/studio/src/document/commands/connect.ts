@@ -2,8 +2,7 @@
  * Connecting a result to a parameter.
  */
 import type { DagEdge } from '@stormglass/core';
-import type { DagDocument } from '../document.ts';
-import { edgeKey } from '../edge-key.ts';
+import { type DagDocument, edgeKey } from '../document.ts';
 
 export interface Connect {
   readonly type: 'connect';

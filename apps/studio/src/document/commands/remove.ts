@@ -2,9 +2,7 @@
  * Deleting nodes and edges.
  */
 import type { NodeId } from '@stormglass/core';
-import type { DagDocument } from '../document.ts';
-import { edgeKey } from '../edge-key.ts';
-import type { EdgeKey } from '../edge-key.ts';
+import { type DagDocument, edgeKey, type EdgeKey } from '../document.ts';
 
 export interface Remove {
   readonly type: 'remove';

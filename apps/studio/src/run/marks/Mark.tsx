@@ -1,7 +1,7 @@
 /**
  * Draws one mark. It is hidden from screen readers unless `isSpoken` is set.
  */
-import { markShapes, type MarkKind } from './mark-shapes.ts';
+import { type MarkKind, markShapes } from './mark-shapes.ts';
 
 interface MarkProps {
   readonly kind: MarkKind;

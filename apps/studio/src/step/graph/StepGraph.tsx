@@ -1,12 +1,12 @@
 /** The run's graph at the current step. A click on a node jumps to its call. */
 import { type Moment, RunCursor } from '@stormglass/contract';
-import { useMemo, useState, type MouseEvent } from 'react';
+import { type MouseEvent, useMemo, useState } from 'react';
 import type { Moves } from '../moves.ts';
 import { lettersOf, type Scene } from '../scene.ts';
 import { useBox } from '../use-box.ts';
 import { fitGraph } from './fit-graph.ts';
 import type { Graph } from './load-graph.ts';
-import { carriedBy, lastAccessesOf, nodeStateOf } from './node-states.ts';
+import { lastAccessesOf, nodeStateOf, versionSentBy } from './node-states.ts';
 import { StepNode } from './StepNode.tsx';
 import { StepWire } from './StepWire.tsx';
 import styles from './StepGraph.module.css';
@@ -99,7 +99,7 @@ export function StepGraph({ graph, scene, moves }: StepGraphProps) {
               wire={wire}
               isSent={isSent}
               isNow={trigger?.step === head.step}
-              carried={isSent ? carriedBy(trigger, scene) : undefined}
+              sentVersion={isSent ? versionSentBy(trigger, scene) : undefined}
             />
           );
         })}

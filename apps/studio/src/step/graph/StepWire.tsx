@@ -11,13 +11,13 @@ interface StepWireProps {
   readonly wire: Wire;
   readonly isSent: boolean;
   readonly isNow: boolean;
-  readonly carried: VersionVector | undefined;
+  readonly sentVersion: VersionVector | undefined;
 }
 
-function StepWireView({ wire: { start, end }, isSent, isNow, carried }: StepWireProps) {
+function StepWireView({ wire: { start, end }, isSent, isNow, sentVersion }: StepWireProps) {
   const pull = Math.max(24, (end.x - start.x) / 2);
   const path = `M${start.x} ${start.y}C${start.x + pull} ${start.y} ${end.x - pull} ${end.y} ${end.x} ${end.y}`;
-  const text = carried === undefined ? '' : shortVersionText(carried);
+  const text = sentVersion === undefined ? '' : shortVersionText(sentVersion);
   const width = text.length * CHARACTER_WIDTH + 12;
   return (
     <g data-sent={isSent}>

@@ -44,18 +44,18 @@ function fitAxis(places: readonly number[], room: number, size: number, scaleMin
   return { length, place: (at: number) => Math.round((length - used) / 2 + (at - first) * scale) };
 }
 
-export function fitGraph(given: readonly PlacedNode[], edges: readonly DagEdge[], room: Box) {
-  const closest = closestOf(given);
+export function fitGraph(placed: readonly PlacedNode[], edges: readonly DagEdge[], room: Box) {
+  const closest = closestOf(placed);
   const fit = (size: Box) => ({
     size,
     across: fitAxis(
-      given.map(({ x }) => x),
+      placed.map(({ x }) => x),
       room.width,
       size.width,
       (size.width + GAP_MIN.width) / closest.x,
     ),
     down: fitAxis(
-      given.map(({ y }) => y),
+      placed.map(({ y }) => y),
       room.height,
       size.height,
       (size.height + GAP_MIN.height) / closest.y,
@@ -68,7 +68,7 @@ export function fitGraph(given: readonly PlacedNode[], edges: readonly DagEdge[]
     fit(COMPACT_NODE);
   const isCompact = size.height === COMPACT_NODE.height;
   const nodes = new Map(
-    given.map((node) => [node.id, { ...node, x: across.place(node.x), y: down.place(node.y) }]),
+    placed.map((node) => [node.id, { ...node, x: across.place(node.x), y: down.place(node.y) }]),
   );
   const placeOf = (id: string): NodePlace => nodes.get(id) ?? { x: 0, y: 0 };
   const inputs = Map.groupBy(

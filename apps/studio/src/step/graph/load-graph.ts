@@ -1,7 +1,8 @@
 /** The graph that a run had, with a place for every node. */
+import { getProgram } from '@stormglass/client';
 import type { InvocationTrace } from '@stormglass/contract';
 import type { DagEdge, DagNode, NodePlace } from '@stormglass/core';
-import { getProgram } from '../../api/invocations.ts';
+import type { Backend } from '../../backend/backend.ts';
 import { requestLayout } from '../../canvas/layout/request-layout.ts';
 import { FULL_NODE } from './fit-graph.ts';
 
@@ -12,17 +13,17 @@ export interface Graph {
   readonly isFromTrace: boolean;
 }
 
-export async function loadGraph(trace: InvocationTrace): Promise<Graph> {
-  const program = await getProgram(trace.invocation);
+export async function loadGraph(backend: Backend, trace: InvocationTrace): Promise<Graph> {
+  const program = await getProgram(backend, trace.invocation);
   const dag = program.ok ? program.value.dag : undefined;
   const { nodes, edges } = dag ?? trace;
-  const given = new Map(Object.entries(dag?.layout ?? {}));
+  const savedPlaces = new Map(Object.entries(dag?.layout ?? {}));
   const { height } = FULL_NODE;
   const places =
-    nodes.length === 1 || nodes.every(({ id }) => given.has(id))
-      ? given
+    nodes.length === 1 || nodes.every(({ id }) => savedPlaces.has(id))
+      ? savedPlaces
       : await requestLayout({ nodes: nodes.map(({ id }) => ({ id, height })), edges }).catch(
-          () => given,
+          () => savedPlaces,
         );
   return {
     nodes: nodes.map((node, at) => ({

@@ -1,17 +1,17 @@
 /** The states and labels of nodes and wires at a step. Pure. */
-import { joinVersions } from '@stormglass/contract';
-import type {
-  Call,
-  Moment,
-  NodeRun,
-  NodeStatus,
-  RunView,
-  VersionVector,
+import {
+  type Call,
+  joinVersions,
+  type Moment,
+  type NodeRun,
+  type NodeStatus,
+  type RunView,
+  type VersionVector,
 } from '@stormglass/contract';
 import type { DagEdge } from '@stormglass/core';
-import { namesText } from '../../run/event-sentence.ts';
-import { durationText } from '../../run/format-amount.ts';
-import { statusWords } from '../../run/status-words.ts';
+import { namesText } from '../../text/event-sentence.ts';
+import { durationText } from '../../text/format-amount.ts';
+import { statusWords } from '../../text/status-words.ts';
 import { isCrash, type Scene } from '../scene.ts';
 
 export interface NodeState {
@@ -61,7 +61,7 @@ export function lastAccessesOf({ timeline, followed = '', head }: Scene, { summa
 }
 
 /** The version of the followed key that a trigger names, or else the one that its sender could know. */
-export function carriedBy(
+export function versionSentBy(
   { record, index }: Moment,
   { followed = '', threads }: Scene,
 ): VersionVector | undefined {

@@ -3,9 +3,9 @@
  * them.
  */
 import type { Moment } from '@stormglass/contract';
-import { markOf, stationsOf, type Pair } from '../scene.ts';
+import { markOf, type Pair, stationsOf } from '../scene.ts';
 import { delayText } from '../step-sentence.ts';
-import { MarkAt, type Drawing } from './Marks.tsx';
+import { type Drawing, MarkAt } from './Marks.tsx';
 import { bend } from './viewport.ts';
 import styles from './Lanes.module.css';
 

@@ -3,7 +3,7 @@
  * steps.
  */
 import { heldAt, type Moment } from '@stormglass/contract';
-import { useMemo, useState, useSyncExternalStore, type MouseEvent } from 'react';
+import { type MouseEvent, useMemo, useState, useSyncExternalStore } from 'react';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
 import type { Landmarks, Moves } from '../moves.ts';
 import { lettersOf, markOf, type Scene } from '../scene.ts';
@@ -11,7 +11,7 @@ import { useBox } from '../use-box.ts';
 import { Breaks, CallBars } from './Calls.tsx';
 import { Proof, Shades } from './Comparison.tsx';
 import { laneLayoutOf } from './lane-layout.ts';
-import { MarkAt, Marks, Threads, type Drawing } from './Marks.tsx';
+import { type Drawing, MarkAt, Marks, Threads } from './Marks.tsx';
 import { Ruler } from './Ruler.tsx';
 import { firstAround, GUTTER, viewportOf } from './viewport.ts';
 import styles from './Lanes.module.css';

@@ -2,7 +2,7 @@
 import type { Moment } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
-import { eventSentence, sentenceText } from '../../run/event-sentence.ts';
+import { eventSentence, sentenceText } from '../../text/event-sentence.ts';
 import { MarkPath } from '../../run/marks/Mark.tsx';
 import type { MarkKind } from '../../run/marks/mark-shapes.ts';
 import { markOf, type Scene } from '../scene.ts';

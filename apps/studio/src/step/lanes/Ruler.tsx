@@ -1,7 +1,7 @@
 /** The whole run as a slider, with its conflicts and crashes. */
 import type { Step } from '@stormglass/contract';
-import { useMemo, type KeyboardEvent, type PointerEvent } from 'react';
-import { sentenceText } from '../../run/event-sentence.ts';
+import { type KeyboardEvent, type PointerEvent, useMemo } from 'react';
+import { sentenceText } from '../../text/event-sentence.ts';
 import type { Landmarks, Moves } from '../moves.ts';
 import type { Scene } from '../scene.ts';
 import { stepSentence } from '../step-sentence.ts';

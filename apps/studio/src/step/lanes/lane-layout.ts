@@ -1,6 +1,5 @@
 /** The vertical layout of a run's swimlanes and call bars. Pure. */
-import { callOf } from '@stormglass/contract';
-import type { Call, Moment, Timeline } from '@stormglass/contract';
+import { type Call, callOf, type Moment, type Timeline } from '@stormglass/contract';
 
 export interface Lane {
   readonly kind: 'outside' | 'calls' | 'cache' | 'storage';

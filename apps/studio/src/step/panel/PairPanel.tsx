@@ -1,16 +1,15 @@
 /** The causal order of two compared events, with the evidence for it. */
-import { coversVersion, explainRead } from '@stormglass/contract';
-import type { Moment } from '@stormglass/contract';
+import { coversVersion, explainRead, type Moment } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { ArrowRight, X } from 'lucide-react';
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
-import { IconButton } from '../../design/primitives/Button.tsx';
-import { eventSentence } from '../../run/event-sentence.ts';
-import { levelWords } from '../../run/levels.ts';
+import { IconButton } from '../../ui/Button.tsx';
+import { eventSentence } from '../../text/event-sentence.ts';
+import { levelWords } from '../../text/levels.ts';
 import { Mark } from '../../run/marks/Mark.tsx';
 import type { Moves } from '../moves.ts';
-import { lettersOf, markOf, stationsOf, type Pair, type Scene } from '../scene.ts';
+import { lettersOf, markOf, type Pair, type Scene, stationsOf } from '../scene.ts';
 import { SentenceView } from '../SentenceView.tsx';
 import { delayText, timeText } from '../step-sentence.ts';
 import { Section } from './Section.tsx';
@@ -34,7 +33,7 @@ export function PairPanel({ scene, moves, level }: PairPanelProps) {
         {lettersOf(scene).map(([letter, moment]) => (
           <p key={letter}>
             <span className={stepStyles['letter']}>{letter}</span>
-            <Told moment={moment} />
+            <MomentSummary moment={moment} />
           </p>
         ))}
         <IconButton label="Stop comparing" shortcut="Escape" onPress={moves.stopComparing}>
@@ -74,7 +73,7 @@ export function PairPanel({ scene, moves, level }: PairPanelProps) {
                       ) : (
                         <Mark kind={mark} size={14} />
                       )}
-                      <Told moment={moment} />
+                      <MomentSummary moment={moment} />
                     </li>
                   );
                 })}
@@ -98,7 +97,7 @@ export function PairPanel({ scene, moves, level }: PairPanelProps) {
   );
 }
 
-function Told({ moment }: { readonly moment: Moment }) {
+function MomentSummary({ moment }: { readonly moment: Moment }) {
   const { record, isOwn } = moment;
   const machine =
     'storage' in record ? record.storage : 'worker' in record ? record.worker : undefined;

@@ -1,8 +1,8 @@
 /** The panel: one step in three tabs, or two events compared. */
 import { GitCompareArrows } from 'lucide-react';
-import { createContext, memo, use, type ReactNode } from 'react';
-import { Button } from '../../design/primitives/Button.tsx';
-import { Tabs } from '../../design/primitives/Tabs.tsx';
+import { createContext, memo, type ReactNode, use } from 'react';
+import { Button } from '../../ui/Button.tsx';
+import { Tabs } from '../../ui/Tabs.tsx';
 import type { Moves } from '../moves.ts';
 import type { Scene } from '../scene.ts';
 import { useStable } from '../use-stable.ts';

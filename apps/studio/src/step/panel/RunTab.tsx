@@ -1,13 +1,13 @@
 /** The run as a whole: how it ended, what came out and what came in. */
 import { RunCursor, type Timeline } from '@stormglass/contract';
 import { memo } from 'react';
-import { causesText } from '../../run/causes-text.ts';
-import { countText, durationText } from '../../run/format-amount.ts';
+import { causesText } from '../../text/causes-text.ts';
+import { countText, durationText } from '../../text/format-amount.ts';
 import { StateMark } from '../../run/marks/StateMark.tsx';
-import { runFailureOf } from '../../run/run-failure.ts';
-import { shownDurationUs } from '../../run/run-store.ts';
-import { sinkResultsOf } from '../../run/sink-results.ts';
-import { statusWords } from '../../run/status-words.ts';
+import { runFailureOf } from '../../text/run-failure.ts';
+import { shownDurationUs } from '../../backend/run-store.ts';
+import { sinkResultsOf } from '../../text/sink-results.ts';
+import { statusWords } from '../../text/status-words.ts';
 import type { SteppedRun } from '../use-stepped-run.ts';
 import { Texts } from './Section.tsx';
 import styles from './Panel.module.css';

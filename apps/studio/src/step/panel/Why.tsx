@@ -1,24 +1,25 @@
 /** The Why tab: a step's value, the reason for it, and the version that each place holds. */
 import {
   describeCandidate,
-  isTaken,
-  stalenessOf,
   explainRead,
   explainSiblings,
+  isTaken,
+  type Moment,
+  type ReadRecord,
+  stalenessOf,
 } from '@stormglass/contract';
-import type { Moment, ReadRecord } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
-import { keyAddress } from '../../keys/key-address.ts';
-import { eventRowOf } from '../../run/event-row.ts';
-import { durationText } from '../../run/format-amount.ts';
+import { keyAddress } from '../../address/addresses.ts';
+import { eventRowOf } from '../../run/trace/event-row.ts';
+import { durationText } from '../../text/format-amount.ts';
 import { Mark } from '../../run/marks/Mark.tsx';
 import type { Moves } from '../moves.ts';
 import { markOf, type Scene } from '../scene.ts';
 import { actorOf, delayText } from '../step-sentence.ts';
 import { Holders } from './Holders.tsx';
 import { Section, Texts } from './Section.tsx';
-import { shownValuesOf, type ShownValue } from './shown-values.ts';
+import { type ShownValue, shownValuesOf } from './shown-values.ts';
 import { ValueCards, Values } from './Values.tsx';
 import styles from './Panel.module.css';
 

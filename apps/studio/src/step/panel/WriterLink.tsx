@@ -1,30 +1,32 @@
 /** Leads to a write in the run that made it. */
+import { getInvocation } from '@stormglass/client';
 import type { InvocationStatus, Moment } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
-import { getInvocation } from '../../api/invocations.ts';
-import { listedRunAddress } from '../../runs/runs-address.ts';
+import { listedRunAddress } from '../../address/addresses.ts';
+import { useBackend } from '../../backend/backend.ts';
 import styles from './Panel.module.css';
 
 /** Debounces the request, so that stepping quickly past a write sends none. */
 const REST_MS = 80;
 
 export function WriterLink({ write: { record, key } }: { readonly write: Moment }) {
+  const backend = useBackend();
   const invocation = 'invocation' in record ? record.invocation : undefined;
   const [found, setFound] = useState<{ invocation: string; run: InvocationStatus | undefined }>();
   useEffect(() => {
     if (invocation === undefined) return undefined;
     let isWanted = true;
     const load = async () => {
-      const answer = await getInvocation(invocation);
-      if (isWanted) setFound({ invocation, run: answer.ok ? answer.value : undefined });
+      const response = await getInvocation(backend, invocation);
+      if (isWanted) setFound({ invocation, run: response.ok ? response.value : undefined });
     };
     const timer = setTimeout(() => void load(), REST_MS);
     return () => {
       isWanted = false;
       clearTimeout(timer);
     };
-  }, [invocation]);
+  }, [backend, invocation]);
   if (invocation === undefined) return null;
   if (found?.invocation !== invocation)
     return <span className={styles['link']}>The run that wrote it</span>;

@@ -1,8 +1,13 @@
 /** The value or values of an access, each with its writer. Pure. */
-import { coversVersion, writesBehind } from '@stormglass/contract';
-import type { Moment, Timeline, VersionVector } from '@stormglass/contract';
-import { keyAddress } from '../../keys/key-address.ts';
-import { namesText } from '../../run/event-sentence.ts';
+import {
+  coversVersion,
+  type Moment,
+  type Timeline,
+  type VersionVector,
+  writesBehind,
+} from '@stormglass/contract';
+import { keyAddress } from '../../address/addresses.ts';
+import { namesText } from '../../text/event-sentence.ts';
 import { actorOf } from '../step-sentence.ts';
 
 export interface ShownValue {

@@ -1,0 +1,42 @@
+/**
+ * Puts an example's arguments and level into the run form, unless the person has typed something there
+ * before.
+ */
+import { listExamples } from '@stormglass/client';
+import type { Example } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
+import { useEffect } from 'react';
+import { useBackend } from '../backend/backend.ts';
+import { typedText } from '../run/form/invocation-form.ts';
+import { changeForm, fieldId, formOf, openForm } from '../document/run-form-store.ts';
+
+export function fillForm(dag: DagName, example: Example): void {
+  openForm(dag);
+  const form = formOf(dag);
+  if (form.texts.size > 0) return;
+  const texts = Object.entries(example.arguments).flatMap(([node, values]) =>
+    Object.entries(values).map(([parameter, value]): [string, string] => [
+      fieldId(node, parameter),
+      typedText(value),
+    ]),
+  );
+  changeForm(dag, { texts: new Map(texts), level: form.level ?? example.consistency });
+}
+
+/**
+ * Fills an empty run form with the example's arguments, so that an example opened by a link is ready to
+ * run.
+ */
+export function useExampleArguments(dag: DagName): void {
+  const backend = useBackend();
+  useEffect(() => {
+    openForm(dag);
+    if (formOf(dag).texts.size > 0) return;
+    void listExamples(backend).then((response) => {
+      // An example is installed under its own name, a copy with a number after it.
+      const name = dag.replace(/-\d+$/u, '');
+      const example = response.ok ? response.value.find(({ id }) => id === name) : undefined;
+      if (example !== undefined) fillForm(dag, example);
+    });
+  }, [backend, dag]);
+}

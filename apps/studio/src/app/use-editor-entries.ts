@@ -1,0 +1,42 @@
+/**
+ * The editor's palette entries: nodes, functions to add, levels.
+ */
+import type { DagName } from '@stormglass/core';
+import { useBackend } from '../backend/backend.ts';
+import { addFunctionNode } from '../canvas/gestures.ts';
+import { usePlaceInView, useReveal } from '../canvas/viewport.ts';
+import { getDocument } from '../document/document-store.ts';
+import { selectNode } from '../document/selection-store.ts';
+import { functionStoreOf } from '../document/function-store.ts';
+import { levels } from '../text/levels.ts';
+import { changeForm } from '../document/run-form-store.ts';
+import type { ScreenEntries } from '../page/palette/palette-entries.ts';
+
+export function useEditorEntries(dag: DagName): ScreenEntries {
+  const backend = useBackend();
+  const reveal = useReveal();
+  const { next } = usePlaceInView();
+  return () => [
+    ...getDocument().nodes.map(({ id }) => ({
+      kind: 'node' as const,
+      title: `Go to ${id}`,
+      run: () => {
+        selectNode(id);
+        reveal(id);
+      },
+    })),
+    ...[...(functionStoreOf(backend).getState().functions?.keys() ?? [])].map((name) => ({
+      kind: 'function' as const,
+      title: `Add ${name}`,
+      run: () => {
+        const id = addFunctionNode(backend, name, next());
+        requestAnimationFrame(() => reveal(id));
+      },
+    })),
+    ...levels.map(({ level, words }) => ({
+      kind: 'level' as const,
+      title: words,
+      run: () => changeForm(dag, { level }),
+    })),
+  ];
+}

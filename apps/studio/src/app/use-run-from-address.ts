@@ -1,0 +1,16 @@
+/** Keeps the shown invocation equal to what the address says. Used once, by the screen of a DAG. */
+import { useEffect } from 'react';
+import { useRoute } from 'wouter';
+import { useBackend } from '../backend/backend.ts';
+import { runStoreOf } from '../backend/run-store.ts';
+
+export function useRunFromAddress(): void {
+  const backend = useBackend();
+  const [isRun, run] = useRoute('/d/:dag/r/:invocation');
+  const [isDag, document] = useRoute('/d/:dag/*?');
+  const dag = isRun ? run.dag : isDag ? document.dag : undefined;
+  const invocation = isRun ? run.invocation : undefined;
+  useEffect(() => {
+    runStoreOf(backend).show(dag, invocation);
+  }, [backend, dag, invocation]);
+}

@@ -1,0 +1,81 @@
+/**
+ * Hooks that load a backend's data into a component, whole or page by page.
+ */
+import { type ApiResult, ProblemError, unwrap } from '@stormglass/client';
+import type { Problem } from '@stormglass/contract';
+import { keepPreviousData, QueryClient, useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { type Backend, perBackend, useBackend } from './backend.ts';
+
+/** The cache key of a request: every value that its result depends on. */
+export type QueryKey = readonly unknown[];
+
+export const POLL_INTERVAL_MS = 2_000;
+
+// Results are dropped with their screen. Requests also go out offline, since the server may be local.
+const queryClientOf = perBackend(
+  () =>
+    new QueryClient({
+      defaultOptions: { queries: { gcTime: 0, retry: false, networkMode: 'always' } },
+    }),
+);
+
+function problemOf(error: Error | null): Problem | undefined {
+  if (error !== null && !(error instanceof ProblemError)) throw error;
+  return error?.problem;
+}
+
+/** Reloads every query on the screen, after a write or to retry. */
+export const reloadQueries = (backend: Backend): Promise<void> =>
+  queryClientOf(backend).invalidateQueries();
+
+/** The last good value stays while there is a problem. */
+export function useRequest<T>(
+  key: QueryKey,
+  load: () => Promise<ApiResult<T>>,
+  intervalMs?: number,
+) {
+  const { data, error } = useQuery(
+    {
+      queryKey: key,
+      queryFn: () => unwrap(load()),
+      refetchInterval: intervalMs ?? false,
+    },
+    queryClientOf(useBackend()),
+  );
+  return { value: data, problem: problemOf(error) };
+}
+
+export interface Paged {
+  readonly cursor?: string | undefined;
+}
+
+export interface Paging {
+  readonly problem: Problem | undefined;
+  readonly hasMore: boolean;
+  readonly isLoading: boolean;
+  readonly loadMore: () => void;
+}
+
+/** When the key changes, the previous pages stay until the first new page has loaded. */
+export function usePages<Page extends Paged>(
+  key: QueryKey,
+  load: (cursor?: string) => Promise<ApiResult<Page>>,
+) {
+  const query = useInfiniteQuery(
+    {
+      queryKey: key,
+      queryFn: ({ pageParam }) => unwrap(load(pageParam === '' ? undefined : pageParam)),
+      initialPageParam: '',
+      getNextPageParam: (last: Page) => last.cursor,
+      placeholderData: keepPreviousData,
+    },
+    queryClientOf(useBackend()),
+  );
+  const paging: Paging = {
+    problem: problemOf(query.error),
+    hasMore: query.hasNextPage,
+    isLoading: query.isFetching,
+    loadMore: () => void query.fetchNextPage({ cancelRefetch: false }),
+  };
+  return { pages: query.data?.pages ?? [], paging };
+}

@@ -1,0 +1,284 @@
+/**
+ * The invocation that the screen shows. Its records come from the stream if the stream has them all,
+ * otherwise from its trace. Streamed updates are throttled to ten a second.
+ */
+import { type ApiResult, getInvocation, getTrace } from '@stormglass/client';
+import {
+  type EventRecord,
+  type InvocationStatus,
+  type InvocationSummary,
+  type InvocationTrace,
+  type NodeRun,
+  nodesAfter,
+  type Problem,
+  RunCursor,
+} from '@stormglass/contract';
+import type { DagName, InvocationId, NodeId } from '@stormglass/core';
+import { useStore } from 'zustand';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { type LiveSource, perBackend, useBackend } from './backend.ts';
+import type { LiveState } from './live-store.ts';
+import { pageTimers, throttle, type Timers } from './throttle.ts';
+
+export interface RunState {
+  readonly dag: DagName | undefined;
+  /** The invocation named by the address, which wins over following. */
+  readonly chosen: InvocationId | undefined;
+  /** Show the newest invocation of this DAG while none is chosen. */
+  readonly follow: boolean;
+  /** The invocation that is shown. */
+  readonly invocation: InvocationId | undefined;
+  readonly records: readonly EventRecord[];
+  readonly summary: InvocationSummary | undefined;
+  readonly nodes: ReadonlyMap<NodeId, NodeRun>;
+  /** Loaded only if the streamed records are incomplete. */
+  readonly trace: InvocationTrace | undefined;
+  /** The full result or problem, loaded once the invocation has ended. */
+  readonly outcome: InvocationStatus | undefined;
+  readonly isLoading: boolean;
+  /** Why the invocation cannot be shown. */
+  readonly problem: Problem | undefined;
+  /** The `seq` of the selected record. */
+  readonly selectedSeq: number | undefined;
+}
+
+const NOTHING_SHOWN = {
+  invocation: undefined,
+  records: [],
+  summary: undefined,
+  nodes: new Map<NodeId, NodeRun>(),
+  trace: undefined,
+  outcome: undefined,
+  isLoading: false,
+  problem: undefined,
+  selectedSeq: undefined,
+} as const;
+
+const INITIAL_RUN_STATE: RunState = {
+  dag: undefined,
+  chosen: undefined,
+  follow: true,
+  ...NOTHING_SHOWN,
+};
+
+type RunStatus = InvocationStatus['status'];
+
+export const VIEW_INTERVAL_MS = 100;
+/** Switching runs redraws every node, so following stays on each run for a time that grows with the DAG. */
+const DWELL_PER_NODE_MS = 10;
+const DWELL_MAX_MS = 2_000;
+
+type Known = Pick<RunState, 'summary' | 'outcome' | 'trace'>;
+
+/** The shown invocation's status, if known. A final status from any source wins over `running`. */
+export function shownStatus({ summary, outcome, trace }: Known): RunStatus | undefined {
+  const known = [summary?.status, outcome?.status, trace?.status];
+  return (
+    known.find((status) => status !== undefined && status !== 'running') ??
+    known.find((status) => status !== undefined)
+  );
+}
+
+/**
+ * Prefers the outcome's duration: in runs stored by earlier releases, the event's duration differs from it.
+ */
+export const shownDurationUs = ({ summary, outcome }: Omit<Known, 'trace'>): number | undefined =>
+  outcome?.durationMs === undefined ? summary?.durationUs : Math.round(outcome.durationMs * 1_000);
+
+export interface RunStoreDependencies extends Timers {
+  readonly loadTrace: (id: InvocationId) => Promise<ApiResult<InvocationTrace>>;
+  readonly loadOutcome: (id: InvocationId) => Promise<ApiResult<InvocationStatus>>;
+  readonly source: LiveSource;
+}
+
+/** The requests already made for an invocation, so that a failed one is not repeated on every refresh. */
+interface Requested {
+  readonly invocation: InvocationId | undefined;
+  readonly trace: boolean;
+  readonly outcome: boolean;
+}
+
+const NOTHING_REQUESTED: Requested = { invocation: undefined, trace: false, outcome: false };
+
+export class RunStore {
+  readonly state: StoreApi<RunState> = createStore(() => INITIAL_RUN_STATE);
+  readonly #live: StoreApi<LiveState>;
+  readonly #deps: RunStoreDependencies;
+  readonly #refreshSoon: () => void;
+  #shownSinceMs = 0;
+  readonly #cursor = new RunCursor();
+  #requested = NOTHING_REQUESTED;
+  /** The status from which `nodes` was last derived. */
+  #drawnStatus: RunStatus | undefined;
+  /** The records shown when the server restarted. They stay until the new server supplies any. */
+  #recordsBeforeRestart: readonly EventRecord[] = [];
+
+  constructor(live: StoreApi<LiveState>, deps: RunStoreDependencies) {
+    this.#live = live;
+    this.#deps = deps;
+    this.#refreshSoon = throttle(VIEW_INTERVAL_MS, () => this.#refresh(true), deps);
+    live.subscribe((now, before) => {
+      if (this.#onLiveChange(now, before)) this.#refreshSoon();
+    });
+    deps.source.subscribe((message) => {
+      if (message.type === 'hello') this.#watchEnd();
+      if (message.type === 'ended') void this.#loadOutcome(message.invocation);
+    });
+  }
+
+  /** Shows the invocation `chosen`; without one, the newest of `dag` while following is on. */
+  readonly show = (dag: DagName | undefined, chosen: InvocationId | undefined): void => {
+    const state = this.state.getState();
+    if (state.dag === dag && state.chosen === chosen) return;
+    this.state.setState({ dag, chosen });
+    this.#refresh();
+  };
+
+  readonly setFollow = (follow: boolean): void => {
+    this.state.setState({ follow });
+    this.#refresh();
+  };
+
+  readonly selectRecord = (selectedSeq: number | undefined): void => {
+    this.state.setState({ selectedSeq });
+  };
+
+  /** Handles restarts and gaps. Returns whether the shown run needs a refresh. */
+  #onLiveChange(now: LiveState, before: LiveState): boolean {
+    const { invocation, dag } = this.state.getState();
+    const isNewCluster = now.cluster !== before.cluster;
+    if (isNewCluster && before.cluster !== undefined) {
+      this.#recordsBeforeRestart = this.state.getState().records;
+      this.#requested = NOTHING_REQUESTED;
+      // Sequence numbers restart with the server, so the old trace must not be merged with new records.
+      this.state.setState({ trace: undefined });
+    }
+    // After a gap the trace must be loaded again.
+    if (now.skipped !== before.skipped) this.#requested = { ...this.#requested, trace: false };
+    return (
+      isNewCluster ||
+      (invocation !== undefined &&
+        now.invocations.get(invocation) !== before.invocations.get(invocation)) ||
+      (dag !== undefined && now.newestOf.get(dag) !== before.newestOf.get(dag))
+    );
+  }
+
+  /** @param mayDwell false for a change by the user, which must show immediately */
+  #refresh(mayDwell = false): void {
+    const invocation = this.#chooseInvocation(mayDwell);
+    if (invocation === undefined) return;
+    const streamed = this.#live.getState().invocations.get(invocation);
+    const state = this.state.getState();
+    const known = mergeRecords(state.trace?.events ?? [], streamed?.records ?? []);
+    const records = known.length === 0 ? this.#recordsBeforeRestart : known;
+    const isRestarted = known.length > 0 && this.#recordsBeforeRestart.length > 0;
+    if (isRestarted) this.#recordsBeforeRestart = [];
+    const hasChanged = isRestarted || records.length !== state.records.length;
+    const { summary, nodes } = this.#cursor.seek(records);
+    const status = shownStatus({ ...state, summary });
+    if (hasChanged || status !== this.#drawnStatus) {
+      this.#drawnStatus = status;
+      this.state.setState({ records, summary, nodes: nodesAfter(status, nodes) });
+    }
+    this.#loadMissing(invocation, streamed?.isComplete === true);
+  }
+
+  #chooseInvocation(mayDwell: boolean): InvocationId | undefined {
+    const { dag, chosen, follow, invocation: shown } = this.state.getState();
+    const newest = dag === undefined ? undefined : this.#live.getState().newestOf.get(dag);
+    const invocation = chosen ?? (follow ? newest : undefined);
+    if (shown !== invocation) {
+      if (mayDwell && this.#isDwelling()) {
+        this.#refreshSoon();
+        return shown;
+      }
+      this.#shownSinceMs = this.#deps.nowMs();
+      this.#recordsBeforeRestart = [];
+      this.state.setState({ ...NOTHING_SHOWN, invocation });
+    }
+    if (this.#requested.invocation !== invocation)
+      this.#requested = { ...NOTHING_REQUESTED, invocation };
+    return invocation;
+  }
+
+  #isDwelling(): boolean {
+    const { invocation = '', nodes } = this.state.getState();
+    const dwellMs = Math.min(DWELL_MAX_MS, nodes.size * DWELL_PER_NODE_MS);
+    return (
+      this.#live.getState().invocations.has(invocation) &&
+      this.#deps.nowMs() - this.#shownSinceMs < dwellMs
+    );
+  }
+
+  #loadMissing(invocation: InvocationId, isStreamed: boolean): void {
+    // Before the first hello it is unknown whether the stream will replay the invocation.
+    const isStreamKnown = this.#live.getState().cluster !== undefined;
+    if (isStreamKnown && !isStreamed && !this.#requested.trace) {
+      this.#requested = { ...this.#requested, trace: true };
+      void this.#loadTrace(invocation);
+    }
+    const status = shownStatus(this.state.getState());
+    if (status !== undefined && status !== 'running' && !this.#requested.outcome) {
+      this.#requested = { ...this.#requested, outcome: true };
+      void this.#loadOutcome(invocation);
+    }
+  }
+
+  async #loadTrace(invocation: InvocationId): Promise<void> {
+    this.state.setState({ isLoading: true });
+    const response = await this.#deps.loadTrace(invocation);
+    if (this.state.getState().invocation !== invocation) return;
+    this.state.setState(
+      response.ok
+        ? { isLoading: false, trace: response.value, problem: undefined }
+        : { isLoading: false, problem: response.problem },
+    );
+    this.#refresh();
+    this.#watchEnd();
+  }
+
+  /** An untraced run emits no end event, so ask the stream to report its end. Needed on every connection. */
+  #watchEnd(): void {
+    const state = this.state.getState();
+    if (state.trace?.events.length === 0 && shownStatus(state) === 'running')
+      this.#deps.source.send({ type: 'watch', invocation: state.trace.invocation });
+  }
+
+  async #loadOutcome(invocation: InvocationId): Promise<void> {
+    const response = await this.#deps.loadOutcome(invocation);
+    if (this.state.getState().invocation === invocation && response.ok) {
+      this.#requested = { ...this.#requested, outcome: true };
+      this.state.setState({ outcome: response.value });
+      this.#refresh(true);
+    }
+  }
+}
+
+export const runStoreOf = perBackend(
+  (backend) =>
+    new RunStore(backend.live, {
+      ...pageTimers,
+      loadTrace: (id) => getTrace(backend, id),
+      loadOutcome: (id) => getInvocation(backend, id),
+      source: backend.stream,
+    }),
+);
+
+export const useRun = <T>(selector: (state: RunState) => T): T =>
+  useStore(runStoreOf(useBackend()).state, selector);
+
+/**
+ * One invocation's records from two places: its trace and the stream. Each record once, in order of
+ * `seq`. Pure.
+ */
+function mergeRecords(
+  traced: readonly EventRecord[],
+  streamed: readonly EventRecord[],
+): readonly EventRecord[] {
+  if (traced.length === 0) return streamed;
+  if (streamed.length === 0) return traced;
+  const bySeq = new Map<number, EventRecord>();
+  for (const record of traced) bySeq.set(record.seq, record);
+  for (const record of streamed) bySeq.set(record.seq, record);
+  return [...bySeq.values()].toSorted((a, b) => a.seq - b.seq);
+}

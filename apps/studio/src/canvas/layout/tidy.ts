@@ -1,0 +1,54 @@
+/**
+ * Automatic layout of a document: the Tidy command, and places for a DAG that has none.
+ */
+import type { FunctionSummary } from '@stormglass/contract';
+import type { NodeId, NodePlace } from '@stormglass/core';
+import { useReactFlow } from '@xyflow/react';
+import { useCallback } from 'react';
+import { type Backend, useBackend } from '../../backend/backend.ts';
+import type { DagDocument } from '../../document/document.ts';
+import { getDocument } from '../../document/document-store.ts';
+import { functionStoreOf, loadFunctions } from '../../document/function-store.ts';
+import { moveTo } from '../gestures.ts';
+import { showNote } from '../interactions/interaction-store.ts';
+import { useFit } from '../viewport.ts';
+import { layoutRequestOf, requestLayout } from './request-layout.ts';
+
+type Heights = ReadonlyMap<NodeId, number>;
+
+async function tidy(backend: Backend, heights: Heights): Promise<void> {
+  const { functions } = functionStoreOf(backend).getState();
+  const places = await requestLayout(layoutRequestOf(getDocument(), functions, heights));
+  moveTo([...places], 'Tidy up');
+  showNote('Tidied up. Undo puts everything back.');
+}
+
+async function knownFunctions(
+  backend: Backend,
+): Promise<ReadonlyMap<string, FunctionSummary> | undefined> {
+  if (functionStoreOf(backend).getState().functions === undefined) await loadFunctions(backend);
+  return functionStoreOf(backend).getState().functions;
+}
+
+/** Places for a DAG that came without any. */
+export async function placeNodes(
+  backend: Backend,
+  document: DagDocument,
+): Promise<ReadonlyMap<NodeId, NodePlace>> {
+  const functions = await knownFunctions(backend);
+  return requestLayout(layoutRequestOf(document, functions, new Map()));
+}
+
+/** Returns the Tidy command: lays the nodes out with their measured heights, then fits the view. */
+export function useTidy(): () => Promise<void> {
+  const backend = useBackend();
+  const { getNodes } = useReactFlow();
+  const fit = useFit();
+  return useCallback(async () => {
+    const heights = getNodes().flatMap(({ id, measured }) =>
+      measured?.height === undefined ? [] : [[id, measured.height] as const],
+    );
+    await tidy(backend, new Map(heights));
+    requestAnimationFrame(() => fit());
+  }, [backend, getNodes, fit]);
+}

@@ -1,0 +1,174 @@
+/**
+ * The functions on the server, and the source that this browser has changed but not saved yet.
+ */
+import { type ApiResult, getFunction, listFunctions } from '@stormglass/client';
+import type { FunctionDetail, FunctionSummary, Problem } from '@stormglass/contract';
+import type { FunctionName } from '@stormglass/core';
+import { createStore, useStore } from 'zustand';
+import { type Backend, perBackend, useBackend } from '../backend/backend.ts';
+import { draftStorage } from '../storage/draft-storage.ts';
+import { isRecord } from './stored-document.ts';
+
+export type Language = FunctionSummary['language'];
+
+export interface FunctionCode {
+  readonly source: string;
+  readonly language: Language;
+}
+
+export interface FunctionDraft extends FunctionCode {
+  /** The server's code when editing began, for conflict detection. Absent if unknown. */
+  readonly base?: FunctionCode | undefined;
+}
+
+export const sameCode = (a: FunctionCode | undefined, b: FunctionCode | undefined): boolean =>
+  a?.source === b?.source && a?.language === b?.language;
+
+export interface FunctionState {
+  /** `undefined` until the list has loaded. */
+  readonly functions: ReadonlyMap<FunctionName, FunctionSummary> | undefined;
+  /** Why the list could not be loaded. */
+  readonly listProblem: Problem | undefined;
+  readonly details: ReadonlyMap<FunctionName, FunctionDetail>;
+  readonly drafts: ReadonlyMap<FunctionName, FunctionDraft>;
+  /** Why the last save of a function was refused. */
+  readonly problems: ReadonlyMap<FunctionName, Problem>;
+}
+
+const DRAFT_PREFIX = 'stormglass.draft.';
+
+export const functionStoreOf = perBackend(() =>
+  createStore<FunctionState>(() => ({
+    functions: undefined,
+    listProblem: undefined,
+    details: new Map(),
+    drafts: readDrafts(),
+    problems: new Map(),
+  })),
+);
+
+export const useFunctions = <T>(select: (state: FunctionState) => T): T =>
+  useStore(functionStoreOf(useBackend()), select);
+
+const without = <V>(map: ReadonlyMap<string, V>, key: string): ReadonlyMap<string, V> => {
+  const rest = new Map(map);
+  rest.delete(key);
+  return rest;
+};
+
+const withEntry = <V>(map: ReadonlyMap<string, V>, key: string, value: V): ReadonlyMap<string, V> =>
+  new Map(map).set(key, value);
+
+function parseCode(value: unknown): FunctionDraft | undefined {
+  if (!isRecord(value) || typeof value['source'] !== 'string') return undefined;
+  const language = value['language'] === 'typescript' ? 'typescript' : 'javascript';
+  return { source: value['source'], language, base: parseCode(value['base']) };
+}
+
+function parseDraft(text: string | undefined): FunctionDraft | undefined {
+  try {
+    return parseCode(JSON.parse(text ?? ''));
+  } catch {
+    return undefined;
+  }
+}
+
+function readDrafts(): ReadonlyMap<FunctionName, FunctionDraft> {
+  const drafts = new Map<FunctionName, FunctionDraft>();
+  for (const name of draftStorage.names(DRAFT_PREFIX)) {
+    const draft = parseDraft(draftStorage.open(DRAFT_PREFIX + name));
+    if (draft !== undefined) drafts.set(name, draft);
+  }
+  return drafts;
+}
+
+/** Stores or removes a draft, and clears the save problem, which referred to the previous text. */
+export function setDraft(
+  backend: Backend,
+  name: FunctionName,
+  draft: FunctionDraft | undefined,
+): void {
+  if (draft === undefined) draftStorage.remove(DRAFT_PREFIX + name);
+  else
+    draftStorage.writeUnsaved(
+      DRAFT_PREFIX + name,
+      JSON.stringify(draft, ['source', 'language', 'base']),
+    );
+  functionStoreOf(backend).setState(({ drafts, problems }) => ({
+    drafts: draft === undefined ? without(drafts, name) : withEntry(drafts, name, draft),
+    problems: problems.has(name) ? without(problems, name) : problems,
+  }));
+}
+
+/** Reloads the summaries only, so that code on the screen does not change. */
+export async function loadFunctionList(backend: Backend): Promise<void> {
+  const response = await listFunctions(backend);
+  if (!response.ok) {
+    functionStoreOf(backend).setState({ listProblem: response.problem });
+    return;
+  }
+  // Unchanged entries keep their identity, so that their nodes are not drawn again.
+  const entries = response.value.map((summary) => {
+    const known = functionStoreOf(backend).getState().functions?.get(summary.name);
+    return [
+      summary.name,
+      known !== undefined && known.etag === summary.etag ? known : summary,
+    ] as const;
+  });
+  functionStoreOf(backend).setState({ functions: new Map(entries), listProblem: undefined });
+}
+
+/** Reloads the summaries, and drops cached sources that are out of date. */
+export async function loadFunctions(backend: Backend): Promise<void> {
+  await loadFunctionList(backend);
+  functionStoreOf(backend).setState(({ functions, details }) => ({
+    details: new Map(
+      [...details].filter(([name, { etag }]) => functions?.get(name)?.etag === etag),
+    ),
+  }));
+}
+
+/** Caches the server's version of a function, and drops a draft that equals it. */
+export function rememberFunction(backend: Backend, detail: FunctionDetail): void {
+  const { name } = detail;
+  const { functions, details, drafts } = functionStoreOf(backend).getState();
+  functionStoreOf(backend).setState({
+    functions: functions && withEntry(functions, name, detail),
+    details: withEntry(details, name, detail),
+  });
+  if (sameCode(drafts.get(name), detail)) setDraft(backend, name, undefined);
+}
+
+export function forgetFunction(backend: Backend, name: FunctionName): void {
+  setDraft(backend, name, undefined);
+  functionStoreOf(backend).setState(({ functions, details }) => ({
+    functions: functions && without(functions, name),
+    details: without(details, name),
+  }));
+}
+
+export async function loadSource(
+  backend: Backend,
+  name: FunctionName,
+): Promise<ApiResult<FunctionDetail>> {
+  const response = await getFunction(backend, name);
+  if (response.ok) rememberFunction(backend, response.value);
+  return response;
+}
+
+/** Remembers what was typed; text equal to the saved source is no draft. */
+export function editFunction(
+  backend: Backend,
+  name: FunctionName,
+  { source, language }: FunctionCode,
+): void {
+  const { details, drafts } = functionStoreOf(backend).getState();
+  const saved = details.get(name);
+  const draft = { source, language, base: drafts.has(name) ? drafts.get(name)?.base : saved };
+  setDraft(backend, name, sameCode(saved, draft) ? undefined : draft);
+}
+
+export const noteRefusal = (backend: Backend, name: FunctionName, problem: Problem): void =>
+  functionStoreOf(backend).setState(({ problems }) => ({
+    problems: withEntry(problems, name, problem),
+  }));

@@ -1,0 +1,27 @@
+/**
+ * The inspector's open tab. Like the selection, it is set from the canvas and the run views too.
+ */
+import type { ReadRecord, WriteRecord } from '@stormglass/contract';
+import { createStore, useStore } from 'zustand';
+import type { Backend } from '../backend/backend.ts';
+import { selectNode } from './selection-store.ts';
+import { runStoreOf } from '../backend/run-store.ts';
+
+export type InspectorTab = 'code' | 'inputs' | 'reads' | 'why';
+
+const inspectorTabStore = createStore<{ readonly tab: InspectorTab }>(() => ({
+  tab: 'code',
+}));
+
+export const useInspectorTab = (): InspectorTab => useStore(inspectorTabStore, ({ tab }) => tab);
+
+export function openTab(tab: InspectorTab): void {
+  inspectorTabStore.setState({ tab });
+}
+
+/** Selects a read or write and its node, and opens the tab that explains it. */
+export function explainAccess(backend: Backend, access: ReadRecord | WriteRecord): void {
+  if (access.node !== undefined) selectNode(access.node);
+  runStoreOf(backend).selectRecord(access.seq);
+  openTab(access.kind === 'cache.read' ? 'why' : 'reads');
+}

@@ -1,0 +1,19 @@
+/**
+ * Finds the part of the shown run that belongs to a node of the open document.
+ */
+import type { NodeRun } from '@stormglass/contract';
+import type { NodeId } from '@stormglass/core';
+import { type RunState, useRun } from '../backend/run-store.ts';
+import { documentStore } from './document-store.ts';
+import { idsOverTime } from './node-renames.ts';
+
+/** The node may have been renamed in the editor since it ran. */
+export function runOfNode({ nodes }: RunState, node: NodeId): NodeRun | undefined {
+  if (nodes.size === 0 || nodes.has(node)) return nodes.get(node);
+  return nodes.get(
+    idsOverTime(documentStore.getState().history, node).find((id) => nodes.has(id)) ?? node,
+  );
+}
+
+export const useNodeRun = (node: NodeId | undefined): NodeRun | undefined =>
+  useRun((state) => (node === undefined ? undefined : runOfNode(state, node)));

@@ -1,0 +1,52 @@
+/**
+ * The navigation links of the top bar.
+ */
+import type { InvocationStatus } from '@stormglass/contract';
+import { Link } from 'wouter';
+import { runsAddress, versionsAddress } from '../address/addresses.ts';
+import styles from './TopBar.module.css';
+
+export interface Place {
+  readonly title: string;
+  /** Absent while there is nothing to go to; `hint` says why. */
+  readonly href: string | undefined;
+  readonly hint?: string;
+  readonly isCurrent?: boolean;
+}
+
+export function Places({ places }: { readonly places: readonly Place[] }) {
+  return (
+    <nav aria-label="Places" className={styles['places']}>
+      {places.map(({ title, href, hint, isCurrent = false }) =>
+        href === undefined ? (
+          <span key={title} role="link" aria-disabled title={hint}>
+            {title}
+          </span>
+        ) : (
+          <Link key={title} href={href} aria-current={isCurrent ? 'page' : undefined}>
+            {title}
+          </Link>
+        ),
+      )}
+    </nav>
+  );
+}
+
+/** The navigation of the screens that belong to no DAG. */
+export const serverPlaces = (current: 'DAGs' | 'Runs' | 'Keys'): readonly Place[] =>
+  [
+    { title: 'DAGs', href: '/' },
+    { title: 'Runs', href: runsAddress({}) },
+    { title: 'Keys', href: '/keys' },
+  ].map((place) => ({ ...place, isCurrent: place.title === current }));
+
+/** The versions of what a run ran, for the top bar. */
+export function versionsPlace(run: InvocationStatus): Place {
+  const name = run.dag ?? run.function ?? '';
+  const href = versionsAddress(run.dag === undefined ? 'function' : 'dag', name);
+  return {
+    title: 'Versions',
+    href: run.deleted === true ? undefined : href,
+    hint: `${name} has been deleted`,
+  };
+}

@@ -1,0 +1,68 @@
+/**
+ * The buttons at the end of every top bar, with their shortcuts: palette, shortcut list, theme, sign-out.
+ */
+import { Keyboard, Search } from 'lucide-react';
+import { lazy, Suspense, useState } from 'react';
+import { useStore } from 'zustand';
+import { useBackend } from '../backend/backend.ts';
+import { IconButton } from '../ui/Button.tsx';
+import { ThemeSwitch } from './ThemeSwitch.tsx';
+import { commands, useCommandKeys } from '../ui/commands.ts';
+import type { ScreenEntries } from './palette/palette-entries.ts';
+import { walkRegions } from './walk-regions.ts';
+import styles from './TopBar.module.css';
+
+const SignOutButton = lazy(async () => {
+  const { SignOutButton: component } = await import('./SignOutButton.tsx');
+  return { default: component };
+});
+
+const KeysDialog = lazy(async () => {
+  const { KeysDialog: component } = await import('./KeysDialog.tsx');
+  return { default: component };
+});
+
+export async function loadCommandPalette() {
+  const { CommandPalette: component } = await import('./palette/CommandPalette.tsx');
+  return { default: component };
+}
+
+const CommandPalette = lazy(loadCommandPalette);
+
+export function Tools({ entries }: { readonly entries?: ScreenEntries | undefined }) {
+  const backend = useBackend();
+  const hasCookie = useStore(backend.auth, ({ person }) => typeof person?.until === 'string');
+  const [isShowingKeys, setShowingKeys] = useState(false);
+  const [isFinding, setFinding] = useState(false);
+  const onFind = () => setFinding(true);
+  const onShowKeys = () => setShowingKeys(true);
+  useCommandKeys({
+    keys: onShowKeys,
+    palette: onFind,
+    'next-region': () => walkRegions(1),
+    'previous-region': () => walkRegions(-1),
+  });
+  return (
+    <span className={styles['tools']}>
+      <IconButton
+        label={commands.palette.title}
+        shortcut={commands.palette.keys[0]}
+        data-testid="open-palette"
+        onPress={onFind}
+      >
+        <Search size={16} aria-hidden />
+      </IconButton>
+      <IconButton label="Keyboard shortcuts" shortcut="?" onPress={onShowKeys}>
+        <Keyboard size={16} aria-hidden />
+      </IconButton>
+      <ThemeSwitch />
+      <Suspense fallback={<span className={styles['toolComing']} />}>
+        {hasCookie && <SignOutButton />}
+      </Suspense>
+      <Suspense>
+        {isFinding ? <CommandPalette entries={entries} onClose={() => setFinding(false)} /> : null}
+        {isShowingKeys ? <KeysDialog isOpen onClose={() => setShowingKeys(false)} /> : null}
+      </Suspense>
+    </span>
+  );
+}

@@ -1,0 +1,78 @@
+/**
+ * The entries of the palette for the screen as it is now.
+ */
+import { listDags } from '@stormglass/client';
+import type { DagName } from '@stormglass/core';
+import { useEffect, useMemo, useState } from 'react';
+import { useLocation } from 'wouter';
+import { useBackend } from '../../backend/backend.ts';
+import { chooseTheme, themeChoices } from '../../design/theme.ts';
+import { dagAddress } from '../../address/addresses.ts';
+import { type CommandId, commandIds, commands, offeredCommands } from '../../ui/commands.ts';
+import type { PaletteEntry, ScreenEntries } from './palette-entries.ts';
+
+/** Commands that make sense only as key presses; the palette omits them. */
+const STEPS: ReadonlySet<CommandId> = new Set<CommandId>([
+  'palette',
+  'downstream',
+  'upstream',
+  'above',
+  'below',
+  'nudge-right',
+  'nudge-left',
+  'nudge-up',
+  'nudge-down',
+  'next-region',
+  'previous-region',
+  'escape',
+]);
+
+const themeTitles = { system: 'Theme as the system', light: 'Light theme', dark: 'Dark theme' };
+
+const commandEntries = (): readonly PaletteEntry[] =>
+  commandIds.flatMap((id) => {
+    const run = offeredCommands().get(id);
+    if (run === undefined || STEPS.has(id)) return [];
+    return [{ kind: 'command', title: commands[id].title, keys: commands[id].keys[0], run }];
+  });
+
+const themeEntries: readonly PaletteEntry[] = themeChoices.map((choice) => ({
+  kind: 'theme' as const,
+  title: themeTitles[choice],
+  run: () => chooseTheme(choice),
+}));
+
+/** The names of all DAGs, asked for when the palette opens. */
+function useDagNames(): readonly DagName[] {
+  const backend = useBackend();
+  const [names, setNames] = useState<readonly DagName[]>([]);
+  useEffect(() => {
+    void listDags(backend).then((response) => {
+      if (response.ok) setNames(response.value.map(({ name }) => name));
+    });
+  }, [backend]);
+  return names;
+}
+
+export function usePaletteEntries(entries: ScreenEntries | undefined): readonly PaletteEntry[] {
+  const [path, navigate] = useLocation();
+  const names = useDagNames();
+  return useMemo(
+    () => [
+      ...commandEntries(),
+      ...(entries?.() ?? []),
+      { kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
+      { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
+      { kind: 'DAG' as const, title: 'All DAGs', run: () => navigate('/') },
+      ...names
+        .filter((name) => dagAddress(name) !== path)
+        .map((name) => ({
+          kind: 'DAG' as const,
+          title: `Open ${name}`,
+          run: () => navigate(dagAddress(name)),
+        })),
+      ...themeEntries,
+    ],
+    [entries, names, navigate, path],
+  );
+}

@@ -1,0 +1,211 @@
+/**
+ * The form for the next run: arguments, level, options and the Run button.
+ */
+import type { DagDetail, FunctionSummary, Problem } from '@stormglass/contract';
+import type { ConsistencyLevel } from '@stormglass/core';
+import { Play } from 'lucide-react';
+import { lazy, Suspense, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { tinykeys } from 'tinykeys';
+import { useLocation } from 'wouter';
+import { useStore } from 'zustand';
+import { useBackend } from '../../backend/backend.ts';
+import { useOfferedCommands } from '../../ui/commands.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Shortcut } from '../../ui/Shortcut.tsx';
+import { argumentFieldsOf, type FieldErrors, textsOfRun } from './invocation-form.ts';
+import { levelWords } from '../../text/levels.ts';
+import { ProblemNote } from '../result/ProblemNote.tsx';
+import { runAddress } from '../../address/addresses.ts';
+import { changeForm, formOf, openForm, runFormStore } from '../../document/run-form-store.ts';
+import { useRun } from '../../backend/run-store.ts';
+import { type RunRequest, startRun } from './start-run.ts';
+import styles from './RunBar.module.css';
+
+interface RunBarProps {
+  readonly dag: DagDetail;
+  readonly functions: ReadonlyMap<string, FunctionSummary>;
+  readonly prepare: RunRequest['prepare'];
+}
+
+const LevelPicker = lazy(async () => {
+  const { LevelPicker: component } = await import('./LevelPicker.tsx');
+  return { default: component };
+});
+
+const ArgumentFields = lazy(async () => {
+  const { ArgumentFields: component } = await import('./ArgumentFields.tsx');
+  return { default: component };
+});
+
+const RunOptions = lazy(async () => {
+  const { RunOptions: component } = await import('./RunOptions.tsx');
+  return { default: component };
+});
+
+const NO_ERRORS: FieldErrors = new Map();
+
+export function RunBar(props: RunBarProps) {
+  // The key resets the form's state when the DAG changes.
+  return <RunForm key={props.dag.name} {...props} />;
+}
+
+function RunForm({ dag, functions, prepare }: RunBarProps) {
+  const backend = useBackend();
+  const { name } = dag;
+  const [, navigate] = useLocation();
+  const form = useStore(runFormStore, (forms) => forms.get(name)) ?? formOf(name);
+  const fields = useMemo(() => argumentFieldsOf(dag, functions), [dag, functions]);
+  const [errors, setErrors] = useState<FieldErrors>(NO_ERRORS);
+  const [problem, setProblem] = useRefusal();
+  const [isStarting, setIsStarting] = useState(false);
+  const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
+  const level = form.level ?? dag.consistency ?? 'lww';
+  const isEmpty = dag.nodes.length === 0;
+
+  useEffect(() => {
+    openForm(name);
+  }, [name]);
+
+  // Fill an empty form with the arguments of the shown run.
+  const nodes = useRun((shown) => (shown.dag === name ? shown.nodes : undefined));
+  useEffect(() => {
+    if (formOf(name).texts.size > 0 || nodes === undefined) return;
+    const texts = textsOfRun(fields, nodes);
+    if (texts.size > 0) changeForm(name, { texts });
+  }, [name, fields, nodes]);
+
+  const run = async () => {
+    if (isStarting || isEmpty) return;
+    setIsStarting(true);
+    setProblem(undefined);
+    setErrors(NO_ERRORS);
+    const start = await startRun(backend, {
+      level,
+      session: form.continuesSession ? session : undefined,
+      prepare,
+    });
+    setIsStarting(false);
+    if (start.status === 'started') navigate(runAddress(start.dag, start.invocation));
+    else if (start.status === 'refused') setProblem(start.problem);
+    else if (start.status === 'incomplete') {
+      setErrors(start.errors);
+      focusFirst(start.errors);
+    }
+  };
+
+  const onShortcut = useEffectEvent((event: KeyboardEvent) => {
+    event.preventDefault();
+    event.stopPropagation();
+    void run();
+  });
+  useOfferedCommands({ run: () => void run() });
+  // In the capture phase: the code editor has a meaning of its own for this key.
+  useEffect(
+    () =>
+      tinykeys(
+        window,
+        {
+          '$mod+Enter': (event) => {
+            onShortcut(event);
+          },
+        },
+        { capture: true, ignore: () => false },
+      ),
+    [],
+  );
+
+  return (
+    <section aria-label="Run" className={styles['bar']}>
+      <form
+        className={styles['row']}
+        onSubmit={(event) => {
+          event.preventDefault();
+          void run();
+        }}
+      >
+        <Suspense fallback={<span className={styles['argumentBox']} />}>
+          <ArgumentFields
+            fields={fields}
+            texts={form.texts}
+            errors={errors}
+            isEmpty={isEmpty}
+            onChange={(field, text) => {
+              changeForm(name, { texts: new Map(form.texts).set(field.id, text) });
+              if (errors.has(field.id)) {
+                setErrors(new Map([...errors].filter(([id]) => id !== field.id)));
+              }
+            }}
+          />
+        </Suspense>
+        <div className={styles['controls']}>
+          <Suspense fallback={<ControlsPlaceholder level={level} />}>
+            <LevelPicker
+              value={level}
+              onChange={(chosen) => {
+                changeForm(name, { level: chosen });
+              }}
+            />
+            <RunOptions
+              form={form}
+              hasSession={session !== undefined}
+              onChange={(change) => {
+                changeForm(name, change);
+              }}
+            />
+          </Suspense>
+          <Button
+            variant="primary"
+            type="submit"
+            data-testid="run"
+            isDisabled={isEmpty}
+            isPending={isStarting}
+          >
+            <Play size={14} aria-hidden />
+            {isStarting ? 'Starting' : 'Run'}
+            <Shortcut keys="$mod+Enter" />
+          </Button>
+        </div>
+      </form>
+      {problem !== undefined && (
+        <div className={styles['problem']}>
+          <ProblemNote
+            problem={problem}
+            onDismiss={() => {
+              setProblem(undefined);
+            }}
+          />
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** Why the last run did not start. An `unreachable` problem is cleared on reconnection. */
+function useRefusal() {
+  const backend = useBackend();
+  const [problem, setProblem] = useState<Problem | undefined>();
+  const isLive = useStore(backend.connection, ({ status }) => status === 'live');
+  const [wasLive, setWasLive] = useState(isLive);
+  if (isLive !== wasLive) {
+    setWasLive(isLive);
+    if (isLive && problem?.type === 'unreachable') setProblem(undefined);
+  }
+  return [problem, setProblem] as const;
+}
+
+/** A placeholder of the same size as the lazily loaded controls. */
+function ControlsPlaceholder({ level }: { readonly level: ConsistencyLevel }) {
+  return (
+    <>
+      <span className={styles['levelComing']}>{levelWords(level)}</span>
+      <span className={styles['optionsComing']} />
+    </>
+  );
+}
+
+function focusFirst(errors: FieldErrors) {
+  const [field] = errors.keys();
+  const id = `argument-${field}`;
+  const input = document.querySelector(`[data-testid="${CSS.escape(id)}"]`);
+  if (input instanceof HTMLElement) input.focus();
+}

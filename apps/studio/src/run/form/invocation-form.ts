@@ -1,0 +1,176 @@
+/**
+ * The form before a run: which parameters have to be given, what the typed text means, and the body to
+ * send. Pure.
+ */
+import type {
+  DagDetail,
+  DagInvocationBody,
+  FunctionSummary,
+  NodeRun,
+  Problem,
+} from '@stormglass/contract';
+import { type NodeId, parseJsonText } from '@stormglass/core';
+import { fieldId } from '../../document/run-form-store.ts';
+
+export interface ArgumentField {
+  readonly id: string;
+  readonly node: NodeId;
+  readonly parameter: string;
+  readonly isRequired: boolean;
+}
+
+/** One field for each parameter that no edge binds, in the order of the nodes and of the signature. */
+export function argumentFieldsOf(
+  dag: Pick<DagDetail, 'nodes' | 'edges'>,
+  functions: ReadonlyMap<string, FunctionSummary>,
+): readonly ArgumentField[] {
+  const bound = new Set(dag.edges.map((edge) => fieldId(edge.to, edge.parameter)));
+  return dag.nodes.flatMap((node) => {
+    const summary = functions.get(node.function);
+    return (summary?.parameters ?? [])
+      .map((parameter) => ({
+        id: fieldId(node.id, parameter),
+        node: node.id,
+        parameter,
+        isRequired: summary?.optional.includes(parameter) !== true,
+      }))
+      .filter((field) => !bound.has(field.id));
+  });
+}
+
+export type Typed =
+  | { readonly kind: 'empty' }
+  /** JSON with a number that would not arrive as it was typed. */
+  | { readonly kind: 'refused'; readonly reason: string }
+  | { readonly kind: 'reference'; readonly key: string }
+  | { readonly kind: 'json'; readonly value: unknown; readonly jsonType: string }
+  | { readonly kind: 'text'; readonly value: string };
+
+/** JSON where it parses as JSON, else plain text; `{"$ref": key}` is read from the store by the server. */
+export function readTyped(text: string): Typed {
+  const trimmed = text.trim();
+  if (trimmed === '') return { kind: 'empty' };
+  const parsed = parseJsonText(trimmed);
+  if (!parsed.ok) {
+    return parsed.cause === 'syntax'
+      ? { kind: 'text', value: text }
+      : { kind: 'refused', reason: `It ${parsed.reason}` };
+  }
+  const { value } = parsed;
+  const key = referenceKey(value);
+  return key === undefined
+    ? { kind: 'json', value, jsonType: jsonTypeOf(value) }
+    : { kind: 'reference', key };
+}
+
+/** The shortest text that {@link readTyped} reads as this value. */
+export function typedText(value: unknown): string {
+  if (typeof value === 'string') {
+    const typed = readTyped(value);
+    if (typed.kind === 'text') return value;
+  }
+  return JSON.stringify(value);
+}
+
+function referenceKey(value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null || !('$ref' in value)) return undefined;
+  return Object.keys(value).length === 1 && typeof value.$ref === 'string' ? value.$ref : undefined;
+}
+
+function jsonTypeOf(value: unknown): string {
+  if (value === null) return 'null';
+  if (Array.isArray(value)) return 'list';
+  return typeof value;
+}
+
+/** The detected type that the field shows beside its text. */
+export function typedHint(typed: Typed): string {
+  switch (typed.kind) {
+    case 'empty':
+    case 'refused':
+      return '';
+    case 'reference':
+      return 'key';
+    case 'json':
+      return typed.jsonType;
+    case 'text':
+      return 'text';
+  }
+}
+
+export type FieldErrors = ReadonlyMap<string, string>;
+
+export type ParsedForm =
+  | { readonly ok: true; readonly arguments: NonNullable<DagInvocationBody['arguments']> }
+  | { readonly ok: false; readonly errors: FieldErrors };
+
+/**
+ * The arguments to send, or for each field that is missing why. Empty optional fields keep their
+ * default.
+ */
+export function argumentsOf(
+  fields: readonly ArgumentField[],
+  texts: ReadonlyMap<string, string>,
+): ParsedForm {
+  const errors = new Map<string, string>();
+  const nodes = new Map<NodeId, Map<string, unknown>>();
+  for (const field of fields) {
+    const typed = readTyped(texts.get(field.id) ?? '');
+    if (typed.kind === 'empty') {
+      if (field.isRequired)
+        errors.set(field.id, `${field.parameter} of ${field.node} is required.`);
+      continue;
+    }
+    if (typed.kind === 'refused') {
+      errors.set(field.id, typed.reason);
+      continue;
+    }
+    const args = nodes.get(field.node) ?? new Map<string, unknown>();
+    args.set(field.parameter, typed.kind === 'reference' ? { $ref: typed.key } : typed.value);
+    nodes.set(field.node, args);
+  }
+  if (errors.size > 0) return { ok: false, errors };
+  return {
+    ok: true,
+    arguments: Object.fromEntries(
+      [...nodes].map(([node, args]) => [node, Object.fromEntries(args)]),
+    ),
+  };
+}
+
+/** A run's arguments as field texts. Values that the trace truncated are left out. */
+export function textsOfRun(
+  fields: readonly ArgumentField[],
+  nodes: ReadonlyMap<NodeId, Pick<NodeRun, 'arguments'>>,
+): ReadonlyMap<string, string> {
+  return new Map(
+    fields.flatMap(({ id, node, parameter }): readonly [string, string][] => {
+      const args = new Map(Object.entries(nodes.get(node)?.arguments ?? {})).get(parameter);
+      if (args === undefined) return [];
+      const parsed = parseJsonText(args);
+      return parsed.ok ? [[id, typedText(parsed.value)]] : [];
+    }),
+  );
+}
+
+/**
+ * The part of a refusal that belongs to fields: `missing-argument` names one, `invalid-request` points
+ * at several.
+ */
+export function fieldErrorsOf(problem: Problem, fields: readonly ArgumentField[]): FieldErrors {
+  const errors = new Map<string, string>();
+  const node = problem['node'];
+  const parameter = problem['parameter'];
+  if (typeof node === 'string' && typeof parameter === 'string') {
+    const id = fieldId(node, parameter);
+    if (fields.some((field) => field.id === id)) errors.set(id, problem.detail);
+  }
+  for (const { field: pointer, message } of problem.errors ?? []) {
+    const [, root, pointedNode, pointedParameter] = pointer.split('/');
+    if (root !== 'arguments' || pointedNode === undefined || pointedParameter === undefined)
+      continue;
+    const id = fieldId(pointedNode, pointedParameter);
+    if (fields.some((field) => field.id === id)) errors.set(id, message);
+  }
+  return errors;
+}

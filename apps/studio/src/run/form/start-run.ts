@@ -1,0 +1,62 @@
+/**
+ * Starts a run from the form: saves, validates the arguments, then invokes. It stops at the first step that
+ * fails.
+ */
+import { startDag } from '@stormglass/client';
+import type { Problem } from '@stormglass/contract';
+import type { ConsistencyLevel, DagName, InvocationId } from '@stormglass/core';
+import type { Backend } from '../../backend/backend.ts';
+import {
+  type ArgumentField,
+  argumentsOf,
+  type FieldErrors,
+  fieldErrorsOf,
+} from './invocation-form.ts';
+import { formOf } from '../../document/run-form-store.ts';
+import { rememberOwnRun } from './own-run.ts';
+
+/** The DAG after saving, which may have renamed parameters, or found the DAG renamed. */
+export interface PreparedDag {
+  readonly name: DagName;
+  readonly fields: readonly ArgumentField[];
+}
+
+export interface RunRequest {
+  readonly level: ConsistencyLevel;
+  /** The token of the session to continue, when there is one. */
+  readonly session: string | undefined;
+  /** Saves functions and document; `undefined` where that was refused. */
+  readonly prepare: () => Promise<PreparedDag | undefined>;
+}
+
+export type RunStart =
+  | { readonly status: 'started'; readonly invocation: InvocationId; readonly dag: DagName }
+  /** Saving was refused; the document and the function say why. */
+  | { readonly status: 'unsaved' }
+  | { readonly status: 'incomplete'; readonly errors: FieldErrors }
+  | { readonly status: 'refused'; readonly problem: Problem };
+
+export async function startRun(backend: Backend, request: RunRequest): Promise<RunStart> {
+  const { level, session } = request;
+  const prepared = await request.prepare();
+  if (prepared === undefined) return { status: 'unsaved' };
+
+  const { name, fields } = prepared;
+  const form = formOf(name);
+  const args = argumentsOf(fields, form.texts);
+  if (!args.ok) return { status: 'incomplete', errors: args.errors };
+
+  const response = await startDag(backend, name, {
+    arguments: args.arguments,
+    consistency: level,
+    trace: form.traces ? 'full' : 'off',
+    ...(session === undefined ? {} : { session }),
+  });
+  if (response.ok) {
+    rememberOwnRun(response.value.invocation);
+    return { status: 'started', invocation: response.value.invocation, dag: name };
+  }
+  const errors = fieldErrorsOf(response.problem, fields);
+  if (errors.size > 0) return { status: 'incomplete', errors };
+  return { status: 'refused', problem: response.problem };
+}

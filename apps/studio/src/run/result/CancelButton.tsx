@@ -1,0 +1,28 @@
+/** Cancels the shown invocation while it runs. */
+import { cancelInvocation } from '@stormglass/client';
+import type { InvocationId } from '@stormglass/core';
+import { Square } from 'lucide-react';
+import { useState } from 'react';
+import { useBackend } from '../../backend/backend.ts';
+import { Button } from '../../ui/Button.tsx';
+
+interface CancelButtonProps {
+  readonly invocation: InvocationId;
+}
+
+export function CancelButton({ invocation }: CancelButtonProps) {
+  const backend = useBackend();
+  const [refusal, setRefusal] = useState<string | undefined>();
+  const cancel = async () => {
+    const response = await cancelInvocation(backend, invocation);
+    setRefusal(response.ok ? undefined : response.problem.detail);
+  };
+  return (
+    <>
+      {refusal !== undefined && <span role="alert">{refusal}</span>}
+      <Button variant="danger" size="small" data-testid="cancel" onPress={() => void cancel()}>
+        <Square size={10} aria-hidden /> Cancel
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,93 @@
+/** Why a run failed: the problem in words, the line of the user's source, and the way to the code. */
+import { getProgram } from '@stormglass/client';
+import stripAnsi from 'strip-ansi';
+import { useBackend } from '../../backend/backend.ts';
+import { Button } from '../../ui/Button.tsx';
+import { selectNode } from '../../document/selection-store.ts';
+import { openTab } from '../../document/inspector-tab-store.ts';
+import { failureHeadline, type RunFailure } from '../../text/run-failure.ts';
+import { useRequest } from '../../backend/queries.ts';
+import { useRun } from '../../backend/run-store.ts';
+import { causesText } from '../../text/causes-text.ts';
+import styles from './ResultPanel.module.css';
+
+const CONTEXT_LINES = 2;
+
+export function FailureReport({ failure }: { readonly failure: RunFailure }) {
+  const { node, function: name, thrown, line } = failure;
+  const causes = causesText(thrown);
+  return (
+    <div className={styles['failure']} role="alert" data-testid="problem" data-type={failure.type}>
+      <p className={styles['headline']}>{failureHeadline(failure)}</p>
+      {causes !== undefined && (
+        <p className={styles['causes']} data-testid="causes">
+          {causes}
+        </p>
+      )}
+      <p>{placeWords(failure)}</p>
+      {name !== undefined && line !== undefined && <SourceLines name={name} line={line} />}
+      {thrown?.stack !== undefined && (
+        <details className={styles['stack']}>
+          <summary>Stack</summary>
+          <pre>{stripAnsi(thrown.stack)}</pre>
+        </details>
+      )}
+      {node !== undefined && (
+        <Button
+          size="small"
+          onPress={() => {
+            selectNode(node);
+            openTab('code');
+          }}
+        >
+          <span className="ellipsis">Open the code of {node}</span>
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** The position of a thrown error, or the problem's detail for any other failure. */
+function placeWords({ detail, node, function: name, thrown, line, column }: RunFailure): string {
+  if (thrown === undefined) return detail;
+  const parts = [
+    node === undefined ? 'Thrown' : `Thrown by ${node}`,
+    ...(line === undefined ? [] : [`at line ${line}`]),
+    ...(line === undefined || name === undefined || name === node ? [] : [`of ${name}`]),
+    ...(column === undefined ? [] : [`(column ${column})`]),
+  ];
+  return parts.join(' ');
+}
+
+interface SourceLinesProps {
+  readonly name: string;
+  /** 1-based. */
+  readonly line: number;
+}
+
+/** The lines around the failure, from the version of the source that ran. */
+function SourceLines({ name, line }: SourceLinesProps) {
+  const backend = useBackend();
+  const invocation = useRun((run) => run.invocation) ?? '';
+  const program = useRequest(['program', invocation], () => getProgram(backend, invocation)).value;
+  const detail = program?.functions.find((ran) => ran.name === name);
+  const lines = detail?.source.split('\n') ?? [];
+  if (line > lines.length) return null;
+  const first = Math.max(0, line - 1 - CONTEXT_LINES);
+  return (
+    <pre className={styles['source']} data-testid="failing-line" data-line={line} tabIndex={0}>
+      {lines.slice(first, line + CONTEXT_LINES).map((text, index) => {
+        const number = first + index + 1;
+        return (
+          <span key={number} className={styles['line']} data-failing={number === line || undefined}>
+            <span className={styles['gutter']}>
+              {number === line ? '▸' : ' '} {number}
+            </span>
+            {text}
+            {'\n'}
+          </span>
+        );
+      })}
+    </pre>
+  );
+}

@@ -1,0 +1,202 @@
+/** The runs of this DAG, newest first; choosing one shows it. */
+import { listInvocations } from '@stormglass/client';
+import type { InvocationPage, InvocationStatus, Problem } from '@stormglass/contract';
+import type { DagName } from '@stormglass/core';
+import { useEffect, useMemo, useState } from 'react';
+import { Link } from 'wouter';
+import { useStore } from 'zustand';
+import { nowOf, useBackend } from '../../backend/backend.ts';
+import { Button } from '../../ui/Button.tsx';
+import { throttle } from '../../backend/throttle.ts';
+import { useLive } from '../../backend/use-live.ts';
+import { type EarlierInvocation, earlierInvocationsOf } from './earlier-invocations.ts';
+import { durationText } from '../../text/format-amount.ts';
+import { levelWords } from '../../text/levels.ts';
+import { Mark } from '../marks/Mark.tsx';
+import { StateMark } from '../marks/StateMark.tsx';
+import type { MarkKind } from '../marks/mark-shapes.ts';
+import { ProblemNote } from './ProblemNote.tsx';
+import { runAddress } from '../../address/addresses.ts';
+import { useRun } from '../../backend/run-store.ts';
+import { statusWords } from '../../text/status-words.ts';
+import { inputText, outputText, shortId } from '../../text/run-texts.ts';
+import { dateTimeText } from '../../text/time-text.ts';
+import styles from './InvocationsPanel.module.css';
+
+interface InvocationsPanelProps {
+  readonly dag: DagName;
+}
+
+const LIST_INTERVAL_MS = 1_000;
+
+export function InvocationsPanel({ dag }: InvocationsPanelProps) {
+  const backend = useBackend();
+  const { listed, requestedAtMs, loadOlder } = useListed(dag);
+  const { problem } = listed;
+  const view = useLive((state) => state.view);
+  const shown = useRun((run) => run.invocation);
+  const { epochMs: clusterStartMs, offsetMs } = useStore(backend.clock);
+  const invocations = useMemo(
+    () =>
+      earlierInvocationsOf(dag, listed.invocations, view, clusterStartMs).filter(
+        // Events name a DAG only by name, so an unlisted older run may belong to a former DAG of that name.
+        ({ record, startedAtMs = 0 }) =>
+          record !== undefined || startedAtMs > requestedAtMs + offsetMs,
+      ),
+    [dag, listed.invocations, view, clusterStartMs, requestedAtMs, offsetMs],
+  );
+  // The connection badge already reports an unreachable server.
+  const isReported = problem?.type === 'unreachable' && invocations.length > 0;
+  return (
+    <section aria-label="Runs of this DAG" className={styles['panel']}>
+      {problem !== undefined && !isReported && <ProblemNote problem={problem} />}
+      {invocations.length === 0 && problem === undefined && (
+        <p className={styles['empty']}>
+          Nothing has run yet. Press Run, and every run of this DAG is listed here.
+        </p>
+      )}
+      <ol className={styles['list']}>
+        {invocations.map((entry) => (
+          <li key={entry.invocation}>
+            <InvocationLink dag={dag} entry={entry} isShown={entry.invocation === shown} />
+          </li>
+        ))}
+      </ol>
+      {listed.cursor !== undefined && (
+        <Button size="small" variant="plain" onPress={() => void loadOlder()}>
+          Older runs
+        </Button>
+      )}
+    </section>
+  );
+}
+
+interface Listed {
+  readonly invocations: readonly InvocationStatus[];
+  /** Where the next page begins, when there are older runs. */
+  readonly cursor?: string | undefined;
+  readonly hasOlderPages?: boolean;
+  readonly problem: Problem | undefined;
+}
+
+const NOTHING_LISTED: Listed = { invocations: [], cursor: undefined, problem: undefined };
+
+/** Replaces the first page. Older pages stay if the new page overlaps the rows already loaded. */
+function withNewest(before: Listed, page: InvocationPage): Listed {
+  const last = page.invocations.at(-1)?.invocation;
+  const index = before.invocations.findIndex(({ invocation }) => invocation === last);
+  const older = before.invocations.slice(index + 1);
+  const isRetained = before.hasOlderPages === true && index !== -1;
+  return isRetained
+    ? { ...before, invocations: [...page.invocations, ...older], problem: undefined }
+    : { ...page, problem: undefined };
+}
+
+/** The list of a DAG's runs. Reloads at most once a second when the stream reports a newer run. */
+function useListed(dag: DagName) {
+  const backend = useBackend();
+  const [listed, setListed] = useState(NOTHING_LISTED);
+  const [requestedAtMs, setRequestedAtMs] = useState(0);
+  useEffect(() => {
+    let isMounted = true;
+    const load = async () => {
+      const sentAtMs = performance.now();
+      const response = await listInvocations(backend, { dag });
+      if (!isMounted) return;
+      if (response.ok) setRequestedAtMs(sentAtMs);
+      // Poll until the running invocations have their results.
+      if (response.ok && response.value.invocations.some(({ status }) => status === 'running'))
+        loadSoon();
+      setListed((before) =>
+        response.ok ? withNewest(before, response.value) : { ...before, problem: response.problem },
+      );
+    };
+    const loadSoon = throttle(LIST_INTERVAL_MS, () => void load());
+    loadSoon();
+    const stop = backend.live.subscribe((now, before) => {
+      const isNewer = now.newestOf.get(dag) !== before.newestOf.get(dag);
+      if (isNewer || now.cluster !== before.cluster) loadSoon();
+    });
+    return () => {
+      isMounted = false;
+      stop();
+    };
+  }, [backend, dag]);
+  const loadOlder = async () => {
+    const response = await listInvocations(backend, { dag, cursor: listed.cursor });
+    setListed((before) =>
+      response.ok
+        ? {
+            invocations: [...before.invocations, ...response.value.invocations],
+            cursor: response.value.cursor,
+            hasOlderPages: true,
+            problem: undefined,
+          }
+        : { ...before, problem: response.problem },
+    );
+  };
+  return { listed, requestedAtMs, loadOlder };
+}
+
+interface InvocationLinkProps {
+  readonly dag: DagName;
+  readonly entry: EarlierInvocation;
+  readonly isShown: boolean;
+}
+
+function InvocationLink({ dag, entry, isShown }: InvocationLinkProps) {
+  const backend = useBackend();
+  const { invocation, status, durationUs, startedAtMs, attempts, reads, record } = entry;
+  return (
+    <Link
+      href={runAddress(dag, invocation)}
+      className={styles['entry']}
+      aria-current={isShown ? 'true' : undefined}
+      data-testid={`invocation-${invocation}`}
+      data-status={status}
+    >
+      <StateMark status={status} />
+      <span className={styles['main']}>
+        <span className={styles['first']}>
+          <span className={styles['status']}>{statusWords[status]}</span>
+          {durationUs !== undefined && <span>{durationText(durationUs)}</span>}
+          {attempts > 1 && <span>↻ {attempts}</span>}
+          <span className={styles['age']}>
+            {startedAtMs === undefined ? '' : dateTimeText(startedAtMs, nowOf(backend))}
+          </span>
+        </span>
+        <span className={styles['second']}>
+          <span className={styles['level']}>{levelWords(entry.consistency)}</span>
+          {reads !== undefined && (
+            <span className={styles['reads']}>
+              <Count kind="hit" count={reads.hits} word="hits" />
+              <Count kind="miss" count={reads.misses} word="misses" />
+              <Count kind="upstream" count={reads.upstream} word="from upstream" />
+            </span>
+          )}
+          <code className={styles['id']}>{shortId(invocation)}</code>
+        </span>
+        <code className={styles['values']}>
+          <span>{record && inputText(record)}</span> → <span>{record && outputText(record)}</span>
+        </code>
+      </span>
+    </Link>
+  );
+}
+
+interface CountProps {
+  readonly kind: MarkKind;
+  readonly count: number;
+  readonly word: string;
+}
+
+function Count({ kind, count, word }: CountProps) {
+  if (count === 0) return null;
+  return (
+    <span className={styles['countOf']}>
+      <Mark kind={kind} size={9} />
+      {count}
+      <span className="visually-hidden"> {word}</span>
+    </span>
+  );
+}

@@ -1,0 +1,38 @@
+/**
+ * The inspector's content while nothing is selected: the shown run's result, and the runs of this DAG.
+ */
+import type { DagName } from '@stormglass/core';
+import { InvocationsPanel } from './InvocationsPanel.tsx';
+import { ResultPanel } from './ResultPanel.tsx';
+import { useRun } from '../../backend/run-store.ts';
+import { Link } from 'wouter';
+import { listedRunAddress, runsAddress } from '../../address/addresses.ts';
+import { RunFacts } from './RunFacts.tsx';
+import styles from './RunOverview.module.css';
+
+export function RunOverview({ dag }: { readonly dag: DagName | undefined }) {
+  const invocation = useRun((run) => run.invocation);
+  return (
+    <div className={styles['overview']}>
+      {invocation !== undefined && (
+        <>
+          <h2 className={styles['heading']}>
+            Result{' '}
+            {dag !== undefined && (
+              <Link href={listedRunAddress({ dag, invocation }, { t: 0 })}>
+                Step through this run
+              </Link>
+            )}
+          </h2>
+          <ResultPanel />
+          <RunFacts />
+        </>
+      )}
+      <h2 className={styles['heading']}>
+        {dag === undefined ? 'Other runs' : 'Runs'}{' '}
+        <Link href={runsAddress({ dag })}>Search all</Link>
+      </h2>
+      {dag === undefined ? <div /> : <InvocationsPanel dag={dag} />}
+    </div>
+  );
+}

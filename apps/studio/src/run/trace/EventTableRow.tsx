@@ -1,0 +1,119 @@
+/** One event in the table. Arrow keys go from row to row, Enter selects, and again opens a long text. */
+import type { EventRecord } from '@stormglass/contract';
+import { Maximize2 } from 'lucide-react';
+import { type KeyboardEvent, memo } from 'react';
+import { ClockInline } from '../../clock-glyph/ClockInline.tsx';
+import { clockWords } from '../../clock-glyph/clock-entries.ts';
+import { eventRowOf } from './event-row.ts';
+import { durationText } from '../../text/format-amount.ts';
+import { Mark } from '../marks/Mark.tsx';
+import { StateMark } from '../marks/StateMark.tsx';
+import styles from './EventsPanel.module.css';
+
+interface EventTableRowProps {
+  readonly record: EventRecord;
+  readonly rowIndex: number;
+  readonly afterUs: number;
+  readonly isSelected: boolean;
+  readonly isUncommitted: boolean;
+  readonly isTabStop: boolean;
+  readonly relation: string | undefined;
+  readonly onSelect: (record: EventRecord, withShift: boolean) => void;
+  readonly onOpen: (record: EventRecord) => void;
+}
+
+/** Characters that fit into the narrowest table. */
+const UNCUT_LENGTH_MAX = 32;
+
+function EventTableRowView(props: EventTableRowProps) {
+  const { record, rowIndex, afterUs, isSelected, isUncommitted, isTabStop, onSelect } = props;
+  const row = eventRowOf(record, isUncommitted);
+  const isUsersText = record.kind === 'log' || row.state === 'failed';
+  const opens =
+    isUsersText && (row.sentence.length > UNCUT_LENGTH_MAX || row.sentence.includes('\n'));
+  const words = (
+    <>
+      {row.sentence} <span className={styles['detail']}>{row.detail}</span>
+    </>
+  );
+  return (
+    <tr
+      aria-rowindex={rowIndex}
+      aria-current={isSelected || undefined}
+      tabIndex={isTabStop ? 0 : -1}
+      className={styles['row']}
+      data-testid="events-row"
+      data-kind={record.kind}
+      data-seq={record.seq}
+      onClick={(event) => {
+        onSelect(record, event.shiftKey);
+      }}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter' || event.key === ' ') {
+          event.preventDefault();
+          if (opens && !event.shiftKey && (isSelected || event.target !== event.currentTarget))
+            props.onOpen(record);
+          else onSelect(record, event.shiftKey);
+        } else {
+          moveFocus(event);
+        }
+      }}
+    >
+      <td className={styles['number']}>{record.seq}</td>
+      <td className={styles['number']}>
+        {afterUs < 0 && '−'}
+        {durationText(Math.abs(afterUs))}
+      </td>
+      <td className={styles['node']}>{row.node}</td>
+      <td className={styles['sentence']} title={[row.sentence, row.detail].join('\n')}>
+        <span className={styles['shape']}>
+          {row.mark !== undefined && <Mark kind={row.mark} />}
+          {row.state !== undefined && <StateMark status={row.state} size={12} />}
+        </span>
+        {opens ? (
+          <button
+            type="button"
+            className={styles['opener']}
+            tabIndex={isTabStop ? 0 : -1}
+            aria-haspopup="dialog"
+            onClick={(event) => {
+              if (!event.shiftKey) props.onOpen(record);
+            }}
+          >
+            <span className="ellipsis">{words}</span>
+            <Maximize2 size={12} aria-hidden />
+          </button>
+        ) : (
+          words
+        )}
+      </td>
+      <td className={styles['key']} title={row.key}>
+        {row.key}
+      </td>
+      <td title={row.version && clockWords(row.version)}>
+        {row.version !== undefined && (
+          <>
+            <ClockInline version={row.version} before={row.before} />
+            <span className="visually-hidden">{clockWords(row.version)}</span>
+          </>
+        )}
+      </td>
+      {props.relation !== undefined && <td>{props.relation}</td>}
+    </tr>
+  );
+}
+
+export const EventTableRow = memo(EventTableRowView);
+
+function moveFocus(event: KeyboardEvent<HTMLTableRowElement>): void {
+  const row = event.currentTarget;
+  const next =
+    event.key === 'ArrowDown'
+      ? row.nextElementSibling
+      : event.key === 'ArrowUp'
+        ? row.previousElementSibling
+        : null;
+  if (!(next instanceof HTMLElement)) return;
+  event.preventDefault();
+  next.focus();
+}

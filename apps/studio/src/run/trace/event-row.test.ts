@@ -1,0 +1,87 @@
+import { eventKinds, type EventRecord } from '@stormglass/contract';
+import { expect, test } from 'vitest';
+import { eventGroups, eventRowOf, isInGroup } from './event-row.ts';
+
+const of = {
+  seq: 1,
+  at: 1,
+  invocation: 'i',
+  attempt: 1,
+  worker: 'w1',
+  executor: 'w1/e1',
+  node: 'a',
+};
+
+test('a read says where it came from, a write how large it was', () => {
+  const read: EventRecord = {
+    kind: 'cache.read',
+    ...of,
+    key: 'k',
+    outcome: 'upstream',
+    version: { 'w2.1': 1 },
+    siblings: 2,
+    rule: 'causal/fetch-upstream',
+    because: 'b',
+    held: [],
+    from: 'w2',
+    bytes: 10,
+    durationUs: 2_140,
+  };
+  expect(eventRowOf(read)).toEqual({
+    mark: 'upstream',
+    node: 'a',
+    key: 'k',
+    version: { 'w2.1': 1 },
+    sentence: 'a reads k: two values, and neither knows the other',
+    detail: 'upstream, 2.1 ms',
+  });
+  const write: EventRecord = {
+    kind: 'cache.write',
+    ...of,
+    key: 'k',
+    version: { 'w2.1': 2 },
+    dependencies: {},
+    operation: 'put',
+    bytes: 2_048,
+  };
+  expect(eventRowOf(write)).toMatchObject({
+    mark: 'write',
+    sentence: 'a writes k',
+    detail: '2.0 KB',
+  });
+  expect(eventRowOf(write, true)).toMatchObject({
+    mark: 'uncommitted',
+    sentence: 'a writes k, not committed',
+  });
+});
+
+test('a trigger describes its payload', () => {
+  expect(
+    eventRowOf({
+      kind: 'function.triggered',
+      ...of,
+      from: 'a',
+      to: 'b',
+      bytes: 90,
+      readSet: { k: { version: { 'w1.1': 1 }, cache: 'w1' } },
+      dependencies: { k: { 'w1.1': 1 }, l: { 'w1.1': 1 } },
+    }),
+  ).toEqual({
+    node: 'a',
+    sentence: 'a hands its result to b',
+    detail: '90 B, session carries 1 read and 2 dependencies',
+  });
+});
+
+test('omitted events are reported as counts', () => {
+  expect(
+    eventRowOf({ kind: 'events.omitted', ...of, reads: 390_000, writes: 1, messages: 0 }),
+  ).toEqual({ node: 'a', sentence: 'Counted, but not told one by one: 390,000 reads and 1 write' });
+});
+
+test('every kind is in exactly one group', () => {
+  const groups = Object.values(eventGroups).flat();
+  expect(groups.toSorted()).toEqual([...eventKinds].toSorted());
+  expect(isInGroup({ kind: 'log', ...of, level: 'info', text: 'x' }, 'logs')).toBe(true);
+  expect(isInGroup({ kind: 'log', ...of, level: 'info', text: 'x' }, 'reads')).toBe(false);
+});

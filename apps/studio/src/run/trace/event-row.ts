@@ -1,0 +1,154 @@
+/**
+ * One event as a row of the events table: its sentence with shape, figures, key and version. Pure.
+ */
+import type {
+  EventKind,
+  EventRecord,
+  NodeStatus,
+  RecordOf,
+  VersionVector,
+} from '@stormglass/contract';
+import { eventSentence, sentenceText } from '../../text/event-sentence.ts';
+import { bytesText, countText, durationText } from '../../text/format-amount.ts';
+import { levelWords } from '../../text/levels.ts';
+import type { MarkKind } from '../marks/mark-shapes.ts';
+import { markOfRead, markOfWrite, outcomeWord } from '../marks/read-outcome.ts';
+
+export interface EventRow {
+  readonly sentence: string;
+  /** The figures that the sentence leaves out. */
+  readonly detail?: string | undefined;
+  readonly mark?: MarkKind | undefined;
+  readonly state?: NodeStatus | undefined;
+  readonly node?: string | undefined;
+  readonly key?: string | undefined;
+  readonly version?: VersionVector | undefined;
+  readonly before?: VersionVector | undefined;
+}
+
+/** `isUncommitted`: a write of a run that did not succeed, which is not kept. */
+export function eventRowOf(record: EventRecord, isUncommitted = false): EventRow {
+  const sentence = sentenceText(eventSentence(record, !('of' in record)));
+  return {
+    sentence: isUncommitted ? `${sentence}, not committed` : sentence,
+    mark: markOfEvent(record, isUncommitted),
+    node: 'node' in record ? record.node : undefined,
+    key: 'key' in record ? record.key : undefined,
+    version: 'version' in record ? record.version : undefined,
+    before: 'before' in record ? record.before : undefined,
+    ...particularsOf(record),
+  };
+}
+
+const marks: Partial<Record<EventKind, MarkKind>> = {
+  'cache.update': 'update',
+  'cache.evicted': 'left',
+  'cache.pinned': 'pinned',
+  'cache.released': 'left',
+  'storage.gossip': 'update',
+};
+
+export function markOfEvent(record: EventRecord, isUncommitted = false): MarkKind | undefined {
+  if (record.kind === 'cache.read') return markOfRead(record);
+  if (record.kind === 'cache.write') return markOfWrite(record, isUncommitted);
+  if (record.kind === 'storage.merged')
+    return record.relation === 'concurrent' ? 'siblings' : 'merge';
+  return marks[record.kind];
+}
+
+function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
+  switch (record.kind) {
+    case 'invocation.started':
+      return {
+        state: 'running',
+        detail: record.attempt === 1 ? levelWords(record.consistency) : `attempt ${record.attempt}`,
+      };
+    case 'invocation.finished':
+      return { state: record.status };
+    case 'function.started':
+      return {
+        state: 'running',
+        detail: `${record.function}, ${record.executor ?? record.worker}`,
+      };
+    case 'function.finished':
+      return {
+        state: record.status,
+        detail: record.error?.name ?? durationText(record.durationUs),
+      };
+    case 'function.triggered':
+      return { node: record.from, detail: `${bytesText(record.bytes)}${payloadText(record)}` };
+    case 'cache.read':
+      return { detail: `${outcomeWord(record)}, ${durationText(record.durationUs)}` };
+    case 'cache.update':
+      return { detail: `from ${record.from}` };
+    case 'storage.merged':
+      return {
+        version: record.after,
+        detail: `${record.storage}: ${relationWords[record.relation]}`,
+      };
+    default:
+      return 'bytes' in record ? { detail: bytesText(record.bytes) } : {};
+  }
+}
+
+const relationWords = {
+  new: 'first version',
+  dominates: 'newer, replaces what was there',
+  dominated: 'older than what is there, nothing changes',
+  equal: 'already there',
+  concurrent: 'neither knows the other, both are kept',
+} as const;
+
+function payloadText(record: RecordOf<'function.triggered'>): string {
+  const reads = Object.keys(record.readSet).length;
+  const dependencies = Object.keys(record.dependencies).length;
+  const parts = [
+    ...(reads > 0 ? [countText(reads, 'read')] : []),
+    ...(dependencies > 0 ? [countText(dependencies, 'dependency', 'dependencies')] : []),
+  ];
+  return parts.length === 0 ? '' : `, session carries ${parts.join(' and ')}`;
+}
+
+/** Cache-internal events, hidden by default. */
+const housekeeping: ReadonlySet<EventKind> = new Set<EventKind>([
+  'cache.pinned',
+  'cache.released',
+  'cache.evicted',
+  'storage.gossip',
+]);
+
+export const isHousekeeping = (record: EventRecord): boolean =>
+  record.kind === 'cache.update' ? record.via !== undefined : housekeeping.has(record.kind);
+
+/** Describes the hidden cache-internal events, as in `12 pins and releases`. Empty if there are none. */
+export function housekeepingWords(records: readonly EventRecord[]): string {
+  const left = records.filter(isHousekeeping);
+  if (left.length === 0) return '';
+  const areAllPins = left.every(({ kind }) => kind === 'cache.pinned' || kind === 'cache.released');
+  return areAllPins
+    ? countText(left.length, 'pin or release', 'pins and releases')
+    : countText(left.length, 'cache event');
+}
+
+/** The event kinds that each filter selects. */
+export const eventGroups = {
+  reads: ['cache.read'],
+  writes: ['cache.write', 'storage.merged'],
+  functions: ['function.started', 'function.finished', 'function.triggered'],
+  caches: ['cache.update', 'cache.evicted', 'cache.pinned', 'cache.released', 'storage.gossip'],
+  logs: ['log', 'message.sent', 'message.received'],
+  run: [
+    'invocation.started',
+    'invocation.finished',
+    'events.omitted',
+    'cluster.changed',
+    'plan.made',
+  ],
+} as const satisfies Readonly<Record<string, readonly EventKind[]>>;
+
+export type EventGroup = keyof typeof eventGroups;
+
+export const isInGroup = (record: EventRecord, group: EventGroup): boolean => {
+  const kinds: readonly EventKind[] = eventGroups[group];
+  return kinds.includes(record.kind);
+};

@@ -1,0 +1,114 @@
+/**
+ * One sentence for each event, for the events table, Step's headline and screen readers. A new event kind
+ * does not compile until it has a sentence. Pure.
+ */
+import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/contract';
+import { parseCallAddress } from '@stormglass/core';
+import stripAnsi from 'strip-ansi';
+import { countText, durationText } from './format-amount.ts';
+
+/** Keys are separate parts, so that they can be rendered as code. */
+export type Sentence = readonly (string | { readonly key: string })[];
+
+export const sentenceText = (sentence: Sentence): string =>
+  sentence.map((part) => (typeof part === 'string' ? part : part.key)).join('');
+
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+const NAMES_MAX = 3;
+const conjunction = new Intl.ListFormat('en-GB');
+
+/** `a and b`, `a, b and 12 more` */
+export const namesText = (names: readonly string[]): string =>
+  conjunction.format(
+    names.length > NAMES_MAX ? [...names.slice(0, 2), `${names.length - 2} more`] : names,
+  );
+
+/** @param isOwn false for an event of another run */
+export const eventSentence = (record: EventRecord, isOwn = true): Sentence =>
+  describe(record, record.kind, isOwn);
+
+const describe = <K extends EventKind>(record: RecordOf<K>, kind: K, isOwn: boolean): Sentence =>
+  describers[kind](record, isOwn);
+
+const writeVerbs = { put: 'writes', delete: 'deletes', merge: 'merges into' } as const;
+const nodeAt = (address: string): string => parseCallAddress(address)?.node ?? address;
+
+const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: boolean) => Sentence } =
+  {
+    'invocation.started': ({ attempt, cause = 'it was placed anew', schedule }) => {
+      if (attempt > 1) return [`The run starts again: ${cause}`];
+      const workers = Object.values(schedule).map(({ worker }) => worker);
+      return [
+        `The run starts: ${countText(workers.length, 'node')} on ${countText(new Set(workers).size, 'worker')}`,
+      ];
+    },
+    'invocation.finished': ({ status, durationUs, error }) => {
+      const after = `after ${durationText(durationUs)}`;
+      if (status === 'succeeded') return [`The client has the answer ${after}`];
+      if (status === 'cancelled') return [`The run is cancelled ${after}`];
+      return [`The run fails ${after}${error === undefined ? '' : `: ${stripAnsi(error.detail)}`}`];
+    },
+    'function.started': ({ node, worker }) => [`${node} starts on ${worker}`],
+    'function.finished': ({ node, status, error }) => {
+      if (status === 'failed')
+        return [`${node} fails${error === undefined ? '' : `: ${stripAnsi(error.message)}`}`];
+      return [`${node} is ${status === 'succeeded' ? 'done' : 'cancelled'}`];
+    },
+    'function.triggered': ({ from, to }) => [`${from} hands its result to ${to}`],
+    'cache.read': (read) => [
+      `${read.node ?? 'The run'} reads `,
+      { key: read.key },
+      readEnding(read),
+    ],
+    'cache.write': ({ node = 'The run', operation, key }, isOwn) => [
+      `${isOwn ? node : 'Another run'} ${writeVerbs[operation]} `,
+      { key },
+    ],
+    'cache.update': ({ key, worker }) => [{ key }, ` reaches ${worker}`],
+    'cache.evicted': ({ key, worker }) => [{ key }, ` leaves ${worker}’s cache`],
+    'cache.pinned': ({ key, worker }) => [`${worker} pins `, { key }, ' for this run'],
+    'cache.released': ({ key, worker }) => [`${worker} releases `, { key }],
+    'storage.merged': ({ key, invocation }, isOwn) => {
+      const writer = invocation === undefined ? 'a client' : isOwn ? 'the run' : 'another run';
+      return [`The store takes ${writer}’s `, { key }];
+    },
+    'storage.gossip': ({ from, to, keys }) => [
+      `${from} tells ${to} about ${countText(keys.length, 'key')}`,
+    ],
+    'message.sent': ({ node, to }) => [`${node} sends a message to ${nodeAt(to)}`],
+    'message.received': ({ node, from }) => [`${node} gets a message from ${nodeAt(from)}`],
+    log: ({ level, text }) => [`${level}: ${stripAnsi(text)}`],
+    'events.omitted': (record) => [omittedWords(record)],
+    'cluster.changed': ({ change, id }) => [
+      change === 'worker-crashed'
+        ? `${id} crashes`
+        : `${capital(change.replaceAll('-', ' '))}: ${id}`,
+    ],
+    'plan.made': ({ actions, unmet }) => [[...actions.map(planWords), ...unmet].join(' ')],
+  };
+
+function readEnding({ siblings, rule, outcome, from, worker }: ReadRecord): string {
+  if (siblings === 0) return ': there is none';
+  if (siblings === 2) return ': two values, and neither knows the other';
+  if (siblings > 2) return `: ${siblings} values, and none knows the others`;
+  if (rule === 'session/own-write') return ' from this run’s own writes';
+  return outcome === 'miss' ? ' from the store' : ` from ${from ?? worker}’s cache`;
+}
+
+/** `1 worker more: w1 computes slow.` */
+const planWords = ({ add, why }: RecordOf<'plan.made'>['actions'][number]): string =>
+  `${countText(Math.abs(add), 'worker')} ${add > 0 ? 'more' : 'fewer'}: ${why}`;
+
+/** `Counted, but not told one by one: 12 reads and 1 write` */
+export function omittedWords(
+  record: Pick<RecordOf<'events.omitted'>, 'reads' | 'writes' | 'messages'>,
+): string {
+  const { reads, writes, messages } = record;
+  const parts = [
+    ...(reads > 0 ? [countText(reads, 'read')] : []),
+    ...(writes > 0 ? [countText(writes, 'write')] : []),
+    ...(messages > 0 ? [countText(messages, 'message')] : []),
+  ];
+  return `Counted, but not told one by one: ${parts.join(' and ')}`;
+}

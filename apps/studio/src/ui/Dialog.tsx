@@ -1,0 +1,21 @@
+/**
+ * A modal dialog whose window is loaded lazily. Esc or a click outside closes it.
+ */
+import { lazy, Suspense } from 'react';
+import type { DialogProps } from './DialogWindow.tsx';
+
+export async function loadDialogWindow() {
+  const { DialogWindow: component } = await import('./DialogWindow.tsx');
+  return { default: component };
+}
+
+const DialogWindow = lazy(loadDialogWindow);
+
+export function Dialog(props: DialogProps) {
+  if (!props.isOpen) return null;
+  return (
+    <Suspense>
+      <DialogWindow {...props} />
+    </Suspense>
+  );
+}
