@@ -1,12 +1,12 @@
-// What `npm start` runs: the server and the programs that it starts, each in a few files of JavaScript.
-// Node takes a third of the time for them that it takes for the sources, from which all else runs.
+// Bundles the server and the programs that it starts, for `npm start`. Node loads the bundle in a third of
+// the time that the sources take. Everything else runs from the sources.
 import { basename, dirname, relative, resolve } from 'node:path';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
 
 const outputFolder = resolve(import.meta.dirname, 'dist');
 
-/** Their JavaScript looks for a binary beside itself. */
+/** These packages load a binary next to their JavaScript, so they cannot be bundled. */
 const nativePackages = new Set(['isolated-vm', 'lmdb', 'msgpackr-extract']);
 
 const nativePackagesStay: Plugin = {
@@ -19,10 +19,10 @@ const nativePackagesStay: Plugin = {
   },
 };
 
-/** The address of a module, and in it the name of a program that the module starts. */
+/** Matches `import.meta.url`, and captures the path if the URL names an entry point. */
 const address = /new URL\('(?<program>[\w./-]+-main)\.ts', import\.meta\.url\)|import\.meta\.url/gu;
 
-/** Modules start programs of the same build, and find every other file where their source finds it. */
+/** Points URLs of entry points at their bundles. Other URLs stay relative to the source file. */
 const filesAreFound: Plugin = {
   name: 'files-are-found',
   enforce: 'pre',
@@ -44,7 +44,7 @@ interface BridgeModule {
   readonly loadBridge: () => ReadonlyMap<string, string>;
 }
 
-/** The code for isolates, with its types erased now: that takes longer than all else a worker does. */
+/** Strips the types of the isolates' code at build time; that would dominate a worker's start-up. */
 const bridgeIsReady: Plugin = {
   name: 'bridge-is-ready',
   enforce: 'pre',
@@ -68,13 +68,13 @@ export default defineConfig({
     sourcemap: true,
     reportCompressedSize: false,
     rolldownOptions: {
-      // Our own modules only define things, so a program gets those that it uses.
+      // Our own modules have no side effects, so unused ones can be dropped.
       treeshake: {
         moduleSideEffects: (id, external) => !external && id.includes('/node_modules/'),
       },
-      // The names stay the same, so that a server that runs can load a part after the next build.
+      // File names have no hash, so that a running server can still load a chunk after a rebuild.
       output: {
-        // Less to read; names stay, so that a stack trace is one.
+        // Only whitespace is removed, so that stack traces keep their names.
         minify: { compress: false, mangle: false, codegen: { removeWhitespace: true } },
         sourcemapExcludeSources: true,
         entryFileNames: '[name].js',

@@ -1,5 +1,5 @@
 /**
- * The contract of api.md as a client sees it: functions, DAGs, invocations, keys, cluster.
+ * The HTTP API (docs/http.md) as a client sees it: functions, DAGs, invocations, keys, cluster.
  */
 import { expect, test, vi } from 'vitest';
 import { makeTestApp } from './testkit/test-app.ts';
@@ -42,7 +42,7 @@ test('refuses sources with the place of the mistake, and changes nothing', async
   expect((await server.send('GET', '/api/v1/functions')).json().functions).toEqual([]);
 });
 
-test('registers a DAG and tells its ends; a function in use stays', async () => {
+test('registers a DAG and lists its sources and sinks; a function in use cannot be deleted', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
   const dag = (await server.send('GET', '/api/v1/dags/composition')).json();
@@ -156,7 +156,7 @@ test('a function that throws is a problem with the error inside', async () => {
   expect(status).toMatchObject({ status: 'failed', error: { type: 'function-failed' } });
 });
 
-test('no capacity says when to come again', async () => {
+test('an overloaded scheduler is answered with 503 and Retry-After', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
   const failure = { type: 'overloaded', detail: 'All executors are busy. Try again.' } as const;
@@ -175,7 +175,7 @@ test('no capacity says when to come again', async () => {
   expect(answer.headers['retry-after']).toBe('1');
 });
 
-test('with respond-async the answer is the place to look, and wait is a long poll', async () => {
+test('respond-async is answered with a Location, and wait is a long poll', async () => {
   await using server = await makeTestApp({ cluster: await startTestCluster({ workers: 0 }) });
   await server.registerComposition();
   const answer = await server.send(

@@ -1,6 +1,5 @@
 /**
- * The HTTP and WebSocket server over a cluster. `buildApp` only puts parts together; tests use
- * `inject()`.
+ * The composition root: wires services, routes and the live stream to a running cluster.
  */
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
@@ -63,7 +62,7 @@ export interface AppDependencies {
    * requests on to `app.routing` once the app is ready, and closes it.
    */
   readonly server?: Server | undefined;
-  /** Without it no history is recorded. */
+  /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
 }
 
@@ -83,7 +82,7 @@ function logClusterChange(logger: Logger, event: RuntimeEvent): void {
   logger[level]({ change, id, detail }, 'cluster changed');
 }
 
-/** Everything behind the routes, following the events of the cluster. */
+/** Creates the services behind the routes, and subscribes metrics and history to the event log. */
 function makeContext({ cluster, analyzeFunction, logger }: AppDependencies) {
   const metrics = new Metrics();
   const onBug = (err: unknown): void => {
@@ -117,10 +116,10 @@ function makeContext({ cluster, analyzeFunction, logger }: AppDependencies) {
     whenLogged,
     onBug,
   });
-  const stopListening = log.onAppend((told) => {
-    metrics.countEvent(told);
-    if (told.kind === 'cluster.changed') logClusterChange(logger, told.event());
-    history.addEvent(log.newest, told);
+  const stopListening = log.onAppend((entry) => {
+    metrics.countEvent(entry);
+    if (entry.kind === 'cluster.changed') logClusterChange(logger, entry.event());
+    history.addEvent(log.newest, entry);
   });
   const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
   const context: ServerContext = {
@@ -140,7 +139,7 @@ function makeContext({ cluster, analyzeFunction, logger }: AppDependencies) {
 }
 
 function liveDependenciesOf({ invocations, cluster }: ServerContext): LiveDependencies {
-  // Events are timed by a monotonic clock, whatever is done to the time of day.
+  // Event times use a monotonic clock, so changes of the wall clock do not affect them.
   const startMs = performance.now() - (nowMs() - cluster.startedAtMs);
   return {
     log: cluster.log,
@@ -214,7 +213,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   const apiPaths = new Map(methodsByPath);
   await addStudio(app, dependencies.studioFolder);
   refuseOtherMethods(app, apiPaths);
-  // The processes of the workers have started meanwhile. Not a hook of Fastify: that has ten seconds.
+  // Not in Fastify's `onReady` hook, which times out after ten seconds.
   await Promise.all([context.cluster.whenWorkersJoined(), context.catalog.load(), opened]);
   await context.invocations.resume();
   await context.runs.resumePins();

@@ -1,5 +1,5 @@
 /**
- * Where other machines reach a server that listens on all interfaces: `0.0.0.0` is no address to pass on.
+ * The URLs at which other machines reach a server that listens on all interfaces.
  */
 import { networkInterfaces } from 'node:os';
 
@@ -10,7 +10,7 @@ function externalAddresses(): readonly string[] {
       .filter(({ internal, family }) => !internal && family === 'IPv4')
       .map(({ address }) => address);
   } catch {
-    // Some sandboxes forbid the question.
+    // Some sandboxes forbid listing the interfaces.
     return [];
   }
 }

@@ -4,7 +4,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { parseCookie, stringifySetCookie } from 'cookie';
 
-/** Browsers share cookies between the ports of a host, so each server has a name of its own. */
+/** Browsers share cookies between the ports of a host, so the name includes the port. */
 function cookieName({ host = '' }: IncomingHttpHeaders): string {
   const port = /:(?<port>\d{1,5})$/u.exec(host)?.groups?.['port'];
   return port === undefined ? 'stormglass' : `stormglass-${port}`;
@@ -13,12 +13,12 @@ function cookieName({ host = '' }: IncomingHttpHeaders): string {
 export const readCookie = (headers: IncomingHttpHeaders): string | undefined =>
   parseCookie(headers.cookie ?? '')[cookieName(headers)];
 
-/** TLS ends at a proxy; the proxy says so, or the address of the page does. */
+/** TLS ends at a proxy, so it shows only in `X-Forwarded-Proto` or in the page's origin. */
 const isBehindTls = (headers: IncomingHttpHeaders): boolean =>
   String(headers['x-forwarded-proto']).startsWith('https') ||
   headers.origin === `https://${headers.host}`;
 
-/** A lifetime and no date: the browser's clock may be wrong. */
+/** Uses `Max-Age` instead of `Expires`, because the browser's clock may be wrong. */
 export const cookieHeader = (request: IncomingHttpHeaders, value: string, lifetimeMs: number) => ({
   'set-cookie': stringifySetCookie({
     name: cookieName(request),

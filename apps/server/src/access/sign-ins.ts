@@ -1,6 +1,6 @@
 /**
- * Who a request is from: the token, or a cookie that was issued for it. Cookies are stored as hashes keyed
- * with the token, so the data folder opens nothing, and a new token signs everybody out.
+ * Authenticates requests by the token, or by a cookie issued for it. Cookies are stored as hashes keyed
+ * with the token, so the data folder contains no credentials, and a new token signs everybody out.
  */
 import { createHash, createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
@@ -40,7 +40,7 @@ export class SignIns {
   readonly hasToken: boolean;
   readonly #deps: SignInDependencies;
   readonly #tokenDigest: Buffer;
-  /** By their key in the store, oldest first. */
+  /** By store key, oldest first. */
   #people = new Map<string, PersonDetail>();
   readonly #signOutListeners = new Set<() => void>();
 
@@ -66,12 +66,12 @@ export class SignIns {
     this.#people = new Map(people.toSorted(([, a], [, b]) => expiryMs(a) - expiryMs(b)));
   }
 
-  /** Digests have one length, so the comparison tells nothing about the token's. */
+  /** Compares digests in constant time, which also hides the token's length. */
   isToken(secret: string): boolean {
     return timingSafeEqual(digest(secret), this.#tokenDigest);
   }
 
-  /** `undefined` for a stranger. */
+  /** `undefined` if the request has no valid credentials. */
   personOf(headers: IncomingHttpHeaders): PersonDetail | undefined {
     if (!this.hasToken) return OWNER;
     const bearer = bearerOf(headers);
@@ -90,7 +90,7 @@ export class SignIns {
     try {
       await store.save([{ key, bytes: codec.encode(person) }], this.#dropOldest());
     } catch (error) {
-      // A full disk must not lock out the person who comes to look at it.
+      // A full disk must not lock out the operator.
       warn(error, 'a sign-in cannot be stored: it lasts until the server stops');
     }
     return { person, cookie };

@@ -1,5 +1,6 @@
 /**
- * Limits guessing, in a sliding window for the whole server: a campus has one address for everybody.
+ * Rate-limits failed sign-ins in a sliding window. The limit is global, not per address, because many users
+ * may share one address.
  */
 export const WRONG_TRIES_MAX = 200;
 const WINDOW_MS = 60_000;

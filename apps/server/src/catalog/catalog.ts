@@ -1,7 +1,7 @@
 /**
  * Saves, renames and deletes DAGs and functions, one change at a time, and keeps every version.
  *
- * A rename takes several durable steps. Its intent is stored first, and a start finishes it.
+ * A rename takes several durable steps. Its intent is stored first, so that a restart can finish it.
  */
 import {
   type Dag,
@@ -71,7 +71,7 @@ export class Catalog {
   readonly #cluster: Cluster;
   readonly #nowMs: () => number;
   readonly #programs = new WeakMap<Definition, Program>();
-  /** The disk refused a step of it. */
+  /** A rename that failed half way. It is finished before the next change. */
   #unfinished: Rename | undefined;
   #lastChange: Promise<unknown> = Promise.resolve();
 
@@ -129,7 +129,7 @@ export class Catalog {
       return this.#put(this.functions, { ...draft, ...stamp }, precondition);
     });
 
-  /** Why a write to what has this name now must not be made. */
+  /** Checks a precondition against the definition that has this name now; `undefined` if it holds. */
   conflictOf(
     kind: DefinitionKind,
     name: string,
@@ -144,7 +144,9 @@ export class Catalog {
     return conflict && { ...conflict, [kind]: name };
   }
 
-  /** Not by a former name: whoever tidies up after a rename means to keep it. */
+  /**
+   * Former names do not resolve here: deleting the old name after a rename must not delete the definition.
+   */
   remove(
     kind: DefinitionKind,
     name: string,
@@ -182,7 +184,7 @@ export class Catalog {
     });
   }
 
-  /** Of any kind, but between changes, so that none is dropped while it is saved anew. */
+  /** Drops damaged records of every kind. Runs as a change, so that it cannot race with a save. */
   dropDamaged(): Promise<readonly string[]> {
     return this.#change(async () => {
       const damaged = this.#cluster.folder?.damaged() ?? [];
@@ -191,7 +193,7 @@ export class Catalog {
     });
   }
 
-  /** An old version that still means its own functions where others have taken their names. */
+  /** Repairs an old DAG version whose function names have since been taken by other functions. */
   restorable(dag: Dag): Dag {
     const nodes = dag.nodes.map((node, index) => {
       const { function: name } = node;
@@ -212,7 +214,7 @@ export class Catalog {
       : this.#programOf('function', definition);
   };
 
-  /** What an accepted invocation runs when its turn comes: the newest version, under its name of now. */
+  /** The newest version of a program's DAG or function, under its current name; `undefined` if deleted. */
   readonly targetOf = (program: Program): InvocationTarget | undefined => {
     const definitions = this.of(program.kind);
     const newest = definitions.newest(program) ?? definitions.named(program.name);
@@ -258,7 +260,7 @@ export class Catalog {
     };
   }
 
-  /** About what its steps write: they must not be refused half way. */
+  /** Estimates the bytes that a rename writes. They are reserved first, so that it does not fail half way. */
   #bytesOf({ kind, from }: Rename): number {
     const users =
       kind === 'dag'
@@ -269,7 +271,7 @@ export class Catalog {
     );
   }
 
-  /** Each step is left out where it was done before a crash. */
+  /** Runs the steps of a rename, skipping those that were done before a crash. */
   async #finish({ kind, from, to }: Rename): Promise<void> {
     this.#unfinished = { kind, from, to };
     const definitions = this.of(kind);
@@ -290,7 +292,7 @@ export class Catalog {
 
   #change<T>(change: () => Promise<T>): Promise<T> {
     const done = this.#lastChange.then(async () => {
-      // Finished later, it would remove what was saved under the old name meanwhile.
+      // If the rename finished later, it would remove a definition saved under the old name meanwhile.
       if (this.#unfinished !== undefined) await this.#finish(this.#unfinished);
       return change();
     });
@@ -299,7 +301,7 @@ export class Catalog {
   }
 }
 
-/** Where nobody noted which versions of its functions ran. */
+/** The program of a run whose function versions were not recorded. */
 export const unversionedProgram = (target: InvocationTarget): Program =>
   makeProgram(
     target.kind,

@@ -1,6 +1,6 @@
 /**
- * The DAGs, or the functions, over time. The cluster's registry has the newest version under each name;
- * earlier versions and former names are in the server's own store. Changes must come one at a time.
+ * All versions of the DAGs, or of the functions. The scheduler's registry has the newest version under each
+ * name; earlier versions and former names are in the server's own store. Callers must serialize changes.
  */
 import { randomBytes } from 'node:crypto';
 import {
@@ -25,13 +25,13 @@ import type { DefinitionKind, VersionReference } from './program.ts';
 
 export type Definition = Dag | FunctionDefinition;
 
-/** What an earlier release saved has no id: its name of then is one. */
+/** Definitions saved by earlier releases have no id; their name serves as the id. */
 export const idOf = ({ id, name }: Definition): string => id ?? name;
 
-/** No name has a dot. */
+/** Names cannot contain a dot, so an id never collides with a name. */
 export const newId = (): string => `.${randomBytes(8).toString('base64url')}`;
 
-/** With the id, as another one of the same name may count its versions anew. A rename keeps it. */
+/** Includes the id, because a recreated definition may reuse version numbers. A rename keeps the tag. */
 export const etagOfDefinition = (definition: Definition): string =>
   `${definition.version}-${idOf(definition)}`;
 
@@ -43,19 +43,19 @@ export const referenceTo = (definition: Definition): VersionReference => ({
 
 export interface Registration {
   readonly version: number;
-  /** False when it replaced one of the same name. */
+  /** False if a definition of the same name was replaced. */
   readonly created: boolean;
 }
 
 interface RegistryAccess<T> {
   readonly all: () => readonly T[];
   readonly find: (name: string) => T | undefined;
-  /** Version 0 stands for the next one. */
+  /** The change that registers a definition. Version 0 means the next version. */
   readonly changeOf: (definition: T) => RegistryChange;
   readonly parse: (stored: unknown) => T;
 }
 
-/** Versions are stored as the distance to this, so that a scan finds the newest first. */
+/** Store keys contain this number minus the version, so that a scan finds the newest first. */
 const VERSION_BOUND = 2_000_000_000;
 const SCAN_BYTES_MAX = 1024 * 1024;
 
@@ -93,7 +93,7 @@ export class Definitions<T extends Definition> {
   /** Looks up by current name only. An unchanged definition is the same object at every call. */
   readonly named = (name: string): T | undefined => this.#registry.find(name);
 
-  /** By its name, or by a former one that nobody has taken since. */
+  /** Looks up by current name, or by a former name that has not been reused. */
   find(name: string): T | undefined {
     const named = this.named(name);
     if (named !== undefined) return named;
@@ -101,14 +101,14 @@ export class Definitions<T extends Definition> {
     return id === undefined ? undefined : this.newest({ id, name });
   }
 
-  /** Why one that was saved under this name is not found. */
+  /** The failure to report if the record under this name is damaged. */
   damageOf(name: string): Failure | undefined {
     const storeKey = this.#registryKey(name);
     if (this.#cluster.folder?.damaged().includes(storeKey) !== true) return undefined;
     return { type: 'damaged-record', detail: describeDamage(storeKey), [this.kind]: name };
   }
 
-  /** `undefined` where it has been deleted. */
+  /** `undefined` if the definition has been deleted. */
   newest({ id, name }: Pick<VersionReference, 'id' | 'name'>): T | undefined {
     const named = this.named(name);
     if (named !== undefined && idOf(named) === id) return named;
@@ -135,7 +135,7 @@ export class Definitions<T extends Definition> {
     }
   }
 
-  /** What it replaces is archived first, so no crash loses a version. */
+  /** Archives the previous version first, so that a crash loses no version. */
   async put(definition: T): Promise<Result<Registration>> {
     const { name } = definition;
     await this.archive(this.named(name));
@@ -148,7 +148,7 @@ export class Definitions<T extends Definition> {
     return succeed({ version, created });
   }
 
-  /** Its versions stay, for the runs that ran them. */
+  /** Archived versions stay, because past runs refer to them. */
   async remove(name: string): Promise<Result<undefined>> {
     if (this.named(name) === undefined && this.damageOf(name) !== undefined) {
       await dropDamagedRecords(this.#cluster, [this.#registryKey(name)]);
@@ -159,7 +159,7 @@ export class Definitions<T extends Definition> {
     return failure === undefined ? succeed(undefined) : fail(failure);
   }
 
-  /** Registers it under a second name too, to which the first leads once that is removed. */
+  /** Registers the definition under the new name as well, and makes the old name an alias. */
   async beginRename(from: string, to: string): Promise<void> {
     const definition = this.named(from);
     if (definition === undefined) return;
@@ -192,7 +192,7 @@ export class Definitions<T extends Definition> {
   }
 }
 
-/** For the steps of a rename, which was checked before it began. */
+/** Throws if a step of a rename failed. The rename was validated before it began. */
 export function mustSucceed(result: Result<unknown>): void {
   if (result.ok) return;
   const detail = `The rename has begun, and the next start finishes it. ${result.failure.detail}`;

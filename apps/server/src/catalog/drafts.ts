@@ -1,11 +1,11 @@
 /**
- * The body of a DAG as the API has it → the draft that the cluster takes.
+ * Drafts: functions and DAGs that have no version yet.
  */
 import type { dagBody } from '@stormglass/contract';
 import type { Dag, FunctionDefinition, NodeId, NodePlace } from '@stormglass/core';
 import type * as z from 'zod';
 
-/** Places of nodes that the DAG has; taken by own name, so a node may be called `__proto__`. */
+/** Keeps the positions of existing nodes. Reads own properties only, so a node may be called `__proto__`. */
 function layoutOf(
   layout: Readonly<Record<string, NodePlace>>,
   nodes: readonly { readonly id: NodeId }[],
@@ -27,7 +27,6 @@ export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft 
     : { name, ...rest, layout: layoutOf(layout, body.nodes) };
 }
 
-/** A function as its author gives it; the cluster counts the versions. */
 export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
 /** A valid DAG; the caller has checked it against the registered functions. */
 export type DagDraft = Omit<Dag, 'version'>;

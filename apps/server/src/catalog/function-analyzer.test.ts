@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { makeFunctionAnalyzer } from './function-analyzer.ts';
 
-/** Node's stripper takes twice as long for each level. */
+/** Node's type stripper takes twice as long for each level of nesting. */
 const endless = `export default (a) => ${'a ? (b) : c => ('.repeat(40)}1${')'.repeat(40)}`;
 const deep = `export default () => ${'('.repeat(100_000)}1${')'.repeat(100_000)}`;
 
-test('a source that no parser gets through is refused in time, and keeps nobody waiting', async () => {
+test('a source that stalls the parser is refused in time, and blocks no other source', async () => {
   const analyze = makeFunctionAnalyzer();
   const refused = analyze({ name: 'f', source: endless, language: 'typescript', version: 1 });
   const ordinary = 'export default (x: number) => x';
@@ -21,7 +21,7 @@ test('a source that no parser gets through is refused in time, and keeps nobody 
 });
 
 test.each(['javascript', 'typescript'] as const)(
-  'deep nesting in %s is an answer, and the next author does not notice',
+  'deep nesting in %s is answered, and does not affect the next source',
   async (language) => {
     const analyze = makeFunctionAnalyzer();
     const refused = await analyze({ name: 'f', source: deep, language, version: 1 });

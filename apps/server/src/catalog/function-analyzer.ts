@@ -1,17 +1,17 @@
 /**
- * Analyses sources beside everything else: a short source can keep a parser busy for minutes, or
- * break it for good.
+ * Analyses function sources on separate threads: even a short source can keep a parser busy for minutes, or
+ * crash it.
  */
 import { fail, type FunctionDefinition, type Result } from '@stormglass/core';
 import type { FunctionSource } from '@stormglass/functions/source';
 import { ThreadPool } from '@stormglass/node';
 
-/** The largest source takes a tenth of it. */
+/** Ten times as long as a source of the maximum size takes. */
 const TIME_LIMIT_MS = 2_000;
-/** More than cores, so that a few sources without an end do not keep the next author waiting. */
+/** Enough that a few pathological sources do not block other authors. */
 const THREADS_MAX = 4;
 
-/** Fails like `analyzeFunction`, and with `syntax-error` for what no parser gets through in time. */
+/** Fails like `analyzeFunction`, and with `syntax-error` if the parser times out or crashes. */
 export type FunctionAnalyzer = (input: FunctionSource) => Promise<Result<FunctionDefinition>>;
 
 export function makeFunctionAnalyzer(): FunctionAnalyzer {

@@ -1,22 +1,22 @@
 /**
- * Which versions a run ran: that of its DAG or function, and those of the DAG's functions.
+ * A program names the exact versions that a run used: of its DAG or function, and of the DAG's functions.
  */
 import { type Dag, type FunctionName } from '@stormglass/core';
 export type DefinitionKind = 'dag' | 'function';
 
 export interface VersionReference {
-  /** Stays over renames. */
+  /** Stable across renames. */
   readonly id: string;
-  /** As it was called then. */
+  /** The name at the time of the run. */
   readonly name: string;
   readonly version: number;
 }
 
 export interface Program extends VersionReference {
   readonly kind: DefinitionKind;
-  /** Empty where an earlier release ran it. */
+  /** Empty for runs of earlier releases. */
   readonly functions: readonly VersionReference[];
-  /** All of the above, as it is stored: words without blanks. */
+  /** The stored form: all fields, separated by spaces. */
   readonly text: string;
 }
 

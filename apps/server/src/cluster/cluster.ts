@@ -47,7 +47,7 @@ export interface Cluster extends Pick<ServerRoles, 'scheduler' | 'storages' | 'r
 export async function statusOfCluster(cluster: Cluster): Promise<ClusterStatus> {
   const { supervisor, folder, storages, ring, scheduler } = cluster;
   await supervisor.refresh();
-  folder?.look();
+  folder?.refreshConditions();
   const conditions = cluster.conditions.all();
   const damagedRecords = folder?.damaged().length ?? 0;
   const failedStarts = supervisor.failedStarts();

@@ -1,6 +1,6 @@
 /**
- * The cluster of `npm start`: storage nodes, scheduler and client in this process, workers in
- * processes of their own. Implements the server's `Cluster` over the roles and the supervisor.
+ * Starts the cluster of `npm start`: storage nodes, scheduler and gateway in this process, and each worker
+ * in a process of its own.
  */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -42,10 +42,10 @@ const WORKER_CODE_PATHS = ['apps/server', 'packages', 'node_modules'].map((path)
   fileURLToPath(new URL(`../../../${path}`, import.meta.url)),
 );
 
-/** One is enough: the next one starts as soon as it is taken. */
+/** One spare process is enough: its replacement starts as soon as it becomes a worker. */
 const SPARES = 1;
 
-/** A clock that is wrong by less is not worth a word. */
+/** Smaller clock errors are not logged. */
 const CLOCK_ERROR_MS_MIN = 5_000;
 
 interface PartDependencies {
@@ -141,7 +141,7 @@ async function startParts(
   return { hub, roles, supervisor };
 }
 
-/** Resolves when storage has finished what an earlier server left; the workers start meanwhile. */
+/** Resolves when storage has recovered. The workers are still starting then. */
 export async function startEmbeddedCluster(config: Config, logger: Logger): Promise<Cluster> {
   const conditions = new Conditions(logger);
   const folder = await DataFolder.open(config, conditions, logger);
@@ -172,11 +172,11 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     incarnations,
     conditions,
   };
-  // Before commits are finished: one that has to wait for room says so.
+  // Start watching before recovery, so that a commit blocked by a full disk is reported.
   folder.watch();
   const { hub, roles, supervisor } = await startParts(config, logger, deps);
   const joined = Promise.all(Array.from({ length: config.workers }, () => supervisor.addWorker()));
-  // Whoever waits for them hears of it.
+  // A failure is reported through `whenWorkersJoined`.
   joined.catch(() => undefined);
   return {
     ...roles,

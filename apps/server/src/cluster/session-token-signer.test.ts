@@ -1,11 +1,11 @@
-// Tokens that the server made are opened, by it and by the next one on its data; others are not.
+// Only tokens signed with this data folder's secret are accepted.
 import { memoryStore } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { SessionTokenSigner } from './session-token-signer.ts';
 
 const TOKEN = 'WzIsWyJ3Mi4xIl0sW1sidGsiLDAsMV1dLFtbInRrIl1dXQ';
 
-test('a sealed token is opened, also by the next server on the same data', async () => {
+test('a signed token verifies, also after a restart', async () => {
   const store = memoryStore();
   const signed = (await SessionTokenSigner.open(store)).sign(TOKEN);
   const next = await SessionTokenSigner.open(store);
@@ -13,7 +13,7 @@ test('a sealed token is opened, also by the next server on the same data', async
   expect(next.sign(TOKEN)).toBe(signed);
 });
 
-test('what was changed, cut off, made up or sealed elsewhere is not opened', async () => {
+test('an altered, truncated, forged or foreign token is rejected', async () => {
   const signer = await SessionTokenSigner.open(memoryStore());
   const elsewhere = await SessionTokenSigner.open(memoryStore());
   const signed = signer.sign(TOKEN);
@@ -22,10 +22,10 @@ test('what was changed, cut off, made up or sealed elsewhere is not opened', asy
     const other = signed[at] === 'A' ? 'B' : 'A';
     return `${signed.slice(0, at)}${other}${signed.slice(at + 1)}`;
   });
-  const cut = places.map((at) => signed.slice(0, at));
+  const truncated = places.map((at) => signed.slice(0, at));
   for (const text of [
     ...changed,
-    ...cut,
+    ...truncated,
     `${signed}A`,
     TOKEN,
     'é'.repeat(30),

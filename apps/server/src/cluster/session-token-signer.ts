@@ -1,7 +1,6 @@
 /**
- * Seals the session tokens that leave the server. A token says which writes its session has seen, and
- * the next put replaces them: one that a client made up could replace writes to come, acknowledged
- * and never seen.
+ * Signs the session tokens that leave the server. A token lists the writes that its session has seen, and
+ * the next put supersedes them. A forged token could supersede acknowledged writes that nobody has seen.
  */
 import {
   createHmac,
@@ -16,20 +15,20 @@ const SECRET_KEY = 'session-secret';
 const SECRET_BYTES = 32;
 const SIGNATURE_BYTES = 16;
 const SIGNATURE_LENGTH = Math.ceil((SIGNATURE_BYTES * 4) / 3);
-/** What no session has, so that the scheduler refuses it as it does any token that it cannot read. */
+/** Not a valid token, so the scheduler refuses it like any malformed one. */
 const UNREADABLE = '.';
 
 export class SessionTokenSigner {
-  /** Made once: to make one of bytes costs more than the digest. */
+  /** Cached, because creating the key costs more than the digest. */
   readonly #key: KeyObject;
-  /** Most sessions saw nothing, so most tokens are the same. */
+  /** Caches the last signature: most sessions are empty, so most tokens are equal. */
   #last = { token: '', signature: '' };
 
   constructor(secret: Uint8Array) {
     this.#key = createSecretKey(secret);
   }
 
-  /** Tokens outlive the server: its secret is made once and is durable before it is used. */
+  /** Loads the secret, or creates it durably, so that tokens stay valid after a restart. */
   static async open(store: Store, onDamaged?: () => void): Promise<SessionTokenSigner> {
     const existing = await store.load(SECRET_KEY).catch((error: unknown) => {
       ignoreRefusal(error);
@@ -41,14 +40,14 @@ export class SessionTokenSigner {
     return new SessionTokenSigner(secret);
   }
 
-  /** The same for the same token. An answer without a session has an empty one, and keeps it. */
+  /** Deterministic. The empty token, which means no session, stays empty. */
   sign(token: string): string {
     if (token === '') return token;
     if (this.#last.token !== token) this.#last = { token, signature: this.#signatureOf(token) };
     return `${this.#last.signature}${token}`;
   }
 
-  /** The token inside, or one that nobody can read. */
+  /** Returns the token without its signature, or an unreadable token if the signature is wrong. */
   verify(signed: string): string {
     const signature = signed.slice(0, SIGNATURE_LENGTH);
     const token = signed.slice(SIGNATURE_LENGTH);

@@ -1,5 +1,5 @@
 /**
- * Something outside keeps the server from starting; the message says what to do, in one line.
+ * The environment prevents the server from starting. The message says what to do, in one line.
  */
 export class CannotStart extends Error {
   override readonly name: string = 'CannotStart';

@@ -20,7 +20,7 @@ test.each([
   [{ LOG_LEVEL: 'loud' }, /^LOG_LEVEL /u],
   [{ HOST: '0.0.0.0' }, /Set STORMGLASS_TOKEN/u],
   [{ HOST: '127.0.0.1.evil.test' }, /Set STORMGLASS_TOKEN/u],
-])('%j is refused in words', (variables, message) => {
+])('%j is refused with a message', (variables, message) => {
   const result = readConfig(variables);
   expect(result.ok ? '' : result.message).toMatch(message);
 });

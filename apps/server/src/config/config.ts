@@ -15,7 +15,7 @@ const listText = z
   );
 
 const WORKERS_LIMIT = 64;
-/** What calls that compute for long may take, beside the usual workers, unless somebody says otherwise. */
+/** How many workers the pool may add for long computations, unless `WORKERS_MAX` is set. */
 const EXTRA_WORKERS = 8;
 const EXECUTORS_MAX = 64;
 const HISTORY_MB_MAX = 1024 * 1024;
@@ -40,8 +40,8 @@ const environment = z.object({
   /** How many workers there are usually. Default 2. */
   WORKERS: z.coerce.number().int().min(1).max(WORKERS_LIMIT).default(2),
   /**
-   * How many there may be while calls compute for long. Default 8 more than usual; the same as `WORKERS`
-   * keeps their number as it is.
+   * The most workers while calls compute for long. Default `WORKERS` + 8; setting it to `WORKERS` turns
+   * scaling off.
    */
   WORKERS_MAX: z.coerce.number().int().min(1).max(WORKERS_LIMIT).optional(),
   /** Executors of each worker. Default 2. */
@@ -51,8 +51,8 @@ const environment = z.object({
   /** Storage nodes. Default 2. */
   STORAGE_NODES: z.coerce.number().int().min(1).max(STORAGE_NODES_MAX).default(2),
   /**
-   * Megabytes of memory for the values that storage nodes keep at hand, all nodes together; the others are
-   * read from the disk when somebody asks for them. Default 512.
+   * Megabytes of values that all storage nodes together keep in memory. Other values are read from disk on
+   * demand. Default 512.
    */
   STORAGE_MEMORY_MB: z.coerce
     .number()
@@ -74,7 +74,7 @@ const environment = z.object({
    * How much the structured log on standard error says. Default `warn` on a terminal, else `info`.
    */
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
-  /** `yes` starts although a data file is missing or damaged, without what it held. Default `no`. */
+  /** `yes` starts even if a data file is missing or damaged, and gives up its contents. Default `no`. */
   ACCEPT_DATA_LOSS: z.enum(['yes', 'no']).default('no'),
   /** `yes` checks the whole structure of the data files at the start, not only its top. Default `no`. */
   CHECK_DATA: z.enum(['yes', 'no']).default('no'),
@@ -89,7 +89,7 @@ const environment = z.object({
    * `http://localhost:5173`.
    */
   ALLOWED_ORIGINS: listText,
-  /** Set by the command `stormglass`, so that advice names what its user can type. */
+  /** Set by the `stormglass` command, so that error messages suggest its flags. */
   STORMGLASS_STARTED_BY: z.enum(['npm', 'command']).default('npm'),
 });
 
@@ -109,7 +109,7 @@ export interface Config {
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
   readonly token: string | undefined;
-  /** `undefined`: any name will do, because a token is needed anyway. */
+  /** `undefined` allows any host name, because a token is required anyway. */
   readonly allowedHosts: readonly string[] | undefined;
   readonly allowedOrigins: readonly string[];
   readonly startedBy: 'npm' | 'command';

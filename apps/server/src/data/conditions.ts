@@ -1,6 +1,6 @@
 /**
- * What does not work at the moment. `/readyz` and the cluster's status list it, and the log has one line when
- * it begins and one when it ends.
+ * Current faults, such as a full disk. `/readyz` and the cluster status list them, and each is logged once
+ * when it begins and once when it ends.
  */
 import type { Condition } from '@stormglass/contract';
 import type { Logger } from 'pino';
@@ -13,7 +13,7 @@ export class Conditions {
     this.#logger = logger;
   }
 
-  /** @param detail what is the matter and what to do; `undefined` when it works */
+  /** @param detail the fault and its remedy; `undefined` clears the condition */
   set(type: Condition['type'], detail: string | undefined): void {
     if (detail === undefined) {
       if (this.#details.delete(type)) this.#logger.info({ condition: type }, 'it works again');

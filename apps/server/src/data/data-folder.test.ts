@@ -1,5 +1,5 @@
 /**
- * No server starts on a data folder that has lost something, unless it is told to.
+ * The server refuses a data folder with lost data, unless ACCEPT_DATA_LOSS is set.
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
 /**
- * DATA_DIR while a server has it: locked, private, checked at the start and watched from then on.
+ * The open DATA_DIR: locked, private to its owner, checked at start-up and monitored afterwards.
  */
 import { mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,11 +18,11 @@ import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
 import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
 import { DAMAGE_REMEDY, NODES_FOLDER, openStores, type FolderSettings } from './open-stores.ts';
 import { OWN_STORE, renewMarks, type OpenStore } from './store-marks.ts';
-import { latestTime, readTimeFloor, savingTimeFloor } from './time-watermark.ts';
+import { latestTime, readWatermark, savingWatermark } from './time-watermark.ts';
 
 const ENTRIES = [OWN_STORE, NODES_FOLDER, 'history', LOCK_FILE, PID_FILE];
 const WATCH_INTERVAL_MS = 500;
-/** Beyond its first step the scrub leaves the cores to the start. */
+/** The scrub pauses this long after its first step, to leave the CPU to start-up. */
 const SCRUB_DELAY_MS = 2_000;
 const SCRUB_INTERVAL_MS = 50;
 const DAMAGED_NAMED_MAX = 5;
@@ -42,7 +42,7 @@ export class DataFolder {
   #scrubTimer: NodeJS.Timeout | undefined;
   #watchTimer: NodeJS.Timeout | undefined;
   /** No timestamp in the stores is later. */
-  #timeFloorMs = 0;
+  #watermarkMs = 0;
   #missing: Failure | undefined;
 
   private constructor(opened: readonly OpenStore[], lock: DataLock, conditions: Conditions) {
@@ -52,7 +52,7 @@ export class DataFolder {
     this.#conditions = conditions;
   }
 
-  /** Throws {@link CannotStart} with what to do. */
+  /** Throws {@link CannotStart} with the remedy. */
   static async open(
     settings: FolderSettings,
     conditions: Conditions,
@@ -66,11 +66,11 @@ export class DataFolder {
       const opened = await openStores(settings, logger);
       makeFolderPrivate(dataDir);
       const folder = new DataFolder(opened, lock, conditions);
-      const floors = opened.map(
+      const watermarks = opened.map(
         async ({ store, file }) =>
-          (await readTimeFloor(store)) ?? (store.bytes() === 0 ? 0 : statSync(file).mtimeMs),
+          (await readWatermark(store)) ?? (store.bytes() === 0 ? 0 : statSync(file).mtimeMs),
       );
-      folder.#timeFloorMs = latestTime(await Promise.all(floors));
+      folder.#watermarkMs = latestTime(await Promise.all(watermarks));
       await renewMarks(opened);
       return folder;
     } catch (error) {
@@ -83,18 +83,18 @@ export class DataFolder {
     }
   }
 
-  /** The time that a cluster on this data starts with. */
+  /** The wall time to start from: the machine's, or the stored watermark if that is later. */
   wallMsAt(machineMs: number): number {
-    return latestTime([this.#timeFloorMs, machineMs]);
+    return latestTime([this.#watermarkMs, machineMs]);
   }
 
   stores(clock: Clock): { readonly own: Store; readonly nodes: ReadonlyMap<StorageId, Store> } {
     const storeOf = ({ store, name }: OpenStore): Store => {
-      const save = savingTimeFloor(store, clock);
+      const save = savingWatermark(store, clock);
       return {
         ...store,
         reserve: (bytes, isBinding) => this.#missing ?? store.reserve(bytes, isBinding),
-        // Storage nodes ask before they accept a write, and have to finish what they have accepted.
+        // Storage nodes are stopped by `reserve` instead: they must finish the writes they have accepted.
         save: (entries, removed) =>
           name === OWN_STORE && this.#missing !== undefined
             ? Promise.reject(new StoreRefusal(this.#missing))
@@ -108,7 +108,7 @@ export class DataFolder {
     };
   }
 
-  /** From now on it checks all records once, a few at a time, and keeps the conditions up to date. */
+  /** Starts one incremental scrub of all records, and the periodic refresh of the conditions. */
   watch(): void {
     for (const { store } of this.#opened) store.scrub();
     const scrub = (): void => {
@@ -116,12 +116,11 @@ export class DataFolder {
         this.#scrubTimer = setTimeout(scrub, SCRUB_INTERVAL_MS);
     };
     this.#scrubTimer = setTimeout(scrub, SCRUB_DELAY_MS);
-    this.#watchTimer = setInterval(() => this.look(), WATCH_INTERVAL_MS);
-    this.look();
+    this.#watchTimer = setInterval(() => this.refreshConditions(), WATCH_INTERVAL_MS);
+    this.refreshConditions();
   }
 
-  /** Brings the conditions up to date. */
-  look(): void {
+  refreshConditions(): void {
     this.#missing = this.#findMissing();
     this.#conditions.set('data-missing', this.#missing?.detail);
     const shortages = this.#opened.map(({ store }) => store.shortage());
@@ -134,19 +133,19 @@ export class DataFolder {
     this.#conditions.set('damaged-records', damaged.length === 0 ? undefined : detail);
   }
 
-  /** Why not every store has room for so much. */
+  /** Reserves the bytes in every store. Returns the failure if any store has no room. */
   reserve(bytes: number): Failure | undefined {
     return (
       this.#missing ?? this.#opened.map(({ store }) => store.reserve(bytes, true)).find(Boolean)
     );
   }
 
-  /** Store keys. */
+  /** The store keys of all records known to be damaged. */
   damaged(): readonly string[] {
     return this.#opened.flatMap(({ store }) => store.damaged());
   }
 
-  /** Removes those of the records that are damaged. */
+  /** Removes the listed records if they are still damaged. */
   async drop(storeKeys: ReadonlySet<string>): Promise<void> {
     for (const { store } of this.#opened) {
       const keys = store.damaged().filter((key) => storeKeys.has(key));

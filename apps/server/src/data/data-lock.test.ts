@@ -37,7 +37,7 @@ test('a folder is refused while its holder lives, whatever the process id says, 
   await expect(readFile(join(folder, 'server.pid'))).rejects.toThrow('ENOENT');
 });
 
-test('the id of a running process holds nothing, nor does a lock file with anything in it', async () => {
+test('neither the pid of a running process nor the contents of the lock file hold the lock', async () => {
   const folder = await makeFolder();
   await writeFile(join(folder, 'server.pid'), String(process.ppid));
   await writeFile(join(folder, 'server.lock'), 'anything'.repeat(100));

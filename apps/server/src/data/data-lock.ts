@@ -1,8 +1,8 @@
 /**
- * One server a data folder: two would both believe that they own its keys.
+ * Allows one server per data folder.
  *
- * The lock is the kernel's, on a file: it holds across containers and ends with its process. Node has no call
- * for that, but SQLite takes one for an exclusive transaction.
+ * The lock is a kernel file lock: it holds across containers and ends with its process. Node has no API for
+ * file locks, but SQLite takes one for an exclusive transaction.
  */
 import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,15 +11,15 @@ import { CannotStart } from '../config/cannot-start.ts';
 import { identityOf, orUndefined } from './files.ts';
 
 export const LOCK_FILE = 'server.lock';
-/** For people, scripts and earlier releases. */
+/** Not the lock itself. Operators, scripts and earlier releases read this file. */
 export const PID_FILE = 'server.pid';
 
 const SQLITE_BUSY = 5;
 const SQLITE_NOTADB = 26;
-/** Of two that start at the same moment, each may be in the other's way for an instant. */
+/** Two servers that start together may block each other briefly, so locking waits this long. */
 const START_WAIT_MS = 250;
 
-/** `undefined` while another process holds it. */
+/** `undefined` while another process holds the lock. */
 function lock(path: string, timeout: number): DatabaseSync | undefined {
   const database = new DatabaseSync(path, { timeout });
   try {
@@ -68,7 +68,7 @@ export class DataLock {
     orUndefined(() => writeFileSync(this.#pidPath, String(process.pid)));
   }
 
-  /** Takes the lock again where somebody has removed its file. False when that fails. */
+  /** Takes the lock again if its file was removed. Returns whether the lock is held. */
   keep(): boolean {
     if (this.#isInPlace) return true;
     const held = orUndefined(() => lock(this.path, 0));

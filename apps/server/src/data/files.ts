@@ -1,12 +1,12 @@
 /**
- * Questions to a file system on which anything may have happened.
+ * File operations that tolerate missing files and missing permissions.
  */
 import { chmodSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 const OWNER_BITS = 0o700;
 
-/** For what is of use where it works, and no loss where it does not. */
+/** Runs a best-effort operation; `undefined` if it throws. */
 export function orUndefined<T>(attempt: () => T): T | undefined {
   try {
     return attempt();
@@ -15,7 +15,7 @@ export function orUndefined<T>(attempt: () => T): T | undefined {
   }
 }
 
-/** Tells a file from another one that has taken its name; `undefined` where there is none. */
+/** Device and inode, which reveal that a file was replaced; `undefined` if it is missing. */
 export function identityOf(path: string): string | undefined {
   const found = orUndefined(() => statSync(path, { bigint: true }));
   return found && `${found.dev} ${found.ino}`;
@@ -24,7 +24,7 @@ export function identityOf(path: string): string | undefined {
 /** 0 where there is no file. */
 export const sizeOf = (path: string): number => orUndefined(() => statSync(path).size) ?? 0;
 
-/** Takes all rights from everybody but the owner, where this user may do that. */
+/** Removes the permissions of group and others, if this user may. */
 export function makePrivate(path: string): void {
   orUndefined(() => chmodSync(path, statSync(path).mode & OWNER_BITS));
 }

@@ -1,6 +1,6 @@
 /**
- * Opens the stores of a data folder, unless one is missing, damaged or not the folder's own: a server that
- * went on without it would answer that its keys do not exist.
+ * Opens the stores of a data folder. Refuses if a store is missing, damaged or from another folder, because
+ * the server would then report that store's keys as absent.
  */
 import { accessSync, constants, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -43,7 +43,7 @@ function open(settings: FolderSettings, name: string): OpenStore {
   return { name, file: dataFileOf(path), store: openLmdbStore({ path, check, describeDamage }) };
 }
 
-/** Under another name first: what a killed start leaves would look like a store that lost its file. */
+/** Creates the store under a temporary name: a half-created store would look as if it had lost its file. */
 async function create(settings: FolderSettings, name: string): Promise<OpenStore> {
   const folder = folderOf(settings, name);
   const path = `${folder}.new`;
@@ -60,7 +60,7 @@ function faultOf(folder: string, isThorough: boolean): string | undefined {
   return files.includes(file) ? faultOfLmdbFile(file, isThorough) : 'is missing';
 }
 
-/** Keys are found by the number of nodes, so with another number most would seem to be gone. */
+/** Key ownership depends on the number of nodes, so with another number many keys would appear absent. */
 async function checkNodeCount(
   { dataDir, storageNodes, acceptsDataLoss }: FolderSettings,
   found: readonly OpenStore[],
@@ -72,7 +72,7 @@ async function checkNodeCount(
   const written = marked ?? folders.filter((name) => /^s\d+$/u.test(name)).length;
   if (written === storageNodes || written === 0) return;
   const what = `${dataDir} was written with STORAGE_NODES=${written}; with ${storageNodes} keys may be missed.`;
-  // Earlier releases noted no number, and left the folders of every number that was tried.
+  // Earlier releases stored no node count and left unused folders behind, so their count is a guess.
   if (marked === undefined || acceptsDataLoss) logger.warn(what);
   else {
     throw new CannotStart(
@@ -81,7 +81,7 @@ async function checkNodeCount(
   }
 }
 
-/** No record is lost, or the file would not be open; but whatever cut it may have cut others. */
+/** Reports a file that has shrunk. Its records are intact, but the cause may have damaged other files. */
 async function shrinkageOf({ file, store }: OpenStore): Promise<readonly string[]> {
   const mark = await readMark(store);
   if (typeof mark === 'string' || sizeOf(file) >= mark.fileBytes) return [];
@@ -90,7 +90,9 @@ async function shrinkageOf({ file, store }: OpenStore): Promise<readonly string[
   ];
 }
 
-async function strangersAmong([own, ...nodes]: readonly OpenStore[]): Promise<readonly string[]> {
+async function foreignStoreFaults([own, ...nodes]: readonly OpenStore[]): Promise<
+  readonly string[]
+> {
   if (own?.name !== OWN_STORE) return [];
   const mark = await readMark(own.store);
   if (typeof mark !== 'string' && mark.name !== OWN_STORE)
@@ -133,7 +135,7 @@ export async function openStores(
       faults.push(...absent.map((folder) => `${dataFileOf(folder)} is missing`));
     }
     faults.push(
-      ...(await strangersAmong(found)),
+      ...(await foreignStoreFaults(found)),
       ...(await Promise.all(found.map(shrinkageOf))).flat(),
     );
     if (faults.length > 0 && !settings.acceptsDataLoss) {

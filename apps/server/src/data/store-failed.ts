@@ -1,5 +1,5 @@
 /**
- * A store failed in a way after which nobody knows what the disk has: the server must not go on.
+ * A store failed and left the disk in an unknown state, so the server must stop.
  */
 export class StoreFailed extends Error {
   override readonly name = 'StoreFailed';

@@ -1,6 +1,6 @@
 /**
- * Each store says to which data folder it belongs, as what, and how many starts and stops it has seen. So a
- * file from elsewhere, or from an earlier backup, is not taken for the one that it replaced.
+ * Each store carries a mark: its data folder, its name, and a generation that counts starts and stops. The
+ * marks reveal a file that was swapped for one from another folder or an older backup.
  */
 import { randomUUID } from 'node:crypto';
 import { assert } from '@stormglass/core';
@@ -27,13 +27,13 @@ const storeMark = z.object({
   name: z.string(),
   generation: z.number(),
   storageNodes: z.number(),
-  /** A file never shrinks. */
+  /** The file's size when it was marked. A healthy file never shrinks. */
   fileBytes: z.number(),
 });
 type StoreMark = z.infer<typeof storeMark>;
 const codec = storedCodec((stored) => storeMark.parse(stored));
 
-/** A new store has none, nor has one of data formats 1 to 3. */
+/** `none` for a new store, and for data formats 1 to 3. */
 export type FoundMark = StoreMark | 'none' | 'damaged';
 
 export const readMark = (store: Store): Promise<FoundMark> =>
@@ -42,7 +42,7 @@ export const readMark = (store: Store): Promise<FoundMark> =>
     (error: unknown) => ignoreRefusal(error) ?? 'damaged',
   );
 
-/** Whether a storage node's store goes with the server's own, which is marked last and may be one behind. */
+/** Whether a node's mark matches the own store's, which is written last and may be one generation behind. */
 export function belongsTo(own: FoundMark, name: string, found: FoundMark): boolean {
   if (own === 'damaged' || found === 'damaged') return true;
   if (found === 'none') return own === 'none';
@@ -51,7 +51,7 @@ export function belongsTo(own: FoundMark, name: string, found: FoundMark): boole
   return found.folder === own.folder && found.name === name && (ahead === 0 || ahead === 1);
 }
 
-/** At every start and stop. */
+/** Advances the generation of all stores. Called at every start and stop. */
 export async function renewMarks([own, ...nodes]: readonly OpenStore[]): Promise<void> {
   assert(own !== undefined, 'the own store comes first');
   const last = await readMark(own.store);
@@ -62,7 +62,7 @@ export async function renewMarks([own, ...nodes]: readonly OpenStore[]): Promise
     store.save([
       { key: MARK_KEY, bytes: codec.encode({ ...mark, name, fileBytes: sizeOf(file) }) },
     ]);
-  // A file that has to grow for its mark does so before it is measured.
+  // Reserve first, so that the recorded size includes any growth for the mark itself.
   for (const { store } of [own, ...nodes]) store.reserve(MARK_ROOM_BYTES);
   await Promise.all(nodes.map(save));
   await save(own);

@@ -1,38 +1,41 @@
 /**
- * The cluster's time never goes back, whatever the machine's clock does. A last-writer-wins write with an
- * earlier timestamp than the stored one would be acknowledged and lose.
+ * Keeps the cluster's time monotonic across restarts, whatever the machine's clock does. Otherwise a
+ * last-writer-wins write could be acknowledged and lose against an older one.
  *
- * Each store keeps a time that none of its timestamps exceeds, and a start goes on from the latest of them.
+ * Each store has a watermark that none of its timestamps exceeds. A start continues from the latest.
  */
 import { HYBRID_TICKS_PER_MS } from '@stormglass/core';
 import { type Clock, ignoreRefusal, type Store } from '@stormglass/runtime';
 
-const FLOOR_KEY = '!time';
-/** So few saves have to carry it. A restart takes longer, so a clock that is right stays the cluster's. */
+const WATERMARK_KEY = '!time';
+/**
+ * The watermark runs this far ahead, so that few saves have to update it. A restart takes longer, so a
+ * correct clock has passed the watermark by then.
+ */
 const AHEAD_MS = 200;
-/** A clock that leaves timestamps less than a month before they are no safe integers is not followed. */
+/** Later times are ignored: within a month their timestamps would exceed the safe integers. */
 const WALL_MS_MAX = Number.MAX_SAFE_INTEGER / HYBRID_TICKS_PER_MS - 30 * 24 * 60 * 60 * 1_000;
 
-/** `undefined` where it is damaged, and in data formats 1 to 3. */
-export async function readTimeFloor(store: Store): Promise<number | undefined> {
-  const bytes = await store.load(FLOOR_KEY).catch(ignoreRefusal);
+/** `undefined` if the record is damaged, and in data formats 1 to 3. */
+export async function readWatermark(store: Store): Promise<number | undefined> {
+  const bytes = await store.load(WATERMARK_KEY).catch(ignoreRefusal);
   return bytes && Number(Buffer.from(bytes).toString());
 }
 
-/** The latest of the times that can be one. */
+/** The latest plausible time. */
 export const latestTime = (timesMs: readonly number[]): number =>
   Math.max(0, ...timesMs.filter((timeMs) => timeMs < WALL_MS_MAX));
 
-/** A `save` that raises the floor in the same transaction. */
-export function savingTimeFloor(store: Store, clock: Clock): Store['save'] {
-  let floorMs = 0;
+/** A `save` that raises the watermark in the same transaction. */
+export function savingWatermark(store: Store, clock: Clock): Store['save'] {
+  let watermarkMs = 0;
   return (entries, removed) => {
     const nowMs = clock.wallMs();
-    if (nowMs < floorMs) return store.save(entries, removed);
+    if (nowMs < watermarkMs) return store.save(entries, removed);
     const nextMs = Math.ceil(nowMs + AHEAD_MS);
-    const floor = { key: FLOOR_KEY, bytes: Buffer.from(String(nextMs)) };
-    return store.save([...entries, floor], removed).then(() => {
-      floorMs = nextMs;
+    const watermark = { key: WATERMARK_KEY, bytes: Buffer.from(String(nextMs)) };
+    return store.save([...entries, watermark], removed).then(() => {
+      watermarkMs = nextMs;
     });
   };
 }

@@ -1,5 +1,5 @@
 /**
- * The examples install, run, and say something true.
+ * The examples install, run, and give correct results.
  */
 import { expect, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';

@@ -26,7 +26,7 @@ export function makeExampleCatalog(
   destination: Destination,
   analyze: FunctionAnalyzer,
 ): ExampleCatalog {
-  // One at a time: a class that presses the same card gets one copy.
+  // Installs are serialized, so that concurrent requests for one example create one copy.
   let last: Promise<unknown> = Promise.resolve();
   return {
     list: definitions.map(({ id, title, summary, dag, arguments: args, consistency }) => ({

@@ -5,14 +5,14 @@ import type { DagBody, Example } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 
 export interface ExampleDefinition extends Example {
-  /** Files in the example's folder; a function is called as its file, in camel case. */
+  /** Files in the example's folder. Each function is named after its file, in camel case. */
   readonly functionFiles: readonly string[];
   readonly body: DagBody;
   /** Keys that the DAG reads. */
   readonly entries: () => Promise<readonly (readonly [Key, unknown])[]>;
-  /** Those that begin so are changed by its own runs. */
+  /** The example itself writes keys with this prefix, so they never count as changed by the user. */
   readonly writtenPrefix?: string;
 }
 
-/** A column of the canvas: nodes are 208 wide, and what a run shows on them has to stay legible. */
+/** Column spacing on the canvas, in pixels: a node is 208 wide, and its run marks need room. */
 export const COLUMN = 264;

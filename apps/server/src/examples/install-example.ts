@@ -1,6 +1,6 @@
 /**
- * Installs an example as it is delivered, and overwrites nothing: where a function or the DAG of its name
- * is another one, a copy gets the next name, `increment-2`. A copy that is still unchanged is used again.
+ * Installs an example without overwriting anything. If a different function or DAG has the name, a copy
+ * gets the next free one, such as `increment-2`. An unchanged copy is reused.
  */
 import { readFile } from 'node:fs/promises';
 import { dagBody, type ExampleInstalled } from '@stormglass/contract';
@@ -19,7 +19,7 @@ export interface Destination {
 interface DraftRegistry<Draft> {
   readonly find: (name: string) => Draft | undefined;
   readonly put: (draft: Draft, precondition: Precondition) => Promise<Result<unknown>>;
-  /** The same for two that do the same. */
+  /** Equal for drafts that behave alike. */
   readonly fingerprint: (draft: Draft) => string;
 }
 
@@ -29,7 +29,7 @@ const functionsIn = ({ catalog }: Destination): DraftRegistry<FunctionDraft> => 
   fingerprint: ({ source, timeoutMs, memoryMb }) => JSON.stringify([source, timeoutMs, memoryMb]),
 });
 
-/** To move a node is no change. */
+/** The fingerprint ignores layout and order. */
 const dagsIn = ({ catalog }: Destination): DraftRegistry<DagDraft> => ({
   find: catalog.dags.named,
   put: catalog.putDag,
@@ -42,7 +42,7 @@ const dagsIn = ({ catalog }: Destination): DraftRegistry<DagDraft> => ({
     ]),
 });
 
-/** Answers with the name under which the draft is registered. */
+/** Returns the name under which the draft is registered. */
 async function register<Draft extends { readonly name: string }>(
   { find, put, fingerprint }: DraftRegistry<Draft>,
   draft: Draft,
@@ -64,7 +64,9 @@ const functionName = (file: string): string =>
     .replace(/\.js$/u, '')
     .replaceAll(/-(?<letter>[a-z])/gu, (_, letter: string) => letter.toUpperCase());
 
-/** Keys cannot be copied, for the functions name them. Answers with those that stay changed. */
+/**
+ * Keys cannot be renamed, because the functions refer to them. Returns the changed keys left as they were.
+ */
 async function installKeys(
   destination: Destination,
   { entries, writtenPrefix }: ExampleDefinition,

@@ -1,5 +1,5 @@
 /**
- * Blocks on disk: appended, found by their terms, and dropped from the oldest when room is needed.
+ * Blocks on disk: appended, indexed by search terms, and dropped oldest first when room is needed.
  */
 import { crc32 } from 'node:zlib';
 import type { HistoryStatus } from '@stormglass/contract';
@@ -28,7 +28,7 @@ export class BlockStore {
     this.database = database;
   }
 
-  /** Every block before it has been dropped. */
+  /** The id of the oldest block that has not been dropped. */
   get oldest(): number {
     return this.database.number('SELECT last_block + 1 FROM dropped');
   }
@@ -81,7 +81,7 @@ export class BlockStore {
     });
   }
 
-  /** Inside a transaction. Old blocks go first, then pinned runs; the newest block stays. */
+  /** Call inside a transaction. Drops old blocks first, then pinned runs; the newest block stays. */
   makeRoom(): void {
     const { database } = this;
     const { bytesMax } = database;
@@ -94,7 +94,7 @@ export class BlockStore {
       .statement('DELETE FROM terms WHERE segment <= ? AND block < ?')
       .run(segmentOf(oldest), oldest);
     database.statement('DELETE FROM programs WHERE runs = 0').run();
-    // One huge run is gone with the next block, and must not take the pinned ones along.
+    // The newest block is not counted: one huge run, soon dropped itself, must not evict the pinned runs.
     const newestBytes = database.number(
       'SELECT total(length(runs)) + total(length(events)) FROM contents WHERE id = ?',
       this.newest,
@@ -127,7 +127,7 @@ export class BlockStore {
     return true;
   }
 
-  /** Newest first. Terms are hashed, so a few of these may not have it. */
+  /** The blocks that have the term, newest first. Terms are hashed, so false positives are possible. */
   *withTerm(term: string, first = this.oldest, last = this.newest): Generator<number> {
     const select = this.database.statement(
       'SELECT block FROM terms WHERE segment = ? AND hash = ? AND block BETWEEN ? AND ? ORDER BY block DESC',
@@ -151,7 +151,7 @@ export class BlockStore {
     return id === 0 ? this.newest : id;
   }
 
-  /** No run that this block or an earlier one tells of has a larger ordinal. */
+  /** The largest ordinal of any run mentioned in this block or an earlier one. */
   lastOrdinalAt(block: number): number {
     return this.database.number(
       'SELECT last_ordinal FROM blocks WHERE id <= ? ORDER BY id DESC LIMIT 1',
@@ -178,20 +178,20 @@ export class BlockStore {
     return decompress(this.database.value('SELECT runs FROM contents WHERE id = ?', block));
   }
 
-  /** Those that are not forgotten. */
+  /** The runs that ended in the block. Synchronous runs are left out once their first block is dropped. */
   runsOf(block: number): readonly RunRecord[] {
     let runs = this.#runs.get(block);
     if (runs === undefined) {
       const text = this.runTextOf(block);
       runs = parseRuns(text);
-      // As objects they take several times their text.
+      // Parsed runs take several times the memory of their text.
       if (text !== '') this.#runs.set(block, runs, { size: 4 * text.length });
     }
     const { oldest } = this;
     return runs.filter(({ firstBlock, isAccepted }) => isAccepted || firstBlock >= oldest);
   }
 
-  /** Ids begin with the time of the start, so the first block that can have it mostly does. */
+  /** Ids begin with the start time, so the first candidate block usually has the run. */
   find(id: InvocationId): { readonly run: RunRecord; readonly block: number } | undefined {
     const select = this.database.statement(
       'SELECT id FROM blocks WHERE max_id >= ? AND min_id <= ? ORDER BY max_id',
@@ -204,7 +204,7 @@ export class BlockStore {
     return undefined;
   }
 
-  /** Version → how many of the kept runs ran it; a function counts inside DAGs too. */
+  /** Counts the recorded runs by version. A function's count includes the runs of DAGs that use it. */
   runCounts(kind: DefinitionKind, id: string): ReadonlyMap<number, number> {
     const rows = this.database
       .statement(

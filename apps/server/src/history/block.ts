@@ -7,7 +7,7 @@ import type { InvocationId } from '@stormglass/core';
 import { RECORD_SEPARATOR, runText, type RunRecord } from './run-record.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
 
-/** Bounds of its runs, by which a search passes over a block unread. */
+/** Value ranges over a block's runs, which let a search skip the block unread. */
 interface RunBounds {
   minId: InvocationId;
   maxId: InvocationId;
@@ -19,22 +19,22 @@ interface RunBounds {
 
 export interface Block {
   readonly id: number;
-  /** When `at` of its events was 0, and when it was closed; milliseconds since 1970. */
+  /** When `at` of events was 0, and when the block was closed; milliseconds since 1970. */
   readonly epochMs: number;
   readonly closedMs: number;
-  /** How far the wall clock has moved against `at` since then, as when the machine was suspended. */
+  /** How far the wall clock has drifted against `at` since the epoch, for example in a suspend. */
   readonly driftMs: number;
-  /** No run that had started by then has a larger ordinal. */
+  /** The largest ordinal issued before the block was closed. */
   readonly lastOrdinal: number;
   readonly bounds: RunBounds | undefined;
-  /** Text of a program → how many of the runs ran it. */
+  /** Run counts by program text. */
   readonly programs: ReadonlyMap<string, number>;
-  /** What the block is found by, besides the keys in its events. */
+  /** Search terms. The history's thread adds the terms for keys. */
   readonly terms: readonly string[];
   readonly runs: Chunks;
   /** Lines of `seq at kind invocation json`. */
   readonly events: Chunks;
-  /** It has the end of an accepted invocation, which has to outlive a power failure too. */
+  /** The block has the result of an accepted invocation, which must survive a power failure. */
   readonly needsSync: boolean;
 }
 
@@ -44,7 +44,7 @@ export const CRASH_TERM = 'worker-crashed';
 export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
   `${access} ${keyText}`;
 
-/** Without its first quote: a search that begins with a rare character is several times faster. */
+/** Omits the opening quote: a search that begins with a rare character is several times faster. */
 const KEY_FIELD = 'key":';
 const keyedLine =
   /^[^ ]+ [^ ]+ (?:(?<read>cache\.read)|cache\.|storage\.merged).*?"key":(?<key>"(?:[^"\\]|\\.)*")/su;
@@ -52,7 +52,7 @@ const keyedLine =
 /** Strings of this size are still made in the young generation. */
 const SLICE_BYTES = 64 * 1024;
 
-/** Whole lines, from the first that may have a key. */
+/** Yields slices of whole lines, each starting at a line that may contain a key. */
 function* slicesWithKeys(events: Buffer): Generator<string> {
   for (let at = events.indexOf(KEY_FIELD); at >= 0;) {
     const lineBreak = events.indexOf('\n', at + SLICE_BYTES);
@@ -76,18 +76,18 @@ export function keyTermsOf(events: Buffer): readonly string[] {
   ];
 }
 
-/** Of the changes of the cluster only crashes concern a run. */
-function isWorthKeeping(told: LogEntry): boolean {
-  if (told.kind !== 'cluster.changed') return told.kind !== 'plan.made';
-  const event = told.event();
+/** Plans and cluster changes are not recorded, except for worker crashes, which affect runs. */
+function isWorthKeeping(entry: LogEntry): boolean {
+  if (entry.kind !== 'cluster.changed') return entry.kind !== 'plan.made';
+  const event = entry.event();
   return event.kind === 'cluster.changed' && event.change === 'worker-crashed';
 }
 
 export class OpenBlock {
   readonly id: number;
-  /** The runs that have ended in it. */
+  /** The runs that ended in this block. */
   readonly ended: InvocationId[] = [];
-  /** Characters. */
+  /** Characters of runs and events so far. */
   length = 0;
   #needsSync = false;
   readonly #started = new Set<InvocationId>();
@@ -102,20 +102,20 @@ export class OpenBlock {
     this.id = id;
   }
 
-  /** The run's record will name this block, so it needs no term here. */
+  /** A run's record names its first block, so that block needs no search term for the run. */
   addStart(invocation: InvocationId): void {
     this.#started.add(invocation);
   }
 
-  addEvent(seq: number, told: LogEntry): void {
-    if (!isWorthKeeping(told)) return;
-    const { at, kind, invocation } = told;
+  addEvent(seq: number, entry: LogEntry): void {
+    if (!isWorthKeeping(entry)) return;
+    const { at, kind, invocation } = entry;
     if (invocation !== undefined && invocation !== this.#lastInvocation) {
       this.#lastInvocation = invocation;
       if (!this.#started.has(invocation)) this.#terms.add(invocation);
     }
     if (kind === 'cluster.changed') this.#terms.add(CRASH_TERM);
-    const line = `${seq} ${at} ${kind} ${invocation ?? '-'} ${told.rawText()}`;
+    const line = `${seq} ${at} ${kind} ${invocation ?? '-'} ${entry.rawText()}`;
     this.#events.add(line);
     this.length += line.length;
   }
@@ -146,7 +146,7 @@ export class OpenBlock {
     };
   }
 
-  /** After the closed block was written or lost. */
+  /** Frees the buffers. Call after the closed block was written or lost. */
   release(): void {
     this.#runs.release();
     this.#events.release();

@@ -47,7 +47,7 @@ export const decompress = (stored: SQLOutputValue | undefined): string =>
   stored instanceof Uint8Array ? zstdDecompressSync(stored).toString() : '';
 
 export class Database {
-  /** What the tables may take; the rest of the budget is for the write-ahead log. */
+  /** The size limit of the tables. The rest of the budget is for the write-ahead log. */
   readonly bytesMax: number;
   readonly #sqlite: DatabaseSync;
   readonly #statements = new Map<string, StatementSync>();
@@ -81,12 +81,12 @@ export class Database {
     return Object.values(this.statement(sql).get(...parameters) ?? {})[0];
   }
 
-  /** 0 where there is none. */
+  /** Like {@link value}, as a number; 0 if there is no row. */
   number(sql: string, ...parameters: readonly SQLInputValue[]): number {
     return Number(this.value(sql, ...parameters) ?? 0);
   }
 
-  /** @param isSynced outlives a power failure; every transaction outlives the end of the process */
+  /** @param isSynced also survive a power failure; every transaction survives a crash of the process */
   transaction(isSynced: boolean, work: () => void): void {
     this.#sqlite.exec(`PRAGMA synchronous = ${isSynced ? 'FULL' : 'NORMAL'}; BEGIN`);
     try {

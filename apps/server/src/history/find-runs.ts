@@ -13,7 +13,7 @@ import { eventsOfKeyIn, eventsOfRun, searchDeadline, type Access } from './store
 
 export interface RunPage {
   readonly runs: readonly RunRecord[];
-  /** All runs from this ordinal on have been looked at; 0 when there are no others. */
+  /** The search has covered all runs from this ordinal upwards; 0 if no older runs remain. */
   readonly reached: number;
 }
 
@@ -33,7 +33,7 @@ function keyFilter(access: Access, text: string | undefined): readonly KeyFilter
   ];
 }
 
-/** A run has written the keys that it committed, and the versions that this made: none, where it lost. */
+/** Only committed writes count. A write that lost its merge matches the key, but no etag. */
 function isAccess(record: EventRecord, { access, readings }: KeyFilter): boolean {
   const isOf = (key: Key, etag: string | undefined): boolean =>
     readings.some((one) => one.key === key && (one.etag === undefined || one.etag === etag));
@@ -47,10 +47,10 @@ function isAccess(record: EventRecord, { access, readings }: KeyFilter): boolean
 const hasAccessed = (records: readonly EventRecord[], filters: readonly KeyFilter[]): boolean =>
   filters.every((filter) => records.some((record) => isAccess(record, filter)));
 
-/** A block, and the runs that it leads to. */
+/** Block ids, each with a function that loads its candidate runs. */
 type Candidates = Iterable<readonly [number, () => readonly RunRecord[]]>;
 
-/** Newest first, those whose bounds allow a match. */
+/** The blocks whose value ranges allow a match, newest first. */
 function* blocksWithin(
   store: BlockStore,
   { before, from, to, minMs }: RunFilter,
@@ -114,7 +114,7 @@ function* pinnedRuns(
   keys: readonly KeyFilter[],
 ): Generator<RunRecord> {
   if (filter.pinned === false) return;
-  // The others are found in their blocks.
+  // Unless only pinned runs are wanted, those whose blocks still exist are found there.
   const below = filter.pinned === true ? Infinity : store.oldest;
   for (const id of pinnedIds(store, filter.before ?? Infinity, below)) {
     const run = pinnedRun(store, id);
@@ -130,7 +130,7 @@ function* pinnedRuns(
   }
 }
 
-/** With texts of its own: a slice would keep its whole block in memory. */
+/** Copies the strings, because a slice would keep its whole block in memory. */
 const detached = (run: RunRecord): RunRecord => structuredClone(listed(run));
 
 export function findRuns(store: BlockStore, filter: RunFilter, limit: number): RunPage {

@@ -1,5 +1,5 @@
 /**
- * What is wrong with the history's file, in words with what to do.
+ * Watches the history's file, and describes each fault with its remedy.
  */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -8,22 +8,22 @@ import { identityOf, sizeOf } from '../data/files.ts';
 
 const WATCH_INTERVAL_MS = 1_000;
 
-/** By the words of SQLite and zstd: an error loses its code on the way from the history's thread. */
+/** Matches the messages of SQLite and zstd, because error codes do not cross the thread boundary. */
 const DAMAGE = /malformed|not a database|corrupt|checksum|frame descriptor|no such table/iu;
 const NO_ROOM = /disk is full|disk I\/O|ENOSPC/u;
 
 export class HistoryHealth {
   readonly #path: string;
-  readonly #tell: (detail: string | undefined) => void;
-  /** What no later write makes good. */
+  readonly #report: (detail: string | undefined) => void;
+  /** Describes permanent data loss, which a successful write does not clear. */
   #loss: string | undefined;
   #isMissing = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** Made before the file is opened, which would replace a missing one. */
-  constructor(path: string, tell: (detail: string | undefined) => void) {
+  /** Construct before opening the database, which would recreate a missing file. */
+  constructor(path: string, report: (detail: string | undefined) => void) {
     this.#path = path;
-    this.#tell = tell;
+    this.#report = report;
     if (!existsSync(dirname(path)) || sizeOf(path) > 0) return;
     this.#lose(
       `${path} was missing or empty, so earlier runs are gone. Restore it from a backup, or restart to accept that.`,
@@ -41,14 +41,14 @@ export class HistoryHealth {
   }
 
   onWritten(): void {
-    this.#tell(
+    this.#report(
       this.#isMissing
         ? `${this.#path} was removed, so runs are kept only until the server stops. Move it back, or restart.`
         : this.#loss,
     );
   }
 
-  /** Something could not be opened or written. */
+  /** Reports an error from opening or writing the file. */
   onError(error: unknown): void {
     const why = error instanceof Error ? error.message : String(error);
     if (DAMAGE.test(why))
@@ -56,12 +56,12 @@ export class HistoryHealth {
         `${this.#path} is damaged (${why}), so runs may be missing. Stop the server, and restore or remove ${dirname(this.#path)}.`,
       );
     else
-      this.#tell(
+      this.#report(
         `Runs are not recorded in ${this.#path} (${why}). Check that its disk has room, and that this user may write it.`,
       );
   }
 
-  /** For whoever asked; `undefined` where the disk is not the cause. */
+  /** The failure to report to a client; `undefined` if the disk is not the cause. */
   failureOf(error: unknown): Failure | undefined {
     const why = error instanceof Error ? error.message : '';
     if (NO_ROOM.test(why)) return { type: 'storage-full', detail: why };
@@ -76,6 +76,6 @@ export class HistoryHealth {
 
   #lose(detail: string): void {
     this.#loss ??= detail;
-    this.#tell(this.#loss);
+    this.#report(this.#loss);
   }
 }

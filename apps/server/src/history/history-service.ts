@@ -1,5 +1,5 @@
 /**
- * What the history's thread does for the server.
+ * The operations that the server calls on the history's thread.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { InvocationId } from '@stormglass/core';
@@ -7,7 +7,7 @@ import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
 import { Database } from './database.ts';
-import type { KeyPastQuery } from './key-versions.ts';
+import type { KeyVersionsQuery } from './key-versions.ts';
 import type { RunFilter } from './run-filter.ts';
 import type { RunRecord } from './run-record.ts';
 
@@ -16,14 +16,14 @@ export interface HistorySettings {
   readonly bytesMax: number;
 }
 
-/** Reading needs the schemas of events, which a start should not wait for. */
+/** Loaded lazily: readers need the event schemas, which would slow down start-up. */
 const readers = () => import('./readers.ts');
 
 export function makeHistoryService({ path, bytesMax }: HistorySettings) {
   const database = new Database(path, bytesMax);
   const store = new BlockStore(database);
   let lastSearch: Promise<unknown> = Promise.resolve();
-  /** One search a turn, so that blocks and short questions pass between them. */
+  /** Runs one search per event-loop turn, so that appends and short queries can interleave. */
   const search = <T>(work: (loaded: Awaited<ReturnType<typeof readers>>) => T): Promise<T> => {
     const done = lastSearch
       .then(() => nextTurn())
@@ -34,7 +34,7 @@ export function makeHistoryService({ path, bytesMax }: HistorySettings) {
   };
   return {
     newest: () => ({ block: store.newest, ordinal: store.lastOrdinalAt(store.newest) }),
-    /** What the start does not wait for. The budget may have been lowered. */
+    /** Runs in the background after start-up. Makes room, because the budget may have been lowered. */
     prepare: async () => {
       database.transaction(false, () => store.makeRoom());
       await readers();
@@ -48,7 +48,8 @@ export function makeHistoryService({ path, bytesMax }: HistorySettings) {
       (await readers()).setPinned(store, id, pinned),
     list: (filter: RunFilter, limit: number) =>
       search(({ findRuns }) => findRuns(store, filter, limit)),
-    keyPast: (query: KeyPastQuery) => search(({ readKeyPast }) => readKeyPast(store, query)),
+    keyVersions: (query: KeyVersionsQuery) =>
+      search(({ readKeyVersions }) => readKeyVersions(store, query)),
     trace: (run: Pick<RunRecord, 'id' | 'firstBlock'>, withKeys: boolean) =>
       search(({ pinnedTrace, readTrace, textOfTrace }) => {
         const copy = run.firstBlock < store.oldest ? pinnedTrace(store, run.id) : undefined;

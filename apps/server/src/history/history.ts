@@ -1,6 +1,6 @@
 /**
- * The server's end of the history: collects runs and events in a block, and hands it to the history's
- * thread a moment later. Whoever asks gets an answer that includes all that came before.
+ * The server's side of the history: collects runs and events in a block, and hands the block to the
+ * history's thread a moment later. A query sees everything that was added before it.
  */
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -14,25 +14,25 @@ import { HistoryHealth } from './history-health.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
 import type { RunRecord } from './run-record.ts';
 
-/** How long a block stays open, which is what `kill -9` can lose. Under load fewer blocks cost less. */
+/** How long a block stays open, and so how much `kill -9` can lose. Longer under load, to batch more. */
 const QUIET_DELAY_MS = 7;
 const BUSY_DELAY_MS = 100;
 /** With more runs in a block the server is under load. */
 const QUIET_RUNS_MAX = 4;
-/** Characters. */
+/** A block with this many characters is closed early. */
 const BLOCK_LENGTH_MAX = 512 * 1024;
-/** Characters on their way to the disk. Beyond it blocks are lost, as answers must not wait. */
+/** Characters waiting for the disk. Further blocks are dropped, because answers must not wait. */
 const BACKLOG_LENGTH_MAX = 256 * 1024 * 1024;
 
 export interface HistoryDependencies {
   /** When `at` of events was 0, in milliseconds since 1970. */
   readonly epochMs: number;
   readonly onRecorded: (ids: readonly InvocationId[]) => void;
-  /** What is wrong and what to do; `undefined` when nothing is. */
+  /** Receives a fault and its remedy, or `undefined` when the fault has ended. */
   readonly onCondition: (detail: string | undefined) => void;
 }
 
-/** Less is jitter between the two clocks, which must not reorder events. */
+/** Smaller drift is jitter between the wall clock and the monotonic clock, and must not reorder events. */
 const DRIFT_MS_MIN = 250;
 
 const REOPEN_MS = 5_000;
@@ -72,7 +72,7 @@ export class RunHistory {
     }
   }
 
-  /** No run so far has a larger one, however the clock was set. */
+  /** The largest ordinal so far, earlier starts of the server included. */
   get lastOrdinal(): number {
     return this.#lastOrdinal;
   }
@@ -119,9 +119,9 @@ export class RunHistory {
     return this.#block.id;
   };
 
-  addEvent(seq: number, told: LogEntry): void {
+  addEvent(seq: number, entry: LogEntry): void {
     if (this.#thread === undefined) return;
-    this.#block.addEvent(seq, told);
+    this.#block.addEvent(seq, entry);
     this.#writeSoon();
   }
 
@@ -139,11 +139,11 @@ export class RunHistory {
     this.#writeSoon();
   }
 
-  /** The thread, with everything so far on its way there; `undefined` where nothing is recorded. */
+  /** Flushes the open block and returns the thread's queries; `undefined` if nothing is recorded. */
   reader():
     | Pick<
         BirpcReturn<HistoryService>,
-        'find' | 'keyPast' | 'known' | 'list' | 'pin' | 'runCounts' | 'status' | 'trace'
+        'find' | 'keyVersions' | 'known' | 'list' | 'pin' | 'runCounts' | 'status' | 'trace'
       >
     | undefined {
     this.#write();
@@ -151,10 +151,10 @@ export class RunHistory {
   }
 
   async status(): Promise<HistoryStatus> {
-    const kept = await this.reader()?.status();
-    return kept === undefined
+    const recorded = await this.reader()?.status();
+    return recorded === undefined
       ? { runs: 0, bytes: 0, forgotten: 0, bytesMax: 0, lost: this.#lost }
-      : { ...kept, bytesMax: this.#bytesMax, lost: this.#lost };
+      : { ...recorded, bytesMax: this.#bytesMax, lost: this.#lost };
   }
 
   async close(): Promise<void> {
@@ -172,7 +172,7 @@ export class RunHistory {
       this.#timer ??= setTimeout(this.#write, this.#delayMs);
       return;
     }
-    // Not in this turn: the answer of a large run leaves first.
+    // Deferred, so that the answer to a large run is sent first.
     this.#urgent ??= setImmediate(this.#write);
   }
 

@@ -21,35 +21,35 @@ import {
 
 const READS_PER_VERSION_MAX = 1_000;
 const READS_MAX = 5_000;
-/** How long after a version was replaced a later page looks for its reads: longer than a cache's lease. */
+/** How far past its newest version a page looks for stale reads. Longer than a cache's lease. */
 const STALE_MS_MAX = 15_000;
 
-export interface KeyPastQuery {
+export interface KeyVersionsQuery {
   readonly key: Key;
   readonly limit: number;
-  /** Microseconds since 1970: versions from before then. */
+  /** Only versions stored before this time, in microseconds since 1970. */
   readonly beforeUs: number;
 }
 
-export interface KeyPast {
+export interface KeyVersions {
   /** Newest first. */
   readonly versions: readonly KeyVersion[];
-  /** Of the kept runs that they name. */
+  /** The programs of the recorded runs that wrote or read these versions. */
   readonly programs: ReadonlyMap<InvocationId, Program>;
-  /** When the last one was stored, where the page is full. */
+  /** When the page's last version was stored. Set only for a full page. */
   readonly lastUs?: number | undefined;
   /** `beforeUs` of the next page. */
   readonly nextUs?: number | undefined;
 }
 
 interface Entry {
-  /** The merge that made it; of an unrecorded version, its first read. */
+  /** The merge that created the version, or the first read of an unrecorded version. */
   event: StoredEvent;
   readonly version: KeyVersion;
 }
 
-/** What storage is known to have had from a moment on. */
-interface Stored {
+/** A version that storage is known to have had at the time of an event. */
+interface StoredVersion {
   readonly event: StoredEvent;
   readonly version: VersionVector;
 }
@@ -79,33 +79,35 @@ function entryOf(event: StoredEvent, record: RecordOf<'storage.merged' | 'cache.
 
 class KeyScan {
   readonly #store: BlockStore;
-  readonly #query: KeyPastQuery;
+  readonly #query: KeyVersionsQuery;
   readonly #lastBlock: number;
-  /** Newest first; one more than the page has, where there are more. */
+  /** Newest first. Holds one entry beyond the page if more exist. */
   readonly #merges: Entry[] = [];
   readonly #unrecorded = new Map<string, Entry>();
-  /** Newest first. Pushes tell of untraced writes too. */
-  readonly #stored: Stored[] = [];
-  /** Of the versions completed so far, oldest first. */
+  /** Newest first. Includes pushes, which also reveal untraced writes. */
+  readonly #stored: StoredVersion[] = [];
+  /** The write events of the versions completed so far, oldest first. */
   readonly #writes: StoredEvent[] = [];
   /** Run → `seq` of its first write of the key. */
   readonly #firstWrites = new Map<InvocationId | undefined, number>();
-  /** The search ran out of time or room at this moment, and knows nothing of earlier ones. */
-  #changesCutUs: number | undefined;
-  #readsCutUs: number | undefined;
+  /** The event time at which each scan hit its limit. Earlier events were not examined. */
+  #changesTruncatedUs: number | undefined;
+  #readsTruncatedUs: number | undefined;
 
-  constructor(store: BlockStore, query: KeyPastQuery) {
+  constructor(store: BlockStore, query: KeyVersionsQuery) {
     this.#store = store;
     this.#query = query;
     this.#lastBlock = store.openAt(query.beforeUs / 1_000 + STALE_MS_MAX);
   }
 
-  page(): KeyPast {
+  page(): KeyVersions {
     this.#scanChanges();
     this.#scanReads();
     const { limit, beforeUs } = this.#query;
     const entries = [...this.#merges, ...this.#unrecorded.values()]
-      .filter(({ event }) => event.timeUs < beforeUs && event.timeUs >= (this.#changesCutUs ?? 0))
+      .filter(
+        ({ event }) => event.timeUs < beforeUs && event.timeUs >= (this.#changesTruncatedUs ?? 0),
+      )
       .toSorted((a, b) => b.event.timeUs - a.event.timeUs);
     const versions = entries
       .slice(0, limit)
@@ -124,7 +126,7 @@ class KeyScan {
       versions,
       programs,
       lastUs,
-      nextUs: entries.length > limit ? lastUs : this.#changesCutUs,
+      nextUs: entries.length > limit ? lastUs : this.#changesTruncatedUs,
     };
   }
 
@@ -138,7 +140,7 @@ class KeyScan {
       else if (event.kind === 'storage.merged') successor = event;
       if (this.#merges.length > limit) break;
       if (event.timeUs >= beforeUs || !isLate()) continue;
-      this.#changesCutUs = event.timeUs;
+      this.#changesTruncatedUs = event.timeUs;
       break;
     }
     const record = successor?.record();
@@ -163,7 +165,7 @@ class KeyScan {
     let count = 0;
     for (const event of eventsOfKey(this.#store, 'read', key, blocks)) {
       if (count >= READS_MAX || isLate()) {
-        this.#readsCutUs = event.timeUs;
+        this.#readsTruncatedUs = event.timeUs;
         return;
       }
       const etag = etagField.exec(event.text)?.groups?.['etag'];
@@ -178,7 +180,7 @@ class KeyScan {
   }
 
   #entryWithoutMerge(event: StoredEvent, etag: string): Entry | undefined {
-    // It saw its own write before the commit, so the read belongs to what that commit made.
+    // The run read its own uncommitted write, so the read belongs to the version that its commit created.
     if ((this.#firstWrites.get(event.invocation) ?? Infinity) < event.seq) {
       return this.#merges.findLast(
         (one) => one.event.invocation === event.invocation && one.event.seq > event.seq,
@@ -224,7 +226,7 @@ class KeyScan {
     return true;
   }
 
-  /** Storage only grows, so the last merge before the read decides, with the pushes since. */
+  /** Stored versions only grow, so it is enough to check the last merge before the read and later pushes. */
   #isStale(read: StoredEvent, served: VersionVector): boolean {
     for (const { event, version } of this.#stored) {
       if (event.timeUs > read.timeUs) continue;
@@ -255,18 +257,18 @@ class KeyScan {
       event.kind === 'storage.merged' ? writesBehind(this.#store, event, this.#query.key) : [];
     this.#writes.push(...writes);
     const write = writes.at(-1)?.record();
-    const isCut =
-      this.#readsCutUs !== undefined &&
-      (event.timeUs <= this.#readsCutUs || version.unrecorded === true);
+    const isTruncated =
+      this.#readsTruncatedUs !== undefined &&
+      (event.timeUs <= this.#readsTruncatedUs || version.unrecorded === true);
     return {
       ...version,
       values: version.values?.map((sibling) => ({ ...sibling, ...this.#writerOf(sibling) })),
       at: timeText(event),
       ...(write?.kind === 'cache.write' ? { node: write.node, seq: write.seq } : {}),
-      ...(isCut ? { readsOmitted: true } : {}),
+      ...(isTruncated ? { readsOmitted: true } : {}),
     };
   }
 }
 
-export const readKeyPast = (store: BlockStore, query: KeyPastQuery): KeyPast =>
+export const readKeyVersions = (store: BlockStore, query: KeyVersionsQuery): KeyVersions =>
   new KeyScan(store, query).page();

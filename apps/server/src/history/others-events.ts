@@ -1,6 +1,6 @@
 /**
- * What other runs did to a run's keys: from the write of each version that it read until its end, with the
- * pushes of all that. And what each place held when it began.
+ * The context of a run's trace: other runs' writes to its keys and the resulting pushes, from the oldest
+ * version it read until its end, and the versions that each place held at its start.
  */
 import { coversVersion, type HeldBefore, type VersionVector } from '@stormglass/contract';
 import type { Key, WorkerId } from '@stormglass/core';
@@ -17,18 +17,18 @@ const EARLIER_READS_MAX = 20;
 export interface Others {
   readonly events: readonly StoredEvent[];
   readonly before: readonly HeldBefore[];
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 export interface Span {
   readonly first: StoredEvent;
-  /** Microseconds since 1970; infinite while it runs. */
+  /** Microseconds since 1970; infinite until the run ends. */
   readonly endUs: number;
   /** When each worker last lost its cache before the run. */
   readonly crashedUs: ReadonlyMap<WorkerId, number>;
 }
 
-/** Key → the versions that the run read of it, siblings one by one. */
+/** The versions that the run read, by key. Each sibling is listed separately. */
 function versionsRead(own: readonly StoredEvent[]): ReadonlyMap<Key, readonly VersionVector[]> {
   const versions = new Map<Key, VersionVector[]>();
   for (const event of own) {
@@ -69,7 +69,7 @@ function changesOf(
   return [...pushesOf(changes, late.slice(-EVENTS_PER_KEY_MAX)), ...changes];
 }
 
-/** Of the pushes after the run, those that bring what storage had by its end. */
+/** Selects the pushes after the run that deliver a version stored before the run ended. */
 function pushesOf(
   changes: readonly StoredEvent[],
   late: readonly StoredEvent[],
@@ -82,7 +82,7 @@ function pushesOf(
   });
 }
 
-/** What an event says that its cache holds; `undefined` where it says nothing, empty where none. */
+/** The version in a cache after the event: empty after an eviction, `undefined` if the event does not say. */
 function cachedAfter(
   event: StoredEvent,
 ): { readonly worker: WorkerId; readonly version: VersionVector } | undefined {
@@ -120,7 +120,7 @@ function heldBefore(
   return [...held.values()].filter(({ version }) => Object.keys(version).length > 0);
 }
 
-/** A restart shortens version vectors: storage held the state of an earlier start as the run read it. */
+/** A restart compacts version vectors, so a merge from before it gets the vector that the run observed. */
 function inThisStart(event: StoredEvent, own: readonly StoredEvent[]): StoredEvent {
   const merged = event.record();
   if (merged.kind !== 'storage.merged') return event;
@@ -140,14 +140,14 @@ export function othersOf(store: BlockStore, own: readonly StoredEvent[], span: S
   const events = new Map<number, StoredEvent>();
   const before: HeldBefore[] = [];
   const isLate = searchDeadline();
-  let isCut = false;
+  let isTruncated = false;
   for (const [key, read] of versionsRead(own)) {
     if (events.size >= EVENTS_MAX || isLate())
-      return { events: [...events.values()], before, isCut: true };
+      return { events: [...events.values()], before, isTruncated: true };
     const changes = changesOf(store, key, read, span).map((event) =>
       event.epochMs === epochMs ? event : inThisStart(event, own),
     );
-    isCut ||= changes.length >= EVENTS_PER_KEY_MAX;
+    isTruncated ||= changes.length >= EVENTS_PER_KEY_MAX;
     before.push(...heldBefore(store, key, changes, span));
     const foreign = changes.filter(
       (event) =>
@@ -163,5 +163,5 @@ export function othersOf(store: BlockStore, own: readonly StoredEvent[], span: S
       .flatMap((merged) => writesBehind(store, merged, key));
     for (const event of [...foreign, ...writes]) events.set(event.seq, event);
   }
-  return { events: [...events.values()], before, isCut };
+  return { events: [...events.values()], before, isTruncated };
 }

@@ -44,7 +44,7 @@ export function pinnedTrace({ database }: BlockStore, id: InvocationId): Trace |
   return trace;
 }
 
-/** Newest first, those with a smaller ordinal that began before a block. */
+/** The pinned runs below `ordinal` that began before `block`, newest first. */
 export function pinnedIds(
   { database }: BlockStore,
   ordinal: number,

@@ -18,11 +18,11 @@ export interface Trace {
   readonly othersOmitted?: boolean | undefined;
 }
 
-/** As the server's thread gets it, which then has little to do for a long one. */
+/** A trace serialized on the history's thread, so that a long one costs the main thread little. */
 export interface TraceText extends Omit<Trace, 'events'> {
   /** JSON text of the array. */
   readonly events: string;
-  /** Of the run's own events. */
+  /** The kinds of the run's own events. */
   readonly kinds: readonly EventKind[];
 }
 
@@ -53,7 +53,7 @@ function crashesIn(store: BlockStore, first: number, last: number): readonly Cra
     });
 }
 
-/** Whether the attempt that was under way then had a node on the worker. */
+/** Whether the attempt running at the time of the crash had a node on the crashed worker. */
 function hasHit({ event, worker }: Crash, own: readonly StoredEvent[]): boolean {
   const last = own
     .findLast(({ kind, seq }) => seq < event.seq && kind.startsWith('invocation.'))
@@ -99,6 +99,6 @@ export function readTrace(
     epochMs,
     events: [...events, ...foreign].toSorted(inLogOrder),
     before: others.before,
-    othersOmitted: others.isCut ? true : undefined,
+    othersOmitted: others.isTruncated ? true : undefined,
   };
 }

@@ -2,6 +2,6 @@
  * The part of the history's thread that is loaded after the start.
  */
 export { findRuns } from './find-runs.ts';
-export { readKeyPast } from './key-versions.ts';
+export { readKeyVersions } from './key-versions.ts';
 export { pinnedRun, pinnedTrace, setPinned } from './pins.ts';
 export { readTrace, textOfTrace } from './read-trace.ts';

@@ -1,10 +1,10 @@
 /**
- * Which runs a search keeps.
+ * The filter of a search for runs.
  */
 import type { DefinitionKind } from '../catalog/program.ts';
 import type { RunRecord } from './run-record.ts';
 
-/** A DAG or function by its id; by its name of then where none has that name any more. */
+/** Matches a DAG or function by id or, if the name no longer resolves, by its name at the time of the run. */
 export interface TargetFilter {
   readonly kind: DefinitionKind;
   readonly id: string | undefined;
@@ -12,7 +12,7 @@ export interface TargetFilter {
 }
 
 export interface RunFilter {
-  /** An ordinal. */
+  /** Only runs with a smaller ordinal. */
   readonly before?: number | undefined;
   readonly targets: readonly TargetFilter[];
   readonly status?: readonly string[] | undefined;
@@ -24,7 +24,7 @@ export interface RunFilter {
   readonly to?: number | undefined;
   readonly minMs?: number | undefined;
   readonly maxMs?: number | undefined;
-  /** In lower case. */
+  /** Substrings to look for, in lower case. */
   readonly argument?: string | undefined;
   readonly result?: string | undefined;
   /** `key` or `key@etag`. */
@@ -56,7 +56,7 @@ function isInTime(
   );
 }
 
-/** Judges all but keys and pins, which the record does not tell. */
+/** Checks every condition except keys and pins, which are not part of the record. */
 export const matchesRecord = (run: RunRecord, filter: RunFilter): boolean =>
   isInTime(run, filter) &&
   filter.targets.every((target) => isOfTarget(run, target)) &&

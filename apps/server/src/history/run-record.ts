@@ -1,5 +1,5 @@
 /**
- * A run as the history has it, and its stored form. Values stay JSON text.
+ * A run's record in the history, and its stored form. Values stay JSON text.
  */
 import type { InvocationId, WorkerId } from '@stormglass/core';
 import { parseProgram, type Program } from '../catalog/program.ts';
@@ -13,16 +13,16 @@ export interface RunRecord {
   readonly status: string;
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
-  /** 0 while it runs. */
+  /** 0 until the run ends. */
   readonly durationUs: number;
   readonly attempts: number;
   readonly workers: readonly WorkerId[];
   readonly isTraced: boolean;
-  /** It was answered with 202: its record is all that its caller gets, so it outlasts its first block. */
+  /** The run was answered with 202. Its caller depends on the record, so it outlasts its first block. */
   readonly isAccepted: boolean;
-  /** The block that was open when it started. The run is forgotten with it. */
+  /** The block that was open when the run started. Dropping that block drops the run. */
   readonly firstBlock: number;
-  /** Empty where an earlier release ran it. */
+  /** Empty for runs of earlier releases. */
   readonly arguments: string;
   /** `result`, `results` or `error`; empty where there is none. */
   readonly outputField: string;
@@ -72,11 +72,11 @@ export function parseRuns(text: string): readonly RunRecord[] {
   });
 }
 
-/** Characters; a list shows only the beginning of longer arguments and results. */
+/** A list truncates arguments and results with more characters than this. */
 export const LISTED_LENGTH_MAX = 2_000;
 const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
 
-/** Without what a list does not show, so that a page of large runs stays small. */
+/** Truncates a record for a list, so that a page of large runs stays small. */
 export const listed = (run: RunRecord): RunRecord => ({
   ...run,
   session: run.session.length > LISTED_SESSION_LENGTH_MAX ? '' : run.session,

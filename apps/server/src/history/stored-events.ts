@@ -1,5 +1,5 @@
 /**
- * Finds events in blocks. Lines are picked by their text, and parsed only when somebody asks.
+ * Finds events in blocks. Lines are selected by text search and parsed on demand.
  */
 import { type EventKind, eventKinds, type EventRecord, encodedEntry } from '@stormglass/contract';
 import type { InvocationId, Key } from '@stormglass/core';
@@ -12,7 +12,7 @@ export type RecordOf<Kind extends EventKind> = Extract<EventRecord, { kind: Kind
 
 export interface StoredEvent {
   readonly block: number;
-  /** Tells the starts of the server apart: `seq`, `at` and version vectors compare only within one. */
+  /** Identifies a start of the server. `seq`, `at` and version vectors compare only within one start. */
   readonly epochMs: number;
   readonly seq: number;
   /** Microseconds since 1970. */
@@ -65,7 +65,7 @@ export function eventsWith(store: BlockStore, block: number, part: string): read
   return events;
 }
 
-/** In other events the field may be an argument of that name. */
+/** The kinds in which `key` is a storage key. In other events it may be an argument of that name. */
 const keyedKinds = {
   read: new Set<EventKind>(['cache.read']),
   change: new Set<EventKind>(['cache.write', 'cache.update', 'cache.evicted', 'storage.merged']),
@@ -96,7 +96,7 @@ export function* eventsOfKey(
 
 /** Events of a run may reach the log this long after its answer. */
 const LATE_EVENTS_MS = 60_000;
-/** An accepted invocation may have waited for its turn, so the block of its end counts, not its duration. */
+/** Counts from the block in which the run ended, because its duration excludes time in the queue. */
 function lastBlockOf(store: BlockStore, id: InvocationId): number {
   const block = store.find(id)?.block;
   if (block === undefined) return store.newest;
@@ -119,7 +119,7 @@ export function eventsOfRun(
     .filter(({ invocation }) => invocation === id);
 }
 
-/** The writes to the key by the run whose commit this merge is, up to that commit. */
+/** The write events of the key that the merge's run emitted before that merge. */
 export function writesBehind(
   store: BlockStore,
   merged: StoredEvent,
@@ -137,10 +137,10 @@ export function writesBehind(
     );
 }
 
-/** How long a search keeps the thread, which also writes; then it answers with what it has, and says so. */
+/** A search blocks appends, so after this time it returns a result marked as partial. */
 const SEARCH_MS_MAX = 1_000;
 
-/** Tells whether the time for a search that begins now is up. */
+/** Starts the clock of a search. The function returns true once the time is up. */
 export function searchDeadline(): () => boolean {
   const untilMs = performance.now() + SEARCH_MS_MAX;
   return () => performance.now() > untilMs;

@@ -5,12 +5,12 @@
 const CHUNK_LENGTH = 8 * 1024;
 const BUFFER_BYTES = 1024 * 1024;
 const SPARE_BUFFERS_MAX = 8;
-/** No UTF-16 unit takes more. */
+/** The most UTF-8 bytes for one UTF-16 code unit. */
 const BYTES_PER_UNIT_MAX = 3;
 
 const spareBuffers: Buffer[] = [];
 
-/** Bytes first, then what did not fit or was too little to encode; no text is split between them. */
+/** `head` is encoded; `tail` did not fit or was too short to be worth encoding. No text spans both. */
 export interface Chunks {
   readonly head: Uint8Array | undefined;
   readonly tail: string;
@@ -38,7 +38,7 @@ export class TextChunks {
     return { head: this.#buffer?.subarray(0, this.#bytes), tail: this.#tail };
   }
 
-  /** Nobody reads its chunks any more. */
+  /** Returns the buffer to the pool. The chunks must not be read afterwards. */
   release(): void {
     if (this.#buffer !== undefined && spareBuffers.length < SPARE_BUFFERS_MAX)
       spareBuffers.push(this.#buffer);

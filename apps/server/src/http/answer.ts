@@ -1,6 +1,5 @@
 /**
- * What a route answers: JSON text or a problem, as a value. Sending it, in JSON or in MessagePack,
- * is done in one place.
+ * A route's answer as a value, and the one place that sends it as JSON or MessagePack.
  */
 import type { Problem } from '@stormglass/contract';
 import type { Failure, Result } from '@stormglass/core';
@@ -58,19 +57,19 @@ export function sendProblem(reply: FastifyReply, problem: Problem): void {
     .send(JSON.stringify(problem));
 }
 
-/** Characters that are sent in one piece. */
+/** Answers with more characters are encoded in slices. */
 const AT_ONCE_LENGTH_MAX = 1024 * 1024;
 const SLICE_LENGTH = 256 * 1024;
 
 const isHighSurrogate = (code: number): boolean => code >= 0xd800 && code < 0xdc00;
 
-/** UTF-8 of a long text, made in several turns. */
+/** Encodes a long text as UTF-8 over several event-loop turns. */
 async function encodeInSlices(text: string): Promise<readonly Buffer[]> {
-  // This turn has received the text, and the first look at it copies all of it.
+  // Yield first: this turn has already received the text, and the first access flattens the whole string.
   await laterTurn();
   const starts: number[] = [];
   for (let start = 0; start < text.length; start += SLICE_LENGTH) {
-    // A character of two units stays in one piece.
+    // Never split a surrogate pair.
     starts.push(isHighSurrogate(text.charCodeAt(start - 1)) ? start - 1 : start);
   }
   return mapInSlices(starts, (start, index) => Buffer.from(text.slice(start, starts[index + 1])));

@@ -1,19 +1,19 @@
 /**
- * Reads bodies, and packs answers as MessagePack. What is small is done at once; what is large is
- * done on a thread of its own, so that no other request waits for it.
+ * Parses request bodies, and packs answers as MessagePack. Large ones go to a separate thread, so that they
+ * do not block other requests.
  */
 import { type TaskOutcome, ThreadPool } from '@stormglass/node';
 import type { CodecAnswer, CodecTask } from './body-codec-main.ts';
 import { packJsonText } from './msgpack.ts';
 import { readBody, type BodyRead, type BodyToRead } from './read-body.ts';
 
-/** Bytes that take less than a millisecond. */
+/** Up to this many bytes are handled inline, which takes less than a millisecond. */
 const AT_ONCE_MAX = 64 * 1024;
 const TIME_LIMIT_MS = 30_000;
 const THREADS_MAX = 2;
 /**
- * A stack for what is stored since before depth had a limit, and memory for 16 MB of nothing but
- * empty arrays would be too much to ask for.
+ * The large stack is for values stored before nesting was limited. The heap limit deliberately refuses
+ * extreme bodies, such as 16 MB of empty arrays.
  */
 const RESOURCE_LIMITS = { maxOldGenerationSizeMb: 768, stackSizeMb: 32 };
 
@@ -34,14 +34,14 @@ export class BodyCodec {
   readonly read = (body: BodyToRead): BodyRead | Promise<BodyRead> =>
     body.bytes.length <= AT_ONCE_MAX ? readBody(body) : this.#readLarge(body);
 
-  /** MessagePack of JSON text. Rejects where it cannot be said in MessagePack. */
+  /** Converts JSON text to MessagePack. Throws or rejects if that is impossible. */
   readonly pack = (text: string): Uint8Array | Promise<Uint8Array> => {
     if (text.length > AT_ONCE_MAX) return this.#packLarge(text);
     try {
       return packJsonText(text);
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
-      // Nested beyond this thread's stack; the other one has more.
+      // The value overflowed this thread's stack; the codec thread has a larger one.
       return this.#packLarge(text);
     }
   };

@@ -36,7 +36,7 @@ const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? val
 const DEPTH_MAX = 5;
 const VARIANTS_SHOWN_MAX = 4;
 
-/** A JSON Schema in the notation people write types in. */
+/** Renders a JSON Schema in TypeScript-like notation. */
 function typeText(schema: unknown, depth = 0): string {
   const enumeration = member(schema, 'enum');
   if (Array.isArray(enumeration))
@@ -136,7 +136,7 @@ export function docsPage(document: OpenApiDocument): string {
   );
 }
 
-/** @param manual docs/errors.md; `undefined` where that has no such type */
+/** Renders one problem type from `manual`, the text of docs/errors.md; `undefined` for an unknown type. */
 export function helpPage(manual: string, type: string): string | undefined {
   const sections = manual.split(/^## /mu).map((section) => section.trim().split(/(?:\r?\n){2}/u));
   const paragraphs = sections

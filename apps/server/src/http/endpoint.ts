@@ -1,6 +1,6 @@
 /**
- * One operation of the API: what it takes and answers as schemas, and what it does. The same
- * schemas check requests and become the OpenAPI document, so the two cannot drift.
+ * An API operation: its schemas and its handler. The same schemas validate requests and generate the
+ * OpenAPI document, so the two cannot drift.
  */
 import { compiledOnUse } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
@@ -14,19 +14,16 @@ import type { BodyToRead, ValuePath } from './read-body.ts';
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 
 export interface EndpointInput {
-  /**
-   * The named part of the path, decoded; asking for one that the path does not have is a bug and
-   * gives ''.
-   */
+  /** A decoded path parameter; '' if the path has no parameter of that name. */
   readonly param: (name: string) => string;
   /** The body before it went through a schema, own properties called `__proto__` included. */
   readonly rawBody: unknown;
   readonly rawQuery: unknown;
-  /** Of each field of the body, when the client has named its request. */
+  /** A digest for each field of the body. Empty without an `Idempotency-Key`. */
   readonly bodyDigests: ReadonlyMap<string, string>;
   readonly header: (name: string) => string | undefined;
   readonly headers: FastifyRequest['headers'];
-  /** Calls back when the client has gone away. Returns the way to stop listening. */
+  /** Calls back when the client disconnects. Returns a function that removes the listener. */
   readonly onClose: (listener: () => void) => () => void;
 }
 
@@ -42,14 +39,14 @@ export interface EndpointDescription {
   readonly headers?: readonly { readonly name: string; readonly description: string }[] | undefined;
   readonly query?: z.ZodType | undefined;
   readonly body?: z.ZodType | undefined;
-  /** Where the body has values of users; they arrive as JSON text. */
+  /** The location of user values in the body. The handler receives them as JSON text. */
   readonly valuePath?: ValuePath | undefined;
   /** A source file may stand for the body `{"source", "language"}`. */
   readonly takesSource?: boolean | undefined;
   readonly ignoredFields?: BodyToRead['ignoredFields'];
-  /** For a WebSocket: what goes up and what comes down. */
+  /** For a WebSocket: the schemas of the client's frames and of the server's. */
   readonly frames?: { readonly up: z.ZodType; readonly down: z.ZodType } | undefined;
-  /** Status → what it means and its body. */
+  /** Description and body schema by HTTP status. */
   readonly answers: Readonly<Record<number, { description: string; schema?: z.ZodType }>>;
   readonly problems: readonly ProblemType[];
 }
@@ -107,9 +104,7 @@ export function endpoint(
   return { ...description, run: (request) => handle(inputOf(request)) };
 }
 
-/**
- * An operation that takes parameters in the query string; `query` is what came out of the schema.
- */
+/** An operation with a query string. The handler receives the validated query. */
 export function queryEndpoint<Query>(
   definition: Unparsed & {
     readonly query: z.ZodType<Query>;
@@ -128,14 +123,11 @@ export function queryEndpoint<Query>(
   };
 }
 
-/**
- * An operation that takes a body; `body` is what came out of the schema. No body is the same as an
- * empty object.
- */
+/** An operation with a body. The handler receives the validated body; a missing one counts as `{}`. */
 export function bodyEndpoint<Body>(
   definition: Unparsed & {
     readonly body: z.ZodType<Body>;
-    /** For the document; `handle` checks `rawQuery` itself. */
+    /** Only for the OpenAPI document; `handle` validates `rawQuery` itself. */
     readonly query?: z.ZodType;
     readonly handle: (input: EndpointInput, body: Body) => Handled;
   },
@@ -161,7 +153,7 @@ export function bodyEndpoint<Body>(
 const routerPath = (path: string): string =>
   path.replaceAll(/\{\w+\.\.\.\}/gu, '*').replaceAll(/\{(?<name>\w+)\}/gu, ':$<name>');
 
-/** Whatever goes wrong, also while the answer is written, concerns this request alone. */
+/** Registers the route. An error in the handler or while sending fails only that request. */
 export function addEndpoint(
   app: FastifyInstance,
   { method, path, valuePath, takesSource, ignoredFields, run, isRouted = true }: Endpoint,

@@ -2,7 +2,7 @@
  * Headers that are lists with parameters (RFC 9110, section 5.6): `Accept` and `Prefer`.
  */
 interface Member {
-  /** In lower case, without a value of its own. */
+  /** In lower case, without any `=value`. */
   readonly name: string;
   readonly quality: number;
 }
@@ -10,7 +10,7 @@ interface Member {
 const QUOTED = /"(?:[^"\\]|\\.)*"?/gu;
 
 function membersOf(header: string): readonly Member[] {
-  // Nothing that is asked here stands in quotes, but commas and names may.
+  // Blank out quoted strings: they are never needed here, and may contain commas or names.
   const members = header.replaceAll(QUOTED, '""').toLowerCase().split(',');
   return members.map((member) => {
     const [name = ''] = member.split(/[;=]/u, 1);
@@ -19,7 +19,7 @@ function membersOf(header: string): readonly Member[] {
   });
 }
 
-/** RFC 7240. */
+/** Whether a `Prefer` header (RFC 7240) contains the preference. */
 export const hasPreference = (prefer: string | undefined, preference: string): boolean =>
   prefer !== undefined && membersOf(prefer).some(({ name }) => name === preference);
 

@@ -1,5 +1,5 @@
 /**
- * The header `Idempotency-Key`: what a client calls a request by that it may send again.
+ * The HTTP headers of idempotent requests.
  */
 import type { Result } from '@stormglass/core';
 import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
@@ -11,7 +11,7 @@ export const idempotencyHeader = {
   description: '1 to 255 visible ASCII characters, quotes allowed.',
 };
 
-/** Of an answer that was given before. */
+/** Marks an answer as the replay of an earlier one. */
 export const IDEMPOTENT_REPLAYED = { 'idempotent-replayed': 'true' };
 
 /** `undefined` if the request has no such header. */

@@ -1,7 +1,7 @@
-/** How long a long list may keep the thread at a time. */
+/** The longest time between two yields to the event loop. */
 const SLICE_MS = 5;
 
-/** A list through a function, in several turns when it takes longer, so that others get theirs. */
+/** Maps a list, yielding to the event loop regularly so that other requests are served. */
 export async function mapInSlices<From, To>(
   items: readonly From[],
   map: (item: From, index: number) => To,

@@ -1,11 +1,11 @@
 /**
- * What msgpackr takes on trust: that text is UTF-8, and that what a length announces is there.
+ * Validates two things that msgpackr assumes: strings are UTF-8, and declared lengths fit the input.
  */
 import { isUtf8 } from 'node:buffer';
 
 type Content = 'text' | 'bytes' | 'extension' | 'members';
 
-/** First byte → the bytes of the length behind it, and what that counts. */
+/** By format byte: the size of the length field that follows, and what the length counts. */
 const counted = new Map<number, readonly [number, Content]>([
   [0xc4, [1, 'bytes']],
   [0xc5, [2, 'bytes']],
@@ -22,7 +22,7 @@ const counted = new Map<number, readonly [number, Content]>([
   [0xdf, [4, 'members']],
 ]);
 
-/** The bytes behind the first of floats, integers and fixed extensions, from 0xca on. */
+/** Payload sizes of floats, integers and fixed extensions, by format byte from 0xca. */
 const FIXED_BYTES = [4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17];
 const FIRST_FIXED = 0xca;
 
@@ -37,10 +37,10 @@ function endOfText(bytes: Buffer, start: number, length: number): number {
   throw new Error(`the text at byte ${start} is not UTF-8, send bytes as binary`);
 }
 
-/** Throws an error that says why. */
+/** Throws if the input is truncated or has a string that is not UTF-8. */
 export function checkMsgpackTokens(packed: Uint8Array): void {
   const bytes = Buffer.from(packed.buffer, packed.byteOffset, packed.length);
-  // Each takes a byte at least, and msgpackr makes room for them before it reads any.
+  // msgpackr allocates for declared members before reading them. Each needs at least one byte of input.
   let members = 0;
   let at = 0;
   while (at < bytes.length) {

@@ -1,20 +1,20 @@
 /**
- * MessagePack beside JSON: bytes are binary there and `{"$bytes": base64}` in JSON. Inside the
- * server there is JSON text only, so this is a translation at the door, in both directions.
+ * Translates between MessagePack and JSON at the HTTP boundary; inside the server there is only JSON text.
+ * MessagePack binary corresponds to `{"$bytes": base64}`.
  */
 import { Packr, Unpackr } from 'msgpackr';
 import { checkMsgpackTokens } from './msgpack-tokens.ts';
 
 const packr = new Packr({ useRecords: false, variableMapSize: true });
 /**
- * Maps, because an object would lose an entry called `__proto__`. Without `structuredClone: false`
- * a few bytes could refer to each other and stand for more than any memory holds.
+ * Decodes to Maps, because an object would lose an entry called `__proto__`. `structuredClone: false`
+ * forbids references, with which a few bytes could expand beyond any memory.
  */
 const unpackr = new Unpackr({ useRecords: false, mapsAsObjects: false, structuredClone: false });
 
 const BYTES = '$bytes';
 
-/** No digits in the message: to write those of a number of some megabytes takes seconds. */
+/** The error omits the number: printing an integer of several megabytes takes seconds. */
 function safeInteger(value: bigint): number {
   if (value >= BigInt(Number.MIN_SAFE_INTEGER) && value <= BigInt(Number.MAX_SAFE_INTEGER)) {
     return Number(value);
@@ -22,7 +22,7 @@ function safeInteger(value: bigint): number {
   throw new RangeError('it holds an integer beyond ±2^53, send it as text');
 }
 
-/** What JSON cannot say is an error: written as JSON it would be something else, and nobody told. */
+/** Refuses NaN and the infinities, which JSON would silently turn into `null`. */
 function finite(value: number): number {
   if (Number.isFinite(value)) return value;
   throw new RangeError(`it holds ${value}, a number that JSON does not have, send null or text`);
@@ -61,9 +61,8 @@ function toJsonForm(value: unknown, depthMax: number): unknown {
 const TOO_DEEP = 'it holds a value that is nested more than 500 levels deep, flatten it';
 
 /**
- * Throws when the bytes are not MessagePack, or hold what JSON cannot say.
- *
- * @param depthMax maps and arrays inside each other
+ * Throws if the bytes are not MessagePack, or contain a value that JSON cannot represent.
+ * @param depthMax the deepest nesting of maps and arrays
  */
 export function unpackToJsonForm(bytes: Uint8Array, depthMax: number): unknown {
   checkMsgpackTokens(bytes);
@@ -71,14 +70,14 @@ export function unpackToJsonForm(bytes: Uint8Array, depthMax: number): unknown {
   try {
     unpacked = unpackr.unpack(bytes);
   } catch (error) {
-    // Nested beyond the stack.
+    // A stack overflow.
     if (error instanceof RangeError) throw new RangeError(TOO_DEEP, { cause: error });
     throw error;
   }
   return toJsonForm(unpacked, depthMax);
 }
 
-/** As for functions: what is no base64 is an object like any other. */
+/** A `$bytes` that is not base64 stays an ordinary object, as it does inside functions. */
 const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/u;
 
 function isBytesForm(value: object): value is { readonly [BYTES]: string } {
@@ -90,13 +89,13 @@ function isBytesForm(value: object): value is { readonly [BYTES]: string } {
   );
 }
 
-/** msgpackr would write it as a float, which typed clients do not read into an integer. */
+/** msgpackr would write such an integer as a float, which typed clients cannot read as an integer. */
 const isLongInteger = (value: number): boolean =>
   (value >= 2 ** 32 || value < -(2 ** 31)) && Number.isSafeInteger(value);
 
 function fromJsonForm(value: unknown): unknown {
   if (typeof value === 'number') return isLongInteger(value) ? BigInt(value) : value;
-  // UTF-8 has no half characters.
+  // UTF-8 cannot encode lone surrogates.
   if (typeof value === 'string') return value.toWellFormed();
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(fromJsonForm);

@@ -10,7 +10,7 @@ type JsonObject = Readonly<Record<string, unknown>>;
 
 const TEXT_TYPES = new Map([['/metrics', 'text/plain']]);
 
-/** Schemas as part of a document have no dialect of their own. */
+/** Removes `$schema`: an embedded schema uses the document's dialect. */
 function schemaOf(schema: z.ZodType, io: 'input' | 'output'): JsonObject {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: 'any' });
   return rest;
@@ -78,7 +78,7 @@ function problemAnswers(slugs: readonly ProblemType[]): JsonObject {
   );
 }
 
-/** What any request can be answered with: the answer of a status that its operation does not list. */
+/** The problems that any operation can return, documented as its default response. */
 const EVERYWHERE =
   'malformed-json, invalid-request, unsupported-media-type, body-too-large, storage-full, damaged-record, internal';
 
@@ -93,7 +93,7 @@ const requestBodyOf = (body: z.ZodType, { takesSource }: EndpointDescription): J
   content: { ...both(schemaOf(body, 'input')), ...(takesSource === true ? SOURCE_CONTENT : {}) },
 });
 
-/** What generated clients call the operation: `putDagsByName`. */
+/** The method name in generated clients, such as `putDagsByName`. */
 const operationIdOf = ({ method, path }: EndpointDescription): string =>
   method.toLowerCase() +
   path
@@ -168,7 +168,7 @@ export function openApiDocument(endpoints: readonly EndpointDescription[]): Open
         'The live stream is a WebSocket at `/api/v1/events`.',
     },
     paths: Object.fromEntries(paths),
-    // The empty one: a server without a token asks for nothing.
+    // The empty requirement is for servers without a token.
     security: [{ token: [] }, {}],
     components: {
       securitySchemes: { token: TOKEN_SCHEME },

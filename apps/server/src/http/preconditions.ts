@@ -1,5 +1,5 @@
 /**
- * `ETag`, `If-Match` and `If-None-Match` as they stand in headers.
+ * Conditional requests: `ETag`, `If-Match` and `If-None-Match`.
  */
 import type { EntityTags, Failure, Precondition } from '@stormglass/core';
 import { jsonText, type HttpAnswer } from './answer.ts';
@@ -14,7 +14,7 @@ export const preconditionHeaders = [
   { name: 'If-None-Match', description: '`*`: refused with 412 if it exists.' },
 ];
 
-/** Quotes may be missing, as in the field `etag`, or after a shell. What cannot be read matches nothing. */
+/** Accepts tags without quotes, as copied from the `etag` field. A malformed tag matches nothing. */
 function tagsOf(header: string | undefined, comparison: 'strong' | 'weak'): EntityTags | undefined {
   if (header === undefined || header === '*') return header;
   return header.split(',').map((member) => {

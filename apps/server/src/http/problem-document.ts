@@ -1,6 +1,5 @@
 /**
- * Problem documents (RFC 9457): from a failure, from a schema that did not fit, from a slug and a
- * sentence.
+ * Builds problem documents (RFC 9457) from failures and schema errors.
  */
 import { type Problem, problemTypes } from '@stormglass/contract';
 import type { Failure, ProblemType } from '@stormglass/core';
@@ -24,7 +23,7 @@ export function problemOf(failure: Failure): Problem {
 
 const VALUE_SHOWN_MAX = 80;
 
-/** What came, short enough for a sentence. */
+/** Describes a received value briefly, for an error message. */
 export function shown(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (Array.isArray(value)) return 'an array';
@@ -79,7 +78,7 @@ function fieldProblems(issue: z.core.$ZodIssue, input: unknown): readonly FieldP
   return [{ field: pointer(issue.path), message }];
 }
 
-/** `invalid-request` with one entry a field: where, what was expected, what came. */
+/** An `invalid-request` problem that lists each wrong field with the expected and the received value. */
 export function schemaProblem(error: z.ZodError, input: unknown, where: string): Problem {
   const errors = error.issues
     .slice(0, FIELDS_NAMED_MAX)

@@ -1,5 +1,5 @@
 /**
- * What one body can do to everybody else: nothing.
+ * No request body can block or break other requests.
  */
 import { pack, Packr, unpack } from 'msgpackr';
 import { expect, test } from 'vitest';
@@ -16,10 +16,10 @@ const put = ({ app }: TestApp, payload: string | Buffer, type = 'application/jso
 const packedNested = (levels: number) =>
   Buffer.concat([pack({ value: null }).subarray(0, -1), Buffer.alloc(levels - 1, 0x91), pack([])]);
 
-test('a value may be nested 500 levels deep at every door, and no deeper', async () => {
+test('a value may be nested 500 levels deep on every route, and no deeper', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
-  const doors = [
+  const routes = [
     (value: string) => put(server, `{"value":${value}}`),
     (value: string) => put(server, packedNested(value.lastIndexOf('[') + 1), MSGPACK),
     ...['functions/increment/invocations', 'dags/composition/invocations'].map(
@@ -34,7 +34,7 @@ test('a value may be nested 500 levels deep at every door, and no deeper', async
         }),
     ),
   ];
-  for (const send of doors) {
+  for (const send of routes) {
     expect((await send(nested(500))).statusCode).toBe(200);
     for (const levels of [502, 1_400]) {
       const answer = await send(nested(levels));
@@ -94,7 +94,7 @@ test.each([10, MEGABYTE])(
   },
 );
 
-test('nobody waits for a large body, and it means the same as a small one', async () => {
+test('a large body blocks no other request, and is parsed like a small one', async () => {
   await using server = await makeTestApp();
   const value = Array.from({ length: 5_000 }, (_, id) => ({ id, __proto__: null, name: 'é' }));
   const large = put(server, JSON.stringify({ value }));
@@ -123,7 +123,7 @@ test('a large body keeps an entry called __proto__', async () => {
   expect(answer.json().result).toBe(MEGABYTE);
 });
 
-test('a body with more names than any request has is refused before anybody looks at them', async () => {
+test('a body with too many names is refused before validation', async () => {
   await using server = await makeTestApp();
   const names = Array.from({ length: 100_001 }, (_, name) => `"${name}":0`).join(',');
   for (const body of [`{${names}}`, `{"value":1,"other":[{${names}}]}`]) {
@@ -171,7 +171,7 @@ test('MessagePack in which parts refer to each other is refused', async () => {
   expect((await put(server, payload, MSGPACK)).json().type).toBe('malformed-msgpack');
 });
 
-test('a long answer arrives whole, its length and its characters of two units included', async () => {
+test('a long answer arrives whole, with its length and its surrogate pairs', async () => {
   await using server = await makeTestApp();
   const value = `a${'😀'.repeat(600_000)}`;
   expect((await put(server, JSON.stringify({ value }))).statusCode).toBe(200);

@@ -1,9 +1,9 @@
 /**
- * Bytes of a request → its body. Everything here is linear in the number of bytes, and runs for
- * large bodies on a thread of its own (body-codec-main.ts).
+ * Parses the bytes of a request body in linear time. For large bodies this runs on a separate thread
+ * (body-codec-main.ts).
  *
- * Values of users come out as JSON text, the form in which they travel and are stored, so that
- * nobody has to walk through them again.
+ * User values come out as JSON text, the form in which they travel and are stored, so that no later stage
+ * has to traverse them.
  */
 import { createHash } from 'node:crypto';
 import {
@@ -15,23 +15,23 @@ import {
 } from '@stormglass/core';
 import { unpackToJsonForm } from './msgpack.ts';
 
-/** As deep as what functions return and write: `DEPTH_MAX` of their bridge. */
+/** The same limit as for values that functions return and write. */
 const VALUE_DEPTH_MAX = 500;
 
 /**
- * As long as 16 MB of bytes are as base64. Some values take more as JSON than in the body: `1e20` there, and
- * whatever MessagePack says in one byte.
+ * Characters of JSON text; enough for 16 MB as base64. A value can be longer as JSON than in the body, for
+ * example `1e20` or a one-byte MessagePack value.
  */
 const VALUE_LENGTH_MAX = 22.5 * 1024 * 1024;
 
-/** Names and items in a body, those inside values of users aside: a DAG of 10,000 nodes has fewer. */
+/** Properties and array items in a body, outside user values. A DAG of 10,000 nodes has fewer. */
 const MEMBERS_MAX = 100_000;
-/** And in one object or array of these: a schema looks at each on the server's thread. */
+/** The same limit for a single object or array. Schemas validate each member on the main thread. */
 const WIDTH_MAX = 10_000;
-/** Far beyond any name or key. Refusals repeat names. */
+/** Far above any valid name or key. Limited because error messages quote names. */
 const NAME_LENGTH_MAX = 4_096;
 
-/** The way to the values of users in a body, `*` for any name: `['arguments', '*']`. */
+/** The path to the user values in a body; `*` matches any name, as in `['arguments', '*']`. */
 export type ValuePath = readonly string[];
 
 export interface BodyToRead {
@@ -40,7 +40,7 @@ export interface BodyToRead {
   readonly valuePath: ValuePath | undefined;
   /** Fields that are dropped unread, however large they are. */
   readonly ignoredFields?: readonly string[] | undefined;
-  /** For a request that its client has named. */
+  /** True if the request has an `Idempotency-Key`. */
   readonly needsDigests: boolean;
 }
 
@@ -52,7 +52,7 @@ export type BodyRead =
        * body.
        */
       readonly body: unknown;
-      /** Of each field, whatever the order in its objects. */
+      /** A digest for each field, independent of property order. */
       readonly digests: ReadonlyMap<string, string>;
     }
   | { readonly ok: false; readonly type: ProblemType; readonly detail: string };
@@ -88,7 +88,7 @@ function parseJson(bytes: Uint8Array, depthMax: number): unknown {
   const text = textOf(bytes, 'malformed-json');
   const parsed = parseJsonText(text, depthMax);
   if (parsed.ok) return parsed.value;
-  // An empty file, as editors save it.
+  // Whitespace alone counts as an empty body.
   if (text.trim() === '') return undefined;
   throw parsed.cause === 'depth'
     ? tooDeep()
@@ -116,7 +116,7 @@ function checkName(text: unknown): void {
   throw new Refusal('invalid-request', detail);
 }
 
-/** How many more members there may be behind this part; refuses when there are too many. */
+/** Returns the member budget that remains after this part. Throws if the budget is exceeded. */
 function countMembers(
   part: unknown,
   path: ValuePath | undefined,
@@ -124,7 +124,7 @@ function countMembers(
   isInner = false,
 ): number {
   const [name, ...rest] = path ?? [];
-  // What stands here is a value of a user.
+  // User values are not counted.
   if (path !== undefined && name === undefined) return left;
   if (typeof part !== 'object' || part === null) return left;
   const members = Object.entries(part);
@@ -138,7 +138,7 @@ function countMembers(
   for (const [key, member] of members) {
     const isOnPath = name === '*' || name === key;
     checkName(key);
-    // Long texts, a source or a session, stand at the top.
+    // Long strings, such as a source or a session token, are allowed only at the top level.
     if (isInner && !isOnPath) checkName(member);
     const leadsToValue = isOnPath && !(name === '*' && isReference(member));
     remaining = countMembers(member, leadsToValue ? rest : undefined, remaining, true);

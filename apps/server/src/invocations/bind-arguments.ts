@@ -1,7 +1,6 @@
 /**
- * Arguments of a request → what executors take: every value as JSON text or as the key it is read
- * from, every name checked against the functions as they are registered now (api.md,
- * "Invocations").
+ * Binds a request's arguments to the parameters of the functions registered now. Each argument becomes JSON
+ * text, or a reference to the key from which it is read.
  */
 import {
   type Dag,
@@ -33,7 +32,7 @@ const invalid = (detail: string, node: NodeId, parameter: string): Failure => ({
   parameter,
 });
 
-/** @param value JSON text, or a reference as it came */
+/** @param value JSON text, or an unvalidated `{"$ref": …}` */
 function toArgument(value: unknown, node: NodeId, parameter: string): Result<Argument> {
   if (typeof value === 'string') return succeed({ value });
   const key = isReference(value) ? value.$ref : undefined;
@@ -49,7 +48,7 @@ function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string,
   const { id, definition, fromEdges } = node;
   const bound = input === undefined ? EMPTY : new Map<string, Argument>();
   for (const [parameter, value] of isRecord(input) ? Object.entries(input) : []) {
-    // MessagePack can say so.
+    // MessagePack can encode `undefined`, which counts as absent.
     if (value === undefined) continue;
     if (!definition.parameters.some((known) => known.name === parameter)) {
       const known = definition.parameters.map(({ name }) => name).join(', ') || 'none';

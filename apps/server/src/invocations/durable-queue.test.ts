@@ -1,6 +1,5 @@
 /**
- * An accepted invocation over a restart of the server, where the cluster tells what it still knows;
- * and one that waits for its turn.
+ * Accepted invocations: recovery after a restart, and waiting for capacity.
  */
 import type { InvocationId } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
@@ -71,7 +70,7 @@ test('an invocation that cannot be stored is not accepted', async () => {
   const key = { 'idempotency-key': 'k' };
   const refused = await server.send('POST', path, BODY, { ...LATER, ...key });
   expect(refused.json()).toMatchObject({ status: 500, type: 'internal' });
-  // The key is free: nobody waits for what was not accepted.
+  // The refusal has released the idempotency key.
   expect((await server.send('POST', path, BODY, key)).json()).toMatchObject({ result: 2 });
 });
 

@@ -1,7 +1,9 @@
 /**
- * Invocations that were answered with 202 before they had ended. Each is durable before that answer,
- * and how it ended before anybody can ask: so it runs, takes effect once and can be asked for
- * although every process dies in between. It lies here until the history has it, or the book forgets it.
+ * The durable queue of accepted invocations: those answered with 202.
+ *
+ * A request is durable before the 202, and its result before clients can see it. So the invocation runs,
+ * takes effect once and can be looked up even if every process dies in between. It waits for capacity
+ * instead of being refused. Its record stays until the history has the run, or the service evicts it.
  */
 import { consistencyLevels, type InvocationId } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
@@ -23,9 +25,9 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 
 const PREFIX = 'accepted/';
-/** Accepted ones that wait for the scheduler; more are not accepted. */
+/** The queue is full when this many invocations wait. */
 const WAITING_MAX = 10_000;
-/** Characters of the arguments of all that wait; more are not accepted. */
+/** The queue is also full when the waiting arguments have this many characters. */
 const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
 
 const target = z.discriminatedUnion('kind', [
@@ -35,12 +37,12 @@ const target = z.discriminatedUnion('kind', [
 
 const acceptedInvocation = z.object({
   id: z.string(),
-  /** As it was when it was invoked. */
+  /** The DAG or function at the time of the request. */
   target,
   /** Milliseconds since 1970. */
   startedAtMs: z.number(),
   consistency: z.enum(consistencyLevels),
-  /** What is to be run; `undefined` when it has ended. */
+  /** Absent once the invocation has ended. */
   request: z
     .object({
       arguments: argumentMap,
@@ -52,7 +54,7 @@ const acceptedInvocation = z.object({
     })
     .optional(),
   answer: invocationAnswer.optional(),
-  /** For the history, and absent where an earlier release wrote this. `arguments` come with the answer. */
+  /** The next three are for the history; earlier releases omit them. `arguments` is saved with the answer. */
   program: z.string().optional(),
   ordinal: z.number().optional(),
   arguments: argumentMap.optional(),
@@ -97,7 +99,7 @@ export class DurableQueue {
     return this.waiting >= WAITING_MAX || this.#waitingCharacters >= WAITING_CHARACTERS_MAX;
   }
 
-  /** Those of earlier servers, in the order of their start. */
+  /** Loads the records from before the restart, oldest first. */
   async load(): Promise<readonly AcceptedInvocation[]> {
     const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER };
     const found = (await this.#store.scan(range)).map(({ bytes }) => codec.decode(bytes));
@@ -105,7 +107,7 @@ export class DurableQueue {
     return found.toSorted((a, b) => a.startedAtMs - b.startedAtMs || (a.id < b.id ? -1 : 1));
   }
 
-  /** Resolves when it is durable; only then may it be answered. Known ones stay as they are. */
+  /** Resolves when the record is durable; only then may the 202 be sent. An existing record is unchanged. */
   accept(accepted: AcceptedInvocation): Promise<void> {
     const known = this.#accepted.get(accepted.id);
     if (known !== undefined) return known.durable;
@@ -151,12 +153,12 @@ export class DurableQueue {
     }
   }
 
-  /** Resolves when it is durable that one that was accepted has ended so. */
+  /** Replaces the stored request by its answer. Resolves when that is durable, or the disk has refused. */
   async saveAnswer(answer: InvocationAnswer, args: ArgumentMap, program: Program): Promise<void> {
     const known = this.#accepted.get(answer.invocation);
     if (known === undefined) return;
     const ended = { ...known.accepted, program: program.text, answer };
-    // A full disk does not change how it has ended. Without the arguments the record fits into the reserve.
+    // A full disk must not change the result. Without the arguments the record fits into the reserve.
     await this.#save({ ...ended, arguments: args })
       .catch((error: unknown) => ignoreRefusal(error) ?? this.#save(ended))
       .catch(ignoreRefusal);
@@ -166,7 +168,7 @@ export class DurableQueue {
     return this.#accepted.has(id);
   }
 
-  /** The history has it, or nobody can ask for it any more. */
+  /** Removes the record once the history has the run, or the service has evicted it. */
   async forget(id: InvocationId): Promise<void> {
     if (this.#accepted.delete(id))
       await this.#store.remove([`${PREFIX}${id}`]).catch(ignoreRefusal);

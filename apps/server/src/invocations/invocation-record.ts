@@ -1,6 +1,6 @@
 /**
- * What the server remembers of an invocation, its answer, and its record for the history. Values stay the
- * JSON text they came as.
+ * The server's in-memory record of an invocation, and its conversion for the history. Values stay JSON
+ * text.
  */
 import type { ConsistencyLevel, InvocationId } from '@stormglass/core';
 import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
@@ -13,7 +13,7 @@ export interface InvocationRecord {
   readonly ordinal: RunRecord['ordinal'];
   readonly firstBlock: RunRecord['firstBlock'];
   readonly program: Program;
-  /** `undefined` where an earlier release ran it. */
+  /** `undefined` if the invocation was recovered from a record without arguments. */
   readonly arguments: ArgumentMap | undefined;
   /** The DAG or function as it was when it was invoked. */
   readonly target: InvocationTarget;
@@ -61,7 +61,7 @@ function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): 
   return `{${text}}`;
 }
 
-/** As the request had them. Names of nodes and parameters need no escaping. */
+/** The arguments as JSON, in the shape of the request. Node and parameter names need no escaping. */
 function argumentsText({ target, arguments: args }: InvocationRecord): string {
   if (args === undefined) return '';
   if (target.kind === 'function') return parametersText(args.values().next().value);

@@ -217,7 +217,7 @@ export class InvocationService {
     const arrival = this.#arrive(id, request);
     if (!isAsync)
       return succeed({ status: 'ended', answer: await this.#start(request, arrival, identity) });
-    // An identity is what keeps a restart from running the invocation a second time.
+    // The identity keeps a restart from running the invocation a second time.
     const durableIdentity = identity ?? acceptedIdentity(id);
     try {
       const accepted = await this.#accept(request, arrival, durableIdentity);

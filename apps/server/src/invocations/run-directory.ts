@@ -1,5 +1,5 @@
 /**
- * All runs as one collection: those in the book, which run or have just ended, and those in the history.
+ * Finds, lists, pins and traces runs, whether they are still in the invocation service or in the history.
  */
 import type { InvocationId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
@@ -29,14 +29,14 @@ export interface RunDirectoryDependencies {
 
 export class RunDirectory {
   readonly #deps: RunDirectoryDependencies;
-  /** Pinned while they run; the history pins them when they have ended. */
+  /** Invocations pinned while running. The history pins them when they end. */
   readonly #pinnedEarly = new Set<InvocationId>();
 
   constructor(deps: RunDirectoryDependencies) {
     this.#deps = deps;
   }
 
-  /** At a start, after accepted invocations are known again. */
+  /** Call at start-up, after the accepted invocations have been recovered. */
   async resumePins(): Promise<void> {
     const range = { prefix: EARLY_PIN_PREFIX, limit: Number.MAX_SAFE_INTEGER };
     for (const { key } of await this.#deps.store.scan(range)) {
@@ -46,13 +46,13 @@ export class RunDirectory {
     }
   }
 
-  /** @param isAccepted it was answered with 202 */
+  /** Hands an ended invocation to the history. `isAccepted`: it was answered with 202. */
   onSettled(record: InvocationRecord, isAccepted: boolean): void {
     const { invocations, history, onBug } = this.#deps;
     const { id } = record;
     if (!history.isRecording) return;
     history.addRun(runOf(record, isAccepted));
-    // An accepted one stays in the book until its block is on the disk; while writing fails, all do.
+    // Accepted invocations stay in memory until their block is on disk. While writes fail, all stay.
     if (!isAccepted && !history.isFailing) invocations.release([id]);
     if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(ignoreRefusal).catch(onBug);
   }
@@ -76,13 +76,13 @@ export class RunDirectory {
       if (matchesRecord(run, filter) && isPinned === (filter.pinned ?? isPinned))
         recent.push(listed(run));
     });
-    const kept = (await history.reader()?.list(filter, limit)) ?? { runs: [], reached: 0 };
-    const byId = new Map([...recent, ...kept.runs].map((run) => [run.id, run]));
+    const recorded = (await history.reader()?.list(filter, limit)) ?? { runs: [], reached: 0 };
+    const byId = new Map([...recent, ...recorded.runs].map((run) => [run.id, run]));
     const all = [...byId.values()]
-      .filter(({ ordinal }) => ordinal >= kept.reached)
+      .filter(({ ordinal }) => ordinal >= recorded.reached)
       .toSorted(newestFirst);
     const runs = all.slice(0, limit);
-    return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : kept.reached };
+    return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : recorded.reached };
   }
 
   async pin(id: InvocationId, pinned: boolean): Promise<void> {
@@ -102,8 +102,8 @@ export class RunDirectory {
   async trace({ id, firstBlock }: RunRecord, withKeys: boolean): Promise<TraceText> {
     const { history, log, epochMs } = this.#deps;
     await this.#deps.whenLogged();
-    const kept = await history.reader()?.trace({ id, firstBlock }, withKeys);
-    if (kept !== undefined && kept.kinds.length > 0) return kept;
+    const recorded = await history.reader()?.trace({ id, firstBlock }, withKeys);
+    if (recorded !== undefined && recorded.kinds.length > 0) return recorded;
     const events = log.trace(id);
     const texts = await mapInSlices(events, ({ text }) => text());
     return {

@@ -6,7 +6,7 @@ import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
 import type { RunRecord } from '../history/run-record.ts';
 
-/** `dag` or `function`, with the name of now. */
+/** The field `dag` or `function`, with the current name. */
 export const targetField = (
   catalog: Catalog,
   program: Program,
@@ -37,7 +37,7 @@ function sinceThen(catalog: Catalog, program: Program): object {
   };
 }
 
-/** @param lengthMax characters; of longer arguments and results only the beginning is shown */
+/** @param lengthMax arguments and results with more characters are shown as a preview */
 export function statusText(catalog: Catalog, run: RunRecord, lengthMax = Infinity): string {
   const hasEnded = run.status !== 'running';
   const head = JSON.stringify({
@@ -69,7 +69,7 @@ const LEFT_OUT =
   'Some events were left out, because more happened at once than the server could write down.';
 
 export interface TraceFacts {
-  /** Of the events that are there, in order. */
+  /** The kinds of the available events, in order. */
   readonly kinds: readonly EventKind[];
   readonly nodes: number;
   readonly isOfThisStart: boolean;

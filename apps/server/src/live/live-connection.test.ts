@@ -1,5 +1,5 @@
 /**
- * A place in the log: replay, filters, batches, and what happens when the log has gone past it.
+ * Subscriptions: replay, filters, batches, and a cursor that the log has overtaken.
  */
 import { encodedEntry, logEntry, type RuntimeEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
@@ -43,7 +43,7 @@ function makeLog(capacity: number, lengthMax?: number) {
 
 const seqs = (frame: { events: { seq: number }[] }) => frame.events.map(({ seq }) => seq);
 
-test('without since only what comes; with since what was, too', () => {
+test('earlier events are replayed only with since', () => {
   const { log, subscribe } = makeLog(100);
   log.append(logEntry(5, line('i', 'one')));
   log.append(logEntry(6, line('i', 'two')));
@@ -72,7 +72,7 @@ test('filters by invocation and by kind', () => {
   expect(subscribe({ invocation: 'nobody' }, 0)()).toBeUndefined();
 });
 
-test('a long past comes in frames of bounded size', () => {
+test('a long replay comes in frames of bounded size', () => {
   const { log, subscribe } = makeLog(5_000);
   for (let count = 0; count < RECORDS_IN_FRAME_MAX * 2 + 1; count += 1)
     log.append(logEntry(count, joined('w1')));
@@ -107,7 +107,7 @@ test('with an invocation filter there is a gap, no image, and the events that ar
   expect(seqs(next())).toEqual([7, 8, 9, 10]);
 });
 
-test('a number of an earlier cluster is answered with an image', () => {
+test('a sequence number from before a restart is answered with an image', () => {
   const { log, subscribe } = makeLog(4);
   log.append(logEntry(1, joined('w1')));
   const next = subscribe({}, 700);

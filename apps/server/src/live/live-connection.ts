@@ -1,7 +1,6 @@
 /**
- * One viewer: greets it, takes its subscriptions, and sends what its socket can take. Nothing is
- * queued here beyond what the socket has accepted; the rest stays in the log until the socket has
- * room again.
+ * Streams the event log to viewers. A connection holds only a cursor into the log and sends as much as its
+ * socket takes, so a slow viewer builds up no queue.
  */
 import { type Down, type Problem, CONTRACT_VERSION, up, type Up } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
@@ -10,7 +9,7 @@ import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { Image, ImageSource } from './cluster-image.ts';
 import type { EventHead, EventLog } from './event-log.ts';
 
-/** Bytes accepted by the socket and not yet on the wire; above it nothing more is handed over. */
+/** Sending events pauses while the socket has buffered this many bytes. */
 const BUFFERED_BYTES_MAX = 1024 * 1024;
 const UNREAD_BYTES_MAX = 16 * BUFFERED_BYTES_MAX;
 /** Frames sent in one turn, so that one viewer catching up does not hold up the others. */
@@ -19,12 +18,9 @@ const FRAMES_IN_TURN_MAX = 4;
 const FRAME_INTERVAL_MS = 16;
 const POLICY_VIOLATION = 1008;
 export const RECORDS_IN_FRAME_MAX = 512;
-/** Characters; a single larger record still goes, alone. */
+/** A frame ends with the record that brings it to this many characters. */
 const FRAME_LENGTH_MAX = 256 * 1024;
-/**
- * Records looked at for one frame, so that a narrow filter over a long past does not hold up the
- * process.
- */
+/** The most records examined in one scan. */
 const RECORDS_SCANNED_MAX = 8_192;
 
 type Subscribe = Omit<Extract<Up, { type: 'subscribe' }>, 'type'>;
@@ -45,15 +41,15 @@ export class Subscription {
   readonly #images: ImageSource;
   readonly #filter: Filter;
   readonly #matches: (head: EventHead) => boolean;
-  /** Everything up to here has been sent, or passed over. */
+  /** All events up to this `seq` have been sent or skipped. */
   #cursor: number;
-  /** `awaited` until there is one; nothing else is sent before. */
+  /** `owed` until the image is requested, `awaited` until it is ready. No events are sent meanwhile. */
   #image: 'none' | 'owed' | 'awaited' | Image = 'none';
   readonly #onImage: () => void;
 
   /**
-   * @param since replays from after this record; without it only what comes is sent
-   * @param onImage there is a next frame again
+   * With `since`, replays the events after that number; otherwise sends only new events.
+   * @param onImage called when a requested image is ready to be sent
    */
   constructor(
     log: EventLog,
@@ -69,13 +65,13 @@ export class Subscription {
     this.#cursor = since ?? log.newest;
     if (image === true && filter.invocation === undefined) this.#image = 'owed';
     if (this.#cursor > log.newest) {
-      // A number of another cluster: what the viewer has means nothing here.
+      // The number is from before a restart, so the viewer's state is invalid.
       this.#cursor = log.newest;
       if (filter.invocation === undefined) this.#image = 'owed';
     }
   }
 
-  /** The next frame as JSON text; `undefined` when there is nothing to say for now. */
+  /** The next frame as JSON text; `undefined` if there is none yet. */
   readonly next = (): string | undefined => {
     if (this.#image !== 'none') return this.#nextImage(this.#image);
     if (this.#cursor + 1 < this.#log.oldest) return this.#gap();
@@ -98,7 +94,7 @@ export class Subscription {
     if (image === 'awaited') return undefined;
     if (image === 'owed') {
       this.#image = 'awaited';
-      this.#images.ask((ready) => {
+      this.#images.request((ready) => {
         this.#image = ready;
         this.#onImage();
       });
@@ -176,27 +172,24 @@ class LiveConnection {
     this.#send(JSON.stringify({ ...hello, protocol: CONTRACT_VERSION, cluster }));
   }
 
-  /**
-   * A frame from the viewer. One that is not understood is refused, and the subscription stays as
-   * it was.
-   */
+  /** Handles a frame from the viewer. An invalid frame is refused and leaves the subscription unchanged. */
   readonly receive = (text: string): void => {
-    this.#alone(() => {
+    this.#guarded(() => {
       this.#receive(text);
     });
   };
 
-  /** Sends what is new, as much as the socket takes. */
+  /** Sends pending events until the socket's buffer is full. */
   readonly pump = (): void => {
-    this.#alone(this.#pump);
+    this.#guarded(this.#pump);
   };
 
   readonly close = (): void => {
     this.#state = { status: 'closed' };
   };
 
-  /** Whatever goes wrong for one viewer concerns nobody else. */
-  #alone(step: () => void): void {
+  /** An error in `step` closes only this connection. */
+  #guarded(step: () => void): void {
     try {
       step();
     } catch (error) {
@@ -246,10 +239,10 @@ class LiveConnection {
     this.#watched.add(invocation);
     await this.#deps.whenSettled(invocation);
     this.#watched.delete(invocation);
-    this.#alone(() => this.#answer({ type: 'ended', invocation }));
+    this.#guarded(() => this.#answer({ type: 'ended', invocation }));
   }
 
-  /** Answers cannot wait in the log, so a viewer that asks and never reads has to go. */
+  /** Replies cannot wait in the log, so a viewer that keeps requesting without reading is disconnected. */
   #answer(message: Down): void {
     if (this.#state.status === 'closed') return;
     if (this.#socket.bufferedAmount < UNREAD_BYTES_MAX) {
@@ -300,7 +293,7 @@ export class Viewers {
   readonly #silent = new WeakSet<WebSocket>();
   readonly #mayStay = new WeakMap<WebSocket, () => boolean>();
   readonly #onBug: (error: unknown) => void;
-  #lastBeatMs = 0;
+  #lastFlushMs = 0;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(onBug: (error: unknown) => void) {
@@ -325,10 +318,10 @@ export class Viewers {
     });
   };
 
-  readonly onNews = (): void => {
+  readonly onAppend = (): void => {
     if (this.#timer !== undefined || this.#connections.size === 0) return;
-    const sinceBeatMs = performance.now() - this.#lastBeatMs;
-    this.#timer = setTimeout(this.#beat, Math.max(0, FRAME_INTERVAL_MS - sinceBeatMs));
+    const sinceFlushMs = performance.now() - this.#lastFlushMs;
+    this.#timer = setTimeout(this.#flush, Math.max(0, FRAME_INTERVAL_MS - sinceFlushMs));
   };
 
   /** A stream lasts no longer than the sign-in that opened it. */
@@ -356,9 +349,9 @@ export class Viewers {
     for (const socket of this.#connections.keys()) socket.terminate();
   };
 
-  readonly #beat = (): void => {
+  readonly #flush = (): void => {
     this.#timer = undefined;
-    this.#lastBeatMs = performance.now();
+    this.#lastFlushMs = performance.now();
     for (const connection of this.#connections.values()) connection.pump();
   };
 }

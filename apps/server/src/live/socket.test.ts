@@ -1,5 +1,5 @@
 /**
- * The live stream over a real WebSocket (api.md, "The live stream").
+ * The live stream over a real WebSocket.
  */
 import { down, type Down, CONTRACT_VERSION } from '@stormglass/contract';
 import { expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import { WebSocket } from 'ws';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 
-/** A viewer that keeps what it got, and waits for what it is told to. */
+/** Collects the frames it receives, and lets a test wait for a condition on them. */
 class Viewer implements Disposable {
   readonly frames: Down[] = [];
   readonly socket: WebSocket;
@@ -77,7 +77,7 @@ test('says hello, then sends the events of what runs, numbered without holes', a
   );
 });
 
-test('a refused subscription leaves the one before', async () => {
+test('a refused subscription leaves the previous one in place', async () => {
   await using server = await start();
   const { address } = server;
   using viewer = new Viewer(address);
@@ -118,7 +118,6 @@ test('a viewer that does not read holds up nobody, and gets an image at last', a
   slow.say({ type: 'subscribe', since: 0 });
   quick.say({ type: 'subscribe', since: 0 });
   const line = { kind: 'log', worker: 'w1', attempt: 1, level: 'info' } as const;
-  // Without a start of their invocation such events are held; a start makes them flow.
   const place = {
     invocation: 'i',
     attempt: 1,

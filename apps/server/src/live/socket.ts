@@ -1,6 +1,5 @@
 /**
- * `GET /api/v1/events`: WebSocket ↔ live connection, and the beat at which news goes out. News of
- * one beat share a frame; the first after a pause goes at once.
+ * `GET /api/v1/events`: authorizes WebSocket upgrades and hands the sockets to the live stream.
  */
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -21,7 +20,7 @@ interface Admission {
   readonly onSignOut: (listener: () => void) => void;
 }
 
-/** An answer to an upgrade that is refused; the socket is not Fastify's to answer on any more. */
+/** Writes the HTTP response by hand, because Fastify no longer owns the socket. */
 function refuseUpgrade(socket: Duplex, problem: Problem): void {
   const body = JSON.stringify(problem);
   socket.on('error', () => socket.destroy());
@@ -35,10 +34,7 @@ function refuseUpgrade(socket: Duplex, problem: Problem): void {
 
 const isEventsPath = (url: string | undefined): boolean => url?.split('?')[0] === EVENTS_PATH;
 
-/**
- * Takes the upgrades of `app`'s server; they never reach the router, so its routes carry nothing
- * for them.
- */
+/** Handles the upgrade requests of `app`'s server. They bypass the router and its hooks. */
 export function addLiveStream(
   app: FastifyInstance,
   deps: LiveDependencies,
@@ -68,7 +64,7 @@ export function addLiveStream(
   };
   app.server.on('upgrade', onUpgrade);
   onSignOut(viewers.dismissSignedOut);
-  const stop = deps.log.onAppend(viewers.onNews);
+  const stop = deps.log.onAppend(viewers.onAppend);
   const pinging = setInterval(viewers.ping, PING_INTERVAL_MS);
   pinging.unref();
   app.addHook('preClose', (done) => {

@@ -10,7 +10,7 @@ const each = <Part extends { readonly id: string }>(
   valueOf: (part: Part) => number,
 ): readonly Sample[] => parts.map((part) => [{ [label]: part.id }, valueOf(part)]);
 
-/** @param acceptedWaiting answered with 202, and not handed to the scheduler yet */
+/** @param acceptedWaiting invocations answered with 202 and not yet handed to the scheduler */
 export function clusterMetrics(status: ClusterStatus, acceptedWaiting: number): string {
   const { workers, storage, schedulers } = status;
   const states = new Counts('state', workerStatus.shape.state.options);

@@ -1,6 +1,5 @@
 /**
- * Prometheus' text format, for numbers that are counted without its client: an invocation should pay for
- * nothing but additions.
+ * Prometheus' text format. Counting bypasses the client library, so an invocation pays only for additions.
  */
 export type Labels = Readonly<Record<string, string>>;
 
@@ -24,7 +23,7 @@ export const counter = familyOf('counter');
 export const gauge = familyOf('gauge');
 export const histogram = familyOf('histogram');
 
-/** Counts by the value of one label. The known values stand at 0 from the start, so alerts see the first. */
+/** Counts by the value of one label. Known values start at 0, so that alerts see the first increment. */
 export class Counts {
   readonly #label: string;
   readonly #counts: Map<string, number>;

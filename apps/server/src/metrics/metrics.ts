@@ -1,5 +1,6 @@
 /**
- * What `/metrics` answers: invocations and events are counted as they come, the rest is looked up.
+ * The contents of `/metrics`. Invocations and events are counted as they occur; the rest is read on
+ * request.
  */
 import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
@@ -11,7 +12,9 @@ import { processMetrics } from './process-metrics.ts';
 
 export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
-/** Of the functions, and of the DAGs, that ran last. Each is two dozen series for Prometheus to keep. */
+/**
+ * Only this many recently run functions, and as many DAGs, have metrics: each name costs two dozen series.
+ */
 const NAMES_MAX = 250;
 
 class Invocations {
@@ -51,18 +54,18 @@ export class Metrics {
     if (program.kind === 'dag') this.#of.dag.memo(program.name).add(status, seconds);
     const failedFunction = answer.failure?.function;
     for (const { name } of program.functions) {
-      // The others of its DAG were stopped, or their writes dropped.
+      // When one function fails, the DAG's other functions count as cancelled.
       this.#of.function
         .memo(name)
         .add((failedFunction ?? name) === name ? status : 'cancelled', seconds);
     }
   }
 
-  countEvent(told: LogEntry): void {
-    const { read } = told;
+  countEvent(entry: LogEntry): void {
+    const { read } = entry;
     if (read !== undefined) this.#reads.add(read.outcome);
-    if (told.kind !== 'cluster.changed') return;
-    const event = told.event();
+    if (entry.kind !== 'cluster.changed') return;
+    const event = entry.event();
     if (event.kind === 'cluster.changed' && event.change === 'worker-crashed') this.#crashes += 1;
   }
 

@@ -11,7 +11,7 @@ async function makeRegistry(): Promise<Registry> {
   const client = await import('prom-client');
   const register = new client.Registry();
   client.collectDefaultMetrics({ register });
-  // The client would count them from now, not from the start of the process.
+  // prom-client would count CPU time from now instead of from the start of the process.
   for (const { name } of register.getMetricsAsArray()) {
     if (name.startsWith('process_cpu_')) register.removeSingleMetric(name);
   }

@@ -1,6 +1,6 @@
 /**
- * The body formats. A form or plain text is refused, so no page of another site can cause an
- * effect with a request that browsers send unasked.
+ * Registers the body parsers. Forms and plain text are refused, because browsers send those across sites
+ * without a preflight.
  */
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { BodyCodec } from '../http/body-codec.ts';
@@ -10,13 +10,13 @@ import { mediaTypeDetail, UnreadableBody } from './problems.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** Where the bodies of this route hold values of users. */
+    /** The location of user values in this route's bodies. */
     valuePath?: ValuePath | undefined;
     takesSource?: boolean | undefined;
     ignoredFields?: BodyToRead['ignoredFields'];
   }
   interface FastifyRequest {
-    /** Of the fields of the body, when there is one and the client has named its request. */
+    /** A digest for each field of the body, if the request has an `Idempotency-Key`. */
     bodyDigests: ReadonlyMap<string, string> | undefined;
   }
 }

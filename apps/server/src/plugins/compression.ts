@@ -6,7 +6,7 @@ import type { FastifyInstance, onSendHookHandler } from 'fastify';
 import { addVary } from '../http/answer.ts';
 
 const COMPRESSED_ROUTES = /^\/api\/v1\/(?:dags|functions|invocations(?:\/:id\/\w+)?)$/u;
-/** Characters. Less fits into a few packets anyway. */
+/** Answers with fewer characters fit into a few packets uncompressed. */
 const LENGTH_MIN = 4_096;
 const ACCEPTS_GZIP = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/iu;
 
@@ -26,7 +26,7 @@ const compress: onSendHookHandler = ({ headers }, reply, payload, done) => {
   });
 };
 
-/** Call it before the routes. */
+/** Must be called before the routes are added. */
 export function addCompression(app: FastifyInstance): void {
   app.addHook('onRoute', (route) => {
     if (route.method === 'GET' && COMPRESSED_ROUTES.test(route.url)) route.onSend = compress;

@@ -8,7 +8,7 @@ const PREFLIGHT_LIFETIME_SECONDS = 600;
 const EXPOSED_HEADERS =
   'Allow, ETag, Idempotent-Replayed, Location, Preference-Applied, Retry-After, WWW-Authenticate';
 
-/** Before the guard: a preflight carries no credentials. */
+/** Must be added before the guard, because a preflight carries no credentials. */
 export function addCors(app: FastifyInstance, origins: ReadonlySet<string>): void {
   if (origins.size === 0) return;
   app.addHook('onRequest', ({ method, headers }, reply, done) => {

@@ -29,7 +29,7 @@ test.each([
   expect(answer.json().detail.length).toBeGreaterThan(20);
 });
 
-test('an unknown level names the field, what came and what there is', async () => {
+test('an unknown level is refused with the field, the received value and the choices', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
   const body = { arguments: { inc: { x: 1 } }, consistency: 'strict' };

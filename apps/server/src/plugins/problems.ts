@@ -1,6 +1,6 @@
 /**
- * Whatever goes wrong outside a route becomes a problem document too: bodies that do not parse,
- * addresses that do not exist, methods that an address does not take, and bugs.
+ * Turns errors outside the handlers into problem documents: unparsable bodies, unknown paths, unsupported
+ * methods, and bugs.
  */
 import type { Problem } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
@@ -13,10 +13,7 @@ import { problemOf, problemFor } from '../http/problem-document.ts';
 
 export const BODY_BYTES_MAX = 16 * 1024 * 1024;
 const MEGABYTE = 1024 * 1024;
-/**
- * A body that is refused for its size is read to its end up to here, so that the client gets to
- * read why.
- */
+/** An oversized body is drained up to this size, so that the client can read the refusal. */
 const DISCARDED_BYTES_MAX = 128 * MEGABYTE;
 
 /** A body that could not be read, with the problem that says why. */
@@ -55,7 +52,7 @@ function problemOfError(error: FastifyError | UnreadableBody, request: FastifyRe
     default:
       break;
   }
-  // Of the files of the studio: an address that leads out of their folder.
+  // The static file plugin reports 403 for a path that leaves the studio's folder.
   if (error.statusCode === 403) return addressProblem(request);
   if (error.statusCode !== undefined && error.statusCode < 500) {
     return problemFor('invalid-request', error.message);
@@ -84,10 +81,7 @@ function methodProblem(request: FastifyRequest, allowed: readonly string[]): Pro
 
 const METHODS = ['GET', 'PUT', 'POST', 'PATCH', 'DELETE', 'OPTIONS'] as const;
 
-/**
- * Gives every address that the routes so far have an answer to all other methods. Call it after the
- * routes.
- */
+/** Answers 405 to every method that a path does not support. Must be called after the routes are added. */
 export function refuseOtherMethods(
   app: FastifyInstance,
   methodsByPath: ReadonlyMap<string, ReadonlySet<string>>,
@@ -99,7 +93,7 @@ export function refuseOtherMethods(
       sendProblem(reply, methodProblem(request, allowed));
     };
     const method = METHODS.filter((name) => !taken.has(name));
-    // Before the body is looked at: what it holds does not matter here.
+    // `onRequest` refuses before the body is parsed.
     app.route({ method, url, onRequest: refuse, handler: refuse });
   }
 }
@@ -152,7 +146,7 @@ function problemOfClientError(code: string | undefined): Problem {
   }
 }
 
-/** What is not HTTP at all has no request to answer, only a socket. */
+/** Answers directly on the socket when Node could not parse a request. */
 export function onClientError(error: NodeJS.ErrnoException, socket: Socket): void {
   if (error.code === 'ECONNRESET' || !socket.writable) {
     socket.destroy();

@@ -1,6 +1,5 @@
 /**
- * Who may ask (correctness.md section 9): rebinding, cross-site requests, tokens, and what pages
- * may do.
+ * Access control: DNS rebinding, cross-site requests, tokens, and the content security policy.
  */
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
@@ -65,7 +64,7 @@ test.each(['http://evil.test', 'null', 'http://localhost.evil.test', 'http://loc
   },
 );
 
-test('the own page, and allowed ones, may', async () => {
+test('the own origin and allowed origins are accepted', async () => {
   const security = {
     allowedHosts: ['localhost'],
     allowedOrigins: ['http://localhost:5173'],
@@ -85,28 +84,28 @@ test('a GET that a page of another site causes is refused on data, though it has
     token: undefined,
   };
   await using server = await makeTestApp({ security });
-  const ask = async (path: string, headers: Readonly<Record<string, string>>) =>
+  const request = async (path: string, headers: Readonly<Record<string, string>>) =>
     (await server.send('GET', path, undefined, { host: 'localhost:4600', ...headers })).statusCode;
   const paths = ['/api/v1/cluster', '/metrics'];
   for (const path of paths) {
-    expect(await ask(path, { 'sec-fetch-site': 'cross-site' })).toBe(403);
-    expect(await ask(path, { 'sec-fetch-site': 'same-site', referer: 'http://localhost/' })).toBe(
-      403,
-    );
+    expect(await request(path, { 'sec-fetch-site': 'cross-site' })).toBe(403);
+    expect(
+      await request(path, { 'sec-fetch-site': 'same-site', referer: 'http://localhost/' }),
+    ).toBe(403);
     // The studio, an address that a person typed, an allowed page, and programs.
-    expect(await ask(path, { 'sec-fetch-site': 'same-origin' })).toBe(200);
-    expect(await ask(path, { 'sec-fetch-site': 'none' })).toBe(200);
+    expect(await request(path, { 'sec-fetch-site': 'same-origin' })).toBe(200);
+    expect(await request(path, { 'sec-fetch-site': 'none' })).toBe(200);
     const allowed = { 'sec-fetch-site': 'cross-site', referer: 'http://localhost:5173/page' };
-    expect(await ask(path, allowed)).toBe(200);
-    expect(await ask(path, {})).toBe(200);
+    expect(await request(path, allowed)).toBe(200);
+    expect(await request(path, {})).toBe(200);
   }
   // A link to the studio, the description of the API, or the health check of another page.
   for (const path of ['/docs', '/healthz']) {
-    expect(await ask(path, { 'sec-fetch-site': 'cross-site' })).toBe(200);
+    expect(await request(path, { 'sec-fetch-site': 'cross-site' })).toBe(200);
   }
 });
 
-test('with a token every API route needs it, and the answer tells nothing of it', async () => {
+test('with a token every API route needs it, and no answer reveals it', async () => {
   const token = 'correct horse battery';
   await using server = await makeTestApp({
     security: { allowedHosts: undefined, allowedOrigins: [], token },
@@ -151,7 +150,7 @@ test('spelling a path differently does not get round the token', async () => {
   }
 });
 
-test('pages are told what they may load, and scripts come from here only', async () => {
+test('pages have a content security policy that allows only own scripts', async () => {
   await using server = await makeTestApp();
   const page = await server.send('GET', '/docs');
   const policy = String(page.headers['content-security-policy']);

@@ -1,7 +1,7 @@
 /**
- * Who may ask: the Host header against an allow-list (DNS rebinding), the Origin of pages against
- * an allow-list (cross-site requests and sockets), and token or cookie where there is a token. One
- * check before every route and before every WebSocket upgrade (correctness.md section 9).
+ * Access control, applied before every route and WebSocket upgrade. Checks `Host` against an allow-list
+ * (DNS rebinding), `Origin` against an allow-list (cross-site requests), and the token or cookie if a token
+ * is set.
  */
 import type { Problem } from '@stormglass/contract';
 import type { IncomingHttpHeaders } from 'node:http';
@@ -22,10 +22,7 @@ export interface SecurityConfig {
   readonly token: string | undefined;
 }
 
-/**
- * Routes that tell nothing about what runs: health, signing in, help, and the files of the studio. Every
- * other route needs the token.
- */
+/** Routes that reveal no data and need no token: health, sign-in, help, and the studio's files. */
 const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set([
   '/healthz',
   '/readyz',
@@ -35,12 +32,12 @@ const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set([
   '/*',
 ]);
 
-interface Asker {
+interface GuardedRequest {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** Why this request may not be answered; `undefined` when it may. */
-export type Guard = (request: Asker) => Problem | undefined;
+/** Returns the reason to refuse a request; `undefined` if it is allowed. */
+export type Guard = (request: GuardedRequest) => Problem | undefined;
 
 /** The name in a Host header or authority, without port, lower case; IPv6 keeps its brackets. */
 export function hostName(authority: string): string {
@@ -48,7 +45,10 @@ export function hostName(authority: string): string {
   return (name ?? '').toLowerCase();
 }
 
-function hostProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem | undefined {
+function hostProblem(
+  { headers }: GuardedRequest,
+  allowed: ReadonlySet<string>,
+): Problem | undefined {
   const { host } = headers;
   if (host !== undefined && allowed.has(hostName(host))) return undefined;
   const detail =
@@ -62,7 +62,10 @@ const isOwn = (origin: string, host: string | undefined): boolean =>
   origin === `http://${host}` || origin === `https://${host}`;
 
 /** Clients other than pages send no origin. */
-function originProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem | undefined {
+function originProblem(
+  { headers }: GuardedRequest,
+  allowed: ReadonlySet<string>,
+): Problem | undefined {
   const { origin, host } = headers;
   if (origin === undefined || isOwn(origin, host)) return undefined;
   if (allowed.has(origin)) return undefined;
@@ -72,7 +75,7 @@ function originProblem({ headers }: Asker, allowed: ReadonlySet<string>): Proble
   return problemFor('forbidden-origin', detail);
 }
 
-/** Routes that tell, or change, something: a page may link to the others. */
+/** Whether the route reads or changes data. Other sites may link to the remaining routes. */
 const isData = (route: string | undefined): boolean =>
   route !== undefined && (route.startsWith('/api/') || route === '/metrics');
 
@@ -80,18 +83,21 @@ const originOf = (address: string | undefined): string | undefined =>
   address !== undefined && URL.canParse(address) ? new URL(address).origin : undefined;
 
 /**
- * Browsers send no `Origin` with a GET for an image, a script or a link; whether it comes from a
- * page of another site they say in `Sec-Fetch-Site`, and mostly of which in `Referer`.
+ * Browsers send no `Origin` with a GET for an image, script or link. `Sec-Fetch-Site` shows whether such a
+ * request is cross-site, and `Referer` usually names the site.
  */
 function isFromOtherPage(headers: IncomingHttpHeaders): boolean {
   const site = headers['sec-fetch-site'];
   if (site !== undefined) return site === 'cross-site' || site === 'same-site';
-  // Over plain HTTP that header is missing, and a page at another port of this host has the cookie sent.
+  // Over plain HTTP that header is missing, and browsers send the cookie from any port of this host.
   const origin = originOf(headers.referer);
   return origin !== undefined && !isOwn(origin, headers.host) && readCookie(headers) !== undefined;
 }
 
-function siteProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem | undefined {
+function siteProblem(
+  { headers }: GuardedRequest,
+  allowed: ReadonlySet<string>,
+): Problem | undefined {
   if (headers.origin !== undefined || !isFromOtherPage(headers)) return undefined;
   const origin = originOf(headers.referer);
   if (origin !== undefined && allowed.has(origin)) return undefined;
@@ -101,7 +107,7 @@ function siteProblem({ headers }: Asker, allowed: ReadonlySet<string>): Problem 
   return problemFor('forbidden-origin', detail);
 }
 
-export function strangerProblem(headers: IncomingHttpHeaders): Problem {
+export function unauthorizedProblem(headers: IncomingHttpHeaders): Problem {
   const what = bearerOf(headers) === undefined ? 'has none' : 'has another';
   const detail =
     `This server needs the header "Authorization: Bearer <token>"; the request ${what}. ` +
@@ -109,7 +115,7 @@ export function strangerProblem(headers: IncomingHttpHeaders): Problem {
   return problemFor('unauthorized', detail);
 }
 
-/** As browsers send them: lower case, without a last slash or the default port. */
+/** Normalizes the origins as browsers do: lower case, without trailing slash or default port. */
 function allowedOriginsOf(app: FastifyInstance, config: SecurityConfig): ReadonlySet<string> {
   const origins = config.allowedOrigins.map((text) => {
     if (!text.includes('://') || text.includes('*'))
@@ -122,10 +128,10 @@ function allowedOriginsOf(app: FastifyInstance, config: SecurityConfig): Readonl
 }
 
 interface Guards {
-  /** Everything but the token. */
+  /** Checks host and origin, but not the token. */
   readonly open: Guard;
   readonly full: Guard;
-  /** Whether the page may that caused it, where there is no `Origin`. */
+  /** Refuses cross-site requests that have no `Origin`. */
   readonly site: Guard;
 }
 
@@ -141,12 +147,12 @@ function makeGuards(
   const full: Guard = (request) =>
     open(request) ??
     (signIns.personOf(request.headers) === undefined
-      ? strangerProblem(request.headers)
+      ? unauthorizedProblem(request.headers)
       : undefined);
   return { open, full, site: (request) => siteProblem(request, origins) };
 }
 
-/** Guards every route of the app. @returns the guard for what does not go through the router */
+/** Guards every route of the app. Returns the guard for WebSocket upgrades, which bypass the router. */
 export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIns: SignIns): Guard {
   const origins = allowedOriginsOf(app, config);
   addCors(app, origins);

@@ -1,5 +1,5 @@
 /**
- * `/api/v1/cluster` (api.md, "Cluster").
+ * `/api/v1/cluster`: status, workers and damaged records.
  */
 import { clusterStatus, droppedRecords, workerChanged } from '@stormglass/contract';
 import type { Failure, WorkerId } from '@stormglass/core';

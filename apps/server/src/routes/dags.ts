@@ -1,5 +1,5 @@
 /**
- * `/api/v1/dags` (api.md, "DAGs").
+ * `/api/v1/dags`: registers and lists DAGs.
  */
 import { dagBody, dagDetail, type DagDetail, dagList } from '@stormglass/contract';
 import {
@@ -80,7 +80,8 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
     handle: async (input, body) => {
       const { name, precondition } = targetOfPut(resource, input);
       if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
-      // First, as an outdated DAG may no longer fit its functions. The catalog looks again when it saves.
+      // Report a conflict before validating: a stale DAG may no longer fit its functions. Saving checks
+      // again.
       const conflict = catalog.conflictOf('dag', name, precondition);
       if (conflict !== undefined) return refuseWrite(resource, name, conflict);
       // An old version may name functions that were renamed since.

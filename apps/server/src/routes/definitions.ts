@@ -51,7 +51,7 @@ export const refuseWrite = <T extends Definition>(
     ? conflictAnswer(failure, read(resource, name))
     : refuseFailure(failure);
 
-/** A PUT to a former name takes that name, unless `If-Match` says that it means what was read there. */
+/** A PUT to a former name creates a new definition. With `If-Match` it updates the renamed one instead. */
 export function targetOfPut<T extends Definition>(
   { definitions }: Resource<T>,
   input: EndpointInput,

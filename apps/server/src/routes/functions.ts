@@ -1,5 +1,5 @@
 /**
- * `/api/v1/functions` (api.md, "Functions").
+ * `/api/v1/functions`: registers and lists functions.
  */
 import {
   functionBody,

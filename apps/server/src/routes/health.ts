@@ -42,7 +42,7 @@ export function healthRoutes(
       problems: ['unavailable'],
       handle: async ({ headers }) => {
         const { workers, conditions: found, damagedRecords } = await statusOfCluster(cluster);
-        // Anybody may ask here, and details name keys and paths.
+        // This route needs no token, and the details contain keys and paths.
         const conditions =
           signIns.personOf(headers) === undefined
             ? found?.map(({ type }) => ({

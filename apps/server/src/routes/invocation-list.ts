@@ -31,7 +31,7 @@ const oneOf = (names: readonly string[]) =>
 const isoTime =
   /^(?<day>\d{4}-\d\d-\d\d)(?:[T ](?<time>\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?<zone>Z|[+ -]\d\d:?\d\d)?)?$/iu;
 
-/** UTC unless it says otherwise. A plus that was not percent-encoded arrives as a blank. */
+/** Parses a time, in UTC by default. A plus that was not percent-encoded arrives as a space. */
 const moment = (timeOfBareDay: string) =>
   z
     .string()

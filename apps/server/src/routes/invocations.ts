@@ -1,5 +1,5 @@
 /**
- * `/api/v1/invocations/{id}`: what became of one (api.md, "Invocations").
+ * `/api/v1/invocations/{id}`: status, trace, program, pinning and cancellation.
  */
 import {
   invocationPatch,
@@ -64,7 +64,7 @@ async function withRun(
   return refuse(problemFor('invocation-not-found', detail, { invocation: id }));
 }
 
-/** Its state when it has ended, the time is up or the client has gone, whichever comes first. */
+/** Answers with the status once the invocation ends, the delay passes or the client disconnects. */
 async function statusAfter(
   context: ServerContext,
   input: EndpointInput,

@@ -1,7 +1,6 @@
 /**
- * `POST …/invocations`: the hot path of the server (architecture.md, "The path of one invocation").
- * Arguments are bound, the cluster is asked, and its text is spliced into the answer; nothing else
- * happens on the way. A request with an `Idempotency-Key` first claims its key.
+ * `POST …/invocations`, the server's hot path: binds the arguments, submits the request to the invocation
+ * service, and splices the results into the answer as JSON text.
  */
 import {
   dagInvocationBody,
@@ -41,7 +40,7 @@ interface Options {
   readonly trace?: 'full' | 'off' | undefined;
 }
 
-/** The arguments as they came: a schema would drop an entry called `__proto__`. */
+/** Reads the arguments from the raw body, because a schema would drop an entry called `__proto__`. */
 function rawArguments(body: unknown): unknown {
   return typeof body === 'object' && body !== null && 'arguments' in body
     ? body.arguments

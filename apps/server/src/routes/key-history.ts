@@ -1,5 +1,5 @@
 /**
- * `GET /api/v1/keys/{key}/history`: the versions of a key, and who holds which now.
+ * `GET /api/v1/keys/{key}/history`: the versions of a key, and the version that each place holds now.
  */
 import {
   type KeyHistory,
@@ -20,7 +20,7 @@ import {
   versionOf,
 } from '@stormglass/core';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { KeyPast } from '../history/key-versions.ts';
+import type { KeyVersions } from '../history/key-versions.ts';
 import type { pageQuery } from '../http/page-query.ts';
 import { targetField } from '../invocations/run-text.ts';
 import type { ServerContext } from './server-context.ts';
@@ -28,9 +28,9 @@ import type * as z from 'zod';
 
 /** The newest version comes with its whole value up to this size. */
 const VALUE_BYTES_MAX = 256 * 1024;
-const NO_PAST: KeyPast = { versions: [], programs: new Map() };
+const NO_VERSIONS: KeyVersions = { versions: [], programs: new Map() };
 
-/** A preview that was cut is no JSON. */
+/** `undefined` for a truncated preview, which is not valid JSON. */
 function valueIn(preview: string | undefined): unknown {
   try {
     return preview === undefined ? undefined : JSON.parse(preview);
@@ -65,38 +65,40 @@ async function locateKey({ gateway, ring, supervisor }: Cluster, key: Key) {
   };
 }
 
-/** @param stored what storage held when the request came */
+/** @param stored the key's state in storage when the request arrived */
 export async function historyOfKey(
   { catalog, cluster, history, nowMs }: ServerContext,
   key: Key,
   stored: Capsule | undefined,
   { cursor, limit }: z.output<typeof pageQuery>,
 ): Promise<KeyHistory> {
-  const askedMs = nowMs();
+  const requestedMs = nowMs();
   const [{ owner, caches, silent }] = await Promise.all([
     locateKey(cluster, key),
     cluster.whenLogged(),
   ]);
-  const past =
-    (await history.reader()?.keyPast({ key, limit, beforeUs: cursor ?? Infinity })) ?? NO_PAST;
-  const current = stored === undefined ? [] : [unrecordedVersion(stored, askedMs)];
+  const recorded =
+    (await history.reader()?.keyVersions({ key, limit, beforeUs: cursor ?? Infinity })) ??
+    NO_VERSIONS;
+  const current = stored === undefined ? [] : [unrecordedVersion(stored, requestedMs)];
   // Where the key has been written since, the history is ahead of what was read from storage.
-  const isTold = ({ etag }: KeyVersion): boolean =>
-    past.versions.some((one) => one.etag === etag || Date.parse(one.at) >= askedMs);
-  const untold =
+  const isRecorded = ({ etag }: KeyVersion): boolean =>
+    recorded.versions.some((one) => one.etag === etag || Date.parse(one.at) >= requestedMs);
+  const unrecorded =
     cursor === undefined && stored !== undefined && !isDeleted(stored)
-      ? current.filter((one) => !isTold(one))
+      ? current.filter((one) => !isRecorded(one))
       : [];
-  const nextUs = untold.length > 0 && past.lastUs !== undefined ? past.lastUs + 1 : past.nextUs;
+  const nextUs =
+    unrecorded.length > 0 && recorded.lastUs !== undefined ? recorded.lastUs + 1 : recorded.nextUs;
   const whole =
     stored !== undefined && encodedBytes(stored) <= VALUE_BYTES_MAX ? valueOf(stored) : undefined;
   const targetOf = (invocation: InvocationId | undefined) => {
-    const program = invocation === undefined ? undefined : past.programs.get(invocation);
+    const program = invocation === undefined ? undefined : recorded.programs.get(invocation);
     return program && targetField(catalog, program);
   };
   return {
     key,
-    versions: [...untold, ...past.versions].slice(0, limit).map((version) => ({
+    versions: [...unrecorded, ...recorded.versions].slice(0, limit).map((version) => ({
       ...version,
       ...targetOf(version.invocation),
       value: valueIn(version.etag === current[0]?.etag ? whole : version.preview),

@@ -1,6 +1,5 @@
 /**
- * `/api/v1/keys` (api.md, "Keys"). A key may hold any characters, slashes included, percent-encoded
- * or not.
+ * `/api/v1/keys`. A key may contain any characters, slashes included, percent-encoded or not.
  */
 import {
   keyBody,
@@ -76,7 +75,7 @@ const ONCE_PROBLEMS = ['invalid-idempotency-key', 'idempotency-key-reused'] as c
 
 const cursorOf = (key: Key): string => Buffer.from(key, 'utf8').toString('base64url');
 
-/** The last key of the page that this cursor came with; `undefined` where it came with none. */
+/** Decodes a cursor into the last key of the previous page; `undefined` if the cursor is invalid. */
 function keyOf(cursor: string): Key | undefined {
   const key = Buffer.from(cursor, 'base64url').toString('utf8');
   return isKey(key) && cursorOf(key) === cursor ? key : undefined;
@@ -123,7 +122,7 @@ async function readKey({ cluster }: ServerContext, key: Key): Promise<HttpAnswer
     : jsonText(200, detailText(key, capsule, text), etagHeader(etagOf(capsule)));
 }
 
-/** With an `Idempotency-Key` once, and answered the same whenever it comes again. */
+/** With an `Idempotency-Key` the write happens once, and retries get the same answer. */
 async function writeKey(
   context: ServerContext,
   input: EndpointInput,
@@ -198,7 +197,7 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
 
 const HISTORY_SUFFIX = '/history';
 
-/** Keys may have slashes, so the router cannot tell a key from the history of one. */
+/** Keys may contain slashes, so one route serves both `{key}` and `{key}/history`. */
 function readRoutes(context: ServerContext): readonly Endpoint[] {
   const { cluster } = context;
   const value = endpoint({
@@ -210,7 +209,7 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
     problems: ['key-not-found', 'unavailable'],
     handle: ({ param }) => checkKey(param('key')) ?? readKey(context, param('key')),
   });
-  const past = queryEndpoint({
+  const versions = queryEndpoint({
     method: 'GET',
     path: `${path}${HISTORY_SUFFIX}`,
     isRouted: false,
@@ -238,13 +237,13 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
     const [address = '', query] = request.url.split('?');
     if (!/^\/api\/v1\/keys\/.+\/history$/u.test(address)) return value.run(request);
     const parameters = new URLSearchParams(query);
-    if (parameters.has('limit') || parameters.has('cursor')) return past.run(request);
+    if (parameters.has('limit') || parameters.has('cursor')) return versions.run(request);
     const stored = await value.run(request);
     if (stored.kind !== 'problem') return stored;
-    const found = await past.run(request);
+    const found = await versions.run(request);
     return found.kind === 'problem' ? stored : found;
   };
-  return [{ ...value, run }, past];
+  return [{ ...value, run }, versions];
 }
 
 function putRoute(context: ServerContext): Endpoint {

@@ -1,6 +1,6 @@
 /**
- * Whatever comes in a body, an address or a header, at whatever route: the answer is no 5xx, it says
- * what is wrong, and the next request is answered. The seed is fixed; another one is another search.
+ * Fuzzes bodies, paths and headers on every route, with a fixed seed. No answer is a 5xx, each refusal
+ * explains itself, and the server keeps serving.
  */
 import fc from 'fast-check';
 import type { InjectOptions } from 'fastify';
@@ -36,7 +36,7 @@ const oddValue = fc.oneof(
   fc.json(),
 );
 
-/** Bodies of the API with a hole. */
+/** Request bodies with a slot for an odd value. */
 const bodies = [
   (odd: string) => odd,
   (odd: string) => `{"value":${odd}}`,
@@ -61,7 +61,7 @@ function toMsgpack(json: string): Buffer {
   }
 }
 
-/** As it is, cut off, or with one byte that is another one. */
+/** Leaves the bytes intact, truncates them, or changes one. */
 const damage = fc.oneof(
   { weight: 3, arbitrary: fc.constant((bytes: Buffer) => bytes) },
   fc.nat().map((at) => (bytes: Buffer) => bytes.subarray(0, at % (bytes.length + 1))),

@@ -1,5 +1,5 @@
 /**
- * The published contract covers what api.md names, and the page shows it.
+ * The OpenAPI document and its page cover every operation.
  */
 import { expect, test } from 'vitest';
 import { makeTestApp } from '../testkit/test-app.ts';

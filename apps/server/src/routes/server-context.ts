@@ -1,6 +1,5 @@
 /**
- * What the routes share: the cluster, what the server remembers of it, and the surroundings they
- * may use.
+ * The services that routes use.
  */
 import type { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -13,7 +12,7 @@ import type { Metrics } from '../metrics/metrics.ts';
 
 export interface ServerContext {
   readonly cluster: Cluster;
-  /** Reads ports and syntax off a source, without running it. */
+  /** Checks a source's syntax and extracts its parameters, without running it. */
   readonly analyzeFunction: FunctionAnalyzer;
   readonly invocations: InvocationService;
   readonly catalog: Catalog;
@@ -23,6 +22,6 @@ export interface ServerContext {
   readonly examples: ExampleCatalog;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
-  /** Calls `wake` after the delay; returns the way to cancel. */
+  /** Calls `wake` after the delay. Returns a function that cancels the timer. */
   readonly after: (delayMs: number, wake: () => void) => () => void;
 }

@@ -56,15 +56,15 @@ test('another page can neither sign in nor use the cookie', async () => {
 test('a cookie outlasts the server, but not its token, its lifetime or a sign-out', async () => {
   await using first = await makeTestApp({ security });
   const { cluster } = first;
-  const [kept, revoked] = [await signIn(first), await signIn(first)];
+  const [valid, revoked] = [await signIn(first), await signIn(first)];
   await first.send('DELETE', '/api/v1/me', undefined, revoked);
   await using second = await makeTestApp({ security, cluster });
-  expect(await statusOfMe(second, kept)).toBe(200);
+  expect(await statusOfMe(second, valid)).toBe(200);
   expect(await statusOfMe(second, revoked)).toBe(401);
   await using third = await makeTestApp({ security: { ...security, token: 'another' }, cluster });
-  expect(await statusOfMe(third, kept)).toBe(401);
+  expect(await statusOfMe(third, valid)).toBe(401);
   vi.setSystemTime(Date.now() + SIGN_IN_LIFETIME_MS);
-  expect(await statusOfMe(second, kept)).toBe(401);
+  expect(await statusOfMe(second, valid)).toBe(401);
 });
 
 test('the stream takes the cookie of the own page, until it signs out', async () => {

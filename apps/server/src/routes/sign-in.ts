@@ -9,7 +9,7 @@ import { WrongTries } from '../access/wrong-tries.ts';
 import { json, jsonText, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { SIGN_IN_PATH, strangerProblem } from '../plugins/security.ts';
+import { SIGN_IN_PATH, unauthorizedProblem } from '../plugins/security.ts';
 
 const tag = 'Signing in';
 const NO_STORE = { 'cache-control': 'no-store' };
@@ -59,7 +59,7 @@ export function signInRoutes(signIns: SignIns): readonly Endpoint[] {
       handle: ({ headers }) => {
         const person = signIns.personOf(headers);
         return person === undefined
-          ? refuse(strangerProblem(headers))
+          ? refuse(unauthorizedProblem(headers))
           : jsonText(200, JSON.stringify(person), NO_STORE);
       },
     }),

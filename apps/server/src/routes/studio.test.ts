@@ -1,5 +1,5 @@
 /**
- * The built studio, served as a page wants it, and what stands in its place before it is built.
+ * Serving the built studio, and the placeholder page before it is built.
  */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -51,7 +51,7 @@ test.each([
   ['gzip, deflate', 'gzip', 'gz'],
   ['gzip, deflate, br, zstd', 'br', 'br'],
   ['gzip;q=0', undefined, 'export {}'],
-])('who accepts %s gets the encoding %s', async (accepted, encoding, body) => {
+])('a client that accepts %s gets the encoding %s', async (accepted, encoding, body) => {
   await using server = await makeTestApp({ studioFolder });
   const headers = { 'accept-encoding': accepted };
   const script = await server.send('GET', '/assets/index-abc.js', undefined, headers);

@@ -1,6 +1,6 @@
 /**
- * The built studio: files with a hash in their name are kept for ever, the page itself is asked for
- * every time, and every address of the page that is no file is the page.
+ * Serves the built studio. Hashed assets are cached for ever, the page is revalidated every time, and any
+ * other path that a browser navigates to gets the page.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { addressProblem } from '../plugins/problems.ts';
 import { PAGE_HEADERS, PART_HEADERS } from '../plugins/security.ts';
 
 const FOREVER = 'public, max-age=31536000, immutable';
-/** A page has a hundred of these, and its own policy holds for them. A worker needs one of its own. */
+/** Scripts and styles fall under the page's security policy and need no header for it. Web workers do. */
 const PART_OF_PAGE = /(?<!\.worker-[\w-]+)\.(?:js|css)(?:\.br|\.gz)?$/u;
 
 const NOT_BUILT = `<!doctype html><html lang="en"><head><meta charset="utf-8">

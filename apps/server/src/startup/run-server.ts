@@ -1,8 +1,7 @@
 /**
- * One run of the server with its embedded cluster: environment → configuration → cluster → app.
+ * The life cycle of the server process: configuration, start-up and shutdown.
  *
- * It ends with Ctrl-C or SIGTERM, and by itself when the launcher that started it is gone, so that
- * nothing is left running that nobody sees.
+ * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
  */
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -16,21 +15,21 @@ import { serve, type RunningServer } from './serve.ts';
 
 /** How long closing may take before the process ends anyway; workers notice that and end, too. */
 const CLOSE_MS_MAX = 8_000;
-/** After a bug nothing is worth waiting for: what was acknowledged is on the disk. */
+/** A shorter limit after a bug. Acknowledged writes are on disk already. */
 const CLOSE_AFTER_BUG_MS_MAX = 2_000;
 
-/** `tools/launch` starts the server again after the second, and not after the first. */
+/** `tools/launch` restarts the server after `EXIT_BUG`, but not after `EXIT_CANNOT_START`. */
 const EXIT_CANNOT_START = 1;
 const EXIT_BUG = 70;
 
 const STANDARD_ERROR = 2;
-/** Of the log, what waits while it cannot be written; further lines are dropped. */
+/** Log output buffered while it cannot be written. Further lines are dropped. */
 const LOG_BACKLOG_BYTES_MAX = 1024 * 1024;
 /** Files are made 0600, folders 0700. */
 const OWNER_ONLY_UMASK = 0o077;
 
 function makeLogger({ logLevel }: Config): Logger {
-  // A person at a terminal reads what is printed below; lines of JSON are for what goes wrong.
+  // On a terminal the start-up banner is enough, so only warnings and errors are logged.
   const level = logLevel ?? (process.stderr.isTTY ? 'warn' : 'info');
   const destination = pino.destination({
     fd: STANDARD_ERROR,
@@ -72,7 +71,7 @@ function announce(url: string, config: Config): void {
 }
 
 /** Installed before anything starts, so that an early Ctrl-C leaves nothing behind either. */
-function endWhenTold(logger: Logger, running: () => RunningServer | undefined): void {
+function installShutdownHandlers(logger: Logger, running: () => RunningServer | undefined): void {
   let isEnding = false;
   const end = (reason: string, exitCode: number): void => {
     if (isEnding) return;
@@ -94,12 +93,12 @@ function endWhenTold(logger: Logger, running: () => RunningServer | undefined): 
       end(signal, 0);
     });
   }
-  // The launcher holds the other end of this channel; it is gone when the channel is.
+  // The IPC channel closes when the launcher ends.
   process.on('disconnect', () => {
     end('the launcher is gone', 0);
   });
   process.on('uncaughtException', (error) => {
-    // What else goes wrong while it closes is a consequence.
+    // Only the first error is logged; errors during shutdown follow from it.
     const isDisk = error instanceof StoreFailed;
     if (!isEnding) logger.fatal({ err: error }, isDisk ? error.message : 'a bug ends the server');
     end(isDisk ? 'a store failed' : 'a bug', EXIT_BUG);
@@ -114,7 +113,7 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   process.umask(OWNER_ONLY_UMASK);
   const logger = makeLogger(config);
   let server: RunningServer | undefined;
-  endWhenTold(logger, () => server);
+  installShutdownHandlers(logger, () => server);
   try {
     server = await serve({
       config,

@@ -1,6 +1,6 @@
 /**
- * Starts everything in the order that lets a person see at once what is wrong: the port is taken
- * first, then the cluster starts, then requests that came meanwhile are answered.
+ * Starts the server. The port is bound first, so that a conflict shows at once. Then the cluster starts,
+ * and then the requests that arrived meanwhile are answered.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { isIPv6, type AddressInfo } from 'node:net';
@@ -20,7 +20,7 @@ import type { Config } from '../config/config.ts';
 const KEEP_ALIVE_MS = 72_000;
 const STUDIO_FOLDER = fileURLToPath(new URL('../../../studio/dist', import.meta.url));
 
-/** The address cannot be had. */
+/** The host and port cannot be bound. */
 export class CannotListen extends CannotStart {
   override readonly name = 'CannotListen';
 }
@@ -66,7 +66,7 @@ function listenFailure(error: NodeJS.ErrnoException, config: Config): CannotList
 function listen(config: Config): Promise<Server> {
   const server = createServer({
     keepAliveTimeout: KEEP_ALIVE_MS,
-    // Many clients offer HTTP/2 or TLS in this way, and expect an ordinary answer from who has neither.
+    // Other upgrade offers, such as HTTP/2 or TLS, get an ordinary answer.
     shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
   });
   return new Promise((resolve, reject) => {
@@ -79,15 +79,15 @@ function listen(config: Config): Promise<Server> {
   });
 }
 
-interface Held {
-  /** From now on `route` answers, those that were held first. */
+interface WaitingRequests {
+  /** Sends the waiting requests, and all later ones, to `route`. */
   readonly passOn: (route: RequestListener) => void;
-  /** Nobody is going to answer. */
+  /** Closes the waiting upgrades after a failed start. */
   readonly drop: () => void;
 }
 
-/** Keeps requests, and those that ask for a WebSocket, until there is somebody to answer them. */
-function holdRequests(server: Server, logger: Logger): Held {
+/** Buffers requests and WebSocket upgrades until the app is ready. */
+function holdRequests(server: Server, logger: Logger): WaitingRequests {
   const requests: Parameters<RequestListener>[] = [];
   const upgrades: Parameters<UpgradeListener>[] = [];
   const hold: RequestListener = (request, response) => {
@@ -95,7 +95,7 @@ function holdRequests(server: Server, logger: Logger): Held {
     requests.push([request, response]);
   };
   const holdUpgrade: UpgradeListener = (request, socket, head) => {
-    // The live stream listens a moment before everything else is ready, and answers this one.
+    // The live stream attaches its listener shortly before the app is ready, and handles this upgrade.
     if (server.listenerCount('upgrade') > 1) return;
     // Without a listener, a client that gives up would end the process.
     socket.on('error', () => socket.destroy());
@@ -135,9 +135,7 @@ function closeServer(server: Server): Promise<void> {
   });
 }
 
-/**
- * Throws {@link CannotListen} when the address cannot be had; nothing else has been started then.
- */
+/** Throws {@link CannotListen} if the address cannot be bound; nothing else has started then. */
 export async function serve(options: ServeOptions): Promise<RunningServer> {
   const { config, logger, analyzeFunction } = options;
   const server = await listen(config);
@@ -145,7 +143,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   let cluster: Cluster | undefined;
   try {
     cluster = await options.startCluster();
-    // Loaded now because the processes of the workers start meanwhile.
+    // Imported late, so that loading overlaps with the start of the worker processes.
     const { buildApp } = await import('../compose.ts');
     const app = await buildApp({
       cluster,

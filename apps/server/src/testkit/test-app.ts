@@ -1,5 +1,5 @@
 /**
- * The app over the in-memory cluster, and requests to it.
+ * The app over a test cluster, with shorthands for requests.
  */
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
@@ -18,7 +18,7 @@ export interface TestApp extends AsyncDisposable {
   ) => Promise<LightMyRequestResponse>;
   /** Registers increment, square, and the DAG `composition` of the two. */
   readonly registerComposition: () => Promise<void>;
-  /** Listens on a free port; the address to ask. */
+  /** Listens on a free port and returns the URL. */
   readonly listen: () => Promise<string>;
 }
 
@@ -28,7 +28,7 @@ const LOOPBACK_ONLY = {
   token: undefined,
 } as const;
 
-/** One for all apps of a test file: its threads take a moment to start. */
+/** Shared by all apps of a test file, because its threads are slow to start. */
 const analyzeFunction = makeFunctionAnalyzer();
 
 const NO_STUDIO = '/nonexistent/studio';

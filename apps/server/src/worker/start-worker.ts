@@ -1,11 +1,11 @@
 /**
- * What a worker process runs: a cache and executors whose functions run in isolates on this thread,
- * and a watchdog beside it that ends the process when nothing else can end a function.
+ * Starts a worker process: a cache, executors whose functions run in isolates on this thread, and a
+ * watchdog that ends the process if a function cannot be stopped otherwise.
  */
 import { createIsolateHost, startWatchdog } from '@stormglass/functions';
 import { lineLog, readWorkerStart, runWorker, WATCHDOG_FD } from '@stormglass/node';
 import { createWorkerRoles } from '@stormglass/runtime';
-import { rehearse } from './rehearse.ts';
+import { warmUp } from './warm-up.ts';
 
 /** Resolves when the process is ready to become a worker. */
 export async function startWorker(): Promise<void> {
@@ -38,5 +38,5 @@ export async function startWorker(): Promise<void> {
       };
     },
   });
-  await rehearse();
+  await warmUp();
 }

@@ -1,6 +1,6 @@
 /**
- * The program of a worker process. Everything else is loaded after the compile cache of the server is
- * on: a spare is then ready in half of the time.
+ * The entry point of a worker process. Everything else is imported after the compile cache is enabled,
+ * which halves the start-up time.
  */
 import { enableCompileCache, flushCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -8,6 +8,6 @@ import { fileURLToPath } from 'node:url';
 enableCompileCache(fileURLToPath(new URL('../../.cache/compiled', import.meta.url)));
 process.setSourceMapsEnabled(true);
 const { startWorker } = await import('./start-worker.ts');
-// No user code has run yet; in a jail nothing can be written.
+// Flush before any user code runs. In a jail the cache is read-only, and this does nothing.
 flushCompileCache();
 await startWorker();

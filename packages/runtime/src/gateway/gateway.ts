@@ -1,7 +1,6 @@
 /**
- * The client role: turns what an application wants into messages, and the answers into promises.
- * It owns the requests under way and loses them with the process.
- * It promises that what it answers with success is durable.
+ * The gateway role: turns an application's calls into messages, and the replies into promises. A write that
+ * it reports as successful is durable. Pending requests are lost with the process.
  */
 import {
   type Capsule,
@@ -37,7 +36,7 @@ export interface InvocationRequest {
   readonly invocation: InvocationId;
   readonly target: { readonly dag: string } | { readonly function: string };
   readonly arguments: ArgumentMap;
-  /** The answer is kept for it; see {@link Gateway.claim}. */
+  /** Storage records the answer under this identity; see {@link IdempotencyLocks}. */
   readonly identity?: RequestIdentity | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly sessionToken?: string | undefined;
@@ -49,9 +48,9 @@ export interface InvocationRequest {
 export interface GatewayOptions {
   readonly ports: Ports;
   readonly ring: Ownership;
-  /** Grows with every start of the client role. */
+  /** Grows with every start of the gateway. */
   readonly incarnation: number;
-  /** Names what this client writes; never used before in this cluster. */
+  /** The writer id of the gateway's own writes; never used before in this cluster. */
   readonly writer: WriterId;
 }
 
@@ -65,7 +64,7 @@ type GatewayReply = MessageOf<
   | 'peeked'
 >;
 
-/** A worker that computes does not answer, and whoever looks at a key should not wait for it. */
+/** A worker that is computing cannot reply, and inspecting a key should not wait for it. */
 const PEEK_TIMEOUT_MS = 250;
 
 const UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
@@ -120,7 +119,9 @@ export class Gateway implements Role {
     return this.#request('registered', SCHEDULER, message);
   }
 
-  /** With an identity, only after {@link claim} has answered that it is the first. */
+  /**
+   * Resolves when the invocation ends. With an identity the caller must hold its lock, which this releases.
+   */
   invoke(invocation: InvocationRequest): Promise<InvocationAnswer> {
     const invoked = this.#request('invoked', SCHEDULER, {
       type: 'scheduler.invoke',
@@ -145,8 +146,8 @@ export class Gateway implements Role {
   }
 
   /**
-   * Invokes it, unless the same request has been answered, or is running: then it is answered the
-   * same. Another request with its key is refused.
+   * Runs the invocation at most once; duplicates get the same answer. Fails if the idempotency key belongs
+   * to a different request.
    */
   invokeOnce(
     invocation: InvocationRequest & { readonly identity: RequestIdentity },
@@ -161,7 +162,9 @@ export class Gateway implements Role {
     this.#ports.transport.send(SCHEDULER, { type: 'scheduler.cancel', invocation });
   }
 
-  /** What storage holds, tombstones included. Rejects with a {@link StoreRefusal} where that is damaged. */
+  /**
+   * Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} if the record is damaged.
+   */
   async get(key: Key): Promise<Capsule | undefined> {
     const reply = await this.#requestWithRetry('storage.get-result', this.#ownerOf(key), {
       type: 'storage.get',
@@ -174,7 +177,7 @@ export class Gateway implements Role {
     return reply.found === 'absent' ? undefined : reply.found;
   }
 
-  /** What a worker's cache holds of the key; `undefined` when it does not answer in time. */
+  /** The key's version in a worker's cache; `undefined` if the worker does not reply in time. */
   peek(worker: WorkerId, key: Key): Promise<MessageOf<'peeked'> | undefined> {
     const message = { type: 'cache.peek', ...this.#envelope(), key } as const;
     return new Promise((resolve) => {
@@ -187,17 +190,17 @@ export class Gateway implements Role {
     });
   }
 
-  /** Replaces everything that the key holds; a register only. */
+  /** Replaces all siblings of a register. Fails if the key holds another lattice. */
   put(key: Key, value: EncodedValue): Promise<Result<WrittenKey>> {
     return this.#keys.write({ key, value });
   }
 
-  /** Writes a tombstone; on a key that never was, nothing happens and the version is empty. */
+  /** Writes a tombstone. For a key that never existed, nothing happens and the version is empty. */
   delete(key: Key): Promise<Result<WrittenKey>> {
     return this.#keys.write({ key, value: null });
   }
 
-  /** A put or a delete. For one that its client has named see {@link KeyWriter.writeOnce}. */
+  /** A put or a delete. With an identity it is idempotent; see {@link KeyWriter.writeOnce}. */
   write(write: KeyWrite, identity?: RequestIdentity): Promise<Result<WrittenKey>> {
     return identity === undefined ? this.#keys.write(write) : this.#keys.writeOnce(identity, write);
   }
@@ -246,7 +249,7 @@ export class Gateway implements Role {
     return { request: this.#requests.nextNumber(), from: this.address };
   }
 
-  /** Asks again until the answer is here: what storage is asked may be repeated. */
+  /** Retries until the reply arrives. Requests to storage are idempotent. */
   #requestWithRetry<Type extends GatewayReply['type']>(
     type: Type,
     to: Address,

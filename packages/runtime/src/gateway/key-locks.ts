@@ -4,10 +4,10 @@
 import type { Key } from '@stormglass/core';
 
 interface Lock {
-  /** How many hold it or wait for it. */
+  /** How many callers hold the lock or wait for it. */
   users: number;
   lastExclusive: Promise<unknown> | undefined;
-  /** Those who came after it. */
+  /** The shared users that arrived after `lastExclusive`. */
   readonly shared: Set<Promise<unknown>>;
 }
 

@@ -1,6 +1,5 @@
 /**
- * What the client role writes to single keys, for whoever uses the API without a function: puts and
- * deletes, also those that their client has named and may send again.
+ * Puts and deletes of single keys outside any function, optionally conditional or idempotent.
  */
 import { toVersionVector, type VersionVector, versionVector } from '@stormglass/contract';
 import {
@@ -37,7 +36,7 @@ import type { InvocationAnswer, RequestIdentity } from '../protocol/values/reque
 import { KeyLocks } from './key-locks.ts';
 import { UnansweredWrites } from './unanswered-writes.ts';
 
-/** `null` deletes. */
+/** A `null` value deletes the key. */
 export interface KeyWrite {
   readonly key: Key;
   readonly value: EncodedValue | null;
@@ -46,7 +45,7 @@ export interface KeyWrite {
 
 export interface WrittenKey {
   readonly version: VersionVector;
-  /** Of what was written; a delete has none. */
+  /** The tag of the written value; `undefined` for a delete. */
   readonly etag: string | undefined;
   readonly isReplayed: boolean;
 }
@@ -62,7 +61,7 @@ export interface KeyWriterOptions {
   readonly clock: Clock;
   readonly idempotency: IdempotencyLocks;
   readonly get: (key: Key) => Promise<Capsule | undefined>;
-  /** Asks the owner of a key until it answers. */
+  /** Sends the message to the owner of the key `owned`, retrying until the owner replies. */
   readonly store: (
     owned: string,
     message: Unaddressed<'storage.merge'> | Unaddressed<'storage.commit'>,
@@ -95,8 +94,8 @@ export class KeyWriter {
   }
 
   /**
-   * A put, or a delete where the value is `null`, that its client has named: made once, and answered
-   * the same whenever it comes again. The version is that of the write and of what it replaced.
+   * Writes at most once per identity; duplicates get the same answer. The write is committed like an
+   * invocation, and its version covers the write and the siblings it replaced.
    */
   writeOnce(identity: RequestIdentity, write: KeyWrite): Promise<Result<WrittenKey>> {
     const { key } = write;
@@ -116,7 +115,9 @@ export class KeyWriter {
     });
   }
 
-  /** A conditional write goes alone: sent together with others of this client, it would share their fate. */
+  /**
+   * A conditional write takes the lock exclusively: joined with other writes, it would share their outcome.
+   */
   #makeAndStore<T>(
     write: KeyWrite,
     store: (capsule: Capsule | undefined) => Promise<Result<T>>,
@@ -128,11 +129,11 @@ export class KeyWriter {
     });
   }
 
-  /** `undefined` where there is nothing to delete. */
+  /** Builds the capsule to write; `undefined` if there is nothing to delete. */
   async #make({ key, value, precondition }: KeyWrite): Promise<Result<Capsule | undefined>> {
     const found = await this.#options.get(key).catch(failureOfRefusal);
     const isDamaged = found !== undefined && 'detail' in found;
-    // What is damaged can be replaced, but not compared.
+    // A damaged record can be overwritten, but no precondition can be checked against it.
     if (isDamaged && precondition !== undefined) return fail(found);
     const held = isDamaged ? undefined : found;
     const conflict =
@@ -148,7 +149,7 @@ export class KeyWriter {
       });
     }
     if (value === null && found === undefined) return succeed(undefined);
-    // A new epoch would only make those who merge into it now begin again.
+    // Already deleted. Another reset would only force concurrent writers to start again.
     if (value === null && !isDamaged && isFree && held?.kind !== 'register') return succeed(held);
     this.#lastCounter += 1;
     const by = {
@@ -234,7 +235,7 @@ export class KeyWriter {
   }
 }
 
-/** Where a kept answer has the tag: no key is empty. */
+/** The entry of a recorded answer's `results` that holds the etag. No user key is empty. */
 const ETAG_RESULT = '';
 
 const conditionsOf = ({ key, precondition }: KeyWrite) =>

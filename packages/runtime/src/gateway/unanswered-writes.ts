@@ -1,7 +1,7 @@
 /**
- * The client's writes that storage has not answered. One may be lost and sent again after the next one, and
- * nobody may know a dot of a writer without the earlier ones (a_latest, protocols.md 2.4): so each write
- * carries those of its key that are unanswered.
+ * The gateway's writes that storage has not answered yet. A lost write may be retried after a later one,
+ * but a writer's dot must never be visible without its earlier dots (docs/protocol.md#versions). So each
+ * write is sent joined with the unanswered writes of its key.
  */
 import { type Capsule, joinCopies, type Key } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -11,7 +11,7 @@ type WriteResult = MessageOf<'storage.write-result'>;
 interface PendingWrite {
   readonly capsule: Capsule;
   readonly answer: Promise<WriteResult>;
-  /** The write of the key that was sent after it. */
+  /** The next write of the same key. */
   next?: PendingWrite;
 }
 
@@ -24,7 +24,7 @@ interface KeyWrites {
 export class UnansweredWrites {
   readonly #byKey = new Map<Key, KeyWrites>();
 
-  /** With a failure in the answer the write has not taken effect, nor will it through another one. */
+  /** A failure in the reply means that the write took no effect, not even as part of a later write. */
   async send(
     key: Key,
     capsule: Capsule,

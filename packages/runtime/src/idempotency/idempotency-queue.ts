@@ -1,20 +1,20 @@
 /**
- * One at a time for each key of a client's requests: who decides whether it was answered, and who
- * asks for the answer.
+ * Serializes a storage node's commits and look-ups per idempotency key, so that each sees the result of the
+ * one before.
  */
 export class IdempotencyQueue {
-  /** The first of each has the turn. */
+  /** The first entry of each queue is running. */
   readonly #queues = new Map<string, (() => void)[]>();
 
-  /** Runs `turn` when it is its turn, at once if nobody has it; {@link leave} ends it. */
-  take(key: string, turn: () => void): void {
+  /** Runs `task` after the key's earlier tasks, at once if there are none. It must end with {@link leave}. */
+  take(key: string, task: () => void): void {
     const queue = this.#queues.get(key);
     if (queue !== undefined) {
-      queue.push(turn);
+      queue.push(task);
       return;
     }
-    this.#queues.set(key, [turn]);
-    turn();
+    this.#queues.set(key, [task]);
+    task();
   }
 
   leave(key: string): void {

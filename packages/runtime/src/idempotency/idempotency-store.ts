@@ -1,6 +1,6 @@
 /**
- * The answers that this storage node keeps for requests with a key of the client. Bounded by time,
- * number and bytes; the oldest go first. What is kept is always on the disk, this is its index.
+ * A storage node's recorded answers, by idempotency key. The records are on disk, and only their index is
+ * in memory. They are limited by age, number and size; the oldest are evicted first.
  */
 import type { Failure } from '@stormglass/core';
 import { ANSWER_BYTES_MAX, ANSWER_LIFE_MS, ANSWERS_MAX } from '../limits.ts';
@@ -15,7 +15,7 @@ interface IndexEntry {
   readonly bytes: number;
 }
 
-/** A kept answer on its way to the disk. */
+/** An encoded record that is not durable yet. */
 export interface PendingRecord {
   readonly key: string;
   readonly entry: StoreEntry;
@@ -33,7 +33,7 @@ export interface IdempotencyStoreOptions {
 
 export class IdempotencyStore {
   readonly #options: IdempotencyStoreOptions;
-  /** By the client's key, oldest first. */
+  /** By idempotency key, oldest first. */
   readonly #index = new Map<string, IndexEntry>();
   #bytes = 0;
 
@@ -41,7 +41,7 @@ export class IdempotencyStore {
     this.#options = options;
   }
 
-  /** Reads what an earlier run has kept. */
+  /** Rebuilds the index from the disk. */
   async load(): Promise<void> {
     const { store, codec, clock } = this.#options;
     const damaged: string[] = [];
@@ -56,7 +56,7 @@ export class IdempotencyStore {
     for (const { key, ...indexed } of entries.toSorted((a, b) => a.keptAtMs - b.keptAtMs)) {
       this.#add(key, indexed);
     }
-    // Their requests have taken effect, and must not run again.
+    // Damaged records stay indexed: their requests have taken effect and must not run again.
     for (const key of damaged) this.#add(key, { keptAtMs: clock.wallMs(), bytes: 0 });
   }
 
@@ -81,7 +81,7 @@ export class IdempotencyStore {
     );
   }
 
-  /** What to save, together with what the invocation wrote. */
+  /** Encodes the record. The caller saves it atomically with the invocation's writes. */
   entryOf({ identity, answer }: IdempotentResult): PendingRecord {
     const { codec, clock } = this.#options;
     const keptAtMs = clock.wallMs();
@@ -93,7 +93,7 @@ export class IdempotencyStore {
     };
   }
 
-  /** It is durable now. What that pushes out is removed. */
+  /** Indexes a saved record, and evicts records that are expired or over the limits. */
   onDurable({ key, entry, keptAtMs }: PendingRecord): void {
     const before = this.#index.get(key);
     if (before !== undefined) this.#remove(key, before);

@@ -6,7 +6,7 @@ import { fail, type Failure, type InvocationId, type Result, succeed } from '@st
 import type { RequestIdentity } from '../protocol/values/request-identity.ts';
 
 const LENGTH_MAX = 255;
-/** A string as structured fields write it (RFC 9651), or its characters alone. */
+/** A structured-field string (RFC 9651), with or without its quotes. */
 const PATTERN = /^(?:"(?<quoted>[\x20-\x21\x23-\x5b\x5d-\x7e]+)"|(?<bare>[\x21\x23-\x7e]+))$/u;
 
 /**
@@ -48,7 +48,7 @@ export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly
     .filter((part) => a.digests.get(part) !== b.digests.get(part))
     .toSorted();
 
-/** Why another request with a known key is not run. */
+/** The failure for a different request that reuses a key. */
 export const keyReused = (key: string, differs: readonly string[]): Failure => ({
   type: 'idempotency-key-reused',
   differs,

@@ -1,7 +1,6 @@
 /**
- * The first call of a process takes thirty times as long as the second one: V8 reads the code of roles
- * and host then. So a process that stands by runs a call of its own, in roles that nobody else reaches,
- * before somebody waits for one.
+ * Warms up a spare process. The first call takes thirty times as long as the second, because V8 compiles
+ * the roles and the function host then. So a spare runs one call on private roles before it gets real work.
  */
 import { type FunctionDefinition, NO_DEPENDENCIES, startSession } from '@stormglass/core';
 import { createIsolateHost } from '@stormglass/functions';
@@ -36,7 +35,7 @@ const definition: FunctionDefinition = {
 };
 
 /** Resolves when the call has ended. */
-export async function rehearse(): Promise<void> {
+export async function warmUp(): Promise<void> {
   const answered = Promise.withResolvers<undefined>();
   const send = (to: string, message: RoleMessage): void => {
     if (to === SCHEDULER) answered.resolve(undefined);
@@ -71,7 +70,7 @@ export async function rehearse(): Promise<void> {
     session: startSession({
       invocation: NAME,
       attempt: 1,
-      // Its reads and writes need no storage.
+      // At this level, reading the call's own write needs no storage.
       level: 'lww',
       token: undefined,
       minimumVersions: NO_DEPENDENCIES,
