@@ -39,7 +39,7 @@ import { SessionTokenSigner } from './session-token-signer.ts';
 const WORKER_ENTRY = fileURLToPath(new URL('../worker/worker-main.ts', import.meta.url));
 /** The folders of the installation that a jailed worker may read. */
 const WORKER_CODE_PATHS = ['apps/server', 'packages', 'node_modules'].map((path) =>
-  fileURLToPath(new URL(`../../../${path}`, import.meta.url)),
+  fileURLToPath(new URL(`../../../../${path}`, import.meta.url)),
 );
 
 /** One spare process is enough: its replacement starts as soon as it becomes a worker. */
