@@ -137,7 +137,7 @@ export default defineConfig({
     },
     {
       // Runs inside the isolate, on values of any shape a user makes, and has no schema library there.
-      files: ['packages/functions/src/javascript/host/bridge/**'],
+      files: ['packages/functions/src/javascript/bridge/**'],
       rules: { 'typescript/no-unsafe-type-assertion': 'off' },
     },
     {

@@ -248,33 +248,50 @@ const simulatorCommandsZone: Zone = {
   outside: [...simulatorZone.outside, '@stormglass/node', 'node:'],
 };
 
-const functionsZone: Zone = {
-  name: 'functions',
-  pattern: /^packages\/functions\/src\//u,
-  own: [],
-  outside: [
-    '@stormglass/core',
-    '@stormglass/contract',
-    '@stormglass/runtime',
-    'node:',
-    'acorn',
-    'isolated-vm',
-  ],
-};
+const domainPackages = ['@stormglass/core', '@stormglass/contract', '@stormglass/runtime'];
+const bridge = /^packages\/functions\/src\/javascript\/bridge\//u;
 
-const nodeZone: Zone = {
-  name: 'node',
-  pattern: /^packages\/node\/src\//u,
-  own: [],
-  outside: [
-    '@stormglass/core',
-    '@stormglass/contract',
-    '@stormglass/runtime',
-    'node:',
-    'lmdb',
-    'msgpackr',
-  ],
-};
+/** Only the last row may use Node, so that a page can run functions with the others. */
+const functionsZones: readonly Zone[] = [
+  { name: 'functions bridge', pattern: bridge, own: [], outside: [] },
+  {
+    name: 'functions calls',
+    pattern: /^packages\/functions\/src\/javascript\/calls\//u,
+    own: [bridge],
+    outside: domainPackages,
+  },
+  {
+    name: 'functions source',
+    pattern: /^packages\/functions\/src\/javascript\/source\//u,
+    own: [],
+    outside: [...domainPackages, 'acorn'],
+  },
+  {
+    name: 'functions host',
+    pattern: /^packages\/functions\/src\//u,
+    own: [],
+    outside: [...domainPackages, 'node:', 'isolated-vm'],
+  },
+];
+
+const nodeBase = /^packages\/node\/src\/(?!index)[^/]+\.ts$/u;
+const links = /^packages\/node\/src\/links\//u;
+const processes = /^packages\/node\/src\/processes\//u;
+const stores = /^packages\/node\/src\/stores\//u;
+const nodePackages = [...domainPackages, 'node:', 'msgpackr'];
+
+const nodeZones: readonly Zone[] = [
+  { name: 'node base', pattern: nodeBase, own: [], outside: nodePackages },
+  { name: 'node links', pattern: links, own: [nodeBase], outside: nodePackages },
+  { name: 'node processes', pattern: processes, own: [nodeBase, links], outside: nodePackages },
+  { name: 'node stores', pattern: stores, own: [nodeBase], outside: [...nodePackages, 'lmdb'] },
+  {
+    name: 'node index',
+    pattern: /^packages\/node\/src\/(?:index\.ts$|testkit\/)/u,
+    own: [nodeBase, links, processes, stores],
+    outside: domainPackages,
+  },
+];
 
 const clientZone: Zone = {
   name: 'client',
@@ -418,8 +435,8 @@ const zones: readonly Zone[] = [
   simulatorCommandsZone,
   ...simulatorFolderZones,
   simulatorZone,
-  functionsZone,
-  nodeZone,
+  ...functionsZones,
+  ...nodeZones,
   ...contractZones,
   clientZone,
   ...appZones,

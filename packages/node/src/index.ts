@@ -4,7 +4,6 @@
 export { FrameEncoder } from './links/frame-codec.ts';
 export { ServerHub } from './links/server-hub.ts';
 export { lineLog } from './log.ts';
-export { nodeTimers } from './node-timers.ts';
 export { Supervisor } from './processes/supervisor.ts';
 export { type TaskOutcome, ThreadPool } from './processes/thread-pool.ts';
 export { readWorkerStart, WATCHDOG_FD } from './processes/worker-start.ts';
@@ -12,5 +11,4 @@ export { runWorker } from './processes/worker.ts';
 export { dataFileOf, faultOfLmdbFile } from './stores/lmdb-file.ts';
 export { type LmdbStore, openLmdbStore } from './stores/lmdb-store.ts';
 export { storedCodec } from './stores/stored-codec.ts';
-export { monotonicNs, systemClock } from './system-clock.ts';
-export { systemRandom } from './system-random.ts';
+export { monotonicNs, nodeTimers, systemClock, systemRandom } from './system-ports.ts';

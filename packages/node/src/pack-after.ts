@@ -5,7 +5,7 @@
  * large value does not fit, the whole remainder is copied (50 MB after a value of 8 MB). The buffer is
  * therefore replaced with a small one after each large value.
  */
-import { RESERVE_START_SPACE, type Packr } from 'msgpackr';
+import { type Packr, RESERVE_START_SPACE } from 'msgpackr';
 
 const LARGE_BYTES = 256 * 1024;
 const BUFFER_BYTES = 8 * 1024;

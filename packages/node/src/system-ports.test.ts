@@ -1,15 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { nodeTimers } from './node-timers.ts';
-import { monotonicNs, systemClock } from './system-clock.ts';
-import { systemRandom } from './system-random.ts';
+import { monotonicNs, nodeTimers, systemClock, systemRandom } from './system-ports.ts';
 
 test('two processes agree on the time since the start of the cluster', () => {
   const startedAtNs = monotonicNs() - 5_000_000_000n;
   const clock = systemClock(startedAtNs);
   const beforeUs = clock.nowUs();
   const program = `
-    import { systemClock } from ${JSON.stringify(new URL('system-clock.ts', import.meta.url).href)};
+    import { systemClock } from ${JSON.stringify(new URL('system-ports.ts', import.meta.url).href)};
     process.stdout.write(String(systemClock(${startedAtNs}n).nowUs()));
   `;
   const elsewhereUs = Number(

@@ -65,6 +65,7 @@ export {
   cacheAddress,
   CLIENT,
   executorAddress,
+  parseAddress,
   SCHEDULER,
   storageAddress,
 } from './protocol/address.ts';

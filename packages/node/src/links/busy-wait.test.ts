@@ -35,8 +35,8 @@ class Thread {
   }
 
   /** Reports concurrent callers and advances the clock. */
-  hasCompany(agoMs: number): void {
-    this.#wait.noteCompany();
+  contend(agoMs: number): void {
+    this.#wait.noteContention();
     this.#nowMs += agoMs;
   }
 
@@ -103,9 +103,9 @@ test('never spins on a single core', () => {
 
 test('concurrent callers suspend spinning without changing the back-off', () => {
   const thread = new Thread();
-  thread.hasCompany(1);
+  thread.contend(1);
   expect(thread.waitsAwake(0.5)).toBe(false);
   expect(thread.waitsAwake(5)).toBe(false);
-  thread.hasCompany(20);
+  thread.contend(20);
   expect(thread.waitsAwake(0.5)).toBe(true);
 });

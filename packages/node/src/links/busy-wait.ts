@@ -11,16 +11,16 @@ import { availableParallelism } from 'node:os';
 
 const SKIPPED_MAX = 64;
 /** How long spinning stays off after concurrent callers were seen. */
-const COMPANY_MS = 10;
+const CONTENTION_MS = 10;
 
-export interface BusyWaitWorld {
+export interface BusyWaitDependencies {
   readonly cores: number;
   readonly nowMs: () => number;
   /** Calls back after the event loop has polled for I/O without sleeping. */
   readonly afterTurn: (callback: () => void) => void;
 }
 
-const thisThread: BusyWaitWorld = {
+const thisThread: BusyWaitDependencies = {
   cores: availableParallelism(),
   nowMs: () => performance.now(),
   afterTurn: (callback) => {
@@ -29,62 +29,62 @@ const thisThread: BusyWaitWorld = {
 };
 
 export class BusyWait {
-  readonly #world: BusyWaitWorld;
+  readonly #deps: BusyWaitDependencies;
   /** When the current wait ends; 0 if there is none. */
   #untilMs = 0;
-  #isAwake = false;
+  #isSpinning = false;
   #isTurning = false;
   /** Back-off: how many spins to skip after the next fruitless one. */
   #skipNext = 1;
   #toSkip = 0;
-  #companyUntilMs = 0;
+  #contendedUntilMs = 0;
 
-  constructor(world: BusyWaitWorld = thisThread) {
-    this.#world = world;
+  constructor(deps: BusyWaitDependencies = thisThread) {
+    this.#deps = deps;
   }
 
   /** Ends the current wait as successful and begins a new one. */
   start(durationMs: number): void {
     this.stop();
     // On a single core, spinning would keep the sender from running.
-    if (this.#world.cores === 1) return;
-    const nowMs = this.#world.nowMs();
-    if (nowMs < this.#companyUntilMs) return;
+    if (this.#deps.cores === 1) return;
+    const nowMs = this.#deps.nowMs();
+    if (nowMs < this.#contendedUntilMs) return;
     this.#untilMs = nowMs + durationMs;
-    this.#isAwake = this.#toSkip === 0;
-    if (!this.#isAwake) {
+    this.#isSpinning = this.#toSkip === 0;
+    if (!this.#isSpinning) {
       this.#toSkip -= 1;
       return;
     }
     if (this.#isTurning) return;
     this.#isTurning = true;
-    this.#world.afterTurn(this.#turn);
+    this.#deps.afterTurn(this.#turn);
   }
 
   /** Turns spinning off for a while, because several requests are in flight. */
-  noteCompany(): void {
+  noteContention(): void {
     this.stop();
-    this.#companyUntilMs = this.#world.nowMs() + COMPANY_MS;
+    this.#contendedUntilMs = this.#deps.nowMs() + CONTENTION_MS;
   }
 
   /** Ends the current wait, because the expected message has arrived. */
   stop(): void {
     if (this.#untilMs === 0) return;
-    if (this.#isAwake) this.#skipNext = Math.max(1, this.#skipNext / 2);
-    else if (this.#world.nowMs() < this.#untilMs) this.#toSkip >>= 1;
+    if (this.#isSpinning) this.#skipNext = Math.max(1, this.#skipNext / 2);
+    else if (this.#deps.nowMs() < this.#untilMs) this.#toSkip >>= 1;
     this.#untilMs = 0;
-    this.#isAwake = false;
+    this.#isSpinning = false;
   }
 
   readonly #turn = (): void => {
-    const isInVain = this.#isAwake && this.#world.nowMs() >= this.#untilMs;
-    if (isInVain) {
+    const hasExpired = this.#isSpinning && this.#deps.nowMs() >= this.#untilMs;
+    if (hasExpired) {
       this.#untilMs = 0;
-      this.#isAwake = false;
+      this.#isSpinning = false;
       this.#toSkip = this.#skipNext;
       this.#skipNext = Math.min(SKIPPED_MAX, this.#skipNext * 2);
     }
-    if (this.#isAwake) this.#world.afterTurn(this.#turn);
+    if (this.#isSpinning) this.#deps.afterTurn(this.#turn);
     else this.#isTurning = false;
   };
 }

@@ -1,8 +1,8 @@
-import { type RuntimeEvent, logEntry, type LogEntry } from '@stormglass/contract';
+import { logEntry, type LogEntry, type RuntimeEvent } from '@stormglass/contract';
+import { CausalKnowledge, CausalMerge, type Causes, SentCauses } from '@stormglass/runtime';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CausalKnowledge, CausalMerge, type Causes, SentCauses } from '@stormglass/runtime';
-import { EventOutbox } from './event-outbox.ts';
+import { EventOutbox, readEventLines } from './event-outbox.ts';
 
 const named = (id: string): RuntimeEvent => ({
   kind: 'cluster.changed',
@@ -10,13 +10,13 @@ const named = (id: string): RuntimeEvent => ({
   id,
 });
 const timed = (id: string): LogEntry => logEntry(0, named(id));
-const idOf = (told: LogEntry): string => {
-  const event = told.event();
+const idOf = (entry: LogEntry): string => {
+  const event = entry.event();
   return event.kind === 'cluster.changed' ? event.id : '?';
 };
 
-function mergeInto(admitted: string[], heldMax?: number): CausalMerge {
-  return new CausalMerge({ admit: (event) => admitted.push(idOf(event)), heldMax });
+function mergeInto(admitted: string[], bufferedMax?: number): CausalMerge {
+  return new CausalMerge({ admit: (event) => admitted.push(idOf(event)), bufferedMax });
 }
 
 describe('CausalMerge', () => {
@@ -27,10 +27,10 @@ describe('CausalMerge', () => {
     merge.offer('w2.1', 0, [timed('effect')], new Map([['w1.1', 2]]));
     expect(admitted).toEqual([]);
     merge.offer('w1.1', 0, [timed('other')]);
-    expect(merge.held).toBe(1);
+    expect(merge.buffered).toBe(1);
     merge.offer('w1.1', 1, [timed('cause')]);
     expect(admitted).toEqual(['other', 'cause', 'effect']);
-    expect(merge.held).toBe(0);
+    expect(merge.buffered).toBe(0);
   });
 
   test('new causes delay a source’s later events, not its earlier ones', () => {
@@ -108,7 +108,7 @@ class TestProcess {
   readonly name: string;
   readonly knowledge: CausalKnowledge;
   readonly outbox: EventOutbox;
-  readonly links = new Map<string, { readonly told: SentCauses; readonly queue: Sent[] }>();
+  readonly links = new Map<string, { readonly sentCauses: SentCauses; readonly queue: Sent[] }>();
   /**
    * The true causal past: every event that happened before now, as far as this process was reached
    * by it.
@@ -122,19 +122,19 @@ class TestProcess {
     this.name = name;
     this.knowledge = new CausalKnowledge(name);
     for (const other of others) {
-      const told = new SentCauses(this.knowledge);
-      this.links.set(other, { told, queue: [] });
+      const sentCauses = new SentCauses(this.knowledge);
+      this.links.set(other, { sentCauses, queue: [] });
     }
     const toServer = this.links.get('server')!;
     this.outbox = new EventOutbox({
       knowledge: this.knowledge,
       clock: { nowUs: () => 0, wallMs: () => 0 },
-      send: (first, events) =>
+      send: (first, count, lines) =>
         toServer.queue.push({
           type: 'events',
           first,
-          events: events.map(({ at, event }) => logEntry(at, event)),
-          causes: toServer.told.next(),
+          events: readEventLines(lines, count, name)!,
+          causes: toServer.sentCauses.next(),
         }),
       atTurnEnd: (callback) => this.endOfTurn.push(callback),
     });
@@ -149,18 +149,18 @@ class TestProcess {
   }
 
   send(to: string): void {
-    const { told, queue } = this.links.get(to)!;
-    queue.push({ type: 'message', past: new Set(this.past), causes: told.next() });
+    const { sentCauses, queue } = this.links.get(to)!;
+    queue.push({ type: 'message', past: new Set(this.past), causes: sentCauses.next() });
   }
 
   turnEnds(): void {
     for (const callback of this.endOfTurn.splice(0)) callback();
   }
 
-  hear(from: string, message: Extract<Sent, { type: 'message' }>): void {
+  receiveFrom(from: string, message: Extract<Sent, { type: 'message' }>): void {
     if (message.causes !== undefined) {
       // Except on the link to the server, whose log needs every cause.
-      if (from !== 'server') this.links.get(from)!.told.heard(message.causes);
+      if (from !== 'server') this.links.get(from)!.sentCauses.markKnown(message.causes);
       this.outbox.learn(message.causes);
     }
     for (const id of message.past) this.past.add(id);
@@ -198,7 +198,7 @@ class TestServer {
   readonly merge = mergeInto(this.admitted);
   readonly knowledge = new CausalKnowledge('server');
   readonly own = new SentCauses(this.knowledge, 'server');
-  readonly told = new Map(WORKERS.map((name) => [name, new SentCauses(this.knowledge)]));
+  readonly sentCauses = new Map(WORKERS.map((name) => [name, new SentCauses(this.knowledge)]));
   readonly past = new Set<string>();
   #emitted = 0;
 
@@ -216,7 +216,7 @@ class TestServer {
     this.#emitted += 1;
   }
 
-  hear(from: (typeof WORKERS)[number], sent: Sent): void {
+  receiveFrom(from: (typeof WORKERS)[number], sent: Sent): void {
     const causes = new Map(sent.causes);
     if (sent.type === 'events') {
       this.merge.offer(from, sent.first, sent.events, sent.causes);
@@ -225,7 +225,7 @@ class TestServer {
       if (sent.causes !== undefined) this.merge.require(from, sent.causes);
       for (const id of sent.past) this.past.add(id);
     }
-    this.told.get(from)!.heard(causes);
+    this.sentCauses.get(from)!.markKnown(causes);
     this.knowledge.learn(causes);
   }
 }
@@ -244,7 +244,7 @@ test('however links race and workers die, causes come first and no event is held
       const serverQueues = new Map(WORKERS.map((name) => [name, [] as Sent[]]));
       const deliverToServer = (name: (typeof WORKERS)[number]): boolean => {
         const sent = processes.get(name)!.links.get('server')!.queue.shift();
-        if (sent !== undefined) server.hear(name, sent);
+        if (sent !== undefined) server.receiveFrom(name, sent);
         return sent !== undefined;
       };
       for (const { do: action, at, ...rest } of steps) {
@@ -252,7 +252,7 @@ test('however links race and workers die, causes come first and no event is held
         const to = 'to' in rest ? rest.to : 'server';
         if (action === 'server') {
           server.emit(pasts);
-          const causes = server.told.get(at)!.next();
+          const causes = server.sentCauses.get(at)!.next();
           serverQueues.get(at)!.push({ type: 'message', past: new Set(server.past), causes });
           continue;
         }
@@ -260,11 +260,12 @@ test('however links race and workers die, causes come first and no event is held
           if (to === 'server') deliverToServer(at);
           else if (to === at) {
             const message = serverQueues.get(at)!.shift();
-            if (message?.type === 'message' && process.isAlive) process.hear('server', message);
+            if (message?.type === 'message' && process.isAlive)
+              process.receiveFrom('server', message);
           } else {
             const sent = process.links.get(to)!.queue.shift();
             const receiver = processes.get(to)!;
-            if (sent?.type === 'message' && receiver.isAlive) receiver.hear(at, sent);
+            if (sent?.type === 'message' && receiver.isAlive) receiver.receiveFrom(at, sent);
           }
           continue;
         }
@@ -283,7 +284,7 @@ test('however links race and workers die, causes come first and no event is held
         if (!processes.get(name)!.isAlive) server.merge.lose(name);
       }
 
-      expect(server.merge.held).toBe(0);
+      expect(server.merge.buffered).toBe(0);
       const position = new Map(server.admitted.map((id, index) => [id, index]));
       expect(position.size).toBe(server.admitted.length);
       for (const [id, past] of pasts) {

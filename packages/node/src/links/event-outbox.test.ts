@@ -1,13 +1,17 @@
 // Back-pressure on a worker's events when the server lags.
-import type { RuntimeEvent } from '@stormglass/contract';
-import { expect, test } from 'vitest';
+import type { RuntimeEvent, TimedEvent } from '@stormglass/contract';
 import { CausalKnowledge } from '@stormglass/runtime';
-import { EventOutbox, UNTAKEN_LENGTH_MAX } from './event-outbox.ts';
+import { expect, test } from 'vitest';
+import {
+  BACKLOG_LENGTH_MAX,
+  EventOutbox,
+  readEventLines,
+  writeEventLines,
+} from './event-outbox.ts';
 
-const EVENT: RuntimeEvent = { kind: 'cluster.changed', change: 'worker-joined', id: 'w9' };
+const EVENT = { kind: 'cluster.changed', change: 'worker-joined', id: 'w9' } satisfies RuntimeEvent;
 
 test('[EXEC5] high-volume events are dropped while the backlog is too large', () => {
-  let length = 0;
   const ends: (() => void)[] = [];
   const sent: number[] = [];
   const outbox = new EventOutbox({
@@ -15,16 +19,15 @@ test('[EXEC5] high-volume events are dropped while the backlog is too large', ()
     clock: { nowUs: () => 0, wallMs: () => 0 },
     send: (first) => {
       sent.push(first);
-      return length;
     },
     atTurnEnd: (callback) => ends.push(callback),
   });
-  const tell = (characters: number): void => {
-    length = characters;
-    outbox.emit(EVENT);
+  const sendEvent = (characters: number): void => {
+    const overhead = writeEventLines([{ at: 0, event: { ...EVENT, id: '' } }]).length;
+    outbox.emit({ ...EVENT, id: 'x'.repeat(characters - overhead) });
     for (const end of ends.splice(0)) end();
   };
-  tell(UNTAKEN_LENGTH_MAX - 1);
+  sendEvent(BACKLOG_LENGTH_MAX - 1);
   expect(outbox.isListening('cache.read')).toBe(true);
   // Unsent events count towards the backlog.
   outbox.emit(EVENT);
@@ -32,11 +35,49 @@ test('[EXEC5] high-volume events are dropped while the backlog is too large', ()
   expect(outbox.isListening('message.sent')).toBe(false);
   expect(outbox.isListening('function.finished')).toBe(true);
   expect(outbox.isListening('events.omitted')).toBe(true);
-  tell(UNTAKEN_LENGTH_MAX + 1);
+  sendEvent(BACKLOG_LENGTH_MAX + 1);
   expect(outbox.isListening('function.finished')).toBe(false);
   const { length: emitted } = sent;
-  tell(1_000);
+  sendEvent(1_000);
   expect(sent).toHaveLength(emitted);
-  outbox.onTaken(UNTAKEN_LENGTH_MAX * 1.5);
+  outbox.onAcknowledged(BACKLOG_LENGTH_MAX * 1.5);
   expect(outbox.isListening('cache.read')).toBe(true);
+});
+
+const events: readonly TimedEvent[] = [
+  { at: 0, event: { kind: 'cluster.changed', change: 'storage-joined', id: 's 1\n' } },
+  {
+    at: 2 ** 40 + 1,
+    event: {
+      kind: 'log',
+      invocation: 'i1',
+      attempt: 1,
+      worker: 'w1',
+      level: 'info',
+      text: 'two\nlines and blanks, \u2028 \u{1F300} \uD800',
+    },
+  },
+];
+
+test('events are the same at the other end, whatever their texts hold', () => {
+  const entries = readEventLines(writeEventLines(events), 2, 'w1');
+  expect(entries?.map(({ at, kind, invocation }) => [at, kind, invocation])).toEqual([
+    [0, 'cluster.changed', undefined],
+    [2 ** 40 + 1, 'log', 'i1'],
+  ]);
+  expect(entries?.map((one) => one.event())).toEqual(events.map(({ event }) => event));
+  expect(entries?.map((one) => one.text())).toEqual(
+    events.map(({ event }) => JSON.stringify(event)),
+  );
+});
+
+test.each([
+  ['fewer events than announced', writeEventLines(events.slice(1)), 2],
+  ['more events than announced', writeEventLines(events), 1],
+  ['nothing', '', 1],
+  ['no time', 'x log i1 {}', 1],
+  ['no such kind', '1 toString i1 {}', 1],
+  ['a line that breaks off', '1 log i1', 1],
+])('%s: the whole batch is refused', (_what, lines, count) => {
+  expect(readEventLines(lines, count, 'w1')).toBeUndefined();
 });

@@ -5,7 +5,16 @@
  * message carries the count of events before it. The batch is sent early when the worker learns of
  * other processes' events, so that its earlier events do not appear to depend on those.
  */
-import type { EmittedEvent, EventKind, TimedEvent } from '@stormglass/contract';
+import {
+  type EmittedEvent,
+  encodedEntry,
+  type EventKind,
+  eventKinds,
+  type LogEntry,
+  type ReadOutcome,
+  type TimedEvent,
+} from '@stormglass/contract';
+import type { WorkerId } from '@stormglass/core';
 import type { CausalKnowledge, Causes, Clock, EventSink } from '@stormglass/runtime';
 
 export interface EventOutboxOptions {
@@ -13,7 +22,7 @@ export interface EventOutboxOptions {
   readonly clock: Clock;
   readonly omitsPreviews?: boolean | undefined;
   /** Sends a batch of `count` events, one per line. `first` is the number of events sent before. */
-  readonly send: (first: number, events: readonly TimedEvent<EmittedEvent>[]) => number;
+  readonly send: (first: number, count: number, lines: string) => void;
   /** Runs the callback just before the messages of the current turn are written. */
   readonly atTurnEnd: (callback: () => void) => void;
 }
@@ -22,14 +31,14 @@ export interface EventOutboxOptions {
  * Back-pressure: above this many characters of events that the server has not acknowledged, the
  * high-volume kinds are dropped.
  */
-export const UNTAKEN_LENGTH_MAX = 16 * 1024 * 1024;
+export const BACKLOG_LENGTH_MAX = 16 * 1024 * 1024;
 /** Above this backlog all events are dropped, which bounds memory. */
-const UNTAKEN_LENGTH_LIMIT = 2 * UNTAKEN_LENGTH_MAX;
+const BACKLOG_LENGTH_HARD_MAX = 2 * BACKLOG_LENGTH_MAX;
 /** Estimated length of an event that is not encoded yet, in characters. */
-const USUAL_LENGTH = 300;
+const ESTIMATED_LENGTH = 300;
 
 /** High-volume kinds, dropped first when the server lags. The others are bounded per call. */
-const endless: ReadonlySet<EventKind> = new Set([
+const highVolumeKinds: ReadonlySet<EventKind> = new Set([
   'cache.read',
   'cache.write',
   'cache.update',
@@ -46,7 +55,7 @@ export class EventOutbox implements EventSink {
   #pending: TimedEvent<EmittedEvent>[] = [];
   #sent = 0;
   #sentLength = 0;
-  #takenLength = 0;
+  #ackedLength = 0;
   #isScheduled = false;
 
   constructor(options: EventOutboxOptions) {
@@ -55,7 +64,7 @@ export class EventOutbox implements EventSink {
   }
 
   readonly emit = (event: EmittedEvent, at?: number): void => {
-    if (this.#untaken() >= UNTAKEN_LENGTH_LIMIT) return;
+    if (this.#backlog() >= BACKLOG_LENGTH_HARD_MAX) return;
     this.#pending.push({ at: at ?? this.#options.clock.nowUs(), event });
     this.#options.knowledge.countEmitted(1);
     if (this.#isScheduled) return;
@@ -68,17 +77,17 @@ export class EventOutbox implements EventSink {
 
   /** True unless the server lags: the server logs every event, with or without viewers. */
   readonly isListening = (kind: EventKind): boolean => {
-    const untaken = this.#untaken();
-    return untaken < (endless.has(kind) ? UNTAKEN_LENGTH_MAX : UNTAKEN_LENGTH_LIMIT);
+    const backlog = this.#backlog();
+    return backlog < (highVolumeKinds.has(kind) ? BACKLOG_LENGTH_MAX : BACKLOG_LENGTH_HARD_MAX);
   };
 
-  #untaken(): number {
-    return this.#sentLength - this.#takenLength + this.#pending.length * USUAL_LENGTH;
+  #backlog(): number {
+    return this.#sentLength - this.#ackedLength + this.#pending.length * ESTIMATED_LENGTH;
   }
 
   /** @param length characters that the server has processed since this worker started */
-  onTaken(length: number): void {
-    this.#takenLength = length;
+  onAcknowledged(length: number): void {
+    this.#ackedLength = length;
   }
 
   flush(): void {
@@ -87,7 +96,9 @@ export class EventOutbox implements EventSink {
     this.#pending = [];
     const first = this.#sent;
     this.#sent += events.length;
-    this.#sentLength += this.#options.send(first, events);
+    const lines = writeEventLines(events);
+    this.#sentLength += lines.length;
+    this.#options.send(first, events.length, lines);
   }
 
   /** Records the causes that a message carried. Call this before delivering the message. */
@@ -97,4 +108,69 @@ export class EventOutbox implements EventSink {
     this.flush();
     knowledge.learn(causes);
   }
+}
+
+const NO_INVOCATION = '-';
+const READ = 'cache.read=';
+const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
+
+const outcomes = new Map<string, ReadOutcome>([
+  ['hit', 'hit'],
+  ['miss', 'miss'],
+  ['upstream', 'upstream'],
+]);
+
+/**
+ * Encodes an event as `at kind invocation json`, where the kind of a read is `cache.read=outcome`. The
+ * prefix lets the server index the event without parsing its JSON. The prefix fields contain no spaces,
+ * and JSON contains no line breaks.
+ */
+function lineOf({ at, event }: TimedEvent<EmittedEvent>): string {
+  const invocation = 'invocation' in event ? event.invocation : undefined;
+  const kind = event.kind === 'cache.read' ? `cache.read=${event.outcome}` : event.kind;
+  return `${at} ${kind} ${invocation ?? NO_INVOCATION} ${JSON.stringify(event)}`;
+}
+
+export function writeEventLines(events: readonly TimedEvent<EmittedEvent>[]): string {
+  let lines = '';
+  for (const timed of events) lines += lines === '' ? lineOf(timed) : `\n${lineOf(timed)}`;
+  return lines;
+}
+
+function readLine(line: string, worker: WorkerId): LogEntry | undefined {
+  const atEnd = line.indexOf(' ');
+  const kindEnd = line.indexOf(' ', atEnd + 1);
+  const invocationEnd = line.indexOf(' ', kindEnd + 1);
+  if (atEnd < 1 || kindEnd < 0 || invocationEnd < 0) return undefined;
+  const at = Number(line.slice(0, atEnd));
+  const head = line.slice(atEnd + 1, kindEnd);
+  const outcome = head.startsWith(READ) ? outcomes.get(head.slice(READ.length)) : undefined;
+  const kind = outcome === undefined ? kinds.get(head) : 'cache.read';
+  if (!Number.isFinite(at) || kind === undefined) return undefined;
+  const invocation = line.slice(kindEnd + 1, invocationEnd);
+  return encodedEntry(
+    {
+      at,
+      kind,
+      invocation: invocation === NO_INVOCATION ? undefined : invocation,
+      outcome,
+      text: line.slice(invocationEnd + 1),
+    },
+    worker,
+  );
+}
+
+/** Decodes a batch at the server. Returns `undefined` unless it has exactly `count` valid lines. */
+export function readEventLines(
+  lines: string,
+  count: number,
+  worker: WorkerId,
+): readonly LogEntry[] | undefined {
+  const entries: LogEntry[] = [];
+  for (const line of lines.split('\n')) {
+    const event = readLine(line, worker);
+    if (event === undefined) return undefined;
+    entries.push(event);
+  }
+  return entries.length === count ? entries : undefined;
 }

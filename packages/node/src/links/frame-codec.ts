@@ -6,7 +6,7 @@
  * type, so use a Map wherever keys come from users. `undefined` fields are preserved.
  */
 import { assert } from '@stormglass/core';
-import { Packr, Unpackr, type Options } from 'msgpackr';
+import { type Options, Packr, Unpackr } from 'msgpackr';
 import { packAfter } from '../pack-after.ts';
 
 /** Larger frames are refused at both ends. */
@@ -60,7 +60,7 @@ export class FrameEncoder {
       return bytes;
     } catch (cause) {
       // The dictionary now has structures that the receiver will never see.
-      this.#startAnew();
+      this.#resetDictionary();
       throw cause;
     }
   }
@@ -70,11 +70,11 @@ export class FrameEncoder {
     const encoded = frames.map((frame) => this.encode(frame));
     const bytes = encoded.reduce((sum, { length }) => sum + length, 0);
     if (bytes <= this.#bytesMax) return encoded;
-    this.#startAnew();
+    this.#resetDictionary();
     throw new FrameTooLarge(bytes, this.#bytesMax);
   }
 
-  #startAnew(): void {
+  #resetDictionary(): void {
     this.#packr = new Packr(codecOptions());
     this.#isNewDictionary = true;
   }

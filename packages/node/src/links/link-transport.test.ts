@@ -1,12 +1,11 @@
 import type { Socket } from 'node:net';
-import { afterEach, expect, test, vi } from 'vitest';
 import { CausalKnowledge } from '@stormglass/runtime';
 import { describeTransportContract } from '@stormglass/runtime/testkit';
+import { afterEach, expect, test, vi } from 'vitest';
+import { connectSockets } from '../testkit/connect-sockets.ts';
 import { FrameEncoder } from './frame-codec.ts';
 import { LinkTransport } from './link-transport.ts';
-import { RoleLink } from './role-link.ts';
 import { SocketLink } from './socket-link.ts';
-import { connectSockets } from '../testkit/connect-sockets.ts';
 
 const disposals: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
@@ -20,11 +19,11 @@ describeTransportContract('over a Unix socket', async () => {
     const transport: LinkTransport = new LinkTransport({
       sendOut: (to, message) => {
         if (!remote.test(to)) return false;
-        roleLink.sendMessage(to, message);
+        link.sendMessage(to, message);
         return true;
       },
     });
-    const link = new SocketLink(socket, {
+    const link: SocketLink = new SocketLink(socket, {
       received: (frame) => {
         if (frame.type === 'message') transport.receive(frame.to, frame.message);
       },
@@ -33,7 +32,7 @@ describeTransportContract('over a Unix socket', async () => {
         throw cause;
       },
     });
-    const roleLink = new RoleLink(link, knowledge);
+    link.carryCauses(knowledge);
     return transport;
   };
   const a = endpoint(near, /^(?:cache|executor)\/b/u);

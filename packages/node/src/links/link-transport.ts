@@ -2,14 +2,29 @@
  * The Transport port of one process. Messages to local roles are delivered synchronously; all others go
  * over a link. A message without a live recipient is dropped and counted.
  */
-import { assert } from '@stormglass/core';
-import type { Address, Role, RoleMessage, Transport } from '@stormglass/runtime';
+import { assert, type WorkerId } from '@stormglass/core';
+import {
+  type Address,
+  parseAddress,
+  type Role,
+  type RoleMessage,
+  type Transport,
+} from '@stormglass/runtime';
 
 /** Limit on nested deliveries. Deeper ones are queued, so a long chain cannot overflow the stack. */
 const DEPTH_MAX = 64;
 
 /** Sends a message to the process that hosts `to`. Returns false if there is no such process. */
 export type SendOut = (to: Address, message: RoleMessage) => boolean;
+
+/** The worker that hosts the role at an address, or `undefined` for a role of the server. */
+export function workerOfAddress(address: Address): WorkerId | undefined {
+  const { role, id } = parseAddress(address);
+  if (role === 'cache') return id;
+  if (role !== 'executor') return undefined;
+  const slash = id.indexOf('/');
+  return slash === -1 ? undefined : id.slice(0, slash);
+}
 
 export interface LinkTransportOptions {
   readonly sendOut: SendOut;

@@ -1,11 +1,11 @@
+import { createConnection } from 'node:net';
 import {
   CausalKnowledge,
   type MessageOf,
   type Peer,
-  workerSource,
   PROTOCOL_VERSION,
+  workerSource,
 } from '@stormglass/runtime';
-import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SILENT_LOG } from '../log.ts';
 import { PeerLinks } from './peer-links.ts';

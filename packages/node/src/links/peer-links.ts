@@ -2,6 +2,7 @@
  * A worker's links to other workers. The first message opens a link, which then serves both directions.
  * If two workers connect to each other simultaneously, both links are read.
  */
+import { createConnection, type Socket } from 'node:net';
 import type { WorkerId } from '@stormglass/core';
 import {
   type CausalKnowledge,
@@ -11,10 +12,8 @@ import {
   PROTOCOL_VERSION,
   protocolMismatch,
 } from '@stormglass/runtime';
-import { createConnection, type Socket } from 'node:net';
 import type { Log } from '../log.ts';
-import { RoleLink } from './role-link.ts';
-import { SocketLink, type LinkListener } from './socket-link.ts';
+import { type LinkListener, SocketLink } from './socket-link.ts';
 
 export interface PeerLinksOptions {
   readonly worker: WorkerId;
@@ -30,7 +29,7 @@ export interface PeerLinksOptions {
 
 interface OpenLink {
   readonly incarnation: number;
-  readonly link: RoleLink;
+  readonly link: SocketLink;
 }
 
 export class PeerLinks {
@@ -57,11 +56,11 @@ export class PeerLinks {
     const open = this.#links.get(worker);
     if (open === undefined || open.incarnation > incarnation) return;
     this.#links.delete(worker);
-    open.link.socket.close('The worker left');
+    open.link.close('The worker left');
   }
 
   /** Opens the link if needed. Returns `undefined` for a worker that the server has not announced. */
-  linkTo(worker: WorkerId): RoleLink | undefined {
+  linkTo(worker: WorkerId): SocketLink | undefined {
     const open = this.#links.get(worker);
     if (open !== undefined) return open.link;
     const peer = this.#peers.get(worker);
@@ -70,59 +69,61 @@ export class PeerLinks {
 
   /** Takes a connection from another worker, whose first frame must be `hello`. */
   accept(socket: Socket): void {
-    let link: RoleLink | undefined;
-    const socketLink: SocketLink = this.#follow(socket, (frame) => {
-      if (frame.type === 'hello' && link === undefined) {
-        link = this.#greet(socketLink, frame);
-      } else this.#receive(socketLink, link, frame);
-    });
+    const link = this.#follow(socket, (frame) => this.#greet(link, frame));
   }
 
   get hasPending(): boolean {
-    for (const { link } of this.#links.values()) if (link.socket.hasPending) return true;
+    for (const { link } of this.#links.values()) if (link.hasPending) return true;
     return false;
   }
 
   flush(): void {
-    for (const { link } of this.#links.values()) link.socket.flush();
+    for (const { link } of this.#links.values()) link.flush();
   }
 
   close(): void {
     for (const socket of this.#sockets) socket.close('This worker stops');
   }
 
-  #open(peer: Peer): RoleLink {
+  #open(peer: Peer): SocketLink {
     const { worker, incarnation, knowledge } = this.#options;
-    const socketLink: SocketLink = this.#follow(createConnection(peer.path), (frame) =>
-      this.#receive(socketLink, link, frame),
-    );
-    const link = new RoleLink(socketLink, knowledge);
-    const { token } = peer;
-    socketLink.send({ type: 'hello', protocol: PROTOCOL_VERSION, worker, incarnation, token });
+    const link = this.#follow(createConnection(peer.path), (frame) => this.#receive(link, frame));
+    link.carryCauses(knowledge);
+    link.send({
+      type: 'hello',
+      protocol: PROTOCOL_VERSION,
+      worker,
+      incarnation,
+      token: peer.token,
+    });
     this.#links.set(peer.worker, { incarnation: peer.incarnation, link });
     return link;
   }
 
-  #greet(socketLink: SocketLink, hello: LinkFrameOf<'hello'>): RoleLink | undefined {
+  #greet(link: SocketLink, hello: LinkFrame): void {
     const { token, knowledge } = this.#options;
-    if (hello.token !== token || protocolMismatch(hello.protocol) !== undefined) {
-      socketLink.close(`A hello of protocol ${hello.protocol} that is not meant for this worker`);
-      return undefined;
+    if (hello.type !== 'hello') {
+      link.close(`Expected hello, not ${hello.type}`);
+      return;
     }
-    const link = new RoleLink(socketLink, knowledge);
+    if (hello.token !== token || protocolMismatch(hello.protocol) !== undefined) {
+      link.close(`A hello of protocol ${hello.protocol} that is not meant for this worker`);
+      return;
+    }
+    link.carryCauses(knowledge);
+    link.receiveWith((frame) => this.#receive(link, frame));
     const open = this.#links.get(hello.worker);
     if (open === undefined || open.incarnation < hello.incarnation) {
       this.#links.set(hello.worker, { incarnation: hello.incarnation, link });
     }
-    return link;
   }
 
-  #receive(socketLink: SocketLink, link: RoleLink | undefined, frame: LinkFrame): void {
-    if (link === undefined || frame.type !== 'message') {
-      socketLink.close(`A worker must not say ${frame.type} here`);
+  #receive(link: SocketLink, frame: LinkFrame): void {
+    if (frame.type !== 'message') {
+      link.close(`A worker must not say ${frame.type} here`);
       return;
     }
-    if (frame.causes !== undefined) link.heard(frame.causes);
+    if (frame.causes !== undefined) link.markKnown(frame.causes);
     this.#options.receive(frame);
   }
 
@@ -133,7 +134,7 @@ export class PeerLinks {
       closed: (reason) => {
         this.#sockets.delete(socketLink);
         for (const [worker, { link }] of this.#links) {
-          if (link.socket === socketLink) this.#links.delete(worker);
+          if (link === socketLink) this.#links.delete(worker);
         }
         log.debug({ reason }, 'a link to another worker ended');
       },

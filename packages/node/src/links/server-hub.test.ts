@@ -1,13 +1,13 @@
+import { createConnection } from 'node:net';
 import type { EncodedEntry, LogEntry } from '@stormglass/contract';
 import type { LinkFrame, LinkFrameOf } from '@stormglass/runtime';
-import { createConnection } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { UNTAKEN_LENGTH_MAX } from './event-outbox.ts';
 import { SILENT_LOG } from '../log.ts';
-import { ServerHub, type Attachment } from './server-hub.ts';
+import { monotonicNs, systemClock } from '../system-ports.ts';
+import { BACKLOG_LENGTH_MAX } from './event-outbox.ts';
+import { type Attachment, ServerHub } from './server-hub.ts';
 import { listenAt, makeSocketDirectory } from './socket-directory.ts';
 import { SocketLink } from './socket-link.ts';
-import { monotonicNs, systemClock } from '../system-clock.ts';
 
 const joined = (id: string): EncodedEntry => ({
   at: 1,
@@ -40,16 +40,16 @@ async function newHub(): Promise<{
   hub: ServerHub;
   worker: Attachment;
   logged: LogEntry[];
-  heard: LinkFrame[];
+  frames: LinkFrame[];
 }> {
   const logged: LogEntry[] = [];
   const clock = systemClock(monotonicNs());
-  const hub = new ServerHub({ clock, log: SILENT_LOG, onEvent: (told) => logged.push(told) });
+  const hub = new ServerHub({ clock, log: SILENT_LOG, onEvent: (entry) => logged.push(entry) });
   const directory = await makeSocketDirectory();
-  const heard: LinkFrame[] = [];
+  const frames: LinkFrame[] = [];
   const listener = { closed: () => undefined, refused: () => undefined };
   const server = await listenAt(directory.socketPath('server'), (socket) => {
-    new SocketLink(socket, { ...listener, received: (one) => heard.push(one) });
+    new SocketLink(socket, { ...listener, received: (one) => frames.push(one) });
   });
   const link = new SocketLink(createConnection(directory.socketPath('server')), {
     ...listener,
@@ -60,7 +60,7 @@ async function newHub(): Promise<{
     server.close();
     await directory.remove();
   });
-  return { hub, worker: hub.attach('w1', 'w1.1', link), logged, heard };
+  return { hub, worker: hub.attach('w1', 'w1.1', link, () => undefined), logged, frames };
 }
 
 test('events of a worker are logged as they are, a dictionary entry named __proto__ included', async () => {
@@ -70,8 +70,8 @@ test('events of a worker are logged as they are, a dictionary entry named __prot
       "key": "__proto__", "version": {"__proto__": 1}, "dependencies": {"__proto__": {"w1.1": 2}},
       "operation": "put", "bytes": 1}`),
   );
-  const heard: EncodedEntry = { at: 5, kind: 'cache.write', invocation: 'i', text };
-  expect(offer(hub, worker, frame(0, [heard]))).toBe(true);
+  const entry: EncodedEntry = { at: 5, kind: 'cache.write', invocation: 'i', text };
+  expect(offer(hub, worker, frame(0, [entry]))).toBe(true);
   expect(logged.map(({ at, kind, invocation }) => [at, kind, invocation])).toEqual([
     [5, 'cache.write', 'i'],
   ]);
@@ -84,20 +84,20 @@ test('events out of sequence are refused and change nothing', async () => {
   expect(offer(hub, worker, frame(1, [joined('too early')]))).toBe(false);
   expect(offer(hub, worker, frame(0, [joined('first')]))).toBe(true);
   expect(offer(hub, worker, frame(0, [joined('again')]))).toBe(false);
-  expect(logged.map((told) => told.text())).toEqual([joined('first').text]);
+  expect(logged.map((entry) => entry.text())).toEqual([joined('first').text]);
 });
 
 test('[EXEC5] the server acknowledges the events that it has logged', async () => {
-  const { hub, worker, heard } = await newHub();
-  const long = joined('x'.repeat(UNTAKEN_LENGTH_MAX / 64));
+  const { hub, worker, frames } = await newHub();
+  const long = joined('x'.repeat(BACKLOG_LENGTH_MAX / 64));
   let length = 0;
   for (let first = 0; first < 40; first += 1) {
     const next = frame(first, [long]);
     length += next.lines.length;
     expect(offer(hub, worker, next)).toBe(true);
   }
-  await vi.waitFor(() => expect(heard.length).toBeGreaterThan(4));
-  const told = heard.map((one) => (one.type === 'events-taken' ? one.length : 0));
-  expect(told.toSorted((a, b) => a - b)).toEqual(told);
-  expect(length - told.at(-1)!).toBeLessThan(UNTAKEN_LENGTH_MAX / 8);
+  await vi.waitFor(() => expect(frames.length).toBeGreaterThan(4));
+  const acked = frames.map((one) => (one.type === 'events-taken' ? one.length : 0));
+  expect(acked.toSorted((a, b) => a - b)).toEqual(acked);
+  expect(length - acked.at(-1)!).toBeLessThan(BACKLOG_LENGTH_MAX / 8);
 });

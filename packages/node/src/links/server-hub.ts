@@ -7,27 +7,26 @@ import type { WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
   CausalMerge,
+  type Clock,
+  type EventSink,
+  type LinkFrame,
   type LinkFrameOf,
   type RoleMessage,
+  SentCauses,
   SERVER_SOURCE,
   type Source,
-  SentCauses,
 } from '@stormglass/runtime';
-import type { Clock, EventSink } from '@stormglass/runtime';
-import { readEventLines } from './event-lines.ts';
-import { UNTAKEN_LENGTH_MAX } from './event-outbox.ts';
-import { LinkTransport } from './link-transport.ts';
 import type { Log } from '../log.ts';
-import { RoleLink } from './role-link.ts';
+import { BACKLOG_LENGTH_MAX, readEventLines } from './event-outbox.ts';
+import { LinkTransport, workerOfAddress } from './link-transport.ts';
 import type { SocketLink } from './socket-link.ts';
-import { workerOfAddress } from './worker-of-address.ts';
 
 /** Events are logged after this delay, so that replies go first. Viewers do not notice it. */
 const LOG_DELAY_MS = 5;
 /** Time-out of `whenLogged`: a worker that is computing can hold its events back for a long time. */
 const LOG_WAIT_MS_MAX = 2_000;
 /** A worker's events are acknowledged in steps of this many characters. */
-const TAKEN_LENGTH_STEP = UNTAKEN_LENGTH_MAX / 16;
+const ACK_LENGTH_STEP = BACKLOG_LENGTH_MAX / 16;
 /** Time slice for logging when there is no backlog. */
 const LOG_SLICE_MS_MIN = 1;
 /**
@@ -44,24 +43,26 @@ export interface ServerHubOptions {
   /** Leaves value previews out of events, in the server and in every worker. */
   readonly omitsPreviews?: boolean | undefined;
   /** Receives every event of the cluster in causal order. */
-  readonly onEvent: (told: LogEntry) => void;
+  readonly onEvent: (entry: LogEntry) => void;
 }
 
 /** The hub's state for one attached worker. */
 export interface Attachment {
   readonly worker: WorkerId;
   readonly source: Source;
-  readonly link: RoleLink;
+  readonly link: SocketLink;
+  /** When the last frame arrived, on the `performance.now` clock. */
+  lastFrameAtMs: number;
   /** Characters of the worker's events that have been processed, and that have been acknowledged. */
-  taken: number;
-  toldTaken: number;
+  processedLength: number;
+  ackedLength: number;
 }
 
 export class ServerHub {
   readonly transport: LinkTransport;
   readonly events: EventSink;
   readonly #knowledge = new CausalKnowledge(SERVER_SOURCE);
-  readonly #ownTold = new SentCauses(this.#knowledge, SERVER_SOURCE);
+  readonly #ownCauses = new SentCauses(this.#knowledge, SERVER_SOURCE);
   readonly #merge: CausalMerge;
   readonly #links = new Map<string, Attachment>();
   #steps: (() => void)[] = [];
@@ -74,9 +75,9 @@ export class ServerHub {
 
   constructor({ clock, log, onEvent, omitsPreviews }: ServerHubOptions) {
     this.#merge = new CausalMerge({
-      admit: (told) => {
-        onEvent(told);
-        if (told.worker === undefined) this.#onOwnLogged();
+      admit: (entry) => {
+        onEvent(entry);
+        if (entry.worker === undefined) this.#onOwnLogged();
       },
       overflowed: (events) => log.warn({ events }, 'events are logged without their causes'),
     });
@@ -84,7 +85,7 @@ export class ServerHub {
     this.transport = new LinkTransport({ sendOut: (to, message) => this.#sendOut(to, message) });
     this.events = {
       emit: (event, at) => {
-        const causes = this.#ownTold.next();
+        const causes = this.#ownCauses.next();
         this.#knowledge.countEmitted(1);
         const first = this.#emitted;
         this.#emitted += 1;
@@ -117,9 +118,28 @@ export class ServerHub {
    * Takes over the link: routes messages in both directions and logs the worker's events. All other
    * frames go to `onControl`.
    */
-  attach(worker: WorkerId, source: Source, socket: SocketLink): Attachment {
-    const link = new RoleLink(socket, this.#knowledge);
-    const attachment: Attachment = { worker, source, link, taken: 0, toldTaken: 0 };
+  attach(
+    worker: WorkerId,
+    source: Source,
+    link: SocketLink,
+    onControl: (frame: LinkFrame) => void,
+  ): Attachment {
+    const attachment: Attachment = {
+      worker,
+      source,
+      link,
+      lastFrameAtMs: performance.now(),
+      processedLength: 0,
+      ackedLength: 0,
+    };
+    const refuseEvents = (): void => link.close('Not the next events');
+    link.carryCauses(this.#knowledge);
+    link.receiveWith((frame) => {
+      attachment.lastFrameAtMs = performance.now();
+      if (frame.type === 'message') this.#onMessage(attachment, frame);
+      else if (frame.type === 'events') this.onEvents(attachment, frame, refuseEvents);
+      else onControl(frame);
+    });
     this.#merge.open(source);
     this.#links.set(worker, attachment);
     return attachment;
@@ -129,7 +149,7 @@ export class ServerHub {
    * Call after the link has closed; events that have not arrived are lost. `drained` is called once the
    * received events are in the log, after which all processes may forget the source.
    */
-  detach(worker: string, { source }: Attachment, drained: () => void): void {
+  detach({ worker, source }: Attachment, drained: () => void): void {
     if (this.#links.get(worker)?.source === source) this.#links.delete(worker);
     this.#later(() =>
       this.#merge.lose(source, () => {
@@ -139,12 +159,12 @@ export class ServerHub {
     );
   }
 
-  onMessage({ source, link }: Attachment, frame: LinkFrameOf<'message'>): void {
+  #onMessage({ source, link }: Attachment, frame: LinkFrameOf<'message'>): void {
     const { causes } = frame;
     if (causes !== undefined) {
       this.#later(() => this.#merge.require(source, causes));
       this.#knowledge.learn(causes);
-      link.heard(causes);
+      link.markKnown(causes);
     }
     this.transport.receive(frame.to, frame.message);
   }
@@ -155,43 +175,43 @@ export class ServerHub {
     const { first, count, lines, causes } = frame;
     const known = new Map(causes).set(source, first + count);
     this.#knowledge.learn(known);
-    link.heard(known);
+    link.markKnown(known);
     this.#waitingLength += lines.length;
     this.#later(() => {
       this.#waitingLength -= lines.length;
-      const told =
+      const entries =
         first === this.#merge.offeredBy(source) ? readEventLines(lines, count, worker) : undefined;
-      if (told === undefined) refused();
-      else this.#merge.offer(source, first, told, causes);
-      this.#tellTaken(from, lines.length);
+      if (entries === undefined) refused();
+      else this.#merge.offer(source, first, entries, causes);
+      this.#acknowledge(from, lines.length);
     });
   }
 
-  #tellTaken(from: Attachment, length: number): void {
-    from.taken += length;
-    if (from.taken - from.toldTaken < TAKEN_LENGTH_STEP) return;
-    from.toldTaken = from.taken;
-    from.link.socket.send({ type: 'events-taken', length: from.taken });
+  #acknowledge(from: Attachment, length: number): void {
+    from.processedLength += length;
+    if (from.processedLength - from.ackedLength < ACK_LENGTH_STEP) return;
+    from.ackedLength = from.processedLength;
+    from.link.send({ type: 'events-taken', length: from.processedLength });
   }
 
   /** Defers work on the log, in arrival order, so that no reply waits for it. */
   #later(step: () => void): void {
     this.#steps.push(step);
-    if (this.#steps.length === 1) setTimeout(this.#takeSteps, LOG_DELAY_MS);
+    if (this.#steps.length === 1) setTimeout(this.#runSteps, LOG_DELAY_MS);
   }
 
   /** Runs queued steps for one time slice, then yields to requests. */
-  readonly #takeSteps = (): void => {
+  readonly #runSteps = (): void => {
     const wantedMs = LOG_SLICE_MS_MIN + this.#waitingLength / LENGTH_PER_SLICE_MS;
     const untilMs = performance.now() + Math.min(LOG_SLICE_MS_MAX, wantedMs);
-    let taken = 0;
+    let done = 0;
     for (const step of this.#steps) {
       step();
-      taken += 1;
+      done += 1;
       if (performance.now() > untilMs) break;
     }
-    this.#steps.splice(0, taken);
-    if (this.#steps.length > 0) setImmediate(this.#takeSteps);
+    this.#steps.splice(0, done);
+    if (this.#steps.length > 0) setImmediate(this.#runSteps);
   };
 
   #sendOut(to: string, message: RoleMessage): boolean {

@@ -2,9 +2,9 @@
 import { clockOf, EMPTY_CLOCK, emptySession, registerOf } from '@stormglass/core';
 import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
+import { connectSockets } from '../testkit/connect-sockets.ts';
 import { FrameDecoder, FrameTooLarge } from './frame-codec.ts';
 import { SocketLink } from './socket-link.ts';
-import { connectSockets } from '../testkit/connect-sockets.ts';
 
 function sinkOf(keys: number, value: string): LinkFrame {
   const clock = clockOf([['w1.1', 1]]);

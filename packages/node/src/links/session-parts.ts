@@ -2,7 +2,7 @@
  * A large session crosses a link in parts, ahead of its message, so that the receiver can spread
  * decoding and validation over many event-loop turns.
  */
-import { encodedBytes, emptySession, type Session } from '@stormglass/core';
+import { emptySession, encodedBytes, type Session } from '@stormglass/core';
 import {
   BYTES_PER_TURN_MAX,
   chunksOf,
@@ -67,9 +67,9 @@ export function splitSession(session: Session): {
   };
 }
 
-type Growing<Entries> = Entries extends ReadonlyMap<infer K, infer V> ? Map<K, V> : never;
+type Mutable<Entries> = Entries extends ReadonlyMap<infer K, infer V> ? Map<K, V> : never;
 type SessionMaps = {
-  readonly [Field in (typeof METADATA_FIELDS)[number] | 'writes']: Growing<Session[Field]>;
+  readonly [Field in (typeof METADATA_FIELDS)[number] | 'writes']: Mutable<Session[Field]>;
 };
 
 /** Collects the parts of one session at the receiver. */
@@ -87,7 +87,8 @@ export class SessionAssembly {
     const { reads, readRequirements, causalContext, inheritedContext } = part.session;
     const writes = part.writes === undefined ? [] : this.#unpack(part.writes);
     for (const [key, read] of reads) this.#maps.reads.set(key, read);
-    for (const [key, bound] of readRequirements) this.#maps.readRequirements.set(key, bound);
+    for (const [key, requirement] of readRequirements)
+      this.#maps.readRequirements.set(key, requirement);
     for (const [key, clock] of causalContext) this.#maps.causalContext.set(key, clock);
     for (const [key, clock] of inheritedContext) this.#maps.inheritedContext.set(key, clock);
     for (const [key, capsule] of writes) this.#maps.writes.set(key, capsule);

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { mkdir, rename, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
-import { onTestFinished, expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { listenAt, makeSocketDirectory, SERVER_SOCKET } from './socket-directory.ts';
 
 async function makeDirectory(): Promise<Awaited<ReturnType<typeof makeSocketDirectory>>> {

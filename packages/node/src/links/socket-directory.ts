@@ -1,11 +1,11 @@
 /**
  * A private temporary directory for the Unix sockets of one cluster.
  */
-import { assert } from '@stormglass/core';
 import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { assert } from '@stormglass/core';
 
 /** `sockaddr_un` has room for 108 bytes with the final zero on Linux, for 104 on macOS. */
 const SOCKET_PATH_BYTES_MAX = 103;

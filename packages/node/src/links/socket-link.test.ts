@@ -2,10 +2,10 @@
 import { emptySession } from '@stormglass/core';
 import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { connectSockets } from '../testkit/connect-sockets.ts';
 import { BusyWait } from './busy-wait.ts';
 import { FrameEncoder } from './frame-codec.ts';
-import { SocketLink, type LinkPatience } from './socket-link.ts';
-import { connectSockets } from '../testkit/connect-sockets.ts';
+import { SocketLink, type SpinTimes } from './socket-link.ts';
 
 const question: LinkFrame = {
   type: 'message',
@@ -41,11 +41,11 @@ interface WatchedLink {
   readonly link: SocketLink;
   readonly isAwake: () => boolean;
   /** The other end sends these frames in one write; fulfilled when all are received. */
-  readonly hears: (...frames: readonly LinkFrame[]) => Promise<void>;
+  readonly receives: (...frames: readonly LinkFrame[]) => Promise<void>;
 }
 
 /** A link with a frozen clock, so that a spin lasts until a message arrives. */
-async function watchedLink(patience: LinkPatience): Promise<WatchedLink> {
+async function watchedLink(spin: SpinTimes): Promise<WatchedLink> {
   const { near, far, dispose } = await connectSockets();
   onTestFinished(dispose);
   let turn: (() => void) | undefined;
@@ -70,14 +70,14 @@ async function watchedLink(patience: LinkPatience): Promise<WatchedLink> {
     closed: () => undefined,
     refused: () => undefined,
   };
-  const link = new SocketLink(near, listener, patience, busyWait);
+  const link = new SocketLink(near, listener, { spin, busyWait });
   const encoder = new FrameEncoder();
-  const hears = async (...frames: readonly LinkFrame[]): Promise<void> => {
+  const receives = async (...frames: readonly LinkFrame[]): Promise<void> => {
     const expected = received + frames.length;
     far.write(Buffer.concat(frames.map((frame) => Buffer.from(encoder.encode(frame)))));
     await vi.waitFor(() => expect(received).toBe(expected));
   };
-  return { link, isAwake, hears };
+  return { link, isAwake, receives };
 }
 
 test.each<[string, readonly LinkFrame[], boolean]>([
@@ -87,8 +87,8 @@ test.each<[string, readonly LinkFrame[], boolean]>([
   ['two questions', [question, question], false],
   ['no message', [ping], false],
 ])('whether the receiver spins for the next request after %s', async (_, frames, isExpected) => {
-  const { hears, isAwake } = await watchedLink({ afterSendMs: 0, afterReceiveMs: 1 });
-  await hears(...frames);
+  const { receives, isAwake } = await watchedLink({ afterSendMs: 0, afterReceiveMs: 1 });
+  await receives(...frames);
   expect(isAwake()).toBe(isExpected);
 });
 
@@ -105,10 +105,10 @@ test.each<[string, readonly LinkFrame[], boolean]>([
 });
 
 test('the sender stops spinning at the reply, or at a second request in flight', async () => {
-  const { link, isAwake, hears } = await watchedLink({ afterSendMs: 1, afterReceiveMs: 0 });
+  const { link, isAwake, receives } = await watchedLink({ afterSendMs: 1, afterReceiveMs: 0 });
   link.send(question);
   link.flush();
-  await hears(question);
+  await receives(question);
   expect(isAwake()).toBe(false);
   link.send(question);
   link.flush();
@@ -126,7 +126,7 @@ test.each([
   onTestFinished(dispose);
   const received: LinkFrame[] = [];
   const listener = { received: () => undefined, closed: () => undefined, refused: () => undefined };
-  const hearing = new SocketLink(far, {
+  const receiver = new SocketLink(far, {
     ...listener,
     received: (frame) => {
       received.push(frame);
@@ -147,7 +147,7 @@ test.each([
   };
   new SocketLink(near, listener).send(answer);
   await vi.waitFor(() => expect(received).toEqual([answer]));
-  expect(hearing.isOpen).toBe(true);
+  expect(receiver.isOpen).toBe(true);
 });
 
 test('a burst of frames yields to the event loop, and is delivered before the link closes', async () => {

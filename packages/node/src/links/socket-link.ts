@@ -2,21 +2,25 @@
  * A link: ordered frames in both directions over one Unix domain socket. The frames of one event-loop
  * turn are written together at its end, or earlier by `flush`. Any protocol violation closes the link.
  */
+import type { Socket } from 'node:net';
 import {
+  type Address,
+  type CausalKnowledge,
+  type Causes,
   type LinkFrame,
   type LinkFrameOf,
   packedMessage,
   type RoleMessage,
   schemaOfFrame,
+  SentCauses,
   shortFrame,
   unpackedMessage,
 } from '@stormglass/runtime';
-import type { Socket } from 'node:net';
 import { BusyWait } from './busy-wait.ts';
+import { DependencyDecoder, DependencyEncoder } from './dependency-interning.ts';
 import { FRAME_BYTES_MAX, FrameDecoder, FrameEncoder } from './frame-codec.ts';
+import { isShortStart, PlanDecoder, PlanEncoder, type ShortStart } from './plan-interning.ts';
 import { isLargeSession, SessionAssembly, splitSession } from './session-parts.ts';
-import { DependencyHearer, DependencyTeller } from './told-dependencies.ts';
-import { isShortStart, PlanHearer, PlanTeller, type ShortStart } from './told-plans.ts';
 
 /** The link is closed when more bytes than this wait for the peer to read them. */
 const LINK_BACKLOG_BYTES_MAX = 256 * 1024 * 1024;
@@ -25,7 +29,7 @@ const JOINED_WRITE_BYTES_MAX = 64 * 1024;
 /** Time slice for handling incoming frames, after which the link yields to the event loop. */
 const TURN_MS = 5;
 /** A chunk that is handled faster than this does not start a time slice. */
-const NOTED_MS = 0.5;
+const NEGLIGIBLE_MS = 0.5;
 
 export interface LinkListener {
   /** Called for each frame, in order, and never after `closed`. */
@@ -37,7 +41,7 @@ export interface LinkListener {
 }
 
 /** How long to spin ({@link BusyWait}) before sleeping, in milliseconds; 0 disables spinning. */
-export interface LinkPatience {
+export interface SpinTimes {
   /** After sending a single request, in expectation of the reply. */
   readonly afterSendMs: number;
   /** After receiving a single request, in expectation of the next. */
@@ -49,20 +53,20 @@ export interface LinkPatience {
  * server runs no user code. The server validates every frame, as do both ends of a link between
  * workers.
  */
-export type LinkTrust = 'trusts' | 'is trusted';
+type LinkSide = 'worker' | 'server';
 
 /** A frame from the server. Its `executor.start` has a compact form that the schema does not cover. */
 type TrustedFrame =
   | Exclude<LinkFrame, { type: 'message' }>
   | (Omit<LinkFrameOf<'message'>, 'message'> & { readonly message: RoleMessage | ShortStart });
 
-const SLEEP_AT_ONCE: LinkPatience = { afterSendMs: 0, afterReceiveMs: 0 };
+const NO_SPIN: SpinTimes = { afterSendMs: 0, afterReceiveMs: 0 };
 
 /** Whether a caller waits for the frame's outcome. False for notifications and control frames. */
-const isQuestion = (frame: LinkFrame): boolean =>
-  frame.type === 'message' && !news.has(frame.message.type);
+const isRequest = (frame: LinkFrame): boolean =>
+  frame.type === 'message' && !notifications.has(frame.message.type);
 
-const news: ReadonlySet<RoleMessage['type']> = new Set([
+const notifications: ReadonlySet<RoleMessage['type']> = new Set([
   'cache.finish',
   'cache.update',
   'cache.updates',
@@ -71,26 +75,35 @@ const news: ReadonlySet<RoleMessage['type']> = new Set([
 const messageOf = (cause: unknown): string =>
   cause instanceof Error ? cause.message : String(cause);
 
+export interface LinkOptions {
+  /** Absent on a link between workers. */
+  readonly side?: LinkSide;
+  readonly spin?: SpinTimes;
+  readonly busyWait?: BusyWait;
+}
+
 export class SocketLink {
   readonly #socket: Socket;
   readonly #listener: LinkListener;
   readonly #encoder = new FrameEncoder();
   readonly #decoder = new FrameDecoder();
-  readonly #patience: LinkPatience;
+  readonly #spin: SpinTimes;
   readonly #busyWait: BusyWait;
-  readonly #trust: LinkTrust | undefined;
-  readonly #told = new PlanTeller();
-  readonly #heard = new PlanHearer();
-  readonly #toldDependencies = new DependencyTeller();
-  readonly #heardDependencies = new DependencyHearer();
+  readonly #side: LinkSide | undefined;
+  readonly #planEncoder = new PlanEncoder();
+  readonly #planDecoder = new PlanDecoder();
+  readonly #dependencyEncoder = new DependencyEncoder();
+  readonly #dependencyDecoder = new DependencyDecoder();
   /** The session that is arriving in parts, and the socket's byte count at its first part. */
   #incoming: { readonly assembly: SessionAssembly; readonly fromByte: number } | undefined;
-  #isAwaitingAnswer = false;
+  #receive: LinkListener['received'];
+  #sentCauses: SentCauses | undefined;
+  #isAwaitingReply = false;
   #outgoing: Buffer[] = [];
   #outgoingBytes = 0;
-  #outgoingQuestions = 0;
+  #outgoingRequests = 0;
   #isScheduled = false;
-  #beforeLeaving: (() => void)[] = [];
+  #beforeFlush: (() => void)[] = [];
   /** Decoded frames deferred to the next turn. The socket is paused meanwhile. */
   #unread: unknown[] = [];
   /** Start of the current time slice for incoming frames, if one has begun. */
@@ -102,24 +115,23 @@ export class SocketLink {
   constructor(
     socket: Socket,
     listener: LinkListener,
-    patience = SLEEP_AT_ONCE,
-    busyWait = new BusyWait(),
-    trust?: LinkTrust,
+    { side, spin = NO_SPIN, busyWait = new BusyWait() }: LinkOptions = {},
   ) {
-    this.#trust = trust;
+    this.#side = side;
     this.#socket = socket;
     this.#listener = listener;
-    this.#patience = patience;
+    this.#receive = listener.received;
+    this.#spin = spin;
     this.#busyWait = busyWait;
     socket.on('data', this.#read);
     socket.on('error', (error) => {
       this.#reason = error.message;
     });
     socket.on('close', () => {
-      if (this.#isOpen) this.#takeAll(this.#unread);
-      const isNews = this.#isOpen;
+      if (this.#isOpen) this.#deliverAll(this.#unread);
+      const wasOpen = this.#isOpen;
       this.#isOpen = false;
-      if (isNews) this.#listener.closed(this.#reason);
+      if (wasOpen) this.#listener.closed(this.#reason);
     });
   }
 
@@ -132,6 +144,30 @@ export class SocketLink {
     return this.#outgoing.length > 0;
   }
 
+  /** Delivers all further frames to `receive` instead of the listener, for example after a handshake. */
+  receiveWith(receive: LinkListener['received']): void {
+    this.#receive = receive;
+  }
+
+  /** Makes further messages and events carry the changes of this process's vector clock. */
+  carryCauses(knowledge: CausalKnowledge): void {
+    this.#sentCauses = new SentCauses(knowledge);
+  }
+
+  /** Keeps causes that the peer sent from being echoed; see {@link SentCauses.markKnown}. */
+  markKnown(causes: Causes): void {
+    this.#sentCauses?.markKnown(causes);
+  }
+
+  sendMessage(to: Address, message: RoleMessage): void {
+    this.send({ type: 'message', to, message, causes: this.#sentCauses?.next() });
+  }
+
+  sendEvents(first: number, count: number, lines: string): void {
+    this.send({ type: 'events', first, count, lines, causes: this.#sentCauses?.next() });
+  }
+
+  /** Buffers a frame until the end of the turn. Does nothing on a closed link. */
   send(frame: LinkFrame): void {
     if (!this.#isOpen) return;
     let encoded: readonly Buffer[];
@@ -139,9 +175,9 @@ export class SocketLink {
       encoded = this.#encode(frame);
     } catch (cause) {
       if (frame.type === 'message' && frame.message.type === 'executor.start') {
-        this.#told.forget(frame.message);
+        this.#planEncoder.forget(frame.message);
       }
-      this.#toldDependencies.forget();
+      this.#dependencyEncoder.forget();
       this.#listener.refused(frame, cause);
       return;
     }
@@ -149,28 +185,28 @@ export class SocketLink {
       this.#outgoing.push(bytes);
       this.#outgoingBytes += bytes.length;
     }
-    if (isQuestion(frame)) this.#outgoingQuestions += 1;
+    if (isRequest(frame)) this.#outgoingRequests += 1;
     this.#schedule();
   }
 
   /** Runs the callback once, just before the next write. The callback may send more frames. */
-  beforeLeaving(callback: () => void): void {
-    this.#beforeLeaving.push(callback);
+  beforeFlush(callback: () => void): void {
+    this.#beforeFlush.push(callback);
     this.#schedule();
   }
 
   /** Writes the buffered frames now. Call this before blocking the thread. */
   flush(): void {
-    if (this.#beforeLeaving.length > 0) {
-      for (const callback of this.#beforeLeaving.splice(0)) callback();
+    if (this.#beforeFlush.length > 0) {
+      for (const callback of this.#beforeFlush.splice(0)) callback();
     }
     if (this.#outgoing.length === 0 || !this.#isOpen) return;
     const frames = this.#outgoing;
     const bytes = this.#outgoingBytes;
-    const questions = this.#outgoingQuestions;
+    const requests = this.#outgoingRequests;
     this.#outgoing = [];
     this.#outgoingBytes = 0;
-    this.#outgoingQuestions = 0;
+    this.#outgoingRequests = 0;
     const [only] = frames;
     if (frames.length === 1 && only !== undefined) this.#socket.write(only);
     else if (bytes <= JOINED_WRITE_BYTES_MAX) this.#socket.write(Buffer.concat(frames, bytes));
@@ -179,7 +215,7 @@ export class SocketLink {
       for (const frame of frames) this.#socket.write(frame);
       this.#socket.uncork();
     }
-    this.#noteSent(questions);
+    this.#noteSent(requests);
     if (this.#socket.writableLength > LINK_BACKLOG_BYTES_MAX) {
       this.close(`${this.#socket.writableLength} bytes wait for the other end to read them`);
     }
@@ -205,22 +241,22 @@ export class SocketLink {
   }
 
   /** Spins for the reply only if a single request is in flight. */
-  #noteSent(questions: number): void {
-    if (this.#patience.afterSendMs === 0 || questions === 0) return;
-    if (questions === 1 && !this.#isAwaitingAnswer) {
-      this.#busyWait.start(this.#patience.afterSendMs);
-    } else this.#busyWait.noteCompany();
-    this.#isAwaitingAnswer = true;
+  #noteSent(requests: number): void {
+    if (this.#spin.afterSendMs === 0 || requests === 0) return;
+    if (requests === 1 && !this.#isAwaitingReply) {
+      this.#busyWait.start(this.#spin.afterSendMs);
+    } else this.#busyWait.noteContention();
+    this.#isAwaitingReply = true;
   }
 
   #noteArrival(): void {
-    this.#isAwaitingAnswer = false;
+    this.#isAwaitingReply = false;
     this.#busyWait.stop();
   }
 
   /** Only workers split large sessions: validation is the slow step, and the server's frames skip it. */
   #encode(frame: LinkFrame): readonly Buffer[] {
-    if (this.#trust !== 'is trusted' && frame.type === 'message') {
+    if (this.#side !== 'server' && frame.type === 'message') {
       const { message } = frame;
       if ('session' in message && isLargeSession(message.session)) {
         const { frames, rest } = splitSession(message.session);
@@ -236,11 +272,11 @@ export class SocketLink {
   #deliver(frame: LinkFrame): void {
     const incoming = this.#incoming;
     if (frame.type === 'session-part') this.#addPart(frame);
-    else if (incoming === undefined) this.#listener.received(frame);
+    else if (incoming === undefined) this.#receive(frame);
     else if (frame.type === 'message' && 'session' in frame.message) {
       this.#incoming = undefined;
       const session = incoming.assembly.complete(frame.message.session);
-      this.#listener.received({ ...frame, message: { ...frame.message, session } });
+      this.#receive({ ...frame, message: { ...frame.message, session } });
     } else this.close('The parts of a session came without their message');
   }
 
@@ -261,9 +297,9 @@ export class SocketLink {
   }
 
   #packedMessage(message: RoleMessage): object {
-    if (this.#trust !== 'is trusted') return packedMessage(message);
-    if (message.type === 'executor.start') return this.#told.shorten(message);
-    const shortened = this.#toldDependencies.shorten(message);
+    if (this.#side !== 'server') return packedMessage(message);
+    if (message.type === 'executor.start') return this.#planEncoder.encode(message);
+    const shortened = this.#dependencyEncoder.encode(message);
     return shortened === message ? packedMessage(message) : shortened;
   }
 
@@ -273,8 +309,8 @@ export class SocketLink {
     if (frame.type !== 'message') return frame;
     const { type, to, message, causes } = frame;
     const whole = isShortStart(message)
-      ? this.#heard.restore(message)
-      : this.#heardDependencies.restore(unpackedMessage(message));
+      ? this.#planDecoder.decode(message)
+      : this.#dependencyDecoder.decode(unpackedMessage(message));
     return { type, to, message: whole, causes };
   }
 
@@ -289,7 +325,7 @@ export class SocketLink {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     // While a reply is outstanding, wait for the whole turn, so that more frames share the write.
-    if (this.#isAwaitingAnswer) setImmediate(this.#onTurnEnd);
+    if (this.#isAwaitingReply) setImmediate(this.#onTurnEnd);
     else process.nextTick(this.#onTurnEnd);
   }
 
@@ -307,21 +343,21 @@ export class SocketLink {
       this.close(`Not a frame: ${messageOf(cause)}`);
       return;
     }
-    this.#takeInTurn(frames, beganMs);
+    this.#deliverSlice(frames, beganMs);
   };
 
   /** Delivers frames until the time slice ends, and defers the rest: thousands may arrive at once. */
-  #takeInTurn(frames: readonly unknown[], beganMs: number): void {
+  #deliverSlice(frames: readonly unknown[], beganMs: number): void {
     const untilMs = (this.#turnBeganMs ?? beganMs) + TURN_MS;
     // Decoding a large frame may already have used up the slice.
-    const taken = performance.now() < untilMs ? this.#takeAll(frames, untilMs) : 0;
+    const delivered = performance.now() < untilMs ? this.#deliverAll(frames, untilMs) : 0;
     const nowMs = performance.now();
-    if (this.#turnBeganMs === undefined && nowMs - beganMs > NOTED_MS) {
+    if (this.#turnBeganMs === undefined && nowMs - beganMs > NEGLIGIBLE_MS) {
       this.#turnBeganMs = beganMs;
       setImmediate(this.#onNextTurn);
     }
     if (!this.#isOpen || nowMs < untilMs) return;
-    this.#unread = frames.slice(taken);
+    this.#unread = frames.slice(delivered);
     this.#socket.pause();
   }
 
@@ -331,36 +367,36 @@ export class SocketLink {
     const unread = this.#unread;
     this.#unread = [];
     this.#socket.resume();
-    this.#takeInTurn(unread, performance.now());
+    this.#deliverSlice(unread, performance.now());
   };
 
   /** @returns how many frames were delivered before the deadline */
-  #takeAll(frames: readonly unknown[], untilMs = Infinity): number {
-    let taken = 0;
+  #deliverAll(frames: readonly unknown[], untilMs = Infinity): number {
+    let delivered = 0;
     let messages = 0;
-    let questions = 0;
+    let requests = 0;
     for (const received of frames) {
       const frame =
-        this.#trust === 'trusts' ? this.#trustedFrame(received) : this.#checkedFrame(received);
-      if (frame === undefined) return taken;
+        this.#side === 'worker' ? this.#trustedFrame(received) : this.#checkedFrame(received);
+      if (frame === undefined) return delivered;
       // Only messages affect spinning; heartbeats and events do not indicate a waiting caller.
       if (frame.type === 'message') {
         if (messages === 0) this.#noteArrival();
         messages += 1;
-        if (isQuestion(frame)) questions += 1;
+        if (isRequest(frame)) requests += 1;
       }
       this.#deliver(frame);
-      taken += 1;
-      if (!this.#isOpen) return taken;
-      if (taken < frames.length && performance.now() >= untilMs) break;
+      delivered += 1;
+      if (!this.#isOpen) return delivered;
+      if (delivered < frames.length && performance.now() >= untilMs) break;
     }
-    this.#stayAwake(messages, questions);
-    return taken;
+    this.#spinAfterReceive(messages, requests);
+    return delivered;
   }
 
-  #stayAwake(messages: number, questions: number): void {
-    if (this.#patience.afterReceiveMs === 0 || messages === 0) return;
-    if (questions > 1) this.#busyWait.noteCompany();
-    else this.#busyWait.start(this.#patience.afterReceiveMs);
+  #spinAfterReceive(messages: number, requests: number): void {
+    if (this.#spin.afterReceiveMs === 0 || messages === 0) return;
+    if (requests > 1) this.#busyWait.noteContention();
+    else this.#busyWait.start(this.#spin.afterReceiveMs);
   }
 }

@@ -8,9 +8,9 @@ import { parentPort, type Transferable } from 'node:worker_threads';
  * @param transferOf the parts of a result to transfer instead of copying
  */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- nothing from a port has a type
-export function answerTasks<Task, Answer>(
-  answer: (task: Task) => Answer,
-  transferOf: (answer: Answer) => readonly Transferable[] = () => [],
+export function answerTasks<Task, Output>(
+  answer: (task: Task) => Output,
+  transferOf: (answer: Output) => readonly Transferable[] = () => [],
 ): void {
   parentPort?.on('message', (task: Task) => {
     const answered = answer(task);

@@ -1,6 +1,6 @@
 import type { FunctionDefinition } from '@stormglass/core';
-import { expect, test } from 'vitest';
 import type { FunctionHost } from '@stormglass/runtime';
+import { expect, test } from 'vitest';
 import { CallGuard } from './call-guard.ts';
 
 const definition: FunctionDefinition = {
@@ -17,22 +17,22 @@ const definition: FunctionDefinition = {
 interface Scene {
   /** Runs a call of this duration and returns the actions before it, in order. */
   readonly call: (durationMs: number, change?: Partial<FunctionDefinition>) => readonly string[];
-  readonly world: { nowMs: number; hasMessages: boolean };
+  readonly state: { nowMs: number; hasMessages: boolean };
 }
 
 function newScene(): Scene {
-  const world = { nowMs: 0, hasMessages: false };
+  const state = { nowMs: 0, hasMessages: false };
   const said: string[] = [];
   const guard = new CallGuard({
-    nowMs: () => world.nowMs,
-    hasMessages: () => world.hasMessages,
+    nowMs: () => state.nowMs,
+    hasMessages: () => state.hasMessages,
     flush: () => said.push('flush'),
   });
   let before: readonly string[] = [];
   const host: FunctionHost = {
     start: (call, listener) => {
       before = said.splice(0);
-      world.nowMs += Number(call.id);
+      state.nowMs += Number(call.id);
       listener.finished({ status: 'returned', value: undefined });
     },
     cancel: () => undefined,
@@ -46,7 +46,7 @@ function newScene(): Scene {
     guarded.start({ id: String(durationMs), definition: changed, arguments: [] }, listener);
     return before;
   };
-  return { call, world };
+  return { call, state };
 }
 
 test('links are flushed before a first call and after a long one, but not before a short one', () => {
@@ -60,9 +60,9 @@ test('links are flushed before a first call and after a long one, but not before
 });
 
 test('a buffered message waits only briefly behind short calls', () => {
-  const { call, world } = newScene();
+  const { call, state } = newScene();
   call(1);
-  world.hasMessages = true;
+  state.hasMessages = true;
   expect(call(1)).toEqual([]);
   expect(call(1)).toEqual(['flush']);
 });

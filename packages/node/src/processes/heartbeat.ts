@@ -6,15 +6,14 @@
  * without a computing call.
  */
 import type { WorkerId } from '@stormglass/core';
-import type { LinkFrameOf } from '@stormglass/runtime';
-import { UTILISATION_PERIOD_MS } from '@stormglass/runtime';
-import { nodeTimers } from '../node-timers.ts';
+import { type LinkFrameOf, UTILISATION_PERIOD_MS } from '@stormglass/runtime';
+import { nodeTimers } from '../system-ports.ts';
 import type { Connection, SupervisedWorker } from './supervised-worker.ts';
 
 const INTERVAL_MS = UTILISATION_PERIOD_MS;
-const SILENCE_MS_DEFAULT = 15_000;
+const HEARTBEAT_TIMEOUT_MS = 15_000;
 /** No message takes this long to handle, so a main thread that is silent for longer is stuck. */
-const THREAD_SILENCE_MS = 60_000;
+const MAIN_THREAD_TIMEOUT_MS = 60_000;
 /**
  * How long `refresh` waits for statistics. An idle worker replies within a millisecond, and a busy one
  * must not delay the request for the cluster's status.
@@ -25,8 +24,8 @@ const UNAWAITED = 0;
 
 export interface HeartbeatOptions {
   readonly workers: ReadonlyMap<WorkerId, SupervisedWorker>;
-  /** In milliseconds; default {@link SILENCE_MS_DEFAULT}. */
-  readonly silenceMs: number | undefined;
+  /** How long a watchdog may be silent. Default {@link HEARTBEAT_TIMEOUT_MS}. */
+  readonly heartbeatTimeoutMs: number | undefined;
   /** Called for a worker that has exceeded a time-out at two checks in a row. */
   readonly onSilent: (worker: SupervisedWorker) => void;
 }
@@ -47,11 +46,6 @@ export class Heartbeat {
     socket.send({ type: 'ping', number: UNAWAITED });
   }
 
-  /** Something came over this connection. */
-  noteHeard(connection: Connection): void {
-    connection.heardAtMs = performance.now();
-  }
-
   notePong(worker: SupervisedWorker, { number, stats }: LinkFrameOf<'pong'>): void {
     worker.stats = stats;
     this.#answers.get(number)?.();
@@ -59,21 +53,24 @@ export class Heartbeat {
 
   /** Resolves when all workers have replied, or at the time-out; busy workers keep their old statistics. */
   async refresh(): Promise<void> {
-    const asked = [...this.#options.workers.values()].flatMap(({ connection }) =>
-      connection === undefined ? [] : [this.#ask(connection)],
+    const pings = [...this.#options.workers.values()].flatMap(({ connection }) =>
+      connection === undefined ? [] : [this.#ping(connection)],
     );
     const timeout = Promise.withResolvers<undefined>();
     const cancel = nodeTimers.after(REFRESH_TIMEOUT_MS, () => timeout.resolve(undefined));
-    await Promise.race([Promise.all(asked.map(({ answered }) => answered)), timeout.promise]);
+    await Promise.race([Promise.all(pings.map(({ answered }) => answered)), timeout.promise]);
     cancel();
-    for (const { number } of asked) this.#answers.delete(number);
+    for (const { number } of pings) this.#answers.delete(number);
   }
 
   close(): void {
     clearInterval(this.#timer);
   }
 
-  #ask({ socket }: Connection): { readonly number: number; readonly answered: Promise<undefined> } {
+  #ping({ socket }: Connection): {
+    readonly number: number;
+    readonly answered: Promise<undefined>;
+  } {
     this.#lastPing += 1;
     const number = this.#lastPing;
     socket.send({ type: 'ping', number });
@@ -83,14 +80,15 @@ export class Heartbeat {
   }
 
   #beat(): void {
-    const { workers, silenceMs = SILENCE_MS_DEFAULT, onSilent } = this.#options;
+    const { workers, heartbeatTimeoutMs = HEARTBEAT_TIMEOUT_MS, onSilent } = this.#options;
     const nowMs = performance.now();
     for (const worker of workers.values()) {
       const { connection, process } = worker;
       if (connection === undefined || process === undefined) continue;
-      if (connection.computing !== undefined) connection.heardAtMs = nowMs;
+      if (connection.computing !== undefined) connection.attachment.lastFrameAtMs = nowMs;
       const isSilent =
-        nowMs - process.heardAtMs > silenceMs || nowMs - connection.heardAtMs > THREAD_SILENCE_MS;
+        nowMs - process.lastReportAtMs > heartbeatTimeoutMs ||
+        nowMs - connection.attachment.lastFrameAtMs > MAIN_THREAD_TIMEOUT_MS;
       // Require two checks in a row: if the server itself was stalled, it reads the workers' pending
       // reports in between.
       if (isSilent && connection.isSuspect) onSilent(worker);

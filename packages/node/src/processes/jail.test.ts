@@ -2,8 +2,8 @@ import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { type Log, SILENT_LOG } from '../log.ts';
 import { openJail } from './jail.ts';
-import { SILENT_LOG, type Log } from '../log.ts';
 
 /** Puts a bubblewrap of our own first, and only, on the path. */
 async function usePath(bubblewrap: string | undefined): Promise<string> {

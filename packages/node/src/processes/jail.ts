@@ -3,7 +3,7 @@
  * access to just the code that it runs. Only the socket directory is shared with the server.
  */
 import { execFile } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Log } from '../log.ts';
@@ -97,4 +97,22 @@ export async function openJail(options: JailOptions): Promise<Jail | undefined> 
   }
   log.warn({ reasons }, 'bubblewrap does not work here: workers run without a jail');
   return undefined;
+}
+
+const childPid = /"child-pid": (?<pid>\d+)/u;
+
+/**
+ * Finds a jailed worker's pid outside its namespace. `jailInfo`, the output on bubblewrap's info
+ * descriptor, names the namespace's first process, whose only child is the worker. Returns `undefined`
+ * before the worker exists, or if /proc does not list children.
+ */
+export function readHostPid(jailInfo: string): number | undefined {
+  const first = childPid.exec(jailInfo)?.groups?.['pid'];
+  if (first === undefined) return undefined;
+  try {
+    const children = readFileSync(`/proc/${first}/task/${first}/children`, 'utf8').trim();
+    return children === '' ? undefined : Number(children.split(' ')[0]);
+  } catch {
+    return undefined;
+  }
 }

@@ -2,27 +2,33 @@
  * Starts worker processes and keeps spares. A start costs about a second of CPU time, so a new worker
  * takes a spare, and the pool replaces the spare in the background.
  */
-import type { FailedStarts, SpareStatus } from '@stormglass/contract';
-import type { LinkFrame } from '@stormglass/runtime';
 import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
-import type { Jail } from './jail.ts';
-import type { Log } from '../log.ts';
-import { nodeTimers } from '../node-timers.ts';
-import { restartDelayMs } from './restart-delay.ts';
+import type { FailedStarts, SpareStatus } from '@stormglass/contract';
 import { SERVER_SOCKET, type SocketDirectory } from '../links/socket-directory.ts';
 import type { SocketLink } from '../links/socket-link.ts';
-import type { Guest } from './worker-door.ts';
+import type { Log } from '../log.ts';
+import { nodeTimers } from '../system-ports.ts';
+import type { Jail } from './jail.ts';
 import { describeExit, startErrorOf } from './worker-exit.ts';
+import type { WorkerConnection } from './worker-listener.ts';
 import { WorkerProcess } from './worker-process.ts';
 
 const START_TIMEOUT_MS = 30_000;
 /** A process that starts at low priority gets full priority if it is not ready after this time. */
-const LEAVING_CORES_MS = 5_000;
+const LOW_PRIORITY_MS_MAX = 5_000;
 /** Delay before the first spares start, so that they do not compete with the first workers. */
 const FIRST_SPARE_MS = 2_000;
 /** After this many failed starts in a row, `take` rejects unless its caller waits indefinitely. */
 const STARTS_MAX = 3;
+
+const RESTART_DELAY_MS_MIN = 100;
+/** The back-off stays short: nothing runs without a worker, and a start is cheap. */
+const RESTART_DELAY_MS_MAX = 1_000;
+
+/** Exponential back-off before a restart. The first of consecutive failures has no delay. */
+export const restartDelayMs = (failures: number): number =>
+  failures <= 1 ? 0 : Math.min(RESTART_DELAY_MS_MAX, RESTART_DELAY_MS_MIN * 2 ** (failures - 2));
 
 export interface ProcessPoolOptions {
   /** The module that a worker process runs. */
@@ -45,7 +51,6 @@ export interface ReadyProcess {
   readonly isJailed: boolean;
   /** Resolves when the link has closed and all its frames have been delivered. */
   readonly closed: Promise<void>;
-  received: (frame: LinkFrame) => void;
   onClosed: (reason: string) => void;
 }
 
@@ -60,10 +65,10 @@ interface Standby {
   ready: ReadyProcess | undefined;
 }
 
-interface Taker {
+interface Waiter {
   readonly taken: PromiseWithResolvers<ReadyProcess>;
   /** Keep waiting however many starts fail. */
-  readonly isPatient: boolean;
+  readonly waitsIndefinitely: boolean;
   /** Calls may have no other worker to run on, so processes start at full priority. */
   readonly isUrgent: boolean;
 }
@@ -71,7 +76,7 @@ interface Taker {
 export class ProcessPool {
   readonly #options: ProcessPoolOptions;
   readonly #standbys = new Set<Standby>();
-  readonly #takers: Taker[] = [];
+  readonly #waiters: Waiter[] = [];
   /** Whether the latest `take` was urgent. */
   #isNewestUrgent = true;
   /** One promise per live process, resolved when the process has ended. */
@@ -105,17 +110,12 @@ export class ProcessPool {
    * Resolves immediately if a spare is ready. Rejects when the pool closes, or after repeated failed
    * starts unless `waitsIndefinitely` is set.
    */
-  take(wish: Pick<Taker, 'isPatient' | 'isUrgent'>): Promise<ReadyProcess> {
-    const taker = { ...wish, taken: Promise.withResolvers<ReadyProcess>() };
-    this.#takers.push(taker);
-    this.#isNewestUrgent = taker.isUrgent;
+  take(options: Pick<Waiter, 'waitsIndefinitely' | 'isUrgent'>): Promise<ReadyProcess> {
+    const waiter = { ...options, taken: Promise.withResolvers<ReadyProcess>() };
+    this.#waiters.push(waiter);
+    this.#isNewestUrgent = waiter.isUrgent;
     this.#serve();
-    return taker.taken.promise;
-  }
-
-  /** It was taken, and nobody needs it after all. */
-  putBack(ready: ReadyProcess): void {
-    ready.process.kill();
+    return waiter.taken.promise;
   }
 
   spares(): readonly SpareStatus[] {
@@ -133,7 +133,7 @@ export class ProcessPool {
   }
 
   /** Marks the process with this token as ready. Returns `undefined` for an unknown or used token. */
-  admit(token: string, link: SocketLink): Guest | undefined {
+  admit(token: string, link: SocketLink): WorkerConnection | undefined {
     const standby = [...this.#standbys].find((one) => one.token === token);
     if (standby === undefined || standby.ready !== undefined) return undefined;
     standby.cancelTimer();
@@ -148,14 +148,13 @@ export class ProcessPool {
       listenPath,
       isJailed,
       closed: closed.promise,
-      received: ({ type }) => link.close(`A spare must not say ${type}`),
       onClosed: () => process.kill(),
     };
     standby.ready = ready;
     process.prioritise('full');
     this.#serve();
     return {
-      received: (frame) => ready.received(frame),
+      received: ({ type }) => link.close(`A spare must not say ${type}`),
       closed: (reason) => {
         ready.onClosed(reason);
         closed.resolve();
@@ -168,7 +167,7 @@ export class ProcessPool {
     this.#isClosed = true;
     this.#cancelRetry?.();
     this.#cancelSpares?.();
-    for (const { taken } of this.#takers.splice(0)) taken.reject(new Error('The server stops'));
+    for (const { taken } of this.#waiters.splice(0)) taken.reject(new Error('The server stops'));
     for (const { process, cancelTimer } of this.#standbys) {
       cancelTimer();
       process.kill();
@@ -178,10 +177,10 @@ export class ProcessPool {
 
   #serve(): void {
     for (const standby of this.#standbys) {
-      if (this.#takers.length === 0) break;
+      if (this.#waiters.length === 0) break;
       if (standby.ready?.link.isOpen !== true) continue;
       this.#standbys.delete(standby);
-      this.#takers.shift()?.taken.resolve(standby.ready);
+      this.#waiters.shift()?.taken.resolve(standby.ready);
     }
     this.#fill();
   }
@@ -189,7 +188,7 @@ export class ProcessPool {
   /** Starts the missing processes. Spares wait until no `take` is pending, which they would slow down. */
   #fill(): void {
     if (this.#isClosed || this.#cancelRetry !== undefined) return;
-    const wanted = this.#takers.length > 0 ? this.#takers.length : this.#spares;
+    const wanted = this.#waiters.length > 0 ? this.#waiters.length : this.#spares;
     for (let missing = wanted - this.#standbys.size; missing > 0; missing -= 1) this.#start();
     if (!this.#isUrgent) return;
     for (const { process } of this.#standbys) process.prioritise('full');
@@ -197,7 +196,7 @@ export class ProcessPool {
 
   /** False if processes are only wanted as extra workers beside long-running calls. */
   get #isUrgent(): boolean {
-    return this.#isNewestUrgent || this.#takers.some(({ isUrgent }) => isUrgent);
+    return this.#isNewestUrgent || this.#waiters.some(({ isUrgent }) => isUrgent);
   }
 
   #start(): void {
@@ -220,7 +219,7 @@ export class ProcessPool {
       // Out of file descriptors or memory, which may be temporary.
       const startError = startErrorOf(error);
       log.error({ error: startError }, 'a worker process could not be started');
-      const exit = { code: null, signal: null, lastWords: undefined, startError };
+      const exit = { code: null, signal: null, exitReport: undefined, startError };
       this.#onFailed(describeExit(exit), false);
       return;
     }
@@ -228,7 +227,7 @@ export class ProcessPool {
     // Leave the CPU to running calls.
     if (!this.#isUrgent) launched.prioritise('starting');
     const timers = [
-      nodeTimers.after(LEAVING_CORES_MS, () => launched.prioritise('full')),
+      nodeTimers.after(LOW_PRIORITY_MS_MAX, () => launched.prioritise('full')),
       nodeTimers.after(START_TIMEOUT_MS, () => {
         log.error({ process: name }, 'a worker process was not ready in time');
         launched.kill();
@@ -282,9 +281,9 @@ export class ProcessPool {
       this.#options.onFailedStarts?.(this.#failedStarts);
     }
     if (count >= STARTS_MAX) {
-      const patient = this.#takers.filter(({ isPatient }) => isPatient);
-      const others = this.#takers.filter(({ isPatient }) => !isPatient);
-      this.#takers.splice(0, this.#takers.length, ...patient);
+      const remaining = this.#waiters.filter(({ waitsIndefinitely }) => waitsIndefinitely);
+      const others = this.#waiters.filter(({ waitsIndefinitely }) => !waitsIndefinitely);
+      this.#waiters.splice(0, this.#waiters.length, ...remaining);
       for (const { taken } of others) taken.reject(new Error(reason));
     }
     this.#cancelRetry ??= nodeTimers.after(restartDelayMs(count === 0 ? 0 : count + 1), () => {

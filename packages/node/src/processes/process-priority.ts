@@ -20,7 +20,7 @@ const CAP_SYS_NICE = 23n;
 const capabilities = /^CapEff:\s*(?<bits>[0-9a-f]+)$/mu;
 
 /** Whether this process may raise priorities. If not, threads are never lowered, as that would be final. */
-function findWhetherRaising(): boolean {
+function canRaisePriority(): boolean {
   try {
     const bits = capabilities.exec(readFileSync('/proc/self/status', 'latin1'))?.groups?.['bits'];
     return ((BigInt(`0x${bits}`) >> CAP_SYS_NICE) & 1n) === 1n;
@@ -29,7 +29,7 @@ function findWhetherRaising(): boolean {
   }
 }
 
-const canRaise = findWhetherRaising();
+const canRaise = canRaisePriority();
 
 /** Returns false if rate-limited: Linux allows unprivileged users ten such changes a second. */
 function changeSession(member: number, niceness: number): boolean {

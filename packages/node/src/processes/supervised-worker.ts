@@ -24,9 +24,6 @@ export interface Connection {
   readonly attachment: Attachment;
   readonly peer: Peer;
   readonly sinceMs: number;
-  /** Resolves when the link has closed and all its frames have been delivered. */
-  readonly closed: Promise<void>;
-  heardAtMs: number;
   computing: ComputingCall | undefined;
   /** The worker had exceeded a heartbeat time-out at the previous check. */
   isSuspect: boolean;

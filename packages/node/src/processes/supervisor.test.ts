@@ -1,7 +1,3 @@
-import { FIXTURE_JAIL } from '../testkit/fixture-jail.ts';
-import type { RuntimeEvent } from '@stormglass/contract';
-import { callAddress } from '@stormglass/core';
-import { cacheAddress, type MessageOf, SCHEDULER } from '@stormglass/runtime';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
@@ -11,12 +7,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import type { RuntimeEvent } from '@stormglass/contract';
+import { callAddress } from '@stormglass/core';
+import { cacheAddress, type MessageOf, SCHEDULER } from '@stormglass/runtime';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { openLmdbStore } from '../stores/lmdb-store.ts';
-import type { Log } from '../log.ts';
 import { ServerHub } from '../links/server-hub.ts';
+import type { Log } from '../log.ts';
+import { openLmdbStore } from '../stores/lmdb-store.ts';
+import { monotonicNs, systemClock } from '../system-ports.ts';
+import { FIXTURE_JAIL } from '../testkit/fixture-jail.ts';
 import { Supervisor, type SupervisorOptions } from './supervisor.ts';
-import { monotonicNs, systemClock } from '../system-clock.ts';
 
 const entry = fileURLToPath(new URL('../testkit/worker-fixture.ts', import.meta.url));
 
@@ -30,7 +30,7 @@ interface TestCluster {
   readonly events: string[];
   readonly answers: string[];
   readonly lines: string[];
-  readonly tell: (worker: string, command: string) => void;
+  readonly sendCommand: (worker: string, command: string) => void;
 }
 
 const open: Supervisor[] = [];
@@ -69,7 +69,11 @@ async function startCluster(
   const write: Log['info'] = (fields, text) => lines!.push(`${text} ${JSON.stringify(fields)}`);
   const log: Log = { debug: () => undefined, info: write, warn: write, error: write };
   const clock = systemClock(startedAtNs);
-  const hub = new ServerHub({ clock, log, onEvent: (told) => events!.push(nameOf(told.event())) });
+  const hub = new ServerHub({
+    clock,
+    log,
+    onEvent: (logged) => events!.push(nameOf(logged.event())),
+  });
   hub.transport.add({
     address: SCHEDULER,
     receive: (message) => {
@@ -91,7 +95,7 @@ async function startCluster(
     report: (message) => {
       if (message.type === 'scheduler.worker') reports.push(message);
       else if (message.type === 'scheduler.utilisation')
-        for (const told of message.executors) utilisations.set(...told);
+        for (const pair of message.executors) utilisations.set(...pair);
     },
     log,
     jail: false,
@@ -99,10 +103,10 @@ async function startCluster(
   });
   open.push(supervisor);
   await Promise.all(Array.from({ length: workers }, () => supervisor.addWorker()));
-  const tell = (worker: string, cache: string): void =>
+  const sendCommand = (worker: string, cache: string): void =>
     hub.transport.send(cacheAddress(worker), { type: 'storage.forget', cache });
   const logs = { events: events!, answers: answers!, lines: lines! };
-  return { supervisor, hub, reports, utilisations, ...logs, tell };
+  return { supervisor, hub, reports, utilisations, ...logs, sendCommand };
 }
 
 /** A process that is dead but not yet collected by its parent has ended, too. */
@@ -117,7 +121,8 @@ const isAlive = (pid: number): boolean => {
   }
 };
 
-const told = ({ worker, status }: MessageOf<'scheduler.worker'>): string => `${worker} ${status}`;
+const describeReport = ({ worker, status }: MessageOf<'scheduler.worker'>): string =>
+  `${worker} ${status}`;
 
 interface Description {
   readonly env: Record<string, string>;
@@ -147,10 +152,10 @@ async function listeningPort(): Promise<number> {
  * same.
  */
 async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
-  const { supervisor, reports, answers, events, tell } = cluster;
+  const { supervisor, reports, answers, events, sendCommand } = cluster;
   const rounds = 200;
   const way = 'w2,w1,w2,w2,w1';
-  for (let round = 0; round < rounds; round += 1) tell('w1', `relay:${way};${round}`);
+  for (let round = 0; round < rounds; round += 1) sendCommand('w1', `relay:${way};${round}`);
   await eventually(() => expect(answers).toHaveLength(rounds));
   await eventually(() => expect(events).toHaveLength(2 + rounds * 6));
   for (let round = 0; round < rounds; round += 1) {
@@ -161,7 +166,9 @@ async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
 
   const before = supervisor.workers().find(({ id }) => id === 'w2')!;
   process.kill(before.pid, 'SIGKILL');
-  await eventually(() => expect(reports.slice(2).map(told)).toEqual(['w2 lost', 'w2 joined']));
+  await eventually(() =>
+    expect(reports.slice(2).map(describeReport)).toEqual(['w2 lost', 'w2 joined']),
+  );
   expect(isAlive(before.pid)).toBe(false);
   expect(reports[2]?.culprit).toBeUndefined();
   const after = supervisor.workers().find(({ id }) => id === 'w2')!;
@@ -175,14 +182,14 @@ async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
   ]);
   // In both directions, over links to the new process.
   answers.length = 0;
-  tell('w1', 'relay:w2,w1;after');
+  sendCommand('w1', 'relay:w2,w1;after');
   await eventually(() => expect(answers).toEqual(['w1: after arrived']));
   await eventually(() => expect(events.slice(-3)).toEqual(['after@w1', 'after@w2', 'after@w1']));
 }
 
 test('workers join and report their statistics', async () => {
   const { supervisor, reports, utilisations, events } = await startCluster(2);
-  expect(reports.map(told).toSorted()).toEqual(['w1 joined', 'w2 joined']);
+  expect(reports.map(describeReport).toSorted()).toEqual(['w1 joined', 'w2 joined']);
   expect(events.toSorted()).toEqual(['worker-joined w1', 'worker-joined w2']);
   // On a busy machine a refresh can time out.
   await eventually(async () => {
@@ -208,7 +215,7 @@ test('workers talk directly, the log is in causal order, a killed worker is repl
 
 test('the same in a jail, where there is one: no environment, no network, its own process ids', async () => {
   const cluster = await startCluster(2, { jail: FIXTURE_JAIL });
-  const { supervisor, answers, lines, tell } = cluster;
+  const { supervisor, answers, lines, sendCommand } = cluster;
   await expectToLiveThrough(cluster);
   const [worker] = supervisor.workers();
   if (worker?.jailed !== true) {
@@ -216,7 +223,7 @@ test('the same in a jail, where there is one: no environment, no network, its ow
     return;
   }
   answers.length = 0;
-  tell('w1', `describe:${await listeningPort()}`);
+  sendCommand('w1', `describe:${await listeningPort()}`);
   await eventually(() => expect(answers).toHaveLength(1));
   const inside = described(answers[0]!);
   expect(inside).toMatchObject({ reached: 'ECONNREFUSED' });
@@ -228,11 +235,11 @@ test('the same in a jail, where there is one: no environment, no network, its ow
 });
 
 test('a worker’s exit report names the call that brought it down', async () => {
-  const { reports, lines, tell } = await startCluster(1);
+  const { reports, lines, sendCommand } = await startCluster(1);
   const place = { executor: 'w1/e2', invocation: 'i1', attempt: 3, node: 'sum' };
-  const report = { culprit: callAddress(place), type: 'timeout', detail: 'too long' };
-  tell('w1', `lastWords:${JSON.stringify(report)}`);
-  await eventually(() => expect(reports.map(told)).toContain('w1 lost'));
+  const report = { failedCall: callAddress(place), type: 'timeout', detail: 'too long' };
+  sendCommand('w1', `exitReport:${JSON.stringify(report)}`);
+  await eventually(() => expect(reports.map(describeReport)).toContain('w1 lost'));
   expect(reports[1]?.culprit).toEqual({
     invocation: 'i1',
     attempt: 3,
@@ -244,14 +251,14 @@ test('a worker’s exit report names the call that brought it down', async () =>
 });
 
 test('a drained worker goes on until it is stopped, and is not replaced', async () => {
-  const { supervisor, reports, answers, events, tell } = await startCluster(2);
+  const { supervisor, reports, answers, events, sendCommand } = await startCluster(2);
   const { pid } = supervisor.workers()[0]!;
   expect(supervisor.drainWorker('w1')).toBe(true);
   expect(supervisor.drainWorker('nobody')).toBe(false);
   expect(reports.at(-1)).toMatchObject({ worker: 'w1', status: 'draining' });
   expect(supervisor.workers()[0]).toMatchObject({ state: 'draining' });
-  tell('w1', 'emit:still here');
-  tell('w1', 'echo:still here');
+  sendCommand('w1', 'emit:still here');
+  sendCommand('w1', 'echo:still here');
   await eventually(() => expect(answers).toEqual(['w1: still here']));
   expect(supervisor.stopWorker('w1')).toBe(true);
   await eventually(() => expect(supervisor.workers().map(({ id }) => id)).toEqual(['w2']));
@@ -262,8 +269,8 @@ test('a drained worker goes on until it is stopped, and is not replaced', async 
 });
 
 test('without a jail the environment is empty all the same', async () => {
-  const { answers, tell } = await startCluster(1);
-  tell('w1', `describe:${await listeningPort()}`);
+  const { answers, sendCommand } = await startCluster(1);
+  sendCommand('w1', `describe:${await listeningPort()}`);
   await eventually(() => expect(answers).toHaveLength(1));
   // The same connection succeeds here, so the refusal in a jail is the jail's.
   expect(described(answers[0]!)).toMatchObject({ env: { TZ: 'UTC' }, reached: 'connected' });
@@ -282,23 +289,25 @@ test.each([false, true])('no worker has a file of the store open (jail: %s)', as
 });
 
 test('a worker’s output is logged with its name', async () => {
-  const { lines, tell } = await startCluster(1);
-  tell('w1', 'print:a line of text');
+  const { lines, sendCommand } = await startCluster(1);
+  sendCommand('w1', 'print:a line of text');
   await eventually(() =>
     expect(lines.find((line) => line.startsWith('a line of text'))).toContain('"worker":"w1"'),
   );
 });
 
 test('[POOL1] a worker is dead when its watchdog is silent, not when a call keeps its thread', async () => {
-  const { answers, reports, supervisor, tell } = await startCluster(2, { silenceMs: 2_000 });
-  tell('w1', 'call:6000');
+  const { answers, reports, supervisor, sendCommand } = await startCluster(2, {
+    heartbeatTimeoutMs: 2_000,
+  });
+  sendCommand('w1', 'call:6000');
   // The message sent before the call arrives long before the call ends.
   await eventually(() => expect(answers).toEqual(['w1: before the call']));
   process.kill(supervisor.workers()[1]!.pid, 'SIGSTOP');
-  await eventually(() => expect(reports.slice(2).map(told)).toContain('w2 lost'));
+  await eventually(() => expect(reports.slice(2).map(describeReport)).toContain('w2 lost'));
   expect(answers).toEqual(['w1: before the call']);
   await eventually(() => expect(answers).toHaveLength(2));
-  expect(reports.map(told)).not.toContain('w1 lost');
+  expect(reports.map(describeReport)).not.toContain('w1 lost');
 });
 
 test('[POOL2] a spare immediately replaces a lost worker or becomes an extra one', async () => {
@@ -394,9 +403,9 @@ test('where no worker ever starts in the jail, workers run without it', async ()
 });
 
 test('close ends every process, a busy one too', async () => {
-  const { supervisor, tell, answers } = await startCluster(2);
+  const { supervisor, sendCommand, answers } = await startCluster(2);
   const pids = supervisor.workers().map(({ pid }) => pid);
-  tell('w1', 'call:60000');
+  sendCommand('w1', 'call:60000');
   await eventually(() => expect(answers).toHaveLength(1));
   await supervisor.close();
   expect(pids.filter(isAlive)).toEqual([]);

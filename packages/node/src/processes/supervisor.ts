@@ -4,37 +4,48 @@
  * The supervisor reports membership to the scheduler, and announces workers to each other so that they
  * can open direct links. Messages and events bypass it (links/server-hub.ts).
  */
+import { randomUUID } from 'node:crypto';
 import type { FailedStarts, RuntimeEvent, SpareStatus, WorkerStatus } from '@stormglass/contract';
 import type { StorageId, WorkerId } from '@stormglass/core';
-import type { LinkFrame, MessageOf, ThreadReport } from '@stormglass/runtime';
-import { randomUUID } from 'node:crypto';
-import { workerSource } from '@stormglass/runtime';
-import { Heartbeat } from './heartbeat.ts';
-import { type JailOptions, openJail } from './jail.ts';
-import type { Log } from '../log.ts';
-import { nodeTimers } from '../node-timers.ts';
-import { ProcessPool, type ProcessPoolOptions, type ReadyProcess } from './process-pool.ts';
-import { LONG_LIFE_MS, restartDelayMs } from './restart-delay.ts';
+import {
+  type LinkFrame,
+  type MessageOf,
+  type ThreadReport,
+  workerSource,
+} from '@stormglass/runtime';
 import type { ServerHub } from '../links/server-hub.ts';
 import {
   makeSocketDirectory,
   SERVER_SOCKET,
   type SocketDirectory,
 } from '../links/socket-directory.ts';
+import type { SocketLink } from '../links/socket-link.ts';
+import type { Log } from '../log.ts';
+import { nodeTimers } from '../system-ports.ts';
+import { Heartbeat } from './heartbeat.ts';
+import { type JailOptions, openJail } from './jail.ts';
+import {
+  ProcessPool,
+  type ProcessPoolOptions,
+  type ReadyProcess,
+  restartDelayMs,
+} from './process-pool.ts';
 import {
   computingCallOf,
+  type Connection,
   newWorker,
   statusOf,
-  type Connection,
   type SupervisedWorker,
 } from './supervised-worker.ts';
-import { WorkerDoor } from './worker-door.ts';
-import { culpritOf, describeExit, type WorkerExit } from './worker-exit.ts';
+import { describeExit, failedCallOf, type WorkerExit } from './worker-exit.ts';
+import { WorkerListener } from './worker-listener.ts';
 
 const EXECUTORS_PER_WORKER_DEFAULT = 2;
 const STOP_TIMEOUT_MS = 1_000;
 /** A worker's priority is lowered once a call has computed for this long. */
 const YIELD_MS = 200;
+/** An incarnation that lives this long resets the back-off of restarts. */
+const LONG_LIFE_MS = 5_000;
 
 type SupervisorReport = 'scheduler.worker' | 'scheduler.utilisation' | 'scheduler.busy';
 
@@ -62,7 +73,7 @@ export interface SupervisorOptions {
   /** Processes that stand by, beside those of the workers. Default none. */
   readonly spares?: number | undefined;
   /** A worker is killed if its watchdog is silent for this many milliseconds. Default 15,000. */
-  readonly silenceMs?: number | undefined;
+  readonly heartbeatTimeoutMs?: number | undefined;
   /** The code that a jailed worker may read, or `false` to start workers without a jail. */
   readonly jail: Pick<JailOptions, 'codePaths'> | false;
 }
@@ -75,7 +86,7 @@ export class Supervisor {
   readonly #lives = new Set<Promise<void>>();
   readonly #heartbeat: Heartbeat;
   readonly #processes: ProcessPool;
-  #door: WorkerDoor | undefined;
+  #listener: WorkerListener | undefined;
   #lastNumber = 0;
   #isClosed = false;
 
@@ -89,7 +100,7 @@ export class Supervisor {
     this.#processes = processes;
     this.#heartbeat = new Heartbeat({
       workers: this.#workers,
-      silenceMs: options.silenceMs,
+      heartbeatTimeoutMs: options.heartbeatTimeoutMs,
       onSilent: ({ id, process: silent }) => {
         options.log.error({ worker: id }, 'a worker is silent and is killed');
         silent?.kill();
@@ -107,7 +118,7 @@ export class Supervisor {
         : await openJail({ ...options.jail, socketDirectory: directory.path, log });
     const processes = new ProcessPool({ entry, directory, jail, spares, log, onFailedStarts });
     const supervisor = new Supervisor(options, directory, processes);
-    supervisor.#door = await WorkerDoor.open({
+    supervisor.#listener = await WorkerListener.open({
       path: directory.socketPath(SERVER_SOCKET),
       log,
       admit: ({ token }, link) => processes.admit(token, link),
@@ -215,7 +226,7 @@ export class Supervisor {
     this.#heartbeat.close();
     for (const id of this.#workers.keys()) this.stopWorker(id);
     await Promise.all([this.#processes.close(), ...this.#lives]);
-    this.#door?.close();
+    this.#listener?.close();
     await this.#directory.remove();
   }
 
@@ -237,11 +248,11 @@ export class Supervisor {
     const incarnation = await this.#options.nextIncarnation(worker.id);
     if (this.#isClosed || worker.isStopping) return;
     const ready = await this.#processes.take({
-      isPatient: worker.hasJoined,
+      waitsIndefinitely: worker.hasJoined,
       isUrgent: !worker.isExtra,
     });
     if (this.#isClosed || worker.isStopping) {
-      this.#processes.putBack(ready);
+      ready.process.kill();
       return;
     }
     worker.incarnation = incarnation;
@@ -254,18 +265,17 @@ export class Supervisor {
   #welcome(worker: SupervisedWorker, ready: ReadyProcess): void {
     const { hub, log, storageNodes, startedAtNs } = this.#options;
     const { id, incarnation, executors } = worker;
-    const { link: socket, closed, process: started } = ready;
+    const { link: socket, process: started } = ready;
     const peer = { worker: id, incarnation, path: ready.listenPath, token: randomUUID() };
     const others = this.#connections();
-    const attachment = hub.attach(id, workerSource(id, incarnation), socket);
-    const nowMs = performance.now();
+    const attachment = hub.attach(id, workerSource(id, incarnation), socket, (frame) =>
+      this.#onControlFrame(worker, socket, frame),
+    );
     const connection: Connection = {
       socket,
       attachment,
       peer,
-      sinceMs: nowMs,
-      closed,
-      heardAtMs: nowMs,
+      sinceMs: performance.now(),
       computing: undefined,
       isSuspect: false,
     };
@@ -274,7 +284,6 @@ export class Supervisor {
     worker.connection = connection;
     started.name({ worker: id, incarnation });
     started.onThread = (report) => this.#onThread(worker, connection, report);
-    ready.received = (frame) => this.#onFrame(worker, connection, frame);
     ready.onClosed = (reason) => {
       log.info({ worker: id, reason }, 'the link to a worker ended');
       if (!worker.isStopping) started.kill();
@@ -321,28 +330,16 @@ export class Supervisor {
     });
   }
 
-  #onFrame(worker: SupervisedWorker, connection: Connection, frame: LinkFrame): void {
-    if (worker.connection !== connection) return;
-    const { hub } = this.#options;
-    const { socket } = connection;
-    this.#heartbeat.noteHeard(connection);
-    switch (frame.type) {
-      case 'message':
-        hub.onMessage(connection.attachment, frame);
-        return;
-      case 'events':
-        hub.onEvents(connection.attachment, frame, () => socket.close('Not the next events'));
-        return;
-      case 'pong':
-        this.#heartbeat.notePong(worker, frame);
-        this.#options.report({
-          type: 'scheduler.utilisation',
-          executors: frame.stats.executors.map(({ id, utilisation }) => [id, utilisation]),
-        });
-        return;
-      default:
-        socket.close(`A worker must not say ${frame.type} here`);
+  #onControlFrame(worker: SupervisedWorker, socket: SocketLink, frame: LinkFrame): void {
+    if (frame.type !== 'pong') {
+      socket.close(`A worker must not say ${frame.type} here`);
+      return;
     }
+    this.#heartbeat.notePong(worker, frame);
+    this.#options.report({
+      type: 'scheduler.utilisation',
+      executors: frame.stats.executors.map(({ id, utilisation }) => [id, utilisation]),
+    });
   }
 
   #onExit(worker: SupervisedWorker, exit: WorkerExit): void {
@@ -355,13 +352,13 @@ export class Supervisor {
     worker.connection = undefined;
     worker.stats = undefined;
     if (connection !== undefined) {
-      hub.detach(id, connection.attachment, () => {
+      hub.detach(connection.attachment, () => {
         for (const { socket } of this.#connections()) {
           socket.send({ type: 'peer-left', worker: id, incarnation });
         }
       });
       this.#emit(worker.isStopping ? 'worker-left' : 'worker-crashed', worker, reason);
-      this.#report(worker, 'lost', culpritOf(exit));
+      this.#report(worker, 'lost', failedCallOf(exit));
     }
     const level = worker.isStopping ? 'info' : 'warn';
     log[level]({ worker: id, incarnation, reason }, 'a worker process ended');
@@ -401,7 +398,7 @@ export class Supervisor {
     status: MessageOf<'scheduler.worker'>['status'],
     culprit?: MessageOf<'scheduler.worker'>['culprit'],
   ): void {
-    const told = { worker: id, executors: [...executors], status, isExtra, culprit };
-    this.#options.report({ type: 'scheduler.worker', ...told });
+    const fields = { worker: id, executors: [...executors], status, isExtra, culprit };
+    this.#options.report({ type: 'scheduler.worker', ...fields });
   }
 }

@@ -4,7 +4,7 @@
  * Unlike in the common pool libraries, the time limit starts when a thread takes the task, so that time
  * spent queued behind other callers' tasks does not count.
  */
-import { Worker, type ResourceLimits, type Transferable } from 'node:worker_threads';
+import { type ResourceLimits, type Transferable, Worker } from 'node:worker_threads';
 
 /** A thread without work ends after this time. */
 const IDLE_MS = 30_000;
@@ -17,37 +17,37 @@ export interface ThreadPoolOptions {
   readonly resourceLimits?: ResourceLimits | undefined;
 }
 
-export type TaskOutcome<Answer> =
-  | { readonly ok: true; readonly answer: Answer }
+export type TaskOutcome<Output> =
+  | { readonly ok: true; readonly answer: Output }
   | { readonly ok: false; readonly reason: 'time-limit' }
   /** The task threw, or exhausted its thread's memory or stack. */
   | { readonly ok: false; readonly reason: 'thread-ended'; readonly error: unknown };
 
-interface Pending<Task, Answer> {
+interface Pending<Task, Output> {
   readonly task: Task;
   readonly transfer: readonly Transferable[];
-  readonly resolve: (outcome: TaskOutcome<Answer>) => void;
+  readonly resolve: (outcome: TaskOutcome<Output>) => void;
 }
 
-interface Thread<Task, Answer> {
+interface Thread<Task, Output> {
   readonly worker: Worker;
   /** The running task; `undefined` while the thread is starting or idle. */
-  pending: Pending<Task, Answer> | undefined;
+  pending: Pending<Task, Output> | undefined;
   timer: NodeJS.Timeout | undefined;
 }
 
-export class ThreadPool<Task, Answer> {
+export class ThreadPool<Task, Output> {
   readonly #options: ThreadPoolOptions;
-  readonly #threads = new Set<Thread<Task, Answer>>();
-  readonly #idle: Thread<Task, Answer>[] = [];
-  readonly #waiting: Pending<Task, Answer>[] = [];
+  readonly #threads = new Set<Thread<Task, Output>>();
+  readonly #idle: Thread<Task, Output>[] = [];
+  readonly #waiting: Pending<Task, Output>[] = [];
 
   constructor(options: ThreadPoolOptions) {
     this.#options = options;
   }
 
   /** @param transfer the parts of the task to transfer instead of copying */
-  run(task: Task, transfer: readonly Transferable[] = []): Promise<TaskOutcome<Answer>> {
+  run(task: Task, transfer: readonly Transferable[] = []): Promise<TaskOutcome<Output>> {
     return new Promise((resolve) => {
       this.#waiting.push({ task, transfer, resolve });
       const thread = this.#idle.pop();
@@ -62,11 +62,11 @@ export class ThreadPool<Task, Answer> {
       execArgv: ['--disable-warning=ExperimentalWarning'],
       ...(resourceLimits === undefined ? {} : { resourceLimits }),
     });
-    const thread: Thread<Task, Answer> = { worker, pending: undefined, timer: undefined };
+    const thread: Thread<Task, Output> = { worker, pending: undefined, timer: undefined };
     this.#threads.add(thread);
     // The first message signals that the module has loaded; each later one is a task's result.
     worker.once('message', () => {
-      worker.on('message', (answer: Answer) => {
+      worker.on('message', (answer: Output) => {
         this.#settle(thread, { ok: true, answer });
         this.#takeNext(thread);
       });
@@ -77,7 +77,7 @@ export class ThreadPool<Task, Answer> {
     });
   }
 
-  #takeNext(thread: Thread<Task, Answer>): void {
+  #takeNext(thread: Thread<Task, Output>): void {
     const next = this.#waiting.shift();
     if (next === undefined) {
       this.#idle.push(thread);
@@ -96,13 +96,13 @@ export class ThreadPool<Task, Answer> {
     thread.worker.postMessage(next.task, next.transfer);
   }
 
-  #settle(thread: Thread<Task, Answer>, outcome: TaskOutcome<Answer>): void {
+  #settle(thread: Thread<Task, Output>, outcome: TaskOutcome<Output>): void {
     clearTimeout(thread.timer);
     thread.pending?.resolve(outcome);
     thread.pending = undefined;
   }
 
-  #end(thread: Thread<Task, Answer>, outcome: TaskOutcome<Answer> | undefined): void {
+  #end(thread: Thread<Task, Output>, outcome: TaskOutcome<Output> | undefined): void {
     if (!this.#threads.delete(thread)) return;
     const place = this.#idle.indexOf(thread);
     if (place >= 0) this.#idle.splice(place, 1);

@@ -1,15 +1,15 @@
 /**
  * How a worker process ended, and which call caused that.
  */
+import { getSystemErrorMessage } from 'node:util';
 import { parseCallAddress } from '@stormglass/core';
 import { type MessageOf, workerStatusMessage } from '@stormglass/runtime';
-import { getSystemErrorMessage } from 'node:util';
 
 export interface WorkerExit {
   readonly code: number | null;
   readonly signal: string | null;
   /** The last line on the watchdog's descriptor that was not a thread report. */
-  readonly lastWords: string | undefined;
+  readonly exitReport: string | undefined;
   /** Why the process could not be spawned ({@link startErrorOf}). */
   readonly startError?: string | undefined;
 }
@@ -23,18 +23,18 @@ export function startErrorOf(error: unknown): string {
 }
 
 /** Describes the exit for the log and the cluster view. */
-export function describeExit({ code, signal, lastWords, startError }: WorkerExit): string {
+export function describeExit({ code, signal, exitReport, startError }: WorkerExit): string {
   if (startError !== undefined) return `The system refused: ${startError}`;
   const how =
     signal === null ? `It ended with code ${code ?? 'unknown'}` : `It was ended by ${signal}`;
-  const detail = lastWords === undefined ? undefined : parseReport(lastWords)?.detail;
+  const detail = exitReport === undefined ? undefined : parseReport(exitReport)?.detail;
   return detail === undefined ? how : `${how}: ${stringOr(detail, '')}`;
 }
 
 /** The call that brought the worker down, when the watchdog of the worker said so. */
-export function culpritOf({ lastWords }: WorkerExit): MessageOf<'scheduler.worker'>['culprit'] {
-  const report = lastWords === undefined ? undefined : parseReport(lastWords);
-  const call = parseCallAddress(stringOr(report?.culprit, ''));
+export function failedCallOf({ exitReport }: WorkerExit): MessageOf<'scheduler.worker'>['culprit'] {
+  const report = exitReport === undefined ? undefined : parseReport(exitReport);
+  const call = parseCallAddress(stringOr(report?.failedCall, ''));
   if (report === undefined || call === undefined) return undefined;
   const { invocation, attempt, node } = call;
   const { type, detail } = report;
@@ -48,7 +48,9 @@ const stringOr = (value: unknown, otherwise: string): string =>
 /** Parses a `WatchdogReport`. Its fields are untrusted, because the process ran user code. */
 function parseReport(
   text: string,
-): { readonly culprit?: unknown; readonly type?: unknown; readonly detail?: unknown } | undefined {
+):
+  | { readonly failedCall?: unknown; readonly type?: unknown; readonly detail?: unknown }
+  | undefined {
   try {
     const report: unknown = JSON.parse(text);
     return typeof report === 'object' && report !== null ? report : undefined;

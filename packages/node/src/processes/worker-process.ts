@@ -2,14 +2,13 @@
  * The server's handle on one worker process. Spawns it with an empty environment, in the jail if there
  * is one, logs its output, and reads its watchdog's reports.
  */
-import { threadReport, type ThreadReport } from '@stormglass/runtime';
-import { spawn, type ChildProcess } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
+import { threadReport, type ThreadReport } from '@stormglass/runtime';
+import { type Log, withFields } from '../log.ts';
 import { withoutOwnFiles } from './child-descriptors.ts';
-import type { Jail } from './jail.ts';
-import { withFields, type Log } from '../log.ts';
-import { readHostPid } from './host-pid.ts';
+import { type Jail, readHostPid } from './jail.ts';
 import { prioritise, type ProcessPriority } from './process-priority.ts';
 import { startErrorOf, type WorkerExit } from './worker-exit.ts';
 import { WATCHDOG_FD } from './worker-start.ts';
@@ -66,7 +65,7 @@ export class WorkerProcess {
   /** Called for every thread report of the watchdog. */
   onThread: (report: ThreadReport) => void = () => undefined;
   /** When the watchdog last reported, on the `performance.now` clock. */
-  heardAtMs = performance.now();
+  lastReportAtMs = performance.now();
   readonly #child: ChildProcess;
   readonly #isJailed: boolean;
   readonly #log: Log;
@@ -74,7 +73,7 @@ export class WorkerProcess {
   #jailInfo = '';
   #priority: ProcessPriority = 'full';
   #line = '';
-  #lastWords: string | undefined;
+  #exitReport: string | undefined;
   #jailedPid: number | undefined;
 
   constructor(options: WorkerProcessOptions) {
@@ -150,12 +149,12 @@ export class WorkerProcess {
   }
 
   readonly #onWatchdog = (text: string): void => {
-    this.heardAtMs = performance.now();
+    this.lastReportAtMs = performance.now();
     const lines = (this.#line + text).split('\n');
     this.#line = lines.pop()?.slice(-LINE_LENGTH_MAX) ?? '';
     for (const line of lines) {
       const report = threadReportOf(line);
-      if (report === undefined) this.#lastWords = line;
+      if (report === undefined) this.#exitReport = line;
       else this.onThread(report);
     }
   };
@@ -168,12 +167,12 @@ export class WorkerProcess {
           resolve({
             code: null,
             signal: null,
-            lastWords: undefined,
+            exitReport: undefined,
             startError: startErrorOf(error),
           });
       });
       this.#child.on('close', (code, signal) => {
-        resolve({ code, signal, lastWords: this.#lastWords });
+        resolve({ code, signal, exitReport: this.#exitReport });
       });
     });
   }

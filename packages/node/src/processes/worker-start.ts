@@ -2,9 +2,16 @@
  * The start parameters of a worker process: two socket paths as arguments and a token on standard
  * input. The worker's identity comes later, in the server's `welcome`.
  */
-import { assert } from '@stormglass/core';
 import { readFileSync } from 'node:fs';
-import type { WorkerStart } from './worker.ts';
+import { assert } from '@stormglass/core';
+
+export interface WorkerStart {
+  readonly serverPath: string;
+  /** The socket on which the process must listen for other workers. */
+  readonly listenPath: string;
+  /** Authenticates the process's `ready` frame. */
+  readonly token: string;
+}
 
 /**
  * The file descriptor on which a worker's watchdog writes thread reports and its exit report, as JSON

@@ -2,43 +2,31 @@
  * The inside of a worker process: connects to the server, gives the roles their ports, and delivers
  * their messages. The process exits when its link to the server closes.
  */
+import { createConnection, type Server, type Socket } from 'node:net';
 import type { WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
+  type FunctionHost,
   type LinkFrame,
   type LinkFrameOf,
+  PROTOCOL_VERSION,
+  type Role,
   type RoleMessage,
   SCHEDULER,
+  type WorkerSetup,
   workerSource,
   type WorkerStats,
-  PROTOCOL_VERSION,
 } from '@stormglass/runtime';
-import { createConnection, type Server, type Socket } from 'node:net';
-import type { FunctionHost, Role, WorkerSetup } from '@stormglass/runtime';
-import { BusyWait } from '../links/busy-wait.ts';
-import { CallGuard } from './call-guard.ts';
 import { EventOutbox } from '../links/event-outbox.ts';
-import { HeldInbox } from './held-inbox.ts';
-import { LinkTransport } from '../links/link-transport.ts';
-import type { Log } from '../log.ts';
-import { nodeTimers } from '../node-timers.ts';
+import { LinkTransport, workerOfAddress } from '../links/link-transport.ts';
 import { PeerLinks } from '../links/peer-links.ts';
 import { failureOfRefused } from '../links/refused-message.ts';
-import { RoleLink } from '../links/role-link.ts';
 import { listenAt } from '../links/socket-directory.ts';
-import { SocketLink, type LinkListener } from '../links/socket-link.ts';
-import { systemClock } from '../system-clock.ts';
-import { systemRandom } from '../system-random.ts';
-import { workerOfAddress } from '../links/worker-of-address.ts';
-
-/** What the server says on the command line and on standard input. */
-export interface WorkerStart {
-  readonly serverPath: string;
-  /** Where this worker is to listen for other workers. */
-  readonly listenPath: string;
-  /** With which it says that it is ready. */
-  readonly token: string;
-}
+import { type LinkListener, SocketLink } from '../links/socket-link.ts';
+import type { Log } from '../log.ts';
+import { nodeTimers, systemClock, systemRandom } from '../system-ports.ts';
+import { CallGuard } from './call-guard.ts';
+import type { WorkerStart } from './worker-start.ts';
 
 export interface HostedRoles {
   readonly all: readonly Role[];
@@ -58,20 +46,76 @@ export interface WorkerOptions {
 }
 
 /** Roughly the time until a sequential client's next invocation arrives. */
-const PATIENCE = { afterSendMs: 0, afterReceiveMs: 1 };
+const SPIN_TIMES = { afterSendMs: 0, afterReceiveMs: 1 };
 
 /** Time for the server to react to the outcome of a long call before the next call begins. */
 const ANSWER_MS = 1;
-const afterReading = (callback: () => void): void => {
+const afterNextRead = (callback: () => void): void => {
   setTimeout(() => setImmediate(callback), ANSWER_MS);
 };
 
 const EXIT_CODES = { stopped: 0, linkLost: 1 } as const;
 
+/** A delivery that takes longer than this has blocked the thread. */
+const BLOCKED_MS = 25;
+
+export interface InboxOptions {
+  readonly nowMs: () => number;
+  /** Calls back when the sockets have been read once more. */
+  readonly afterReading: (callback: () => void) => void;
+  readonly deliver: (frame: LinkFrameOf<'message'>) => void;
+}
+
+/** Lower ranks are delivered first. */
+const rankOf = ({ message }: LinkFrameOf<'message'>): number => {
+  if (message.type === 'executor.cancel') return 0;
+  return message.type === 'executor.start' && message.isUntried === true ? 2 : 1;
+};
+
+/**
+ * Delivers a worker's messages in order, except after a delivery that blocked the thread. The queued
+ * messages may be stale by then, so the inbox first reads the sockets again, then delivers
+ * cancellations first and starts of untried functions, which may block again, last.
+ */
+export class Inbox {
+  readonly #options: InboxOptions;
+  #queued: LinkFrameOf<'message'>[] = [];
+  #isReading = false;
+
+  constructor(options: InboxOptions) {
+    this.#options = options;
+  }
+
+  receive(frame: LinkFrameOf<'message'>): void {
+    if (this.#isReading) this.#queued.push(frame);
+    else this.#deliver(frame);
+  }
+
+  #deliver(frame: LinkFrameOf<'message'>): void {
+    const { nowMs, deliver, afterReading } = this.#options;
+    const beganMs = nowMs();
+    deliver(frame);
+    if (this.#isReading || nowMs() - beganMs <= BLOCKED_MS) return;
+    this.#isReading = true;
+    afterReading(this.#resume);
+  }
+
+  readonly #resume = (): void => {
+    this.#isReading = false;
+    const frames = this.#queued.toSorted((a, b) => rankOf(a) - rankOf(b));
+    this.#queued = [];
+    while (frames.length > 0 && !this.#isReading) {
+      const next = frames.shift();
+      if (next !== undefined) this.#deliver(next);
+    }
+    // Messages that arrived during this loop go behind the remaining ones.
+    this.#queued = [...frames, ...this.#queued];
+  };
+}
+
 /** The state that exists once the server has sent `welcome`. */
 class WelcomedWorker {
   readonly #server: SocketLink;
-  readonly #serverLink: RoleLink;
   readonly #outbox: EventOutbox;
   readonly #transport: LinkTransport;
   readonly #peers: PeerLinks;
@@ -80,9 +124,9 @@ class WelcomedWorker {
   readonly #worker: WorkerId;
   readonly #knowledge: CausalKnowledge;
   readonly #log: Log;
-  readonly #inbox = new HeldInbox({
+  readonly #inbox = new Inbox({
     nowMs: () => performance.now(),
-    afterReading,
+    afterReading: afterNextRead,
     deliver: (frame) => this.#onMessage(frame),
   });
 
@@ -95,13 +139,13 @@ class WelcomedWorker {
     this.#knowledge = knowledge;
     this.#log = log;
     this.#server = server;
-    this.#serverLink = new RoleLink(server, knowledge);
+    server.carryCauses(knowledge);
     this.#outbox = new EventOutbox({
       knowledge,
       clock,
       omitsPreviews: welcome.omitsPreviews,
-      send: (first, events) => this.#serverLink.sendEvents(first, events),
-      atTurnEnd: (callback) => server.beforeLeaving(callback),
+      send: (first, count, lines) => server.sendEvents(first, count, lines),
+      atTurnEnd: (callback) => server.beforeFlush(callback),
     });
     this.#transport = new LinkTransport({ sendOut: (to, message) => this.#sendOut(to, message) });
     const { token } = welcome;
@@ -149,7 +193,7 @@ class WelcomedWorker {
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;
       case 'events-taken':
-        this.#outbox.onTaken(frame.length);
+        this.#outbox.onAcknowledged(frame.length);
         return true;
       case 'peer-joined':
         this.#peers.join(frame.peer);
@@ -167,7 +211,7 @@ class WelcomedWorker {
   refused(frame: LinkFrame, cause: unknown): void {
     this.#log.error({ frame: frame.type, cause: String(cause) }, 'not sent');
     const failed = failureOfRefused(frame, cause);
-    if (failed !== undefined) this.#serverLink.sendMessage(SCHEDULER, failed);
+    if (failed !== undefined) this.#server.sendMessage(SCHEDULER, failed);
   }
 
   /** Closes the roles and flushes their last messages and events. */
@@ -188,7 +232,7 @@ class WelcomedWorker {
   #sendOut(to: string, message: RoleMessage): boolean {
     const worker = workerOfAddress(to);
     if (worker === undefined) {
-      this.#serverLink.sendMessage(to, message);
+      this.#server.sendMessage(to, message);
       return true;
     }
     const link = worker === this.#worker ? undefined : this.#peers.linkTo(worker);
@@ -217,13 +261,13 @@ export async function runWorker(options: WorkerOptions): Promise<void> {
   let welcomed: WelcomedWorker | undefined;
   /** Peers that connected before this process had read its `welcome`. */
   const early: Socket[] = [];
-  const door: Server = await listenAt(start.listenPath, (socket) => {
+  const peerServer: Server = await listenAt(start.listenPath, (socket) => {
     if (welcomed === undefined) early.push(socket);
     else welcomed.accept(socket);
   });
   const stop = (): void => {
     welcomed?.close();
-    door.close();
+    peerServer.close();
     server.end('The server asked for it');
   };
   let code: number = EXIT_CODES.linkLost;
@@ -246,12 +290,9 @@ export async function runWorker(options: WorkerOptions): Promise<void> {
     refused: (frame, cause) => welcomed?.refused(frame, cause),
   };
   const connection = createConnection(start.serverPath);
-  const server: SocketLink = new SocketLink(
-    connection,
-    listener,
-    PATIENCE,
-    new BusyWait(),
-    'trusts',
-  );
+  const server: SocketLink = new SocketLink(connection, listener, {
+    side: 'worker',
+    spin: SPIN_TIMES,
+  });
   server.send({ type: 'ready', protocol: PROTOCOL_VERSION, token: start.token });
 }

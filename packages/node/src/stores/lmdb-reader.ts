@@ -1,8 +1,17 @@
 /**
- * Reads and checks the records of an LMDB database, and remembers those that are damaged.
+ * Reads, scans and checks the records of an LMDB database, and remembers those that are damaged.
  */
+import { compareTexts } from '@stormglass/core';
+import type { StoreEntry, StoreRange } from '@stormglass/runtime';
 import type { RootDatabase } from 'lmdb';
-import { keyOfStored, unpackRecord, type RecordCheck } from './lmdb-record.ts';
+import {
+  encodeKey,
+  isTruncated,
+  keyOfStored,
+  type RecordCheck,
+  unpackRecord,
+  WHOLE_KEY_BYTES_MAX,
+} from './lmdb-record.ts';
 
 /** Limits of one scrub step, which takes a few milliseconds. */
 const SCRUB_STEP = { records: 500, bytes: 2 * 1024 * 1024 };
@@ -77,4 +86,67 @@ export class LmdbReader {
     if (found.bytes === undefined) this.#damaged.set(storedKey.toString('latin1'), found.key);
     return found;
   }
+}
+
+const NO_BYTES = new Uint8Array();
+
+const startOf = (storedKey: Buffer): Buffer => storedKey.subarray(0, WHOLE_KEY_BYTES_MAX);
+
+/** A key found by a scan. Its value is read lazily, because reading copies it. */
+interface Found {
+  readonly key: string;
+  /** Returns `undefined` if the record is damaged. */
+  readonly read: () => Uint8Array | undefined;
+}
+
+/**
+ * Yields keys in order from the start of the range. LMDB orders truncated keys with the same prefix by
+ * digest, so each such group is sorted here.
+ */
+function* foundFrom(reader: LmdbReader, range: StoreRange): Generator<Found> {
+  const first =
+    range.after !== undefined && range.after > range.prefix ? range.after : range.prefix;
+  let group: Found[] = [];
+  let groupStart: Buffer | undefined;
+  const takeGroup = (): Found[] => {
+    const taken = group.toSorted((a, b) => compareTexts(a.key, b.key));
+    group = [];
+    groupStart = undefined;
+    return taken;
+  };
+  for (const storedKey of reader.keysFrom(startOf(encodeKey(first)))) {
+    if (
+      groupStart !== undefined &&
+      !(isTruncated(storedKey) && startOf(storedKey).equals(groupStart))
+    ) {
+      yield* takeGroup();
+    }
+    if (isTruncated(storedKey)) {
+      groupStart = Buffer.from(startOf(storedKey));
+      const { key, bytes } = reader.listed(storedKey);
+      group.push({ key, read: () => bytes });
+    } else yield { key: keyOfStored(storedKey), read: () => reader.listed(storedKey).bytes };
+  }
+  yield* takeGroup();
+}
+
+export function scanOf(reader: LmdbReader, range: StoreRange): readonly StoreEntry[] {
+  const { prefix, after, limit, bytesMax = Infinity, isKnown = () => false } = range;
+  const entries: StoreEntry[] = [];
+  let bytesFound = 0;
+  for (const { key, read } of foundFrom(reader, range)) {
+    if (entries.length >= limit || bytesFound >= bytesMax) break;
+    if (after !== undefined && key <= after) continue;
+    if (key < prefix) continue;
+    if (!key.startsWith(prefix)) {
+      // A damaged key may stand out of order.
+      if (reader.hasDamage && read() === undefined) continue;
+      break;
+    }
+    const bytes = isKnown(key) ? NO_BYTES : read();
+    if (bytes === undefined) range.onDamaged?.(key);
+    else entries.push({ key, bytes });
+    bytesFound += bytes?.length ?? 0;
+  }
+  return entries;
 }

@@ -5,8 +5,55 @@
  * key the payload starts with the length and the bytes of the full key. Records of data formats 1 to 3
  * have neither tag nor checksum.
  */
+import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
-import { decodeKey, isCut } from './store-key-bytes.ts';
+
+/** LMDB limits keys to 1,978 bytes. A longer key than this is truncated and gets a digest of the rest. */
+export const WHOLE_KEY_BYTES_MAX = 1_900;
+
+const surrogate = /[\uD800-\uDFFF]/;
+/** The first byte of every code unit from U+D000 on, surrogates among them. */
+const SURROGATE_LEAD = 0xed;
+
+/**
+ * Encodes a key losslessly so that byte order equals `compareTexts` order (UTF-16 code units). Each
+ * code unit is written as in UTF-8, surrogates individually.
+ */
+export function encodeKey(key: string): Buffer {
+  if (!surrogate.test(key)) return Buffer.from(key, 'utf8');
+  const bytes: number[] = [];
+  for (let index = 0; index < key.length; index += 1) {
+    const unit = key.charCodeAt(index);
+    if (unit < 0x80) bytes.push(unit);
+    else if (unit < 0x800) bytes.push(0xc0 | (unit >> 6), 0x80 | (unit & 0x3f));
+    else bytes.push(0xe0 | (unit >> 12), 0x80 | ((unit >> 6) & 0x3f), 0x80 | (unit & 0x3f));
+  }
+  return Buffer.from(bytes);
+}
+
+function decodeKey(bytes: Buffer): string {
+  if (!bytes.includes(SURROGATE_LEAD)) return bytes.toString('utf8');
+  let key = '';
+  for (let index = 0; index < bytes.length;) {
+    const lead = bytes.readUInt8(index);
+    const extra = lead < 0x80 ? 0 : lead < 0xe0 ? 1 : 2;
+    let unit = extra === 0 ? lead : lead & (extra === 1 ? 0x1f : 0x0f);
+    for (const byte of bytes.subarray(index + 1, index + 1 + extra))
+      unit = (unit << 6) | (byte & 0x3f);
+    key += String.fromCharCode(unit);
+    index += 1 + extra;
+  }
+  return key;
+}
+
+export const isTruncated = (storedKey: Buffer): boolean => storedKey.length > WHOLE_KEY_BYTES_MAX;
+
+/** The key as LMDB stores it. A truncated key still sorts correctly against keys with another prefix. */
+export function storedKeyOf(encoded: Buffer): Buffer {
+  if (encoded.length <= WHOLE_KEY_BYTES_MAX) return encoded;
+  const rest = createHash('sha256').update(encoded.subarray(WHOLE_KEY_BYTES_MAX)).digest();
+  return Buffer.concat([encoded.subarray(0, WHOLE_KEY_BYTES_MAX), rest]);
+}
 
 /** Starts with 0xc1, which starts no valid MessagePack or UTF-8, so no older record looks tagged. */
 const TAG = 0xc1_53_47_34;
@@ -22,9 +69,9 @@ const checksumOf = (storedKey: Buffer, record: Buffer): number =>
 
 /** Always copies `bytes`, because LMDB reads the value on another thread after `put` has returned. */
 export function packRecord(encodedKey: Buffer, storedKey: Buffer, bytes: Uint8Array): Buffer {
-  const start = HEADER_BYTES + (isCut(storedKey) ? LENGTH_BYTES + encodedKey.length : 0);
+  const start = HEADER_BYTES + (isTruncated(storedKey) ? LENGTH_BYTES + encodedKey.length : 0);
   const record = Buffer.allocUnsafe(start + bytes.length);
-  if (isCut(storedKey)) {
+  if (isTruncated(storedKey)) {
     record.writeUInt32BE(encodedKey.length, HEADER_BYTES);
     record.set(encodedKey, HEADER_BYTES + LENGTH_BYTES);
   }
@@ -55,7 +102,7 @@ export function unpackRecord(
   let key = keyOfStored(storedKey);
   let rest = isTagged || isMatching ? record.subarray(HEADER_BYTES) : record;
   try {
-    if (isCut(storedKey)) {
+    if (isTruncated(storedKey)) {
       const end = LENGTH_BYTES + rest.readUInt32BE();
       key = decodeKey(rest.subarray(LENGTH_BYTES, end));
       rest = rest.subarray(end);

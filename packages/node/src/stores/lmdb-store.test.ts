@@ -1,11 +1,11 @@
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { afterEach, expect, test } from 'vitest';
 import { describeStoreContract } from '@stormglass/runtime/testkit';
+import { afterEach, expect, test } from 'vitest';
 import { packRecord, unpackRecord } from './lmdb-record.ts';
 import { openLmdbStore } from './lmdb-store.ts';
 

@@ -4,15 +4,14 @@
  */
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, compareTexts, type Failure } from '@stormglass/core';
+import { assert, type Failure } from '@stormglass/core';
+import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '@stormglass/runtime';
 import { open, type RootDatabase } from 'lmdb';
-import { type Store, type StoreEntry, type StoreRange, StoreRefusal } from '@stormglass/runtime';
 import { dataFileOf } from './lmdb-file.ts';
-import { LmdbReader } from './lmdb-reader.ts';
-import { keyOfStored, packRecord, type RecordCheck } from './lmdb-record.ts';
-import { LmdbWriter, type Change } from './lmdb-writer.ts';
-import { SharedTurns } from '../links/shared-turns.ts';
-import { encodeKey, isCut, storedKeyOf, WHOLE_KEY_BYTES_MAX } from './store-key-bytes.ts';
+import { LmdbReader, scanOf } from './lmdb-reader.ts';
+import { encodeKey, packRecord, type RecordCheck, storedKeyOf } from './lmdb-record.ts';
+import { type FileUse, LmdbSpace } from './lmdb-space.ts';
+import { TimeSlicedQueue } from './time-sliced-queue.ts';
 
 export interface LmdbStoreOptions {
   /** The database's directory. Created if it is missing. */
@@ -37,67 +36,8 @@ export interface LmdbStore extends Required<Store> {
  */
 const BATCHING = { eventTurnBatching: false, txnStartThreshold: Infinity };
 
-const NO_BYTES = new Uint8Array();
 /** More than LMDB's table of readers takes. */
 const LOCK_FILE_BYTES = 12 * 1024;
-
-const startOf = (storedKey: Buffer): Buffer => storedKey.subarray(0, WHOLE_KEY_BYTES_MAX);
-
-/** A key found by a scan. Its value is read lazily, because reading copies it. */
-interface Found {
-  readonly key: string;
-  /** Returns `undefined` if the record is damaged. */
-  readonly read: () => Uint8Array | undefined;
-}
-
-/**
- * Yields keys in order from the start of the range. LMDB orders truncated keys with the same prefix by
- * digest, so each such group is sorted here.
- */
-function* foundFrom(reader: LmdbReader, range: StoreRange): Generator<Found> {
-  const first =
-    range.after !== undefined && range.after > range.prefix ? range.after : range.prefix;
-  let group: Found[] = [];
-  let groupStart: Buffer | undefined;
-  const takeGroup = (): Found[] => {
-    const taken = group.toSorted((a, b) => compareTexts(a.key, b.key));
-    group = [];
-    groupStart = undefined;
-    return taken;
-  };
-  for (const storedKey of reader.keysFrom(startOf(encodeKey(first)))) {
-    if (groupStart !== undefined && !(isCut(storedKey) && startOf(storedKey).equals(groupStart))) {
-      yield* takeGroup();
-    }
-    if (isCut(storedKey)) {
-      groupStart = Buffer.from(startOf(storedKey));
-      const { key, bytes } = reader.listed(storedKey);
-      group.push({ key, read: () => bytes });
-    } else yield { key: keyOfStored(storedKey), read: () => reader.listed(storedKey).bytes };
-  }
-  yield* takeGroup();
-}
-
-function scanOf(reader: LmdbReader, range: StoreRange): readonly StoreEntry[] {
-  const { prefix, after, limit, bytesMax = Infinity, isKnown = () => false } = range;
-  const entries: StoreEntry[] = [];
-  let bytesFound = 0;
-  for (const { key, read } of foundFrom(reader, range)) {
-    if (entries.length >= limit || bytesFound >= bytesMax) break;
-    if (after !== undefined && key <= after) continue;
-    if (key < prefix) continue;
-    if (!key.startsWith(prefix)) {
-      // A damaged key may stand out of order.
-      if (reader.hasDamage && read() === undefined) continue;
-      break;
-    }
-    const bytes = isKnown(key) ? NO_BYTES : read();
-    if (bytes === undefined) range.onDamaged?.(key);
-    else entries.push({ key, bytes });
-    bytesFound += bytes?.length ?? 0;
-  }
-  return entries;
-}
 
 /** The first key after all that start with these bytes. */
 function endOf(prefix: Buffer): Buffer {
@@ -108,22 +48,22 @@ function endOf(prefix: Buffer): Buffer {
 }
 
 /** Reads one field of LMDB's statistics. */
-function figureOf(figures: object, name: string): number {
-  const figure: unknown = Reflect.get(figures, name);
-  assert(typeof figure === 'number', `LMDB does not tell its ${name}`);
-  return figure;
+function statOf(stats: object, name: string): number {
+  const stat: unknown = Reflect.get(stats, name);
+  assert(typeof stat === 'number', `LMDB does not report its ${name}`);
+  return stat;
 }
 
 const PAGE_KINDS = ['treeBranchPageCount', 'treeLeafPageCount', 'overflowPages'] as const;
 
-function bytesOf(figures: object): number {
-  const pages = PAGE_KINDS.reduce((sum, kind) => sum + figureOf(figures, kind), 0);
-  return pages * figureOf(figures, 'pageSize');
+function bytesOf(stats: object): number {
+  const pages = PAGE_KINDS.reduce((sum, kind) => sum + statOf(stats, kind), 0);
+  return pages * statOf(stats, 'pageSize');
 }
 
 /** Subtracts the keys outside the prefix from the total, which is fast when most keys have the prefix. */
 function countOf(database: RootDatabase<Buffer, Buffer>, prefix: string): number {
-  const total = figureOf(database.getStats(), 'entryCount');
+  const total = statOf(database.getStats(), 'entryCount');
   if (prefix === '') return total;
   const start = encodeKey(prefix);
   const before = database.getKeysCount({ end: start });
@@ -148,6 +88,121 @@ function openDatabase(path: string): RootDatabase<Buffer, Buffer> {
   });
 }
 
+/** A put, or a removal if `record` is absent. */
+type Change = readonly [storedKey: Buffer, record?: Buffer];
+
+/** With less space than this, a shortage is reported even before a write is refused. */
+const SHORTAGE_BYTES = 64 * 1024;
+const PAGE_BYTES = 4_096;
+/** Copied by every transaction: the path from the root, and the list of free pages. */
+const TRANSACTION_PAGES = 4;
+/** LMDB reuses a freed page only after this many further transactions. */
+const REUSE_TRANSACTIONS = 3;
+/** Cannot collide with a real key, because no encoded key contains 0xff. */
+const SCRATCH_KEY = Buffer.of(0xff);
+const NO_EFFECT: readonly Change[] = [[SCRATCH_KEY, Buffer.of(0)], [SCRATCH_KEY]];
+
+/**
+ * Writes to an LMDB database. A write that certainly had no effect rejects with `StoreRefusal`; any
+ * other error means that the state on disk is unknown.
+ */
+class LmdbWriter {
+  readonly #database: RootDatabase<Buffer, Buffer>;
+  readonly #path: string;
+  readonly #space: LmdbSpace;
+  /** Size of the last refused write, until there is space for it. */
+  #refusedBytes: number | undefined;
+  #commitError: string | undefined;
+  #isOpen = true;
+  #writingBytes = 0;
+
+  constructor(database: RootDatabase<Buffer, Buffer>, path: string, measure: () => FileUse) {
+    this.#database = database;
+    this.#path = path;
+    this.#space = new LmdbSpace(path, measure);
+  }
+
+  reserve(bytes: number, isBinding?: boolean): Failure | undefined {
+    return bytes === 0 || this.#space.hasSpare(bytes, isBinding) ? undefined : this.#refuse(bytes);
+  }
+
+  /** The failure that the last refused write, or any small write, would get now. */
+  shortage(): Failure | undefined {
+    const bytes = Math.max(this.#refusedBytes ?? 0, SHORTAGE_BYTES);
+    this.#refusedBytes = undefined;
+    return this.reserve(bytes);
+  }
+
+  async write(changes: readonly Change[]): Promise<void> {
+    const bytes = changes.reduce(
+      (sum, [key, record]) => sum + (record === undefined ? 0 : key.length + record.length),
+      0,
+    );
+    if (!this.#space.has(this.#writingBytes + bytes + TRANSACTION_PAGES * PAGE_BYTES))
+      throw new StoreRefusal(this.#refuse(bytes));
+    await this.#commit(changes, bytes);
+    if (this.#space.cause === undefined) return;
+    for (let count = 0; count < REUSE_TRANSACTIONS; count += 1) {
+      if (this.#isOpen) await this.#commit(NO_EFFECT, 0).catch(ignoreRefusal);
+    }
+  }
+
+  /** Call this after the last write. */
+  async close(): Promise<void> {
+    this.#isOpen = false;
+    // LMDB would wait for ever for the flush of a transaction that failed.
+    if (this.#commitError !== undefined) await this.#commit([[SCRATCH_KEY]], 0);
+    this.#space.close();
+    await this.#database.close();
+  }
+
+  async #commit(changes: readonly Change[], bytes: number): Promise<void> {
+    const database = this.#database;
+    this.#writingBytes += bytes;
+    try {
+      // Resolves after the fsync, although lmdb's manual does not promise it: on an upgrade, delay
+      // fdatasync with strace and see that saves wait.
+      // `flushed` would wait for later transactions too, for ever if one fails.
+      await database.batch(() => {
+        for (const [key, record] of changes) {
+          void (record === undefined ? database.remove(key) : database.put(key, record));
+        }
+      });
+    } catch (error) {
+      if (!(error instanceof Error && 'commitError' in error)) throw error;
+      const cause: unknown = await Promise.resolve(error.commitError).catch((why: unknown) => why);
+      this.#commitError = cause instanceof Error ? cause.message : error.message;
+      if (this.#isVisible(changes)) {
+        throw new Error(`${this.#path} could not be flushed: ${this.#commitError}`, {
+          cause: error,
+        });
+      }
+      this.#space.noteFailed(bytes);
+      throw new StoreRefusal(this.#refuse(bytes));
+    } finally {
+      this.#writingBytes -= bytes;
+    }
+    this.#space.noteWritten(bytes + (changes.length + TRANSACTION_PAGES) * PAGE_BYTES);
+  }
+
+  /** Whether a failed commit is readable. If so, the fsync failed and the state on disk is unknown. */
+  #isVisible(changes: readonly Change[]): boolean {
+    this.#database.resetReadTxn();
+    const written = changes.flatMap(([key, record]) =>
+      record === undefined ? [] : [this.#database.get(key)?.equals(record) === true],
+    );
+    return written.length > 0 && written.every(Boolean);
+  }
+
+  #refuse(bytes: number): Failure {
+    this.#refusedBytes = bytes;
+    const detail =
+      `The disk is full: ${this.#path} cannot grow (${this.#space.cause ?? this.#commitError}). ` +
+      'Reads go on. Free some space or delete keys; writes then work again without a restart.';
+    return { type: 'storage-full', detail };
+  }
+}
+
 function changeOf({ key, bytes }: StoreEntry): Change {
   const encoded = encodeKey(key);
   const storedKey = storedKeyOf(encoded);
@@ -159,11 +214,11 @@ export function openLmdbStore({ path, check, describeDamage }: LmdbStoreOptions)
   const database = openDatabase(path);
   const reader = new LmdbReader(database, check);
   const writer = new LmdbWriter(database, dataFileOf(path), () => {
-    const figures = database.getStats();
-    const endBytes = (figureOf(figures, 'lastPageNumber') + 1) * figureOf(figures, 'pageSize');
-    return { endBytes, usedBytes: bytesOf(figures) };
+    const stats = database.getStats();
+    const endBytes = (statOf(stats, 'lastPageNumber') + 1) * statOf(stats, 'pageSize');
+    return { endBytes, usedBytes: bytesOf(stats) };
   });
-  const reads = new SharedTurns();
+  const reads = new TimeSlicedQueue();
   let isOpen = true;
   const assertOpen = (): void => assert(isOpen, 'The store is closed');
   const save: Store['save'] = async (entries, removed = []) => {

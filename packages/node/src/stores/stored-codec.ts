@@ -3,8 +3,8 @@
  * can read them. Decoding validates the value and throws on any other shape.
  */
 import { assert } from '@stormglass/core';
-import { Packr } from 'msgpackr';
 import type { Codec } from '@stormglass/runtime';
+import { Packr } from 'msgpackr';
 import { packAfter } from '../pack-after.ts';
 
 const FORMAT = 1;

@@ -3,13 +3,13 @@
  * line of JSON, then waits to be killed. Arguments: `jail` or `no-jail`, and a command for the
  * first worker (worker-fixture.ts).
  */
-import { FIXTURE_JAIL } from './fixture-jail.ts';
-import { cacheAddress } from '@stormglass/runtime';
 import { fileURLToPath } from 'node:url';
-import { SILENT_LOG } from '../log.ts';
+import { cacheAddress } from '@stormglass/runtime';
 import { ServerHub } from '../links/server-hub.ts';
+import { SILENT_LOG } from '../log.ts';
 import { Supervisor } from '../processes/supervisor.ts';
-import { monotonicNs, systemClock } from '../system-clock.ts';
+import { monotonicNs, systemClock } from '../system-ports.ts';
+import { FIXTURE_JAIL } from './fixture-jail.ts';
 
 const [, , jail, command = ''] = process.argv;
 const startedAtNs = monotonicNs();

@@ -2,15 +2,20 @@
  * A worker process for tests. Its only role, at `cache/<worker>`, executes the command in the `cache`
  * field of a `storage.forget` and replies with `scheduler.report`.
  */
-import type { FunctionDefinition } from '@stormglass/core';
-import { cacheAddress, type RoleMessage, SCHEDULER } from '@stormglass/runtime';
 import { readdirSync, writeSync } from 'node:fs';
 import { connect } from 'node:net';
+import type { FunctionDefinition } from '@stormglass/core';
 import { startWatchdog } from '@stormglass/functions';
-import type { FunctionHost, WorkerSetup } from '@stormglass/runtime';
+import {
+  cacheAddress,
+  type FunctionHost,
+  type RoleMessage,
+  SCHEDULER,
+  type WorkerSetup,
+} from '@stormglass/runtime';
 import { SILENT_LOG } from '../log.ts';
 import { readWorkerStart, WATCHDOG_FD } from '../processes/worker-start.ts';
-import { runWorker, type HostedRoles } from '../processes/worker.ts';
+import { type HostedRoles, runWorker } from '../processes/worker.ts';
 
 function spinFor(durationMs: number): void {
   const endMs = performance.now() + durationMs;
@@ -41,13 +46,13 @@ const busyHost: FunctionHost = {
 
 /** Reports the process's environment, ids and root directory, and whether it reaches the loopback port. */
 function describeProcess(port: number, report: (text: string) => void): void {
-  const tell = (reached: string): void => {
+  const finish = (reached: string): void => {
     const { env, pid } = process;
     report(JSON.stringify({ env, pid, uid: process.getuid?.(), root: readdirSync('/'), reached }));
   };
   const socket = connect({ host: '127.0.0.1', port });
-  socket.on('connect', () => tell('connected'));
-  socket.on('error', (error) => tell('code' in error ? String(error.code) : error.message));
+  socket.on('connect', () => finish('connected'));
+  socket.on('error', (error) => finish('code' in error ? String(error.code) : error.message));
 }
 
 function createRoles(
@@ -93,7 +98,7 @@ function createRoles(
       );
     },
     exit: (code) => process.exit(Number(code)),
-    lastWords: (line) => {
+    exitReport: (line) => {
       writeSync(WATCHDOG_FD, `${line}\n`);
       process.kill(process.pid, 'SIGKILL');
     },

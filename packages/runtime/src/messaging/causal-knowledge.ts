@@ -67,13 +67,13 @@ export class CausalKnowledge {
  */
 export class SentCauses {
   readonly #knowledge: CausalKnowledge;
-  readonly #told = new Map<Source, number>();
+  readonly #sent = new Map<Source, number>();
   #revision = 0;
 
   /** @param implied a source that the receiver counts itself, so that it is never sent */
   constructor(knowledge: CausalKnowledge, implied?: Source) {
     this.#knowledge = knowledge;
-    if (implied !== undefined) this.#told.set(implied, Infinity);
+    if (implied !== undefined) this.#sent.set(implied, Infinity);
   }
 
   /**
@@ -83,22 +83,22 @@ export class SentCauses {
   next(): Map<Source, number> | undefined {
     if (this.#revision === this.#knowledge.revision) return undefined;
     this.#revision = this.#knowledge.revision;
-    const untold = new Map<Source, number>();
+    const delta = new Map<Source, number>();
     for (const [source, count] of this.#knowledge.counts) {
-      if (count <= (this.#told.get(source) ?? 0)) continue;
-      untold.set(source, count);
-      this.#told.set(source, count);
+      if (count <= (this.#sent.get(source) ?? 0)) continue;
+      delta.set(source, count);
+      this.#sent.set(source, count);
     }
-    return untold.size === 0 ? undefined : untold;
+    return delta.size === 0 ? undefined : delta;
   }
 
   /**
    * Records entries that the peer sent, so that they are not echoed. A worker must not call this for
    * its link to the server, which needs every cause in order to sort the log.
    */
-  heard(causes: Causes): void {
+  markKnown(causes: Causes): void {
     for (const [source, count] of causes) {
-      if (count > (this.#told.get(source) ?? 0)) this.#told.set(source, count);
+      if (count > (this.#sent.get(source) ?? 0)) this.#sent.set(source, count);
     }
   }
 }

@@ -9,14 +9,14 @@ import { assert, must } from '@stormglass/core';
 import type { Causes, Source } from './causal-knowledge.ts';
 
 /** Limit on buffered events. Above it, all are admitted regardless of order, to bound memory. */
-const HELD_EVENTS_MAX = 50_000;
+const BUFFERED_EVENTS_MAX = 50_000;
 
 export interface CausalMergeOptions {
-  readonly admit: (told: LogEntry) => void;
+  readonly admit: (entry: LogEntry) => void;
   /** Called when events were admitted out of order because the buffer was full. */
   readonly overflowed?: ((events: number) => void) | undefined;
-  /** Default {@link HELD_EVENTS_MAX}. */
-  readonly heldMax?: number | undefined;
+  /** Default {@link BUFFERED_EVENTS_MAX}. */
+  readonly bufferedMax?: number | undefined;
 }
 
 /** Events with the same causes. An empty segment only adds causes for the source's later events. */
@@ -38,7 +38,7 @@ interface SourceState {
 export class CausalMerge {
   readonly #options: CausalMergeOptions;
   readonly #sources = new Map<Source, SourceState>();
-  #held = 0;
+  #buffered = 0;
   #isAdmitting = false;
 
   constructor(options: CausalMergeOptions) {
@@ -46,8 +46,8 @@ export class CausalMerge {
   }
 
   /** How many events wait for a cause. */
-  get held(): number {
-    return this.#held;
+  get buffered(): number {
+    return this.#buffered;
   }
 
   /** Registers a source. Call this before its first offer, and before any cause can name it. */
@@ -91,9 +91,9 @@ export class CausalMerge {
 
   #enqueue(state: SourceState, segment: Segment): void {
     state.queue.push(segment);
-    this.#held += segment.events.length;
+    this.#buffered += segment.events.length;
     this.#advance();
-    if (this.#held > (this.#options.heldMax ?? HELD_EVENTS_MAX)) this.#admitAll();
+    if (this.#buffered > (this.#options.bufferedMax ?? BUFFERED_EVENTS_MAX)) this.#admitAll();
   }
 
   /** Admits segments until none is ready. Events offered from within `admit` are queued. */
@@ -134,16 +134,16 @@ export class CausalMerge {
 
   #admitHead(state: SourceState): void {
     const segment = must(state.queue.shift(), 'a head to admit');
-    this.#held -= segment.events.length;
-    for (const told of segment.events) {
+    this.#buffered -= segment.events.length;
+    for (const entry of segment.events) {
       state.admitted += 1;
-      this.#options.admit(told);
+      this.#options.admit(entry);
     }
   }
 
   #admitAll(): void {
     if (this.#isAdmitting) return;
-    const waiting = this.#held;
+    const waiting = this.#buffered;
     this.#isAdmitting = true;
     try {
       for (const state of this.#sources.values()) {

@@ -2,10 +2,10 @@
  * The code that runs inside every isolate before the user's: the modules of `bridge/`, with types
  * erased.
  */
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 
-const folder = new URL('bridge/', import.meta.url);
+const folder = new URL('../bridge/', import.meta.url);
 
 /** Module sources by import specifier, such as `./encode.ts`. */
 export type BridgeSource = ReadonlyMap<string, string>;

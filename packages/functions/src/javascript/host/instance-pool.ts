@@ -3,18 +3,112 @@
  * replaced, when the pool is full, or after a burst of concurrent calls.
  */
 import type { FunctionDefinition } from '@stormglass/core';
-import { FunctionInstances } from './function-instances.ts';
+import type { Instance, Sandbox } from './sandbox.ts';
+
+const SHARED_BY_MAX = 16;
+const SANDBOXES_MAX = 8;
+/** Limit on the sum of the heap limits of one function's isolates. */
+const HEAPS_MB_MAX = 768;
+
+/**
+ * The instances of one function version on one executor, and the calls that wait for an instance.
+ *
+ * Instances share isolates, which makes an additional one six times cheaper. If a call breaks a shared
+ * isolate (endless loop, out of memory), the other calls in it are retried, and each new instance of
+ * the function gets its own isolate.
+ */
+export class FunctionInstances<Call> {
+  readonly definition: FunctionDefinition;
+  /** In arrival order. */
+  readonly waiting = new Set<Call>();
+  /** The pool's use counter at this function's last use, for LRU eviction. */
+  lastUse = 0;
+  /** An attempt to open another instance is scheduled for the next turn. */
+  isGrowing = false;
+  readonly #sandboxes = new Set<Sandbox>();
+  /** Oldest first. Calls take the first idle instance, so the newest isolates fall out of use. */
+  readonly #instances: Instance[] = [];
+  #isSeparate = false;
+
+  constructor(definition: FunctionDefinition) {
+    this.definition = definition;
+  }
+
+  get sandboxes(): ReadonlySet<Sandbox> {
+    return this.#sandboxes;
+  }
+
+  get isEmpty(): boolean {
+    return this.#instances.length === 0;
+  }
+
+  get size(): number {
+    return this.#instances.length;
+  }
+
+  takeIdle(): Instance | undefined {
+    for (const instance of this.#instances) {
+      if (instance.isBusy) continue;
+      instance.isBusy = true;
+      instance.sandbox.isUsed = true;
+      return instance;
+    }
+    return undefined;
+  }
+
+  /** The sandbox for another instance: an existing one, `new`, or `undefined` at the limit. */
+  roomFor(): Sandbox | 'new' | undefined {
+    if (!this.#isSeparate) {
+      for (const sandbox of this.#sandboxes) {
+        if (sandbox.instances < SHARED_BY_MAX && sandbox.hasHeapLeft) return sandbox;
+      }
+    }
+    const heapsMax = Math.max(1, Math.floor(HEAPS_MB_MAX / this.definition.memoryMb));
+    const sandboxesMax = this.#isSeparate ? heapsMax : Math.min(SANDBOXES_MAX, heapsMax);
+    return this.#sandboxes.size < sandboxesMax ? 'new' : undefined;
+  }
+
+  keep(instance: Instance): void {
+    this.#sandboxes.add(instance.sandbox);
+    this.#instances.push(instance);
+  }
+
+  /** Drops an instance whose call was interrupted and may have left module variables inconsistent. */
+  discard(instance: Instance): void {
+    const index = this.#instances.indexOf(instance);
+    if (index !== -1) this.#instances.splice(index, 1);
+    instance.release();
+    if (!this.#instances.some(({ sandbox }) => sandbox === instance.sandbox)) {
+      this.dispose(instance.sandbox);
+    }
+  }
+
+  isBusy(sandbox: Sandbox): boolean {
+    return this.#instances.some((instance) => instance.isBusy && instance.sandbox === sandbox);
+  }
+
+  dispose(sandbox: Sandbox): void {
+    this.#sandboxes.delete(sandbox);
+    const left = this.#instances.filter((instance) => instance.sandbox !== sandbox);
+    this.#instances.splice(0, this.#instances.length, ...left);
+    sandbox.dispose();
+  }
+
+  separate(): void {
+    this.#isSeparate = true;
+  }
+}
 
 /** A function's additional isolates are disposed of after one to two such periods without use. */
-const REST_MS = 10_000;
+const IDLE_MS = 10_000;
 /** Busy isolates may exceed the pool's size by this factor; beyond that, calls wait. */
 const BUSY_FACTOR_MAX = 4;
 
 const labelOf = ({ name, version }: FunctionDefinition): string => `${name}@${version}`;
 
-export class InstancePool {
+export class InstancePool<Call> {
   readonly #sandboxesMax: number;
-  readonly #functions = new Map<string, FunctionInstances>();
+  readonly #functions = new Map<string, FunctionInstances<Call>>();
   #uses = 0;
   #sweep: NodeJS.Timeout | undefined;
 
@@ -22,11 +116,11 @@ export class InstancePool {
     this.#sandboxesMax = sandboxesMax;
   }
 
-  of(definition: FunctionDefinition): FunctionInstances {
+  of(definition: FunctionDefinition): FunctionInstances<Call> {
     const label = labelOf(definition);
     let instances = this.#functions.get(label);
     if (instances === undefined) {
-      instances = new FunctionInstances(definition);
+      instances = new FunctionInstances<Call>(definition);
       this.#functions.set(label, instances);
     }
     this.#uses += 1;
@@ -35,7 +129,7 @@ export class InstancePool {
   }
 
   /** Evicts idle isolates to fit one more. Returns false if too many are busy. */
-  makeRoom(instances: FunctionInstances): boolean {
+  makeRoom(instances: FunctionInstances<Call>): boolean {
     const { definition } = instances;
     let size = 0;
     for (const other of this.#functions.values()) {
@@ -53,15 +147,15 @@ export class InstancePool {
   }
 
   /** Schedules the disposal of unused isolates. Call this whenever a call has ended. */
-  sweepLater(instances: FunctionInstances): void {
+  sweepLater(instances: FunctionInstances<Call>): void {
     if (this.#sweep !== undefined || instances.sandboxes.size < 2) return;
     this.#sweep = setTimeout(() => {
       this.#sweep = undefined;
-      for (const each of this.#functions.values()) this.#disposeRested(each);
-    }, REST_MS).unref();
+      for (const each of this.#functions.values()) this.#disposeUnused(each);
+    }, IDLE_MS).unref();
   }
 
-  forgetEmpty(instances: FunctionInstances): void {
+  forgetEmpty(instances: FunctionInstances<Call>): void {
     if (instances.sandboxes.size > 0 || instances.waiting.size > 0) return;
     this.#functions.delete(labelOf(instances.definition));
   }
@@ -80,7 +174,7 @@ export class InstancePool {
   }
 
   /** @returns how many isolates were disposed of */
-  #disposeIdle(instances: FunctionInstances): number {
+  #disposeIdle(instances: FunctionInstances<Call>): number {
     let disposed = 0;
     for (const sandbox of instances.sandboxes) {
       if (instances.isBusy(sandbox)) continue;
@@ -92,7 +186,7 @@ export class InstancePool {
   }
 
   /** Keeps the first isolate, which is used most. */
-  #disposeRested(instances: FunctionInstances): void {
+  #disposeUnused(instances: FunctionInstances<Call>): void {
     for (const sandbox of [...instances.sandboxes].slice(1)) {
       if (!sandbox.isUsed && !instances.isBusy(sandbox)) instances.dispose(sandbox);
       sandbox.isUsed = false;

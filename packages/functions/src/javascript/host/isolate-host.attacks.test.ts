@@ -3,11 +3,14 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, test } from 'vitest';
-import { HeldReplies, HostStage } from './testkit/describe-function-host-contract.ts';
-import type { StageCall } from './testkit/describe-function-host-contract.ts';
 import { createIsolateHost } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
-import { openWebDoor } from './web-doors.ts';
+import {
+  HostStage,
+  PendingReplies,
+  type StageCall,
+} from './testkit/describe-function-host-contract.ts';
+import { callWebService } from './web-services.ts';
 
 const stages: HostStage[] = [];
 const openStage = (): HostStage => {
@@ -215,7 +218,7 @@ describe('the web services, called with arbitrary arguments', () => {
     ['randomBytes', 1e9],
     ['randomBytes', -1],
   ])('%s returns undefined', (name, ...values) => {
-    expect(Reflect.apply(openWebDoor, undefined, [name, ...values])).toBeUndefined();
+    expect(Reflect.apply(callWebService, undefined, [name, ...values])).toBeUndefined();
   });
 });
 
@@ -321,7 +324,7 @@ describe('a function that patches built-ins', () => {
   test('cannot break or watch the bridge of other calls', async () => {
     const stage = openStage();
     const definition = defineFunction(vandal);
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const before = stage.result(definition, { arguments: ['1'], answer: replies.answer });
     expect(await stage.result(definition, { arguments: ['0'] })).toBe('done');
     const answers = [
@@ -444,7 +447,7 @@ describe('memory', () => {
   ])('%s', async (_name, body) => {
     const stage = openStage();
     const definition = defineFunction(`export default () => { ${body} }`, limits);
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const bystander = defineFunction('export default async (cloud) => await cloud.get("k")', {
       name: 'bystander',
     });
@@ -486,7 +489,7 @@ describe('memory', () => {
 
   test('a flood of requests that are never answered', async () => {
     const source = 'export default async (cloud) => { for (;;) cloud.get("k") }';
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const failure = await openStage().failure(
       defineFunction(source, { memoryMb: 8, timeoutMs: 300 }),
       { answer: replies.answer },
@@ -511,7 +514,7 @@ describe('eviction of isolates', () => {
   test('a busy isolate is not evicted', async () => {
     const stage = new HostStage(createIsolateHost({ executor: 'w1/e1', maxIsolates: 1 }));
     stages.push(stage);
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const busy = stage.result(
       defineFunction('export default async (cloud) => await cloud.get("k")', { name: 'busy' }),
       { answer: replies.answer },

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import { createIsolateHost, type IsolateHostOptions } from './isolate-host.ts';
+import { defineFunction } from './testkit/define-function.ts';
 import {
   describeFunctionHostContract,
-  HeldReplies,
   HostStage,
+  PendingReplies,
 } from './testkit/describe-function-host-contract.ts';
-import { defineFunction } from './testkit/define-function.ts';
-import { createIsolateHost, type IsolateHostOptions } from './isolate-host.ts';
 
 describeFunctionHostContract('isolated-vm', {
   makeHost: () => createIsolateHost({ executor: 'w1/e1' }),
@@ -49,13 +49,13 @@ describe('instances', () => {
 
   test('[HOST1] forty callers at once get their own names', async () => {
     const stage = openStage();
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const definition = defineFunction(remembers);
     const results = Array.from({ length: 40 }, (_, n) =>
       stage.result(definition, { arguments: [String(n)], answer: replies.answer }),
     );
-    await expect.poll(() => replies.held.length, LATER).toBe(40);
-    while (replies.held.length > 0) replies.next({ status: 'values', values: ['1'] });
+    await expect.poll(() => replies.pending.length, LATER).toBe(40);
+    while (replies.pending.length > 0) replies.next({ status: 'values', values: ['1'] });
     expect(await Promise.all(results)).toEqual(Array.from({ length: 40 }, (_, n) => n));
   });
 
@@ -69,7 +69,7 @@ describe('instances', () => {
 
   test('[HOST2] an instance whose call was interrupted is not reused', async () => {
     const stage = openStage();
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const locks = defineFunction(
       `let isLocked = false
       export default async (cloud) => {
@@ -86,13 +86,13 @@ describe('instances', () => {
 
   test('[HOST3] at the instance limit a call waits, up to a time-out', async () => {
     const stage = openStage({ instanceWaitMs: 1_500 });
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     // The memory of the executor has room for sixteen, all in one isolate.
     const definition = defineFunction(remembers, { memoryMb: 512 });
     const first = Array.from({ length: 16 }, () =>
       stage.run(definition, { arguments: ['1'], answer: replies.answer }),
     );
-    await expect.poll(() => replies.held.length, LATER).toBe(16);
+    await expect.poll(() => replies.pending.length, LATER).toBe(16);
     expect(await stage.failure(definition, { arguments: ['2'] })).toEqual({
       type: 'overloaded',
       detail:
@@ -103,13 +103,13 @@ describe('instances', () => {
     const next = stage.result(definition, { arguments: ['3'] });
     replies.next({ status: 'none' });
     expect(await next).toBe(3);
-    while (replies.held.length > 0) replies.next({ status: 'none' });
+    while (replies.pending.length > 0) replies.next({ status: 'none' });
     await Promise.all(first);
   });
 
   test('[HOST4] calls that exhaust a shared heap can be retried, each in its own isolate', async () => {
     const stage = openStage();
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const takes = defineFunction(
       'export default async (mb, cloud) => { const a = Array.from({ length: mb }, () => new Array(131072).fill(1.5)); await cloud.get("k"); return a.length }',
       { memoryMb: 32, timeoutMs: 20_000 },
@@ -120,20 +120,20 @@ describe('instances', () => {
       );
     // Five instances, which are opened in one isolate as long as that is nearly empty.
     const first = hold('0', 5);
-    await expect.poll(() => replies.held.length, LATER).toBe(5);
-    while (replies.held.length > 0) replies.next({ status: 'none' });
+    await expect.poll(() => replies.pending.length, LATER).toBe(5);
+    while (replies.pending.length > 0) replies.next({ status: 'none' });
     await Promise.all(first);
     const small = hold('5', 4);
-    await expect.poll(() => replies.held.length, LATER).toBe(4);
+    await expect.poll(() => replies.pending.length, LATER).toBe(4);
     const large = { arguments: ['28'], answer: replies.answer };
     const again = { status: 'failed', failure: { type: 'unavailable' } };
     const outcome = await stage.run(takes, large);
     expect(outcome).toMatchObject(again);
     for (const lost of await Promise.all(small)) expect(lost).toMatchObject(again);
-    replies.held.length = 0;
+    replies.pending.length = 0;
     const alone = [stage.result(takes, large), stage.result(takes, large)];
-    await expect.poll(() => replies.held.length, LATER).toBe(2);
-    while (replies.held.length > 0) replies.next({ status: 'none' });
+    await expect.poll(() => replies.pending.length, LATER).toBe(2);
+    while (replies.pending.length > 0) replies.next({ status: 'none' });
     expect(await Promise.all(alone)).toEqual([28, 28]);
     expect(await stage.failure(takes, { arguments: ['64'] })).toMatchObject({
       type: 'memory-limit',

@@ -15,21 +15,33 @@
  * - Uninterruptible built-ins and memory outside the heap: see start-watchdog.ts.
  */
 import { setFlagsFromString } from 'node:v8';
-import { assert, InFlightMap } from '@stormglass/core';
-import type { ExecutorId, Failure, FunctionDefinition } from '@stormglass/core';
-import type { CallListener, FunctionCall, FunctionHost, Outcome } from '@stormglass/runtime';
-import { ActiveCall } from './active-call.ts';
+import {
+  assert,
+  type ExecutorId,
+  type Failure,
+  type FunctionDefinition,
+  InFlightMap,
+} from '@stormglass/core';
+import type {
+  CallListener,
+  CloudReply,
+  FunctionCall,
+  FunctionHost,
+  Outcome,
+} from '@stormglass/runtime';
+import type { DirectReply, HostCalls } from '../bridge/host.ts';
+import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
+import {
+  busyFailure,
+  entryFailure,
+  lostFailure,
+  settledOutcome,
+  timeoutFailure,
+} from '../calls/outcomes.ts';
 import { loadBridge } from './bridge-source.ts';
-import type { DirectReply, HostCalls } from './bridge/host.ts';
-import { createEntryGate } from './entry-gate.ts';
-import { busyFailure, entryFailure, lostFailure, timeoutFailure } from './entry-failure.ts';
-import type { EntryWatch } from './entry-watch.ts';
-import type { FunctionInstances } from './function-instances.ts';
-import type { Instance } from './instance.ts';
-import { InstancePool } from './instance-pool.ts';
-import { replyTexts } from './library-exchange.ts';
-import { Sandbox } from './sandbox.ts';
-import { settledOutcome } from './settled-outcome.ts';
+import { type FunctionInstances, InstancePool } from './instance-pool.ts';
+import { type Instance, Sandbox } from './sandbox.ts';
+import type { EntryWatch } from './watched-entry.ts';
 
 /**
  * V8 flags are process-wide and apply to isolates created afterwards.
@@ -47,6 +59,34 @@ const HOUSEKEEPING_MS = 1_000;
 /** How long a call waits for a free instance. */
 const INSTANCE_WAIT_MS_DEFAULT = 10_000;
 
+/**
+ * Serialises the entries into isolates on this thread. A role may react to a request from user code by
+ * starting another call, which would run on the first call's stack and time limit. Such actions are
+ * queued until the current entry has ended.
+ */
+function createEntryGate(): { readonly run: (action: () => void) => void } {
+  const waiting: (() => void)[] = [];
+  let isRunning = false;
+
+  function drain(): void {
+    isRunning = true;
+    try {
+      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) next();
+    } finally {
+      isRunning = false;
+      // If an action threw, the remaining ones still run in the next turn.
+      if (waiting.length > 0) setImmediate(drain);
+    }
+  }
+
+  return {
+    run: (action) => {
+      waiting.push(action);
+      if (!isRunning) drain();
+    },
+  };
+}
+
 /** Entries of all hosts on this thread share its stack, so they share the gate. */
 const gate = createEntryGate();
 
@@ -63,6 +103,118 @@ export interface IsolateHostOptions {
   readonly watch?: EntryWatch | undefined;
 }
 
+/** Log lines per call. Further lines are dropped after one warning. */
+const LOG_LINES_MAX = 1_000;
+/**
+ * A function whose requests are all answered synchronously never leaves its isolate. Once an entry has
+ * passed both of these limits, replies are deferred to the next turn so that other work can run.
+ */
+const ENTRY_MS_MAX = 10;
+const ENTRY_REQUESTS_MIN = 100;
+
+const levels = ['debug', 'info', 'warn', 'error'] as const;
+
+/**
+ * One call between `start` and `finished`.
+ */
+class ActiveCall {
+  readonly slot: number;
+  readonly call: FunctionCall;
+  readonly listener: CallListener;
+  /** The tickets of unanswered requests. */
+  readonly tickets = new Set<number>();
+  /** The instances of the call's function. */
+  readonly instances: FunctionInstances<ActiveCall>;
+  /** `undefined` while the call waits for an instance. */
+  instance: Instance | undefined;
+  deadlineMs = Number.POSITIVE_INFINITY;
+  /** Set as soon as user code settles, and reported to the listener after the entry. */
+  outcome: Outcome | undefined;
+  /** The call timed out while it was suspended. */
+  isInterrupted = false;
+  /** The listener must not be called any more. */
+  isOver = false;
+  lastRefusal: Failure | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #logLines = 0;
+  /** Start of the call's current entry, and the number of requests made since. */
+  #enteredMs = 0;
+  #requests = 0;
+
+  constructor(
+    slot: number,
+    { call, listener, instances }: Pick<ActiveCall, 'call' | 'listener' | 'instances'>,
+  ) {
+    this.slot = slot;
+    this.call = call;
+    this.listener = listener;
+    this.instances = instances;
+  }
+
+  /**
+   * Passes a request to the listener. Returns the reply, or `ticket` if the reply is deferred. A
+   * deferred reply goes to `later` unless the call has ended.
+   */
+  request(
+    operation: unknown,
+    values: readonly unknown[],
+    ticket: number,
+    later: (reply: CloudReply) => void,
+  ): DirectReply {
+    this.#requests += 1;
+    let answer: CloudReply | undefined;
+    let isWaiting = false;
+    this.listener.request(parseRequest(operation, values), (reply) => {
+      if (this.isOver) return;
+      if (reply.status === 'refused') this.lastRefusal = reply.failure;
+      if (isWaiting) later(reply);
+      else answer = reply;
+    });
+    const known = answer;
+    if (known !== undefined && !this.#isLong()) return directReply(known);
+    isWaiting = true;
+    this.tickets.add(ticket);
+    if (known !== undefined) {
+      setImmediate(() => {
+        if (!this.isOver) later(known);
+      });
+    }
+    return ticket;
+  }
+
+  noteEntered(nowMs: number): void {
+    this.#enteredMs = nowMs;
+    this.#requests = 0;
+  }
+
+  log(level: unknown, text: unknown): void {
+    const known = levels.find((candidate) => candidate === level);
+    if (this.isOver || known === undefined || typeof text !== 'string') return;
+    this.#logLines += 1;
+    if (this.#logLines <= LOG_LINES_MAX) this.listener.log(known, text);
+    else if (this.#logLines === LOG_LINES_MAX + 1) {
+      this.listener.log('warn', `Only the first ${LOG_LINES_MAX} log lines of a call are kept.`);
+    }
+  }
+
+  /** Sets the time-out of a waiting call, replacing any earlier one. */
+  wakeAfter(delayMs: number, expire: () => void): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(expire, delayMs);
+  }
+
+  #isLong(): boolean {
+    return (
+      this.#requests >= ENTRY_REQUESTS_MIN && performance.now() - this.#enteredMs > ENTRY_MS_MAX
+    );
+  }
+
+  end(): void {
+    this.isOver = true;
+    clearTimeout(this.#timer);
+  }
+}
+
 interface EntryTime {
   readonly elapsedMs: number;
   readonly timeoutMs: number;
@@ -71,10 +223,10 @@ interface EntryTime {
 }
 
 class IsolateHost implements FunctionHost {
-  readonly #pool: InstancePool;
+  readonly #pool: InstancePool<ActiveCall>;
   readonly #instanceWaitMs: number;
   /** Functions that wait for an isolate because other functions' calls fill the pool. */
-  readonly #crowded = new Set<FunctionInstances>();
+  readonly #starved = new Set<FunctionInstances<ActiveCall>>();
   readonly #bridge = loadBridge();
   readonly #hostCalls: HostCalls;
   readonly #watch: EntryWatch | undefined;
@@ -96,7 +248,7 @@ class IsolateHost implements FunctionHost {
   }: IsolateHostOptions) {
     assert(maxIsolates >= 1, `executor ${executor} needs at least one isolate`);
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
-    this.#pool = new InstancePool(maxIsolates);
+    this.#pool = new InstancePool<ActiveCall>(maxIsolates);
     this.#instanceWaitMs = instanceWaitMs;
     this.#watch = watch;
     this.#hostCalls = {
@@ -128,7 +280,7 @@ class IsolateHost implements FunctionHost {
     this.#forget(active);
     gate.run(() => {
       this.#leave(active, 'interrupted');
-      this.#tellDecided();
+      this.#reportDecided();
     });
   };
 
@@ -177,14 +329,14 @@ class IsolateHost implements FunctionHost {
           ? timeoutFailure(call.definition)
           : busyFailure(call.definition, instances.size);
         this.#decide(active, { status: 'failed', failure });
-        this.#tellDecided();
+        this.#reportDecided();
       }),
     );
     this.#growLater(instances);
   }
 
   /** Opens at most one instance per turn, because opening one blocks the thread for milliseconds. */
-  #growLater(instances: FunctionInstances): void {
+  #growLater(instances: FunctionInstances<ActiveCall>): void {
     if (instances.isGrowing || instances.waiting.size === 0) return;
     instances.isGrowing = true;
     setImmediate(() => {
@@ -193,7 +345,7 @@ class IsolateHost implements FunctionHost {
     });
   }
 
-  #grow(instances: FunctionInstances): void {
+  #grow(instances: FunctionInstances<ActiveCall>): void {
     const [first] = instances.waiting;
     if (first === undefined) return;
     const instance = instances.takeIdle() ?? this.#open(first);
@@ -213,7 +365,7 @@ class IsolateHost implements FunctionHost {
     const room = instances.roomFor();
     if (room === undefined) return undefined;
     if (room === 'new' && !this.#pool.makeRoom(instances)) {
-      this.#crowded.add(instances);
+      this.#starved.add(instances);
       return undefined;
     }
     const sandbox = room === 'new' ? this.#makeSandbox(call.definition) : room;
@@ -269,7 +421,7 @@ class IsolateHost implements FunctionHost {
     } finally {
       this.#watch?.leave();
     }
-    this.#tellDecided();
+    this.#reportDecided();
     const bug = this.#bug;
     this.#bug = undefined;
     if (bug !== undefined) throw bug.error;
@@ -316,7 +468,7 @@ class IsolateHost implements FunctionHost {
   }
 
   /** Disposes of a broken isolate and fails every undecided call in it. */
-  #abandon(instances: FunctionInstances, sandbox: Sandbox): void {
+  #abandon(instances: FunctionInstances<ActiveCall>, sandbox: Sandbox): void {
     const calls = this.#callsIn(sandbox);
     if (calls.length > 1) instances.separate();
     instances.dispose(sandbox);
@@ -334,7 +486,7 @@ class IsolateHost implements FunctionHost {
     active.outcome = outcome;
   }
 
-  #tellDecided(): void {
+  #reportDecided(): void {
     for (let next = this.#decided.shift(); next !== undefined; next = this.#decided.shift()) {
       const { outcome } = next;
       if (outcome === undefined || next.isOver) continue;
@@ -348,7 +500,7 @@ class IsolateHost implements FunctionHost {
     const failure = timeoutFailure(active.call.definition);
     active.isInterrupted = true;
     this.#decide(active, { status: 'failed', failure });
-    this.#tellDecided();
+    this.#reportDecided();
   }
 
   #forget(active: ActiveCall): void {
@@ -368,9 +520,9 @@ class IsolateHost implements FunctionHost {
     instance.isBusy = false;
     this.#pool.sweepLater(instances);
     if (instances.waiting.size > 0) gate.run(() => this.#grow(instances));
-    if (this.#crowded.size === 0) return;
-    for (const crowded of this.#crowded) this.#growLater(crowded);
-    this.#crowded.clear();
+    if (this.#starved.size === 0) return;
+    for (const starved of this.#starved) this.#growLater(starved);
+    this.#starved.clear();
   }
 
   /** Drops an ended call's pending requests, so that the isolate can collect their promises. */
@@ -404,7 +556,7 @@ class IsolateHost implements FunctionHost {
   #settle(slot: number, tag: string, texts: readonly (string | undefined)[]): void {
     const active = this.#calls.get(slot);
     if (active === undefined) return;
-    const outcome = settledOutcome(active, tag, texts);
+    const outcome = settledOutcome(active.call.definition, active.lastRefusal, tag, texts);
     if (outcome.status !== 'failed') this.#decide(active, outcome);
     else {
       const failure = this.#blame(active, outcome.failure);

@@ -2,12 +2,15 @@
  * The binding to isolated-vm. A sandbox is one V8 isolate for one function version. Its instances are
  * separate realms that share the heap and its limit, and that end together with the isolate.
  */
-import type { FunctionDefinition } from '@stormglass/core';
+import { type FunctionDefinition, must } from '@stormglass/core';
 import ivm from 'isolated-vm';
-import type { BridgeSource } from './bridge-source.ts';
-import type { HostCalls } from './bridge/host.ts';
-import { Instance } from './instance.ts';
-import { webModulesFor } from './web-globals.ts';
+import type { connect, deliver, drop, install, start } from '../bridge/entries.ts';
+import type { HostCalls } from '../bridge/host.ts';
+import type { connectWeb } from '../bridge/web-support.ts';
+import { fileNameOf } from '../calls/thrown-error.ts';
+import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
+import { BRIDGE_ENTRY, type BridgeSource } from './bridge-source.ts';
+import { callWebService } from './web-services.ts';
 
 /** Heap for the realms and the bridge, added to the function's own limit. */
 const PLATFORM_MB = 4;
@@ -69,5 +72,138 @@ export class Sandbox {
 
   dispose(): void {
     if (!this.#isolate.isDisposed) this.#isolate.dispose();
+  }
+}
+
+interface InstanceOptions {
+  readonly sandbox: Sandbox;
+  readonly isolate: ivm.Isolate;
+  readonly bridge: BridgeSource;
+  readonly calls: HostCalls;
+}
+
+/** The exports of {@link BRIDGE_ENTRY}. */
+interface Entries {
+  readonly connect: typeof connect;
+  readonly install: typeof install;
+  readonly start: typeof start;
+  readonly deliver: typeof deliver;
+  readonly drop: typeof drop;
+}
+
+type Entry<Name extends keyof Entries> = ivm.Reference<Entries[Name]>;
+
+/**
+ * A function's module, evaluated once in its own realm, serving one call at a time on the calling
+ * thread. User code receives only plain values and bridge functions, never an isolated-vm handle, whose
+ * methods reach outside the isolate.
+ */
+export class Instance {
+  readonly sandbox: Sandbox;
+  /** A call is running or suspended in this instance. */
+  isBusy = false;
+  readonly #isolate: ivm.Isolate;
+  readonly #context: ivm.Context;
+  readonly #bridge: BridgeSource;
+  readonly #modules = new Map<string, ivm.Module>();
+  readonly #install: Entry<'install'>;
+  readonly #start: Entry<'start'>;
+  readonly #deliver: Entry<'deliver'>;
+  readonly #drop: Entry<'drop'>;
+
+  constructor({ sandbox, isolate, bridge, calls }: InstanceOptions) {
+    this.sandbox = sandbox;
+    this.#isolate = isolate;
+    this.#context = isolate.createContextSync();
+    this.#bridge = bridge;
+    const namespace: ivm.Reference<Entries> = this.#loadBridge(BRIDGE_ENTRY).namespace;
+    const entry = <Name extends keyof Entries>(name: Name): Entry<Name> =>
+      namespace.getSync(name, { reference: true });
+    const { request, log, settle } = calls;
+    // Functions cross as plain synchronous callbacks.
+    entry('connect').applySync(undefined, [request, log, settle]);
+    this.#install = entry('install');
+    this.#start = entry('start');
+    this.#deliver = entry('deliver');
+    this.#drop = entry('drop');
+    this.#loadWebGlobals();
+  }
+
+  /** Compiles and evaluates a bridge module and its imports, each at most once. */
+  #loadBridge(specifier: string): ivm.Module {
+    const module = this.#compile(specifier);
+    module.instantiateSync(this.#context, (imported) => this.#compile(imported));
+    module.evaluateSync();
+    return module;
+  }
+
+  #compile(specifier: string): ivm.Module {
+    const known = this.#modules.get(specifier);
+    if (known !== undefined) return known;
+    const code = must(this.#bridge.get(specifier), `there is a bridge module ${specifier}`);
+    const filename = `stormglass:${specifier.slice(2)}`;
+    const module = this.#isolate.compileModuleSync(code, { filename });
+    this.#modules.set(specifier, module);
+    for (const imported of module.dependencySpecifiers) this.#compile(imported);
+    return module;
+  }
+
+  /** Must run before the function's module, which may use the globals at its top level. */
+  #loadWebGlobals(): void {
+    const { webModules } = this.sandbox;
+    if (webModules.length === 0) return;
+    if (webModules.some((specifier) => specifier !== CONSOLE)) {
+      const { namespace } = this.#loadBridge('./web-support.ts');
+      const connectServices: ivm.Reference<typeof connectWeb> = namespace.getSync('connectWeb', {
+        reference: true,
+      });
+      connectServices.applySync(undefined, [callWebService]);
+    }
+    for (const specifier of webModules) this.#loadBridge(specifier);
+  }
+
+  /** Evaluates the user's module. Throws a SyntaxError, the user's own error, or a time-out. */
+  load(timeoutMs: number): void {
+    const { definition } = this.sandbox;
+    const { javascript, cloudPosition = -1 } = definition;
+    const filename = fileNameOf(definition);
+    const module = this.#isolate.compileModuleSync(javascript, { filename });
+    module.instantiateSync(this.#context, (specifier) => {
+      throw new Error(`A function has no modules to import from; it asks for ${specifier}.`);
+    });
+    module.evaluateSync({ timeout: timeoutMs });
+    const entry: ivm.Reference<Parameters<typeof install>[0]> = module.namespace.getSync(
+      'default',
+      { reference: true },
+    );
+    this.#install.applySync(undefined, [entry.derefInto(), cloudPosition]);
+  }
+
+  start(
+    slot: number,
+    id: string,
+    texts: readonly (string | undefined)[],
+    timeoutMs: number,
+  ): ReturnType<typeof start> {
+    return this.#start.applySync(undefined, [slot, id, ...texts], { timeout: timeoutMs });
+  }
+
+  deliver(
+    ticket: number,
+    texts: readonly [string, ...(string | undefined)[]],
+    timeoutMs: number,
+  ): void {
+    this.#deliver.applySync(undefined, [ticket, ...texts], { timeout: timeoutMs });
+  }
+
+  drop(tickets: readonly number[], timeoutMs: number): void {
+    this.#drop.applySync(undefined, [...tickets], { timeout: timeoutMs });
+  }
+
+  /** Frees the realm. The instance must not be entered afterwards. */
+  release(): void {
+    if (this.sandbox.isDisposed) return;
+    for (const entry of [this.#install, this.#start, this.#deliver, this.#drop]) entry.release();
+    this.#context.release();
   }
 }

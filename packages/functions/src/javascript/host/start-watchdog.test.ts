@@ -1,8 +1,8 @@
-import { threadReport, type ThreadReport } from '@stormglass/runtime';
 import { spawn } from 'node:child_process';
-import { text } from 'node:stream/consumers';
 import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
+import { threadReport, type ThreadReport } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 
 const main = fileURLToPath(new URL('testkit/watched-process-main.ts', import.meta.url));
@@ -67,10 +67,10 @@ describe('the watchdog', LIMITS, () => {
 
   test('a call that computes is named at once, and again as long as it does', async () => {
     const { thread } = await runWatched('export default () => { for (;;); }', { timeoutMs: 1_000 });
-    const told = thread.flatMap(({ computing }) => computing ?? []);
-    expect(told.length).toBeGreaterThan(1);
-    expect(told[0]).toMatchObject({ call: 'invocation-7/f', function: 'f' });
-    expect(told[0]!.forMs).toBeLessThan(told.at(-1)!.forMs);
+    const reported = thread.flatMap(({ computing }) => computing ?? []);
+    expect(reported.length).toBeGreaterThan(1);
+    expect(reported[0]).toMatchObject({ call: 'invocation-7/f', function: 'f' });
+    expect(reported[0]!.forMs).toBeLessThan(reported.at(-1)!.forMs);
   });
 
   test('a built-in that V8 does not interrupt ends the process, and the call is named', async () => {
@@ -78,7 +78,7 @@ describe('the watchdog', LIMITS, () => {
       signal: 'SIGKILL',
       output: '',
       report: {
-        culprit: 'invocation-7/f',
+        failedCall: 'invocation-7/f',
         type: 'timeout',
         detail: 'The function was inside one long operation that V8 does not interrupt.',
       },
@@ -97,14 +97,14 @@ describe('the watchdog', LIMITS, () => {
     const asks = 'export default (cloud) => cloud.get("k")';
     const { signal, report } = await runWatched(asks, { timeoutMs: 15_000 });
     expect(signal).toBe('SIGKILL');
-    expect(report).toMatchObject({ culprit: 'invocation-7/f', type: 'memory-limit' });
+    expect(report).toMatchObject({ failedCall: 'invocation-7/f', type: 'memory-limit' });
   });
 
   test('memory of the process that no isolate accounts for', async () => {
     const bomb = 'export default () => new Array(2 ** 25).fill(1.5).length';
     const { signal, report } = await runWatched(bomb, { timeoutMs: 15_000, growthMb: 120 });
     expect(signal).toBe('SIGKILL');
-    expect(report).toMatchObject({ culprit: 'invocation-7/f', type: 'memory-limit' });
+    expect(report).toMatchObject({ failedCall: 'invocation-7/f', type: 'memory-limit' });
   });
 
   test('the process ends when its parent dies', async () => {

@@ -9,8 +9,7 @@
  */
 import { Worker } from 'node:worker_threads';
 import { assert } from '@stormglass/core';
-import type { EntryWatch } from './entry-watch.ts';
-import { createEntryWatch, createWatchedMemory } from './watched-entry.ts';
+import { createEntryWatch, createWatchedMemory, type EntryWatch } from './watched-entry.ts';
 
 export interface WatchdogOptions {
   /** An open file descriptor, for example a pipe to the parent: gets a report as a line of JSON. */
@@ -27,7 +26,7 @@ export interface WatchdogOptions {
 /** The line that the watchdog writes just before it kills the process. */
 export interface WatchdogReport {
   /** The call that was running; null when memory grew while none was. */
-  readonly culprit: string | null;
+  readonly failedCall: string | null;
   readonly type: 'timeout' | 'memory-limit';
   readonly detail: string;
 }

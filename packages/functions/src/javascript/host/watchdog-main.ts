@@ -5,8 +5,7 @@ import { readFileSync, writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ThreadReport } from '@stormglass/runtime';
 import type { WatchdogReport, WatchdogThreadData } from './start-watchdog.ts';
-import { entryNumber, readEntry } from './watched-entry.ts';
-import type { WatchedEntry } from './watched-entry.ts';
+import { entryNumber, readEntry, type WatchedEntry } from './watched-entry.ts';
 
 const POLL_MS = 10;
 /** An entry that has used this much wall time and CPU time is reported as computing, immediately. */
@@ -32,7 +31,7 @@ function isThreadData(data: unknown): data is WatchdogThreadData {
 }
 
 /** Writes the exit report. Gives up if the pipe stays full, so that the kill is not delayed. */
-function report(fd: number, line: WatchdogReport): void {
+function writeExitReport(fd: number, line: WatchdogReport): void {
   const pause = new Int32Array(new SharedArrayBuffer(4));
   for (let attempt = 0; attempt < WRITE_ATTEMPTS; attempt += 1) {
     try {
@@ -47,11 +46,11 @@ function report(fd: number, line: WatchdogReport): void {
 }
 
 /** Does not retry, because the next report supersedes this one. */
-function tell(fd: number, thread: ThreadReport): void {
+function writeThreadReport(fd: number, thread: ThreadReport): void {
   try {
     writeSync(fd, `${JSON.stringify(thread)}\n`);
   } catch {
-    // The pipe is full, or whoever read it is gone.
+    // The pipe is full, or its reader is gone.
   }
 }
 
@@ -67,7 +66,7 @@ interface Sighting {
  * of short calls is only busy. A thread that is awake outside any entry, for example serving a
  * function's requests, is busy too.
  */
-class ThreadTeller {
+class ThreadReporter {
   readonly #memory: SharedArrayBuffer;
   readonly #fd: number;
   #open = { callId: '', functionName: '', sinceMs: 0 };
@@ -78,7 +77,7 @@ class ThreadTeller {
   readonly #sightings = new Map<string, Sighting>();
   #lastNumber: number;
   #isComputing = false;
-  #toldAtMs = -Infinity;
+  #reportedAtMs = -Infinity;
 
   constructor(memory: SharedArrayBuffer, fd: number) {
     this.#memory = memory;
@@ -86,7 +85,7 @@ class ThreadTeller {
     this.#lastNumber = entryNumber(memory);
   }
 
-  look(entry: WatchedEntry | undefined, nowMs: number): void {
+  poll(entry: WatchedEntry | undefined, nowMs: number): void {
     if (entry === undefined || entry.callId !== this.#open.callId) {
       const { callId, functionName } = entry ?? { callId: '', functionName: '' };
       this.#open = { callId, functionName, sinceMs: nowMs };
@@ -98,20 +97,20 @@ class ThreadTeller {
     const isComputing = call !== undefined;
     const number = entryNumber(this.#memory);
     const hasEntered = number !== this.#lastNumber || entry !== undefined;
-    const isDue = nowMs - this.#toldAtMs >= BUSY_REPORT_MS;
+    const isDue = nowMs - this.#reportedAtMs >= BUSY_REPORT_MS;
     const isBusy = hasEntered || (isDue && mainThreadState() === 'awake');
     const periodMs = isBusy ? BUSY_REPORT_MS : IDLE_REPORT_MS;
-    const isNews = isComputing !== this.#isComputing;
-    if (!isNews && nowMs - this.#toldAtMs < periodMs) return;
+    const hasChanged = isComputing !== this.#isComputing;
+    if (!hasChanged && nowMs - this.#reportedAtMs < periodMs) return;
     this.#isComputing = isComputing;
-    this.#toldAtMs = nowMs;
+    this.#reportedAtMs = nowMs;
     this.#lastNumber = number;
     const computing = call && {
       call: call.callId,
       function: call.functionName,
       forMs: nowMs - call.sinceMs,
     };
-    tell(this.#fd, { type: 'thread', isBusy, computing });
+    writeThreadReport(this.#fd, { type: 'thread', isBusy, computing });
   }
 
   #computingInTurns(entry: WatchedEntry | undefined, nowMs: number): Sighting | undefined {
@@ -204,8 +203,8 @@ function watch(data: WatchdogThreadData): void {
   const { memory, reportFd, graceMs, rssBytesMax, parentPid } = data;
   let seen: Seen | undefined;
 
-  function end(culprit: WatchedEntry | undefined, type: WatchdogReport['type'], detail: string) {
-    report(reportFd, { culprit: culprit?.callId ?? null, type, detail });
+  function end(failedCall: WatchedEntry | undefined, type: WatchdogReport['type'], detail: string) {
+    writeExitReport(reportFd, { failedCall: failedCall?.callId ?? null, type, detail });
     die();
   }
 
@@ -226,11 +225,11 @@ function watch(data: WatchdogThreadData): void {
     }
   }
 
-  const teller = new ThreadTeller(memory, reportFd);
+  const reporter = new ThreadReporter(memory, reportFd);
   setInterval(() => {
     const entry = readEntry(memory);
     const nowMs = performance.now();
-    teller.look(entry, nowMs);
+    reporter.poll(entry, nowMs);
     const rssBytes = process.memoryUsage.rss();
     if (rssBytes > rssBytesMax) {
       const [mb, mbMax] = [rssBytes, rssBytesMax].map((bytes) => Math.round(bytes / 2 ** 20));

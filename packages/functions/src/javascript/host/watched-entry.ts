@@ -2,7 +2,6 @@
  * Publishes the current entry in shared memory, as a seqlock: the host's thread writes, the watchdog
  * reads.
  */
-import type { EntryWatch } from './entry-watch.ts';
 
 /** Index of the sequence number, which is odd while an entry is open. */
 const NUMBER = 0;
@@ -13,6 +12,15 @@ const HEAD_BYTES = 12;
 const TEXT_BYTES_MAX = 1_024;
 /** Separates the call id from the function name; neither contains a line break. */
 const SEPARATOR = '\n';
+
+/**
+ * Notified of every entry into an isolate, so that the watchdog can end one that ignores its time
+ * limit.
+ */
+export interface EntryWatch {
+  readonly enter: (callId: string, budgetMs: number, functionName: string) => void;
+  readonly leave: () => void;
+}
 
 export interface WatchedEntry {
   readonly number: number;

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { HeldReplies, HostStage } from './testkit/describe-function-host-contract.ts';
 import { createIsolateHost } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
+import { HostStage, PendingReplies } from './testkit/describe-function-host-contract.ts';
 
 const stages: HostStage[] = [];
 const openStage = (): HostStage => {
@@ -38,7 +38,7 @@ describe('[HOST5] the web’s globals do what those of Node do', () => {
     `try { new URL('nonsense') } catch (e) { return [e.name, e.code, e.input] }`,
     `const q = new URLSearchParams({ b: 1, a: 'x y' }); q.append('b', 2); q.sort(); q.delete('b', '1'); return [String(q), [...q.keys()], [...new URLSearchParams([['k', 'v']]).values()], String(new URLSearchParams('?a=%zz&b+c=%20'))]`,
     `return [...new TextEncoder().encode('grüße 🌦 \\ud800')]`,
-    `const into = new Uint8Array(6); const told = new TextEncoder().encodeInto('aü🌦b', into); return [told, [...into]]`,
+    `const into = new Uint8Array(6); const counts = new TextEncoder().encodeInto('aü🌦b', into); return [counts, [...into]]`,
     `const d = new TextDecoder(); const bytes = new TextEncoder().encode('\\ufeffgrüße 🌦'); let text = ''; for (const byte of bytes) text += d.decode(new Uint8Array([byte]), { stream: true }); return text + d.decode()`,
     `const d = new TextDecoder('shift_jis'); return [d.encoding, d.decode(new Uint8Array([0x82]), { stream: true }) + d.decode(new Uint8Array([0xa0]))]`,
     `return [new TextDecoder('latin1').encoding, new TextDecoder('utf-16le').decode(new Uint16Array([104, 105]))]`,
@@ -74,7 +74,7 @@ test('[HOST5] a global exists before a module that names it runs, and in no othe
 
 test('[HOST6] timers that are left when the function returns are dropped', async () => {
   const stage = openStage();
-  const replies = new HeldReplies();
+  const replies = new PendingReplies();
   const leaves = defineFunction(
     `let fired = 0
     const fire = () => { fired += 1 }
@@ -89,7 +89,7 @@ test('[HOST6] timers that are left when the function returns are dropped', async
   expect(await first).toBe(0);
   // The dropped timer would be due by now.
   replies.next({ status: 'done' });
-  const answer = (_request: unknown, reply: (given: { status: 'done' }) => void) => {
+  const answer = (_request: unknown, reply: (result: { status: 'done' }) => void) => {
     setTimeout(() => reply({ status: 'done' }), 2);
   };
   expect(await stage.result(leaves, { arguments: ['true'], answer })).toBe(0);
@@ -100,7 +100,7 @@ test('an error that a timer throws ends the call', async () => {
   const throws = defineFunction(
     'export default () => new Promise(() => { setTimeout(() => { throw new RangeError("late") }, 1) })',
   );
-  const answer = (_request: unknown, reply: (given: { status: 'done' }) => void) => {
+  const answer = (_request: unknown, reply: (result: { status: 'done' }) => void) => {
     setTimeout(() => reply({ status: 'done' }), 1);
   };
   expect(await stage.failure(throws, { answer })).toMatchObject({

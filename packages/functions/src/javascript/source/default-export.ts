@@ -2,8 +2,7 @@
  * The function that a module exports by default: written in place, or a name bound to one in the
  * same module.
  */
-import { fail, succeed } from '@stormglass/core';
-import type { Failure, Result } from '@stormglass/core';
+import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import type { Expression, Function as FunctionNode, Node, Program } from 'acorn';
 import { placeOf } from './parse-module.ts';
 

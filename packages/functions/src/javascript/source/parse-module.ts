@@ -2,10 +2,8 @@
  * The author's source as a syntax tree of an ES module, without imports and without `await` at the
  * top level.
  */
-import { fail, succeed } from '@stormglass/core';
-import type { Failure, Result } from '@stormglass/core';
-import { parse } from 'acorn';
-import type { Node, Program } from 'acorn';
+import { fail, type Failure, type Result, succeed } from '@stormglass/core';
+import { type Node, parse, type Program } from 'acorn';
 
 interface Place {
   readonly line: number;

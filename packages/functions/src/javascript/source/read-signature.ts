@@ -1,8 +1,7 @@
 /**
  * Reads a function's ports from its parameters. A default value makes a port optional.
  */
-import { fail, succeed } from '@stormglass/core';
-import type { Parameter, Result } from '@stormglass/core';
+import { fail, type Parameter, type Result, succeed } from '@stormglass/core';
 import type { Function as FunctionNode, Pattern } from 'acorn';
 import { placeOf } from './parse-module.ts';
 

@@ -2,7 +2,7 @@
  * Function definitions for tests, each a version of its own.
  */
 import type { FunctionDefinition } from '@stormglass/core';
-import { analyzeFunction } from '../../source/analyze-function.ts';
+import { analyzeFunction } from '../analyze-function.ts';
 
 let version = 0;
 

@@ -2,17 +2,17 @@
  * The contract of every FunctionHost that runs JavaScript, as a test suite that takes a host factory.
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
+import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '@stormglass/runtime';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { FunctionHost, CloudReply, CloudRequest, Outcome } from '@stormglass/runtime';
 
-type Answer = (request: CloudRequest, reply: (reply: CloudReply) => void) => void;
+type RequestHandler = (request: CloudRequest, reply: (reply: CloudReply) => void) => void;
 
 export interface StageCall {
   readonly id?: string;
   /** JSON texts; `undefined` leaves a default to the function. */
   readonly arguments?: readonly (string | undefined)[];
   /** By default every request is answered synchronously with `done`. */
-  readonly answer?: Answer;
+  readonly answer?: RequestHandler;
   readonly leftMs?: number;
 }
 
@@ -32,13 +32,13 @@ export class HostStage {
   /** Resolves when the call has finished. */
   run(definition: FunctionDefinition, call: StageCall = {}): Promise<Outcome> {
     this.#calls += 1;
-    const { id = `call-${this.#calls}`, arguments: given = [], answer, leftMs } = call;
+    const { id = `call-${this.#calls}`, arguments: args = [], answer, leftMs } = call;
     return new Promise((resolve) => {
       this.host.start(
         {
           id,
           definition,
-          arguments: definition.parameters.map((_, index) => given[index]),
+          arguments: definition.parameters.map((_, index) => args[index]),
           leftMs,
         },
         {
@@ -84,14 +84,14 @@ export class HostStage {
 }
 
 /** Holds requests so that a test can reply later. */
-export class HeldReplies {
-  readonly held: ((reply: CloudReply) => void)[] = [];
-  readonly answer: Answer = (_request, reply) => {
-    this.held.push(reply);
+export class PendingReplies {
+  readonly pending: ((reply: CloudReply) => void)[] = [];
+  readonly answer: RequestHandler = (_request, reply) => {
+    this.pending.push(reply);
   };
 
   next(reply: CloudReply): void {
-    const first = this.held.shift();
+    const first = this.pending.shift();
     if (first === undefined) throw new Error('nothing was asked');
     first(reply);
   }
@@ -174,8 +174,8 @@ function describeResults({ define, openStage }: Suite): void {
       [JSON.stringify('\u2028 \ud800 \0 é 😀')],
       '\u2028 \ud800 \0 é 😀',
     ],
-  ])('%s of %j', async (source, given, expected) => {
-    expect(await openStage().result(define(source), { arguments: given })).toEqual(expected);
+  ])('%s of %j', async (source, args, expected) => {
+    expect(await openStage().result(define(source), { arguments: args })).toEqual(expected);
   });
 
   test('returning undefined gives no value; null is a value', async () => {
@@ -277,7 +277,7 @@ function describeRequests({ define, openStage }: Suite): void {
 
   test('a miss is answered later', async () => {
     const stage = openStage();
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const outcome = stage.run(define('export default async (k, cloud) => [await cloud.get(k)]'), {
       arguments: ['"key"'],
       answer: replies.answer,
@@ -301,11 +301,11 @@ function describeRequests({ define, openStage }: Suite): void {
     ];
     const expected = [true, [null], [1, null], [], []];
     const direct = [...answers];
-    const answer: Answer = (_request, reply) => {
+    const answer: RequestHandler = (_request, reply) => {
       reply(direct.shift() ?? { status: 'done' });
     };
     expect(await stage.result(define(source), { answer })).toEqual(expected);
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const later = stage.result(define(source), { answer: replies.answer });
     for (const reply of answers) replies.next(reply);
     expect(await later).toEqual(expected);
@@ -405,8 +405,8 @@ function describeRequests({ define, openStage }: Suite): void {
 
   test.each(['at once', 'later'])('a refusal %s is an error with a code', async (when) => {
     const stage = openStage();
-    const replies = new HeldReplies();
-    const answer: Answer =
+    const replies = new PendingReplies();
+    const answer: RequestHandler =
       when === 'at once'
         ? (_request, reply) => {
             reply({ status: 'refused', failure: refusal });
@@ -433,7 +433,7 @@ function describeRequests({ define, openStage }: Suite): void {
 
   test('a refusal that nobody awaits fails the call', async () => {
     const definition = define('export default (cloud) => { cloud.delete("k"); return 1 }');
-    const answer: Answer = (_request, reply) => {
+    const answer: RequestHandler = (_request, reply) => {
       reply({ status: 'refused', failure: refusal });
     };
     expect(await openStage().failure(definition, { answer })).toMatchObject(refusal);
@@ -441,7 +441,7 @@ function describeRequests({ define, openStage }: Suite): void {
 
   test('a call that has returned receives no more replies', async () => {
     const stage = openStage();
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const definition = define(
       'export default (cloud) => { cloud.get("k").then(() => cloud.get("late")); return 1 }',
     );
@@ -521,16 +521,16 @@ function describeManyCalls({ define, openStage }: Suite): void {
     const definition = define(
       'let id, n; export default async (given, cloud) => { id = cloud.id; n = given; const found = await cloud.get("k" + n); return [n, id, found] }',
     );
-    const held = new Map<string, (reply: CloudReply) => void>();
+    const pending = new Map<string, (reply: CloudReply) => void>();
     const results = ['a', 'b', 'c'].map((id, index) =>
       stage.result(definition, {
         id,
         arguments: [String(index)],
-        answer: (_request, reply) => held.set(id, reply),
+        answer: (_request, reply) => pending.set(id, reply),
       }),
     );
-    await expect.poll(() => held.size, { timeout: 10_000 }).toBe(3);
-    for (const id of ['c', 'a', 'b']) held.get(id)?.(value(`"for ${id}"`));
+    await expect.poll(() => pending.size, { timeout: 10_000 }).toBe(3);
+    for (const id of ['c', 'a', 'b']) pending.get(id)?.(value(`"for ${id}"`));
     expect(await Promise.all(results)).toEqual([
       [0, 'a', 'for a'],
       [1, 'b', 'for b'],
@@ -558,7 +558,7 @@ function describeManyCalls({ define, openStage }: Suite): void {
 
   test('a cancelled call is silent', async () => {
     const stage = openStage();
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const definition = define(
       'export default async (cloud) => { await cloud.get("k"); await cloud.get("late") }',
     );
@@ -684,7 +684,7 @@ function describeTime({ define, openStage }: Suite): void {
     ['a loop', 'export default () => { for (;;); }'],
     ['a loop in the module', 'for (;;); export default () => 1'],
     ['a promise that never settles', 'export default () => new Promise(() => {})'],
-  ])('%s ends when nobody waits for it any longer', async (_name, source) => {
+  ])('%s ends at the invocation’s deadline', async (_name, source) => {
     const stage = openStage();
     const startedMs = performance.now();
     const definition = define(source, { timeoutMs: 15_000 });
@@ -694,7 +694,7 @@ function describeTime({ define, openStage }: Suite): void {
 
   test('a request that is not answered in time', async () => {
     const stage = openStage();
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const definition = define('export default async (cloud) => await cloud.recv()', limits);
     expect(await stage.failure(definition, { answer: replies.answer })).toMatchObject({
       type: 'timeout',
@@ -705,7 +705,7 @@ function describeTime({ define, openStage }: Suite): void {
 
   test('the other calls in a broken isolate fail as retryable', async () => {
     const stage = openStage();
-    const replies = new HeldReplies();
+    const replies = new PendingReplies();
     const definition = define(
       'export default async (spin, cloud) => { if (spin) for (;;); return await cloud.get("k") }',
       limits,

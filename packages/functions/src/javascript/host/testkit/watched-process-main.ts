@@ -7,7 +7,7 @@
  * cannot be provoked reliably, because it depends on the timing of garbage collection.
  */
 import { writeSync } from 'node:fs';
-import { analyzeFunction } from '../../source/analyze-function.ts';
+import { analyzeFunction } from '../analyze-function.ts';
 import { createIsolateHost } from '../isolate-host.ts';
 import { startWatchdog } from '../start-watchdog.ts';
 

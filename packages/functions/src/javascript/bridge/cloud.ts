@@ -1,0 +1,185 @@
+/**
+ * The `cloud` object of one call. Invalid arguments throw synchronously; a request that
+ * the platform refuses rejects its promise.
+ */
+import { encode } from './encode.ts';
+import {
+  type Message,
+  readAll,
+  readMessage,
+  readNothing,
+  readOne,
+  sendRequest,
+  writeLine,
+} from './host.ts';
+import { lattice } from './lattice.ts';
+import { operandOf } from './operand.ts';
+import {
+  isArray,
+  isFinite,
+  isWellFormed,
+  list,
+  toText,
+  TypeErrorConstructor,
+} from './primordials.ts';
+
+/** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
+const KEY_LENGTH_MAX = 1024;
+
+/** Bounded because all keys of a get are arguments of one call into the host. */
+const KEYS_PER_GET_MAX = 10_000;
+
+function checkKey(call: string, key: unknown): asserts key is string {
+  let found: string = typeof key;
+  if (typeof key === 'string') {
+    const hasLength = key.length > 0 && key.length <= KEY_LENGTH_MAX;
+    if (hasLength && isWellFormed(key)) return;
+    found = hasLength
+      ? 'one with half of a surrogate pair'
+      : `one of ${toText(key.length)} characters`;
+  }
+  throw new TypeErrorConstructor(
+    `${call}: a key is a non-empty string of at most ${toText(KEY_LENGTH_MAX)} characters; this is ${found}.`,
+  );
+}
+
+function texts(...values: readonly string[]): readonly string[] {
+  return values;
+}
+
+function encodeDefined(call: string, subject: string, value: unknown): string {
+  const text = encode(`${call}: ${subject}`, value);
+  if (text !== undefined) return text;
+  throw new TypeErrorConstructor(
+    `${call}: ${subject} is undefined; use null, or cloud.delete(key).`,
+  );
+}
+
+/** The call that has read since user code last awaited something. */
+let readingSlot: number | undefined;
+
+/** Resets `readingSlot` in a microtask that is queued before any code that awaits the read. */
+async function endReading(): Promise<void> {
+  // oxlint-disable-next-line typescript/await-thenable -- user code can change `Promise`
+  await undefined;
+  readingSlot = undefined;
+}
+
+/** Whether nothing was awaited since the call's last read, as in `Promise.all`. */
+function isWithPrevious(slot: number): boolean {
+  if (readingSlot === slot) return true;
+  readingSlot = slot;
+  void endReading();
+  return false;
+}
+
+function getAll(slot: number, keys: unknown[]): Promise<unknown[]> {
+  if (keys.length > KEYS_PER_GET_MAX) {
+    throw new TypeErrorConstructor(
+      `cloud.get: these are ${toText(keys.length)} keys; at most ${toText(KEYS_PER_GET_MAX)} in one call.`,
+    );
+  }
+  const wanted = list<string>();
+  for (let index = 0; index < keys.length; index += 1) {
+    const key = keys[index];
+    checkKey('cloud.get', key);
+    wanted[index] = key;
+  }
+  return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', wanted, readAll);
+}
+
+function merge(slot: number, key: unknown, value: unknown): Promise<void> {
+  checkKey('cloud.merge', key);
+  const operand = operandOf(value);
+  if (operand === undefined) {
+    throw new TypeErrorConstructor(
+      'cloud.merge: the second argument is made by cloud.lattice.counter, .set, .map or .max.',
+    );
+  }
+  const values = list<number | string>();
+  values[0] = key;
+  values[1] = operand.kind;
+  for (let index = 0; index < operand.texts.length; index += 1) {
+    values[index + 2] = operand.texts[index] ?? '';
+  }
+  return sendRequest(slot, 'merge', values, readNothing);
+}
+
+function receive(slot: number, options: unknown): Promise<Message | undefined> {
+  const input = typeof options === 'object' && options !== null ? options : {};
+  const { timeoutMs } = input as { timeoutMs?: unknown };
+  if (timeoutMs !== undefined && !(typeof timeoutMs === 'number' && timeoutMs >= 0)) {
+    throw new TypeErrorConstructor('cloud.recv: timeoutMs is a number of milliseconds, 0 or more.');
+  }
+  const values = list<number>();
+  if (timeoutMs !== undefined && isFinite(timeoutMs)) values[0] = timeoutMs;
+  return sendRequest(slot, 'receive', values, readMessage);
+}
+
+function send(slot: number, to: unknown, message: unknown): Promise<void> {
+  if (typeof to !== 'string' || to === '') {
+    throw new TypeErrorConstructor('cloud.send: the first argument is the id of an invocation.');
+  }
+  return sendRequest(
+    slot,
+    'send',
+    texts(to, encodeDefined('cloud.send', 'the message', message)),
+    readNothing,
+  );
+}
+
+function put(slot: number, key: unknown, value: unknown): Promise<void> {
+  checkKey('cloud.put', key);
+  return sendRequest(
+    slot,
+    'put',
+    texts(key, encodeDefined('cloud.put', 'the value', value)),
+    readNothing,
+  );
+}
+
+function get(slot: number, keys: unknown): Promise<unknown> {
+  if (isArray(keys)) return getAll(slot, keys);
+  checkKey('cloud.get', keys);
+  return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', texts(keys), readOne);
+}
+
+function sleep(slot: number, delayMs: unknown): Promise<void> {
+  if (typeof delayMs === 'number' && isFinite(delayMs) && delayMs >= 0) {
+    const values = list<number>();
+    values[0] = delayMs;
+    return sendRequest(slot, 'sleep', values, readNothing);
+  }
+  throw new TypeErrorConstructor('cloud.sleep takes a number of milliseconds, 0 or more.');
+}
+
+/** Creates `cloud` for one call, which the host identifies by `slot`. */
+export function makeCloud(slot: number, id: string): object {
+  return {
+    id,
+    lattice,
+    get: (keys: unknown) => get(slot, keys),
+    siblings: (key: unknown) => {
+      checkKey('cloud.siblings', key);
+      return sendRequest(
+        slot,
+        isWithPrevious(slot) ? 'siblings-too' : 'siblings',
+        texts(key),
+        readAll,
+      );
+    },
+    put: (key: unknown, value: unknown) => put(slot, key, value),
+    delete: (key: unknown) => {
+      checkKey('cloud.delete', key);
+      return sendRequest(slot, 'delete', texts(key), readNothing);
+    },
+    merge: (key: unknown, value: unknown) => merge(slot, key, value),
+    flush: () => sendRequest(slot, 'flush', texts(), readNothing),
+    send: (to: unknown, message: unknown) => send(slot, to, message),
+    recv: (options: unknown) => receive(slot, options),
+    sleep: (delayMs: unknown) => sleep(slot, delayMs),
+    log: (...values: readonly unknown[]) => {
+      writeLine(slot, 'info', values);
+    },
+  };
+}

@@ -1,0 +1,159 @@
+/**
+ * The functions through which the host enters the realm: set up, start a call, deliver or drop replies.
+ */
+import { makeCloud } from './cloud.ts';
+import { decode } from './decode.ts';
+import { encode } from './encode.ts';
+import {
+  answerTicket,
+  connectHost,
+  dropTicket,
+  enterSlot,
+  type HostCalls,
+  settle,
+  slotOf,
+} from './host.ts';
+import {
+  apply,
+  defineProperty,
+  ErrorConstructor,
+  getPrototypeOf,
+  list,
+  PromiseConstructor,
+  promisePrototype,
+  subscribe,
+} from './primordials.ts';
+import { refusalType } from './refusal.ts';
+import { thrownText } from './thrown.ts';
+
+/** More than V8's default of ten, because the bridge's frames are removed before users see a stack. */
+const STACK_FRAMES = 20;
+
+/**
+ * WebAssembly and shared memory escape the isolate's limits. Garbage-collection callbacks would run
+ * user code outside any entry, without a time limit.
+ */
+const REMOVED_GLOBALS = [
+  'WebAssembly',
+  'SharedArrayBuffer',
+  'Atomics',
+  'FinalizationRegistry',
+  'WeakRef',
+];
+
+type UserFunction = (...values: readonly unknown[]) => unknown;
+
+let userFunction: UserFunction = () => undefined;
+let cloudPosition = -1;
+
+/** Prepares the realm; runs before any user code. */
+export function connect(
+  request: HostCalls['request'],
+  log: HostCalls['log'],
+  settleCall: HostCalls['settle'],
+): void {
+  connectHost({ request, log, settle: settleCall });
+  ErrorConstructor.stackTraceLimit = STACK_FRAMES;
+  for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(globalThis, name);
+}
+
+/** @param position the index of `cloud` among the parameters, or -1 */
+export function install(entry: UserFunction, position: number): void {
+  userFunction = entry;
+  cloudPosition = position;
+}
+
+function settleThrown(slot: number, thrown: unknown): void {
+  settle(slot, 'threw', thrownText(thrown), refusalType(thrown));
+}
+
+function settleResult(slot: number, result: unknown): void {
+  let text: string | undefined;
+  try {
+    text = encode('The result', result);
+  } catch (error) {
+    settleThrown(slot, error);
+    return;
+  }
+  settle(slot, 'returned', text);
+}
+
+function follow(slot: number, promise: Promise<unknown>): void {
+  // `then` asks the promise for its constructor, which user code may have replaced on the
+  // prototype.
+  void defineProperty(promise, 'constructor', {
+    __proto__: null,
+    value: undefined,
+    configurable: true,
+  } as PropertyDescriptor);
+  void subscribe(
+    promise,
+    (value) => {
+      settleResult(slot, value);
+    },
+    (error: unknown) => {
+      settleThrown(slot, error);
+    },
+  );
+}
+
+function isThenable(value: unknown): boolean {
+  if ((typeof value !== 'object' && typeof value !== 'function') || value === null) return false;
+  return typeof (value as { then?: unknown }).then === 'function';
+}
+
+function callArguments(slot: number, id: string, texts: readonly (string | undefined)[]) {
+  const values = list<unknown>();
+  let position = 0;
+  for (let index = 0; index < texts.length; index += 1) {
+    if (position === cloudPosition) position += 1;
+    const text = texts[index];
+    values[position] = text === undefined ? undefined : decode(text);
+    position += 1;
+  }
+  if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id);
+  return values;
+}
+
+/**
+ * Starts a call. Returns the JSON of a synchronous result, or `true` if that result is `undefined`.
+ * Otherwise returns `undefined` and reports the outcome through `settle`.
+ */
+export function start(
+  slot: number,
+  id: string,
+  ...texts: readonly (string | undefined)[]
+): string | true | undefined {
+  enterSlot(slot);
+  try {
+    const result: unknown = apply(userFunction, undefined, callArguments(slot, id, texts));
+    if (typeof result === 'object' && result !== null) {
+      if (getPrototypeOf(result) === promisePrototype) {
+        follow(slot, result as Promise<unknown>);
+        return undefined;
+      }
+    }
+    if (isThenable(result)) {
+      follow(slot, new PromiseConstructor((resolve) => resolve(result)));
+      return undefined;
+    }
+    return encode('The result', result) ?? true;
+  } catch (error) {
+    settleThrown(slot, error);
+    return undefined;
+  }
+}
+
+/** Delivers the deferred reply for a ticket. */
+export function deliver(
+  ticket: number,
+  tag: string,
+  ...texts: readonly (string | undefined)[]
+): void {
+  enterSlot(slotOf(ticket));
+  answerTicket(ticket, tag, texts);
+}
+
+export function drop(...tickets: readonly number[]): void {
+  for (let index = 0; index < tickets.length; index += 1) dropTicket(tickets[index] ?? 0);
+}

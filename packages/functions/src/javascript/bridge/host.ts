@@ -1,0 +1,192 @@
+/**
+ * The bridge's calls to the host: requests with their pending replies, log lines, and outcomes. Only
+ * primitives and copied arrays of primitives cross in either direction.
+ */
+import { decode } from './decode.ts';
+import { format, shorten, TEXT_LENGTH_MAX } from './inspect.ts';
+import { apply, asArray, ErrorConstructor, list, PromiseConstructor } from './primordials.ts';
+import { asRefusal, refusal } from './refusal.ts';
+
+/**
+ * The host's synchronous reply to a request:
+ * - a number: the ticket under which the reply will be delivered
+ * - `undefined`: done, or no value
+ * - a string: one value
+ * - an array: a tag and its strings
+ */
+export type DirectReply =
+  | number
+  | string
+  | undefined
+  | readonly [string, ...(string | undefined)[]];
+
+export interface HostCalls {
+  readonly request: (
+    slot: number,
+    operation: string,
+    ...texts: readonly (number | string | undefined)[]
+  ) => DirectReply;
+  readonly log: (slot: number, level: string, text: string) => void;
+  /** Ends a call: `returned` with the result's JSON, or `threw` with the error's JSON and problem type. */
+  readonly settle: (slot: number, tag: string, ...texts: readonly (string | undefined)[]) => void;
+}
+
+let host: HostCalls | undefined;
+
+export function connectHost(calls: HostCalls): void {
+  host = calls;
+}
+
+function call<Name extends keyof HostCalls>(name: Name): HostCalls[Name] {
+  if (host === undefined) throw refusal('internal', 'The function is not connected.');
+  return host[name];
+}
+
+/** Replaces any exception from the host, whose details user code must not see. */
+function callHost(
+  slot: number,
+  operation: string,
+  texts: readonly (number | string | undefined)[],
+): DirectReply {
+  const values = list<unknown>();
+  values[0] = slot;
+  values[1] = operation;
+  for (let index = 0; index < texts.length; index += 1) values[index + 2] = texts[index];
+  try {
+    return apply(call('request'), undefined, values) as DirectReply;
+  } catch {
+    throw refusal(
+      'internal',
+      'The platform could not be asked, perhaps because of deep recursion.',
+    );
+  }
+}
+
+export function settle(slot: number, tag: string, ...texts: readonly (string | undefined)[]): void {
+  const values = list<unknown>();
+  values[0] = slot;
+  values[1] = tag;
+  for (let index = 0; index < texts.length; index += 1) values[index + 2] = texts[index];
+  apply(call('settle'), undefined, values);
+}
+
+type Texts = readonly (string | undefined)[];
+
+/** Converts a reply to the value that user code receives. */
+export type Read<Value> = (tag: string, texts: Texts) => Value;
+
+interface Pending {
+  readonly slot: number;
+  readonly resolve: (tag: string, texts: Texts) => void;
+}
+
+/** By ticket. */
+const pending = { __proto__: null } as unknown as Record<number, Pending>;
+
+const none: Texts = list();
+
+function tail(reply: Texts): Texts {
+  const texts = list<string | undefined>();
+  for (let index = 1; index < reply.length; index += 1) texts[index - 1] = reply[index];
+  return texts;
+}
+
+function one(text: string): Texts {
+  const texts = list<string>();
+  texts[0] = text;
+  return texts;
+}
+
+/** Sends a request. A refusal rejects with an error whose stack shows where the request was made. */
+export function sendRequest<Value>(
+  slot: number,
+  operation: string,
+  texts: readonly (number | string | undefined)[],
+  read: Read<Value>,
+): Promise<Value> {
+  const reply = callHost(slot, operation, texts);
+  return new PromiseConstructor<Value>((resolve, reject) => {
+    const callSite = typeof reply === 'number' ? new ErrorConstructor() : undefined;
+    const answer = (tag: string, values: Texts): void => {
+      if (tag === 'refused') {
+        const error = callSite ?? new ErrorConstructor();
+        reject(asRefusal(error, values[0] ?? 'internal', values[1] ?? ''));
+        return;
+      }
+      try {
+        resolve(read(tag, values));
+      } catch (error) {
+        reject(error);
+      }
+    };
+    if (typeof reply === 'number') pending[reply] = { slot, resolve: answer };
+    else if (reply === undefined) answer('done', none);
+    else if (typeof reply === 'string') answer('value', one(reply));
+    else answer(reply[0], tail(reply));
+  });
+}
+
+/** The slot of the call that waits under this ticket. */
+export function slotOf(ticket: number): number {
+  return pending[ticket]?.slot ?? 0;
+}
+
+export function answerTicket(ticket: number, tag: string, texts: Texts): void {
+  const waiting = pending[ticket];
+  if (waiting === undefined) return;
+  delete pending[ticket];
+  waiting.resolve(tag, texts);
+}
+
+export function dropTicket(ticket: number): void {
+  delete pending[ticket];
+}
+
+function decodeOptional(text: string | undefined): unknown {
+  return text === undefined ? undefined : decode(text);
+}
+
+export const readOne: Read<unknown> = (_tag, texts) => decodeOptional(texts[0]);
+
+/** A single absent value arrives as `done`. */
+export const readAll: Read<unknown[]> = (tag, texts) => {
+  const values = list<unknown>();
+  if (tag === 'done') values[0] = undefined;
+  for (let index = 0; index < texts.length; index += 1)
+    values[index] = decodeOptional(texts[index]);
+  return asArray(values);
+};
+
+export const readNothing: Read<void> = () => undefined;
+
+export interface Message {
+  readonly from: string;
+  readonly message: unknown;
+}
+
+export const readMessage: Read<Message | undefined> = (tag, texts) =>
+  tag === 'message' ? { from: texts[0] ?? '', message: decodeOptional(texts[1]) } : undefined;
+
+/** 0 while no call has run. */
+let slotNow = 0;
+
+/** Sets the call on whose behalf per-instance globals, such as `console`, act during this entry. */
+export function enterSlot(slot: number): void {
+  slotNow = slot;
+}
+
+export const currentSlot = (): number => slotNow;
+
+/** Adds a line to the call's trace. The host limits the number of lines. */
+export function writeText(slot: number, level: string, text: string): void {
+  const line = shorten(text, TEXT_LENGTH_MAX);
+  try {
+    call('log')(slot, level, line);
+  } catch {
+    // A lost log line must not fail the call.
+  }
+}
+
+export function writeLine(slot: number, level: string, values: readonly unknown[]): void {
+  writeText(slot, level, format(values));
+}

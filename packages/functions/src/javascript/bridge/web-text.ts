@@ -1,0 +1,153 @@
+/**
+ * `TextEncoder`, `TextDecoder`, `atob` and `btoa`.
+ */
+import { DOMException } from './web-exception.ts';
+import { callService, label, provide } from './web-support.ts';
+
+class TextEncoder {
+  get encoding(): string {
+    return 'utf-8';
+  }
+
+  encode(text: unknown = ''): Uint8Array {
+    return callService('encodeText', String(text)) as Uint8Array;
+  }
+
+  encodeInto(input: unknown, into: Uint8Array): { read: number; written: number } {
+    const text = String(input);
+    let read = 0;
+    let written = 0;
+    for (const character of text) {
+      const size = sizeOf(character.codePointAt(0) ?? 0);
+      if (written + size > into.length) break;
+      read += character.length;
+      written += size;
+    }
+    into.set(this.encode(text.slice(0, read)));
+    return { read, written };
+  }
+}
+
+/** Bytes of one character in UTF-8. */
+function sizeOf(codePoint: number): number {
+  if (codePoint < 0x80) return 1;
+  if (codePoint < 0x8_00) return 2;
+  return codePoint < 0x1_00_00 ? 3 : 4;
+}
+
+const NO_BYTES = new Uint8Array();
+
+/** The bytes behind any view or buffer, without a copy. */
+export function bytesOf(data: unknown): Uint8Array {
+  if (ArrayBuffer.isView(data)) {
+    return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
+  }
+  if (data instanceof ArrayBuffer) return new Uint8Array(data);
+  throw new TypeError('Bytes are an ArrayBuffer, a typed array or a DataView.');
+}
+
+function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
+  if (first.length === 0) return second;
+  const bytes = new Uint8Array(first.length + second.length);
+  bytes.set(first);
+  bytes.set(second, first.length);
+  return bytes;
+}
+
+/** The length of an incomplete UTF-8 sequence at the end of `bytes`. */
+function unfinished(bytes: Uint8Array): number {
+  for (let back = 1; back <= Math.min(3, bytes.length); back += 1) {
+    const byte = bytes[bytes.length - back] ?? 0;
+    if ((byte & 0xc0) === 0x80) continue;
+    const size = 1 + Number(byte >= 0xc0) + Number(byte >= 0xe0) + Number(byte >= 0xf0);
+    return size > back ? back : 0;
+  }
+  return 0;
+}
+
+class TextDecoder {
+  readonly #encoding: string;
+  readonly #fatal: boolean;
+  readonly #ignoreBOM: boolean;
+  /**
+   * While streaming: bytes to decode again with the next chunk, and the characters already returned for
+   * them.
+   */
+  #pending: Uint8Array = NO_BYTES;
+  #emittedLength = 0;
+  #isBegun = false;
+
+  constructor(input: unknown = 'utf-8', options?: { fatal?: unknown; ignoreBOM?: unknown }) {
+    const encoding = callService('findEncoding', String(input));
+    if (typeof encoding !== 'string') {
+      throw new RangeError(`The "${String(input)}" encoding is not supported`);
+    }
+    this.#encoding = encoding;
+    this.#fatal = Boolean(options?.fatal);
+    this.#ignoreBOM = Boolean(options?.ignoreBOM);
+  }
+
+  get encoding(): string {
+    return this.#encoding;
+  }
+
+  get fatal(): boolean {
+    return this.#fatal;
+  }
+
+  get ignoreBOM(): boolean {
+    return this.#ignoreBOM;
+  }
+
+  decode(data?: unknown, options?: { stream?: unknown }): string {
+    const isStream = Boolean(options?.stream);
+    const bytes = joined(this.#pending, data === undefined ? NO_BYTES : bytesOf(data));
+    const ignoreBOM = this.#ignoreBOM || this.#isBegun;
+    const text =
+      bytes.length === 0
+        ? ''
+        : callService('decodeText', bytes, this.#encoding, this.#fatal, ignoreBOM, isStream);
+    const before = this.#emittedLength;
+    this.#pending = NO_BYTES;
+    this.#emittedLength = 0;
+    this.#isBegun = false;
+    if (typeof text !== 'string') {
+      throw Object.assign(
+        new TypeError(`The encoded data was not valid for encoding ${this.#encoding}`),
+        { code: 'ERR_ENCODING_INVALID_ENCODED_DATA' },
+      );
+    }
+    if (isStream) this.#retain(bytes, text);
+    return text.slice(before);
+  }
+
+  /** For UTF-8, retains only an incomplete last character. For other encodings, retains all bytes. */
+  #retain(bytes: Uint8Array, text: string): void {
+    const isUtf8 = this.#encoding === 'utf-8';
+    this.#pending = bytes.slice(isUtf8 ? bytes.length - unfinished(bytes) : 0);
+    this.#emittedLength = isUtf8 ? 0 : text.length;
+    this.#isBegun = isUtf8 && text.length > 0;
+  }
+}
+
+function asText(result: unknown, problem: string): string {
+  if (typeof result === 'string') return result;
+  throw new DOMException(problem, 'InvalidCharacterError');
+}
+
+label(TextEncoder, 'TextEncoder');
+label(TextDecoder, 'TextDecoder');
+provide({
+  TextEncoder,
+  TextDecoder,
+  atob: (text: unknown) =>
+    asText(
+      callService('decodeBase64', String(text)),
+      'The string to be decoded is not correctly encoded.',
+    ),
+  btoa: (text: unknown) =>
+    asText(
+      callService('encodeBase64', String(text)),
+      'Invalid character: btoa takes characters up to U+00FF. Encode others with TextEncoder first.',
+    ),
+});

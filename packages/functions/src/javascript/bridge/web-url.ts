@@ -1,0 +1,238 @@
+/**
+ * `URL` and `URLSearchParams`. The host does the parsing, so the rules are those of the standard.
+ */
+import { callService, label, provide } from './web-support.ts';
+
+const PARTS = [
+  'href',
+  'origin',
+  'protocol',
+  'username',
+  'password',
+  'host',
+  'hostname',
+  'port',
+  'pathname',
+  'search',
+  'hash',
+] as const;
+
+type Pair = [name: string, value: string];
+
+const toPair = (input: unknown): Pair => {
+  const pair = [...(input as Iterable<unknown>)];
+  if (pair.length === 2) return [wellFormed(pair[0]), wellFormed(pair[1])];
+  throw new TypeError('Each query pair must be an iterable [name, value] tuple');
+};
+
+const wellFormed = (value: unknown): string => String(value).toWellFormed();
+
+function parseQuery(text: string): Pair[] {
+  const query = text.startsWith('?') ? text.slice(1) : text;
+  const texts = query === '' ? [] : (callService('parseQuery', query) as string[]);
+  return Array.from({ length: texts.length / 2 }, (_, index) => [
+    texts[index * 2] ?? '',
+    texts[index * 2 + 1] ?? '',
+  ]);
+}
+
+function readInit(init: unknown): Pair[] {
+  if ((typeof init !== 'object' && typeof init !== 'function') || init === null) {
+    return parseQuery(wellFormed(init));
+  }
+  if (typeof (init as Partial<Iterable<unknown>>)[Symbol.iterator] === 'function') {
+    return Array.from(init as Iterable<unknown>, toPair);
+  }
+  return Object.entries(init).map(([name, value]) => [wellFormed(name), wellFormed(value)]);
+}
+
+/** Private hooks with which `URL` keeps its query and its `searchParams` in step. */
+let followQuery: (parameters: URLSearchParams, change: (query: string) => void) => void;
+let replaceQuery: (parameters: URLSearchParams, query: string) => void;
+
+class URLSearchParams {
+  #pairs: Pair[];
+  #onChange: ((query: string) => void) | undefined;
+
+  static {
+    followQuery = (parameters, change) => {
+      parameters.#onChange = change;
+    };
+    replaceQuery = (parameters, query) => {
+      parameters.#pairs = parseQuery(query);
+    };
+  }
+
+  constructor(init: unknown = '') {
+    this.#pairs = readInit(init);
+  }
+
+  get size(): number {
+    return this.#pairs.length;
+  }
+
+  append(name: unknown, value: unknown): void {
+    this.#pairs.push([wellFormed(name), wellFormed(value)]);
+    this.#changed();
+  }
+
+  delete(name: unknown, value?: unknown): void {
+    const isOther = this.#differsFrom(name, value);
+    this.#pairs = this.#pairs.filter(isOther);
+    this.#changed();
+  }
+
+  get(name: unknown): string | null {
+    const wanted = wellFormed(name);
+    return this.#pairs.find(([known]) => known === wanted)?.[1] ?? null;
+  }
+
+  getAll(name: unknown): string[] {
+    const wanted = wellFormed(name);
+    return this.#pairs.flatMap(([known, value]) => (known === wanted ? [value] : []));
+  }
+
+  has(name: unknown, value?: unknown): boolean {
+    return !this.#pairs.every(this.#differsFrom(name, value));
+  }
+
+  set(name: unknown, value: unknown): void {
+    const [wanted, text] = [wellFormed(name), wellFormed(value)];
+    const first = this.#pairs.find(([known]) => known === wanted);
+    if (first === undefined) this.#pairs.push([wanted, text]);
+    else {
+      first[1] = text;
+      this.#pairs = this.#pairs.filter((pair) => pair === first || pair[0] !== wanted);
+    }
+    this.#changed();
+  }
+
+  sort(): void {
+    this.#pairs.sort(([a], [b]) => {
+      if (a === b) return 0;
+      return a < b ? -1 : 1;
+    });
+    this.#changed();
+  }
+
+  forEach(visit: (value: string, name: string, all: URLSearchParams) => void, self?: unknown) {
+    for (const [name, value] of this) visit.call(self, value, name, this);
+  }
+
+  *entries(): Generator<Pair> {
+    for (let index = 0; index < this.#pairs.length; index += 1) {
+      const [name, value] = this.#pairs[index] as Pair;
+      yield [name, value];
+    }
+  }
+
+  *keys(): Generator<string> {
+    for (const [name] of this.entries()) yield name;
+  }
+
+  *values(): Generator<string> {
+    for (const [, value] of this.entries()) yield value;
+  }
+
+  [Symbol.iterator](): Generator<Pair> {
+    return this.entries();
+  }
+
+  toString(): string {
+    return this.#pairs.length === 0
+      ? ''
+      : (callService('formatQuery', this.#pairs.flat()) as string);
+  }
+
+  #differsFrom(name: unknown, value: unknown): (pair: Pair) => boolean {
+    const wanted = wellFormed(name);
+    const text = value === undefined ? undefined : wellFormed(value);
+    return (pair) => pair[0] !== wanted || (text !== undefined && pair[1] !== text);
+  }
+
+  #changed(): void {
+    this.#onChange?.(this.toString());
+  }
+}
+
+const parse = (url: unknown, base: unknown): readonly string[] | undefined =>
+  callService('parseUrl', wellFormed(url), base === undefined ? undefined : wellFormed(base)) as
+    | readonly string[]
+    | undefined;
+
+function invalid(url: unknown): TypeError {
+  return Object.assign(new TypeError(`Invalid URL: ${String(url).slice(0, 200)}`), {
+    code: 'ERR_INVALID_URL',
+    input: String(url),
+  });
+}
+
+class URL {
+  #parts: readonly string[];
+  #parameters: URLSearchParams | undefined;
+
+  static canParse(url: unknown, base?: unknown): boolean {
+    return parse(url, base) !== undefined;
+  }
+
+  static parse(url: unknown, base?: unknown): URL | null {
+    return URL.canParse(url, base) ? new URL(url, base) : null;
+  }
+
+  static {
+    for (const [index, name] of PARTS.entries()) {
+      const setter = {
+        set(this: URL, value: unknown) {
+          this.#change(name, value);
+        },
+      };
+      Object.defineProperty(this.prototype, name, {
+        configurable: true,
+        enumerable: true,
+        get(this: URL) {
+          return this.#parts[index];
+        },
+        ...(name === 'origin' ? {} : setter),
+      });
+    }
+  }
+
+  constructor(url: unknown, base?: unknown) {
+    const parts = parse(url, base);
+    if (parts === undefined) throw invalid(url);
+    this.#parts = parts;
+  }
+
+  get searchParams(): URLSearchParams {
+    if (this.#parameters === undefined) {
+      this.#parameters = new URLSearchParams(this.#parts[PARTS.indexOf('search')]);
+      followQuery(this.#parameters, (query) => this.#take('search', query));
+    }
+    return this.#parameters;
+  }
+
+  toString(): string {
+    return this.#parts[0] ?? '';
+  }
+
+  toJSON(): string {
+    return this.toString();
+  }
+
+  #change(name: string, value: unknown): void {
+    this.#take(name, value);
+    if (this.#parameters === undefined || (name !== 'search' && name !== 'href')) return;
+    replaceQuery(this.#parameters, this.#parts[PARTS.indexOf('search')] ?? '');
+  }
+
+  /** An invalid value leaves the URL unchanged, except that an invalid `href` throws. */
+  #take(name: string, value: unknown): void {
+    const parts = callService('changeUrl', this.toString(), name, wellFormed(value));
+    if (parts === undefined) throw invalid(value);
+    this.#parts = parts as readonly string[];
+  }
+}
+
+label(URL, 'URL');
+label(URLSearchParams, 'URLSearchParams');
+provide({ URL, URLSearchParams });

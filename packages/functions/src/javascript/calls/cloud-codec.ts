@@ -1,0 +1,92 @@
+/**
+ * Converts `cloud` requests and replies from and to the strings and numbers that the bridge exchanges.
+ */
+import { assert, type MergeOperand, must } from '@stormglass/core';
+import type { CloudReply, CloudRequest } from '@stormglass/runtime';
+import type { DirectReply } from '../bridge/host.ts';
+
+function asText(value: unknown): string {
+  assert(typeof value === 'string', 'the bridge sends a text here');
+  return value;
+}
+
+function asNumber(value: unknown): number {
+  assert(typeof value === 'number', 'the bridge sends a number here');
+  return value;
+}
+
+function pairs(texts: readonly string[]): (readonly [string, string])[] {
+  const fields: (readonly [string, string])[] = [];
+  for (let index = 0; index < texts.length; index += 2) {
+    fields.push([must(texts[index], 'a name'), must(texts[index + 1], 'every name has a value')]);
+  }
+  return fields;
+}
+
+function parseOperand(kind: unknown, content: readonly unknown[]): MergeOperand {
+  switch (kind) {
+    case 'counter':
+      return { kind, add: asNumber(content[0]) };
+    case 'max':
+      return { kind, max: asNumber(content[0]) };
+    case 'set':
+      return { kind, elements: content.map(asText) };
+    default:
+      assert(kind === 'map', 'the bridge knows four kinds of lattice');
+      return { kind: 'map', fields: pairs(content.map(asText)) };
+  }
+}
+
+export function parseRequest(type: unknown, values: readonly unknown[]): CloudRequest {
+  switch (type) {
+    case 'get':
+      return { type, keys: values.map(asText) };
+    case 'get-too':
+      return { type: 'get', keys: values.map(asText), isWithPrevious: true };
+    case 'siblings-too':
+      return { type: 'siblings', key: asText(values[0]), isWithPrevious: true };
+    case 'siblings':
+    case 'delete':
+      return { type, key: asText(values[0]) };
+    case 'put':
+      return { type, key: asText(values[0]), value: asText(values[1]) };
+    case 'merge':
+      return {
+        type,
+        key: asText(values[0]),
+        operand: parseOperand(values[1], values.slice(2)),
+      };
+    case 'flush':
+      return { type };
+    case 'sleep':
+      return { type, delayMs: asNumber(values[0]) };
+    case 'send':
+      return { type, to: asText(values[0]), message: asText(values[1]) };
+    default: {
+      assert(type === 'receive', 'the bridge knows no other operation');
+      const timeoutMs = values[0] === undefined ? undefined : asNumber(values[0]);
+      return { type: 'receive', timeoutMs };
+    }
+  }
+}
+
+/** A tag and its texts, as {@link DirectReply} describes. */
+export function replyTexts(reply: CloudReply): [string, ...(string | undefined)[]] {
+  switch (reply.status) {
+    case 'values':
+      return ['values', ...reply.values];
+    case 'message':
+      return ['message', reply.from, reply.message];
+    case 'refused':
+      return ['refused', reply.failure.type, reply.failure.detail];
+    default:
+      return ['done'];
+  }
+}
+
+/** Encodes a synchronous reply. A single value crosses as a plain string, at half the cost of an array. */
+export function directReply(reply: CloudReply): DirectReply {
+  if (reply.status === 'values' && reply.values.length === 1) return reply.values[0];
+  if (reply.status === 'done' || reply.status === 'none') return undefined;
+  return replyTexts(reply);
+}

@@ -1,0 +1,120 @@
+/**
+ * Turns the end of a call into an outcome or a failure: results, thrown errors, limits, lost isolates.
+ */
+import {
+  type Failure,
+  type FunctionDefinition,
+  isProblemType,
+  type ThrownError,
+} from '@stormglass/core';
+import type { Outcome } from '@stormglass/runtime';
+import { fileNameOf, parseThrown, thrownError } from './thrown-error.ts';
+
+export interface EntryEnd {
+  readonly elapsedMs: number;
+  readonly timeoutMs: number;
+  /** V8 disposed of the isolate during the entry. */
+  readonly isDisposed: boolean;
+}
+
+export interface EntryFailure {
+  readonly failure: Failure;
+  /** The isolate cannot be entered again. */
+  readonly isBroken: boolean;
+}
+
+export function timeoutFailure(definition: FunctionDefinition): Failure {
+  const { name, timeoutMs } = definition;
+  const detail = `The function ${name} ran longer than ${timeoutMs} ms.`;
+  return { type: 'timeout', detail, function: name };
+}
+
+/** The failure of a call that timed out waiting for a free instance. */
+export function busyFailure({ name }: FunctionDefinition, instances: number): Failure {
+  const all = instances === 1 ? 'The only instance' : `All ${instances} instances`;
+  const detail =
+    `${all} of the function ${name} that an executor has room for stayed busy. ` +
+    'Call it again later, or with fewer callers at once.';
+  return { type: 'overloaded', detail, function: name };
+}
+
+function memoryFailure({ name, memoryMb }: FunctionDefinition): Failure {
+  const detail = `The function ${name} used more than the ${memoryMb} MB of memory that it may.`;
+  return { type: 'memory-limit', detail, function: name };
+}
+
+/** The retryable failure of a call whose isolate was broken by another call. */
+export function lostFailure({ name }: FunctionDefinition): Failure {
+  const detail =
+    `Another call of the function ${name} broke the isolate that this call was running in; ` +
+    'it can be run again.';
+  return { type: 'unavailable', detail, function: name };
+}
+
+/** Recognises the catchable error that an isolate's allocator throws at the memory limit. */
+const isOutOfMemory = ({ name, message }: ThrownError): boolean =>
+  name === 'RangeError' && message === 'Array buffer allocation failed';
+
+function functionFailure(definition: FunctionDefinition, error: ThrownError): Failure {
+  if (isOutOfMemory(error)) return { ...memoryFailure(definition), error };
+  const thrown = error.message === '' ? error.name : `${error.name}: ${error.message}`;
+  const detail = `The function ${definition.name} threw ${thrown.replace(/\.$/u, '')}.`;
+  return { type: 'function-failed', detail, function: definition.name, error };
+}
+
+function syntaxFailure(definition: FunctionDefinition, message: string): Failure {
+  const place = /\[[^\]]*:(\d+):(\d+)\]$/u.exec(message);
+  return {
+    type: 'syntax-error',
+    detail: `${message.replace(/ \[[^\]]*\]$/u, '')}.`,
+    function: definition.name,
+    ...(place === null ? {} : { line: Number(place[1]), column: Number(place[2]) }),
+  };
+}
+
+const isTimeout = (error: Error, end: EntryEnd): boolean =>
+  error.message === 'Script execution timed out.' && end.elapsedMs > end.timeoutMs - 2;
+
+/**
+ * Explains an entry that threw. `thrown` is isolated-vm's own error, or a copy of an uncaught user
+ * error.
+ */
+export function entryFailure(
+  definition: FunctionDefinition,
+  thrown: unknown,
+  end: EntryEnd,
+): EntryFailure {
+  if (end.isDisposed) return { failure: memoryFailure(definition), isBroken: true };
+  if (thrown instanceof Error && isTimeout(thrown, end)) {
+    return { failure: timeoutFailure(definition), isBroken: true };
+  }
+  if (thrown instanceof SyntaxError && /\[[^\]]*:\d+:\d+\]$/u.test(thrown.message)) {
+    return { failure: syntaxFailure(definition, thrown.message), isBroken: false };
+  }
+  const raw =
+    thrown instanceof Error
+      ? { name: thrown.name, message: thrown.message, stack: thrown.stack ?? '' }
+      : { name: 'Error', message: `${String(thrown)} was thrown, which is no Error`, stack: '' };
+  const error = thrownError(raw, fileNameOf(definition));
+  return { failure: functionFailure(definition, error), isBroken: false };
+}
+
+/**
+ * Decodes the arguments of the bridge's `settle`. For `threw`, `texts` holds the thrown value as JSON
+ * and, if the platform created the error, the problem type.
+ */
+export function settledOutcome(
+  definition: FunctionDefinition,
+  lastRefusal: Failure | undefined,
+  tag: string,
+  texts: readonly (string | undefined)[],
+): Outcome {
+  if (tag === 'returned') return { status: 'returned', value: texts[0] };
+  const [thrown = '', type] = texts;
+  const error = thrownError(parseThrown(thrown), fileNameOf(definition));
+  const { message } = error;
+  const failure = functionFailure(definition, error);
+  if (!isProblemType(type)) return { status: 'failed', failure };
+  const fields = lastRefusal?.type === type && lastRefusal.detail === message ? lastRefusal : {};
+  return { status: 'failed', failure: { ...failure, ...fields, type, detail: message } };
+}

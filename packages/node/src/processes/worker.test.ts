@@ -1,0 +1,83 @@
+import { emptySession } from '@stormglass/core';
+import type { LinkFrameOf, MessageOf } from '@stormglass/runtime';
+import { expect, test } from 'vitest';
+import { Inbox } from './worker.ts';
+
+type Frame = LinkFrameOf<'message'>;
+
+const begin = (invocation: string): Frame => ({
+  type: 'message',
+  to: 'executor/w1/e1',
+  message: { type: 'executor.probe', invocation, attempt: 1 },
+});
+const cancel = (invocation: string): Frame => ({
+  type: 'message',
+  to: 'executor/w1/e1',
+  message: { type: 'executor.cancel', invocation, attempt: 1 },
+});
+
+const start = (invocation: string, isUntried?: true): Frame => {
+  const message: MessageOf<'executor.start'> = {
+    type: 'executor.start',
+    ...{ dag: 'd', nodes: [], edges: [], schedule: new Map(), arguments: new Map() },
+    ...{ withoutCloud: [], definitions: [], versions: new Map(), timeoutMs: 1_000, trace: false },
+    session: emptySession(invocation, 1, 'lww'),
+    isUntried,
+  };
+  return { type: 'message', to: 'executor/w1/e1', message };
+};
+
+/** A delivery takes as many milliseconds as its invocation id says; `log` lists the deliveries. */
+function newScene() {
+  let nowMs = 0;
+  const log: string[] = [];
+  const readings: (() => void)[] = [];
+  const inbox = new Inbox({
+    nowMs: () => nowMs,
+    afterReading: (callback) => readings.push(callback),
+    deliver: ({ message }) => {
+      const name =
+        message.type === 'executor.start'
+          ? message.session.invocation
+          : 'invocation' in message && message.invocation;
+      if (typeof name !== 'string') return;
+      nowMs += Number.parseInt(name, 10) || 0;
+      log.push(`${message.type === 'executor.cancel' ? 'end ' : ''}${name}`);
+    },
+  });
+  return { inbox, log, read: () => readings.shift()?.() };
+}
+
+test('[POOL5] a call that was cancelled while the thread was blocked does not begin', () => {
+  const { inbox, log, read } = newScene();
+  for (const frame of [begin('a'), begin('500'), begin('b'), begin('c')]) inbox.receive(frame);
+  expect(log).toEqual(['a', '500']);
+  // This message arrives during the extra read.
+  inbox.receive(cancel('c'));
+  read();
+  expect(log).toEqual(['a', '500', 'end c', 'b', 'c']);
+});
+
+test('[POOL5] sockets are read again after each long call, and other messages keep their order', () => {
+  const { inbox, log, read } = newScene();
+  for (const name of ['100', 'a', '200', 'b', 'c']) inbox.receive(begin(name));
+  read();
+  expect(log).toEqual(['100', 'a', '200']);
+  inbox.receive(begin('d'));
+  inbox.receive(cancel('b'));
+  read();
+  expect(log).toEqual(['100', 'a', '200', 'end b', 'b', 'c', 'd']);
+  inbox.receive(begin('e'));
+  expect(log.at(-1)).toBe('e');
+});
+
+test('[POOL5] other messages wait for at most one untried function at a time', () => {
+  const { inbox, log, read } = newScene();
+  for (const name of ['75 a', '75 b', '75 c']) inbox.receive(start(name, true));
+  inbox.receive(start('short'));
+  read();
+  expect(log).toEqual(['75 a', 'short', '75 b']);
+  inbox.receive(start('another short one'));
+  read();
+  expect(log).toEqual(['75 a', 'short', '75 b', 'another short one', '75 c']);
+});
