@@ -97,7 +97,7 @@ test('[EXEC5] the server acknowledges the events that it has logged', async () =
     expect(offer(hub, worker, next)).toBe(true);
   }
   await vi.waitFor(() => expect(frames.length).toBeGreaterThan(4));
-  const acked = frames.map((one) => (one.type === 'events-taken' ? one.length : 0));
+  const acked = frames.map((one) => (one.type === 'events-ack' ? one.length : 0));
   expect(acked.toSorted((a, b) => a - b)).toEqual(acked);
   expect(length - acked.at(-1)!).toBeLessThan(BACKLOG_LENGTH_MAX / 8);
 });

@@ -191,7 +191,7 @@ export class ServerHub {
     from.processedLength += length;
     if (from.processedLength - from.ackedLength < ACK_LENGTH_STEP) return;
     from.ackedLength = from.processedLength;
-    from.link.send({ type: 'events-taken', length: from.processedLength });
+    from.link.send({ type: 'events-ack', length: from.processedLength });
   }
 
   /** Defers work on the log, in arrival order, so that no reply waits for it. */

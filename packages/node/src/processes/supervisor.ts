@@ -396,9 +396,9 @@ export class Supervisor {
   #report(
     { id, executors, isExtra }: SupervisedWorker,
     status: MessageOf<'scheduler.worker'>['status'],
-    culprit?: MessageOf<'scheduler.worker'>['culprit'],
+    failedCall?: MessageOf<'scheduler.worker'>['failedCall'],
   ): void {
-    const fields = { worker: id, executors: [...executors], status, isExtra, culprit };
+    const fields = { worker: id, executors: [...executors], status, isExtra, failedCall };
     this.#options.report({ type: 'scheduler.worker', ...fields });
   }
 }

@@ -32,13 +32,15 @@ export function describeExit({ code, signal, exitReport, startError }: WorkerExi
 }
 
 /** The call that brought the worker down, when the watchdog of the worker said so. */
-export function failedCallOf({ exitReport }: WorkerExit): MessageOf<'scheduler.worker'>['culprit'] {
+export function failedCallOf({
+  exitReport,
+}: WorkerExit): MessageOf<'scheduler.worker'>['failedCall'] {
   const report = exitReport === undefined ? undefined : parseReport(exitReport);
   const call = parseCallAddress(stringOr(report?.failedCall, ''));
   if (report === undefined || call === undefined) return undefined;
   const { invocation, attempt, node } = call;
   const { type, detail } = report;
-  return workerStatusMessage.shape.culprit.safeParse({ invocation, attempt, node, type, detail })
+  return workerStatusMessage.shape.failedCall.safeParse({ invocation, attempt, node, type, detail })
     .data;
 }
 

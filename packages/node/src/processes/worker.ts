@@ -192,7 +192,7 @@ class WelcomedWorker {
       case 'ping':
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;
-      case 'events-taken':
+      case 'events-ack':
         this.#outbox.onAcknowledged(frame.length);
         return true;
       case 'peer-joined':

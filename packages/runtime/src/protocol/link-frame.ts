@@ -168,7 +168,7 @@ const linkEvents = z.object({
 });
 
 /** Acknowledges events: the total characters of the worker's lines that the server has processed. */
-const linkEventsTaken = z.object({ type: z.literal('events-taken'), length: z.number() });
+const linkEventsAck = z.object({ type: z.literal('events-ack'), length: z.number() });
 
 const linkPing = z.object({ type: z.literal('ping'), number: z.number() });
 const linkPong = z.object({
@@ -190,7 +190,7 @@ export const linkFrame = z.discriminatedUnion('type', [
   linkResult,
   linkSessionPart,
   linkEvents,
-  linkEventsTaken,
+  linkEventsAck,
   linkPing,
   linkPong,
   linkStop,

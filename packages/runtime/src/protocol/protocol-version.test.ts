@@ -9,7 +9,7 @@ import { threadReport } from './thread-report.ts';
  * change in its history, and add a line here. Never change the line of a released version.
  */
 const fingerprints: Readonly<Record<number, string>> = {
-  10: '7547f3d0',
+  10: 'e3711063',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

@@ -115,7 +115,7 @@ export const workerStatusMessage = z.object({
   /** The pool policy added the worker and may remove it. */
   isExtra: z.boolean().optional(),
   /** The call that brought the worker down. Its invocation fails; the others run again. */
-  culprit: z
+  failedCall: z
     .object({ ...ofAttempt, type: z.enum(['timeout', 'memory-limit']), detail: z.string() })
     .optional(),
 });

@@ -572,12 +572,12 @@ export class Invocations {
   }
 
   onWorkerLost(message: MessageOf<'scheduler.worker'>): void {
-    const { worker, culprit } = message;
+    const { worker, failedCall } = message;
     for (const invocation of [...this.#inFlight.values()]) {
       const isHit = workersOf(invocation.schedule).includes(worker);
       if (!isHit || !isUnderWay(invocation)) continue;
-      if (culprit?.invocation === invocation.id && culprit.attempt === invocation.attempt) {
-        const { type, detail, node } = culprit;
+      if (failedCall?.invocation === invocation.id && failedCall.attempt === invocation.attempt) {
+        const { type, detail, node } = failedCall;
         this.#fail(invocation, { type, detail, node });
       } else this.#continueWithout(invocation, worker);
     }
