@@ -363,24 +363,50 @@ const studioZones: readonly Zone[] = [
   },
 ];
 
+const serverZone: Zone = {
+  name: 'server',
+  pattern: /^apps\/server\/src\//u,
+  own: [],
+  outside: [
+    '@stormglass/core',
+    '@stormglass/contract',
+    '@stormglass/runtime',
+    '@stormglass/node',
+    '@stormglass/node/thread',
+    '@stormglass/functions',
+    '@stormglass/functions/source',
+    'node:',
+    'vega-datasets',
+    ...serverPackages,
+  ],
+};
+
+/** Each folder may import those before it. `startup/` and `compose.ts` may import all. */
+const serverFolderZones: readonly Zone[] = [
+  'worker',
+  'config',
+  'data',
+  'http',
+  'access',
+  'plugins',
+  'live',
+  'cluster',
+  'catalog',
+  'examples',
+  'history',
+  'invocations',
+  'metrics',
+  'routes',
+].map((folder, index, folders) => ({
+  name: `server ${folder}`,
+  pattern: new RegExp(`^apps/server/src/${folder}/`, 'u'),
+  own: folders.slice(0, index).map((lower) => new RegExp(`^apps/server/src/${lower}/`, 'u')),
+  outside: serverZone.outside,
+}));
+
 const appZones: readonly Zone[] = [
-  {
-    name: 'server',
-    pattern: /^apps\/server\/src\//u,
-    own: [],
-    outside: [
-      '@stormglass/core',
-      '@stormglass/contract',
-      '@stormglass/runtime',
-      '@stormglass/node',
-      '@stormglass/node/thread',
-      '@stormglass/functions',
-      '@stormglass/functions/source',
-      'node:',
-      'vega-datasets',
-      ...serverPackages,
-    ],
-  },
+  ...serverFolderZones,
+  serverZone,
   ...studioZones,
   {
     name: 'builds',

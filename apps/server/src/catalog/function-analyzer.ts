@@ -26,7 +26,8 @@ export function makeFunctionAnalyzer(): FunctionAnalyzer {
     if (outcome.ok) return outcome.answer;
     const detail =
       outcome.reason === 'time-limit'
-        ? `Parsing the source takes longer than ${TIME_LIMIT_MS / 1_000} s. Nest it less, or split it into several functions.`
+        ? `Parsing the source takes longer than ${TIME_LIMIT_MS / 1_000} s. ` +
+          `Nest it less, or split it into several functions.`
         : 'The source is nested too deeply to be parsed. Nest it less, or split it into several functions.';
     return fail({ type: 'syntax-error', detail, function: input.name });
   };

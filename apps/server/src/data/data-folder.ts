@@ -77,8 +77,8 @@ export class DataFolder {
       lock?.release();
       if (!(error instanceof Error && 'code' in error)) throw error;
       throw new CannotStart(
-        `The data in ${dataDir} cannot be opened (${error.message}). It has to be a folder whose files this ` +
-          'user may write, on a disk with some room. Change that, or set DATA_DIR to another folder.',
+        `The data in ${dataDir} cannot be opened (${error.message}). It has to be a folder whose files ` +
+          'this user may write, on a disk with some room. Change that, or set DATA_DIR to another folder.',
       );
     }
   }
@@ -167,8 +167,8 @@ export class DataFolder {
     );
     if (gone === undefined && this.#lock.keep()) return undefined;
     const detail =
-      `${gone?.file ?? this.#lock.path} is missing: it was removed or replaced while the server ran. Writes are ` +
-      'refused, as a restart would lose them. Move it back; or read out what you need, restore DATA_DIR ' +
+      `${gone?.file ?? this.#lock.path} is missing: it was removed or replaced while the server ran. ` +
+      'Writes are refused, as a restart would lose them. Move it back; or read out what you need, restore DATA_DIR ' +
       'from a backup and restart.';
     return { type: 'unavailable', detail };
   }

@@ -22,7 +22,7 @@ const holding = `
   process.stdin.resume();
 `;
 
-test('a folder is refused while its holder lives, whatever the process id says, and free when it is killed', async () => {
+test('a folder is locked exactly while its holder lives, whatever the pid file says', async () => {
   const folder = await makeFolder();
   const holder = spawn(process.execPath, ['--input-type=module', '-e', holding, folder]);
   onTestFinished(() => void holder.kill('SIGKILL'));

@@ -71,7 +71,9 @@ async function checkNodeCount(
   const folders = orUndefined(() => readdirSync(join(dataDir, NODES_FOLDER))) ?? [];
   const written = marked ?? folders.filter((name) => /^s\d+$/u.test(name)).length;
   if (written === storageNodes || written === 0) return;
-  const what = `${dataDir} was written with STORAGE_NODES=${written}; with ${storageNodes} keys may be missed.`;
+  const what =
+    `${dataDir} was written with STORAGE_NODES=${written}; ` +
+    `with ${storageNodes} keys may be missed.`;
   // Earlier releases stored no node count and left unused folders behind, so their count is a guess.
   if (marked === undefined || acceptsDataLoss) logger.warn(what);
   else {

@@ -26,7 +26,8 @@ export class HistoryHealth {
     this.#report = report;
     if (!existsSync(dirname(path)) || sizeOf(path) > 0) return;
     this.#lose(
-      `${path} was missing or empty, so earlier runs are gone. Restore it from a backup, or restart to accept that.`,
+      `${path} was missing or empty, so earlier runs are gone. ` +
+        `Restore it from a backup, or restart to accept that.`,
     );
   }
 
@@ -53,11 +54,13 @@ export class HistoryHealth {
     const why = error instanceof Error ? error.message : String(error);
     if (DAMAGE.test(why))
       this.#lose(
-        `${this.#path} is damaged (${why}), so runs may be missing. Stop the server, and restore or remove ${dirname(this.#path)}.`,
+        `${this.#path} is damaged (${why}), so runs may be missing. ` +
+          `Stop the server, and restore or remove ${dirname(this.#path)}.`,
       );
     else
       this.#report(
-        `Runs are not recorded in ${this.#path} (${why}). Check that its disk has room, and that this user may write it.`,
+        `Runs are not recorded in ${this.#path} (${why}). ` +
+          `Check that its disk has room, and that this user may write it.`,
       );
   }
 

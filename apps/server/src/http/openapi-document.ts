@@ -80,7 +80,8 @@ function problemAnswers(slugs: readonly ProblemType[]): JsonObject {
 
 /** The problems that any operation can return, documented as its default response. */
 const EVERYWHERE =
-  'malformed-json, invalid-request, unsupported-media-type, body-too-large, storage-full, damaged-record, internal';
+  'malformed-json, invalid-request, unsupported-media-type, body-too-large, ' +
+  'storage-full, damaged-record, internal';
 
 const SOURCE_CONTENT = {
   'text/javascript': { schema: { type: 'string' } },

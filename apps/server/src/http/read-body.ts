@@ -48,8 +48,7 @@ export type BodyRead =
   | {
       readonly ok: true;
       /**
-       * At the value path there is JSON text, or an argument `{"$ref": …}` as it came; `undefined` for an empty
-       * body.
+       * User values are JSON text; a `{"$ref": …}` stays an object. `undefined` for an empty body.
        */
       readonly body: unknown;
       /** A digest for each field, independent of property order. */
@@ -112,7 +111,9 @@ export const isReference = (value: unknown): value is { readonly $ref: unknown }
 
 function checkName(text: unknown): void {
   if (typeof text !== 'string' || text.length <= NAME_LENGTH_MAX) return;
-  const detail = `The body has ${text.length.toLocaleString('en')} characters where a name belongs. Use a shorter one.`;
+  const detail =
+    `The body has ${text.length.toLocaleString('en')} characters where a name belongs. ` +
+    `Use a shorter one.`;
   throw new Refusal('invalid-request', detail);
 }
 

@@ -38,7 +38,7 @@ export function statusOf({ answer }: InvocationRecord): InvocationStatusName {
 type Output = Pick<RunRecord, 'outputField' | 'output'>;
 const NO_OUTPUT: Output = { outputField: '', output: '' };
 
-/** `error` for a failure, `result` for one sink, `results` for several. Sinks without a value are left out. */
+/** `error` for a failure, `result` for one sink, `results` for several. Undefined results are left out. */
 export function outputOf({ failure, results }: InvocationAnswer): Output {
   if (failure !== undefined)
     return { outputField: 'error', output: JSON.stringify(problemOf(failure)) };

@@ -4,7 +4,7 @@ import { makeTestService, requestFor } from '../testkit/test-service.ts';
 
 const RETAINED = 10_000;
 
-test('invocations are evicted in order of completion, so a long one outlasts those that overtook it', async () => {
+test('invocations are evicted in order of completion, not of start', async () => {
   const { cluster, service } = await makeTestService();
   const long = service.submit(requestFor('one'), undefined, false);
   const others = Array.from({ length: RETAINED + 1 }, () =>

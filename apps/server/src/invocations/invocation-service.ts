@@ -43,7 +43,7 @@ export interface BoundRequest extends Omit<
   readonly consistency: ConsistencyLevel;
 }
 
-/** How far a request has got when its caller is answered. */
+/** The state of a request when its caller is answered. */
 export type Submission =
   | { readonly status: 'accepted'; readonly invocation: InvocationId }
   | { readonly status: 'ended' | 'replayed'; readonly answer: InvocationAnswer };

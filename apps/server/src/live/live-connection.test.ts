@@ -47,17 +47,17 @@ test('earlier events are replayed only with since', () => {
   const { log, subscribe } = makeLog(100);
   log.append(logEntry(5, line('i', 'one')));
   log.append(logEntry(6, line('i', 'two')));
-  const fresh = subscribe({});
+  const fromNow = subscribe({});
   const replay = subscribe({}, 0);
   const resumed = subscribe({}, 1);
-  expect(fresh()).toBeUndefined();
+  expect(fromNow()).toBeUndefined();
   expect(replay()).toMatchObject({
     type: 'events',
     events: [{ seq: 1, at: 5, text: 'one' }, { seq: 2 }],
   });
   expect(seqs(resumed())).toEqual([2]);
   log.append(logEntry(7, line('i', 'three')));
-  expect(seqs(fresh())).toEqual([3]);
+  expect(seqs(fromNow())).toEqual([3]);
   expect(seqs(replay())).toEqual([3]);
   expect(replay()).toBeUndefined();
 });

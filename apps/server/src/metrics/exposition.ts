@@ -16,7 +16,10 @@ const familyOf =
   (type: string) =>
   (name: string, help: string, samples: readonly Sample[] | number): string => {
     const all: readonly Sample[] = typeof samples === 'number' ? [[{}, samples]] : samples;
-    return `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${all.map((one) => sampleLine(name, one)).join('')}`;
+    return (
+      `# HELP ${name} ${help}\n` +
+      `# TYPE ${name} ${type}\n${all.map((one) => sampleLine(name, one)).join('')}`
+    );
   };
 
 export const counter = familyOf('counter');

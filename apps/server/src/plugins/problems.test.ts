@@ -244,7 +244,8 @@ test('a body that stalls is answered with 408', async () => {
   http.on('request', (request, response) => server.app.routing(request, response));
   const socket = connect(Number(new URL(await server.listen()).port), '127.0.0.1');
   socket.write(
-    'PUT /api/v1/keys/k HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 9\r\n\r\n{',
+    'PUT /api/v1/keys/k HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n' +
+      'Content-Length: 9\r\n\r\n{',
   );
   expect((await socket.toArray()).join('')).toMatch(/^HTTP\/1\.1 408 .*"request-timeout"/su);
 });

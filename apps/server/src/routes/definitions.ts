@@ -169,7 +169,9 @@ function versionRoutes<T extends Definition>(
             version: Number(param('version')),
           });
           if (old !== undefined) return json(200, detailOf({ ...old, name }));
-          const detail = `${name} has no version ${shown(param('version'))}; its newest is ${newest.version}.`;
+          const detail =
+            `${name} has no version ${shown(param('version'))}; ` +
+            `its newest is ${newest.version}.`;
           return refuse(problemFor('version-not-found', detail, { [kind]: name }));
         }),
     }),

@@ -61,7 +61,7 @@ export class IdempotencyLocks {
     return succeed(await handlers.replay(answer));
   }
 
-  /** Waiting duplicates get the answer. Without one the request did not run, and they compete for the lock. */
+  /** Waiting duplicates get the answer. Without one the request did not run, and they try again. */
   release(key: string, answer?: InvocationAnswer): void {
     const lock = this.#locks.get(key);
     this.#locks.delete(key);
