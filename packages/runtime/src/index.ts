@@ -82,17 +82,14 @@ export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-m
 export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';
 export type { WriteOperation } from './protocol/to-cache.ts';
-export { type Argument, type ArgumentMap, argumentMap } from './protocol/to-executor.ts';
+export { type Argument, type ArgumentMap } from './protocol/to-executor.ts';
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
-export { dag, functionDefinition } from './protocol/values/dag.ts';
 export { partPacker, partUnpacker } from './encoding/packed-writes.ts';
 export {
   type InvocationAnswer,
-  invocationAnswer,
   type IdempotentResult,
   type RequestIdentity,
-  requestIdentity,
 } from './protocol/values/request-identity.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
 export { HashRing } from './storage/hash-ring.ts';

@@ -15,7 +15,7 @@ import {
   versionConflict,
 } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
-import { dag as dagSchema, functionDefinition, ignoreRefusal } from '@stormglass/runtime';
+import { ignoreRefusal, storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
 import {
@@ -85,7 +85,7 @@ export class Catalog {
         all: () => registry.dags(),
         find: (name) => registry.dag(name),
         changeOf: (dag) => ({ type: 'put-dag', dag }),
-        parse: (stored) => dagSchema.parse(stored),
+        parse: (stored) => storedDag.parse(stored),
       },
       cluster,
     );
@@ -95,7 +95,7 @@ export class Catalog {
         all: () => registry.functions(),
         find: (name) => registry.function(name),
         changeOf: (definition) => ({ type: 'put-function', definition }),
-        parse: (stored) => functionDefinition.parse(stored),
+        parse: (stored) => storedFunction.parse(stored),
       },
       cluster,
     );

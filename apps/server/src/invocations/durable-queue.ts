@@ -8,15 +8,14 @@
 import { consistencyLevels, type InvocationId } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import {
-  argumentMap,
   type ArgumentMap,
-  dag,
   ignoreRefusal,
-  invocationAnswer,
   type InvocationAnswer,
   INVOCATIONS_MAX,
-  requestIdentity,
   type Store,
+  storedAnswer,
+  storedDag,
+  storedIdentity,
   StoreRefusal,
 } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -30,8 +29,11 @@ const WAITING_MAX = 10_000;
 /** The queue is also full when the waiting arguments have this many characters. */
 const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
 
+const storedArgument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
+const storedArguments = z.map(z.string(), z.map(z.string(), storedArgument));
+
 const target = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('dag'), dag }),
+  z.object({ kind: z.literal('dag'), dag: storedDag }),
   z.object({ kind: z.literal('function'), name: z.string() }),
 ]);
 
@@ -45,19 +47,19 @@ const acceptedInvocation = z.object({
   /** Absent once the invocation has ended. */
   request: z
     .object({
-      arguments: argumentMap,
-      identity: requestIdentity,
+      arguments: storedArguments,
+      identity: storedIdentity,
       sessionToken: z.string().optional(),
       store: z.string().optional(),
       timeoutMs: z.number().optional(),
       trace: z.boolean(),
     })
     .optional(),
-  answer: invocationAnswer.optional(),
+  answer: storedAnswer.optional(),
   /** The next three are for the history; earlier releases omit them. `arguments` is saved with the answer. */
   program: z.string().optional(),
   ordinal: z.number().optional(),
-  arguments: argumentMap.optional(),
+  arguments: storedArguments.optional(),
 });
 export type AcceptedInvocation = z.infer<typeof acceptedInvocation>;
 

@@ -7,6 +7,7 @@ import type { Codec } from '@stormglass/runtime';
 import { Packr } from 'msgpackr';
 import { packAfter } from '../pack-after.ts';
 
+/** Names the encoding only. The fields of records are versioned by the runtime's `STORAGE_VERSION`. */
 const FORMAT = 1;
 const FORMAT_BYTES = 1;
 

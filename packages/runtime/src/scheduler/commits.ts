@@ -21,7 +21,7 @@ import {
 } from '@stormglass/core';
 import { ENDED_ATTEMPTS_MAX, REQUEST_RETRY_MS } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
-import { Requests } from '../messaging/requests.ts';
+import type { Requests } from '../messaging/requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import type { Ports } from '../ports/ports.ts';
 import { cacheAddress, SCHEDULER, storageAddress } from '../protocol/address.ts';
@@ -29,7 +29,7 @@ import type { StorageReply } from '../protocol/from-storage.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteCondition } from '../protocol/to-storage.ts';
 import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
-import { Pieces } from '../turns/pieces.ts';
+import type { Pieces } from '../turns/pieces.ts';
 import { partsOfWrites } from '../turns/write-parts.ts';
 import type { Invocation } from './invocation.ts';
 

@@ -38,7 +38,7 @@ import {
   LONG_CALL_MS,
 } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
-import { Requests } from '../messaging/requests.ts';
+import type { Requests } from '../messaging/requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import type { Ports } from '../ports/ports.ts';
 import { cacheAddress, executorAddress, SCHEDULER } from '../protocol/address.ts';

@@ -4,7 +4,7 @@
  */
 import type { Capsule, CapsuleOrAbsent, Failure, Key, StorageId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../limits.ts';
-import { Requests } from '../messaging/requests.ts';
+import type { Requests } from '../messaging/requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import { SCHEDULER, storageAddress } from '../protocol/address.ts';
 import type { StorageReply } from '../protocol/from-storage.ts';

@@ -111,7 +111,7 @@ class Load {
   }
 }
 
-test('[POOL6] six calls that compute for seconds get six workers and leave one free, then the pool shrinks slowly', () => {
+test('[POOL6] six long calls get six workers and leave one free, then the pool shrinks slowly', () => {
   const load = new Load(10);
   load.run(1_000);
   expect(load.workers).toEqual(['w1', 'w2']);

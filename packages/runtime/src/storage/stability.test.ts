@@ -149,7 +149,7 @@ async function started(): Promise<TwoNodes> {
   return nodes;
 }
 
-test('[STO6] b keeps its dependency until the owner of a has that version, and loses it then (X1)', async () => {
+test('[STO6] b keeps its dependency until the owner of a has that version (X1)', async () => {
   const nodes = await started();
   await nodes.merge('a', oldA);
   await nodes.merge('b', b);

@@ -260,7 +260,7 @@ test('[STO5] a cache that registers an older version is brought up to date', asy
   expect(register(unknown.registration, versionOf(newer)).newer).toEqual([]);
 });
 
-test('[STO10] a value that left the memory is found again, and one that is not durable never leaves', async () => {
+test('[STO10] an evicted value is reloaded, and a pending one is never evicted', async () => {
   const stage = new RoleStage();
   const { store, release } = slowStore(memoryStore());
   const node = nodeOn(stage, 's1', store, new HashRing(['s1']));
@@ -481,7 +481,7 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
   expect(await totalAt(fourth)).toBe('7');
 });
 
-test('[STO12] after a start of the cluster no value depends on anything, whatever a crash has left', async () => {
+test('[STO12] after a cluster start no value has dependencies, even following a crash', async () => {
   const ring = new HashRing(['s1']);
   const store = memoryStore();
   const stage = new RoleStage();

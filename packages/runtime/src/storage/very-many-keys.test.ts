@@ -93,7 +93,7 @@ test('[STO13] a write of very many keys spreads its loads and events over turns'
   node.close();
 });
 
-test('[STO13] the loss of a cache with very many keys reaches the other caches over several turns', async () => {
+test('[STO13] the loss of a cache with very many keys reaches the others over several turns', async () => {
   const { stage, node } = await cachedTwice();
   const registration = stage.take('storage.get-result').at(-1)?.registration;
   let round = 0;

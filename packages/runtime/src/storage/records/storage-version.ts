@@ -5,7 +5,7 @@
  * migrated in bulk: records carry their field names, a version only adds optional fields or new kinds of
  * record, and so the schemas in this folder read records of all supported versions side by side.
  *
- * The format byte of a value (`storedCodec` in `@stormglass/node`) is not this version. It names the encoding,
+ * The format byte of a value (`storedCodec` in `@stormglass/node`) is separate. It names the encoding,
  * MessagePack with field names, and is 1 in all versions so far. A change that older code would misread must
  * change that byte too, because older code refuses a byte that it does not know.
  *
