@@ -1,5 +1,5 @@
 /**
- * What others program against: HTTP, the live stream, events, and the views folded from events.
+ * The public contract: HTTP, the live stream, events, and the views folded from events.
  */
 export { PREVIEW_LENGTH_MAX } from './events/function-events.ts';
 export {
@@ -15,7 +15,7 @@ export {
 export type { ReadCandidate } from './events/read-candidate.ts';
 export { candidatesOf, isPlainHit, restartCauseOf } from './events/read-facts.ts';
 export {
-  describeCandidate,
+  describeCandidates,
   explainRead,
   explainSiblings,
   isTaken,
@@ -36,14 +36,12 @@ export {
   valuePreviewOf,
 } from './events/value-preview.ts';
 export {
-  cacheStatus,
   clusterStatus,
   type ClusterStatus,
   type ComputingStatus,
   type Condition,
   droppedRecords,
   type DroppedRecords,
-  executorStatus,
   type FailedStarts,
   readiness,
   type Readiness,
@@ -71,7 +69,6 @@ export {
   functionList,
   functionSaved,
   type FunctionSaved,
-  functionSummary,
   type FunctionSummary,
 } from './http/functions.ts';
 export {

@@ -2,7 +2,7 @@
  * Why a read returned the version that it did: first a sentence, then the proof. Everything comes from the
  * recorded event; the page only compares the versions in it.
  */
-import type { NodeRun, ReadRecord } from '@stormglass/contract';
+import { type NodeRun, type ReadRecord, describeCandidates } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useBackend } from '../backend/backend.ts';
@@ -15,7 +15,6 @@ import { bytesText, countText, durationText } from '../text/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
 import { markOfRead, outcomeWord, sourceWords } from '../run/marks/read-outcome.ts';
 import { runStoreOf, useRun } from '../backend/run-store.ts';
-import { consideredOf } from './considered.ts';
 import { NoRunYet } from './NoRunYet.tsx';
 import { KeyLink } from '../run/marks/KeyLink.tsx';
 import styles from './Inspector.module.css';
@@ -133,10 +132,10 @@ function Explanation({ read, node }: ExplanationProps) {
         <dt>considered</dt>
         <dd>
           <ol className={styles['considered']}>
-            {consideredOf(read).map((option) => (
+            {describeCandidates(read).map((option) => (
               <li key={option.where} data-taken={option.isTaken}>
                 <span className={styles['line']}>
-                  <Mark kind={option.mark} />
+                  <Mark kind={option.outcome} />
                   <span>{option.where}</span>
                   <strong>{option.isTaken ? 'taken' : 'not taken'}</strong>
                 </span>

@@ -13,7 +13,7 @@ const event: RuntimeEvent = {
 const text = JSON.stringify(event);
 const encoded: EncodedEntry = { at: 7, kind: 'log', invocation: 'i', text };
 
-test('an event is the same, told here or heard from elsewhere', () => {
+test('[ENTRY1] a local and a remote entry of one event read the same', () => {
   for (const entry of [logEntry(7, event), encodedEntry(encoded, 'w1')]) {
     expect(entry).toMatchObject({ at: 7, kind: 'log', invocation: 'i' });
     expect(entry.event()).toEqual(event);
@@ -50,7 +50,7 @@ test('a plain hit gets its sentence and its candidate where it is read', () => {
   }
 });
 
-test('the length of an event with large clocks is near that of its text, told or heard', () => {
+test('the length of an event with large clocks is near that of its text, local or remote', () => {
   const after = Object.fromEntries(Array.from({ length: 1_000 }, (_, n) => [`w1.1-${n}`, n + 100]));
   const merged: RuntimeEvent = {
     kind: 'storage.merged',
@@ -74,7 +74,7 @@ test.each<[string, Partial<EncodedEntry>]>([
   ['no event', { text: '{"kind":"log"}' }],
   ['of another kind', { kind: 'cache.evicted' }],
   ['of another invocation', { invocation: 'j' }],
-])('what is heard and is %s reads as a line that says so', (_what, changed) => {
+])('[ENTRY2] a remote entry that is %s reads as an error log line', (_what, changed) => {
   const entry = encodedEntry({ ...encoded, ...changed }, 'w1');
   expect(entry.event()).toMatchObject({ kind: 'log', level: 'error', worker: 'w1' });
   expect(JSON.parse(entry.text())).toEqual(entry.event());

@@ -75,11 +75,12 @@ test('the plain reasons of the usual reads', () => {
     'w1’s cache knows that there is none, and this level asks for no more.',
   ]);
   expect(explainSiblings(['phone', 'laptop'])).toBe(
-    'phone and laptop each changed what they had read. Neither had seen the other’s change, so neither may replace it.',
+    'phone and laptop each changed what they had read. ' +
+      'Neither had seen the other’s change, so neither may replace it.',
   );
 });
 
-test('[SES7] the sentence of every rule names the key', () => {
+test('[ENTRY3] the sentence of every rule names the key', () => {
   for (const rule of readRules) {
     expect(becauseOf({ ...read({ local: a1 }), rule })).toMatch(/^[^.].*\bk\b.*\.$/u);
   }
@@ -100,7 +101,8 @@ test('a concurrent local copy is joined with the answer of another cache', () =>
     { source: 'upstream', from: 'w3', verdict: 'none' },
   ]);
   expect(becauseOf(facts)).toBe(
-    'w1 holds k {b:1}, which does not cover {a:1} that this session needs; joined with what w2 sent it is {a:1,b:1}, which covers {a:1}.',
+    'w1 holds k {b:1}, which does not cover {a:1} that this session needs; ' +
+      'joined with what w2 sent it is {a:1,b:1}, which covers {a:1}.',
   );
 });
 
@@ -141,6 +143,7 @@ test('a copy that is too new for the cut names what it depends on, in a restart 
   const input: ReadInput = { ...cold, session, local, upstream: 'unreachable' };
   const upstreamAnswers = new Map([['w2', undefined]]);
   expect(restartCauseOf(input, decideRead(input), { upstreamAnswers })).toBe(
-    'w1 holds k {b:2}, which depends on a newer acl {a:2} than was read, and w2 could not help, so the invocation starts again and reads at least that.',
+    'w1 holds k {b:2}, which depends on a newer acl {a:2} than was read, and w2 could not help, ' +
+      'so the invocation starts again and reads at least that.',
   );
 });

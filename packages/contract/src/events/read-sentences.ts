@@ -2,7 +2,14 @@
  * The one place that turns the facts of a read into sentences: the exact one of the `because` field,
  * the cause of a restart, and the plain ones that the studio shows.
  */
-import { type CacheId, formatClock, type Key, type ReadRule } from '@stormglass/core';
+import {
+  type CacheId,
+  consistencyLevels,
+  formatClock,
+  type Key,
+  levelTraits,
+  type ReadRule,
+} from '@stormglass/core';
 import { fromVersionVector, type VersionVector } from '../values/version-vector.ts';
 import type { ReadCandidate } from './read-candidate.ts';
 
@@ -131,7 +138,8 @@ function tooNew(read: ReadFacts): string {
   const conflict =
     liveCopyOf(read)?.verdict === 'too-new'
       ? noHelpText(read)
-      : `${earlierReadText(read)}, and something else that it has read depends on ${versionText(read.required)}`;
+      : `${earlierReadText(read)}, and something else that it has read ` +
+        `depends on ${versionText(read.required)}`;
   return `${conflict}, so the invocation starts again and reads at least that`;
 }
 
@@ -208,8 +216,12 @@ const wantsSameVersion = ({ rule, required }: ReadFacts): boolean =>
   rule === 'causal-cut/same' || (rule.startsWith('repeatable-read') && required !== undefined);
 
 /** At these levels, the run's earlier reads place no requirement on later ones. */
-const ignoresEarlierReads = ({ rule }: ReadFacts): boolean =>
-  /^(?:lww|single-key|multi-key)/u.test(rule);
+function ignoresEarlierReads({ rule }: ReadFacts): boolean {
+  const level = consistencyLevels.find((name) => rule.startsWith(`${name}/`));
+  return (
+    level !== undefined && !levelTraits[level].repeatsReads && !levelTraits[level].bindsLaterReads
+  );
+}
 
 function plainNeed(read: ReadFacts, show: ShowVersion): string {
   if (wantsSameVersion(read)) return 'This run needs the same version that it read before.';
@@ -250,7 +262,10 @@ function plainReason(read: ReadFacts, show: ShowVersion): string {
   const dependsOn = liveCopyOf(read)?.dependsOn;
   if (dependsOn !== undefined) {
     const newer = `a newer ${listText(Object.keys(dependsOn))} than this run has read`;
-    return `The version in ${read.worker}’s cache depends on ${newer}. ${keeperOf(read)} has kept one that fits.`;
+    return (
+      `The version in ${read.worker}’s cache depends on ${newer}. ` +
+      `${keeperOf(read)} has kept one that fits.`
+    );
   }
   if (isTakenFrom(read, 'upstream')) return plainFetch(read, sendersText(read), show);
   if (isTakenFrom(read, 'store')) return plainFetch(read, read.from ?? 'the store', show);
@@ -287,7 +302,7 @@ const verdictWords: Readonly<Record<Exclude<ReadCandidate['verdict'], 'too-new'>
 };
 
 /** A candidate of a read at `worker`, as a row of a list. */
-export function describeCandidate(
+function describeCandidate(
   { source, from = '', verdict, dependsOn = {} }: ReadCandidate,
   worker: CacheId,
 ): { readonly where: string; readonly words: string } {
@@ -305,3 +320,26 @@ export function describeCandidate(
       : verdictWords[verdict];
   return { where: places[source], words };
 }
+
+interface CandidateRow {
+  readonly where: string;
+  readonly words: string;
+  readonly isTaken: boolean;
+  readonly outcome: 'hit' | 'miss' | 'upstream' | 'refused';
+  /** `undefined` if the place had no copy, or exactly the version served. */
+  readonly version: VersionVector | undefined;
+}
+
+function outcomeOf(candidate: ReadCandidate): CandidateRow['outcome'] {
+  if (!isTaken(candidate)) return 'refused';
+  if (candidate.source === 'store') return 'miss';
+  return candidate.source === 'upstream' ? 'upstream' : 'hit';
+}
+
+/** Each copy that a read considered: where it was, and why it was or was not served. */
+export const describeCandidates = ({ held, worker }: ReadFacts): readonly CandidateRow[] =>
+  held.map((candidate) => {
+    const { where, words } = describeCandidate(candidate, worker);
+    const { version } = candidate;
+    return { where, words, isTaken: isTaken(candidate), outcome: outcomeOf(candidate), version };
+  });

@@ -15,7 +15,7 @@ export const computingStatus = z.object({
 });
 export type ComputingStatus = z.infer<typeof computingStatus>;
 
-export const executorStatus = z.object({
+const executorStatus = z.object({
   id: z.string(),
   state: z.enum(['idle', 'busy']),
   /** Calls that run or wait on this executor now. */
@@ -27,7 +27,7 @@ export const executorStatus = z.object({
   computing: computingStatus.optional(),
 });
 
-export const cacheStatus = z.object({
+const cacheStatus = z.object({
   keys: z.number(),
   bytes: z.number(),
   pinned: z.number(),

@@ -26,7 +26,7 @@ export const functionBody = z.strictObject({
 });
 export type FunctionBody = z.infer<typeof functionBody>;
 
-export const functionSummary = z.object({
+const functionSummary = z.object({
   name: z.string(),
   version: z.number(),
   language: z.enum(['javascript', 'typescript']),

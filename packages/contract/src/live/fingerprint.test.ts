@@ -1,4 +1,4 @@
-// What crosses the live stream changes only together with its version number.
+// The schemas of the live stream change only together with the contract version.
 import { expect, test } from 'vitest';
 import { CONTRACT_VERSION, isSupportedContract } from './contract-version.ts';
 import { down } from './down.ts';

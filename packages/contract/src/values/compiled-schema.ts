@@ -9,6 +9,6 @@ export function compiledOnUse<Schema extends z.ZodType>(schema: Schema): () => S
   return () => (compiled ??= z.compile(schema));
 }
 
-/** Refers to a schema from inside itself. With `z.lazy` there would be a cycle, which zod does not compile. */
+/** Refers to a schema from inside itself. `z.lazy` would make a cycle, which zod does not compile. */
 export const nested = <Value>(schemaOf: () => z.ZodType<Value>): z.ZodType<Value> =>
   z.custom<Value>((value) => schemaOf().safeParse(value).success);

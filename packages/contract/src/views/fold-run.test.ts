@@ -83,7 +83,7 @@ const endA: RuntimeEvent = {
   result: '5',
 };
 
-test('the last count of what is left out is the one that stays', () => {
+test('the last count of omitted events wins', () => {
   const omitted = (reads: number): RuntimeEvent => ({
     kind: 'events.omitted',
     ...onA,
@@ -136,7 +136,7 @@ test('a new attempt starts clean, and late records of the old one change nothing
   expect(a?.reads.map((record) => record.key)).toEqual(['k']);
 });
 
-test('when an invocation fails, no node is left running', () => {
+test('[VW4] when an invocation fails, no node is left running', () => {
   const runs = nodeRunsOf(log(started(), startA, finished('failed', 'a')));
   expect(runs.get('a')).toMatchObject({
     status: 'failed',
@@ -149,7 +149,7 @@ test('when an invocation fails, no node is left running', () => {
   expect(elsewhere.get('b')?.status).toBe('failed');
 });
 
-test('what a run wrote that did not succeed is not committed, but for what it had flushed', () => {
+test('the writes of a failed run are uncommitted, except those it flushed', () => {
   const put = (key: string, version: VersionVector): RuntimeEvent => ({ ...write, key, version });
   const flushed: RuntimeEvent = {
     kind: 'storage.merged',
@@ -188,7 +188,7 @@ test('every prefix of the records gives a state, and unchanged nodes keep their 
     before = after;
   }
   expect(cursor.seek(records).nodes).toBe(before);
-  // Its own end was not told, and the run would not have succeeded without it.
+  // The node has no end event, but the run's success implies its own.
   expect([...before.values()].map(({ status }) => status)).toEqual(['succeeded', 'succeeded']);
 });
 
@@ -204,7 +204,7 @@ test('a node named __proto__ is a node', () => {
   expect(runs.get('__proto__')?.worker).toBe('w1');
 });
 
-test('the summary keeps the first start and tells the newest attempt', () => {
+test('the summary keeps the first start and reports the newest attempt', () => {
   expect(invocationSummaryOf(log(startA))).toBeUndefined();
   expect(
     invocationSummaryOf(log(started(), started(2, 'crash'), finished('succeeded'))),
@@ -238,7 +238,7 @@ test('outcomes are counted over all nodes, of the newest attempt', () => {
   });
 });
 
-test('a cursor goes back and forth, and what it has returned does not change', () => {
+test('[VW5] a cursor seeks both ways, and the views it has returned do not change', () => {
   const records = log(started(), startA, read('k', 'miss'), write, started(2, 'crash'), endA);
   const cursor = new RunCursor();
   const counts = [2, 4, 3, 6, 0, 5];
@@ -247,7 +247,7 @@ test('a cursor goes back and forth, and what it has returned does not change', (
   );
 });
 
-test('a cursor takes in a record that was missing behind it', () => {
+test('a cursor folds a record that is inserted before its position', () => {
   const records = log(started(), startA, read('k', 'miss'), endA);
   const cursor = new RunCursor();
   cursor.seek(records.toSpliced(2, 1));

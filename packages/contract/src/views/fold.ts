@@ -35,7 +35,7 @@ type Draft = { -readonly [K in keyof NodeRun]: NodeRun[K] } & {
   triggers: TriggerRecord[];
 };
 
-export class RunFold {
+class RunFold {
   #summary: InvocationSummary | undefined;
   /** The nodes of the image that this fold continues. A node gets a draft with its first record. */
   #imaged: InvocationView['nodes'] = {};

@@ -16,8 +16,3 @@ export function must<T>(value: T | undefined | null, message: string): T {
   if (value === undefined || value === null) throw new AssertionFailure(message);
   return value;
 }
-
-/** The unreachable end of an exhaustive switch. */
-export function assertNever(value: never, message: string): never {
-  throw new AssertionFailure(`${message}: ${JSON.stringify(value)}`);
-}

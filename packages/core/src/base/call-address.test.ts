@@ -6,6 +6,9 @@ test('a call address leads back to its call', () => {
   expect(parseCallAddress(callAddress(place))).toEqual(place);
 });
 
-test.each(['', 'w1/e1', '#i.1.n', 'w1/e1#i.x.n', 'w1/e1#i.1.'])('%j is none', (text) => {
-  expect(parseCallAddress(text)).toBeUndefined();
-});
+test.each(['', 'w1/e1', '#i.1.n', 'w1/e1#i.x.n', 'w1/e1#i.1.'])(
+  '%j is not a call address',
+  (text) => {
+    expect(parseCallAddress(text)).toBeUndefined();
+  },
+);

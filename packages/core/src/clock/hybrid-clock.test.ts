@@ -21,7 +21,7 @@ test('[LWW4] a timestamp is larger than the previous one and not behind the wall
   );
 });
 
-test('[LWW6] workers never tie, not in one millisecond and not both behind what they have read', () => {
+test('[LWW6] workers never tie, even in one millisecond or with lagging clocks', () => {
   const issued = ['client.1', 'w1.1', 'w2.9', 'w63.1'].flatMap((writer) => [
     nextTimestamp(0, 1_000, writer),
     nextTimestamp(1_000 * HYBRID_TICKS_PER_MS + 5_000, 1_000, writer),

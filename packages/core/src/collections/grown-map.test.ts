@@ -9,7 +9,7 @@ const step = fc.record({
   sets: fc.array(fc.tuple(key, fc.nat()), { maxLength: 5 }),
 });
 
-test('[DEP3] maps that share entries are what copies would be, whichever of them grows', () => {
+test('[DEP3] maps that share entries behave like copies, whichever of them grows', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(key, fc.nat())), fc.array(step), (first, steps) => {
       const pairs = [{ grown: new GrownMap(new Map(first)), copied: new Map(first) }];
@@ -40,10 +40,10 @@ test('[DEP3] maps that share entries are what copies would be, whichever of them
   );
 });
 
-test('[DEP3] joining what has grown apart looks at what is not common, and misses nothing', () => {
+test('[DEP3] a join of diverged maps visits only unshared entries, and misses nothing', () => {
   const root = new GrownMap(new Map(range(100).map((name) => [name, 0])));
   const one = new GrownMap(root).set(1, 1).set(100, 1);
-  // From the same one, which has grown meanwhile.
+  // Derived from the same map, which has been extended since.
   const other = new GrownMap(root).set(2, 2);
   const further = new GrownMap(one).set(101, 1);
   const beyond = (map: GrownMap<number, number>, known: ReadonlyMap<number, number>) => [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { InFlightMap } from './in-flight-map.ts';
 
-test('it keeps its entries in order over copies, also under a loop that has begun', () => {
+test('entries keep their order across internal copies, even during iteration', () => {
   const map = new InFlightMap<number, string>();
   for (const [key, value] of ['a', 'b', 'c'].entries()) map.set(key, value);
   const values = map.values();

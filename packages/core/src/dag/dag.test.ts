@@ -1,4 +1,4 @@
-// What a DAG may look like, what is said when it does not, and its shape.
+// The validation of DAGs, its messages, and their graph structure.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { breaksDag } from './breaks-dag.ts';
@@ -168,14 +168,14 @@ test('[DAG4] an edge into a function without code may be drawn: there is nothing
 
 test('[DAG5] a parameter that loses its default breaks a DAG, unless an edge fills it', () => {
   const optional = { name: 'g', parameters: [{ name: 'y', required: false }] };
-  const required = { name: 'g', parameters: [{ name: 'y', required: true }] };
+  const strict = { name: 'g', parameters: [required('y')] };
   const nodes = [
     { id: 'a', function: 'f' },
     { id: 'b', function: 'g' },
   ];
-  expect(breaksDag({ nodes, edges: [] }, optional, required)).toBe(true);
-  expect(breaksDag({ nodes, edges: [edge('a b y')] }, optional, required)).toBe(false);
-  expect(breaksDag({ nodes, edges: [] }, required, optional)).toBe(false);
+  expect(breaksDag({ nodes, edges: [] }, optional, strict)).toBe(true);
+  expect(breaksDag({ nodes, edges: [edge('a b y')] }, optional, strict)).toBe(false);
+  expect(breaksDag({ nodes, edges: [] }, strict, optional)).toBe(false);
 });
 
 test('[DAG1] each problem is one sentence that says what to do', () => {

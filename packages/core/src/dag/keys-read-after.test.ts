@@ -36,7 +36,7 @@ test('[DAG6] a branch that meets what is behind the edge counts where branches a
   const v = 'a>f f>join a>b b>join c>b join>end';
   const keys = { join: 'j', end: 'e', b: 'x', c: 'y' };
   expect(readAfter(v, ['f', 'join'], keys)).toEqual(['e', 'j']);
-  // Not what comes before the edge: that has been read.
+  // Nodes upstream of the edge do not count: they have finished reading.
   expect(readAfter(v, ['f', 'join'], keys, true)).toEqual(['e', 'j', 'x', 'y']);
   expect(readAfter(v, ['f', 'join'], { join: 'j', end: 'e', b: 'x' }, true)).toBe('any');
 });

@@ -9,7 +9,7 @@ import { registerOf } from './register-capsule.ts';
 
 /** More than the members of a set that are hashed. */
 const STEPS = 300;
-/** Of today's size, where doubles have no bits to spare. */
+/** A realistic timestamp, which uses all the bits of a double. */
 const TIMESTAMP = 1_800_000_000_000 * 4_096;
 
 type Change = (held: Capsule | undefined, step: number) => Capsule;

@@ -81,7 +81,7 @@ test('[CR1] a join of many writes is the maximal writes of both, as one by one',
   );
 });
 
-/** How often a join looks at who wrote a write, a write. */
+/** The number of accesses to `writer` that a join makes per write. */
 function looksPerWrite(siblings: number): number {
   let looks = 0;
   const counted = (writer: string, timestamp: number): RegisterWrite => ({
@@ -99,7 +99,7 @@ function looksPerWrite(siblings: number): number {
     kind: 'register',
     writes: Array.from({ length: siblings }, (_, at) => counted(`w${first + at}`, -first - at)),
   });
-  // Half of the writes are the same, as where a cache is pushed what it has most of already.
+  // Half of the writes are the same, as when a push overlaps the cached copy.
   const joined = joinRegisters(registerFrom(0), registerFrom(siblings / 2));
   expect(joined.writes).toHaveLength(1.5 * siblings);
   return looks / siblings;

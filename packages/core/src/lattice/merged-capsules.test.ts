@@ -79,7 +79,7 @@ test('[LAT9] a counter is the sum of its increments, however they arrive', () =>
   );
 });
 
-test('[LAT9] what a writer has not published yet counts when it says so', () => {
+test('[LAT9] unpublished increments count when the writer passes its total', () => {
   const first = merged(undefined, add(2), by('a', 1, 1));
   const second = merged(undefined, add(3), by('a', 2, 2, { up: 2, down: 0 }));
   expect(valueOf(join(first, second))).toBe('5');

@@ -1,4 +1,4 @@
-// What a register holds after writes that saw each other or did not: T2, T3, T4 and decision 2.
+// The contents of a register after ordered and concurrent writes (T2, T3, T4).
 import { expect, test } from 'vitest';
 import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { nextTimestamp } from '../clock/hybrid-clock.ts';
@@ -63,7 +63,7 @@ test('[LWW1] T2: in all six orders, each delivered twice, the larger writer wins
   }
 });
 
-test('[LWW4] T2: who has read (100, b) writes above it, though its wall clock shows 40', () => {
+test('[LWW4] T2: a writer that has read (100, b) writes above it, though its wall clock shows 40', () => {
   const read = lww(nextTimestamp(0, 100), 'b', '"y"');
   const written = lww(nextTimestamp(newestTimestamp(read), 40), 'a', '"new"');
   expect(valueOf(joinRegisters(read, written))).toBe('"new"');
@@ -157,7 +157,7 @@ test('[CR10] a tombstone is ordered like any other write and is no sibling', () 
   expect(joinRegisters(concurrent, written)).toBe(concurrent);
 });
 
-test('[CR10] a value written beside a newer delete is there', () => {
+test('[CR10] a value survives a concurrent delete with a later timestamp', () => {
   const gone = causal('b', 1, null, { timestamp: 2 });
   const beside = joinRegisters(gone, causal('c', 1, '"y"', { timestamp: 1 }));
   expect(valueOf(beside)).toBe('"y"');

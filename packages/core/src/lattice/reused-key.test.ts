@@ -48,11 +48,11 @@ test('[LAT1] [LAT2] [LAT5] [LAT11] a key that changes its kind keeps the laws', 
     }),
     { numRuns: 150 },
   );
-  // Otherwise nothing was tried: some keys have been three things, one after the other.
+  // Guards against a vacuous test: some keys have held three kinds in turn.
   expect(Math.max(...met)).toBeGreaterThan(2);
 });
 
-test('[LAT11] what was accepted joins into what the owner has, in any order, and adds nothing', () => {
+test('[LAT11] accepted writes add nothing to the state at the owner, in any order', () => {
   fc.assert(
     fc.property(reuseArbitrary, (steps) => {
       const { capsules, stored } = reuseKey(steps);
@@ -109,7 +109,7 @@ test('[LAT4] two kinds that have not seen each other deleted do not join', () =>
   expect(joinCapsules(counter, put(gone, '2', 4))).toEqual({ mismatch });
 });
 
-test('[CR7] what is left of other kinds keeps what it depends on, until that is forgotten', () => {
+test('[CR7] tombstones of other kinds keep their dependencies until those are stable', () => {
   const dependencies = new Map([['l', new Map([['x', 1]])]]);
   const counter = certain(applyMerge(undefined, ONE, by('a', 1)));
   const text = put(deletion(counter, { ...by('a', 2), dependencies }), '1', 3);
@@ -117,7 +117,7 @@ test('[CR7] what is left of other kinds keeps what it depends on, until that is 
   expect(dependenciesOf(withDependencies(text, () => NO_DEPENDENCIES)).size).toBe(0);
 });
 
-test('after a start of the whole cluster nothing is left of what a key was before', () => {
+test('a restart of the cluster drops the tombstones of earlier kinds', () => {
   const gone = deletion(put(undefined, '1', 1), by('a', 2));
   const counter = certain(applyMerge(gone, ONE, by('a', 3)));
   expect(isDeleted(counter)).toBe(false);

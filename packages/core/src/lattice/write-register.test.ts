@@ -77,7 +77,7 @@ test('[CR8] at a causal level a write depends on all else that the session saw',
   );
 });
 
-test('[CR8] a write depends on its own key where it is kept beside what the session knows of it', () => {
+test('[CR8] a write depends on its own key if it does not replace a known version', () => {
   const causalContext = dependsOn('k', 'v', 3);
   expect(registerWrite(input({ causalContext })).dependencies).toEqual(causalContext);
   const seenClock = new Map([['v', 3]]);
@@ -93,7 +93,7 @@ test('[CR9] at single-key-causal only the dependencies of the replaced version s
   );
 });
 
-test('[CR7] the dependencies of what a write replaces beside what it has seen are taken over', () => {
+test('[CR7] a write inherits the dependencies of replaced versions that it has not read', () => {
   const replaced = new Map([...dependsOn('l', 'u', 1), ...dependsOn('k', 'v', 9)]);
   for (const level of ['single-key-causal', 'multi-key-causal', 'causal'] as const) {
     const covering = new Map([['w', 3]]);
@@ -105,7 +105,7 @@ test('[CR7] the dependencies of what a write replaces beside what it has seen ar
   }
 });
 
-test('[CR7] who reads only b and writes it again takes over the dependency on a (T14)', () => {
+test('[CR7] a session that reads and rewrites only b inherits the dependency on a (T14)', () => {
   const b1 = registerOf(
     registerWrite(input({ writer: 'e2', causalContext: dependsOn('a', 'e1', 1), key: 'b' })),
   );
@@ -114,7 +114,7 @@ test('[CR7] who reads only b and writes it again takes over the dependency on a 
   expect(dependenciesCover(dependenciesOf(b2), dependsOn('a', 'e1', 1))).toBe(true);
 });
 
-test('[CR7] a version known by its clock alone is replaced, and its dependencies come with the past', () => {
+test('[CR7] a version known by its clock alone is replaced, with dependencies from the context', () => {
   const causalContext = dependsOn('l', 'u', 1);
   for (const level of ['repeatable-read', 'multi-key-causal', 'causal'] as const) {
     const write = registerWrite(input({ level, causalContext, seenClock: versionOf(causalSeen) }));

@@ -57,7 +57,7 @@ const oldAcl = version({ o: 1 });
 const newAcl = version({ o: 1, p: 1 });
 const oldPhoto = version({ q: 1 });
 const newPhoto = version({ q: 1, r: 1 }, { acl: { o: 1, p: 1 } });
-/** Has read the public list at w1. */
+/** A session that has read the public list at w1. */
 const publicRead = having(begun, 'acl', oldAcl);
 
 test('[SC8] a photo that needs a newer list than the one read is not served (S4b)', () => {
@@ -178,7 +178,7 @@ test('[SC9] branches that together are no cut conflict, whichever of them comes 
   expect(mergeSessions(causal)).toMatchObject({ conflicts: [], minimumVersions: NO_DEPENDENCIES });
 });
 
-test('[SC9] branches that read two versions of a key conflict, and both are the floor', () => {
+test('[SC9] branches that read two versions of a key conflict, and their join is the minimum', () => {
   const left = having(begun, 'acl', version({ a: 1 }));
   const right = having(begun, 'acl', version({ b: 1 }));
   const merged = mergeSessions([left, right]);
@@ -202,7 +202,7 @@ test('[SC9] a conflict between any two of three branches is found', () => {
   }
 });
 
-test('[SC10] the floor of the next attempt refuses what the last one read', () => {
+test('[SC10] minimum versions make the next attempt refuse the version read before', () => {
   const minimumVersions = new Map([['acl', clock({ o: 1, p: 1 })]]);
   const session = startSession({
     invocation: 'i',
@@ -221,7 +221,7 @@ test('[SC10] the floor of the next attempt refuses what the last one read', () =
 });
 
 test.each(['repeatable-read', 'causal-cut'] as const)(
-  '[SES2] %s: what is recorded of a read is without the own writes that are served with it',
+  '[SES2] %s: a read is recorded without the own writes that are joined into it',
   (level) => {
     const own = applyMerge(
       undefined,
@@ -243,7 +243,7 @@ test.each(['repeatable-read', 'causal-cut'] as const)(
   },
 );
 
-test('[SC11] what a write brings along binds later reads, the own writes it names do not', () => {
+test('[SC11] the dependencies of a write bind later reads, except those on own writes', () => {
   const causal = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
   const afterWrite = recordWrite(causal, { key: 'l', capsule: version({ own: 1 }) });
   const withOthers = version({ own: 2 }, { l: { own: 1, other: 1 }, m: { other: 2 } });

@@ -60,7 +60,7 @@ const sessions = consistencyLevels.flatMap((level) => {
   ];
 });
 
-/** Every question that a cache could ask in this small universe. */
+/** Every possible input in this small universe. */
 const inputs: readonly ReadInput[] = sessions.flatMap((session) =>
   holdings.flatMap((local) =>
     holdings.flatMap((pinned) =>
@@ -81,7 +81,7 @@ test('[SES7] every rule is reachable', () => {
 
 const versionServed = (capsule: CapsuleOrAbsent) => versionOf(capsule);
 
-test('[RR1] [SC1] [SC7] [SC8] [SES6] no question is answered with a version that the level forbids', () => {
+test('[RR1] [SC1] [SC7] [SC8] [SES6] no input is served a version that the level forbids', () => {
   for (const input of inputs) {
     const { session } = input;
     const decision = decideRead(input);

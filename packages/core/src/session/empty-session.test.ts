@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { recordOwnRead, startSession } from './session-steps.ts';
 import { emptySession, isEmptySession } from './session.ts';
 
-test('an attempt that continues nobody begins with a fresh session, and a step leaves the next one fresh', () => {
+test('an attempt without a token has an empty session, whose shared maps no step changes', () => {
   const first = startSession({ invocation: 'i', attempt: 1, level: 'causal' });
   expect(isEmptySession(first)).toBe(true);
   expect(isEmptySession(recordOwnRead(first, 'k'))).toBe(false);
@@ -10,7 +10,7 @@ test('an attempt that continues nobody begins with a fresh session, and a step l
   expect(emptySession('i', 2, 'causal').inheritedContext.size).toBe(0);
 });
 
-test('one that continues another session is not fresh', () => {
+test('a continued session is not empty', () => {
   const clocks = new Map([['k', new Map([['w', 1]])]]);
   const token = { causalContext: clocks, seen: new Map() };
   const session = startSession({ invocation: 'i', attempt: 1, level: 'lww', token });

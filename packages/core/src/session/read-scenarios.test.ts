@@ -1,5 +1,5 @@
 // The acceptance scenarios of reads as far as they are pure: caches are plain values, and each does
-// what it is told.
+// what the decision says.
 // Where a stronger level prevents an anomaly, the weaker level is shown to have it.
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -58,7 +58,7 @@ class Cache {
     for (const [key, held] of Object.entries(live)) this.live.set(key, held);
   }
 
-  /** What a version depends on, transitively, through the live copies of this cache. */
+  /** The transitive dependencies of a version, through the live copies of this cache. */
   closureOf(held: CapsuleOrAbsent): Dependencies {
     const closure = new Map<Key, VectorClock>();
     const rest: CapsuleOrAbsent[] = [held];

@@ -1,4 +1,4 @@
-// What an ended session may leave out: neither its token nor its commit can tell the difference.
+// Shrinking a finished session changes neither its token nor its commit.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { consistencyLevels } from '../base/consistency-level.ts';
@@ -19,7 +19,7 @@ const capsuleOf = (writer: string) =>
     ...{ context: new Map(), dependencies: NO_DEPENDENCIES },
   });
 
-test('[SES12] a session that has read very many keys ends with those read last, and the same token and commit', () => {
+test('[SES12] a session shrunk to its last reads has the same token and commit', () => {
   fc.assert(
     fc.property(
       fc.constantFrom(...consistencyLevels),

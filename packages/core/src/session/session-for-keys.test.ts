@@ -1,5 +1,5 @@
-// What a trigger may leave out: whoever reads only the named keys cannot tell the difference, and the
-// whole comes back with what was handed in.
+// Shrinking a trigger's session does not affect reads of the named keys, and a merge with the
+// reported session restores the rest.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { consistencyLevels } from '../base/consistency-level.ts';
@@ -38,7 +38,7 @@ const stepArbitrary = fc.record({
   closure: dependenciesArbitrary,
 });
 const levelArbitrary = fc.constantFrom(...consistencyLevels);
-/** What was seen is part of the past. */
+/** The versions seen are part of the causal context. */
 const tokenArbitrary = fc
   .tuple(dependenciesArbitrary, dependenciesArbitrary)
   .map(([causalContext, seen]) => ({ causalContext: joinDependencies(causalContext, seen), seen }));
@@ -87,7 +87,7 @@ test('[SES10] a read of a named key is decided as with the whole session', () =>
   );
 });
 
-test('[SES10] with the whole handed in, nothing is missing from what is committed and told', () => {
+test('[SES10] merged with the reported session, commit and token lack nothing', () => {
   fc.assert(
     fc.property(caseArbitrary, ({ whole, keys }) => {
       const left = sessionForKeys(whole, keys, 'f');
@@ -123,7 +123,7 @@ test('[SES10] branches conflict as whole ones do where the keys of the other are
   );
 });
 
-test('[SES10] what is left out is what cannot be read from there on, and it is said who has it', () => {
+test('[SES10] keys that cannot be read downstream are omitted, and the reporting node is named', () => {
   const k = registerOf({
     writer: 'a',
     counter: 1,
@@ -151,7 +151,7 @@ test('[SES10] what is left out is what cannot be read from there on, and it is s
 });
 
 test.each(['repeatable-read', 'causal-cut'] as const)(
-  '[SES10] at %s what was read stays, because later reads are held against it',
+  '[SES10] at %s all reads stay, because later reads are checked against them',
   (level) => {
     const start = startSession({ invocation: 'i1', attempt: 1, level });
     const capsule = registerOf({
@@ -170,7 +170,7 @@ test.each(['repeatable-read', 'causal-cut'] as const)(
   },
 );
 
-test('[SES10] what was handed in is remembered across a fan-in', () => {
+test('[SES10] the reporting nodes are remembered across a fan-in', () => {
   const start = startSession({ invocation: 'i1', attempt: 1, level: 'causal' });
   const by = (...reportedBy: readonly string[]): Session => ({ ...start, reportedBy });
   expect(mergeSessions([by('g', 'h'), start, by('f', 'h')]).session.reportedBy).toEqual([

@@ -12,7 +12,7 @@ const knowing = (keys: readonly string[]): Session => ({
   causalContext: new Map(keys.map((key, at) => [key, clockOf([[`w${at % 3}`, key.length]])])),
 });
 
-test('[SES5] a token of thousands of keys says all of them, the same in whatever order they came', () => {
+test('[SES5] a token of thousands of keys holds them all, whatever their order', () => {
   const { causalContext } = knowing(KEYS);
   const token = encodeSessionToken({ ...knowing([]), causalContext });
   expect(decodeSessionToken(token)?.causalContext).toEqual(causalContext);

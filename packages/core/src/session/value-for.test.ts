@@ -42,7 +42,7 @@ test('[SES1] of concurrent values a session is given its own, whatever the clock
   expect(valueFor(twice, 'k', join(join(own, later), other))).toBe('"later"');
 });
 
-test('[SES1] what a session has deleted is absent for it, and a value of nobody is undefined', () => {
+test('[SES1] a key that a session deleted has no value for it, like an absent key', () => {
   const tombstone = written('w1.1', 1, null);
   const session = { ...empty, writes: new Map([['k', tombstone]]) };
   expect(valueFor(session, 'k', join(tombstone, other))).toBe(undefined);
@@ -50,7 +50,7 @@ test('[SES1] what a session has deleted is absent for it, and a value of nobody 
   expect(valueFor(session, 'k', 'absent')).toBe(undefined);
 });
 
-test('[SES1] what others deleted before a session counted there is no delete of its own', () => {
+test('[SES1] a tombstone that a merge carries along is not an own delete', () => {
   const by = { writer: 'w1.2', counter: 1, timestamp: 2, dependencies: NO_DEPENDENCIES };
   const deleted = written('w1.1', 1, null);
   const counted = (held?: Capsule) => {
@@ -66,7 +66,7 @@ test('[SES1] what others deleted before a session counted there is no delete of 
   expect(valueFor(session, 'k', join(own, withTombstonesOf(gone, other)))).toBe('"other"');
 });
 
-test('[SES1] a delete of what was merged hides the text beside it until another one has taken it along', () => {
+test('[SES1] a delete of a merged value hides a concurrent put until a later delete supersedes it', () => {
   const by = { writer: 'w1.2', counter: 1, timestamp: 5, dependencies: NO_DEPENDENCIES };
   const counted = applyMerge(undefined, { kind: 'counter', add: 1 }, { ...by, timestamp: 1 });
   if (isMismatch(counted)) throw new Error('The key is free');
@@ -78,7 +78,7 @@ test('[SES1] a delete of what was merged hides the text beside it until another 
     valueFor(session, 'k', join(own, withTombstonesOf(deleted, text)));
   expect(valueBeside(deletedAt('w2.2', 3), other)).toBe(undefined);
   expect(valueBeside(deletedAt('w2.2', 7), other)).toBe('"other"');
-  // Others have seen it, as it was flushed.
+  // The delete was flushed, so others have seen it.
   const after = { writer: 'w2.1', counter: 3, timestamp: 9, dependencies: NO_DEPENDENCIES };
   const seen = registerOf({ ...after, context: versionOf(own), value: '"after"' });
   expect(valueBeside(own, seen)).toBe('"after"');
@@ -88,7 +88,7 @@ test('[SES1] a delete of what was merged hides the text beside it until another 
   expect(valueBeside(deletedAt('w2.2', 3), lww(6))).toBe('"lww"');
 });
 
-test('[SES1] what one branch has put is there although another has deleted the key since', () => {
+test('[SES1] a put on one branch survives a later delete on another', () => {
   const put = written('w1.1', 1, 'put');
   const both = join(put, written('w2.1', 9, null));
   const session = { ...empty, writes: new Map([['k', both]]) };

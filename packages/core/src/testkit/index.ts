@@ -1,4 +1,4 @@
 /**
- * What tests of any package need of core: the laws, and generators of clocks and of the histories of a key.
+ * Generators of a key's histories, for the tests of other packages.
  */
 export { historyArbitrary, playHistory } from './capsule-histories.ts';

@@ -5,6 +5,7 @@
  * Messages carry the clock as their `causes`. The server uses it to restore causal order among events
  * that arrive over independent links (causal-merge.ts).
  */
+import { covers } from '@stormglass/core';
 
 /** A process that emits events: the server, or a worker and its incarnation. */
 export type Source = string;
@@ -37,10 +38,7 @@ export class CausalKnowledge {
   }
 
   isNew(causes: Causes): boolean {
-    for (const [source, count] of causes) {
-      if (count > (this.#counts.get(source) ?? 0)) return true;
-    }
-    return false;
+    return !covers(this.#counts, causes);
   }
 
   learn(causes: Causes): void {

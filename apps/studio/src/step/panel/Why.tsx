@@ -1,12 +1,11 @@
 /** The Why tab: a step's value, the reason for it, and the version that each place holds. */
 import {
-  describeCandidate,
   explainRead,
   explainSiblings,
-  isTaken,
   type Moment,
   type ReadRecord,
   stalenessOf,
+  describeCandidates,
 } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
@@ -144,9 +143,9 @@ function Reason({
   values,
 }: WithValues & { readonly read: ReadRecord }) {
   const stale = stalenessOf(timeline, head);
-  const refused = read.held
-    .filter((one) => !isTaken(one) && one.version !== undefined)
-    .map((one) => describeCandidate(one, read.worker));
+  const refused = describeCandidates(read).filter(
+    (row) => !row.isTaken && row.version !== undefined,
+  );
   const writers = values.map(({ writer }, at) =>
     values.some((other, to) => to !== at && other.writer === writer)
       ? `${writer} (${at + 1})`
