@@ -14,7 +14,7 @@ import {
 import type { CacheEntry } from './cached-versions.ts';
 import type { Blocker } from './unmet-dependencies.ts';
 
-export type Admission =
+type Admission =
   /** The latest versions of the group may enter the cut in one step. */
   | { readonly isAdmissible: true; readonly group: readonly Key[] }
   /** Blocked by versions that other keys already wait for. */

@@ -8,10 +8,18 @@ import {
   dependencySetsOf,
   joinAllDependencies,
   type NodeId,
+  type Session,
 } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 import type { AttemptState } from './attempts.ts';
 import type { CacheState } from './cache-state.ts';
-import type { ReadRequest } from './read-request.ts';
+
+export interface RecordingRequest {
+  readonly message: MessageOf<'cache.get' | 'cache.pin'>;
+  session: Session;
+  /** Large dependency sets that this request has already added to its session. */
+  recordedSets: Set<Dependencies> | undefined;
+}
 
 export class RecordedDependencies {
   readonly #state: CacheState;
@@ -26,7 +34,7 @@ export class RecordedDependencies {
   }
 
   /** The version's dependencies that the session may lack. The caller must record them. */
-  unrecordedOf(request: ReadRequest, capsule: Capsule): Dependencies {
+  unrecordedOf(request: RecordingRequest, capsule: Capsule): Dependencies {
     const unrecorded: Dependencies[] = [];
     for (const set of dependencySetsOf(capsule)) {
       if (this.#has(request, set)) continue;
@@ -36,22 +44,22 @@ export class RecordedDependencies {
     return joinAllDependencies(unrecorded);
   }
 
-  hasAll(request: ReadRequest, capsule: Capsule): boolean {
+  hasAll(request: RecordingRequest, capsule: Capsule): boolean {
     return dependencySetsOf(capsule).every((set) => this.#has(request, set));
   }
 
-  #has(request: ReadRequest, set: Dependencies): boolean {
+  #has(request: RecordingRequest, set: Dependencies): boolean {
     if (set.size < this.#sizeMin) return false;
     if (request.recordedSets?.has(set) === true) return true;
     // A request of several keys needs the set for its later reads, and may have begun without it.
-    if (request.reads.length > 1) return false;
+    if (request.message.keys.length > 1) return false;
     const { message, session } = request;
     const attempt = this.#state.attempts.find(session.invocation, session.attempt);
     if (attempt === undefined || message.type === 'cache.pin') return false;
     return this.#answered.get(attempt)?.get(message.node)?.has(set) === true;
   }
 
-  onAnswered({ message, session, recordedSets }: ReadRequest): void {
+  onAnswered({ message, session, recordedSets }: RecordingRequest): void {
     if (recordedSets === undefined || message.type === 'cache.pin') return;
     if (this.#state.attempts.hasEnded(session.invocation, session.attempt)) return;
     const attempt = this.#state.openAttempt(session);

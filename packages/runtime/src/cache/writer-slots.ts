@@ -7,7 +7,6 @@
  */
 import {
   type Capsule,
-  type CapsuleOrAbsent,
   type CounterShare,
   COUNTS_PER_INCARNATION,
   encodedBytes,
@@ -110,20 +109,19 @@ export class WriterSlots {
   totalOf(
     { counter, writer }: WriterSlot,
     epoch: HybridTimestamp,
-    held: CapsuleOrAbsent | undefined,
+    cached: Capsule | undefined,
   ): CounterShare {
     if (counter !== undefined) return counter.epoch === epoch ? counter.share : ZERO_SHARE;
-    if (held === undefined || held === 'absent' || held.kind !== 'counter') return ZERO_SHARE;
-    return (held.epoch === epoch ? held.shares.get(writer) : undefined) ?? ZERO_SHARE;
+    if (cached?.kind !== 'counter') return ZERO_SHARE;
+    return (cached.epoch === epoch ? cached.shares.get(writer) : undefined) ?? ZERO_SHARE;
   }
 
   /** A capsule that includes the writer's earlier merges into a set, a map or a maximum. */
-  published({ key, writer }: WriterSlot, held: CapsuleOrAbsent | undefined): Capsule | undefined {
+  published({ key, writer }: WriterSlot, cached: Capsule | undefined): Capsule | undefined {
     const published = this.#published.get(key)?.get(writer);
     if (published !== undefined) return published;
     // Merges of an earlier process, or dropped for memory, are contained in the cached version.
-    if (held === undefined || held === 'absent') return undefined;
-    return versionOf(held).has(writer) ? held : undefined;
+    return versionOf(cached).has(writer) ? cached : undefined;
   }
 
   /** Records that the attempt's write of the key is durable. */

@@ -5,27 +5,30 @@
 import {
   type CapsuleOrAbsent,
   type EncodedValue,
+  type ExecutorId,
   type Failure,
   type Key,
+  type NodeId,
   type ProtocolStrategies,
   type Session,
   siblingsOf,
   valueOf,
+  type WorkerId,
 } from '@stormglass/core';
-import type { MessageOf } from '../protocol/role-message.ts';
-import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
-import { SCHEDULER } from '../protocol/address.ts';
-import type { WriteOperation } from '../protocol/to-cache.ts';
-import type { CloudReply, CloudRequest } from '../ports/function-host.ts';
 import { BULK_BYTES_MIN, BULK_KEYS_MIN, REQUEST_RETRY_MS, WAITED_PUTS_MAX } from '../limits.ts';
+import { Requests } from '../messaging/requests.ts';
+import type { CloudReply, CloudRequest } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
+import { cacheAddress, SCHEDULER } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { WriteOperation } from '../protocol/to-cache.ts';
+import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { Pieces } from '../turns/pieces.ts';
-import type { CacheLink } from './cache-link.ts';
+import type { Call, LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
 import { PutPipeline } from './put-pipeline.ts';
-import type { Call } from './local-attempt.ts';
 
 /** Longer than any function may run, and within the range of a timer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
@@ -36,15 +39,14 @@ const PIPELINED_LENGTH_MAX = 64 * 1024;
 type Put = Extract<CloudRequest, { type: 'put' }>;
 type Reply = (reply: CloudReply) => void;
 
-interface Flush {
-  readonly call: Call;
-  readonly reply: Reply;
-  cancelRetry: Cancel;
-}
+type GetResult = MessageOf<'cache.get-result'>;
+type WriteResult = MessageOf<'cache.write-result'>;
 
-export interface CloudApiOptions {
+interface CloudApiOptions {
   readonly ports: Ports;
-  readonly cache: CacheLink;
+  readonly worker: WorkerId;
+  readonly executor: ExecutorId;
+  readonly incarnation: number;
   readonly messenger: Messenger;
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
@@ -54,13 +56,23 @@ export interface CloudApiOptions {
 
 export class CloudApi {
   readonly #options: CloudApiOptions;
-  readonly #flushes = new Map<number, Flush>();
-  readonly #sleeps = new Map<Call, Set<Cancel>>();
+  readonly #cache: Address;
+  // The cache is in the same process, so gets and writes need neither retries nor time-outs.
+  readonly #gets: Requests<GetResult>;
+  readonly #writes: Requests<WriteResult>;
+  readonly #flushes: Requests<Failure | undefined>;
+  /** Cancels the pending sleeps and flushes of each call. */
+  readonly #cancels = new Map<Call, Set<Cancel>>();
   readonly #pieces: Pieces;
-  #lastFlush = 0;
+  /** The last prefetched key that holds no register. The cache reports it before `send` returns. */
+  #lastOfOtherKind: Key | undefined;
 
   constructor(options: CloudApiOptions) {
     this.#options = options;
+    this.#cache = cacheAddress(options.worker);
+    this.#gets = new Requests(options.ports);
+    this.#writes = new Requests(options.ports);
+    this.#flushes = new Requests(options.ports, options.incarnation);
     this.#pieces = new Pieces(options.ports.timers);
   }
 
@@ -78,11 +90,102 @@ export class CloudApi {
     }
   }
 
+  /** Reads the keys that a node's arguments refer to. `then` may run before this returns. */
+  readArguments(
+    local: LocalAttempt,
+    node: NodeId,
+    session: Session,
+    keys: Key[],
+    then: (result: GetResult) => void,
+  ): void {
+    const message: MessageOf<'cache.get'> = {
+      type: 'cache.get',
+      request: this.#nextCacheRequest(),
+      from: this.#options.address,
+      executor: this.#options.executor,
+      node,
+      session,
+      trace: local.trace,
+      isOnlyCall: local.isOneCall,
+      together: 0,
+      keys,
+    };
+    this.#gets.send(this.#cache, message, then);
+  }
+
+  /** Calls `then` once all writes of a returned function, awaited or not, are done, or one is refused. */
+  whenWritten(call: Call, then: (failure: Failure | undefined) => void): void {
+    const { pipeline } = call;
+    const afterOthers = (): void => {
+      if (call.writesWaiting === 0 || pipeline?.failure !== undefined) then(pipeline?.failure);
+      else call.onWritten = then;
+    };
+    if (pipeline === undefined) afterOthers();
+    else {
+      pipeline.hasReturned = true;
+      pipeline.afterPuts(afterOthers);
+    }
+  }
+
+  /** Puts a sink's result under `key`, in the call's session. */
+  storeResult(
+    call: Call,
+    key: Key,
+    value: EncodedValue,
+    then: (failure: Failure | undefined) => void,
+  ): void {
+    this.#sendWrite(call, key, { type: 'put', value }, call.local.trace, ({ session, failure }) => {
+      call.session = session;
+      then(failure);
+    });
+  }
+
+  /** Lets later calls of the function read the writes of an invocation's only call before the commit. */
+  exposeWrites({ node, session }: Call): void {
+    this.#options.ports.transport.send(this.#cache, { type: 'cache.returned', node, session });
+  }
+
+  /** Has the cache drop the stable reads of a finished session. `then` may run before this returns. */
+  compactSession(session: Session, then: (compacted: Session) => void): void {
+    const request = this.#nextCacheRequest();
+    const message = { type: 'cache.end', request, from: this.#options.address, session } as const;
+    this.#writes.send(this.#cache, message, (result) => then(result.session));
+  }
+
+  onGetResult(message: GetResult): void {
+    this.#gets.onReply(message.request, message);
+  }
+
+  onWriteResult(message: WriteResult): void {
+    this.#writes.onReply(message.request, message);
+  }
+
+  onOtherKind({ key }: MessageOf<'cache.other-kind'>): void {
+    this.#lastOfOtherKind = key;
+  }
+
+  onFlushed({ flush, failure }: MessageOf<'executor.flushed'>): void {
+    this.#flushes.onReply(flush, failure);
+  }
+
+  /** Drops the queued puts, sleeps and flushes of a call that has ended. */
+  forget(call: Call): void {
+    call.pipeline?.clear();
+    for (const cancel of this.#cancels.get(call) ?? []) cancel();
+    this.#cancels.delete(call);
+  }
+
+  close(): void {
+    this.#pieces.close();
+    for (const cancels of this.#cancels.values()) for (const cancel of cancels) cancel();
+  }
+
   #enqueuePut(call: Call, pipeline: PutPipeline, put: Put, reply: Reply): void {
     const { key, value } = put;
-    const { isOtherKind } = this.#options.cache.prefetch(key);
+    const { ports, address } = this.#options;
+    ports.transport.send(this.#cache, { type: 'cache.prefetch', from: address, key });
     // A refusal that can be foreseen goes to the put itself, where the function can catch it.
-    const mayBeRefused = isOtherKind || call.session.writes.has(key);
+    const mayBeRefused = this.#lastOfOtherKind === key || call.session.writes.has(key);
     const mustWait = mayBeRefused || pipeline.isFull || value.length > PIPELINED_LENGTH_MAX;
     pipeline.add((next) =>
       this.#write(call, key, { type: 'put', value }, (answer) => {
@@ -166,39 +269,13 @@ export class CloudApi {
     return found.map((one, index) => valueFor(session, keys[index] ?? '', one));
   }
 
-  onFlushed(message: MessageOf<'executor.flushed'>): void {
-    const flush = this.#flushes.get(message.flush);
-    if (flush === undefined || flush.call.local.invocation !== message.invocation) return;
-    this.#flushes.delete(message.flush);
-    flush.cancelRetry();
-    flush.reply(doneOr(message.failure));
-  }
-
   #sleep(call: Call, delayMs: number, reply: Reply): void {
-    const sleeps = this.#sleeps.get(call) ?? new Set();
-    this.#sleeps.set(call, sleeps);
+    const cancels = this.#cancelsOf(call);
     const cancel = this.#options.ports.timers.after(Math.min(delayMs, SLEEP_MS_MAX), () => {
-      sleeps.delete(cancel);
+      cancels.delete(cancel);
       reply({ status: 'done' });
     });
-    sleeps.add(cancel);
-  }
-
-  forget(call: Call): void {
-    call.pipeline?.clear();
-    for (const cancel of this.#sleeps.get(call) ?? []) cancel();
-    this.#sleeps.delete(call);
-    for (const [number, flush] of this.#flushes) {
-      if (flush.call !== call) continue;
-      this.#flushes.delete(number);
-      flush.cancelRetry();
-    }
-  }
-
-  close(): void {
-    this.#pieces.close();
-    for (const { cancelRetry } of this.#flushes.values()) cancelRetry();
-    for (const sleeps of this.#sleeps.values()) for (const cancel of sleeps) cancel();
+    cancels.add(cancel);
   }
 
   #read(
@@ -210,15 +287,20 @@ export class CloudApi {
     const base = call.session;
     const trace = call.traceBudget?.take('cache.read', keys.length) ?? false;
     const { node, local } = call;
-    const asker = {
+    const message: MessageOf<'cache.get'> = {
+      type: 'cache.get',
+      request: this.#nextCacheRequest(),
+      from: this.#options.address,
+      executor: call.executor,
       node,
       session: base,
       trace,
       isOnlyCall: local.isOneCall,
       together: call.readGroup,
+      keys: [...keys],
     };
     this.#reportIfBulk(call, keys.length, 0);
-    this.#options.cache.get(asker, keys, (result) => {
+    this.#gets.send(this.#cache, message, (result) => {
       // The call has ended, so the reply and its session are discarded.
       if (call.local.calls.get(call.node) !== call) return;
       if (!this.#joinSession(call, base, result.session)) return;
@@ -236,14 +318,39 @@ export class CloudApi {
     });
   }
 
+  /** Gets and writes share one sequence: the simulator's recorder pairs replies by number alone. */
+  #nextCacheRequest(): number {
+    return this.#gets.nextNumber();
+  }
+
+  #sendWrite(
+    { local, node, executor, session }: Call,
+    key: Key,
+    write: WriteOperation,
+    trace: boolean,
+    then: (result: WriteResult) => void,
+  ): void {
+    const message: MessageOf<'cache.write'> = {
+      type: 'cache.write',
+      request: this.#nextCacheRequest(),
+      from: this.#options.address,
+      executor,
+      node,
+      session,
+      trace,
+      isOnlyCall: local.isOneCall,
+      key,
+      write,
+    };
+    this.#writes.send(this.#cache, message, then);
+  }
+
   #write(call: Call, key: Key, write: WriteOperation, reply: Reply): void {
     const base = call.session;
     const trace = call.traceBudget?.take('cache.write') ?? false;
-    const { node, local } = call;
-    const asker = { node, session: base, trace, isOnlyCall: local.isOneCall };
     this.#reportIfBulk(call, 1, write.type === 'put' ? write.value.length : 0);
     call.writesWaiting += 1;
-    this.#options.cache.write(asker, { key, write }, (session, failure) => {
+    this.#sendWrite(call, key, write, trace, ({ session, failure }) => {
       call.writesWaiting -= 1;
       if (!this.#joinSession(call, base, session)) return;
       const { onWritten, pipeline } = call;
@@ -254,20 +361,6 @@ export class CloudApi {
         onWritten(failure);
       }
     });
-  }
-
-  /** Calls `then` once all writes of a returned function, awaited or not, are done, or one is refused. */
-  whenWritten(call: Call, then: (failure: Failure | undefined) => void): void {
-    const { pipeline } = call;
-    const afterOthers = (): void => {
-      if (call.writesWaiting === 0 || pipeline?.failure !== undefined) then(pipeline?.failure);
-      else call.onWritten = then;
-    };
-    if (pipeline === undefined) afterOthers();
-    else {
-      pipeline.hasReturned = true;
-      pipeline.afterPuts(afterOthers);
-    }
   }
 
   /**
@@ -292,24 +385,33 @@ export class CloudApi {
   #flush(call: Call, reply: Reply): void {
     const { invocation, attempt } = call.local;
     const { ports, address } = this.#options;
-    this.#lastFlush += 1;
+    const flush = this.#flushes.nextNumber();
     const message: MessageOf<'scheduler.flush'> = {
       type: 'scheduler.flush',
       invocation,
       attempt,
       node: call.node,
       from: address,
-      flush: this.#lastFlush,
+      flush,
       session: call.session,
     };
-    const retry = (): Cancel =>
-      ports.timers.after(REQUEST_RETRY_MS, () => {
-        flush.cancelRetry = retry();
-        ports.transport.send(SCHEDULER, message);
-      });
-    const flush: Flush = { call, reply, cancelRetry: retry() };
-    this.#flushes.set(message.flush, flush);
-    ports.transport.send(SCHEDULER, message);
+    const cancel = (): void => this.#flushes.cancel(flush);
+    const cancels = this.#cancelsOf(call).add(cancel);
+    this.#flushes.start(
+      flush,
+      () => ports.transport.send(SCHEDULER, message),
+      (failure) => {
+        cancels.delete(cancel);
+        reply(doneOr(failure));
+      },
+      { retryMs: REQUEST_RETRY_MS },
+    );
+  }
+
+  #cancelsOf(call: Call): Set<Cancel> {
+    const cancels = this.#cancels.get(call) ?? new Set();
+    this.#cancels.set(call, cancels);
+    return cancels;
   }
 }
 

@@ -6,6 +6,7 @@ import {
   type DagEdge,
   type DagNode,
   decodeSessionToken,
+  type EncodedValue,
   type ExecutorId,
   fail,
   type Failure,
@@ -28,7 +29,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PutPipeline } from './put-pipeline.ts';
 import type { TraceBudget } from './trace-budget.ts';
-import { TriggerInbox } from './trigger-inbox.ts';
+import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
 
 /** A function of the attempt that runs on this executor. */
 export interface Call {
@@ -55,6 +56,10 @@ export interface Call {
   /** Set when the function returns with writes pending; called when all are done or one is refused. */
   onWritten: ((failure: Failure | undefined) => void) | undefined;
 }
+
+export type ArgumentSource =
+  | { readonly parameter: string; readonly value: EncodedValue | undefined }
+  | { readonly parameter: string; readonly ref: Key };
 
 interface Neighbours {
   readonly outgoing: ReadonlyMap<NodeId, ReadonlyMap<NodeId, readonly DagEdge[]>>;
@@ -166,9 +171,40 @@ export class LocalAttempt {
     );
   }
 
-  /** The node whose result the parameter gets. */
-  upstreamOf(node: NodeId, parameter: string): NodeId | undefined {
-    return this.#incoming.get(node)?.get(parameter);
+  /**
+   * Where each argument comes from, in parameter order: an upstream result, a literal, or a key to read
+   * first. An unbound parameter gets `undefined`, and so its default.
+   */
+  argumentSources(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): readonly ArgumentSource[] {
+    const args = this.start.arguments.get(node);
+    return this.definitionOf(node).parameters.map(({ name: parameter }) => {
+      const upstream = this.#incoming.get(node)?.get(parameter);
+      if (upstream !== undefined) return { parameter, value: triggers.get(upstream)?.value };
+      const argument = args?.get(parameter);
+      if (argument === undefined) return { parameter, value: undefined };
+      return 'ref' in argument
+        ? { parameter, ref: argument.ref }
+        : { parameter, value: argument.value };
+    });
+  }
+
+  /** The failure for a required parameter that refers to a key without a value, if there is one. */
+  absentReference(
+    node: NodeId,
+    sources: readonly ArgumentSource[],
+    values: readonly (EncodedValue | undefined)[],
+  ): Failure | undefined {
+    const { parameters } = this.definitionOf(node);
+    for (const [index, source] of sources.entries()) {
+      if (!('ref' in source) || values[index] !== undefined || parameters[index]?.required !== true)
+        continue;
+      const { parameter, ref: key } = source;
+      const detail =
+        `${parameter} of ${node} refers to the key ${JSON.stringify(key)}, which has no value. ` +
+        'Write the key first, or give the parameter a default.';
+      return { type: 'missing-argument', detail, node, parameter, key };
+    }
+    return undefined;
   }
 
   /** Target node → the edges from `node` to it. */

@@ -10,21 +10,21 @@ import {
   parseCallAddress,
   type StorageId,
 } from '@stormglass/core';
-import { executorAddress, storageAddress } from '../protocol/address.ts';
-import type { MessageOf } from '../protocol/role-message.ts';
 import {
-  firstRequest,
   INBOX_MESSAGES_MAX,
   MAIL_RETRY_MS,
   MAIL_TRIES_MAX,
   RECEIPT_TIMEOUT_MS,
 } from '../limits.ts';
+import { Requests } from '../messaging/requests.ts';
 import type { CloudReply } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
-import type { Mailbox } from './mailbox.ts';
+import { executorAddress, storageAddress } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import type { Call } from './local-attempt.ts';
+import type { Mailbox } from './mailbox.ts';
 
 /** The messages from one call to one recipient. */
 interface Channel {
@@ -42,8 +42,6 @@ interface Outgoing {
   readonly channel: Channel;
   readonly sequence: number;
   readonly reply: (reply: CloudReply) => void;
-  tries: number;
-  cancelRetry: Cancel;
 }
 
 interface Ended {
@@ -51,7 +49,7 @@ interface Ended {
   readonly cancel: Cancel;
 }
 
-export interface MessengerOptions {
+interface MessengerOptions {
   readonly ports: Ports;
   readonly from: Address;
   readonly incarnation: number;
@@ -66,13 +64,13 @@ export class Messenger {
   /** Mailboxes of ended calls, retained so that a duplicate gets the same receipt as the original. */
   readonly #ended = new Map<string, Ended>();
   readonly #channels = new Map<Call, Map<string, Channel>>();
-  readonly #outgoing = new Map<number, Outgoing>();
-  #lastRequest: number;
+  /** The reply to a message is whether it was delivered. */
+  readonly #requests: Requests<boolean>;
 
   constructor(options: MessengerOptions) {
     this.#options = options;
     this.#ports = options.ports;
-    this.#lastRequest = firstRequest(options.incarnation);
+    this.#requests = new Requests(options.ports, options.incarnation);
   }
 
   open(call: Call): void {
@@ -91,7 +89,7 @@ export class Messenger {
 
   closeAll(): void {
     for (const { cancel } of this.#ended.values()) cancel();
-    for (const { cancelRetry } of this.#outgoing.values()) cancelRetry();
+    this.#requests.close();
   }
 
   send(
@@ -107,7 +105,7 @@ export class Messenger {
     const channel = this.#channelOf(call, mail.to);
     channel.sent += 1;
     channel.waiting.add(channel.sent);
-    this.#lastRequest += 1;
+    const request = this.#requests.nextNumber();
     const outgoing: Outgoing = {
       call,
       to: { call: mail.to, executor: place.executor },
@@ -115,12 +113,18 @@ export class Messenger {
       channel,
       sequence: channel.sent,
       reply,
-      tries: 0,
-      cancelRetry: () => undefined,
     };
-    this.#outgoing.set(this.#lastRequest, outgoing);
     this.#emit('message.sent', call, { from: call.id, ...mail });
-    this.#try(this.#lastRequest, outgoing);
+    this.#requests.start(
+      request,
+      (tries) => this.#transmit(request, outgoing, tries),
+      (delivered) => this.#settle(outgoing, delivered ? { status: 'done' } : gone(mail.to)),
+      {
+        retryMs: MAIL_RETRY_MS,
+        triesMax: MAIL_TRIES_MAX,
+        onTimeout: () => this.#settle(outgoing, unanswered(mail.to)),
+      },
+    );
   }
 
   onDeliver(message: MessageOf<'executor.deliver'>): void {
@@ -144,20 +148,12 @@ export class Messenger {
   }
 
   onReceipt({ request, delivered }: MessageOf<'executor.receipt'>): void {
-    const outgoing = this.#outgoing.get(request);
-    if (outgoing === undefined) return;
-    outgoing.cancelRetry();
-    this.#settle(request, outgoing, delivered ? { status: 'done' } : gone(outgoing.to.call));
+    this.#requests.onReply(request, delivered);
   }
 
-  #try(request: number, outgoing: Outgoing): void {
+  #transmit(request: number, outgoing: Outgoing, tries: number): void {
     const { ports, from, storages } = this.#options;
     const { call, to, channel, sequence } = outgoing;
-    outgoing.tries += 1;
-    outgoing.cancelRetry = ports.timers.after(MAIL_RETRY_MS, () => {
-      if (outgoing.tries < MAIL_TRIES_MAX) this.#try(request, outgoing);
-      else this.#settle(request, outgoing, unanswered(to.call));
-    });
     const [oldest = sequence] = channel.waiting;
     const message: MessageOf<'executor.deliver'> = {
       type: 'executor.deliver',
@@ -169,8 +165,8 @@ export class Messenger {
       settled: oldest - 1,
       message: outgoing.message,
     };
-    channel.isRelayed ||= outgoing.tries > 1;
-    const storage = storages[outgoing.tries % storages.length];
+    channel.isRelayed ||= tries > 1;
+    const storage = storages[tries % storages.length];
     const by = channel.isRelayed && storage !== undefined ? storageAddress(storage) : undefined;
     ports.transport.send(executorAddress(to.executor), message);
     if (by === undefined) return;
@@ -181,10 +177,9 @@ export class Messenger {
     });
   }
 
-  #settle(request: number, { call, channel, sequence, reply }: Outgoing, what: CloudReply): void {
-    this.#outgoing.delete(request);
+  #settle({ call, channel, sequence, reply }: Outgoing, result: CloudReply): void {
     channel.waiting.delete(sequence);
-    if (this.#calls.get(call.id) === call) reply(what);
+    if (this.#calls.get(call.id) === call) reply(result);
   }
 
   #sendReceipt({ from, request, by }: MessageOf<'executor.deliver'>, delivered: boolean): void {

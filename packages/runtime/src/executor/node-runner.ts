@@ -2,44 +2,54 @@
  * Takes one node from its triggers to its result: merges the incoming sessions, resolves the arguments,
  * calls the function, and sends result and session to the next nodes, or from a sink to the scheduler.
  */
-import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
+import {
+  PREVIEW_LENGTH_MAX,
+  type RuntimeEvent,
+  toVersionVector,
+  toVersionVectors,
+  type VersionVectors,
+} from '@stormglass/contract';
 import {
   callAddress,
+  emptySession,
   type EncodedValue,
+  encodeSessionToken,
   type ExecutorId,
   type Failure,
   isCausal,
+  must,
   type NodeId,
   type ProtocolStrategies,
+  reportsAllReads,
   type Session,
+  sessionAtEnd,
+  sessionForKeys,
   setOwn,
+  versionOf,
   type WorkerId,
 } from '@stormglass/core';
-import { lostReason, reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
-import type { MessageOf } from '../protocol/role-message.ts';
-import { SCHEDULER } from '../protocol/address.ts';
-import { CALLS_PER_EXECUTOR_MAX } from '../limits.ts';
+import { CALLS_PER_EXECUTOR_MAX, KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
-import type { Address } from '../ports/transport.ts';
-import { absentReference, argumentSources, type ArgumentSource } from './argument-values.ts';
-import type { CacheLink } from './cache-link.ts';
-import { CloudApi } from './cloud-api.ts';
+import { executorAddress, SCHEDULER } from '../protocol/address.ts';
+import { lostReason, reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
+import type { CloudApi } from './cloud-api.ts';
+import type { ArgumentSource, Call, LocalAttempt } from './local-attempt.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Messenger } from './messenger.ts';
-import type { Call, LocalAttempt } from './local-attempt.ts';
-import type { Trigger } from './trigger-inbox.ts';
 import { TraceBudget } from './trace-budget.ts';
-import { triggerNext } from './trigger-next.ts';
+import type { Trigger } from './trigger-inbox.ts';
 import { Utilisation } from './utilisation.ts';
 
-export interface NodeRunnerOptions {
+/** Writes listed in `function.triggered`. Bounded, because every trigger of a chain repeats them. */
+const WRITES_SHOWN_MAX = 64;
+
+interface NodeRunnerOptions {
   readonly executor: ExecutorId;
   readonly worker: WorkerId;
-  readonly address: Address;
   readonly ports: Ports;
   readonly host: FunctionHost;
-  readonly cache: CacheLink;
+  readonly cloud: CloudApi;
   readonly messenger: Messenger;
   readonly strategies: ProtocolStrategies;
   /** Called when all of the attempt's nodes on this executor have finished. */
@@ -56,14 +66,7 @@ export class NodeRunner {
   constructor(options: NodeRunnerOptions) {
     this.#options = options;
     this.#utilisation = new Utilisation(options.ports.clock);
-    this.#cloud = new CloudApi({
-      ports: options.ports,
-      cache: options.cache,
-      messenger: options.messenger,
-      address: options.address,
-      strategies: options.strategies,
-      restart: (call, reason) => this.#restart(call.local, call.node, call.session, reason),
-    });
+    this.#cloud = options.cloud;
   }
 
   /** @param triggers by upstream node; empty for a source */
@@ -76,7 +79,7 @@ export class NodeRunner {
     }
     if (triggers.size === 0) {
       const first = local.firstSession();
-      if (first.ok) this.#resolve(local, node, first.value, argumentSources(local, node, triggers));
+      if (first.ok) this.#resolve(local, node, first.value, local.argumentSources(node, triggers));
       else this.#fail(local, node, local.start.session, first.failure);
       return;
     }
@@ -86,7 +89,7 @@ export class NodeRunner {
     const [conflict] = merged.conflicts;
     if (conflict !== undefined) {
       const cause = `Two branches that meet at ${node} read ${conflict} in versions that do not go together.`;
-      this.#restart(local, node, merged.session, reasonOf(merged, cause));
+      this.restart(local, node, merged.session, reasonOf(merged, cause));
       return;
     }
     const [mismatched] = merged.mismatches;
@@ -98,7 +101,7 @@ export class NodeRunner {
       });
       return;
     }
-    this.#resolve(local, node, merged.session, argumentSources(local, node, triggers));
+    this.#resolve(local, node, merged.session, local.argumentSources(node, triggers));
   }
 
   /** The share of the last period in which calls ran or waited here. */
@@ -106,8 +109,24 @@ export class NodeRunner {
     return this.#utilisation.share();
   }
 
-  close(): void {
-    this.#cloud.close();
+  /** Asks the scheduler for a new attempt. */
+  restart(
+    local: LocalAttempt,
+    node: NodeId,
+    session: Session,
+    reason: RestartReason,
+    isCutOff?: boolean,
+  ): void {
+    local.hasReported = true;
+    this.#options.ports.transport.send(SCHEDULER, {
+      type: 'scheduler.restart',
+      invocation: local.invocation,
+      attempt: local.attempt,
+      node,
+      reason,
+      participants: [...session.participants],
+      isCutOff,
+    });
   }
 
   cancelAll(local: LocalAttempt): void {
@@ -117,10 +136,6 @@ export class NodeRunner {
       this.#emitFinished(call, { status: 'cancelled' });
       this.#close(call);
     }
-  }
-
-  onFlushed(message: MessageOf<'executor.flushed'>): void {
-    this.#cloud.onFlushed(message);
   }
 
   #resolve(
@@ -135,10 +150,9 @@ export class NodeRunner {
       this.#call(local, node, session, values);
       return;
     }
-    const asker = { node, session, trace: local.trace, isOnlyCall: local.isOneCall, together: 0 };
-    this.#options.cache.get(asker, keys, (result) => {
+    this.#cloud.readArguments(local, node, session, keys, (result) => {
       if (result.restart !== undefined) {
-        this.#restart(local, node, result.session, result.restart);
+        this.restart(local, node, result.session, result.restart);
         return;
       }
       if (result.failure !== undefined) {
@@ -152,7 +166,7 @@ export class NodeRunner {
           ? valueFor(result.session, source.ref, found.next().value ?? 'absent')
           : source.value,
       );
-      const absent = absentReference(local, node, sources, values);
+      const absent = local.absentReference(node, sources, values);
       if (absent === undefined) this.#call(local, node, result.session, values);
       else this.#fail(local, node, result.session, absent);
     });
@@ -218,7 +232,7 @@ export class NodeRunner {
       this.#emitFinished(call, { status: 'cancelled' });
       this.#close(call);
       const cause = `${call.definition.name} computes for long: it gets a worker of its own.`;
-      this.#restart(local, node, call.session, lostReason(cause), true);
+      this.restart(local, node, call.session, lostReason(cause), true);
       return;
     }
     if (outcome.status === 'failed') {
@@ -227,7 +241,7 @@ export class NodeRunner {
       const { failure } = outcome;
       // The function threw nothing: another call broke the shared isolate, so the attempt may run again.
       const isLost = failure.type === 'unavailable' && failure.error === undefined;
-      if (isLost) this.#restart(local, node, call.session, lostReason(failure.detail));
+      if (isLost) this.restart(local, node, call.session, lostReason(failure.detail));
       else this.#fail(local, node, call.session, failure);
       return;
     }
@@ -238,17 +252,14 @@ export class NodeRunner {
   }
 
   #onReturned(call: Call, value: EncodedValue | undefined): void {
-    const { local, node, session } = call;
+    const { local, node } = call;
     const { store } = local.start;
     if (local.calls.get(node) !== call) return;
     if (store === undefined || !local.isSink(node)) {
       this.#succeed(call, value, undefined);
       return;
     }
-    const write = { type: 'put', value: value ?? 'null' } as const;
-    const asker = { node, session, trace: local.trace, isOnlyCall: local.isOneCall };
-    this.#options.cache.write(asker, { key: store, write }, (after, failure) => {
-      call.session = after;
+    this.#cloud.storeResult(call, store, value ?? 'null', (failure) => {
       this.#succeed(call, value, failure);
     });
   }
@@ -264,9 +275,68 @@ export class NodeRunner {
     }
     this.#emitFinished(call, { status: 'returned', value });
     this.#close(call);
-    const { ports, strategies, cache } = this.#options;
-    if (local.isOneCall && isCausal(call.session.level)) cache.returned(node, call.session);
-    triggerNext({ ports, strategies, cache, call, value });
+    if (local.isOneCall && isCausal(call.session.level)) this.#cloud.exposeWrites(call);
+    const session = this.#options.strategies.sessionOfTrigger(call.session);
+    if (local.isSink(node)) this.#reportSink(call, value, session);
+    else this.#triggerNext(call, value, session);
+  }
+
+  /** Sends a sink's result to the scheduler. A session that will be joined with no other is compacted. */
+  #reportSink({ local, node }: Call, value: EncodedValue | undefined, whole: Session): void {
+    const { ports } = this.#options;
+    const { invocation, attempt } = local;
+    const isAlone = local.hasOneSink && whole.reportedBy === undefined;
+    const end = (session: Session): void =>
+      ports.transport.send(SCHEDULER, {
+        type: 'scheduler.sink',
+        invocation,
+        attempt,
+        node,
+        value,
+        ...(isAlone ? summaryOf(session, local) : { session }),
+      });
+    if (isAlone && reportsAllReads(whole)) this.#cloud.compactSession(whole, end);
+    else end(isAlone ? sessionAtEnd(whole) : whole);
+  }
+
+  /**
+   * Triggers the successors. One on another worker gets only the part of the session that it can need; the
+   * scheduler then gets the whole session, for the commit.
+   */
+  #triggerNext(call: Call, value: EncodedValue | undefined, whole: Session): void {
+    const { ports } = this.#options;
+    const { local, node } = call;
+    const { invocation, attempt } = local;
+    const targets = [...local.outgoing(node).keys()].map((target) => {
+      const place = must(local.start.schedule.get(target), `${target} is placed`);
+      const isHere = place.worker === call.worker;
+      const session = isHere ? whole : sessionFor(local, { from: node, to: target }, whole);
+      return { target, executor: place.executor, session };
+    });
+    if (targets.some(({ session }) => session !== whole)) {
+      ports.transport.send(SCHEDULER, {
+        type: 'scheduler.session',
+        invocation,
+        attempt,
+        node,
+        session: whole,
+      });
+    }
+    // Emit all events first: a trigger on this worker starts its function before `send` returns.
+    if (local.trace && ports.events.isListening('function.triggered')) {
+      for (const { target, session } of targets) emitTriggered(ports, call, target, session, value);
+    }
+    for (const { target, executor, session } of targets) {
+      ports.transport.send(executorAddress(executor), {
+        type: 'executor.trigger',
+        invocation,
+        attempt,
+        from: node,
+        to: target,
+        value,
+        session,
+      });
+    }
   }
 
   #close(call: Call): void {
@@ -290,25 +360,6 @@ export class NodeRunner {
       failure: { ...failure, node, function: local.definitionOf(node).name },
       participants: [...session.participants],
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
-    });
-  }
-
-  #restart(
-    local: LocalAttempt,
-    node: NodeId,
-    session: Session,
-    reason: RestartReason,
-    isCutOff?: boolean,
-  ): void {
-    local.hasReported = true;
-    this.#options.ports.transport.send(SCHEDULER, {
-      type: 'scheduler.restart',
-      invocation: local.invocation,
-      attempt: local.attempt,
-      node,
-      reason,
-      participants: [...session.participants],
-      isCutOff,
     });
   }
 
@@ -381,3 +432,82 @@ const originOf = (call: Call) => ({
 });
 
 const preview = (text: EncodedValue): string => text.slice(0, PREVIEW_LENGTH_MAX);
+
+/** For a read-only session the scheduler needs only the token, which is much smaller to send. */
+function summaryOf(
+  session: Session,
+  { start: { clusterStart } }: LocalAttempt,
+): { readonly session: Session; readonly sessionToken?: string } {
+  const {
+    invocation,
+    attempt,
+    level,
+    reads,
+    writes,
+    causalContext,
+    readRequirements,
+    participants,
+    commitsAfter,
+  } = session;
+  const hasOnlyRead = writes.size === 0 && reads.size > 0 && commitsAfter === undefined;
+  const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;
+  if (clusterStart === undefined || !hasOnlyRead || !isShort) return { session };
+  return {
+    session: { ...emptySession(invocation, attempt, level), participants },
+    sessionToken: encodeSessionToken(session, clusterStart),
+  };
+}
+
+const sessionFor = (
+  local: LocalAttempt,
+  { from, to }: { readonly from: NodeId; readonly to: NodeId },
+  whole: Session,
+): Session => {
+  if (whole.causalContext.size === 0) return whole;
+  const keys = local.keysReadAfter(from, to);
+  return keys === undefined ? whole : sessionForKeys(whole, keys, from);
+};
+
+const emitTriggered = (
+  ports: Ports,
+  call: Call,
+  target: NodeId,
+  session: Session,
+  value: EncodedValue | undefined,
+): void => {
+  const readSet = [...session.reads].map(
+    ([key, { version, holders }]) =>
+      [key, { version: toVersionVector(version), cache: holders[0] ?? call.worker }] as const,
+  );
+  const requirements = new Map(
+    [...session.readRequirements].map(([key, { clock }]) => [key, clock]),
+  );
+  ports.events.emit({
+    kind: 'function.triggered',
+    invocation: call.local.invocation,
+    attempt: call.local.attempt,
+    worker: call.worker,
+    executor: call.executor,
+    from: call.node,
+    to: target,
+    bytes: (value?.length ?? 0) + metadataBytes(session),
+    readSet: Object.fromEntries(readSet),
+    dependencies: toVersionVectors(requirements),
+    writes: writtenVersionsOf(session),
+    writeCount: session.writes.size > WRITES_SHOWN_MAX ? session.writes.size : undefined,
+  });
+};
+
+function writtenVersionsOf({ writes }: Session): VersionVectors | undefined {
+  if (writes.size === 0) return undefined;
+  const shown = writes.entries().take(WRITES_SHOWN_MAX);
+  return toVersionVectors(new Map(shown.map(([key, capsule]) => [key, versionOf(capsule)])));
+}
+
+/** Approximate wire size of the session's read metadata: the keys, and 9 bytes per clock entry. */
+const metadataBytes = (session: Session): number => {
+  let bytes = 0;
+  for (const [key, { version }] of session.reads) bytes += key.length + 9 * version.size;
+  for (const [key, { clock }] of session.readRequirements) bytes += key.length + 9 * clock.size;
+  return bytes;
+};
