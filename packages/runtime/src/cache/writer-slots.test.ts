@@ -7,15 +7,13 @@ import {
   must,
   type Session,
   siblingsOf,
-  startSession,
   valueOf,
   versionOf,
 } from '@stormglass/core';
+import { expect, test } from 'vitest';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
-import { expect, test } from 'vitest';
-import { RoleStage } from '../testkit/role-stage.ts';
-import { Cache } from './cache.ts';
+import { CacheStage } from '../testkit/cache-stage.ts';
 import { WriterSlots } from './writer-slots.ts';
 
 const PUT = { type: 'put', value: '1' } as const;
@@ -26,62 +24,37 @@ const siblingsIn = (capsule: Capsule): number =>
   capsule.kind === 'register' ? siblingsOf(capsule).length : 0;
 
 /** A cache with a model of storage behind it. */
-class Writers extends RoleStage {
+class Writers extends CacheStage {
   readonly #durable = new Map<Key, Capsule>();
-  #cache = this.#start(1);
-  #requests = 0;
   #invocations = 0;
 
+  constructor() {
+    super({ incarnation: 1, family: 1, trace: false });
+  }
+
   /** Starts an invocation that writes the key, and leaves it uncommitted. */
-  write(key: Key, write: WriteOperation, read = false, node = 'n'): Session {
-    this.#invocations += 1;
-    const by = { from: 'executor/w1/e1', executor: 'w1/e1', node, trace: false } as const;
-    let session = startSession({
-      invocation: `i${this.#invocations}`,
-      attempt: 1,
-      level: 'causal',
-    });
-    if (read) {
-      this.#requests += 1;
-      const request = this.#requests;
-      this.#cache.receive({ type: 'cache.get', request, ...by, session, keys: [key] });
-      this.#answer();
-      session = must(this.take('cache.get-result')[0], 'it was read').session;
-    }
-    this.#requests += 1;
-    this.#cache.receive({
-      ...{ type: 'cache.write', request: this.#requests, ...by, session, key, write },
-    });
-    this.#answer();
-    return must(this.take('cache.write-result')[0], 'it was written').session;
+  invoke(key: Key, write: WriteOperation, readsFirst = false, node = 'n'): Session {
+    if (readsFirst) this.read(key, node);
+    const session = readsFirst
+      ? must(this.take('cache.get-result')[0], 'it was read').session
+      : this.#nextSession();
+    return this.write(session, key, write, node, this.#durable.get(key));
   }
 
   /** An invocation reads the key; the answer may come later. */
-  sendGet(key: Key, node = 'n', isOnlyCall = false): void {
-    this.#invocations += 1;
-    this.#requests += 1;
-    const invocation = `i${this.#invocations}`;
-    const session = startSession({ invocation, attempt: 1, level: 'causal' });
-    const by = { from: 'executor/w1/e1', executor: 'w1/e1', node, trace: false } as const;
-    this.#cache.receive({
-      ...{ type: 'cache.get', request: this.#requests, ...by, isOnlyCall, session, keys: [key] },
-    });
-    this.#answer();
+  read(key: Key, node = 'n', isOnlyCall = false): void {
+    this.sendGet(this.#nextSession(), [key], node, isOnlyCall);
+    this.store(key, this.#durable.get(key) ?? 'absent');
   }
 
   /** Writes the key in the session of a read's reply. */
   writeAfter({ session }: MessageOf<'cache.get-result'>, key: Key): Session {
-    this.#requests += 1;
-    const by = { from: 'executor/w1/e1', executor: 'w1/e1', node: 'n', trace: false } as const;
-    this.#cache.receive({
-      ...{ type: 'cache.write', request: this.#requests, ...by, session, key, write: PUT },
-    });
-    return must(this.take('cache.write-result')[0], 'it was written').session;
+    return this.write(session, key, PUT);
   }
 
   /** The only function of an invocation has returned. */
   returned(session: Session): void {
-    this.#cache.receive({ type: 'cache.returned', node: 'n', session });
+    this.cache.receive({ type: 'cache.returned', node: 'n', session });
   }
 
   commit({ invocation, writes }: Session): void {
@@ -91,18 +64,12 @@ class Writers extends RoleStage {
       if (isMismatch(joined)) throw new Error(`${key} has another kind`);
       this.#durable.set(key, joined);
     }
-    this.#finish(invocation, [...writes], false);
+    this.finish(invocation, [...writes], false);
   }
 
   /** Ends the attempt without a known commit. */
   fail({ invocation }: Session, isUncertain: boolean): void {
-    this.#finish(invocation, [], isUncertain);
-  }
-
-  /** Starts the worker's next process, which reuses the writer ids. */
-  restart(incarnation: number): void {
-    this.#cache.close();
-    this.#cache = this.#start(incarnation);
+    this.finish(invocation, [], isUncertain);
   }
 
   /** The writer ids in the stored version. */
@@ -119,27 +86,9 @@ class Writers extends RoleStage {
     return valueOf(this.durable(key));
   }
 
-  #finish(invocation: string, committed: [Key, Capsule][], isUncertain: boolean): void {
-    const over = { type: 'cache.finish', invocation, attempt: 1, final: true } as const;
-    this.#cache.receive({ ...over, committed, isUncertain, trace: false });
-  }
-
-  #answer(): void {
-    for (const { key, request } of this.take('storage.get')) {
-      const result = {
-        type: 'storage.get-result',
-        request,
-        from: 'storage/s1',
-        space: 'user',
-        key,
-      } as const;
-      this.#cache.receive({ ...result, found: this.#durable.get(key) ?? 'absent' });
-    }
-  }
-
-  #start(incarnation: number): Cache {
-    const ring = { nodes: ['s1'], ownerOf: () => 's1' };
-    return new Cache({ worker: 'w1', incarnation, family: 1, ports: this.ports, ring });
+  #nextSession(): Session {
+    this.#invocations += 1;
+    return this.session('causal', `i${this.#invocations}`);
   }
 }
 
@@ -149,7 +98,7 @@ const dotsOf = (session: Session, key: Key): readonly string[] => [
 
 test('[CACHE4] keys that are written at the same time, each by one attempt, have one writer each', () => {
   const cache = new Writers();
-  const sessions = Array.from({ length: 20 }, (_, index) => cache.write(`k${index}`, PUT));
+  const sessions = Array.from({ length: 20 }, (_, index) => cache.invoke(`k${index}`, PUT));
   expect(new Set(sessions.flatMap((session, index) => dotsOf(session, `k${index}`)))).toEqual(
     new Set(['w1.1']),
   );
@@ -160,37 +109,37 @@ test.each([
   ['added to', ADD],
   ['merged into', INSERT],
 ] as const)(
-  '[CACHE4] a key that many have %s at once gets no more writers by what comes later',
+  '[CACHE4] a key that many have %s at once gains no writer ids from later serial writes',
   (_, operation) => {
     const cache = new Writers();
     const atOnce = Array.from({ length: 20 }, (_index, caller) =>
-      cache.write('k', operation, false, `n${caller}`),
+      cache.invoke('k', operation, false, `n${caller}`),
     );
     for (const session of atOnce) cache.commit(session);
     const writerIds = cache.writerIdsOf('k');
     expect(writerIds).toHaveLength(20);
-    for (let later = 0; later < 50; later += 1) cache.commit(cache.write('k', operation, true));
+    for (let later = 0; later < 50; later += 1) cache.commit(cache.invoke('k', operation, true));
     expect(cache.writerIdsOf('k')).toEqual(writerIds);
     if (operation === ADD) expect(cache.totalOf('k')).toBe('70');
   },
 );
 
-test('[CACHE4] what was never committed keeps no name', () => {
+test('[CACHE4] an aborted write frees its writer id', () => {
   const cache = new Writers();
-  for (let failed = 0; failed < 20; failed += 1) cache.fail(cache.write('k', PUT), false);
-  cache.commit(cache.write('k', PUT));
+  for (let failed = 0; failed < 20; failed += 1) cache.fail(cache.invoke('k', PUT), false);
+  cache.commit(cache.invoke('k', PUT));
   expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
 });
 
-test('[CACHE8] a name whose last write may be durable is left alone until that is known', () => {
+test('[CACHE8] a writer id is not reused while the outcome of its last write is unknown', () => {
   const cache = new Writers();
-  const lost = cache.write('k', PUT);
+  const lost = cache.invoke('k', PUT);
   cache.fail(lost, true);
-  const next = cache.write('k', PUT);
+  const next = cache.invoke('k', PUT);
   expect(dotsOf(next, 'k')).toEqual(['w1.1-2']);
 });
 
-test('[CACHE8] a new process goes on under the names of the one before, and a counter with what it had', () => {
+test('[CACHE8] a new process reuses the writer ids and counter shares of its predecessor', () => {
   const cache = new Writers();
   for (let incarnation = 2; incarnation < 6; incarnation += 1) {
     for (const [key, operation] of [
@@ -198,7 +147,7 @@ test('[CACHE8] a new process goes on under the names of the one before, and a co
       ['s', INSERT],
       ['k', PUT],
     ] as const) {
-      cache.commit(cache.write(key, operation));
+      cache.commit(cache.invoke(key, operation));
     }
     cache.restart(incarnation);
   }
@@ -212,9 +161,9 @@ test('[CACHE8] a new process goes on under the names of the one before, and a co
 
 test('[CACHE29] a call waits while another one of its function is between its read and its end', () => {
   const cache = new Writers();
-  const before = cache.write('k', PUT);
-  for (let caller = 0; caller < 3; caller += 1) cache.sendGet('k', 'n', true);
-  cache.sendGet('k', 'another function', true);
+  const before = cache.invoke('k', PUT);
+  for (let caller = 0; caller < 3; caller += 1) cache.read('k', 'n', true);
+  cache.read('k', 'another function', true);
   const [first, ...others] = cache.take('cache.get-result');
   expect(others).toHaveLength(1);
   cache.returned(cache.writeAfter(must(first, 'it has its turn'), 'k'));
@@ -225,12 +174,12 @@ test('[CACHE29] a call waits while another one of its function is between its re
   cache.commit(before);
 });
 
-test('[CACHE30] what a call has written the next one of its function reads before it is durable', () => {
+test('[CACHE30] the next call of a function reads the previous write before it is durable', () => {
   const cache = new Writers();
-  cache.commit(cache.write('k', PUT));
+  cache.commit(cache.invoke('k', PUT));
   const sessions: Session[] = [];
   for (let caller = 0; caller < 5; caller += 1) {
-    cache.sendGet('k', 'n', true);
+    cache.read('k', 'n', true);
     const [result] = cache.take('cache.get-result');
     const session = cache.writeAfter(must(result, 'nobody else has its turn'), 'k');
     sessions.push(session);
@@ -243,32 +192,32 @@ test('[CACHE30] what a call has written the next one of its function reads befor
     ['i4#1'],
     ['i5#1'],
   ]);
-  cache.sendGet('k', 'another function', true);
+  cache.read('k', 'another function', true);
   expect(cache.take('cache.get-result')[0]?.found).toEqual([cache.durable('k')]);
   for (const session of sessions) cache.commit(session);
   expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
   expect(siblingsIn(cache.durable('k'))).toBe(1);
 });
 
-test('[CACHE30] nobody reads any more what was not committed in the end', () => {
+test('[CACHE30] a speculative write is withdrawn when its attempt fails', () => {
   const cache = new Writers();
-  cache.commit(cache.write('k', PUT));
-  const lost = cache.write('k', PUT, true);
+  cache.commit(cache.invoke('k', PUT));
+  const lost = cache.invoke('k', PUT, true);
   cache.returned(lost);
   cache.fail(lost, false);
-  cache.sendGet('k', 'n', true);
+  cache.read('k', 'n', true);
   const [result] = cache.take('cache.get-result');
   expect([result?.found, result?.session.commitsAfter]).toEqual([[cache.durable('k')], undefined]);
 });
 
-test('[CACHE29] of many callers in larger invocations twelve write at the same time', () => {
+test('[CACHE29] a key admits twelve concurrent writers of multi-node invocations', () => {
   const cache = new Writers();
-  cache.commit(cache.write('k', PUT));
-  const together = Array.from({ length: 13 }, () => cache.write('k', PUT));
-  cache.sendGet('k');
-  cache.sendGet('k');
+  cache.commit(cache.invoke('k', PUT));
+  const together = Array.from({ length: 13 }, () => cache.invoke('k', PUT));
+  cache.read('k');
+  cache.read('k');
   expect(cache.take('cache.get-result')).toEqual([]);
-  cache.sendGet('k', 'another function');
+  cache.read('k', 'another function');
   expect(cache.take('cache.get-result')).toHaveLength(1);
   const [, first, second] = together;
   cache.commit(must(first, 'there are more'));
@@ -279,19 +228,19 @@ test('[CACHE29] of many callers in larger invocations twelve write at the same t
   expect(cache.take('cache.get-result')).toHaveLength(1);
 });
 
-test('[CACHE29] nobody waits for functions that go on for long after they have written', () => {
+test('[CACHE29] the queue of a key is bypassed when its writers run for long', () => {
   const cache = new Writers();
-  for (let caller = 0; caller < 13; caller += 1) cache.write('k', PUT);
-  cache.sendGet('k');
+  for (let caller = 0; caller < 13; caller += 1) cache.invoke('k', PUT);
+  cache.read('k');
   expect(cache.take('cache.get-result')).toEqual([]);
   cache.advance(250);
   expect(cache.take('cache.get-result')).toHaveLength(1);
-  cache.sendGet('k');
+  cache.read('k');
   expect(cache.take('cache.get-result')).toHaveLength(1);
 });
 
 test.each(['forPut', 'forMerge'] as const)(
-  '%s counts on where an earlier process made millions of writes',
+  '%s continues after the last counter of an earlier process, however large',
   (take) => {
     const writers = new WriterSlots('w1.1', 2);
     const cached = new Map([['w1.1', 7_000_000]]);

@@ -8,15 +8,12 @@ import {
   recordRead,
   recordWrite,
   registerOf,
-  type Session,
-  startSession,
 } from '@stormglass/core';
-import type { MessageOf } from '../protocol/role-message.ts';
 import { expect, test } from 'vitest';
 import { BULK_KEYS_MIN, FETCHES_AT_ONCE_MAX, WAITED_PUTS_MAX } from '../limits.ts';
-import type { CallListener, FunctionHost, CloudReply } from '../ports/function-host.ts';
-import { RoleStage } from '../testkit/role-stage.ts';
-import { Executor } from './executor.ts';
+import type { CloudReply } from '../ports/function-host.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { ExecutorStage } from '../testkit/executor-stage.ts';
 
 const version = (writer: string, dependencies: Dependencies = NO_DEPENDENCIES): Capsule =>
   registerOf({
@@ -27,104 +24,6 @@ const version = (writer: string, dependencies: Dependencies = NO_DEPENDENCIES): 
     dependencies,
     value: JSON.stringify(writer),
   });
-
-/** f runs on w1, g waits for it on w2. */
-class ExecutorStage extends RoleStage {
-  readonly calls: CallListener[] = [];
-  readonly #host: FunctionHost = {
-    start: (_call, listener) => {
-      this.calls.push(listener);
-    },
-    cancel: () => undefined,
-    pinnedFunctions: () => [],
-    close: () => undefined,
-  };
-  readonly executor: Executor;
-  readonly session: Session;
-
-  constructor(worker: 'w1' | 'w2', level: ConsistencyLevel = 'causal-cut') {
-    super();
-    const { ports } = this;
-    const id = `${worker}/e1`;
-    this.executor = new Executor({
-      id,
-      worker,
-      incarnation: 1,
-      ports,
-      storages: [],
-      host: this.#host,
-    });
-    this.session = startSession({ invocation: 'i1', attempt: 1, level });
-  }
-
-  start(): void {
-    const definition = (name: string) => ({
-      name,
-      version: 1,
-      source: '',
-      javascript: '',
-      language: 'javascript' as const,
-      parameters: [],
-      timeoutMs: 1_000,
-      memoryMb: 8,
-    });
-    this.executor.receive({
-      type: 'executor.start',
-      dag: 'fg',
-      nodes: [
-        { id: 'f', function: 'f' },
-        { id: 'g', function: 'g' },
-      ],
-      edges: [{ from: 'f', to: 'g', parameter: 'x' }],
-      schedule: new Map([
-        ['f', { worker: 'w1', executor: 'w1/e1' }],
-        ['g', { worker: 'w2', executor: 'w2/e1' }],
-      ]),
-      arguments: new Map(),
-      withoutCloud: [],
-      definitions: [definition('f'), definition('g')],
-      versions: new Map([
-        ['f', 1],
-        ['g', 1],
-      ]),
-      session: this.session,
-      timeoutMs: 10_000,
-      trace: false,
-    });
-  }
-
-  trigger(session = this.session): void {
-    this.executor.receive({
-      type: 'executor.trigger',
-      invocation: 'i1',
-      attempt: 1,
-      from: 'f',
-      to: 'g',
-      session,
-    });
-  }
-
-  lose(): void {
-    this.executor.receive({
-      type: 'executor.lost',
-      invocation: 'i1',
-      attempt: 1,
-      nodes: ['f'],
-      cause: 'The worker w1 was lost.',
-    });
-  }
-
-  /** The cache answers a request with a version of its key. */
-  answer(sent: MessageOf<'cache.get'>, capsule: Capsule, closure = NO_DEPENDENCIES): void {
-    const [key = ''] = sent.keys;
-    this.executor.receive({
-      type: 'cache.get-result',
-      request: sent.request,
-      found: [capsule],
-      session: recordRead(sent.session, { key, capsule, self: 'w1', closure }),
-    });
-  }
-}
 
 /** One function reads l and k at the same time; k depends on a newer l than the one that it gets. */
 function readTogether(level: ConsistencyLevel) {
@@ -141,7 +40,7 @@ function readTogether(level: ConsistencyLevel) {
   return { replies, restarts: stage.take('scheduler.restart') };
 }
 
-test('[EXEC1] overlapping reads that are no cut together restart, and the later is not answered', () => {
+test('[EXEC1] overlapping reads that form no cut restart the attempt; the later gets no reply', () => {
   const { replies, restarts } = readTogether('causal-cut');
   expect(replies).toHaveLength(1);
   expect(restarts).toHaveLength(1);
@@ -186,7 +85,7 @@ test('[EXEC4] a write that is refused after the function has returned fails it',
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure }]);
 });
 
-test('[EXEC2] a loss restarts where something had not arrived, and only there', () => {
+test('[EXEC2] a lost worker causes a restart only if one of its triggers is missing', () => {
   const before = new ExecutorStage('w2');
   before.start();
   before.lose();
@@ -203,13 +102,13 @@ test('[EXEC2] a loss restarts where something had not arrived, and only there', 
   expect(after.take('scheduler.restart')).toEqual([]);
 });
 
-test('[EXEC2] an attempt that has not come yet has lost what it waits for', () => {
+test('[EXEC2] a loss reported before the attempt has started here causes a restart', () => {
   const stage = new ExecutorStage('w2');
   stage.lose();
   expect(stage.take('scheduler.restart')).toHaveLength(1);
 });
 
-test('[EXEC7] what an attempt hands in at its end does not grow with the keys that it has read', () => {
+test('[EXEC7] the session sent by a sink does not grow with the number of reads', () => {
   const reportedReadsAfter = (reads: number): number | undefined => {
     const stage = new ExecutorStage('w2', 'causal');
     stage.start();
@@ -225,7 +124,7 @@ test('[EXEC7] what an attempt hands in at its end does not grow with the keys th
   expect(reportedReadsAfter(5_000)).toBe(reportedReadsAfter(200));
 });
 
-test('[EXEC7] at single-key-causal the cache says what of them matters', () => {
+test('[EXEC7] at single-key-causal the cache compacts the final session', () => {
   const stage = new ExecutorStage('w2', 'single-key-causal');
   stage.start();
   let { session } = stage;
@@ -291,7 +190,7 @@ test('[EXEC8] a function waits when its pipeline is full', () => {
   expect(replies).toHaveLength(count);
 });
 
-test('[EXEC8] a pipelined put that is refused is not flushed over, and fails a call that has returned', () => {
+test('[EXEC8] a refused pipelined put prevents a flush and fails a call that has returned', () => {
   const { stage, call, put, write } = pipelinedCall();
   put('a');
   call.request({ type: 'flush' }, () => undefined);
@@ -301,7 +200,7 @@ test('[EXEC8] a pipelined put that is refused is not flushed over, and fails a c
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'lattice-mismatch' } }]);
 });
 
-test('[POOL8] the scheduler hears once of a call that touches very many keys', () => {
+test('[POOL8] a call that accesses very many keys is reported to the scheduler once', () => {
   const stage = new ExecutorStage('w1');
   stage.start();
   const keys = Array.from({ length: BULK_KEYS_MIN / 2 }, (_, n) => `k${n}`);

@@ -14,7 +14,7 @@ const everythingFrom = (order: MailOrder<NumberedMail>, come: readonly NumberedM
 
 const mail = (sequence: number, settled = 0): NumberedMail => ({ sequence, settled });
 
-test('[EXEC3] repeated and in any order, messages are taken once and in theirs', () => {
+test('[EXEC3] repeated and reordered messages are delivered once and in sequence', () => {
   const coming = fc.integer({ min: 1, max: 8 }).chain((count) =>
     fc
       .array(fc.integer({ min: 1, max: count }), { maxLength: 20 })
@@ -34,7 +34,7 @@ test('[EXEC3] repeated and in any order, messages are taken once and in theirs',
   );
 });
 
-test('[EXEC3] what the sender does not wait for any more is not waited for, and not taken later', () => {
+test('[EXEC3] a message that its sender gave up is skipped, even if it arrives later', () => {
   const order = new MailOrder<NumberedMail>();
   expect(everythingFrom(order, [mail(3), mail(4)])).toEqual([]);
   expect(everythingFrom(order, [mail(5, 3)])).toEqual([4, 5]);

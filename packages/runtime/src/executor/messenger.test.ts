@@ -1,64 +1,21 @@
 // How an executor sends, retries, delivers and acknowledges direct messages.
-import { callAddress, startSession } from '@stormglass/core';
-import type { MessageOf } from '../protocol/role-message.ts';
+import { callAddress } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { INBOX_MESSAGES_MAX, MAIL_RETRY_MS, RECEIPT_TIMEOUT_MS } from '../limits.ts';
-import type { CallListener, FunctionHost, CloudReply } from '../ports/function-host.ts';
-import { RoleStage } from '../testkit/role-stage.ts';
-import { Executor } from './executor.ts';
+import type { CallListener, CloudReply } from '../ports/function-host.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { ExecutorStage } from '../testkit/executor-stage.ts';
 
 const HERE = callAddress({ executor: 'w1/e1', invocation: 'i1', attempt: 1, node: 'f' });
 const THERE = callAddress({ executor: 'w2/e1', invocation: 'i2', attempt: 1, node: 'g' });
 
 /** One function f runs on w1/e1. */
-class MailStage extends RoleStage {
+class MailStage extends ExecutorStage {
   readonly replies: CloudReply[] = [];
-  readonly executor: Executor;
-  #call: CallListener | undefined;
 
   constructor() {
-    super();
-    const host: FunctionHost = {
-      start: (_call, listener) => {
-        this.#call = listener;
-      },
-      cancel: () => undefined,
-      pinnedFunctions: () => [],
-      close: () => undefined,
-    };
-    this.executor = new Executor({
-      id: 'w1/e1',
-      worker: 'w1',
-      incarnation: 1,
-      ports: this.ports,
-      host,
-      storages: ['s1', 's2'],
-    });
-    this.executor.receive({
-      type: 'executor.start',
-      dag: 'f',
-      nodes: [{ id: 'f', function: 'f' }],
-      edges: [],
-      schedule: new Map([['f', { worker: 'w1', executor: 'w1/e1' }]]),
-      arguments: new Map(),
-      withoutCloud: [],
-      definitions: [
-        {
-          name: 'f',
-          version: 1,
-          source: '',
-          javascript: '',
-          language: 'javascript',
-          parameters: [],
-          timeoutMs: 10_000,
-          memoryMb: 8,
-        },
-      ],
-      versions: new Map([['f', 1]]),
-      session: startSession({ invocation: 'i1', attempt: 1, level: 'lww' }),
-      timeoutMs: 10_000,
-      trace: true,
-    });
+    super('w1', 'lww');
+    this.start({ trace: true });
   }
 
   send(message: string): void {
@@ -70,7 +27,7 @@ class MailStage extends RoleStage {
   }
 
   finish(): void {
-    this.#call!.finished({ status: 'returned', value: undefined });
+    this.calls[0]!.finished({ status: 'returned', value: undefined });
   }
 
   receipt(request: number, delivered: boolean): void {
@@ -111,13 +68,13 @@ class MailStage extends RoleStage {
   }
 
   #request(request: Parameters<CallListener['request']>[0]): void {
-    this.#call!.request(request, (reply) => this.replies.push(reply));
+    this.calls[0]!.request(request, (reply) => this.replies.push(reply));
   }
 }
 
 const relayed = (stage: MailStage): MessageOf<'storage.relay'>[] => stage.take('storage.relay');
 
-test('[EXEC3] what is not answered is sent again, directly and through the storage nodes in turn', () => {
+test('[EXEC3] a message without a receipt is retried, directly and through each storage node', () => {
   const stage = new MailStage();
   stage.send('"a"');
   const [first] = stage.take('executor.deliver');
@@ -165,7 +122,7 @@ test('[EXEC3] overlapping messages are numbered, and one that is given up holds 
   expect(stage.take('executor.deliver')).toMatchObject([{ sequence: 3, settled: 2 }]);
 });
 
-test('[EXEC3] mail is taken once and in order, and answered when it is, the way it came', () => {
+test('[EXEC3] mail is delivered once, in order, and acknowledged by the route it came', () => {
   const stage = new MailStage();
   stage.deliver(2);
   expect(stage.receipts()).toEqual([]);
@@ -185,7 +142,7 @@ test('[EXEC3] mail is taken once and in order, and answered when it is, the way 
   expect(stage.emitted.filter(({ kind }) => kind === 'message.received')).toHaveLength(2);
 });
 
-test('[EXEC3] a message that the function had taken is answered so when it is over, no other is', () => {
+test('[EXEC3] after a call has ended, only messages delivered earlier are acknowledged', () => {
   const stage = new MailStage();
   stage.deliver(1);
   stage.deliver(3);

@@ -19,7 +19,7 @@ const omitted = (reads: number, writes = 0, messages = 0) => ({
   messages,
 });
 
-test('[EXEC5] the first accesses of a call are told; that the rest is not is told at once and in the end', () => {
+test('[EXEC5] the first accesses are traced; omissions are reported at once and at the end', () => {
   const { events, traceBudget } = stage();
   for (let n = 0; n < ACCESSES_TRACED_MAX; n += 1)
     expect(traceBudget.take('cache.read')).toBe(true);
@@ -33,7 +33,7 @@ test('[EXEC5] the first accesses of a call are told; that the rest is not is tol
   expect(events).toEqual([omitted(1), omitted(3, 1, 1)]);
 });
 
-test('[EXEC5] of one get of very many keys the first reads are told', () => {
+test('[EXEC5] only the first reads of a very large get are traced', () => {
   const { events, traceBudget } = stage();
   expect(traceBudget.take('cache.read', ACCESSES_TRACED_MAX + 5)).toBe(true);
   expect(traceBudget.take('cache.read', 2)).toBe(false);
@@ -41,7 +41,7 @@ test('[EXEC5] of one get of very many keys the first reads are told', () => {
   expect(events).toEqual([omitted(5), omitted(7)]);
 });
 
-test('[EXEC5] what nobody can take for a while is left out and counted, too', () => {
+test('[EXEC5] accesses are omitted and counted while the sink is not listening', () => {
   let hasRoom = false;
   const { events, traceBudget } = stage((kind) => hasRoom || kind === 'events.omitted');
   expect(traceBudget.take('cache.read')).toBe(false);

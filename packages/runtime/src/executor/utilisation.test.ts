@@ -10,7 +10,7 @@ function measured() {
   return { utilisation, pass };
 }
 
-test('[SCHED2] the share of the window in which calls ran, overlapping ones once', () => {
+test('[SCHED2] utilisation is the busy share of the window; overlapping calls count once', () => {
   const { utilisation, pass } = measured();
   pass(200);
   utilisation.begin();
@@ -37,7 +37,7 @@ test('[SCHED2] a call that has not ended counts, in each window with its part', 
   expect(utilisation.share()).toBe(0);
 });
 
-test('[SCHED2] asked for again at once, the window is still the one before', () => {
+test('[SCHED2] a second query right after the first returns the same share', () => {
   const { utilisation, pass } = measured();
   utilisation.begin();
   pass(1_000);
