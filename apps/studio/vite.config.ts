@@ -46,7 +46,7 @@ const commonModules = [
   /\/(?:addresses|use-address-query|use-presenting)\.ts$/u,
   /\/(?:read-outcome|run-failure|run-texts|status-words|written-text)\.ts$/u,
   /\/(?:ClockInline|ClockTable|Dialog|Mark|StateMark|TopBar)\.tsx$/u,
-  /\/icons\/(?:chevron-down|play|plus|trash)\.m?js$/u,
+  /\/icons\/(?:chevron-down|play|plus|trash|x)\.m?js$/u,
 ];
 
 /** Qualities 10 and 11 take seconds, and the first start waits for this build. */

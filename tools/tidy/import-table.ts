@@ -356,6 +356,7 @@ const studioZones: readonly Zone[] = [
     studioZone(folder, [...studioBase, ...imports]),
   ),
   studioZone('backend/server', ['backend']),
+  studioZone('backend/testkit', ['backend']),
   studioZone('app', [...studioBase, ...Object.keys(studioFolders)]),
   {
     ...studioZone('main', [...studioBase, 'app', 'backend/server']),
