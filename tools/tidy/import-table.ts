@@ -36,7 +36,7 @@ const coreZones = layersOf(
 );
 const contractZones = layersOf(
   'contract',
-  ['values', 'events', 'views', 'http', 'live', 'step'],
+  ['values', 'events', 'views', 'http', 'live', 'step', 'lab'],
   ['@stormglass/core', 'zod'],
 );
 
@@ -209,6 +209,7 @@ const simulatorZone: Zone = {
     '@stormglass/checker',
     '@stormglass/core',
     '@stormglass/contract',
+    '@stormglass/contract/lab',
     '@stormglass/runtime',
     ...purePackages,
   ],
@@ -227,6 +228,7 @@ const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
   run: ['world', 'history', 'schedule', 'trace', 'cluster', 'checks'],
   defects: ['schedule', 'workload', 'cluster', 'checks', 'shrink', 'run'],
   scenarios: ['world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'run'],
+  lab: ['world', 'schedule', 'cluster'],
 };
 
 const simulatorFolder = (name: string): RegExp =>
@@ -347,7 +349,13 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
   name: `studio ${folder}`,
   pattern: studioPattern(folder),
   own: imports.map(studioPattern),
-  outside: ['@stormglass/core', '@stormglass/contract', '@stormglass/client', ...studioPackages],
+  outside: [
+    '@stormglass/core',
+    '@stormglass/contract',
+    '@stormglass/contract/lab',
+    '@stormglass/client',
+    ...studioPackages,
+  ],
 });
 
 const studioZones: readonly Zone[] = [

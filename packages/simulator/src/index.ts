@@ -2,3 +2,4 @@
  * The simulator: a whole cluster from one seed, with the production roles, in Node or in a page.
  */
 export { runSimulation } from './run/run-simulation.ts';
+export type { LabCode, LabSession } from './lab/lab-session.ts';

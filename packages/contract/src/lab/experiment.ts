@@ -1,0 +1,123 @@
+/**
+ * An experiment: a program, its data and a schedule, as plain JSON. Links, files and saved tests of the
+ * Lab all have this shape (docs/lab.md).
+ */
+import * as z from 'zod';
+import { capsuleKinds, consistencyLevels, isKey } from '@stormglass/core';
+import { dagBody } from '../http/dags.ts';
+import { functionBody } from '../http/functions.ts';
+import { versionVector, versionVectors } from '../values/version-vector.ts';
+
+/** The name, and invocation id, of the run of the experiment's own DAG. It starts before the first step. */
+export const MAIN_RUN = 'main';
+export const LAB_STEPS_MAX = 5_000;
+const MACHINES_MAX = 32;
+const RUNS_MAX = 64;
+
+const name = z.string().regex(/^[\w-]{1,64}$/u, 'expected letters, digits, "_" or "-"');
+const key = z.string().refine(isKey, 'expected a key');
+const level = z.enum(consistencyLevels);
+/** Node → worker. Other nodes follow an upstream node; each new branch takes the next worker. */
+const placement = z.record(z.string(), name);
+/** Node → parameter → value. A value `{"$ref": key}` is read from the store. */
+const nodeArguments = z.record(z.string(), z.record(z.string(), z.unknown()));
+
+/**
+ * The state of a key. `{key, value}` is enough; the body of `GET /keys/{key}` fits too and keeps its
+ * version. With neither `value` nor `siblings` the key is absent or, as a write, is deleted.
+ */
+export const labEntry = z.object({
+  key,
+  /** A register by default. A counter or max has a number, a set an array, a map an object. */
+  kind: z.enum(capsuleKinds).optional(),
+  value: z.unknown().optional(),
+  /** The concurrent values of a register, newest first. They take the place of `value`. */
+  siblings: z
+    .array(
+      z.object({
+        value: z.unknown(),
+        writer: z.string().optional(),
+        /** A hybrid timestamp. */
+        timestamp: z.number().optional(),
+      }),
+    )
+    .optional(),
+  version: versionVector.optional(),
+  dependencies: versionVectors.optional(),
+});
+export type LabEntry = z.infer<typeof labEntry>;
+
+const labDag = dagBody.extend({ name });
+export type LabDag = z.infer<typeof labDag>;
+
+const labFunction = functionBody.extend({
+  name: z.string().min(1),
+  /** For TypeScript: the source with its types blanked out. */
+  javascript: z.string().optional(),
+});
+export type LabFunction = z.infer<typeof labFunction>;
+
+/** Another run, which begins at the step `start <name>`. Its name is its invocation id. */
+const labRun = z.object({
+  name,
+  /** A run names either a DAG or a function. A function is one node, named like the function. */
+  dag: z.string().optional(),
+  function: z.string().optional(),
+  /** By node, for a function too. */
+  arguments: nodeArguments.default({}),
+  /** The experiment's level by default. */
+  level: level.optional(),
+  placement: placement.optional(),
+  /** The run whose session this one continues. It can start once that run has ended. */
+  continues: name.optional(),
+});
+export type LabRun = z.infer<typeof labRun>;
+
+/** The size of a search's steps: one access through `cloud`, or a node's whole call. */
+const grain = z.enum(['access', 'call']);
+export type Grain = z.infer<typeof grain>;
+
+export const experiment = z.object({
+  stormglass: z.literal(1),
+  title: z.string().optional(),
+  dag: labDag,
+  functions: z.array(labFunction),
+  arguments: nodeArguments.default({}),
+  /** The key under which the main run stores its result. */
+  store: key.optional(),
+  level: level.default('causal'),
+  /** The contents of storage before the first step. */
+  data: z.array(labEntry).default([]),
+  /** Worker → the contents of its cache: a key as in `data`, or an older state with its update under way. */
+  caches: z.record(name, z.array(z.union([key, labEntry]))).default({}),
+  workers: z.array(name).min(1).max(MACHINES_MAX).default(['w1', 'w2']),
+  storages: z.array(name).min(1).max(MACHINES_MAX).default(['s1', 's2']),
+  placement: placement.default({}),
+  /** Further DAGs, for `runs`. */
+  dags: z.array(labDag).default([]),
+  runs: z.array(labRun).max(RUNS_MAX).default([]),
+  /**
+   * Writes from outside, each made by a step `write <key>`, in this order for one key. A write with a
+   * `version` is joined into storage as it is; any other is a client's put, merge or delete.
+   */
+  writes: z.array(labEntry).default([]),
+  /** One step per line, in the notation of `move.ts`. */
+  schedule: z.string().default(''),
+  /** Decides the order when the cluster goes on by itself. */
+  seed: z.string().default('1'),
+  grain: grain.optional(),
+  /** A module whose default export returns true while all is well. */
+  rule: z.object({ title: z.string(), source: z.string() }).optional(),
+  /** The state of the screen. The engine ignores it. */
+  view: z
+    .object({
+      mode: z.enum(['play', 'compare', 'search']).optional(),
+      step: z.number().int().min(0).optional(),
+      key: z.string().optional(),
+      /** The level that Compare shows beside `level`. */
+      otherLevel: level.optional(),
+    })
+    .default({}),
+});
+export type Experiment = z.infer<typeof experiment>;
+export type ExperimentInput = z.input<typeof experiment>;

@@ -1,0 +1,29 @@
+/**
+ * The Lab's part of the contract. It is an entry of its own, so that only the Lab loads it.
+ */
+export {
+  experiment,
+  type Experiment,
+  type ExperimentInput,
+  type Grain,
+  LAB_STEPS_MAX,
+  type LabDag,
+  type LabEntry,
+  type LabFunction,
+  type LabRun,
+  MAIN_RUN,
+} from './experiment.ts';
+export { isMessageMove, type MessageMove, type Move, type NodeMove } from './move.ts';
+export { formatMove, parseMove, scheduleLines } from './notation.ts';
+export {
+  type LabAccess,
+  type LabChoice,
+  type LabKey,
+  type LabRunState,
+  type LabStep,
+  type Observation,
+  playOptions,
+  type PlayOptions,
+  playResult,
+  type PlayResult,
+} from './play-result.ts';

@@ -1,0 +1,118 @@
+/**
+ * The outcome of playing an experiment, as plain data. It has a schema because it comes from the frame
+ * that runs users' code.
+ */
+import * as z from 'zod';
+import { capsuleKinds, consistencyLevels } from '@stormglass/core';
+import { eventRecord } from '../events/runtime-event.ts';
+import { versionVector } from '../values/version-vector.ts';
+import { labMove } from './move.ts';
+
+export const playOptions = z.object({
+  /** After the schedule, the cluster goes on by its seed for at most so many steps. */
+  furtherSteps: z.number().int().min(0).optional(),
+});
+export type PlayOptions = z.infer<typeof playOptions>;
+
+/** A step that can come next. To take it, append `line` to the schedule. */
+export const labChoice = z.object({
+  line: z.string(),
+  move: labMove,
+  /** The worker on which it happens or, for a message, arrives. */
+  worker: z.string().optional(),
+  /** For a message: the machine that sent it, and the step in which it did (0: before the first). */
+  from: z.string().optional(),
+  sentAtStep: z.number().optional(),
+  /** For a read: the nearest place that has its keys now. The level may still demand a newer version. */
+  source: z.enum(['own-writes', 'cache', 'store']).optional(),
+});
+export type LabChoice = z.infer<typeof labChoice>;
+
+/** A function's read or write of one key, with whole values. */
+export const labAccess = z.object({
+  /** The number of its step, counted from 1. */
+  step: z.number(),
+  run: z.string(),
+  attempt: z.number(),
+  node: z.string(),
+  worker: z.string(),
+  operation: z.enum(['get', 'all', 'argument', 'put', 'merge', 'delete']),
+  key: z.string(),
+  /** The value written or merged in, or the one that `get` returns; absent if there is none. */
+  value: z.unknown().optional(),
+  /** For a read, all concurrent values, newest first, as `all` returns them. Empty for a write. */
+  siblings: z.array(z.unknown()),
+  version: versionVector,
+  /** The `cache.read` or `cache.write` record, if events are recorded. */
+  seq: z.number().optional(),
+});
+export type LabAccess = z.infer<typeof labAccess>;
+
+/** One line of the schedule as it was played. `line` is as written; `move` is the move that was made. */
+export const labStep = labChoice.extend({
+  /** `changed`: the node made another access than the line names. `skipped`: nothing happened. */
+  status: z.enum(['played', 'changed', 'skipped']),
+  /** Unless it was played, the reason as a sentence: "dan cannot come before laptop." */
+  reason: z.string().optional(),
+  /** The step's events are `records.slice(recordsFrom, recordsTo)`. */
+  recordsFrom: z.number(),
+  recordsTo: z.number(),
+});
+export type LabStep = z.infer<typeof labStep>;
+
+const labRunState = z.object({
+  /** Also the `invocation` of its events. */
+  name: z.string(),
+  status: z.enum(['planned', 'running', 'succeeded', 'failed']),
+  level: z.enum(consistencyLevels),
+  /** The number of the newest attempt. Accesses of earlier attempts were discarded. */
+  attempts: z.number(),
+  /** Node → worker. */
+  placement: z.record(z.string(), z.string()),
+  /** Node → result, for every node that has returned in the newest attempt. */
+  results: z.record(z.string(), z.unknown()),
+  error: z.object({ type: z.string(), detail: z.string(), node: z.string().optional() }).optional(),
+});
+export type LabRunState = z.infer<typeof labRunState>;
+
+const labKey = z.object({
+  key: z.string(),
+  kind: z.enum(capsuleKinds),
+  value: z.unknown(),
+  siblings: z.array(z.unknown()),
+  version: versionVector,
+});
+export type LabKey = z.infer<typeof labKey>;
+
+/** The state that rules judge. */
+const observation = z.object({
+  /** The main run comes first. */
+  runs: z.array(labRunState),
+  /** In order, over all runs and attempts. */
+  accesses: z.array(labAccess),
+  /** The keys that have a value in storage. */
+  keys: z.array(labKey),
+  /** Whether every run has ended and every outside write is made. Updates may still be under way. */
+  isOver: z.boolean(),
+});
+export type Observation = z.infer<typeof observation>;
+
+export const playResult = observation.extend({
+  /** One for each line of the schedule, followed by the further steps. */
+  steps: z.array(labStep),
+  /** The events of all runs, from the start of the main run on. `seq` counts from 1. */
+  records: z.array(eventRecord),
+  /** Accesses, messages, planned runs and writes, and `wait`. A worker can crash at any time. */
+  choices: z.array(labChoice),
+  /** The messages that are held back. `release <line>` makes one a choice again; `<line>` delivers it. */
+  held: z.array(labChoice),
+  /** The line that the seed takes next; absent if there is no choice. */
+  nextLine: z.string().optional(),
+  /** The versions in caches and storage nodes before the first step. */
+  initial: z.array(z.object({ place: z.string(), key: z.string(), version: versionVector })),
+  /** Calls that wait for something other than `cloud`. */
+  stuck: z.array(z.object({ run: z.string(), node: z.string(), function: z.string() })),
+  /** The messages between machines, and the bytes of session metadata that triggers carried along. */
+  costs: z.object({ messages: z.number(), carriedBytes: z.number() }),
+});
+export type PlayResult = z.infer<typeof playResult>;

@@ -1,0 +1,50 @@
+/**
+ * The interface of the Lab's engine. `play-experiment.ts` has its two entry points:
+ *
+ *     playExperiment(experiment, code, options?): Promise<PlayResult>    plays the whole schedule
+ *     openSession(experiment, code, options?): Promise<LabSession>       stops before the first step
+ *
+ * Both reject with an error that names the cause if the experiment cannot be played.
+ */
+import type {
+  Grain,
+  LabChoice,
+  LabFunction,
+  LabStep,
+  Observation,
+  PlayResult,
+} from '@stormglass/contract/lab';
+import type { FunctionDefinition, Result } from '@stormglass/core';
+import type { FunctionHost } from '@stormglass/runtime';
+
+/** Runs users' code for the engine. */
+export interface LabCode {
+  readonly define: (source: LabFunction) => Result<FunctionDefinition>;
+  /** Creates the host of one session, with the session's virtual clock and seeded randomness. */
+  readonly createHost: (world: {
+    readonly wallMs: () => number;
+    readonly random: () => number;
+  }) => FunctionHost;
+  /** Resolves once every pending promise continuation has run. */
+  readonly settle: () => Promise<void>;
+}
+
+export interface SessionOptions {
+  /** Whether events are recorded; true by default. A search is faster without them. */
+  readonly isTraced?: boolean;
+}
+
+/** One way through an experiment. It only goes forward: to take a step back, open another session. */
+export interface LabSession {
+  /**
+   * The branches of a search from here, in a stable order; none at the end of a way. A step whose order
+   * cannot matter is the only choice, so that it adds no ways. Faults are never offered.
+   */
+  choices(grain: Grain): readonly LabChoice[];
+  /** Plays any line of the notation. A line means the same at both grains. */
+  take(line: string): Promise<LabStep>;
+  /** A snapshot that later steps do not change. Its values are shared and must not be modified. */
+  observe(): Observation;
+  result(): PlayResult;
+  close(): void;
+}
