@@ -65,6 +65,8 @@ catalog:
   chrono-node: 2.10.3
   cookie: 2.0.2
   strip-ansi: ^8.0.0
+  '@noble/hashes': 2.5.1
+  sucrase: 3.35.1
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

@@ -269,6 +269,12 @@ const functionsZones: readonly Zone[] = [
     outside: [...domainPackages, 'acorn'],
   },
   {
+    name: 'functions page',
+    pattern: /^packages\/functions\/src\/javascript\/page\//u,
+    own: [/^packages\/functions\/src\/javascript\/(?:bridge|calls|source)\//u],
+    outside: [...domainPackages, 'acorn', 'sucrase/', '@noble/hashes/'],
+  },
+  {
     name: 'functions host',
     pattern: /^packages\/functions\/src\//u,
     own: [],

@@ -1,12 +1,25 @@
 /**
- * Base64 with the engine's `Uint8Array` methods, which the host must enable if they are behind a flag.
+ * Base64 with the engine's `Uint8Array` methods, which an isolate's host must enable if they are behind a
+ * flag. A page that lacks them has `atob` and `btoa`.
  */
 import { apply, Bytes, charCodeAt, lengthOf } from './primordials.ts';
 
-const { fromBase64: parse } = Bytes as unknown as {
-  fromBase64: (text: string, options: object) => Uint8Array;
+function writeWithBtoa(this: Uint8Array): string {
+  return btoa(Array.from(this, (byte) => String.fromCodePoint(byte)).join(''));
+}
+
+function parseWithAtob(text: string): Uint8Array {
+  const binary = atob(text);
+  if (btoa(binary) !== text) throw new SyntaxError('This is not canonical base64.');
+  return Bytes.from(binary, (character) => charCodeAt(character, 0));
+}
+
+const { fromBase64: parse = parseWithAtob } = Bytes as unknown as {
+  fromBase64?: (text: string, options: object) => Uint8Array;
 };
-const { toBase64: write } = Bytes.prototype as unknown as { toBase64: () => string };
+const { toBase64: write = writeWithBtoa } = Bytes.prototype as unknown as {
+  toBase64?: () => string;
+};
 
 export const toBase64 = (bytes: Uint8Array): string => apply(write, bytes, []);
 

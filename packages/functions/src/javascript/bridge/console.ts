@@ -5,7 +5,6 @@
 import { currentSlot, writeLine, writeText } from './host.ts';
 import { format, inspect } from './inspect.ts';
 import {
-  defineProperty,
   ErrorConstructor,
   freeze,
   indexOf,
@@ -20,21 +19,30 @@ import {
 
 type Values = readonly unknown[];
 
-interface ConsoleState {
+export interface ConsoleState {
   readonly slot: number;
+  readonly nowMs: () => number;
   indent: string;
   readonly counts: Record<string, number>;
   readonly timers: Record<string, number>;
 }
 
 const noEntries = () => ({ __proto__: null }) as unknown as Record<string, number>;
-let state: ConsoleState = { slot: 0, indent: '', counts: noEntries(), timers: noEntries() };
+
+export function newConsoleState(slot: number, nowMs: () => number): ConsoleState {
+  return { slot, nowMs, indent: '', counts: noEntries(), timers: noEntries() };
+}
+
+let state = newConsoleState(0, now);
+
+/** For a host whose calls take turns in one realm. */
+export function resumeConsole(saved: ConsoleState): void {
+  state = saved;
+}
 
 function currentState(): ConsoleState {
   const slot = currentSlot();
-  if (state.slot !== slot) {
-    state = { slot, indent: '', counts: noEntries(), timers: noEntries() };
-  }
+  if (state.slot !== slot) state = newConsoleState(slot, now);
   return state;
 }
 
@@ -87,7 +95,7 @@ function elapsed(label: unknown, values: Values): void {
     return;
   }
   const more = values.length === 0 ? '' : ` ${format(values)}`;
-  show('info', `${name}: ${toText(now() - startedMs)} ms${more}`);
+  show('info', `${name}: ${toText(state.nowMs() - startedMs)} ms${more}`);
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
@@ -168,7 +176,7 @@ function group(...values: Values): void {
 const log = writer('info');
 
 /** Shared by all calls of an instance, hence frozen. */
-const userConsole = freeze({
+export const userConsole = freeze({
   debug: writer('debug'),
   log,
   info: log,
@@ -196,7 +204,7 @@ const userConsole = freeze({
     open.indent = slice(open.indent, 2, open.indent.length);
   }),
   time: freeze((label: unknown) => {
-    currentState().timers[labelOf(label)] = now();
+    currentState().timers[labelOf(label)] = state.nowMs();
   }),
   timeLog: freeze((label: unknown, ...values: Values) => elapsed(label, values)),
   timeEnd: freeze((label: unknown) => {
@@ -204,11 +212,4 @@ const userConsole = freeze({
     delete currentState().timers[labelOf(label)];
   }),
   clear: freeze(() => {}),
-});
-
-void defineProperty(globalThis, 'console', {
-  value: userConsole,
-  writable: false,
-  configurable: false,
-  enumerable: false,
 });

@@ -1,9 +1,9 @@
 /**
  * `Event`, `EventTarget`, `AbortController` and `AbortSignal`.
  */
+import { report, setTimeout } from './timers.ts';
 import { DOMException } from './web-exception.ts';
 import { label, provide } from './web-support.ts';
-import { report, setTimeout } from './web-timers.ts';
 
 interface EventInit {
   readonly bubbles?: unknown;

@@ -2,7 +2,7 @@
  * Maps web globals to the bridge modules that define them. A module is loaded only if the function's
  * source mentions one of its globals.
  */
-export const CONSOLE = './console.ts';
+export const CONSOLE = './web-console.ts';
 
 const modules: ReadonlyMap<string, readonly string[]> = new Map([
   [CONSOLE, ['console']],

@@ -31,6 +31,7 @@ import type {
 } from '@stormglass/runtime';
 import type { DirectReply, HostCalls } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
+import { logLine } from '../calls/log-line.ts';
 import {
   busyFailure,
   entryFailure,
@@ -103,16 +104,12 @@ export interface IsolateHostOptions {
   readonly watch?: EntryWatch | undefined;
 }
 
-/** Log lines per call. Further lines are dropped after one warning. */
-const LOG_LINES_MAX = 1_000;
 /**
  * A function whose requests are all answered synchronously never leaves its isolate. Once an entry has
  * passed both of these limits, replies are deferred to the next turn so that other work can run.
  */
 const ENTRY_MS_MAX = 10;
 const ENTRY_REQUESTS_MIN = 100;
-
-const levels = ['debug', 'info', 'warn', 'error'] as const;
 
 /**
  * One call between `start` and `finished`.
@@ -188,13 +185,7 @@ class ActiveCall {
   }
 
   log(level: unknown, text: unknown): void {
-    const known = levels.find((candidate) => candidate === level);
-    if (this.isOver || known === undefined || typeof text !== 'string') return;
-    this.#logLines += 1;
-    if (this.#logLines <= LOG_LINES_MAX) this.listener.log(known, text);
-    else if (this.#logLines === LOG_LINES_MAX + 1) {
-      this.listener.log('warn', `Only the first ${LOG_LINES_MAX} log lines of a call are kept.`);
-    }
+    if (!this.isOver) this.#logLines = logLine(this.listener, this.#logLines, level, text);
   }
 
   /** Sets the time-out of a waiting call, replacing any earlier one. */

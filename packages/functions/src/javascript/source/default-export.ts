@@ -37,7 +37,7 @@ function bindingOf(program: Program, name: string): Node | undefined {
 
 type Exported = Expression | Node;
 
-function exportedByDefault(program: Program): Exported | undefined {
+export function exportedByDefault(program: Program): Exported | undefined {
   for (const item of program.body) {
     if (item.type === 'ExportDefaultDeclaration') return item.declaration;
     if (item.type !== 'ExportNamedDeclaration') continue;

@@ -1,0 +1,163 @@
+/**
+ * `setTimeout` and related globals. One `sleep` request serves all timers of a call. Timers still
+ * pending when the function returns are dropped, as are timers set at the module's top level.
+ */
+import { currentSlot, readNothing, sendRequest } from './host.ts';
+import { subscribe } from './primordials.ts';
+
+type Action = (...values: readonly unknown[]) => unknown;
+
+interface Timer {
+  readonly handle: Timeout;
+  readonly callback: Action;
+  readonly values: readonly unknown[];
+  dueMs: number;
+  /** The period of a `setInterval` timer. */
+  readonly everyMs: number | undefined;
+}
+
+export interface TimersState {
+  /** The call that the timers belong to. */
+  readonly slot: number;
+  readonly nowMs: () => number;
+  readonly timers: Map<number, Timer>;
+  lastId: number;
+  /** The next wake-up. Replies to superseded `sleep` requests are ignored. */
+  wakeUp: { readonly atMs: number };
+}
+
+export function newTimersState(slot: number, nowMs: () => number, lastId = 0): TimersState {
+  return { slot, nowMs, timers: new Map(), lastId, wakeUp: { atMs: Number.POSITIVE_INFINITY } };
+}
+
+const realNowMs = (): number => Date.now();
+let state = newTimersState(0, realNowMs);
+
+/** For a host whose calls take turns in one realm. */
+export function resumeTimers(saved: TimersState): void {
+  state = saved;
+}
+
+/** Mimics Node's timer handle, because programs call `unref`. Converts to the timer's id. */
+class Timeout {
+  readonly #id: number;
+
+  constructor(id: number) {
+    this.#id = id;
+  }
+
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+
+  hasRef(): boolean {
+    return true;
+  }
+
+  refresh(): this {
+    const timer = state.timers.get(this.#id);
+    if (timer !== undefined) timer.dueMs = state.nowMs() + (timer.everyMs ?? 1);
+    return this;
+  }
+
+  close(): this {
+    state.timers.delete(this.#id);
+    return this;
+  }
+
+  [Symbol.toPrimitive](): number {
+    return this.#id;
+  }
+}
+
+/** Fails the call with an unhandled rejection. */
+export function report(error: unknown): void {
+  void Promise.reject(error);
+}
+
+function wakeAt(atMs: number): void {
+  if (atMs >= state.wakeUp.atMs) return;
+  const mine = { atMs };
+  state.wakeUp = mine;
+  const sleeping = sendRequest(
+    state.slot,
+    'sleep',
+    [Math.max(0, atMs - state.nowMs())],
+    readNothing,
+  );
+  void subscribe(
+    sleeping,
+    () => {
+      if (state.wakeUp === mine) runDue();
+    },
+    () => {},
+  );
+}
+
+function runDue(): void {
+  state.wakeUp = { atMs: Number.POSITIVE_INFINITY };
+  const nowMs = state.nowMs();
+  const due = [...state.timers].filter(([, { dueMs }]) => dueMs <= nowMs);
+  for (const [id, timer] of due.toSorted(([, a], [, b]) => a.dueMs - b.dueMs)) {
+    // An earlier callback may have cleared this timer.
+    if (state.timers.get(id) !== timer) continue;
+    if (timer.everyMs === undefined) state.timers.delete(id);
+    else timer.dueMs = nowMs + timer.everyMs;
+    try {
+      timer.callback(...timer.values);
+    } catch (error) {
+      report(error);
+    }
+  }
+  let nextMs = Number.POSITIVE_INFINITY;
+  for (const { dueMs } of state.timers.values()) nextMs = Math.min(nextMs, dueMs);
+  wakeAt(nextMs);
+}
+
+const DELAY_MS_MAX = 2 ** 31 - 1;
+
+function add(callback: unknown, delayMs: number, isRepeated: boolean, values: readonly unknown[]) {
+  if (typeof callback !== 'function') {
+    throw new TypeError('A timer calls a function; this is no function.');
+  }
+  if (state.slot !== currentSlot()) state = newTimersState(currentSlot(), realNowMs, state.lastId);
+  state.lastId += 1;
+  const handle = new Timeout(state.lastId);
+  const dueMs = state.nowMs() + delayMs;
+  const everyMs = isRepeated ? delayMs : undefined;
+  if (state.slot === 0) return handle;
+  state.timers.set(state.lastId, { handle, callback: callback as Action, values, dueMs, everyMs });
+  wakeAt(dueMs);
+  return handle;
+}
+
+function toDelay(input: unknown): number {
+  const delayMs = Math.trunc(Number(input));
+  return delayMs >= 1 && delayMs <= DELAY_MS_MAX ? delayMs : 1;
+}
+
+function clear(input: unknown): void {
+  if (input !== undefined && input !== null) state.timers.delete(Number(input));
+}
+
+export const setTimeout = (callback: unknown, delayMs?: unknown, ...values: readonly unknown[]) =>
+  add(callback, toDelay(delayMs), false, values);
+
+export const timerGlobals = {
+  setTimeout,
+  setInterval: (callback: unknown, delayMs?: unknown, ...values: readonly unknown[]) =>
+    add(callback, toDelay(delayMs), true, values),
+  setImmediate: (callback: unknown, ...values: readonly unknown[]) =>
+    add(callback, 0, false, values),
+  clearTimeout: clear,
+  clearInterval: clear,
+  clearImmediate: clear,
+  queueMicrotask: (callback: unknown) => {
+    if (typeof callback !== 'function') throw new TypeError('queueMicrotask takes a function.');
+    void Promise.resolve().then(() => (callback as Action)());
+  },
+};

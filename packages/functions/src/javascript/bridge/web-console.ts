@@ -1,0 +1,12 @@
+/**
+ * Defines the global `console`.
+ */
+import { userConsole } from './console.ts';
+import { defineProperty } from './primordials.ts';
+
+void defineProperty(globalThis, 'console', {
+  value: userConsole,
+  writable: false,
+  configurable: false,
+  enumerable: false,
+});

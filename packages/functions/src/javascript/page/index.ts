@@ -1,0 +1,9 @@
+/**
+ * Runs users' functions and rules deterministically in the caller's own realm, without Node's API.
+ * Nothing here confines them: the caller must itself run in a closed frame or in an isolate.
+ */
+export { defineFunction } from './define-function.ts';
+export { loadRule } from './load-rule.ts';
+export { nextTask } from './next-task.ts';
+export { failRunningCall, PageFunctions } from './page-functions.ts';
+export { type UserCode, watchUserCode } from './watch-user-code.ts';

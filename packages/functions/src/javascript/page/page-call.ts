@@ -1,0 +1,150 @@
+/**
+ * One call in the page, and the bridge's connection to it. All calls of the thread share one bridge.
+ */
+import type { Failure } from '@stormglass/core';
+import type { CallListener, CloudReply, FunctionCall, Outcome } from '@stormglass/runtime';
+import { type ConsoleState, newConsoleState, resumeConsole } from '../bridge/console.ts';
+import { deliver, install, start } from '../bridge/entries.ts';
+import {
+  connectHost,
+  type DirectReply,
+  dropTicket,
+  enterSlot,
+  type HostCalls,
+} from '../bridge/host.ts';
+import { refusalType } from '../bridge/refusal.ts';
+import { thrownText } from '../bridge/thrown.ts';
+import { newTimersState, resumeTimers, type TimersState } from '../bridge/timers.ts';
+import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
+import { logLine } from '../calls/log-line.ts';
+import { settledOutcome } from '../calls/outcomes.ts';
+import type { UserFunction } from './compile-module.ts';
+import { announce } from './watch-user-code.ts';
+
+const bySlot = new Map<number, PageCall>();
+let lastSlot = 0;
+let lastTicket = 0;
+
+const hostCalls: HostCalls = {
+  request: (slot, operation, ...values) =>
+    bySlot.has(slot)
+      ? bySlot.get(slot)?.request(operation, values)
+      : ['refused', 'cancelled', 'This call has ended.'],
+  log: (slot, level, text) => bySlot.get(slot)?.log(level, text),
+  settle: (slot, tag, ...texts) => bySlot.get(slot)?.settle(tag, texts),
+};
+
+/** Queues an entry into the call's code. */
+export type Enqueue = (active: PageCall, action: () => void) => void;
+
+export class PageCall {
+  readonly call: FunctionCall;
+  /** Set as soon as user code settles, and reported after the entry. */
+  outcome: Outcome | undefined;
+  readonly #listener: CallListener;
+  readonly #enqueue: Enqueue;
+  readonly #slot: number;
+  readonly #console: ConsoleState;
+  readonly #timers: TimersState;
+  /** The tickets of unanswered requests. */
+  readonly #tickets = new Set<number>();
+  #lastRefusal: Failure | undefined;
+  #logLines = 0;
+  /** An exception that a role threw while handling a request. User code must not catch it. */
+  #bug: { readonly error: unknown } | undefined;
+
+  constructor(call: FunctionCall, listener: CallListener, nowMs: () => number, enqueue: Enqueue) {
+    this.call = call;
+    this.#listener = listener;
+    this.#enqueue = enqueue;
+    lastSlot += 1;
+    this.#slot = lastSlot;
+    this.#console = newConsoleState(lastSlot, nowMs);
+    this.#timers = newTimersState(lastSlot, nowMs);
+    bySlot.set(lastSlot, this);
+    connectHost(hostCalls);
+  }
+
+  get isOver(): boolean {
+    return !bySlot.has(this.#slot);
+  }
+
+  get isWaitingForCloud(): boolean {
+    return this.#tickets.size > 0;
+  }
+
+  /** Loads the function and calls it. As in an isolate, a module's top level belongs to no call. */
+  begin(load: () => UserFunction): void {
+    const { id, definition, arguments: texts } = this.call;
+    enterSlot(0);
+    install(load(), definition.cloudPosition ?? -1);
+    this.#resume();
+    const result = start(this.#slot, id, ...texts);
+    if (result !== undefined) this.settle('returned', result === true ? [] : [result]);
+  }
+
+  enter(action: () => void): void {
+    announce({ kind: 'function', name: this.call.definition.name });
+    this.#resume();
+    try {
+      action();
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  /** Ends an entry whose microtasks have all run. */
+  leave(): void {
+    if (this.#bug !== undefined) throw this.#bug.error;
+    if (this.outcome === undefined || this.isOver) return;
+    this.end();
+    this.#listener.finished(this.outcome);
+  }
+
+  request(operation: string, values: readonly unknown[]): DirectReply {
+    lastTicket += 1;
+    const ticket = lastTicket;
+    let answer: CloudReply | undefined;
+    try {
+      this.#listener.request(parseRequest(operation, values), (reply) => {
+        if (this.isOver) return;
+        if (reply.status === 'refused') this.#lastRefusal = reply.failure;
+        if (this.#tickets.has(ticket)) this.#enqueue(this, () => this.#deliver(ticket, reply));
+        else answer = reply;
+      });
+    } catch (error) {
+      this.#bug ??= { error };
+      return ['refused', 'internal', 'Stormglass failed.'];
+    }
+    if (answer !== undefined) return directReply(answer);
+    this.#tickets.add(ticket);
+    return ticket;
+  }
+
+  log(level: string, text: string): void {
+    this.#logLines = logLine(this.#listener, this.#logLines, level, text);
+  }
+
+  settle(tag: string, texts: readonly (string | undefined)[]): void {
+    this.outcome = settledOutcome(this.call.definition, this.#lastRefusal, tag, texts);
+  }
+
+  fail(thrown: unknown): void {
+    this.settle('threw', [thrownText(thrown), refusalType(thrown)]);
+  }
+
+  end(): void {
+    bySlot.delete(this.#slot);
+    for (const ticket of this.#tickets) dropTicket(ticket);
+  }
+
+  #deliver(ticket: number, reply: CloudReply): void {
+    this.#tickets.delete(ticket);
+    deliver(ticket, ...replyTexts(reply));
+  }
+
+  #resume(): void {
+    resumeConsole(this.#console);
+    resumeTimers(this.#timers);
+  }
+}
