@@ -168,8 +168,8 @@ export class DataFolder {
     if (gone === undefined && this.#lock.keep()) return undefined;
     const detail =
       `${gone?.file ?? this.#lock.path} is missing: it was removed or replaced while the server ran. ` +
-      'Writes are refused, as a restart would lose them. Move it back; or read out what you need, restore DATA_DIR ' +
-      'from a backup and restart.';
+      'Writes are refused, as a restart would lose them. Move it back; or read out what you need, ' +
+      'restore DATA_DIR from a backup and restart.';
     return { type: 'unavailable', detail };
   }
 }
