@@ -7,7 +7,7 @@ import { cycleViolation, thinAirOf } from './check-well-formed.ts';
 import { isBelow, type Evidence } from './evidence.ts';
 import { graphOf, orderOf, type HistoryGraph } from './history-graph.ts';
 import type { RecordedHistory } from './history.ts';
-import { indexHistory, type IndexedHistory, type Op } from './indexed-history.ts';
+import { indexHistory, type IndexedHistory, type Op, operationsAt } from './indexed-history.ts';
 import { isDelete, Replacement } from './replacement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
@@ -26,7 +26,7 @@ export function checkCausal(history: RecordedHistory): CausalVerdict {
   if (cc.length > 0) return { cc, ccv: cc };
   const arbitrated = orderOf(withEdges(graph, conflicts));
   if ('order' in arbitrated) return { cc, ccv: [] };
-  const cycle = arbitrated.cycle.flatMap((vertex) => indexed.operations[vertex] ?? []);
+  const cycle = operationsAt(indexed.operations, arbitrated.cycle);
   const sentence = `No order of the writes suits all reads: ${cycle.map(describeOp).join(' → ')}`;
   return { cc, ccv: [violation('cyclic-conflict', sentence, cycle)] };
 }
@@ -39,7 +39,7 @@ export function wholeEvidence(
   const graph = graphOf(indexed);
   const result = orderOf(graph);
   if ('cycle' in result) {
-    const cycle = result.cycle.flatMap((vertex) => indexed.operations[vertex] ?? []);
+    const cycle = operationsAt(indexed.operations, result.cycle);
     return { violations: [cycleViolation(cycle)] };
   }
   const { order } = result;

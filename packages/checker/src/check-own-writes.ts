@@ -1,7 +1,13 @@
 /**
  * Read-your-writes within one attempt: a session sees its writes before they commit.
  */
-import { isBefore, type IndexedAttempt, type IndexedHistory, type Op } from './indexed-history.ts';
+import {
+  isBefore,
+  type IndexedAttempt,
+  type IndexedHistory,
+  type Op,
+  operationsAt,
+} from './indexed-history.ts';
 import { canReplace, type Replacement } from './replacement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
@@ -51,7 +57,7 @@ function isKept(of: {
   if (operation.kind === 'write' && operation.effect.kind === 'delete' && !isExact) {
     return !read.sources.some((id) => isReplaced(of, indexed.operations[id]));
   }
-  const shown = read.sources.flatMap((id) => indexed.operations[id] ?? []);
+  const shown = operationsAt(indexed.operations, read.sources);
   if (shown.some((one) => replacement.replaces(one, write))) return true;
   if (read.sources.length === 0 && isHiddenByDelete(indexed, read, write)) return true;
   // The returned value may be a sibling, or a later write in LWW order.

@@ -4,7 +4,13 @@
  * recorded dependencies.
  */
 import { leavesOut, type Evidence } from './evidence.ts';
-import { isBefore, type IndexedAttempt, type Op, isAfterOwnWrite } from './indexed-history.ts';
+import {
+  isBefore,
+  type IndexedAttempt,
+  type Op,
+  isAfterOwnWrite,
+  operationsAt,
+} from './indexed-history.ts';
 import { EMPTY_VERSION, isCovered, joinVersions, require, versionText } from './requirement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
@@ -87,7 +93,7 @@ function visibleWritesOf({ indexed, replacement }: Evidence, group: readonly Op[
     return undefined;
   }
   const ids = [...new Set(group.flatMap(({ sources }) => sources))];
-  const writes = ids.flatMap((id) => indexed.operations[id] ?? []);
+  const writes = operationsAt(indexed.operations, ids);
   const newest = writes.filter(
     (write) => !writes.some((other) => replacement.replaces(other, write)),
   );

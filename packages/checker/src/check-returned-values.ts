@@ -6,7 +6,13 @@
 import { checkMergedValue } from './check-merged-value.ts';
 import { hasNoEffect } from './check-well-formed.ts';
 import type { ReadOperation } from './history.ts';
-import { isBefore, NO_ATTEMPT, type IndexedHistory, type Op } from './indexed-history.ts';
+import {
+  isBefore,
+  NO_ATTEMPT,
+  type IndexedHistory,
+  type Op,
+  operationsAt,
+} from './indexed-history.ts';
 import { isDelete, isLaterStamp } from './replacement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
@@ -31,7 +37,7 @@ function checkReturnedValue(
   const given = operation.given ?? null;
   if (operation.values === undefined) return checkMergedValue(indexed, read, given);
   if (operation.isPick) return checkOrigin(indexed, read, given);
-  const shown = read.sources.flatMap((id) => indexed.operations[id] ?? []);
+  const shown = operationsAt(indexed.operations, read.sources);
   if (typeof given !== 'string' && given !== null) {
     const all = shown.filter((one) => !isDelete(one)).map(textOf);
     if (isSameList(all, given)) return undefined;

@@ -3,9 +3,9 @@
  * levels promise it, and the replacement relation.
  */
 import { causalPast, type CausalPast } from './causal-past.ts';
-import type { Level, RecordedHistory } from './history.ts';
 import { graphOf, orderOf, type HistoryGraph, type Tracking } from './history-graph.ts';
-import { indexHistory, type IndexedHistory, type Op } from './indexed-history.ts';
+import type { Level, RecordedHistory } from './history.ts';
+import { indexHistory, type IndexedHistory, type Op, operationsAt } from './indexed-history.ts';
 import { isDelete, Replacement } from './replacement.ts';
 
 export interface Evidence {
@@ -34,7 +34,7 @@ export function evidenceOf(
   const whole = graphOf(indexed);
   const result = orderOf(whole);
   if ('cycle' in result) {
-    const cycle = result.cycle.flatMap((vertex) => indexed.operations[vertex] ?? []);
+    const cycle = operationsAt(indexed.operations, result.cycle);
     return { indexed, cycle };
   }
   const { order } = result;
@@ -79,7 +79,7 @@ export function leavesOut(
   write: Op,
 ): boolean {
   if (sources.includes(write.id)) return false;
-  const shown = sources.flatMap((id) => indexed.operations[id] ?? []);
+  const shown = operationsAt(indexed.operations, sources);
   if (shown.some((one) => replacement.replaces(write, one))) return true;
   if (!isComplete || shown.some((one) => replacement.mayReplace(one, write))) return false;
   if (isExact) return true;

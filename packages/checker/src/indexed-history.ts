@@ -330,3 +330,13 @@ export function isAfterOwnWrite(indexed: IndexedHistory, read: Op): boolean {
     (write) => write.isWrite && write.key === read.key && isBefore(indexed, write, read),
   );
 }
+
+/** The operations with these ids. Vertices that are not operations are skipped. */
+export function operationsAt(operations: readonly Op[], ids: readonly number[]): Op[] {
+  const found: Op[] = [];
+  for (const id of ids) {
+    const op = operations[id];
+    if (op !== undefined) found.push(op);
+  }
+  return found;
+}

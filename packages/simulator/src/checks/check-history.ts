@@ -25,9 +25,11 @@ export const findViolations = (history: SimHistory, scenario: Scenario): readonl
 
 /** Every request must be answered unless the server died meanwhile. */
 const silences = (history: SimHistory): readonly Violation[] =>
-  history.flatMap((entry): readonly Violation[] => {
-    if (entry.kind !== 'unanswered' || entry.why === 'server-lost') return [];
-    const what = entry.invocation ?? `a request for ${entry.key}`;
-    const sentence = `Client ${entry.client} waited for the answer to ${what} in vain`;
-    return [{ kind: 'answers', key: entry.key, sentence }];
-  });
+  history
+    .filter((entry) => entry.kind === 'unanswered')
+    .flatMap((entry): readonly Violation[] => {
+      if (entry.why === 'server-lost') return [];
+      const what = entry.invocation ?? `a request for ${entry.key}`;
+      const sentence = `Client ${entry.client} waited for the answer to ${what} in vain`;
+      return [{ kind: 'answers', key: entry.key, sentence }];
+    });

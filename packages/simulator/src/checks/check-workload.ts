@@ -17,11 +17,10 @@ export const violationsIn = (history: SimHistory, scenario: Scenario): readonly 
 
 /** No fault lasts as long as an invocation's time-out, so a time-out is a liveness bug. */
 const timeouts = (history: SimHistory): readonly Violation[] =>
-  history.flatMap((entry) =>
-    entry.kind === 'answer' && entry.failure === 'timeout'
-      ? [{ kind: 'timeout', sentence: `${entry.invocation} did not end in time` }]
-      : [],
-  );
+  history
+    .filter((entry) => entry.kind === 'answer')
+    .filter(({ failure }) => failure === 'timeout')
+    .map(({ invocation }) => ({ kind: 'timeout', sentence: `${invocation} did not end in time` }));
 
 /**
  * The counter must include all additions of successful invocations and none of failed ones. An

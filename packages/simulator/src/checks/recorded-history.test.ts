@@ -79,13 +79,13 @@ describe('recorded history', () => {
       },
       { id: 'j', continues: 'i' },
     ]);
-    const told = recorded.sessions.flatMap(({ id, operations }) =>
+    const described = recorded.sessions.flatMap(({ id, operations }) =>
       operations.map((one) => {
         const values = one.kind === 'write' ? one.value : one.values?.join();
         return `${id} ${one.kind} ${one.key} ${values?.replace(/ (?:of|at) .*/u, '')}`;
       }),
     );
-    expect(told).toEqual([
+    expect(described).toEqual([
       'i.1.f read k "old"',
       'i.1.f write k "new"',
       'i.1.g read k "new"',

@@ -98,12 +98,16 @@ function recordStart(
         const { id, operations } = sessionAt(sessions, entry);
         const { atUs, key, capsule, isTogether } = entry;
         const reader = `${entry.invocation}.${entry.attempt}`;
+        const { values, state, version, isPick } = show(key, capsule, reader);
         const read: OpenRead = {
           kind: 'read',
           atUs,
           key,
           isTogether,
-          ...show(key, capsule, reader),
+          values,
+          state,
+          version,
+          isPick,
         };
         operations.push(read);
         returned.onAnswer(id, read);

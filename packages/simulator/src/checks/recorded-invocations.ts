@@ -27,7 +27,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
   }
   const tries = triesIn(history);
   const excused = new Set(
-    history.flatMap((entry) => (entry.kind === 'unanswered' ? [entry.invocation] : [])),
+    history.filter((entry) => entry.kind === 'unanswered').map(({ invocation }) => invocation),
   );
   const invocations = new Map<InvocationId, Invocation>();
   for (const steps of scenario.clients) {

@@ -29,6 +29,8 @@ export class RecordedWrites {
   readonly #deletes: RecordedDeletes;
   /** The names of the writes recovered at this start. */
   readonly #found = new Set<string>();
+  /** Memo: a write is named again by every read that returns it. */
+  readonly #names = new Map<RegisterWrite, string>();
   readonly #start: number;
 
   constructor(start: number, dots: Set<string>, deletes: RecordedDeletes) {
@@ -39,8 +41,12 @@ export class RecordedWrites {
 
   /** A unique name. A recovered write counts as a new write made at the start. */
   readonly nameOf = (write: RegisterWrite): string => {
-    const name = plainNameOf(write);
-    return this.#found.has(name) ? `${name}, found at start ${this.#start}` : name;
+    const known = this.#names.get(write);
+    if (known !== undefined) return known;
+    const plain = plainNameOf(write);
+    const name = this.#found.has(plain) ? `${plain}, found at start ${this.#start}` : plain;
+    this.#names.set(write, name);
+    return name;
   };
 
   /**

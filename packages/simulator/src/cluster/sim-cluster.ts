@@ -386,14 +386,14 @@ export class SimCluster {
   }
 
   #startStorage(id: StorageId): void {
-    const disk = this.#disks.get(id) ?? this.#freshDisk();
+    const disk = this.#disks.get(id) ?? this.#emptyDisk();
     this.#disks.set(id, disk);
     const incarnation = (this.#storages.get(id)?.incarnation ?? 0) + 1;
     this.#storages.set(id, new SimStorage(this.#deps, id, { disk, incarnation }));
   }
 
   /** An empty disk that records only the current cluster start. */
-  #freshDisk(): SimDisk {
+  #emptyDisk(): SimDisk {
     const disk = new SimDisk();
     const { key, bytes } = startEntry(this.#clusterStart);
     disk.entries.set(key, bytes);

@@ -2,7 +2,12 @@
  * The history of a simulation: every read, write, answer and crash, in order. Two runs count as equal
  * if their histories have the same hash.
  */
-import type { RuntimeEvent, VersionVector, VersionVectors } from '@stormglass/contract';
+import type {
+  RuntimeEvent,
+  VersionVector,
+  VersionVectors,
+  EmittedEvent,
+} from '@stormglass/contract';
 import type {
   Capsule,
   CapsuleOrAbsent,
@@ -244,13 +249,24 @@ export const recordedEvents: readonly RuntimeEvent['kind'][] = [
 ];
 
 /** The history entry for a read, a write or the start of an attempt; otherwise `undefined`. */
-export function entryOfEvent(atUs: number, event: RuntimeEvent): HistoryEntry | undefined {
+export function entryOfEvent(atUs: number, event: EmittedEvent): HistoryEntry | undefined {
   switch (event.kind) {
     case 'cache.read': {
       const { invocation, attempt, node = '', worker, key, version, outcome, rule } = event;
-      const early = event.commitsAfter === undefined ? {} : { isEarly: true as const };
-      const read = { invocation, attempt, node, worker, key, version, outcome, rule, ...early };
-      return { kind: 'read', atUs, ...read };
+      const isEarly = event.commitsAfter === undefined ? undefined : true;
+      return {
+        kind: 'read',
+        atUs,
+        invocation,
+        attempt,
+        node,
+        worker,
+        key,
+        version,
+        outcome,
+        rule,
+        isEarly,
+      };
     }
     case 'cache.write': {
       const { invocation, attempt, node = '', worker, key, version, dependencies } = event;

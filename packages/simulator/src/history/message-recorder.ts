@@ -74,11 +74,13 @@ export class MessageRecorder {
     for (const [index, capsule] of found.entries()) {
       const key = pending.keys[index];
       if (key === undefined) continue;
-      const of = { invocation, attempt, node: pending.node, key };
       this.#record({
         kind: 'get-result',
         atUs: this.#nowUs(),
-        ...of,
+        invocation,
+        attempt,
+        node: pending.node,
+        key,
         capsule,
         isTogether: index > 0,
       });
@@ -98,8 +100,16 @@ export class MessageRecorder {
       ? withDependencies(made, () => withoutKey(session.causalContext, key))
       : made;
     const { invocation, attempt } = session;
-    const of = { invocation, attempt, node, key };
-    this.#record({ kind: 'write-result', atUs: this.#nowUs(), ...of, capsule, write });
+    this.#record({
+      kind: 'write-result',
+      atUs: this.#nowUs(),
+      invocation,
+      attempt,
+      node,
+      key,
+      capsule,
+      write,
+    });
   }
 
   #onSent(writes: MessageOf<'storage.merge'>['writes']): void {

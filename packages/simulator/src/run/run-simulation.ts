@@ -1,7 +1,7 @@
 /**
  * Runs a scenario to its end with the production roles, drawing every choice from the seed.
  */
-import type { RuntimeEvent, TimedEvent } from '@stormglass/contract';
+import { type RuntimeEvent, type TimedEvent, publicEventOf } from '@stormglass/contract';
 import { assert, type Key, type ProtocolStrategies } from '@stormglass/core';
 import {
   ATTEMPT_LEASE_MS,
@@ -108,8 +108,9 @@ export async function runSimulation(
   log.watch((event) => {
     const entry = entryOfEvent(queue.nowUs, event);
     if (entry !== undefined) history.push(entry);
-    options.onEvent?.(event);
-    trace?.({ kind: 'event', atUs: queue.nowUs, event });
+    // The public form words every read decision, so it is built only for a listener.
+    options.onEvent?.(publicEventOf(event));
+    trace?.({ kind: 'event', atUs: queue.nowUs, event: publicEventOf(event) });
   });
   const record = (entry: HistoryEntry): void => {
     history.push(entry);

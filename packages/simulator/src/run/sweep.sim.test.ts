@@ -37,8 +37,8 @@ describe('drawn scenarios', () => {
       const runs = await Promise.all(ways.map((way) => runSchedule(schedule, { ...way, ring })));
       const [checked, ...others] = runs.map(({ simulation }) => simulation?.hash);
       expect(others).toEqual([checked, checked]);
-      const [toldChecked, told] = runs.map(({ simulation }) => simulation?.events);
-      expect(told).toEqual(toldChecked);
+      const [strictEvents, events] = runs.map(({ simulation }) => simulation?.events);
+      expect(events).toEqual(strictEvents);
     }
   });
 });

@@ -51,16 +51,13 @@ export class Links {
   }
 
   /** Links are cached by address, since an address never moves to another machine. */
-  linkOf(
-    from: { readonly address: Address; readonly machine: string },
-    to: { readonly address: Address; readonly machine: string },
-  ): Link {
-    const links = inner(this.#links, from.address);
-    const known = links.get(to.address);
+  linkOf(from: Address, to: Address, fromMachine: string, toMachine: string): Link {
+    const links = inner(this.#links, from);
+    const known = links.get(to);
     if (known !== undefined) return known;
-    const name = `${from.address}\n${to.address}`;
-    const link = new Link(name, this.#random, this.pairOf(from.machine, to.machine));
-    links.set(to.address, link);
+    const name = `${from}\n${to}`;
+    const link = new Link(name, this.#random, this.pairOf(fromMachine, toMachine));
+    links.set(to, link);
     return link;
   }
 

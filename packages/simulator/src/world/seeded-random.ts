@@ -22,35 +22,47 @@ function bytesOf(seed: string): Uint8Array | string {
 }
 
 /** Equal seeds give equal sequences on every machine. */
-export function seededRandom(seed: string): Random {
-  let a = 0;
-  let b = 0;
-  let c = 0;
-  let counter = 0;
-  const nextWord = (): number => {
-    const sum = (((a + b) | 0) + counter) | 0;
-    counter = (counter + 1) | 0;
-    a = b ^ (b >>> 9);
-    b = (c + (c << 3)) | 0;
-    c = (((c << 21) | (c >>> 11)) + sum) | 0;
-    return sum >>> 0;
-  };
-  // Seeded lazily, since most forks never draw.
-  const begin = (): void => {
-    const bytes = bytesOf(seed);
-    a = murmurhash.v3(bytes, 1);
-    b = murmurhash.v3(bytes, 2);
-    c = murmurhash.v3(bytes, 3);
-    counter = 1;
-    for (let round = 0; round < WARM_UP_ROUNDS; round += 1) nextWord();
-  };
-  let hasBegun = false;
-  return {
-    next: () => {
-      if (!hasBegun) begin();
-      hasBegun = true;
-      return nextWord() / WORD_SIZE;
-    },
-    fork: (label) => seededRandom(`${seed}/${label}`),
-  };
+export const seededRandom = (seed: string): Random => new SeededRandom(seed);
+
+class SeededRandom implements Random {
+  readonly #seed: string;
+  #isSeeded = false;
+  #a = 0;
+  #b = 0;
+  #c = 0;
+  #counter = 1;
+
+  constructor(seed: string) {
+    this.#seed = seed;
+  }
+
+  next(): number {
+    // Seeded lazily, since most forks never draw.
+    if (!this.#isSeeded) this.#seedState();
+    return (this.#nextWord() >>> 0) / WORD_SIZE;
+  }
+
+  fork(label: string): Random {
+    return new SeededRandom(`${this.#seed}/${label}`);
+  }
+
+  #seedState(): void {
+    const bytes = bytesOf(this.#seed);
+    this.#a = murmurhash.v3(bytes, 1) | 0;
+    this.#b = murmurhash.v3(bytes, 2) | 0;
+    this.#c = murmurhash.v3(bytes, 3) | 0;
+    for (let round = 0; round < WARM_UP_ROUNDS; round += 1) this.#nextWord();
+    this.#isSeeded = true;
+  }
+
+  #nextWord(): number {
+    const b = this.#b;
+    const c = this.#c;
+    const sum = (((this.#a + b) | 0) + this.#counter) | 0;
+    this.#counter = (this.#counter + 1) | 0;
+    this.#a = b ^ (b >>> 9);
+    this.#b = (c + (c << 3)) | 0;
+    this.#c = (((c << 21) | (c >>> 11)) + sum) | 0;
+    return sum;
+  }
 }

@@ -17,6 +17,11 @@ export class SimLifetime {
     return this.#isAlive;
   }
 
+  /** Whether the process is alive and not paused. */
+  isRunningAt(nowUs: number): boolean {
+    return this.#isAlive && this.#pausedUntilUs <= nowUs;
+  }
+
   end(): void {
     this.#isAlive = false;
   }

@@ -111,6 +111,8 @@ export class SimNetwork {
   });
   /** Machine → the extra latency of messages to it. */
   readonly #slow = new Map<string, Range>();
+  /** Storage node → the offset of its refresh ticks. */
+  readonly #refreshPhasesUs = new Map<string, number>();
   readonly #atGate: Delivery[] = [];
   #gate: ((envelope: Envelope) => boolean) | undefined;
   /** For each process: the nesting depth of `send`, and the number of queued local messages. */
@@ -148,7 +150,7 @@ export class SimNetwork {
   transportOf(from: Address, lifetime: SimLifetime): Transport {
     return {
       send: (to, message) => {
-        if (lifetime.isAlive) this.#send({ from, to, lifetime, message });
+        if (lifetime.isAlive) this.#send(from, to, lifetime, message);
       },
     };
   }
@@ -216,29 +218,13 @@ export class SimNetwork {
     this.#faultCounter.count('partition');
   }
 
-  #send(sent: {
-    readonly from: Address;
-    readonly to: Address;
-    readonly lifetime: SimLifetime;
-    readonly message: RoleMessage;
-  }): void {
-    const recipient = this.#roles.get(sent.to);
+  #send(from: Address, to: Address, sender: SimLifetime, sent: RoleMessage): void {
+    const recipient = this.#roles.get(to);
     if (recipient === undefined || !recipient.lifetime.isAlive) return;
-    const isLocal = recipient.lifetime === sent.lifetime;
-    const message = this.#parse(sent.message);
-    const delivery: Delivery = {
-      from: sent.from,
-      to: sent.to,
-      message,
-      sentUs: this.#queue.nowUs,
-      sender: sent.lifetime,
-      recipient,
-    };
-    if (isLocal) {
-      this.#deliverLocally(delivery);
-      return;
-    }
-    this.#sendOut(delivery);
+    const message = this.#parse(sent);
+    const delivery: Delivery = { from, to, message, sentUs: this.#queue.nowUs, sender, recipient };
+    if (recipient.lifetime === sender) this.#deliverLocally(delivery);
+    else this.#sendOut(delivery);
   }
 
   #sendOut(delivery: Delivery): void {
@@ -260,15 +246,16 @@ export class SimNetwork {
     }
     if (this.#partitions.keeps(sender.machine, machine, delivery)) return;
     this.#travel(delivery, link);
-    if (!link.happens('duplicate', mayRepeat(message) ? duplicateShare : 0)) return;
+    if (duplicateShare === 0 || !mayRepeat(message) || !link.happens('duplicate', duplicateShare))
+      return;
     this.#faultCounter.count('duplicated message');
     this.#travel({ ...delivery, message: this.#parse(message) }, link);
   }
 
   /** Delivers inline if configured, unless that would overtake a queued local message. */
   #deliverLocally(delivery: Delivery): void {
-    const local = this.#local.get(delivery.sender) ?? { depth: 0, waiting: 0 };
-    this.#local.set(delivery.sender, local);
+    let local = this.#local.get(delivery.sender);
+    if (local === undefined) this.#local.set(delivery.sender, (local = { depth: 0, waiting: 0 }));
     const isInline = local.waiting === 0 && local.depth < LOCAL_DEPTH_MAX;
     if (this.#options.isLocalInline && isInline) {
       local.depth += 1;
@@ -291,13 +278,16 @@ export class SimNetwork {
     const { delayUs, reorderShare = 0, refreshMs } = this.#options;
     const drawnUs = this.#queue.nowUs + drawInteger(link.drawsOf('delay'), delayUs);
     const arrival = drawnUs + this.#extraUs(link, recipient.lifetime.machine);
-    if (message.type.startsWith('cache.update') && refreshMs !== undefined) {
+    if (
+      refreshMs !== undefined &&
+      (message.type === 'cache.update' || message.type === 'cache.updates')
+    ) {
       this.#queue.at(this.#nextRefreshUs(sender.machine, arrival, refreshMs), () =>
         this.#deliver(delivery),
       );
       return;
     }
-    const isLoose = link.happens('reorder', mayRepeat(message) ? reorderShare : 0);
+    const isLoose = reorderShare > 0 && mayRepeat(message) && link.happens('reorder', reorderShare);
     if (isLoose) this.#faultCounter.count('reordered message');
     const arrivalUs = isLoose
       ? arrival + drawInteger(link.drawsOf('reorder'), delayUs)
@@ -309,18 +299,15 @@ export class SimNetwork {
   }
 
   #arrive(delivery: Delivery, pair: MachinePair): void {
-    delivery.recipient.lifetime.run(
-      this.#queue,
-      () => {
-        pair.inFlight -= 1;
-        this.#traceMessage(delivery, 'arrived');
-        this.#handOver(delivery);
-      },
-      () => {
-        pair.inFlight -= 1;
-        this.#traceMessage(delivery, 'recipient-dead');
-      },
-    );
+    const { lifetime } = delivery.recipient;
+    if (lifetime.isAlive && !lifetime.isRunningAt(this.#queue.nowUs)) {
+      const retry = (): void => this.#arrive(delivery, pair);
+      lifetime.run(this.#queue, retry, retry);
+      return;
+    }
+    pair.inFlight -= 1;
+    this.#traceMessage(delivery, lifetime.isAlive ? 'arrived' : 'recipient-dead');
+    if (lifetime.isAlive) this.#handOver(delivery);
   }
 
   #lose(delivery: Delivery): void {
@@ -346,20 +333,22 @@ export class SimNetwork {
   }
 
   #linkOf({ from, to, sender, recipient }: Delivery): Link {
-    return this.#links.linkOf(
-      { address: from, machine: sender.machine },
-      { address: to, machine: recipient.lifetime.machine },
-    );
+    return this.#links.linkOf(from, to, sender.machine, recipient.lifetime.machine);
   }
 
   #nextRefreshUs(storage: string, fromUs: number, refreshMs: number): number {
     const intervalUs = refreshMs * 1000;
-    const phaseUs = this.#random.fork(`refresh ${storage}`).next() * intervalUs;
+    const phaseUs =
+      this.#refreshPhasesUs.get(storage) ??
+      this.#random.fork(`refresh ${storage}`).next() * intervalUs;
+    this.#refreshPhasesUs.set(storage, phaseUs);
     return phaseUs + Math.max(0, Math.ceil((fromUs - phaseUs) / intervalUs)) * intervalUs;
   }
 
   #deliver(delivery: Delivery): void {
-    delivery.recipient.lifetime.run(this.#queue, () => this.#handOver(delivery));
+    const { lifetime } = delivery.recipient;
+    if (lifetime.isRunningAt(this.#queue.nowUs)) this.#handOver(delivery);
+    else lifetime.run(this.#queue, () => this.#handOver(delivery));
   }
 
   #handOver({ to, message, recipient }: Delivery): void {

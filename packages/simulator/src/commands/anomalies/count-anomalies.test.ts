@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { anomalyKinds, countAnomalies, type AnomalyKind, type Behind } from './count-anomalies.ts';
 import type { RecordedMerge, RecordedRead, RecordedRun } from './recorded-run.ts';
 
-interface Told {
+interface ExecutionSpec {
   /** The executions in the order in which they commit; each writes its key with its name. */
   readonly name: string;
   readonly writes: string;
@@ -18,11 +18,11 @@ const chain = [
 ];
 
 /** A run under last-writer-wins in which the write that commits last is the newest. */
-function lwwRun(told: readonly Told[], edges = chain): RecordedRun {
-  const stampOf = (value: string): number => 1 + told.findIndex(({ name }) => name === value);
+function lwwRun(specs: readonly ExecutionSpec[], edges = chain): RecordedRun {
+  const stampOf = (value: string): number => 1 + specs.findIndex(({ name }) => name === value);
   const versionOf = (value: string | undefined): VersionVector =>
     value === undefined ? {} : { lww: stampOf(value) };
-  const executions = told.map(({ name, writes, reads }) => ({
+  const executions = specs.map(({ name, writes, reads }) => ({
     plan: {
       invocation: name,
       dag: { name: 'dag', nodes: ['f', 'g', 'h'].map((id) => ({ id, function: 'step' })), edges },
@@ -40,8 +40,8 @@ function lwwRun(told: readonly Told[], edges = chain): RecordedRun {
     durationUs: 1,
     attempts: 1,
   }));
-  const merges = told.map(({ name, writes }, index): RecordedMerge => {
-    const before = told.slice(0, index).findLast((other) => other.writes === writes);
+  const merges = specs.map(({ name, writes }, index): RecordedMerge => {
+    const before = specs.slice(0, index).findLast((other) => other.writes === writes);
     const [held, after] = [versionOf(before?.name), versionOf(name)];
     return { invocation: name, key: writes, before: held, after, isNewest: true };
   });
@@ -54,7 +54,7 @@ function kindsOf(run: RecordedRun, name: string, behind: Behind = 'older'): Anom
 }
 
 /** l is overwritten, and then k, by executions that have read the newer l. */
-const aclThenPhoto: readonly Told[] = [
+const aclThenPhoto: readonly ExecutionSpec[] = [
   { name: 'l1', writes: 'l', reads: ['f@c9 l'] },
   { name: 'l2', writes: 'l', reads: ['f@c9 l=l1'] },
   { name: 'k1', writes: 'k', reads: ['f@c9 l=l2', 'g@c9 k'] },

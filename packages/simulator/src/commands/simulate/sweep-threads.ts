@@ -20,6 +20,8 @@ const YOUNG_GENERATION_MB = 64;
 const V8_FLAGS = [
   '--min-semi-space-size=16',
   '--no-parallel-scavenge',
+  // Objects of a run die with it, so none should be allocated directly in the old generation.
+  '--no-allocation-site-pretenuring',
   '--max-inlined-bytecode-size-cumulative=300',
 ];
 
