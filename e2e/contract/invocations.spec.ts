@@ -171,8 +171,8 @@ test('a function sends itself a message and receives it once', async ({ api, uni
     name,
     `export default async (text, cloud) => {
       await cloud.send(cloud.id, { text })
-      const received = await cloud.recv({ timeoutMs: 5000 })
-      return [received.from === cloud.id, received.message, (await cloud.recv({ timeoutMs: 10 })) === undefined]
+      const mail = await cloud.recv({ timeoutMs: 5000 })
+      return [mail.from === cloud.id, mail.message, (await cloud.recv({ timeoutMs: 10 })) === undefined]
     }`,
   );
   const answer = await api.invokeFunction(name, { text: 'hello' });
