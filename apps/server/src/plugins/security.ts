@@ -191,6 +191,7 @@ export const PAGE_HEADERS: Readonly<Record<string, string>> = {
     "font-src 'self' data:",
     "connect-src 'self'",
     "worker-src 'self' blob:",
+    "frame-src 'self'",
     "manifest-src 'self'",
     "base-uri 'none'",
     "form-action 'none'",
@@ -199,4 +200,20 @@ export const PAGE_HEADERS: Readonly<Record<string, string>> = {
   ...PART_HEADERS,
   'referrer-policy': 'no-referrer',
   'cross-origin-opener-policy': 'same-origin',
+};
+
+/**
+ * For the frame in which the Lab runs users' code: an opaque origin without network. The frame's own
+ * policy, which also applies, narrows the inline scripts down to one.
+ */
+export const LAB_FRAME_HEADERS: Readonly<Record<string, string>> = {
+  'content-security-policy': [
+    'sandbox allow-scripts',
+    "default-src 'none'",
+    "script-src 'unsafe-inline' 'unsafe-eval'",
+    'worker-src blob:',
+    "frame-ancestors 'self'",
+  ].join('; '),
+  ...PART_HEADERS,
+  'referrer-policy': 'no-referrer',
 };

@@ -8,11 +8,17 @@ import fastifyStatic from '@fastify/static';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { sendProblem } from '../http/answer.ts';
 import { addressProblem } from '../plugins/problems.ts';
-import { PAGE_HEADERS, PART_HEADERS } from '../plugins/security.ts';
+import { LAB_FRAME_HEADERS, PAGE_HEADERS, PART_HEADERS } from '../plugins/security.ts';
 
 const FOREVER = 'public, max-age=31536000, immutable';
 /** Scripts and styles fall under the page's security policy and need no header for it. Web workers do. */
 const PART_OF_PAGE = /(?<!\.worker-[\w-]+)\.(?:js|css)(?:\.br|\.gz)?$/u;
+const LAB_FRAME = /[/\\]lab-frame\.html(?:\.br|\.gz)?$/u;
+
+function headersFor(path: string): Readonly<Record<string, string>> {
+  if (LAB_FRAME.test(path)) return LAB_FRAME_HEADERS;
+  return PART_OF_PAGE.test(path) ? PART_HEADERS : PAGE_HEADERS;
+}
 
 const NOT_BUILT = `<!doctype html><html lang="en"><head><meta charset="utf-8">
 <title>Stormglass</title><style>
@@ -52,7 +58,7 @@ export async function addStudio(app: FastifyInstance, folder: string): Promise<v
     cacheControl: false,
     preCompressed: true,
     setHeaders: (reply, path) => {
-      reply.headers(PART_OF_PAGE.test(path) ? PART_HEADERS : PAGE_HEADERS);
+      reply.headers(headersFor(path));
       const isHashed = path.startsWith(join(folder, 'assets'));
       reply.header('cache-control', isHashed ? FOREVER : 'no-cache');
     },

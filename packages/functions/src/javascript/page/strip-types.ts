@@ -28,13 +28,17 @@ const MODULE_KEYWORDS = new Set(['import', 'export']);
 function blankTypes(source: string): string {
   const characters = source.split('');
   let typeImportEnd = 0;
+  let isDeclaredField = false;
   let keptEnd = 0;
   let erasedEnd = 0;
   for (const { start, end, type, isType } of parse(source, false, true, false).tokens) {
     if (MODULE_KEYWORDS.has(source.slice(start, end))) {
       typeImportEnd = start + (TYPE_IMPORT.exec(source.slice(start))?.[0].length ?? 0);
     }
-    if (isType || MODIFIERS.has(type) || start < typeImportEnd) {
+    const isModifier = MODIFIERS.has(type);
+    const isErased = isType || isModifier || isDeclaredField || start < typeImportEnd;
+    isDeclaredField = !isType && (type === TokenType['_declare'] || (isDeclaredField && isModifier));
+    if (isErased) {
       for (let at = start; at < end; at += 1) if (characters[at] !== '\n') characters[at] = ' ';
       erasedEnd = end;
       continue;
