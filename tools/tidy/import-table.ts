@@ -370,6 +370,20 @@ const studioZones: readonly Zone[] = [
     studioZone(folder, [...studioBase, ...imports]),
   ),
   studioZone('backend/server', ['backend']),
+  {
+    ...studioZone('backend/simulator/frame', ['backend/simulator']),
+    outside: [
+      '@stormglass/core',
+      '@stormglass/contract/lab',
+      '@stormglass/functions/page',
+      '@stormglass/simulator/lab',
+    ],
+  },
+  {
+    ...studioZone('backend/simulator', []),
+    pattern: /^apps\/studio\/src\/backend\/simulator\/[^/]+$/u,
+    outside: ['@stormglass/core', '@stormglass/contract/lab', 'zod'],
+  },
   studioZone('backend/testkit', ['backend']),
   studioZone('app', [...studioBase, ...Object.keys(studioFolders)]),
   {

@@ -37,7 +37,8 @@ function blankTypes(source: string): string {
     }
     const isModifier = MODIFIERS.has(type);
     const isErased = isType || isModifier || isDeclaredField || start < typeImportEnd;
-    isDeclaredField = !isType && (type === TokenType['_declare'] || (isDeclaredField && isModifier));
+    isDeclaredField =
+      !isType && (type === TokenType['_declare'] || (isDeclaredField && isModifier));
     if (isErased) {
       for (let at = start; at < end; at += 1) if (characters[at] !== '\n') characters[at] = ' ';
       erasedEnd = end;

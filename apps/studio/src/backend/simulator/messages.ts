@@ -1,0 +1,40 @@
+/**
+ * The messages between the studio and a simulator worker. Replies travel as JSON text, so that they can
+ * hold nothing but plain data.
+ */
+import type { Experiment, PlayOptions } from '@stormglass/contract/lab';
+import { isProblemType, type ProblemType } from '@stormglass/core';
+import * as z from 'zod';
+
+/** How often a working thread shows that it is not caught in a loop. */
+export const HEARTBEAT_MS = 250;
+export const REPLY_LENGTH_MAX = 32_000_000;
+
+export type WorkerRequest = {
+  readonly type: 'play';
+  readonly experiment: Experiment;
+  readonly options: PlayOptions;
+};
+
+const failure = z.object({
+  type: z.custom<ProblemType>(isProblemType),
+  detail: z.string().transform((text) => text.slice(0, 2_000)),
+  function: z.string().exactOptional(),
+  line: z.number().exactOptional(),
+  column: z.number().exactOptional(),
+});
+
+const userCode = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('function'), name: z.string().max(64) }),
+  z.object({ kind: z.literal('rule') }),
+]);
+export type UserCode = z.infer<typeof userCode>;
+
+export const workerReply = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('alive') }),
+  z.object({ type: z.literal('entering'), code: userCode }),
+  z.object({ type: z.literal('progress'), value: z.unknown() }),
+  z.object({ type: z.literal('done'), value: z.unknown() }),
+  z.object({ type: z.literal('failed'), failure }),
+]);
+export type WorkerReply = z.infer<typeof workerReply>;

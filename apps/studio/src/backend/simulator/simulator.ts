@@ -1,0 +1,35 @@
+/**
+ * The studio's client of the simulator. Plays and searches have a worker each, so a search never delays
+ * a play. No promise here rejects: a failure's `detail` is a sentence for the user.
+ */
+import {
+  type Experiment,
+  type PlayOptions,
+  playResult,
+  type PlayResult,
+} from '@stormglass/contract/lab';
+import type { Result } from '@stormglass/core';
+import { startClosedWorker } from './closed-frame.ts';
+import { WorkerQueue } from './worker-queue.ts';
+
+const plays = new WorkerQueue(startClosedWorker);
+const searches = new WorkerQueue(startClosedWorker);
+
+export const simulator = {
+  /** Loads the frame and its workers ahead of the first request. Runs no user code. */
+  prepare(): void {
+    plays.prepare();
+    searches.prepare();
+  },
+
+  /** Plays are answered in the order of their requests. */
+  play(experiment: Experiment, options: PlayOptions = {}): Promise<Result<PlayResult>> {
+    return plays.request({ type: 'play', experiment, options }, playResult);
+  },
+
+  /** Ends the workers, and with them all user code. A later request starts them again. */
+  close(): void {
+    plays.terminate();
+    searches.terminate();
+  },
+};
