@@ -247,7 +247,7 @@ const simulatorCommandsZone: Zone = {
   name: 'simulator commands',
   pattern: /^packages\/simulator\/src\/commands\//u,
   own: [simulatorZone.pattern],
-  outside: [...simulatorZone.outside, '@stormglass/node', 'node:'],
+  outside: [...simulatorZone.outside, '@stormglass/node', '@stormglass/functions', 'node:', 'vite'],
 };
 
 const domainPackages = ['@stormglass/core', '@stormglass/contract', '@stormglass/runtime'];

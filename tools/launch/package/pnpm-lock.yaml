@@ -45,6 +45,12 @@ catalogs:
     '@playwright/test':
       specifier: 1.65.1
       version: 1.65.1
+    '@stormglass/functions':
+      specifier: workspace:*
+      version: workspace:*
+    '@stormglass/simulator':
+      specifier: workspace:*
+      version: workspace:*
     '@tanstack/react-query':
       specifier: 5.108.9
       version: 5.108.9
@@ -345,6 +351,12 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../../packages/core
+      '@stormglass/functions':
+        specifier: 'catalog:'
+        version: link:../../packages/functions
+      '@stormglass/simulator':
+        specifier: 'catalog:'
+        version: link:../../packages/simulator
       '@tanstack/react-query':
         specifier: 'catalog:'
         version: 5.108.9(@types/react@19.3.0)(react@19.3.1)
@@ -582,6 +594,9 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
+      '@stormglass/functions':
+        specifier: 'catalog:'
+        version: link:../functions
       '@stormglass/node':
         specifier: workspace:*
         version: link:../node
@@ -591,6 +606,9 @@ importers:
       murmurhash:
         specifier: 'catalog:'
         version: 2.0.1
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

@@ -1,0 +1,98 @@
+/**
+ * Calls one of our modules inside a production isolate, which has no files, processes or network. A saved
+ * test may hold a stranger's code, and the Lab's engine runs that code in its own realm.
+ */
+import { fileURLToPath } from 'node:url';
+import { assert, fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
+import { createIsolateHost } from '@stormglass/functions';
+import type { Outcome } from '@stormglass/runtime';
+import { build } from 'vite';
+
+const TIMEOUT_MS = 600_000;
+const MEMORY_MB = 512;
+const SLICE_MS_DEFAULT = 10_000;
+const ENTRY = fileURLToPath(new URL('isolate-entry.js', import.meta.url));
+
+/**
+ * The entry reports whose code runs, so that an endless loop can be named. It exchanges JSON as text,
+ * because the host would turn `$bytes` objects into arrays.
+ */
+const entrySource = (module: URL, name: string): string => `
+  import { watchUserCode } from '@stormglass/functions/page';
+  import { ${name} as run } from ${JSON.stringify(fileURLToPath(module))};
+  export default async (input, cloud) => {
+    watchUserCode((code) => cloud.send(code.kind === 'rule' ? 'rule' : 'function ' + code.name, null));
+    return JSON.stringify(await run(JSON.parse(input)));
+  };`;
+
+async function bundle(source: string): Promise<string> {
+  const built = await build({
+    configFile: false,
+    logLevel: 'error',
+    plugins: [
+      {
+        name: 'entry',
+        resolveId: (id) => (id === ENTRY ? id : null),
+        load: (id) => (id === ENTRY ? source : null),
+      },
+    ],
+    build: {
+      write: false,
+      minify: false,
+      target: 'esnext',
+      lib: { entry: ENTRY, formats: ['es'] },
+    },
+  });
+  const [result] = [built].flat();
+  assert(result !== undefined && 'output' in result, 'a build without watching has an output');
+  return result.output[0].code;
+}
+
+/**
+ * Calls the export `name` of `module`, which must not use Node's API. The input and the result travel as
+ * JSON; the result is untrusted. `sliceMs` limits computing without a pause.
+ */
+export async function callInIsolate(
+  module: URL,
+  name: string,
+  input: unknown,
+  sliceMs = SLICE_MS_DEFAULT,
+): Promise<Result<unknown>> {
+  const source = entrySource(module, name);
+  const definition: FunctionDefinition = {
+    name: 'replay',
+    version: 1,
+    language: 'javascript',
+    source,
+    javascript: await bundle(source),
+    parameters: [{ name: 'input', required: true }],
+    cloudPosition: 1,
+    timeoutMs: TIMEOUT_MS,
+    memoryMb: MEMORY_MB,
+  };
+  const host = createIsolateHost({ executor: 'replay' });
+  let running = 'simulator';
+  const outcome = await new Promise<Outcome>((finished) => {
+    host.start(
+      { id: name, definition, arguments: [JSON.stringify(JSON.stringify(input))], sliceMs },
+      {
+        request: (request, reply) => {
+          if (request.type === 'send') running = request.to;
+          if (request.type === 'sleep') setImmediate(reply, { status: 'done' });
+          else reply({ status: 'done' });
+        },
+        log: () => {},
+        finished,
+      },
+    );
+  });
+  host.close();
+  if (outcome.status === 'returned')
+    return succeed(JSON.parse(JSON.parse(outcome.value ?? '"null"')));
+  if (outcome.status === 'failed') {
+    const detail = outcome.failure.detail.replace('function replay', running);
+    return fail({ type: outcome.failure.type, detail });
+  }
+  const detail = `The ${running} computed for ${sliceMs / 1_000} s without a pause and was stopped.`;
+  return fail({ type: 'timeout', detail: `${detail} Look for an endless loop.` });
+}
