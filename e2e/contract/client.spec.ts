@@ -30,6 +30,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const route of [sdk.deleteDag, sdk.deleteFunction]) await route(client, 'g');
 
   await sdk.putKey(client, 'a/b', 1);
+  await sdk.lookUpKeys(client, [{ key: 'a/b' }]);
   for (const route of [sdk.getKey, sdk.getKeyHistory, sdk.deleteKey]) await route(client, 'a/b');
   await sdk.installExample(client, 'composition');
   await sdk.signIn(client, { secret });

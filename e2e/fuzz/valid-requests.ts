@@ -90,6 +90,7 @@ export class ValidRequests {
       'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
       'PATCH /invocations/{id}': { pinned: isFailing },
       'PUT /keys/{key}': { value: { list: [1] } },
+      'POST /key-lookups': { keys: [{ key: 'kept' }, { key: 'kept', etag: 'replaced' }] },
       'POST /examples/{id}/install': { restoreKeys: true },
       'POST /sign-in': { secret: 'secret', name: 'Kim' },
     };

@@ -38,6 +38,7 @@ import { functionRoutes } from './routes/functions.ts';
 import { healthRoutes } from './routes/health.ts';
 import { invocationRoutes } from './routes/invocations.ts';
 import { invokeRoutes } from './routes/invoke.ts';
+import { keyLookupRoute } from './routes/key-lookups.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { addOpenApi } from './routes/openapi.ts';
 import type { ServerContext } from './routes/server-context.ts';
@@ -121,6 +122,7 @@ function makeContext({ cluster, analyzeFunction, logger }: AppDependencies) {
     if (entry.kind === 'cluster.changed') logClusterChange(logger, entry.event());
     history.addEvent(log.newest, entry);
   });
+  cluster.valueChanges?.on('replaced', history.addReplaced);
   const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
   const context: ServerContext = {
     cluster,
@@ -201,6 +203,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     ...invokeRoutes(context),
     ...invocationRoutes(context),
     ...keyRoutes(context),
+    keyLookupRoute(context),
     ...clusterRoutes(context),
     ...exampleRoutes(context),
     ...eventRoutes(),

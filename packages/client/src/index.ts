@@ -74,6 +74,7 @@ export {
   listKeys,
   putKey,
 } from './routes/keys.ts';
+export { lookUpKeys } from './routes/key-lookups.ts';
 export { getPerson, signIn, signOut } from './routes/sign-in.ts';
 export { Session, type SessionOptions } from './session.ts';
 export type {

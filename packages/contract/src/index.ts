@@ -104,6 +104,13 @@ export {
   keyWritten,
   type KeyWritten,
 } from './http/keys.ts';
+export {
+  KEY_LOOKUPS_MAX,
+  type KeyLookup,
+  keyLookupsBody,
+  type KeyState,
+  keyStates,
+} from './http/key-lookups.ts';
 export { problem, type Problem, problemTypes } from './http/problem.ts';
 export { personDetail, type PersonDetail, signInBody } from './http/sign-in.ts';
 export { renameBody, versionList, type VersionList } from './http/versions.ts';

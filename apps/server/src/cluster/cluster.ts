@@ -1,7 +1,9 @@
 /**
  * A running cluster as the server sees it: the roles of this process, the workers, and the event log.
  */
+import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
+import type { Capsule, Key } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import {
   type Gateway,
@@ -15,6 +17,8 @@ import type { DataFolder } from '../data/data-folder.ts';
 import type { ImageSource } from '../live/cluster-image.ts';
 import type { EventLog } from '../live/event-log.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
+
+export type ValueChanges = EventEmitter<{ replaced: [key: Key, before: Capsule] }>;
 
 export interface Cluster extends Pick<ServerRoles, 'scheduler' | 'storages' | 'ring'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
@@ -33,6 +37,8 @@ export interface Cluster extends Pick<ServerRoles, 'scheduler' | 'storages' | 'r
   /** The events of all processes, in causal order. */
   readonly log: EventLog;
   readonly images: ImageSource;
+  /** Absent if values must stay out of the history. */
+  readonly valueChanges?: ValueChanges | undefined;
   /**
    * Answers overtake events. Resolves when the log has the events of every invocation answered so far, or
    * after two seconds.

@@ -2,6 +2,7 @@
  * Starts the cluster of `npm start`: storage nodes, scheduler and gateway in this process, and each worker
  * in a process of its own.
  */
+import { EventEmitter } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { FailedStarts } from '@stormglass/contract';
@@ -32,7 +33,7 @@ import { DataFolder } from '../data/data-folder.ts';
 import { StoreFailed } from '../data/store-failed.ts';
 import { createLogWithImages } from '../live/cluster-image.ts';
 import type { EventLog } from '../live/event-log.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster, ValueChanges } from './cluster.ts';
 import { Incarnations } from './incarnations.ts';
 import { SessionTokenSigner } from './session-token-signer.ts';
 
@@ -56,6 +57,7 @@ interface PartDependencies {
   readonly incarnations: Incarnations;
   readonly conditions: Conditions;
   readonly eventLog: EventLog;
+  readonly valueChanges: ValueChanges | undefined;
 }
 
 const describeFailedStarts = ({ reason }: FailedStarts): string =>
@@ -86,7 +88,10 @@ async function startParts(
     timers: nodeTimers,
     random: systemRandom(),
     transport: hub.transport,
-    events: hub.events,
+    events: {
+      ...hub.events,
+      onReplaced: (key, before) => deps.valueChanges?.emit('replaced', key, before),
+    },
   };
   const starts = await Promise.all(Array.from(stores.values(), readStart));
   const boot = await incarnations.next(
@@ -163,7 +168,8 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   );
   const incarnations = new Incarnations(ownStore);
   const { log, images } = createLogWithImages();
-  const deps = {
+  const deps: PartDependencies = {
+    valueChanges: config.hasPreviews ? new EventEmitter() : undefined,
     eventLog: log,
     startedAtNs,
     startedAtWallMs,
@@ -189,6 +195,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     conditions,
     log,
     images,
+    valueChanges: deps.valueChanges,
     whenLogged: () => hub.whenLogged(),
     whenWorkersJoined: () => joined,
     close: async () => {

@@ -2,12 +2,13 @@
  * The operations that the server calls on the history's thread.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { InvocationId } from '@stormglass/core';
+import type { InvocationId, Key } from '@stormglass/core';
 import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
 import { Database } from './database.ts';
 import type { KeyVersionsQuery } from './key-versions.ts';
+import { addPastValues, findPastValue, type PastValue, trimPastValues } from './past-values.ts';
 import type { RunFilter } from './run-filter.ts';
 import type { RunRecord } from './run-record.ts';
 
@@ -36,10 +37,19 @@ export function makeHistoryService({ path, bytesMax }: HistorySettings) {
     newest: () => ({ block: store.newest, ordinal: store.lastOrdinalAt(store.newest) }),
     /** Runs in the background after start-up. Makes room, because the budget may have been lowered. */
     prepare: async () => {
-      database.transaction(false, () => store.makeRoom());
+      database.transaction(false, () => {
+        trimPastValues(database);
+        store.makeRoom();
+      });
       await readers();
     },
     append: (block: Block) => store.append(block),
+    addPastValues: (values: readonly PastValue[]) =>
+      database.transaction(false, () => {
+        addPastValues(database, values);
+        store.makeRoom();
+      }),
+    pastValue: (key: Key, etag: string) => findPastValue(database, key, etag),
     status: () => store.status(),
     runCounts: (kind: DefinitionKind, id: string) => store.runCounts(kind, id),
     known: (ids: readonly InvocationId[]) => ids.filter((id) => store.find(id) !== undefined),

@@ -6,12 +6,13 @@ import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { HistoryStatus, LogEntry } from '@stormglass/contract';
-import type { InvocationId } from '@stormglass/core';
+import type { Capsule, InvocationId, Key } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import { OpenBlock } from './block.ts';
 import { HistoryHealth } from './history-health.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
+import { PastValueBatch } from './past-value-batch.ts';
 import type { RunRecord } from './run-record.ts';
 
 /** How long a block stays open, and so how much `kill -9` can lose. Longer under load, to batch more. */
@@ -54,6 +55,10 @@ export class RunHistory {
   #isFailing = false;
   #health: HistoryHealth | undefined;
   #reopen: NodeJS.Timeout | undefined;
+  readonly #pastValues = new PastValueBatch((values) => {
+    // The blocks with the same merges report a failing disk, and its recovery.
+    this.#thread?.service.addPastValues(values).catch(() => undefined);
+  });
 
   constructor(deps: HistoryDependencies) {
     this.#deps = deps;
@@ -125,6 +130,16 @@ export class RunHistory {
     this.#writeSoon();
   }
 
+  readonly addReplaced = (key: Key, before: Capsule): void => {
+    if (this.#thread !== undefined && !this.#isFailing) this.#pastValues.add(key, before);
+  };
+
+  /** The JSON text of a replaced state of the key, if it was kept. */
+  async pastValue(key: Key, etag: string): Promise<string | undefined> {
+    this.#pastValues.flush();
+    return this.#thread?.service.pastValue(key, etag);
+  }
+
   get isRecording(): boolean {
     return this.#thread !== undefined;
   }
@@ -160,6 +175,7 @@ export class RunHistory {
   async close(): Promise<void> {
     clearTimeout(this.#reopen);
     this.#health?.close();
+    this.#pastValues.flush();
     this.#write();
     const thread = this.#thread;
     this.#thread = undefined;

@@ -21,6 +21,13 @@ export function listedRunAddress(run: ListedRun, query: Query = {}): string {
   return path + queryText(query);
 }
 
+/** The Lab with a DAG as this browser has it, unsaved changes included. */
+export const dagLabAddress = (dag: DagName): string => `/lab${queryText({ dag })}`;
+
+/** The Lab with a recorded run. `t` and `key` in the query mean the same as in Step. */
+export const runLabAddress = (run: InvocationId, query: Query = {}): string =>
+  `/lab${queryText({ run, ...query })}`;
+
 const KEY_PREFIX = '/keys/';
 
 /** The history state with which the list of keys opens ready for typing. */

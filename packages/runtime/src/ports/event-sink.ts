@@ -2,6 +2,7 @@
  * Receives the events of roles. Never throws and never blocks.
  */
 import type { EmittedEvent } from '@stormglass/contract';
+import type { Capsule, Key } from '@stormglass/core';
 
 export interface EventSink {
   /**
@@ -13,4 +14,6 @@ export interface EventSink {
   readonly isListening: (kind: EmittedEvent['kind']) => boolean;
   /** Events must not have a `preview` of stored values. */
   readonly omitsPreviews?: boolean | undefined;
+  /** Receives the whole state that a traced merge replaces; events have only its preview. */
+  readonly onReplaced?: ((key: Key, before: Capsule) => void) | undefined;
 }

@@ -1,0 +1,28 @@
+/**
+ * The JSON text of a `KeyState`. Values are spliced in as the text they are stored as.
+ */
+import { toVersionVector } from '@stormglass/contract';
+import {
+  type Capsule,
+  clockOfWrite,
+  etagOf,
+  type Key,
+  siblingsOf,
+  valueOf,
+  versionOf,
+} from '@stormglass/core';
+
+const withField = (fields: object, name: string, text: string): string =>
+  `${JSON.stringify(fields).slice(0, -1)},"${name}":${text}}`;
+
+export function keyStateText(key: Key, capsule: Capsule): string {
+  const { kind } = capsule;
+  const head = { key, etag: etagOf(capsule), kind, version: toVersionVector(versionOf(capsule)) };
+  if (kind !== 'register') return withField(head, 'value', valueOf(capsule) ?? 'null');
+  const siblings = siblingsOf(capsule).map((write) => {
+    const { writer, timestamp, value } = write;
+    const version = toVersionVector(clockOfWrite(write));
+    return withField({ writer, timestamp, version }, 'value', value ?? 'null');
+  });
+  return withField(head, 'siblings', `[${siblings.join(',')}]`);
+}

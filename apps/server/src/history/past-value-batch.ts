@@ -1,0 +1,52 @@
+/**
+ * Collects replaced values that are too long for a preview. A batch covers one second and has a fixed
+ * size, so the cost does not grow with the load.
+ */
+import { VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import { type Capsule, encodedBytes, etagOf, isDeleted, type Key } from '@stormglass/core';
+import { keyStateText } from './key-state-text.ts';
+import type { PastValue } from './past-values.ts';
+
+const BATCH_MS = 1_000;
+const BATCH_BYTES_MAX = 1024 * 1024;
+const VALUE_BYTES_MAX = 256 * 1024;
+/** Each value counts as at least this size, which limits the number of rows. */
+const ROW_BYTES_MIN = 2 * 1024;
+
+/** Sets and maps are not measured, since that would visit all their members. */
+const mayExceedPreview = (capsule: Capsule): boolean =>
+  capsule.kind === 'register'
+    ? capsule.writes.some(({ value }) => (value?.length ?? 0) > VALUE_PREVIEW_LENGTH_MAX)
+    : (capsule.kind === 'set' || capsule.kind === 'map') && !isDeleted(capsule);
+
+export class PastValueBatch {
+  readonly #save: (values: readonly PastValue[]) => void;
+  #replaced: (readonly [Key, Capsule])[] = [];
+  #bytes = 0;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(save: (values: readonly PastValue[]) => void) {
+    this.#save = save;
+  }
+
+  add(key: Key, capsule: Capsule): void {
+    if (this.#bytes >= BATCH_BYTES_MAX || !mayExceedPreview(capsule)) return;
+    const bytes = encodedBytes(capsule);
+    if (bytes <= VALUE_BYTES_MAX) this.#replaced.push([key, capsule]);
+    this.#bytes += Math.min(Math.max(bytes, ROW_BYTES_MIN), VALUE_BYTES_MAX);
+    this.#timer ??= setTimeout(() => this.flush(), BATCH_MS).unref();
+  }
+
+  flush(): void {
+    const values = this.#replaced.map(([key, capsule]) => ({
+      key,
+      etag: etagOf(capsule),
+      text: keyStateText(key, capsule),
+    }));
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#replaced = [];
+    this.#bytes = 0;
+    if (values.length > 0) this.#save(values);
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * Replaced values on disk, in a ring that takes a fixed share of the history's budget.
+ */
+import type { Key } from '@stormglass/core';
+import { compress, type Database, decompress } from './database.ts';
+
+const BUDGET_SHARE = 1 / 16;
+const ROW_OVERHEAD_BYTES = 64;
+
+export interface PastValue {
+  readonly key: Key;
+  readonly etag: string;
+  /** The JSON text of a `KeyState`. */
+  readonly text: string;
+}
+
+/** The table is created on first use, so the file keeps its format and opens on a full disk. */
+const hasTable = (database: Database): boolean =>
+  database.number("SELECT count(*) FROM sqlite_schema WHERE name = 'past_values'") > 0;
+
+/** A row's `position` is the number of bytes that were added before it. */
+const endOf = (database: Database): number =>
+  database.number('SELECT position + bytes FROM past_values ORDER BY position DESC LIMIT 1');
+
+/** Call inside a transaction. */
+export function addPastValues(database: Database, values: readonly PastValue[]): void {
+  database
+    .statement(
+      `CREATE TABLE IF NOT EXISTS past_values (
+         position INTEGER PRIMARY KEY, bytes INTEGER, key TEXT, etag TEXT, state BLOB, UNIQUE (key, etag)
+       )`,
+    )
+    .run();
+  const insert = database.statement('INSERT OR REPLACE INTO past_values VALUES (?, ?, ?, ?, ?)');
+  let position = endOf(database);
+  for (const { key, etag, text } of values) {
+    const state = compress(text);
+    const bytes = (state?.length ?? 0) + 2 * Buffer.byteLength(key) + ROW_OVERHEAD_BYTES;
+    insert.run(position, bytes, key, etag, state);
+    position += bytes;
+  }
+  trimPastValues(database);
+}
+
+/** Call inside a transaction. Drops the oldest values beyond the share. */
+export function trimPastValues(database: Database): void {
+  if (!hasTable(database)) return;
+  database
+    .statement('DELETE FROM past_values WHERE position < ?')
+    .run(endOf(database) - database.bytesMax * BUDGET_SHARE);
+}
+
+export function findPastValue(database: Database, key: Key, etag: string): string | undefined {
+  if (!hasTable(database)) return undefined;
+  const state = database.value(
+    'SELECT state FROM past_values WHERE key = ? AND etag = ?',
+    key,
+    etag,
+  );
+  return state === undefined ? undefined : decompress(state);
+}
