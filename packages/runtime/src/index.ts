@@ -91,6 +91,7 @@ export {
   type IdempotentResult,
   type RequestIdentity,
 } from './protocol/values/request-identity.ts';
+export type { PlaceAttempt } from './scheduler/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/last-start.ts';

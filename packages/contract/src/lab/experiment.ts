@@ -105,6 +105,8 @@ export const experiment = z.object({
   schedule: z.string().default(''),
   /** Decides the order when the cluster goes on by itself. */
   seed: z.string().default('1'),
+  /** The wall time at the start, in milliseconds since 1970. By default it is later than all of `data`. */
+  startMs: z.number().min(0).optional(),
   grain: grain.optional(),
   /** A module whose default export returns true while all is well. */
   rule: z.object({ title: z.string(), source: z.string() }).optional(),

@@ -60,7 +60,7 @@ import {
   isUnderWay,
   workersOf,
 } from './invocation.ts';
-import { Placer } from './placer.ts';
+import { type PlaceAttempt, Placer } from './placer.ts';
 
 /** Failures that get no idempotency record, because a retry may succeed. */
 const transientFailures: ReadonlySet<ProblemType> = new Set([
@@ -80,6 +80,7 @@ export interface InvocationsOptions {
   /** Milliseconds without a sign of progress after which an attempt is given up. */
   readonly attemptTimeoutMs: number;
   readonly writesPerPartMax: number | undefined;
+  readonly place: PlaceAttempt | undefined;
   readonly computeHistory: ComputeHistory;
   /** How many workers there may be at a time. */
   readonly workersMax: number;
@@ -95,6 +96,7 @@ export class Invocations {
   readonly #strategies: ProtocolStrategies;
   readonly #clusterStart: number | undefined;
   readonly #placer: Placer;
+  readonly #place: PlaceAttempt | undefined;
   readonly #pieces: Pieces;
   readonly #bulk: BulkCalls;
   readonly #onIdle: (worker: WorkerId) => void;
@@ -118,6 +120,7 @@ export class Invocations {
     this.#pieces = new Pieces(ports.timers);
     this.#bulk = new BulkCalls(fleet, ports.clock);
     this.#placer = new Placer(fleet, ports.clock, workersMax);
+    this.#place = options.place;
     this.#computeHistory = computeHistory;
     this.#onIdle = options.onIdle;
     this.#onWaiting = options.onWaiting;
@@ -211,7 +214,10 @@ export class Invocations {
     const isUntried = this.#computeHistory.isUntried(plan);
     // An untried function may well use the keys of the last bulk call.
     const expected = { isLong, isBulk: isBulk || isUntried };
-    const placement = this.#placer.place(plan, refsOf(request), expected);
+    const placement =
+      this.#place === undefined
+        ? this.#placer.place(plan, refsOf(request), expected)
+        : this.#place(invocation.id, invocation.attempt);
     if (placement === undefined) {
       invocation.status = 'waiting';
       if (this.#waiting.has(invocation)) return;

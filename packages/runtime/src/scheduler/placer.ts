@@ -8,6 +8,7 @@
 import {
   type DagEdge,
   type DagNode,
+  type InvocationId,
   type Key,
   must,
   type NodeId,
@@ -29,6 +30,9 @@ export interface Placed {
   readonly schedule: Schedule;
   readonly sliceMs: number | undefined;
 }
+
+/** Places one attempt instead of the policy. Returns `undefined` to wait until a worker joins. */
+export type PlaceAttempt = (invocation: InvocationId, attempt: number) => Placed | undefined;
 
 /** A function that flushes or sends may have a visible effect before it is cut off. */
 const hasEffects = /\b(?:flush|send)\b/u;

@@ -28,6 +28,7 @@ import type { Tracer } from '../trace/trace-step.ts';
 import { EventQueue } from '../world/event-queue.ts';
 import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
 import { seededRandom } from '../world/seeded-random.ts';
+import { settlePromises } from '../world/settle-promises.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
 import { ClientScripts } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
@@ -89,12 +90,6 @@ const REST_MS = 2_000;
 const RUNS_OVER_MS = INVOCATION_TIMEOUT_MS_DEFAULT + 2 * RUN_SWEEP_MS;
 /** The polling interval while waiting for crashed machines to restart. */
 const RESTART_POLL_MS = 10;
-/**
- * The longest promise chain between a turn and the role that awaits it. A smaller number would still be
- * deterministic, but would let the next turn overtake the chain.
- */
-const PROMISE_HOPS = 16;
-const SETTLED = Promise.resolve();
 
 export async function runSimulation(
   seed: string,
@@ -311,18 +306,13 @@ async function drive(queue: EventQueue, play: Promise<void>, turnsMax: number): 
     state.isOver = true;
   });
   let turns = 0;
-  await settle();
+  await settlePromises();
   while (!state.isOver) {
     assert(turns < turnsMax, () => `The simulation did not end in ${turnsMax} turns`);
     assert(queue.runNext(), 'Nothing is left to happen, and a client still waits');
     turns += 1;
-    if (queue.takePromise()) await settle();
+    if (queue.takePromise()) await settlePromises();
   }
   await over;
   return turns;
-}
-
-/** Lets promises that the last turn settled reach whoever waits for them. */
-async function settle(): Promise<void> {
-  for (let hop = 0; hop < PROMISE_HOPS; hop += 1) await SETTLED;
 }

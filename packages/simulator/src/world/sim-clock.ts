@@ -7,7 +7,7 @@ import type { EventQueue } from './event-queue.ts';
 import type { SimLifetime } from './sim-lifetime.ts';
 
 /** Wall time at the start of every simulation: 2026-01-01T00:00:00Z. */
-const WALL_START_MS = 1_767_225_600_000;
+export const WALL_START_MS = 1_767_225_600_000;
 
 export interface ClockError {
   /** How far the wall clock is ahead of virtual time at the start; negative when it is behind. */

@@ -1,0 +1,105 @@
+/**
+ * The steps that can come next on a stage, and the one that the seed picks.
+ */
+import { formatMove, type LabChoice, type Move } from '@stormglass/contract/lab';
+import type { Key, NodeId } from '@stormglass/core';
+import { seededRandom } from '../world/seeded-random.ts';
+import { type GatedCall, isRead } from './gated-call.ts';
+import type { Run } from './run.ts';
+import type { Stage } from './stage.ts';
+
+export const choiceOf = (move: Move): LabChoice => ({
+  line: formatMove(move),
+  move,
+  worker: 'worker' in move ? move.worker : undefined,
+});
+
+/** The keys that a run has written in its current attempt, optionally only through some nodes. */
+export function keysWritten({ recorder }: Stage, run: Run, nodes?: ReadonlySet<NodeId>): Key[] {
+  return recorder.accesses
+    .filter(
+      (access) =>
+        access.run === run.name &&
+        access.attempt === run.attempt &&
+        !isRead(access.operation) &&
+        (nodes?.has(access.node) ?? true),
+    )
+    .map(({ key }) => key);
+}
+
+function sourceOf(
+  stage: Stage,
+  { run, node, worker }: GatedCall,
+  keys: readonly Key[],
+): LabChoice['source'] {
+  const ancestors = new Set([node]);
+  for (const one of ancestors) for (const upstream of run.upstreamOf(one)) ancestors.add(upstream);
+  const written = new Set(keysWritten(stage, run, ancestors));
+  const others = keys.filter((key) => !written.has(key));
+  if (others.length === 0) return 'own-writes';
+  return others.every((key) => stage.cluster.worker(worker).keys.has(key)) ? 'cache' : 'store';
+}
+
+export const startChoices = (stage: Stage): LabChoice[] =>
+  stage.runs
+    .filter((run) => stage.canStart(run))
+    .map(({ name }) => choiceOf({ kind: 'start', run: name }));
+
+export const writeChoices = ({ writes }: Stage): LabChoice[] =>
+  [...new Set(writes.values().map(({ key }) => key))].map((key) =>
+    choiceOf({ kind: 'write', key }),
+  );
+
+/** Offers to let time pass if a call waits for a reply, or if a run has no other way forward. */
+export function waitChoices(stage: Stage): LabChoice[] {
+  const calls = stage.calls();
+  const messages = stage.gate.choices(false).map(({ move }) => move);
+  const isStalled = (run: Run): boolean =>
+    run.status === 'running' &&
+    !calls.some((call) => call.run === run && call.next !== undefined) &&
+    !messages.some((move) => move.kind === 'trigger' && move.run === run.name);
+  const isWaiting =
+    calls.some(({ unanswered }) => unanswered.size > 0) || stage.runs.some(isStalled);
+  return isWaiting ? [choiceOf({ kind: 'wait' })] : [];
+}
+
+export function openChoices(stage: Stage): LabChoice[] {
+  const accesses = stage.calls().flatMap((call) => {
+    const { move } = call;
+    if (move === undefined) return [];
+    return {
+      ...choiceOf(move),
+      source: isRead(move.operation) ? sourceOf(stage, call, move.keys) : undefined,
+    };
+  });
+  return [
+    ...accesses,
+    ...stage.gate.choices(false),
+    ...startChoices(stage),
+    ...writeChoices(stage),
+    ...waitChoices(stage),
+  ];
+}
+
+export const firstToWake = (stage: Stage): GatedCall | undefined =>
+  stage
+    .calls()
+    .filter(({ next }) => next?.operation === 'sleep')
+    .toSorted((a, b) => (a.next?.dueUs ?? 0) - (b.next?.dueUs ?? 0))[0];
+
+/** Draws by seed and step number alone. Time passes only when nothing else can happen. */
+export function seededLine(stage: Stage): string | undefined {
+  const moves = stage
+    .calls()
+    .flatMap(({ move }) => (move === undefined || move.operation === 'sleep' ? [] : [move]));
+  const ready = [
+    ...moves.map(choiceOf),
+    ...stage.gate.choices(false),
+    ...startChoices(stage),
+    ...writeChoices(stage),
+  ];
+  const draw = seededRandom(`${stage.program.seed}/step ${stage.recorder.step}`).next();
+  if (ready.length > 0) return ready[Math.floor(draw * ready.length)]?.line;
+  const waking = firstToWake(stage)?.move;
+  return waking === undefined ? waitChoices(stage)[0]?.line : formatMove(waking);
+}

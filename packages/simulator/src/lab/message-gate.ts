@@ -1,0 +1,99 @@
+/**
+ * Keeps the messages between machines that are worth a choice: updates to caches, triggers and mail.
+ */
+import { formatMove, type LabChoice, type MessageMove } from '@stormglass/contract/lab';
+import { type Capsule, type Key, parseCallAddress } from '@stormglass/core';
+import type { RoleMessage } from '@stormglass/runtime';
+import type { Transit } from './lab-cluster.ts';
+
+export interface GatedMessage {
+  readonly transit: Transit;
+  readonly choice: LabChoice & { readonly move: MessageMove };
+  isHeld: boolean;
+}
+
+export function updatesIn(message: RoleMessage): readonly (readonly [Key, Capsule])[] {
+  if (message.type === 'cache.update') return [[message.key, message.capsule]];
+  return message.type === 'cache.updates' ? message.writes : [];
+}
+
+function nameOfCall(address: string): string {
+  const place = parseCallAddress(address);
+  return `${place?.invocation}.${place?.node}`;
+}
+
+function moveOf({ message, to }: Transit): MessageMove | undefined {
+  if (message.type === 'executor.trigger')
+    return { kind: 'trigger', run: message.invocation, from: message.from, to: message.to };
+  if (message.type === 'executor.deliver')
+    return { kind: 'mail', from: nameOfCall(message.sender), to: nameOfCall(message.recipient) };
+  const keys = updatesIn(message).map(([key]) => key);
+  return keys.length === 0 ? undefined : { kind: 'push', keys, worker: to };
+}
+
+const isSameMail = (a: RoleMessage, b: RoleMessage): boolean =>
+  a.type === 'executor.deliver' &&
+  b.type === 'executor.deliver' &&
+  a.sender === b.sender &&
+  a.request === b.request;
+
+export class MessageGate {
+  /** Oldest first. */
+  readonly waiting = new Set<GatedMessage>();
+
+  /** Returns whether the gate keeps the message. A retry of waiting mail shares the original's fate. */
+  keep(transit: Transit, sentAtStep: number): boolean {
+    const move = moveOf(transit);
+    if (move === undefined) return false;
+    if (this.waiting.values().some((other) => isSameMail(other.transit.message, transit.message)))
+      return true;
+    const choice = {
+      line: formatMove(move),
+      move,
+      worker: transit.to,
+      from: transit.from,
+      sentAtStep,
+    };
+    this.waiting.add({ transit, choice, isHeld: false });
+    return true;
+  }
+
+  /** The messages that a move can mean, best first. An update of several keys answers to each of them. */
+  find(move: MessageMove): GatedMessage[] {
+    const line = formatMove(move);
+    const exact = [...this.waiting].filter(({ choice }) => choice.line === line);
+    if (exact.length > 0 || move.kind !== 'push') return exact;
+    return [...this.waiting].filter(
+      ({ choice: { move: other } }) =>
+        other.kind === 'push' &&
+        other.worker === move.worker &&
+        other.keys.some((key) => move.keys.includes(key)),
+    );
+  }
+
+  /** The oldest message of each line, among the held ones or among the others. */
+  choices(isHeld: boolean): LabChoice[] {
+    const choices = [...this.waiting]
+      .filter((one) => one.isHeld === isHeld)
+      .map(({ choice }) => choice);
+    return [...Map.groupBy(choices, ({ line }) => line).values()].flatMap((same) =>
+      same.slice(0, 1),
+    );
+  }
+
+  deliver(gated: GatedMessage): void {
+    this.waiting.delete(gated);
+    gated.transit.deliver(gated.transit.message);
+  }
+
+  /** Delivers the matching messages that are not held. Returns whether there were any. */
+  deliverAll(matches: (gated: GatedMessage) => boolean): boolean {
+    const passing = [...this.waiting].filter((gated) => !gated.isHeld && matches(gated));
+    for (const gated of passing) this.deliver(gated);
+    return passing.length > 0;
+  }
+
+  dropAll(matches: (transit: Transit) => boolean): void {
+    for (const gated of this.waiting) if (matches(gated.transit)) this.waiting.delete(gated);
+  }
+}

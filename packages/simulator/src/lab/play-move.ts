@@ -1,0 +1,121 @@
+/**
+ * Plays one move on a stage, or says why it cannot happen.
+ */
+import type { MessageMove, Move } from '@stormglass/contract/lab';
+import { isKey } from '@stormglass/core';
+import { waitChoices } from './choices.ts';
+import type { OutsideWrite } from './initial-data.ts';
+import { type MoveOutcome, PLAYED, skipped } from './move-outcome.ts';
+import { playNodeMove } from './play-node-move.ts';
+import type { Stage } from './stage.ts';
+
+/** Longer than any run's time-out. */
+const WAIT_MS_MAX = 601_000;
+
+/** @param later the rest of the schedule */
+export async function playMove(
+  stage: Stage,
+  move: Move,
+  later: readonly Move[],
+): Promise<MoveOutcome> {
+  switch (move.kind) {
+    case 'node':
+      return playNodeMove(stage, move, later);
+    case 'push':
+    case 'trigger':
+    case 'mail':
+      return playMessage(stage, move, 'deliver');
+    case 'hold':
+    case 'release':
+    case 'drop':
+      return playMessage(stage, move.message, move.kind);
+    case 'start':
+      return startRun(stage, move.run);
+    case 'write':
+      return move.value === undefined ? writePlanned(stage, move.key) : write(stage, move);
+    case 'erase':
+      return write(stage, move);
+    case 'evict':
+    case 'crash':
+      return playFault(stage, move);
+    case 'wait':
+      return wait(stage, move.durationMs);
+  }
+}
+
+function describeMessage(move: MessageMove): string {
+  if (move.kind === 'push') return `update of ${move.keys.join(', ')} for ${move.worker}`;
+  return `${move.kind === 'mail' ? 'message' : 'result'} of ${move.from} for ${move.to}`;
+}
+
+function playMessage(
+  { gate }: Stage,
+  move: MessageMove,
+  action: 'deliver' | 'hold' | 'release' | 'drop',
+): MoveOutcome {
+  const found = gate.find(move);
+  const isRelease = action === 'release';
+  const acceptsAny = action === 'deliver' || action === 'drop';
+  const gated =
+    found.find(({ isHeld }) => isHeld === isRelease) ?? (acceptsAny ? found[0] : undefined);
+  if (gated === undefined)
+    return skipped(`No ${describeMessage(move)} is ${isRelease ? 'held back' : 'on its way'}.`);
+  if (action === 'deliver') gate.deliver(gated);
+  else if (action === 'drop') gate.waiting.delete(gated);
+  else gated.isHeld = !isRelease;
+  const { worker, from, sentAtStep } = gated.choice;
+  return { status: 'played', worker, from, sentAtStep };
+}
+
+function startRun(stage: Stage, name: string): MoveOutcome {
+  const run = stage.run(name);
+  if (run === undefined) return skipped(`There is no run ${name}.`);
+  if (run.status !== 'planned') return skipped(`The run ${name} has already started.`);
+  if (!stage.canStart(run))
+    return skipped(`${name} cannot come before the end of ${run.plan.continues}.`);
+  stage.start(run);
+  return PLAYED;
+}
+
+async function writePlanned(stage: Stage, key: string): Promise<MoveOutcome> {
+  const planned = stage.writes.values().find((one) => one.key === key);
+  if (planned === undefined) return skipped(`The experiment has no further write of ${key}.`);
+  stage.writes.delete(planned);
+  return write(stage, planned);
+}
+
+async function write(stage: Stage, written: OutsideWrite): Promise<MoveOutcome> {
+  if (!isKey(written.key)) return skipped('The key is empty, too long or not well-formed text.');
+  const failure = await stage.outside.write(written);
+  return failure === undefined ? PLAYED : skipped(failure.detail);
+}
+
+async function playFault(
+  stage: Stage,
+  move: Extract<Move, { kind: 'crash' | 'evict' }>,
+): Promise<MoveOutcome> {
+  if (!stage.program.workers.includes(move.worker))
+    return skipped(`There is no worker ${move.worker}.`);
+  if (move.kind === 'crash') await stage.crash(move.worker);
+  else for (const key of move.keys) stage.cluster.evict(move.worker, key);
+  return PLAYED;
+}
+
+/** Changes whenever a run, a call or a message gets further. */
+const progressOf = (stage: Stage): string =>
+  JSON.stringify([
+    stage.runs.map(({ status, attempt }) => [status, attempt]),
+    stage.calls().map(({ next, unanswered }) => [next?.operation, unanswered.size]),
+    stage.gate.waiting.size,
+  ]);
+
+async function wait(stage: Stage, durationMs: number | undefined): Promise<MoveOutcome> {
+  if (durationMs !== undefined) {
+    await stage.time.pass(durationMs);
+    return PLAYED;
+  }
+  if (waitChoices(stage).length === 0) return skipped('Nothing waits for time to pass.');
+  const before = progressOf(stage);
+  await stage.time.pass(WAIT_MS_MAX, () => progressOf(stage) !== before);
+  return PLAYED;
+}

@@ -1,0 +1,213 @@
+/**
+ * Checks an experiment and derives everything that its sessions share.
+ */
+import { type Experiment, type LabDag, type LabRun, MAIN_RUN } from '@stormglass/contract/lab';
+import {
+  type ConsistencyLevel,
+  type Dag,
+  describeDagProblem,
+  type FunctionDefinition,
+  isKey,
+  must,
+  type NodeId,
+  topologicalOrder,
+  validateDag,
+  type WorkerId,
+} from '@stormglass/core';
+import {
+  type Argument,
+  type ArgumentMap,
+  HashRing,
+  type InvocationRequest,
+  isPlainObject,
+} from '@stormglass/runtime';
+import { type InitialData, initialDataOf } from './initial-data.ts';
+import type { LabCode } from './lab-session.ts';
+
+export interface RunPlan {
+  readonly name: string;
+  readonly dag: Dag;
+  readonly level: ConsistencyLevel;
+  readonly request: Pick<InvocationRequest, 'target' | 'arguments' | 'store'>;
+  readonly placement: ReadonlyMap<NodeId, WorkerId>;
+  readonly continues: string | undefined;
+}
+
+interface Definitions {
+  readonly functions: ReadonlyMap<string, FunctionDefinition>;
+  readonly dags: ReadonlyMap<string, Dag>;
+}
+
+export interface Program extends Definitions {
+  readonly workers: readonly WorkerId[];
+  readonly ring: HashRing;
+  readonly runs: readonly RunPlan[];
+  readonly data: InitialData;
+  readonly seed: string;
+}
+
+function demand(isMet: boolean, problem: string): asserts isMet {
+  if (!isMet) throw new Error(problem);
+}
+
+function demandDistinct(names: readonly string[], noun: string): void {
+  const repeated = names.find((name, index) => names.indexOf(name) !== index);
+  demand(repeated === undefined, `Two ${noun} are named ${repeated}.`);
+}
+
+/** Throws an error that names the first problem. */
+export function programOf(experiment: Experiment, code: LabCode): Program {
+  const { workers, storages, dag, placement, seed } = experiment;
+  const functions = new Map(
+    experiment.functions.map((source) => {
+      const defined = code.define(source);
+      if (!defined.ok)
+        throw new Error(`The function ${source.name} cannot run: ${defined.failure.detail}`);
+      return [source.name, defined.value];
+    }),
+  );
+  const dags = new Map(
+    [...experiment.dags, dag].map((one) => [one.name, checkedDag(one, functions)]),
+  );
+  const runs: LabRun[] = [
+    { name: MAIN_RUN, dag: dag.name, arguments: experiment.arguments, placement },
+    ...experiment.runs,
+  ];
+  demandDistinct(
+    runs.map(({ name }) => name),
+    'runs',
+  );
+  demandDistinct([...workers, ...storages], 'machines');
+  for (const worker of [
+    ...Object.keys(experiment.caches),
+    ...runs.flatMap((run) => Object.values(run.placement ?? {})),
+  ]) {
+    demand(
+      workers.includes(worker),
+      `There is no worker ${worker}. The workers are ${workers.join(', ')}.`,
+    );
+  }
+  for (const [index, { name, continues }] of runs.entries()) {
+    const isKnown =
+      continues === undefined || runs.slice(0, index).some((run) => run.name === continues);
+    demand(isKnown, `The run ${name} continues ${continues}, which is not listed before it.`);
+  }
+  return {
+    functions,
+    dags,
+    workers,
+    seed,
+    ring: new HashRing(storages),
+    runs: runs.map((run, index) => planRun(run, index, experiment, { functions, dags })),
+    data: initialDataOf(experiment),
+  };
+}
+
+function checkedDag(
+  { name, version = 1, nodes, edges, timeoutMs }: LabDag,
+  functions: Definitions['functions'],
+): Dag {
+  demand(nodes.length > 0, `The DAG ${name} has no nodes.`);
+  const [problem] = validateDag({ nodes, edges }, (id) => functions.get(id));
+  if (problem !== undefined)
+    throw new Error(`The DAG ${name} cannot run: ${describeDagProblem(problem)}`);
+  return { name, version, nodes, edges, timeoutMs };
+}
+
+function dagOfRun(run: LabRun, { functions, dags }: Definitions): Dag {
+  const name = run.dag ?? run.function;
+  demand(name !== undefined, `The run ${run.name} names neither a DAG nor a function.`);
+  const alone = { name, version: 1, nodes: [{ id: name, function: name }], edges: [] };
+  const dag = run.dag === undefined ? functions.get(name) && alone : dags.get(name);
+  demand(
+    dag !== undefined,
+    `The run ${run.name} needs ${name}, which the experiment does not have.`,
+  );
+  return dag;
+}
+
+function planRun(
+  run: LabRun,
+  index: number,
+  experiment: Experiment,
+  definitions: Definitions,
+): RunPlan {
+  const dag = dagOfRun(run, definitions);
+  for (const node of Object.keys({ ...run.arguments, ...run.placement })) {
+    demand(
+      dag.nodes.some(({ id }) => id === node),
+      `The run ${run.name} has no node ${node}.`,
+    );
+  }
+  return {
+    name: run.name,
+    dag,
+    level: run.level ?? experiment.level,
+    continues: run.continues,
+    placement: place(dag, run, experiment.workers, index),
+    request: {
+      target: run.dag === undefined ? { function: dag.name } : { dag: dag.name },
+      arguments: bindArguments(dag, run, definitions),
+      store: run.name === MAIN_RUN ? experiment.store : undefined,
+    },
+  };
+}
+
+/** A node follows an upstream node that has no follower yet. Every other branch takes the next worker. */
+function place(
+  dag: Dag,
+  run: LabRun,
+  workers: readonly WorkerId[],
+  firstBranch: number,
+): Map<NodeId, WorkerId> {
+  const fixed = new Map(Object.entries(run.placement ?? {}));
+  const placement = new Map<NodeId, WorkerId>();
+  const followed = new Set<NodeId>();
+  let branch = firstBranch;
+  for (const node of topologicalOrder(dag)) {
+    const upstream = dag.edges.find(({ from, to }) => to === node && !followed.has(from))?.from;
+    const worker =
+      upstream === undefined ? workers[branch % workers.length] : placement.get(upstream);
+    if (upstream === undefined) branch += 1;
+    else followed.add(upstream);
+    placement.set(node, fixed.get(node) ?? must(worker, 'a worker'));
+  }
+  return placement;
+}
+
+function bindArguments(dag: Dag, run: LabRun, { functions }: Definitions): ArgumentMap {
+  const byNode = new Map(Object.entries(run.arguments));
+  return new Map(
+    dag.nodes.map((node) => {
+      const { parameters } = must(functions.get(node.function), node.function);
+      const fromEdges = new Set(
+        dag.edges.filter(({ to }) => to === node.id).map(({ parameter }) => parameter),
+      );
+      const bound = new Map<string, Argument>();
+      for (const [name, value] of Object.entries(byNode.get(node.id) ?? {})) {
+        if (value === undefined) continue;
+        demand(
+          parameters.some((known) => known.name === name),
+          `${node.id} has no parameter ${name}.`,
+        );
+        demand(!fromEdges.has(name), `${name} of ${node.id} already comes over an edge.`);
+        bound.set(name, argumentOf(value, `${node.id}.${name}`));
+      }
+      for (const { name, required } of parameters) {
+        demand(
+          !required || bound.has(name) || fromEdges.has(name),
+          `${node.id} needs a value for ${name}.`,
+        );
+      }
+      return [node.id, bound];
+    }),
+  );
+}
+
+function argumentOf(value: unknown, parameter: string): Argument {
+  if (!isPlainObject(value) || Object.keys(value).join() !== '$ref')
+    return { value: JSON.stringify(value) };
+  const ref = value['$ref'];
+  demand(typeof ref === 'string' && isKey(ref), `"$ref" of ${parameter} must be a key.`);
+  return { ref };
+}

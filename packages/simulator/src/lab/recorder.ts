@@ -1,0 +1,160 @@
+/**
+ * Records a play: its events, its costs, and the whole values that pass between executors and caches.
+ */
+import { type EventRecord, publicEventOf, toVersionVector } from '@stormglass/contract';
+import type { LabAccess, LabKey } from '@stormglass/contract/lab';
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  compareTexts,
+  type EncodedValue,
+  isDeleted,
+  type Key,
+  siblingsOf,
+  valueFor,
+  valueOf,
+  versionOf,
+} from '@stormglass/core';
+import type { Clock, EventSink, MessageOf, WriteOperation } from '@stormglass/runtime';
+import type { Transit } from './lab-cluster.ts';
+
+interface OpenRequest {
+  readonly message: MessageOf<'cache.get' | 'cache.write'>;
+  readonly operation: LabAccess['operation'];
+}
+
+export class Recorder {
+  readonly records: EventRecord[] = [];
+  readonly accesses: LabAccess[] = [];
+  readonly costs = { messages: 0, carriedBytes: 0 };
+  readonly sink: EventSink;
+  isTraced = false;
+  /** The number of the step under way. */
+  step = 0;
+  readonly #requests = new Map<string, OpenRequest>();
+  /** The newest record of each node's reads and writes of each key. */
+  readonly #seqs = new Map<string, number>();
+  readonly #values = new Map<EncodedValue, unknown>();
+  readonly #keys = new WeakMap<ReadonlyMap<Key, Capsule>, LabKey[]>();
+
+  constructor(clock: Clock) {
+    this.sink = {
+      isListening: () => this.isTraced,
+      emit: (event, at = clock.nowUs()) => {
+        if (this.isTraced)
+          this.#record({ ...publicEventOf(event), seq: this.records.length + 1, at });
+      },
+    };
+  }
+
+  onRequest(worker: string, request: OpenRequest): void {
+    this.#requests.set(`${worker} ${request.message.request}`, request);
+  }
+
+  onMessage({ from, to, message }: Transit): void {
+    if (message.type === 'executor.trigger' && this.isTraced) {
+      // The trigger's event has counted its result too.
+      this.costs.carriedBytes -= message.value?.length ?? 0;
+    }
+    if (from !== to) this.costs.messages += 1;
+    else if (message.type === 'cache.get-result' || message.type === 'cache.write-result')
+      this.#onReply(to, message);
+  }
+
+  keysOf(stored: ReadonlyMap<Key, Capsule>): LabKey[] {
+    const keys =
+      this.#keys.get(stored) ??
+      [...stored]
+        .filter(([, capsule]) => !isDeleted(capsule))
+        .toSorted(([a], [b]) => compareTexts(a, b))
+        .map(([key, capsule]) => ({
+          key,
+          kind: capsule.kind,
+          value: this.#decode(valueOf(capsule)),
+          siblings: this.#siblingsOf(capsule),
+          version: toVersionVector(versionOf(capsule)),
+        }));
+    this.#keys.set(stored, keys);
+    return keys;
+  }
+
+  #record(record: EventRecord): void {
+    this.records.push(record);
+    if (record.kind === 'function.triggered') this.costs.carriedBytes += record.bytes;
+    if (record.kind === 'cache.read' || record.kind === 'cache.write') {
+      this.#seqs.set(
+        `${record.kind} ${record.invocation} ${record.node} ${record.key}`,
+        record.seq,
+      );
+    }
+  }
+
+  #onReply(worker: string, reply: MessageOf<'cache.get-result' | 'cache.write-result'>): void {
+    const request = this.#requests.get(`${worker} ${reply.request}`);
+    this.#requests.delete(`${worker} ${reply.request}`);
+    if (request === undefined || reply.failure !== undefined) return;
+    const { message, operation } = request;
+    const {
+      node,
+      session: { invocation: run, attempt },
+    } = message;
+    const kind = message.type === 'cache.get' ? 'cache.read' : 'cache.write';
+    const add = (
+      key: Key,
+      state: CapsuleOrAbsent | undefined,
+      value: unknown,
+      siblings: unknown[],
+    ): void => {
+      const version = toVersionVector(versionOf(state));
+      const seq = this.isTraced ? this.#seqs.get(`${kind} ${run} ${node} ${key}`) : undefined;
+      this.accesses.push({
+        step: this.step,
+        run,
+        attempt,
+        node,
+        worker,
+        operation,
+        key,
+        value,
+        siblings,
+        version,
+        seq,
+      });
+    };
+    if (message.type === 'cache.write') {
+      add(message.key, reply.session.writes.get(message.key), this.#writtenBy(message.write), []);
+    } else if (reply.type === 'cache.get-result' && reply.restart === undefined) {
+      for (const [index, key] of message.keys.entries()) {
+        const found = reply.found[index] ?? 'absent';
+        add(key, found, this.#decode(valueFor(reply.session, key, found)), this.#siblingsOf(found));
+      }
+    }
+  }
+
+  #writtenBy(write: WriteOperation): unknown {
+    if (write.type !== 'merge') return write.type === 'put' ? this.#decode(write.value) : undefined;
+    const { operand } = write;
+    switch (operand.kind) {
+      case 'counter':
+        return operand.add;
+      case 'max':
+        return operand.max;
+      case 'set':
+        return operand.elements.map((text) => this.#decode(text));
+      case 'map':
+        return Object.fromEntries(operand.fields.map(([name, text]) => [name, this.#decode(text)]));
+    }
+  }
+
+  #siblingsOf(found: CapsuleOrAbsent): unknown[] {
+    if (found === 'absent' || isDeleted(found)) return [];
+    if (found.kind !== 'register') return [this.#decode(valueOf(found))];
+    return siblingsOf(found).map(({ value }) => this.#decode(value ?? undefined));
+  }
+
+  #decode(text: EncodedValue | undefined): unknown {
+    if (text === undefined) return undefined;
+    if (!this.#values.has(text)) this.#values.set(text, JSON.parse(text));
+    return this.#values.get(text);
+  }
+}

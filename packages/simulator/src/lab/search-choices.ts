@@ -1,0 +1,90 @@
+/**
+ * The branches of a search: the open choices, less the orders that add nothing (docs/lab.md#ways).
+ */
+import type { Grain, LabChoice } from '@stormglass/contract/lab';
+import { must, type WorkerId } from '@stormglass/core';
+import {
+  choiceOf,
+  firstToWake,
+  keysWritten,
+  startChoices,
+  waitChoices,
+  writeChoices,
+} from './choices.ts';
+import type { GatedCall } from './gated-call.ts';
+import type { Stage } from './stage.ts';
+
+/** A call that has slept this often is taken to poll, and wakes only when nothing else can happen. */
+const EARLY_WAKES_MAX = 2;
+
+function stepOf(call: GatedCall, grain: Grain): LabChoice {
+  const move = must(call.move, 'the move of a call that can go on');
+  return choiceOf(grain === 'call' ? { ...move, operation: 'call', keys: [] } : move);
+}
+
+export function searchChoices(stage: Stage, grain: Grain): LabChoice[] {
+  const messages = stage.gate.choices(false);
+  // Starts and triggers only make further steps possible.
+  const enabling = startChoices(stage)[0] ?? messages.find(({ move }) => move.kind === 'trigger');
+  if (enabling !== undefined) return [enabling];
+  const calls = stage
+    .calls()
+    .filter(
+      ({ next, sleeps }) =>
+        next !== undefined && (next.operation !== 'sleep' || sleeps < EARLY_WAKES_MAX),
+    );
+  const silent = calls.find((call) => endsSilently(stage, call));
+  if (silent !== undefined) return [stepOf(silent, grain)];
+  const outside = [
+    ...writeChoices(stage),
+    ...messages.filter(({ move }) => move.kind !== 'push' || hasWork(stage, move.worker)),
+  ];
+  const forced = forcedInLastRun(stage, calls, outside, grain);
+  if (forced !== undefined) return [forced];
+  const choices = [...calls.map((call) => stepOf(call, grain)), ...outside];
+  if (choices.length > 0) return choices;
+  const sleeper = firstToWake(stage);
+  return sleeper === undefined ? waitChoices(stage) : [stepOf(sleeper, grain)];
+}
+
+/** Whether a node has yet to end on the worker. Otherwise no function can see an update arrive there. */
+const hasWork = ({ runs }: Stage, worker: WorkerId): boolean =>
+  runs.some(
+    (run) =>
+      !run.hasEnded &&
+      run.placement.entries().some(([node, at]) => at === worker && !run.results.has(node)),
+  );
+
+function keysToCommit(stage: Stage, { run }: GatedCall): string[] {
+  const { store } = run.plan.request;
+  return [...keysWritten(stage, run), ...(store === undefined ? [] : [store])];
+}
+
+/** Whether the call only has to return, and commits nothing by it. */
+const endsSilently = (stage: Stage, call: GatedCall): boolean =>
+  call.next?.operation === 'return' &&
+  (!call.run.isSink(call.node) || keysToCommit(stage, call).length === 0);
+
+/**
+ * Two cases in which the last unfinished run goes on without branching: the node that joins its branches,
+ * for as long as it touches no key that may change from outside; and, at the grain of calls, a later
+ * attempt once all outside writes are made.
+ */
+function forcedInLastRun(
+  stage: Stage,
+  [call]: readonly GatedCall[],
+  outside: readonly LabChoice[],
+  grain: Grain,
+): LabChoice | undefined {
+  if (call?.next === undefined || outside.length + stage.calls().length === 1) return undefined;
+  const { run, node, next } = call;
+  if (stage.runs.some((other) => other !== run && !other.hasEnded)) return undefined;
+  if (grain === 'call' && run.attempt > 1 && stage.writes.size === 0) return stepOf(call, grain);
+  if (run.results.size < run.placement.size - 1 || run.upstreamOf(node).length < 2)
+    return undefined;
+  const contested = new Set(
+    outside.flatMap(({ move }) => ('keys' in move ? move.keys : 'key' in move ? [move.key] : [])),
+  );
+  const touched = next.keys.length === 0 ? keysToCommit(stage, call) : next.keys;
+  return touched.some((key) => contested.has(key)) ? undefined : stepOf(call, 'access');
+}

@@ -1,0 +1,172 @@
+/**
+ * A cluster with its runs, stopped at the gates. Between two steps nothing on it moves.
+ */
+import { MAIN_RUN } from '@stormglass/contract/lab';
+import { must, type NodeId, parseCallAddress, type WorkerId } from '@stormglass/core';
+import type { FunctionHost } from '@stormglass/runtime';
+import { seededRandom } from '../world/seeded-random.ts';
+import type { SimLifetime } from '../world/sim-lifetime.ts';
+import { GatedCall } from './gated-call.ts';
+import type { OutsideWrite } from './initial-data.ts';
+import { LabCluster, type Transit } from './lab-cluster.ts';
+import type { LabCode } from './lab-session.ts';
+import { LabTime } from './lab-time.ts';
+import { MessageGate, updatesIn } from './message-gate.ts';
+import { OutsideClient } from './outside-client.ts';
+import type { Program } from './program.ts';
+import { Recorder } from './recorder.ts';
+import { Run } from './run.ts';
+
+const REQUESTS_MAX = 20_000;
+/** A cache may queue an access behind another call for some milliseconds. Its step waits this long. */
+const BRIEF_WAIT_MS = 25;
+
+export class Stage {
+  readonly program: Program;
+  readonly time: LabTime;
+  readonly recorder: Recorder;
+  readonly cluster: LabCluster;
+  readonly outside: OutsideClient;
+  readonly gate = new MessageGate();
+  readonly runs: readonly Run[];
+  /** The experiment's writes that are not made yet. */
+  readonly writes: Set<OutsideWrite>;
+  readonly #host: FunctionHost;
+  #calls: GatedCall[] = [];
+  #requests = 0;
+
+  constructor(program: Program, code: LabCode) {
+    this.program = program;
+    this.time = new LabTime(program.data.startMs, code.settle);
+    this.recorder = new Recorder(this.time.clock);
+    this.runs = program.runs.map((plan) => new Run(plan));
+    this.writes = new Set(program.data.writes);
+    this.#host = code.createHost({
+      wallMs: this.time.clock.wallMs,
+      random: seededRandom(program.seed).next,
+    });
+    this.cluster = new LabCluster({
+      program,
+      time: this.time,
+      events: this.recorder.sink,
+      place: (name, attempt) => this.run(name)?.place(attempt, this.cluster.liveWorkers()),
+      hostOf: (lifetime) => this.#gatedHost(lifetime),
+    });
+    this.outside = new OutsideClient(this.cluster, this.time, program);
+  }
+
+  /** Starts the cluster, loads the data and starts the main run. */
+  async open(isTraced: boolean): Promise<void> {
+    await this.cluster.start();
+    for (const update of await this.outside.load()) this.gate.keep(update, 0);
+    this.cluster.intercept = (transit) => this.#intercept(transit);
+    this.recorder.isTraced = isTraced;
+    this.start(must(this.run(MAIN_RUN), 'the main run'));
+    await this.rest();
+  }
+
+  close(): void {
+    this.#host.close();
+  }
+
+  run(name: string | undefined): Run | undefined {
+    return this.runs.find((run) => run.name === name);
+  }
+
+  /** The calls under way, oldest first. */
+  calls(): GatedCall[] {
+    return this.#calls.filter(({ isOver, run, attempt }) => !isOver && run.isRunning(attempt));
+  }
+
+  call(run: Run, node: NodeId): GatedCall | undefined {
+    return this.calls().find((call) => call.run === run && call.node === node);
+  }
+
+  canStart(run: Run): boolean {
+    return run.status === 'planned' && (this.run(run.plan.continues)?.hasEnded ?? true);
+  }
+
+  start(run: Run): void {
+    void run.invoke(this.cluster.client, this.run(run.plan.continues), this.recorder.isTraced);
+  }
+
+  /** Lets the call make its next access. */
+  async advance(call: GatedCall): Promise<void> {
+    this.#requests += 1;
+    if (this.#requests > REQUESTS_MAX) {
+      throw new Error(
+        `${call.node} is still going after ${REQUESTS_MAX} accesses, the most that the Lab plays.`,
+      );
+    }
+    await call.advance();
+    const isServed = (): boolean =>
+      call.unanswered.values().every(({ type }) => type === 'send' || type === 'receive');
+    if (!isServed()) await this.time.pass(BRIEF_WAIT_MS, isServed);
+  }
+
+  async crash(worker: WorkerId): Promise<void> {
+    for (const call of this.calls()) if (call.worker === worker) call.end();
+    this.gate.dropAll(({ from, to }) => from === worker || to === worker);
+    await this.cluster.crash(worker);
+  }
+
+  /** Ends a step. Messages that can no longer change anything leave the gate. */
+  async rest(): Promise<void> {
+    await this.time.settle();
+    this.#calls = this.calls();
+    this.gate.dropAll(
+      ({ message }) =>
+        message.type === 'executor.trigger' &&
+        this.run(message.invocation)?.isRunning(message.attempt) !== true,
+    );
+    const hasDelivered = this.gate.deliverAll(
+      ({ choice, transit: { to, message } }) =>
+        choice.move.kind === 'push' &&
+        updatesIn(message).every(([key, capsule]) => this.outside.isCached(to, key, capsule)),
+    );
+    if (hasDelivered) await this.time.settle();
+  }
+
+  #intercept(transit: Transit): boolean {
+    const { from, to, message } = transit;
+    this.recorder.onMessage(transit);
+    if (from !== to) return this.gate.keep(transit, this.recorder.step);
+    if (message.type === 'cache.write')
+      this.recorder.onRequest(to, { message, operation: message.write.type });
+    if (message.type !== 'cache.get') return false;
+    const run = must(this.run(message.session.invocation), 'the run of a read');
+    const isArgument = message.together === 0 && this.call(run, message.node) === undefined;
+    if (isArgument)
+      this.#addCall(run, message.node, to).holdArguments(message.keys, () =>
+        transit.deliver(message),
+      );
+    this.recorder.onRequest(to, {
+      message,
+      operation: this.call(run, message.node)?.reading ?? 'get',
+    });
+    return isArgument;
+  }
+
+  #addCall(run: Run, node: NodeId, worker: WorkerId): GatedCall {
+    const call = new GatedCall(run, node, worker, this.time);
+    this.#calls.push(call);
+    return call;
+  }
+
+  #gatedHost(lifetime: SimLifetime): FunctionHost {
+    const timers = this.time.timersOf(lifetime);
+    return {
+      start: (call, listener) => {
+        const { invocation, attempt, node } = must(parseCallAddress(call.id), call.id);
+        const run = this.run(invocation);
+        // The executor may not have heard yet that the attempt is over.
+        if (run?.isRunning(attempt) !== true) return;
+        const gated = this.call(run, node) ?? this.#addCall(run, node, lifetime.machine);
+        gated.start(call, listener, this.#host, timers);
+      },
+      cancel: (id) => this.#calls.find(({ started }) => started?.id === id)?.end(),
+      pinnedFunctions: () => this.#host.pinnedFunctions(),
+      close: () => undefined,
+    };
+  }
+}
