@@ -402,6 +402,7 @@ const serverZone: Zone = {
     '@stormglass/runtime',
     '@stormglass/node',
     '@stormglass/node/thread',
+    '@stormglass/contract/lab',
     '@stormglass/functions',
     '@stormglass/functions/source',
     'node:',
@@ -520,6 +521,7 @@ function testZone(path: string): Zone | undefined {
       ...(isRuntime
         ? ['msgpackr', 'zod', '@stormglass/core', '@stormglass/contract', ...purePackages]
         : []),
+      ...(owner[0] === 'packages/simulator/' ? ['@stormglass/functions/page'] : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/server/' ? ['undici'] : []),
     ],

@@ -129,6 +129,7 @@ export { thrownError } from './values/thrown-error.ts';
 export {
   compareVersions,
   coversVersion,
+  fromVersionVector,
   joinVersions,
   toVersionVector,
   toVersionVectors,

@@ -16,3 +16,9 @@ export interface ExampleDefinition extends Example {
 
 /** Column spacing on the canvas, in pixels: a node is 208 wide, and its run marks need room. */
 export const COLUMN = 264;
+
+/** `load-weather.js` → `loadWeather`. */
+export const functionName = (file: string): string =>
+  file
+    .replace(/\.js$/u, '')
+    .replaceAll(/-(?<letter>[a-z])/gu, (_, letter: string) => letter.toUpperCase());

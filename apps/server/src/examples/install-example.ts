@@ -9,7 +9,7 @@ import type { Gateway } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { type DagDraft, draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
-import type { ExampleDefinition } from './example-definition.ts';
+import { type ExampleDefinition, functionName } from './example-definition.ts';
 
 export interface Destination {
   readonly catalog: Catalog;
@@ -57,12 +57,6 @@ async function register<Draft extends { readonly name: string }>(
     } else if (fingerprint(present) === fingerprint(draft)) return succeed(name);
   }
 }
-
-/** `load-weather.js` → `loadWeather`. */
-const functionName = (file: string): string =>
-  file
-    .replace(/\.js$/u, '')
-    .replaceAll(/-(?<letter>[a-z])/gu, (_, letter: string) => letter.toUpperCase());
 
 /**
  * Keys cannot be renamed, because the functions refer to them. Returns the changed keys left as they were.

@@ -52,8 +52,6 @@ export type LabDag = z.infer<typeof labDag>;
 
 const labFunction = functionBody.extend({
   name: z.string().min(1),
-  /** For TypeScript: the source with its types blanked out. */
-  javascript: z.string().optional(),
 });
 export type LabFunction = z.infer<typeof labFunction>;
 
@@ -107,6 +105,8 @@ export const experiment = z.object({
   seed: z.string().default('1'),
   /** The wall time at the start, in milliseconds since 1970. By default it is later than all of `data`. */
   startMs: z.number().min(0).optional(),
+  /** Function → the result of a call that waits for something other than `cloud`. */
+  answers: z.record(z.string(), z.unknown()).optional(),
   grain: grain.optional(),
   /** A module whose default export returns true while all is well. */
   rule: z.object({ title: z.string(), source: z.string() }).optional(),

@@ -92,10 +92,8 @@ export class Director implements LabSession {
       initial: initialVersions(stage.program),
       stuck: stage
         .calls()
-        .flatMap(({ run, node, started, next, unanswered }) =>
-          started === undefined || next !== undefined || unanswered.size > 0
-            ? []
-            : { run: run.name, node, function: started.definition.name },
+        .flatMap(({ run, node, stuckFunction: name }) =>
+          name === undefined ? [] : { run: run.name, node, function: name },
         ),
       costs: { ...stage.recorder.costs },
     };

@@ -42,7 +42,7 @@ export function operandOf({ key, kind = 'register', value }: LabEntry): MergeOpe
   if (kind === 'counter' && typeof value === 'number') return { kind, add: value };
   if (kind === 'max' && typeof value === 'number') return { kind, max: value };
   if (kind === 'set' && Array.isArray(value)) return { kind, elements: value.map(encode) };
-  if (kind === 'map' && isPlainObject(value)) {
+  if (kind === 'map' && typeof value === 'object' && value !== null && isPlainObject(value)) {
     return { kind, fields: Object.entries(value).map(([name, field]) => [name, encode(field)]) };
   }
   const expected = { counter: 'a number', max: 'a number', set: 'an array', map: 'an object' }[
@@ -160,7 +160,7 @@ function inventVersion(siblings: number, counter: number, timestamp: number): Ve
 function writersOf(version: VersionVector, history: readonly LabEntry[]): string[] {
   const others = history
     .map((entry) => entry.version ?? {})
-    .filter((other) => compareVersions(other, version) !== 'equal');
+    .filter((other) => compareVersions(other, version) !== 'same');
   const age = (writer: string): number =>
     others.filter((other) => other[writer] === version[writer]).length;
   return Object.keys(version)

@@ -60,6 +60,7 @@ export class GatedCall {
   isOver = false;
   readonly #time: LabTime;
   #pending: Pending[] = [];
+  #listener: CallListener | undefined;
   #sleptMs = 0;
   #timeoutMs = Infinity;
   #stopCode: () => void = () => undefined;
@@ -92,12 +93,30 @@ export class GatedCall {
     );
   }
 
+  /** Between steps: the function's name, if it waits for something other than `cloud`. */
+  get stuckFunction(): string | undefined {
+    return this.next === undefined && this.unanswered.size === 0
+      ? this.started?.definition.name
+      : undefined;
+  }
+
+  /** Lets a stuck function return the value that the experiment supplies for it. */
+  answerIfStuck(answers: ReadonlyMap<string, unknown>): void {
+    const name = this.stuckFunction;
+    if (name === undefined || this.#listener === undefined || !answers.has(name)) return;
+    this.#onFinished(
+      { status: 'returned', value: JSON.stringify(answers.get(name)) },
+      this.#listener,
+    );
+  }
+
   holdArguments(keys: readonly Key[], read: () => void): void {
     this.#add('argument', keys, read);
   }
 
   start(call: FunctionCall, listener: CallListener, host: FunctionHost, timers: Timers): void {
     this.started = call;
+    this.#listener = listener;
     this.#timeoutMs = call.definition.timeoutMs;
     const cancelTimeout = timers.after(this.#timeoutMs, () => {
       if (this.next === undefined) this.#timeOut(call, listener);

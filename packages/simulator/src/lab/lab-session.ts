@@ -15,18 +15,22 @@ import type {
   PlayResult,
 } from '@stormglass/contract/lab';
 import type { FunctionDefinition, Result } from '@stormglass/core';
-import type { FunctionHost } from '@stormglass/runtime';
+import type { Clock, FunctionHost, Random } from '@stormglass/runtime';
 
-/** Runs users' code for the engine. */
+/** Runs users' code. Pass `{ defineFunction, PageFunctions }` from `@stormglass/functions/page`. */
 export interface LabCode {
-  readonly define: (source: LabFunction) => Result<FunctionDefinition>;
-  /** Creates the host of one session, with the session's virtual clock and seeded randomness. */
-  readonly createHost: (world: {
-    readonly wallMs: () => number;
-    readonly random: () => number;
-  }) => FunctionHost;
-  /** Resolves once every pending promise continuation has run. */
-  readonly settle: () => Promise<void>;
+  readonly defineFunction: (
+    source: LabFunction & { readonly version: number },
+  ) => Result<FunctionDefinition>;
+  readonly PageFunctions: new () => SessionFunctions;
+}
+
+/** The user code of one session. */
+export interface SessionFunctions {
+  createHost(ports: { readonly clock: Clock; readonly random: Random }): FunctionHost;
+  /** Runs user code until every call has finished or waits. */
+  untilQuiet(): Promise<void>;
+  close(): void;
 }
 
 export interface SessionOptions {

@@ -68,7 +68,9 @@ export class OutsideClient {
         timestamp: nextTimestamp(0, this.#time.clock.wallMs()),
         dependencies: NO_DEPENDENCIES,
       });
-      return isMismatch(merged) ? mismatchFailure(key, merged) : this.#join([[key, merged]], true);
+      return isMismatch(merged)
+        ? mismatchFailure(key, merged.mismatch)
+        : this.#join([[key, merged]], true);
     }
     const writing = this.#cluster.client.write({
       key,

@@ -19,7 +19,6 @@ import {
   type ArgumentMap,
   HashRing,
   type InvocationRequest,
-  isPlainObject,
 } from '@stormglass/runtime';
 import { type InitialData, initialDataOf } from './initial-data.ts';
 import type { LabCode } from './lab-session.ts';
@@ -44,6 +43,7 @@ export interface Program extends Definitions {
   readonly runs: readonly RunPlan[];
   readonly data: InitialData;
   readonly seed: string;
+  readonly answers: ReadonlyMap<string, unknown>;
 }
 
 function demand(isMet: boolean, problem: string): asserts isMet {
@@ -60,7 +60,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
   const { workers, storages, dag, placement, seed } = experiment;
   const functions = new Map(
     experiment.functions.map((source) => {
-      const defined = code.define(source);
+      const defined = code.defineFunction({ ...source, version: source.version ?? 1 });
       if (!defined.ok)
         throw new Error(`The function ${source.name} cannot run: ${defined.failure.detail}`);
       return [source.name, defined.value];
@@ -97,6 +97,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     dags,
     workers,
     seed,
+    answers: new Map(Object.entries(experiment.answers ?? {})),
     ring: new HashRing(storages),
     runs: runs.map((run, index) => planRun(run, index, experiment, { functions, dags })),
     data: initialDataOf(experiment),
@@ -205,9 +206,9 @@ function bindArguments(dag: Dag, run: LabRun, { functions }: Definitions): Argum
 }
 
 function argumentOf(value: unknown, parameter: string): Argument {
-  if (!isPlainObject(value) || Object.keys(value).join() !== '$ref')
-    return { value: JSON.stringify(value) };
-  const ref = value['$ref'];
+  const hasRef = typeof value === 'object' && value !== null && '$ref' in value;
+  if (!hasRef || Object.keys(value).length > 1) return { value: JSON.stringify(value) };
+  const ref = value.$ref;
   demand(typeof ref === 'string' && isKey(ref), `"$ref" of ${parameter} must be a key.`);
   return { ref };
 }

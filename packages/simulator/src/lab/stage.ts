@@ -9,7 +9,7 @@ import type { SimLifetime } from '../world/sim-lifetime.ts';
 import { GatedCall } from './gated-call.ts';
 import type { OutsideWrite } from './initial-data.ts';
 import { LabCluster, type Transit } from './lab-cluster.ts';
-import type { LabCode } from './lab-session.ts';
+import type { LabCode, SessionFunctions } from './lab-session.ts';
 import { LabTime } from './lab-time.ts';
 import { MessageGate, updatesIn } from './message-gate.ts';
 import { OutsideClient } from './outside-client.ts';
@@ -31,20 +31,17 @@ export class Stage {
   readonly runs: readonly Run[];
   /** The experiment's writes that are not made yet. */
   readonly writes: Set<OutsideWrite>;
-  readonly #host: FunctionHost;
+  readonly #functions: SessionFunctions;
   #calls: GatedCall[] = [];
   #requests = 0;
 
   constructor(program: Program, code: LabCode) {
     this.program = program;
-    this.time = new LabTime(program.data.startMs, code.settle);
+    this.time = new LabTime(program.data.startMs, () => this.#functions.untilQuiet());
     this.recorder = new Recorder(this.time.clock);
     this.runs = program.runs.map((plan) => new Run(plan));
     this.writes = new Set(program.data.writes);
-    this.#host = code.createHost({
-      wallMs: this.time.clock.wallMs,
-      random: seededRandom(program.seed).next,
-    });
+    this.#functions = new code.PageFunctions();
     this.cluster = new LabCluster({
       program,
       time: this.time,
@@ -66,7 +63,7 @@ export class Stage {
   }
 
   close(): void {
-    this.#host.close();
+    this.#functions.close();
   }
 
   run(name: string | undefined): Run | undefined {
@@ -114,6 +111,7 @@ export class Stage {
   async rest(): Promise<void> {
     await this.time.settle();
     this.#calls = this.calls();
+    for (const call of this.#calls) call.answerIfStuck(this.program.answers);
     this.gate.dropAll(
       ({ message }) =>
         message.type === 'executor.trigger' &&
@@ -154,6 +152,9 @@ export class Stage {
   }
 
   #gatedHost(lifetime: SimLifetime): FunctionHost {
+    const { clock } = this.time;
+    const random = seededRandom(`${this.program.seed}/${lifetime.machine} from ${clock.nowUs()}`);
+    const host = this.#functions.createHost({ clock, random });
     const timers = this.time.timersOf(lifetime);
     return {
       start: (call, listener) => {
@@ -162,11 +163,11 @@ export class Stage {
         // The executor may not have heard yet that the attempt is over.
         if (run?.isRunning(attempt) !== true) return;
         const gated = this.call(run, node) ?? this.#addCall(run, node, lifetime.machine);
-        gated.start(call, listener, this.#host, timers);
+        gated.start(call, listener, host, timers);
       },
       cancel: (id) => this.#calls.find(({ started }) => started?.id === id)?.end(),
-      pinnedFunctions: () => this.#host.pinnedFunctions(),
-      close: () => undefined,
+      pinnedFunctions: host.pinnedFunctions,
+      close: host.close,
     };
   }
 }
