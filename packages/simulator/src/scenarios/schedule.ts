@@ -32,6 +32,8 @@
  *
  * No update reaches a cache before its `push`. The functions of a run are one per name and cache; a
  * run begins with its first line and is answered after its last.
+ *
+ * The Lab uses this notation for real functions: see `packages/contract/src/lab/move.ts`.
  */
 import type { ConsistencyLevel, Key, NodeId, StorageId, WorkerId } from '@stormglass/core';
 
