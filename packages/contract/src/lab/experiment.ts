@@ -72,7 +72,7 @@ const labRun = z.object({
 export type LabRun = z.infer<typeof labRun>;
 
 /** The size of a search's steps: one access through `cloud`, or a node's whole call. */
-const grain = z.enum(['access', 'call']);
+export const grain = z.enum(['access', 'call']);
 export type Grain = z.infer<typeof grain>;
 
 export const experiment = z.object({
@@ -108,6 +108,8 @@ export const experiment = z.object({
   /** Function → the result of a call that waits for something other than `cloud`. */
   answers: z.record(z.string(), z.unknown()).optional(),
   grain: grain.optional(),
+  /** Whether a search also lets one worker crash, at any step. */
+  mayCrash: z.boolean().optional(),
   /** A module whose default export returns true while all is well. */
   rule: z.object({ title: z.string(), source: z.string() }).optional(),
   /** The state of the screen. The engine ignores it. */

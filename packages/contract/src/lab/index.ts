@@ -27,3 +27,23 @@ export {
   playResult,
   type PlayResult,
 } from './play-result.ts';
+export { offeredRules } from './offered-rules.ts';
+export {
+  type FoundWay,
+  type Odds,
+  type SearchOptions,
+  searchResult,
+  type SearchResult,
+  verdict,
+  type Verdict,
+  type Witness,
+} from './search-result.ts';
+export {
+  grainText,
+  levelText,
+  oddsText,
+  searchCaveats,
+  searchText,
+  triedText,
+  verdictText,
+} from './search-text.ts';

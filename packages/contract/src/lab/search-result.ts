@@ -1,0 +1,73 @@
+/**
+ * The options and the outcome of a search for a way that breaks a rule (docs/lab.md#search).
+ */
+import * as z from 'zod';
+import { consistencyLevels } from '@stormglass/core';
+import { grain } from './experiment.ts';
+
+export interface SearchOptions {
+  /** Where there are too many ways to try all, draws fewer and does not refine the stair. */
+  readonly isBrief?: boolean;
+}
+
+const count = z.number().int().min(0);
+
+/** `broken` of `ways` break the rule. Unless it is exact, `ways` counts only random tries. */
+const odds = z.object({ broken: count, ways: count, isExact: z.boolean() });
+export type Odds = z.infer<typeof odds>;
+
+/** A value that the rule looked at. */
+const witness = z.object({
+  label: z.string(),
+  key: z.string().optional(),
+  value: z.unknown().optional(),
+});
+export type Witness = z.infer<typeof witness>;
+
+/** The rule's verdict on one way. It is `unjudged` if it needs a node that never got so far. */
+export const verdict = z.object({
+  status: z.enum(['holds', 'broken', 'unjudged', 'failed']),
+  /** The step after which everything that the rule looked at was known. */
+  step: count,
+  witnesses: z.array(witness),
+  /** The paths at which the rule found nothing, such as `read.dan.k`. */
+  missing: z.array(z.string()),
+  /** Why the rule failed. */
+  error: z.string().optional(),
+});
+export type Verdict = z.infer<typeof verdict>;
+
+const foundWay = z.object({
+  /** The whole way, up to the end of all runs. */
+  lines: z.array(z.string()),
+  verdict,
+  /** The first step after which every way tried breaks the rule; 0 is before the first step. */
+  decidedStep: count,
+  /** The odds before the first step and after each, until the rule is both broken and decided. */
+  stair: z.array(odds),
+  /** For each step of the stair, everything that could have come in its place. */
+  choices: z.array(z.array(z.object({ line: z.string(), odds }))),
+});
+export type FoundWay = z.infer<typeof foundWay>;
+
+export const searchResult = z.object({
+  /** `complete`: all ways were tried. `sampled`: there are too many. `failed`: the rule threw. */
+  status: z.enum(['searching', 'complete', 'sampled', 'failed']),
+  level: z.enum(consistencyLevels),
+  grain,
+  /** An estimate, unless the search is complete. */
+  ways: z.number(),
+  tried: count,
+  broken: count,
+  unjudged: count,
+  /** The ways in which a run discarded an attempt and started again. */
+  retried: count,
+  /** The ways in which a run failed or did not end, and the first reason. */
+  unfinished: count,
+  unfinishedReason: z.string().optional(),
+  /** The paths at which the rule found nothing in every way. They are probably misspelt. */
+  missing: z.array(z.string()),
+  smallest: foundWay.optional(),
+  failure: z.object({ lines: z.array(z.string()), verdict }).optional(),
+});
+export type SearchResult = z.infer<typeof searchResult>;

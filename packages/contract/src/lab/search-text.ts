@@ -1,0 +1,83 @@
+/**
+ * The sentences about a search, shared by the Lab and `npm run simulate`.
+ */
+import type { Grain } from './experiment.ts';
+import type { FoundWay, Odds, SearchResult, Verdict } from './search-result.ts';
+
+export const grainText: Readonly<Record<Grain, string>> = {
+  call: 'A whole call is a step',
+  access: 'Each access is a step',
+};
+
+function estimateText(ways: number): string {
+  if (ways >= 1e15) return 'more than 1000 trillion';
+  const rounded = Number(ways.toPrecision(2));
+  if (rounded < 1e6) return `about ${rounded}`;
+  return `about ${rounded.toLocaleString('en', { notation: 'compact', compactDisplay: 'long' })}`;
+}
+
+export function oddsText({ broken, ways, isExact }: Odds): string {
+  if (ways === 0) return 'not tried';
+  if (isExact) return `${broken === 0 ? 'none' : broken} of ${ways}`;
+  if (broken === 0 || broken === ways)
+    return `${broken} of ${ways} ${ways === 1 ? 'try' : 'tries'}`;
+  return `about ${Math.min(99, Math.max(1, Math.round((100 * broken) / ways)))} %`;
+}
+
+export function triedText({ status, tried, ways }: SearchResult): string {
+  if (status !== 'complete') return `${tried} of ${estimateText(ways)} ways tried`;
+  return tried === 1 ? 'The only way tried' : `All ${tried} ways tried`;
+}
+
+const momentText = (step: number): string =>
+  step === 0 ? 'before the first step' : `after step ${step}`;
+
+export function verdictText({ status, step, error = '' }: Verdict): string {
+  if (status === 'holds') return 'The rule holds.';
+  if (status === 'unjudged') return 'The rule could not be judged: a run did not get far enough.';
+  if (status === 'broken') return `The rule is broken ${momentText(step)}.`;
+  return `The rule failed ${momentText(step)}: ${error.replace(/\.$/u, '')}.`;
+}
+
+function foundText({ verdict: { step }, decidedStep, stair }: FoundWay): string {
+  const { isExact = false, ways = 0 } = stair[decidedStep] ?? {};
+  if (isExact && decidedStep === 0)
+    return 'Decided before the first step: whatever comes, the rule breaks.';
+  const broken = `Broken in ${step} ${step === 1 ? 'step' : 'steps'}.`;
+  if (isExact) return `${broken} After step ${decidedStep} nothing could save it.`;
+  return `${broken} It broke in all ${ways} tries from ${decidedStep === 0 ? 'the start' : `step ${decidedStep}`}.`;
+}
+
+export function searchText(result: SearchResult): string {
+  const { status, tried, ways, broken, unjudged, smallest, failure } = result;
+  if (failure !== undefined) return verdictText(failure.verdict);
+  if (status === 'searching')
+    return `${triedText(result)}. ${broken === 0 ? 'None' : broken} ${broken > 1 ? 'break' : 'breaks'} it.`;
+  if (smallest !== undefined) return foundText(smallest);
+  if (unjudged === tried) return 'The rule could not be judged: no way got far enough.';
+  if (status === 'sampled') return `${tried} of ${estimateText(ways)} were tried. None broke it.`;
+  return `No way breaks the rule. ${tried === 1 ? 'There is only one.' : `All ${tried} were tried.`}`;
+}
+
+/** The short form for a list of levels. Only a complete search says that the rule holds. */
+export function levelText({ status, tried, broken, unjudged, retried }: SearchResult): string {
+  if (status === 'failed') return 'the rule failed';
+  if (broken > 0) return `${broken} of ${tried} ${status === 'complete' ? '' : 'tries '}break it`;
+  if (unjudged > 0) return `${unjudged} of ${tried} not judged`;
+  if (status !== 'complete') return `none of ${tried} tries`;
+  return retried === 0 ? 'holds' : `holds, ${retried} run twice`;
+}
+
+/** The reasons to trust a result less than its headline suggests. */
+export function searchCaveats(result: SearchResult): string[] {
+  const { status, tried, unjudged, unfinished, unfinishedReason, missing } = result;
+  if (status === 'searching' || status === 'failed') return [];
+  return [
+    missing.length > 0 && `No way had ${missing.join(' or ')}. Check the spelling.`,
+    unfinished > 0 &&
+      `A run did not succeed in ${unfinished} of ${tried} ways: ${unfinishedReason}`,
+    unjudged > 0 &&
+      unjudged < tried &&
+      `${unjudged} of ${tried} ways did not get far enough to be judged.`,
+  ].filter((text) => text !== false);
+}
