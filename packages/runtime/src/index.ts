@@ -2,6 +2,7 @@
  * The roles and the ports they stand on.
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
+export type { WriteClocks } from './cache/writer.ts';
 export { createServerRoles, type ServerRoles, startServerRoles } from './cluster/server-roles.ts';
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';

@@ -7,6 +7,7 @@ import { capsuleKinds, consistencyLevels, isKey } from '@stormglass/core';
 import { dagBody } from '../http/dags.ts';
 import { functionBody } from '../http/functions.ts';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
+import { writeStamp } from './recording.ts';
 
 /** The name, and invocation id, of the run of the experiment's own DAG. It starts before the first step. */
 export const MAIN_RUN = 'main';
@@ -91,6 +92,10 @@ export const experiment = z.object({
   workers: z.array(name).min(1).max(MACHINES_MAX).default(['w1', 'w2']),
   storages: z.array(name).min(1).max(MACHINES_MAX).default(['s1', 's2']),
   placement: placement.default({}),
+  /** The placements of the main run's second and later attempts. */
+  retryPlacements: z.array(placement).optional(),
+  /** For a recorded run: the clocks at each of its writes, in order. */
+  stamps: z.array(writeStamp).max(LAB_STEPS_MAX).optional(),
   /** Further DAGs, for `runs`. */
   dags: z.array(labDag).default([]),
   runs: z.array(labRun).max(RUNS_MAX).default([]),

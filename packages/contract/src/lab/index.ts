@@ -47,3 +47,4 @@ export {
   triedText,
   verdictText,
 } from './search-text.ts';
+export { type CallEvent, type Cue, isCallEvent, type WriteStamp } from './recording.ts';

@@ -7,8 +7,11 @@ import { capsuleKinds, consistencyLevels } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
 import { versionVector } from '../values/version-vector.ts';
 import { labMove } from './move.ts';
+import { cue } from './recording.ts';
 
 export const playOptions = z.object({
+  /** After the schedule, the play follows these cues of a recorded run. */
+  cues: z.array(cue).optional(),
   /** After the schedule, the cluster goes on by its seed for at most so many steps. */
   furtherSteps: z.number().int().min(0).optional(),
 });

@@ -49,11 +49,18 @@ export interface WriterSlot {
   counter: { readonly epoch: HybridTimestamp; readonly share: CounterShare } | undefined;
 }
 
+export interface Dot {
+  readonly writer: WriterId;
+  readonly counter: number;
+}
+
 const ZERO_SHARE: CounterShare = { up: 0, down: 0 };
 
 export class WriterSlots {
   readonly #writerIds: WriterId[];
   #lastCounter: number;
+  /** The slot that a write tries first. */
+  #firstIndex = 0;
   /** Slots by key, indexed like `#writerIds`. */
   readonly #slots = new InFlightMap<Key, (WriterSlot | undefined)[]>();
   /** By key and writer, the join of all committed merges into a set, a map or a maximum. */
@@ -74,6 +81,15 @@ export class WriterSlots {
       if (slot.owner.node === node && slot.owner.sinceUs > afterUs) count += 1;
     }
     return count;
+  }
+
+  /** Gives the next write this dot if that is safe. Skipping ids and counts always is. */
+  skipTo(dot: Dot | undefined): void {
+    this.#firstIndex = 0;
+    if (dot === undefined) return;
+    if (!this.#writerIds.includes(dot.writer)) this.#writerIds.push(dot.writer);
+    this.#firstIndex = this.#writerIds.indexOf(dot.writer);
+    this.#lastCounter = Math.max(this.#lastCounter, dot.counter - 1);
   }
 
   /** Takes a slot for a put. The put overwrites the slot's earlier writes, so it must know them all. */
@@ -163,7 +179,7 @@ export class WriterSlots {
     fits: (id: WriterId, slot: WriterSlot | undefined) => boolean,
   ): WriterSlot {
     const slots = this.#slots.get(key) ?? [];
-    let index = 0;
+    let index = this.#firstIndex;
     while (!fits(this.#writerIdAt(index), slots[index])) index += 1;
     const writer = this.#writerIdAt(index);
     // An earlier process with this id may have counted past this process's first counter.
@@ -188,7 +204,9 @@ export class WriterSlots {
   #writerIdAt(index: number): WriterId {
     const known = this.#writerIds[index];
     if (known !== undefined) return known;
-    const id = `${this.#writerIds[0]}-${index + 1}`;
+    let number = index + 1;
+    while (this.#writerIds.includes(`${this.#writerIds[0]}-${number}`)) number += 1;
+    const id = `${this.#writerIds[0]}-${number}`;
     this.#writerIds.push(id);
     return id;
   }

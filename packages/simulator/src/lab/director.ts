@@ -3,6 +3,7 @@
  */
 import { toVersionVector } from '@stormglass/contract';
 import {
+  type Cue,
   type Grain,
   LAB_STEPS_MAX,
   type LabChoice,
@@ -14,6 +15,7 @@ import {
 } from '@stormglass/contract/lab';
 import { type Capsule, type Key, versionOf } from '@stormglass/core';
 import { choiceOf, openChoices, seededLine } from './choices.ts';
+import { followCues } from './follow-cues.ts';
 import type { LabSession } from './lab-session.ts';
 import { playMove } from './play-move.ts';
 import type { Program } from './program.ts';
@@ -68,6 +70,10 @@ export class Director implements LabSession {
     };
     this.#steps.push(step);
     return step;
+  }
+
+  follow(cues: readonly Cue[]): Promise<void> {
+    return followCues(this.#stage, cues, (line) => this.take(line));
   }
 
   observe(): Observation {

@@ -19,6 +19,7 @@ import {
   Scheduler,
   startEntry,
   StorageNode,
+  type WriteClocks,
 } from '@stormglass/runtime';
 import { heldOnDisk } from '../cluster/sim-storage.ts';
 import { CONTROL_MACHINE } from '../schedule/scenario.ts';
@@ -51,6 +52,7 @@ interface LabClusterOptions {
   readonly time: LabTime;
   readonly events: EventSink;
   readonly place: PlaceAttempt;
+  readonly writeClocks: WriteClocks | undefined;
   readonly hostOf: (lifetime: SimLifetime) => FunctionHost;
 }
 
@@ -145,6 +147,7 @@ export class LabCluster {
       ...common,
       ring,
       pace: PACE,
+      writeClocks: this.#options.writeClocks,
       family: this.#scheduler.takeFamily(worker),
     });
     const host = this.#options.hostOf(lifetime);

@@ -44,13 +44,14 @@ export const openSession = (
 export async function playExperiment(
   experiment: Experiment,
   code: LabCode,
-  { furtherSteps = 0 }: PlayOptions = {},
+  { cues = [], furtherSteps = 0 }: PlayOptions = {},
 ): Promise<PlayResult> {
   const lines = scheduleLines(experiment.schedule);
   const moves = lines.map(parseStep);
   const director = await openDirector(experiment, code, true);
   try {
     for (const [index, line] of lines.entries()) await director.take(line, moves.slice(index + 1));
+    await director.follow(cues);
     for (let count = 0; count < furtherSteps; count += 1) {
       const line = director.nextLine();
       if (line === undefined) break;

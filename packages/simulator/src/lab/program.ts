@@ -29,6 +29,7 @@ export interface RunPlan {
   readonly level: ConsistencyLevel;
   readonly request: Pick<InvocationRequest, 'target' | 'arguments' | 'store'>;
   readonly placement: ReadonlyMap<NodeId, WorkerId>;
+  readonly retryPlacements: readonly ReadonlyMap<NodeId, WorkerId>[];
   readonly continues: string | undefined;
 }
 
@@ -42,6 +43,7 @@ export interface Program extends Definitions {
   readonly ring: HashRing;
   readonly runs: readonly RunPlan[];
   readonly data: InitialData;
+  readonly stamps: Experiment['stamps'];
   readonly seed: string;
   readonly answers: ReadonlyMap<string, unknown>;
 }
@@ -80,6 +82,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
   demandDistinct([...workers, ...storages], 'machines');
   for (const worker of [
     ...Object.keys(experiment.caches),
+    ...(experiment.retryPlacements ?? []).flatMap((retry) => Object.values(retry)),
     ...runs.flatMap((run) => Object.values(run.placement ?? {})),
   ]) {
     demand(
@@ -98,6 +101,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     workers,
     seed,
     answers: new Map(Object.entries(experiment.answers ?? {})),
+    stamps: experiment.stamps,
     ring: new HashRing(storages),
     runs: runs.map((run, index) => planRun(run, index, experiment, { functions, dags })),
     data: initialDataOf(experiment),
@@ -146,6 +150,9 @@ function planRun(
     level: run.level ?? experiment.level,
     continues: run.continues,
     placement: place(dag, run, experiment.workers, index),
+    retryPlacements: (run.name === MAIN_RUN ? (experiment.retryPlacements ?? []) : []).map(
+      (placement) => place(dag, { ...run, placement }, experiment.workers, index),
+    ),
     request: {
       target: run.dag === undefined ? { function: dag.name } : { dag: dag.name },
       arguments: bindArguments(dag, run, definitions),

@@ -60,11 +60,13 @@ export class Run {
   /** Begins an attempt as planned. The nodes of a worker that is down move to the first live one. */
   place(attempt: number, live: readonly WorkerId[]): ReturnType<PlaceAttempt> {
     const [spare] = live;
-    if (spare === undefined) return undefined;
+    const retry = this.plan.retryPlacements[attempt - 2];
+    const awaitsWorker = retry?.values().some((worker) => !live.includes(worker)) ?? false;
+    if (spare === undefined || awaitsWorker) return undefined;
     this.attempt = attempt;
     this.results.clear();
     this.placement = new Map(
-      [...this.plan.placement].map(([node, worker]) => [
+      [...(retry ?? this.plan.placement)].map(([node, worker]) => [
         node,
         live.includes(worker) ? worker : spare,
       ]),

@@ -14,6 +14,7 @@ import { LabTime } from './lab-time.ts';
 import { MessageGate, updatesIn } from './message-gate.ts';
 import { OutsideClient } from './outside-client.ts';
 import type { Program } from './program.ts';
+import { recordedClocks } from './recorded-clocks.ts';
 import { Recorder } from './recorder.ts';
 import { Run } from './run.ts';
 
@@ -47,6 +48,7 @@ export class Stage {
       time: this.time,
       events: this.recorder.sink,
       place: (name, attempt) => this.run(name)?.place(attempt, this.cluster.liveWorkers()),
+      writeClocks: program.stamps && recordedClocks(program.stamps, this.time.clock),
       hostOf: (lifetime) => this.#gatedHost(lifetime),
     });
     this.outside = new OutsideClient(this.cluster, this.time, program);

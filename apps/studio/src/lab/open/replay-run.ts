@@ -1,0 +1,142 @@
+/**
+ * Turns a recorded run into an experiment. The recording supplies the initial state, the clocks and the
+ * order. The production roles then decide every read, and the outcome is compared with the recording.
+ */
+import { getCluster, getInvocation, getProgram, getTrace } from '@stormglass/client';
+import {
+  type InvocationTrace,
+  type KeyState,
+  type Timeline,
+  timelineOf,
+} from '@stormglass/contract';
+import {
+  type Experiment,
+  experiment as experimentSchema,
+  LAB_STEPS_MAX,
+} from '@stormglass/contract/lab';
+import { wallMsOf } from '@stormglass/core';
+import { compareReplay, type Comparison } from './compare-replay.ts';
+import { cuesOf } from './cues.ts';
+import { keyPastsOf } from './key-past.ts';
+import { programOf } from './program.ts';
+import { recordedSetup } from './recorded-setup.ts';
+import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';
+import { loadWholeValues } from './whole-values.ts';
+import { withServerData } from './with-server-data.ts';
+import { writeStampsOf } from './write-stamps.ts';
+
+export type ReplayReport =
+  | ({ readonly kind: 'replayed' } & Comparison)
+  /** The trace is incomplete, so the experiment has the run's program and inputs with today's data. */
+  | { readonly kind: 'unrecorded'; readonly reason: string };
+
+interface Replay {
+  readonly experiment: Experiment;
+  readonly report: ReplayReport;
+}
+
+async function loadProgram({ client }: Sources, run: string): Promise<Experiment> {
+  const [status, { dag, functions }, { storage }] = await Promise.all([
+    answerOf(getInvocation(client, run)),
+    answerOf(getProgram(client, run)),
+    answerOf(getCluster(client)),
+  ]);
+  const name = dag?.name ?? functions[0]?.name ?? '';
+  const inputs = status.arguments ?? {};
+  return checkedExperiment({
+    ...programOf(name, dag ?? { nodes: [{ id: name, function: name }] }, functions),
+    arguments: experimentSchema.shape.arguments.parse(
+      dag === undefined ? { [name]: inputs } : inputs,
+    ),
+    level: status.consistency,
+    storages: storage.map(({ id }) => id),
+    startMs: Date.parse(status.startedAt),
+  });
+}
+
+function whyIncomplete({ missing, events }: InvocationTrace): string | undefined {
+  if (events.some(({ kind }) => kind === 'events.omitted'))
+    return 'Some of its reads and writes were only counted.';
+  return missing ?? (events.length === 0 ? 'It has not begun yet.' : undefined);
+}
+
+/** The history does not keep a run's `store` option. It shows as a put of the result that no code makes. */
+function storeKeyOf({ divergence }: Comparison, { ownRecords }: Timeline): string | undefined {
+  const write = divergence?.missing;
+  if (write?.kind !== 'cache.write') return undefined;
+  const end = ownRecords.findLast((record) => record.kind === 'function.finished');
+  const isResult =
+    end?.node === write.node && (end?.result ?? 'null').startsWith(write.preview ?? '');
+  return isResult ? write.key : undefined;
+}
+
+/** The number of Lab steps up to the step of the recording that has the event `seq`. */
+function stepAt(
+  { moments, bySeq }: Timeline,
+  { steps }: Comparison,
+  seq: number,
+): number | undefined {
+  const head = bySeq.get(seq);
+  return (
+    head &&
+    moments
+      .filter(({ step }) => step <= head.step)
+      .reduce((last, { record }) => Math.max(last, steps.get(record.seq) ?? 0), 0)
+  );
+}
+
+async function replay(sources: Sources, program: Experiment, timeline: Timeline) {
+  const { startMs = 0 } = program;
+  const pasts = keyPastsOf(timeline);
+  const keys = await loadWholeValues(sources.client, pasts);
+  const stamps = writeStampsOf(timeline, pasts, startMs);
+  const setup = checkedExperiment({
+    ...program,
+    ...recordedSetup(timeline, keys, program.workers),
+    stamps,
+  });
+  const unknown = new Map(keys.map((values) => [values.past.key, values.unknown]));
+  const cues = cuesOf(timeline, pasts);
+  const followed = await sources.play(setup, { cues });
+  const store = storeKeyOf(compareReplay(timeline, followed, unknown), timeline);
+  const recorded = { ...setup, store, schedule: followed.steps.map(({ line }) => line).join('\n') };
+  // Other ways may read other keys. Their values of then are known if they have not been written since.
+  const accepts = ({ siblings }: KeyState): boolean =>
+    siblings?.every(({ timestamp }) => wallMsOf(timestamp) < startMs) ?? false;
+  // The recorded way is complete without those keys, so it opens even if another way exceeds a limit.
+  const experiment = await withServerData(sources, recorded, {
+    settled: unknown.keys(),
+    accepts,
+  }).catch(() => recorded);
+  return {
+    experiment,
+    comparison: compareReplay(timeline, await sources.play(experiment), unknown),
+  };
+}
+
+/** Opens at the event `seq` or else at the end, but not beyond the first difference. */
+export async function replayRun(sources: Sources, run: string, seq?: number): Promise<Replay> {
+  const trace = await answerOf(getTrace(sources.client, run, { with: 'keys' }));
+  const program = await loadProgram(sources, run);
+  const reason = whyIncomplete(trace);
+  if (reason !== undefined) {
+    const experiment = await withServerData(sources, { ...program, startMs: undefined });
+    return { experiment, report: { kind: 'unrecorded', reason } };
+  }
+  const timeline = timelineOf(trace);
+  checkKeyCount(timeline.byKey.size);
+  if (timeline.steps.length > LAB_STEPS_MAX)
+    throw new Error(
+      `It has ${timeline.steps.length} steps. The Lab plays at most ${LAB_STEPS_MAX}.`,
+    );
+  const { experiment, comparison } = await replay(sources, program, timeline);
+  const stops = [
+    seq === undefined ? undefined : stepAt(timeline, comparison, seq),
+    comparison.divergence?.step,
+  ];
+  const [step] = stops.filter((stop) => stop !== undefined).toSorted((a, b) => a - b);
+  return {
+    experiment: { ...experiment, view: { step } },
+    report: { kind: 'replayed', ...comparison },
+  };
+}

@@ -1,0 +1,41 @@
+/** The server and the simulator, as opening the Lab uses them. Failures are errors with a sentence. */
+import { type ApiResult, type Client, lookUpKeys } from '@stormglass/client';
+import { KEY_LOOKUPS_MAX, type KeyLookup, type KeyState } from '@stormglass/contract';
+import {
+  experiment,
+  type Experiment,
+  type ExperimentInput,
+  type PlayOptions,
+  type PlayResult,
+} from '@stormglass/contract/lab';
+
+export interface Sources {
+  readonly client: Client;
+  readonly play: (experiment: Experiment, options?: PlayOptions) => Promise<PlayResult>;
+}
+
+export async function answerOf<T>(request: Promise<ApiResult<T>>): Promise<T> {
+  const response = await request;
+  if (!response.ok) throw new Error(response.problem.detail);
+  return response.value;
+}
+
+export function checkKeyCount(count: number): void {
+  if (count > KEY_LOOKUPS_MAX)
+    throw new Error(`It needs ${count} keys or more. The Lab takes at most ${KEY_LOOKUPS_MAX}.`);
+}
+
+export async function fetchStates(
+  client: Client,
+  keys: readonly KeyLookup[],
+): Promise<readonly KeyState[]> {
+  checkKeyCount(keys.length);
+  return keys.length === 0 ? [] : (await answerOf(lookUpKeys(client, keys))).states;
+}
+
+export function checkedExperiment(input: ExperimentInput): Experiment {
+  const parsed = experiment.safeParse(input);
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
+  throw new Error(`The Lab cannot take its ${issue?.path.join('.')}: ${issue?.message}.`);
+}

@@ -1,0 +1,66 @@
+/**
+ * Finds the keys that a program touches by playing it, fetches them, and repeats until no new key turns up.
+ * The program chooses the keys, so this must never be called with code from a link or a file.
+ */
+import type { KeyState } from '@stormglass/contract';
+import type { Experiment, LabEntry } from '@stormglass/contract/lab';
+import { checkKeyCount, fetchStates, type Sources } from './sources.ts';
+
+const ROUNDS_MAX = 64;
+const DATA_MB_MAX = 8;
+const STEPS_PER_ROUND = 1_200;
+/** Other orders and levels may lead the functions to other keys. */
+const VARIANTS: readonly Partial<Experiment>[] = [
+  {},
+  { schedule: '', seed: '2', level: 'lww' },
+  { schedule: '', seed: '3', level: 'causal' },
+];
+
+const entryOf = ({ key, kind, version, value, siblings }: KeyState): LabEntry =>
+  siblings === undefined
+    ? { key, kind, version, value }
+    : { key, version, siblings: siblings.map(({ version: _, ...sibling }) => sibling) };
+
+interface DataOptions {
+  /** Keys whose state the experiment already defines, even as absent. */
+  readonly settled?: Iterable<string>;
+  readonly accepts?: (state: KeyState) => boolean;
+}
+
+export async function withServerData(
+  { client, play }: Sources,
+  start: Experiment,
+  { settled = [], accepts = () => true }: DataOptions = {},
+): Promise<Experiment> {
+  const known = new Set(settled);
+  const fetchFor = async (
+    variant: number,
+    data: LabEntry[],
+    round: number,
+  ): Promise<LabEntry[]> => {
+    if (variant === VARIANTS.length) return data;
+    const { accesses } = await play(
+      { ...start, ...VARIANTS[variant], data },
+      { furtherSteps: STEPS_PER_ROUND },
+    );
+    const keys = [...new Set(accesses.map(({ key }) => key))].filter((key) => !known.has(key));
+    for (const key of keys) known.add(key);
+    checkKeyCount(known.size);
+    const found = (
+      await fetchStates(
+        client,
+        keys.map((key) => ({ key })),
+      )
+    ).filter(accepts);
+    if (found.length === 0) return fetchFor(variant + 1, data, round);
+    if (round === ROUNDS_MAX)
+      throw new Error(
+        `Each key leads it to another, as far as ${keys[0]}. The Lab follows ${ROUNDS_MAX} in a row.`,
+      );
+    const more = [...data, ...found.map(entryOf)];
+    if (JSON.stringify(more).length > DATA_MB_MAX * 1024 * 1024)
+      throw new Error(`Its keys hold more than ${DATA_MB_MAX} MB, the most that the Lab takes.`);
+    return fetchFor(variant, more, round + 1);
+  };
+  return { ...start, data: await fetchFor(0, start.data, 0) };
+}
