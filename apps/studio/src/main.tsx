@@ -9,7 +9,6 @@ import './design/base.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas
 import './backend/no-eval.ts';
 import { App } from './app/App.tsx';
-import { SignInGate } from './app/SignInGate.tsx';
 import { keepPresenting } from './address/keep-presenting.ts';
 import { BackendContext } from './backend/backend.ts';
 import { connectToServer } from './backend/server/server-backend.ts';
@@ -28,9 +27,9 @@ if (root !== null) {
     <StrictMode>
       <BackendContext value={backend}>
         <Router aroundNav={keepPresenting}>
-          <SignInGate>
+          
             <App />
-          </SignInGate>
+          
         </Router>
       </BackendContext>
     </StrictMode>,

@@ -4,6 +4,7 @@
 import { lazy } from 'react';
 import { Route, Switch, useRoute, useSearchParams } from 'wouter';
 import { NotFound } from './NotFound.tsx';
+import { SignInGate } from './SignInGate.tsx';
 import { Region } from '../ui/Region.tsx';
 
 const loadEditor = async () => {
@@ -48,9 +49,25 @@ const StepScreen = lazy(async () => {
   return { default: component };
 });
 
+const LabScreen = lazy(async () => {
+  const { LabScreen: component } = await import('../lab/LabScreen.tsx');
+  return { default: component };
+});
+
+/** The Lab needs no sign-in, unless it is about to load a DAG or a run from the server. */
+export function App() {
+  const [isLab] = useRoute('/lab');
+  const [query] = useSearchParams();
+  return (
+    <SignInGate isOpen={isLab && !query.has('dag') && !query.has('run')}>
+      {isLab ? <Region><LabScreen /></Region> : <ServerScreens />}
+    </SignInGate>
+  );
+}
+
 const STEPPABLE = /^\/[df]\/(?<name>[^/]+)(?:\/r\/(?<run>[^/]+))?\/?$/u;
 
-export function App() {
+function ServerScreens() {
   const [query] = useSearchParams();
   const [isSteppable, path] = useRoute(STEPPABLE);
   if (isSteppable && query.has('t')) {

@@ -9,9 +9,15 @@ const SignInScreen = lazy(async () => {
   return { default: component };
 });
 
-export function SignInGate({ children }: { readonly children: ReactNode }) {
+interface SignInGateProps {
+  /** Lets everybody through, for a screen that needs no server. */
+  readonly isOpen: boolean;
+  readonly children: ReactNode;
+}
+
+export function SignInGate({ isOpen, children }: SignInGateProps) {
   const backend = useBackend();
-  const status = useStore(backend.auth, (state) => state.status);
+  const status = useStore(backend.auth, (state) => (isOpen ? 'signed-in' : state.status));
   const [wasSignedIn, setWasSignedIn] = useState(false);
   if (status === 'signed-in' && !wasSignedIn) setWasSignedIn(true);
   return (

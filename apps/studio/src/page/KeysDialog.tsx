@@ -7,12 +7,13 @@ import { printShortcut } from '../ui/print-shortcut.ts';
 import { commandIds, commands, type CommandScope, offeredCommands } from '../ui/commands.ts';
 import styles from './KeysDialog.module.css';
 
-const isStepping = (): boolean => offeredCommands().has('next-step');
+const isStepping = (): boolean => offeredCommands().has('next-step') || offeredCommands().has('lab-play');
 
 function KeyList({ title, scope }: { readonly title: string; readonly scope: CommandScope }) {
   const ids = commandIds.filter(
     (id) => commands[id].scope === scope && (!isStepping() || offeredCommands().has(id)),
   );
+  if (ids.length === 0) return null;
   return (
     <section>
       <h3 className={styles['scope']}>{title}</h3>
@@ -75,7 +76,7 @@ export function KeysDialog({
       <div className={styles['columns']}>
         <KeyList title="Everywhere" scope="everywhere" />
         {isStepping() ? (
-          <KeyList title="In Step" scope="step" />
+          <><KeyList title="In the Lab" scope="lab" /><KeyList title="In Step" scope="step" /></>
         ) : (
           <>
             <KeyList title="On the canvas" scope="canvas" />

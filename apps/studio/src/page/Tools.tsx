@@ -2,9 +2,9 @@
  * The buttons at the end of every top bar, with their shortcuts: palette, shortcut list, theme, sign-out.
  */
 import { Keyboard, Search } from 'lucide-react';
-import { lazy, Suspense, useState } from 'react';
+import { lazy, Suspense, use, useState } from 'react';
 import { useStore } from 'zustand';
-import { useBackend } from '../backend/backend.ts';
+import { type Backend, BackendContext } from '../backend/backend.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { ThemeSwitch } from './ThemeSwitch.tsx';
 import { commands, useCommandKeys } from '../ui/commands.ts';
@@ -29,9 +29,13 @@ export async function loadCommandPalette() {
 
 const CommandPalette = lazy(loadCommandPalette);
 
-export function Tools({ entries }: { readonly entries?: ScreenEntries | undefined }) {
-  const backend = useBackend();
+function SignOut({ backend }: { readonly backend: Backend }) {
   const hasCookie = useStore(backend.auth, ({ person }) => typeof person?.until === 'string');
+  return hasCookie && <SignOutButton />;
+}
+
+export function Tools({ entries }: { readonly entries?: ScreenEntries | undefined }) {
+  const backend = use(BackendContext);
   const [isShowingKeys, setShowingKeys] = useState(false);
   const [isFinding, setFinding] = useState(false);
   const onFind = () => setFinding(true);
@@ -57,7 +61,7 @@ export function Tools({ entries }: { readonly entries?: ScreenEntries | undefine
       </IconButton>
       <ThemeSwitch />
       <Suspense fallback={<span className={styles['toolComing']} />}>
-        {hasCookie && <SignOutButton />}
+        {backend !== undefined && <SignOut backend={backend} />}
       </Suspense>
       <Suspense>
         {isFinding ? <CommandPalette entries={entries} onClose={() => setFinding(false)} /> : null}

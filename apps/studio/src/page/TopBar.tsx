@@ -16,11 +16,13 @@ interface TopBarProps {
   readonly note?: ReactNode;
   readonly places: readonly Place[];
   readonly entries?: ScreenEntries;
+  /** Replaces the state of the connection. */
+  readonly badge?: ReactNode;
   /** The buttons of this place. */
   readonly children?: ReactNode;
 }
 
-export function TopBar({ title, note, places, entries, children }: TopBarProps) {
+export function TopBar({ title, note, places, entries, badge, children }: TopBarProps) {
   return (
     <header className={styles['bar']} data-region>
       <Wordmark isCompact={title !== undefined} />
@@ -30,10 +32,10 @@ export function TopBar({ title, note, places, entries, children }: TopBarProps) 
         </span>
       )}
       {typeof title === 'string' ? <h1 className={styles['subject']}>{title}</h1> : title}
-      <Places places={places} />
+      {places.length > 0 && <Places places={places} />}
       {note}
       <span className={styles['space']} />
-      <ConnectionBadge />
+      {badge ?? <ConnectionBadge />}
       {children}
       <Tools entries={entries} />
     </header>

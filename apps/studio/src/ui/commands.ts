@@ -5,7 +5,7 @@
 import { tinykeys } from 'tinykeys';
 import { useEffect, useRef } from 'react';
 
-export type CommandScope = 'everywhere' | 'canvas' | 'step';
+export type CommandScope = 'everywhere' | 'canvas' | 'step' | 'lab';
 
 interface CommandInfo {
   readonly title: string;
@@ -81,13 +81,22 @@ export const commands = {
   'toggle-panel': { title: 'Show or hide the panel', scope: 'step', keys: ['$mod+.'] },
   present: { title: 'Present', scope: 'step', keys: ['Shift+p'] },
   leave: { title: 'Stop comparing, presenting', scope: 'step', keys: ['Escape'] },
+  'lab-play': { title: 'Choose what comes next', scope: 'lab', keys: ['Alt+1'] },
+  'lab-compare': { title: 'Compare levels', scope: 'lab', keys: ['Alt+2'] },
+  'lab-search': { title: 'Break a rule', scope: 'lab', keys: ['Alt+3'] },
+  'first-choice': { title: 'First choice', scope: 'lab', keys: ['Enter'] },
+  choose: { title: 'Choice 1 to 9', scope: 'lab', keys: ['1', '2', '3', '4', '5', '6', '7', '8', '9'] },
+  'take-back': { title: 'Take back', scope: 'lab', keys: ['Backspace'] },
+  hold: { title: 'Hold the message', scope: 'lab', keys: ['h'] },
+  drop: { title: 'Drop the message', scope: 'lab', keys: ['d'] },
 } as const satisfies Record<string, CommandInfo>;
 
 export type CommandId = keyof typeof commands;
 
 export const commandIds = Object.keys(commands).filter((id): id is CommandId => id in commands);
 
-export type CommandRuns = Partial<Readonly<Record<CommandId, () => void>>>;
+/** `choose` gets the digit that was pressed, unless it comes from the palette. */
+export type CommandRuns = Partial<Readonly<Record<Exclude<CommandId, 'choose'>, () => void> & { choose: (digit?: number) => void }>>;
 
 export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof Element &&
@@ -125,14 +134,15 @@ function isHere(event: KeyboardEvent, within: Within): boolean {
   return target instanceof Node && within()?.contains(target) === true;
 }
 
-/** Text fields, dialogs and menus come first, and Space presses a button that has the focus. */
-function isForStep({ target, code }: KeyboardEvent): boolean {
-  const owners = `[role="dialog"], [role="menu"], [role="listbox"]${code === 'Space' ? ', button' : ''}`;
+/** Text fields, dialogs and menus come first, and Space or Enter presses the control that has the focus. */
+function isForStep({ target, code, key, shiftKey }: KeyboardEvent): boolean {
+  const pressed = key === 'Enter' && !shiftKey ? ', button, a, summary' : code === 'Space' ? ', button' : '';
+  const owners = `[role="dialog"], [role="menu"], [role="listbox"]${pressed}`;
   return !isTyping(target) && !(target instanceof Element && target.closest(owners) !== null);
 }
 
 function isMeant(event: KeyboardEvent, id: CommandId, within: Within): boolean {
-  if (commands[id].scope === 'step') return isForStep(event);
+  if (commands[id].scope === 'step' || commands[id].scope === 'lab') return isForStep(event);
   const isOfCanvas = commands[id].scope === 'canvas';
   if (isTyping(event.target) && (isOfCanvas || staysWithText.has(id))) return false;
   return !isOfCanvas || isHere(event, within);
@@ -148,7 +158,7 @@ const signCodes: Readonly<Partial<Record<string, string>>> = {
 /** `Shift+p` becomes `Shift+KeyP`: the physical key, whatever the keyboard layout. */
 const byCode = (key: string): string =>
   key
-    .replace(/^\d$/u, 'Digit$&')
+    .replace(/(?<=^|\+)\d$/u, 'Digit$&')
     .replace(/(?<=^|\+)[a-z,.[\]]$/u, (last) => signCodes[last] ?? `Key${last.toUpperCase()}`);
 
 /**
@@ -167,7 +177,8 @@ function bindingsOf(runs: () => CommandRuns, within: Within) {
       bindings[key] = (event) => {
         if (event.defaultPrevented || !isMeant(event, id, within)) return;
         event.preventDefault();
-        runs()[id]?.();
+        if (id === 'choose') runs().choose?.(Number(key));
+        else runs()[id]?.();
       };
     }
   }

@@ -3,10 +3,10 @@
  */
 import { getInvocation, listInvocations, listKeys, queryText } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
-import { useEffect, useState } from 'react';
+import { use, useEffect, useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
 import { keyAddress, listedRunAddress, runsAddress } from '../../address/addresses.ts';
-import { type Backend, nowOf, useBackend } from '../../backend/backend.ts';
+import { type Backend, nowOf, BackendContext } from '../../backend/backend.ts';
 import { TYPING_PAUSE_MS } from '../FilterField.tsx';
 import { inputFilterOf, inputText, outputText } from '../../text/run-texts.ts';
 import { searchRuns } from '../../backend/search-runs.ts';
@@ -90,10 +90,10 @@ async function find(backend: Backend, text: string): Promise<Found> {
 
 /** `undefined` until the search for this text has finished. */
 export function useFoundEntries(text: string): Found | undefined {
-  const backend = useBackend();
+  const backend = use(BackendContext);
   const [last, setLast] = useState<{ readonly text: string; readonly found: Found }>();
   useEffect(() => {
-    if (text === '') return undefined;
+    if (text === '' || backend === undefined) return undefined;
     let isCurrent = true;
     const timer = setTimeout(() => {
       void find(backend, text).then((found) => {
@@ -105,5 +105,6 @@ export function useFoundEntries(text: string): Found | undefined {
       clearTimeout(timer);
     };
   }, [backend, text]);
+  if (backend === undefined) return [];
   return last?.text === text ? last.found : undefined;
 }

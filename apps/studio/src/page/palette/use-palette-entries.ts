@@ -3,9 +3,9 @@
  */
 import { listDags } from '@stormglass/client';
 import type { DagName } from '@stormglass/core';
-import { useEffect, useMemo, useState } from 'react';
+import { use, useEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
-import { useBackend } from '../../backend/backend.ts';
+import { BackendContext } from '../../backend/backend.ts';
 import { chooseTheme, themeChoices } from '../../design/theme.ts';
 import { dagAddress } from '../../address/addresses.ts';
 import { type CommandId, commandIds, commands, offeredCommands } from '../../ui/commands.ts';
@@ -44,9 +44,10 @@ const themeEntries: readonly PaletteEntry[] = themeChoices.map((choice) => ({
 
 /** The names of all DAGs, asked for when the palette opens. */
 function useDagNames(): readonly DagName[] {
-  const backend = useBackend();
+  const backend = use(BackendContext);
   const [names, setNames] = useState<readonly DagName[]>([]);
   useEffect(() => {
+    if (backend === undefined) return;
     void listDags(backend).then((response) => {
       if (response.ok) setNames(response.value.map(({ name }) => name));
     });
@@ -57,13 +58,14 @@ function useDagNames(): readonly DagName[] {
 export function usePaletteEntries(entries: ScreenEntries | undefined): readonly PaletteEntry[] {
   const [path, navigate] = useLocation();
   const names = useDagNames();
+  const hasServer = use(BackendContext) !== undefined;
   return useMemo(
     () => [
       ...commandEntries(),
       ...(entries?.() ?? []),
-      { kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
+...(hasServer ? [{ kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
       { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
-      { kind: 'DAG' as const, title: 'All DAGs', run: () => navigate('/') },
+      { kind: 'DAG' as const, title: 'All DAGs', run: () => navigate('/') }] : []),
       ...names
         .filter((name) => dagAddress(name) !== path)
         .map((name) => ({
@@ -73,6 +75,6 @@ export function usePaletteEntries(entries: ScreenEntries | undefined): readonly 
         })),
       ...themeEntries,
     ],
-    [entries, names, navigate, path],
+    [entries, hasServer, names, navigate, path],
   );
 }

@@ -1,0 +1,84 @@
+/**
+ * The open experiment, with every way that was played in it. `experiment.schedule` is the current way, and
+ * `experiment.view.step` the number of its steps that Play shows: all of them by default.
+ */
+import { type Experiment, scheduleLines } from '@stormglass/contract/lab';
+import { createStore } from 'zustand/vanilla';
+
+export type LabMode = NonNullable<Experiment['view']['mode']>;
+
+/** The addresses of the screens from which an experiment was opened. */
+interface Origin {
+  readonly editHref?: string | undefined;
+  readonly stepHref?: string | undefined;
+}
+
+export interface OpenLab {
+  /** Differs for each opening, also of the same experiment. */
+  readonly id: number;
+  readonly experiment: Experiment;
+  /** The schedules of all ways, oldest first. */
+  readonly ways: readonly string[];
+  readonly wayIndex: number;
+  /** False for code from a link or a file, until the user agrees to run it. */
+  readonly isTrusted: boolean;
+  readonly origin: Origin;
+}
+
+export const labStore = createStore<{ readonly open: OpenLab | undefined }>(() => ({ open: undefined }));
+
+export function openExperiment(
+  experiment: Experiment,
+  { isTrusted, origin = {} }: { readonly isTrusted: boolean; readonly origin?: Origin },
+): void {
+  labStore.setState({
+    open: { id: Math.random(), experiment, ways: [experiment.schedule], wayIndex: 0, isTrusted, origin },
+  });
+}
+
+function update(change: (open: OpenLab) => Partial<OpenLab>): void {
+  labStore.setState(({ open }) => ({ open: open && { ...open, ...change(open) } }));
+}
+
+export const trustExperiment = (): void => update(() => ({ isTrusted: true }));
+
+/** A new `schedule` overwrites the current way. {@link openWay} keeps it. */
+export function changeExperiment(change: Partial<Experiment>): void {
+  update(({ experiment, ways, wayIndex }) => ({
+    experiment: { ...experiment, ...change },
+    ways: change.schedule === undefined ? ways : ways.with(wayIndex, change.schedule),
+  }));
+}
+
+export function changeView(change: Experiment['view']): void {
+  update(({ experiment }) => ({ experiment: { ...experiment, view: { ...experiment.view, ...change } } }));
+}
+
+const startsWith = (lines: readonly string[], prefix: readonly string[]): boolean =>
+  prefix.every((line, index) => lines[index] === line);
+
+/**
+ * Makes `lines` the current way, shown after its last line unless `view` says otherwise. A way that begins
+ * with these lines is reused and one that they continue grows. Anything else is a new branch.
+ */
+export function openWay(lines: readonly string[], view: Experiment['view'] = {}): void {
+  update(({ experiment, ways, wayIndex: current }) => {
+    const known = ways.map(scheduleLines);
+    const fits = (way: readonly string[] = []) => startsWith(way, lines) || startsWith(lines, way);
+    const wayIndex = [current, ...known.keys()].find((index) => fits(known[index])) ?? ways.length;
+    const way = known[wayIndex] ?? [];
+    const schedule = (way.length > lines.length ? way : lines).join('\n');
+    return {
+      wayIndex,
+      ways: ways.toSpliced(wayIndex, 1, schedule),
+      experiment: { ...experiment, schedule, view: { ...experiment.view, step: lines.length, ...view } },
+    };
+  });
+}
+
+export function selectWay(wayIndex: number): void {
+  update(({ experiment, ways }) => ({
+    wayIndex,
+    experiment: { ...experiment, schedule: ways[wayIndex] ?? '', view: { ...experiment.view, step: undefined } },
+  }));
+}
