@@ -333,6 +333,16 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   runs: ['page', 'run/marks'],
   versions: ['document', 'page', 'saving', 'canvas'],
   step: ['page', 'run/marks', 'run/trace', 'canvas'],
+  lab: [
+    'backend/simulator',
+    'document',
+    'page',
+    'run/marks',
+    'run/form',
+    'canvas',
+    'editor',
+    'step',
+  ],
   past: [
     'document',
     'page',

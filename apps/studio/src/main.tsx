@@ -27,9 +27,7 @@ if (root !== null) {
     <StrictMode>
       <BackendContext value={backend}>
         <Router aroundNav={keepPresenting}>
-          
-            <App />
-          
+          <App />
         </Router>
       </BackendContext>
     </StrictMode>,

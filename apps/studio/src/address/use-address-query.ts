@@ -12,7 +12,11 @@ export const useAddressQuery = (): AddressQuery => parseQuery(useSearch());
 
 /** Merges fields into the query. It replaces the history entry, so that Back does not undo each keystroke. */
 export function changeQuery(change: Query): void {
-  navigate(location.pathname + queryText({ ...parseQuery(location.search), ...change }), {
-    replace: true,
-  });
+  navigate(
+    location.pathname + queryText({ ...parseQuery(location.search), ...change }) + location.hash,
+    {
+      state: history.state,
+      replace: true,
+    },
+  );
 }

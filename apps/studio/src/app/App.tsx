@@ -60,7 +60,13 @@ export function App() {
   const [query] = useSearchParams();
   return (
     <SignInGate isOpen={isLab && !query.has('dag') && !query.has('run')}>
-      {isLab ? <Region><LabScreen /></Region> : <ServerScreens />}
+      {isLab ? (
+        <Region>
+          <LabScreen />
+        </Region>
+      ) : (
+        <ServerScreens />
+      )}
     </SignInGate>
   );
 }

@@ -24,8 +24,16 @@ function Modes({ current }: { readonly current: LabMode }) {
   return (
     <div role="group" aria-label="Mode" className={styles['modes']}>
       {modes.map(([mode, title]) => (
-        <Tooltip key={mode} text={commands[`lab-${mode}`].title} shortcut={commands[`lab-${mode}`].keys[0]}>
-          <Button preventFocusOnPress aria-pressed={mode === current} onPress={() => changeView({ mode })}>
+        <Tooltip
+          key={mode}
+          text={commands[`lab-${mode}`].title}
+          shortcut={commands[`lab-${mode}`].keys[0]}
+        >
+          <Button
+            preventFocusOnPress
+            aria-pressed={mode === current}
+            onPress={() => changeView({ mode })}
+          >
             {title}
           </Button>
         </Tooltip>

@@ -29,7 +29,9 @@ export function LabScreen() {
   return (
     <div className={styles['screen']} data-presenting={mode && isPresenting}>
       <LabBar title={title ?? 'Lab'} mode={mode} origin={open?.origin} />
-      <Region key={`${open?.id} ${mode}`}>{open === undefined ? null : <Opened open={open} />}</Region>
+      <Region key={`${open?.id} ${mode}`}>
+        {open === undefined ? null : <Opened open={open} />}
+      </Region>
     </div>
   );
 }

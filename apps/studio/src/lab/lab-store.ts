@@ -25,14 +25,23 @@ export interface OpenLab {
   readonly origin: Origin;
 }
 
-export const labStore = createStore<{ readonly open: OpenLab | undefined }>(() => ({ open: undefined }));
+export const labStore = createStore<{ readonly open: OpenLab | undefined }>(() => ({
+  open: undefined,
+}));
 
 export function openExperiment(
   experiment: Experiment,
   { isTrusted, origin = {} }: { readonly isTrusted: boolean; readonly origin?: Origin },
 ): void {
   labStore.setState({
-    open: { id: Math.random(), experiment, ways: [experiment.schedule], wayIndex: 0, isTrusted, origin },
+    open: {
+      id: Math.random(),
+      experiment,
+      ways: [experiment.schedule],
+      wayIndex: 0,
+      isTrusted,
+      origin,
+    },
   });
 }
 
@@ -51,7 +60,9 @@ export function changeExperiment(change: Partial<Experiment>): void {
 }
 
 export function changeView(change: Experiment['view']): void {
-  update(({ experiment }) => ({ experiment: { ...experiment, view: { ...experiment.view, ...change } } }));
+  update(({ experiment }) => ({
+    experiment: { ...experiment, view: { ...experiment.view, ...change } },
+  }));
 }
 
 const startsWith = (lines: readonly string[], prefix: readonly string[]): boolean =>
@@ -71,7 +82,11 @@ export function openWay(lines: readonly string[], view: Experiment['view'] = {})
     return {
       wayIndex,
       ways: ways.toSpliced(wayIndex, 1, schedule),
-      experiment: { ...experiment, schedule, view: { ...experiment.view, step: lines.length, ...view } },
+      experiment: {
+        ...experiment,
+        schedule,
+        view: { ...experiment.view, step: lines.length, ...view },
+      },
     };
   });
 }
@@ -79,6 +94,10 @@ export function openWay(lines: readonly string[], view: Experiment['view'] = {})
 export function selectWay(wayIndex: number): void {
   update(({ experiment, ways }) => ({
     wayIndex,
-    experiment: { ...experiment, schedule: ways[wayIndex] ?? '', view: { ...experiment.view, step: undefined } },
+    experiment: {
+      ...experiment,
+      schedule: ways[wayIndex] ?? '',
+      view: { ...experiment.view, step: undefined },
+    },
   }));
 }

@@ -7,7 +7,8 @@ import { printShortcut } from '../ui/print-shortcut.ts';
 import { commandIds, commands, type CommandScope, offeredCommands } from '../ui/commands.ts';
 import styles from './KeysDialog.module.css';
 
-const isStepping = (): boolean => offeredCommands().has('next-step') || offeredCommands().has('lab-play');
+const isStepping = (): boolean =>
+  offeredCommands().has('next-step') || offeredCommands().has('lab-play');
 
 function KeyList({ title, scope }: { readonly title: string; readonly scope: CommandScope }) {
   const ids = commandIds.filter(
@@ -76,7 +77,10 @@ export function KeysDialog({
       <div className={styles['columns']}>
         <KeyList title="Everywhere" scope="everywhere" />
         {isStepping() ? (
-          <><KeyList title="In the Lab" scope="lab" /><KeyList title="In Step" scope="step" /></>
+          <>
+            <KeyList title="In the Lab" scope="lab" />
+            <KeyList title="In Step" scope="step" />
+          </>
         ) : (
           <>
             <KeyList title="On the canvas" scope="canvas" />

@@ -19,7 +19,13 @@ export function Places({ places }: { readonly places: readonly Place[] }) {
     <nav aria-label="Places" className={styles['places']}>
       {places.map(({ title, href, hint, isCurrent = false }) =>
         href === undefined ? (
-          <span key={title} role="link" aria-disabled aria-current={isCurrent ? 'page' : undefined} title={hint}>
+          <span
+            key={title}
+            role="link"
+            aria-disabled
+            aria-current={isCurrent ? 'page' : undefined}
+            title={hint}
+          >
             {title}
           </span>
         ) : (

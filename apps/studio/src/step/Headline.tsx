@@ -35,7 +35,11 @@ export function Headline({
     <HeadlineBand
       provenance={isLost ? 'LAST KNOWN STATE' : isLive ? 'LIVE' : 'RECORDED'}
       sentence={sentence}
-      position={isLive ? `Live. Step ${head.step + 1} is the newest.` : `Step ${head.step + 1} of ${timeline.steps.length}`}
+      position={
+        isLive
+          ? `Live. Step ${head.step + 1} is the newest.`
+          : `Step ${head.step + 1} of ${timeline.steps.length}`
+      }
       detail={`${timeText(head)} · ${levelWords(trace.consistency)}`}
       isChanging={isPlaying || isLive}
       isPresenting={isPresenting}

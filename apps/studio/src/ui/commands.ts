@@ -85,7 +85,11 @@ export const commands = {
   'lab-compare': { title: 'Compare levels', scope: 'lab', keys: ['Alt+2'] },
   'lab-search': { title: 'Break a rule', scope: 'lab', keys: ['Alt+3'] },
   'first-choice': { title: 'First choice', scope: 'lab', keys: ['Enter'] },
-  choose: { title: 'Choice 1 to 9', scope: 'lab', keys: ['1', '2', '3', '4', '5', '6', '7', '8', '9'] },
+  choose: {
+    title: 'Choice 1 to 9',
+    scope: 'lab',
+    keys: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
+  },
   'take-back': { title: 'Take back', scope: 'lab', keys: ['Backspace'] },
   hold: { title: 'Hold the message', scope: 'lab', keys: ['h'] },
   drop: { title: 'Drop the message', scope: 'lab', keys: ['d'] },
@@ -96,7 +100,9 @@ export type CommandId = keyof typeof commands;
 export const commandIds = Object.keys(commands).filter((id): id is CommandId => id in commands);
 
 /** `choose` gets the digit that was pressed, unless it comes from the palette. */
-export type CommandRuns = Partial<Readonly<Record<Exclude<CommandId, 'choose'>, () => void> & { choose: (digit?: number) => void }>>;
+export type CommandRuns = Partial<
+  Readonly<Record<Exclude<CommandId, 'choose'>, () => void> & { choose: (digit?: number) => void }>
+>;
 
 export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof Element &&
@@ -136,7 +142,8 @@ function isHere(event: KeyboardEvent, within: Within): boolean {
 
 /** Text fields, dialogs and menus come first, and Space or Enter presses the control that has the focus. */
 function isForStep({ target, code, key, shiftKey }: KeyboardEvent): boolean {
-  const pressed = key === 'Enter' && !shiftKey ? ', button, a, summary' : code === 'Space' ? ', button' : '';
+  const pressed =
+    key === 'Enter' && !shiftKey ? ', button, a, summary' : code === 'Space' ? ', button' : '';
   const owners = `[role="dialog"], [role="menu"], [role="listbox"]${pressed}`;
   return !isTyping(target) && !(target instanceof Element && target.closest(owners) !== null);
 }

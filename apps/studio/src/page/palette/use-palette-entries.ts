@@ -63,9 +63,13 @@ export function usePaletteEntries(entries: ScreenEntries | undefined): readonly 
     () => [
       ...commandEntries(),
       ...(entries?.() ?? []),
-...(hasServer ? [{ kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
-      { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
-      { kind: 'DAG' as const, title: 'All DAGs', run: () => navigate('/') }] : []),
+      ...(hasServer
+        ? [
+            { kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
+            { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
+            { kind: 'DAG' as const, title: 'All DAGs', run: () => navigate('/') },
+          ]
+        : []),
       ...names
         .filter((name) => dagAddress(name) !== path)
         .map((name) => ({

@@ -1,0 +1,89 @@
+/**
+ * Keeps the open experiment and the address in step. The address holds the link. The history entry holds
+ * the rest (other ways, consent, an experiment too large for a link), so Back and a reload lose nothing.
+ */
+import { type Experiment, experiment as experimentSchema } from '@stormglass/contract/lab';
+import type { Result } from '@stormglass/core';
+import { useLayoutEffect, useState } from 'react';
+import { labStore, openExperiment, type OpenLab } from './lab-store.ts';
+
+interface LinkCodec {
+  /** The fragment with its `#`, or `undefined` if the experiment is too large for a link. */
+  readonly encode: (experiment: Experiment) => Promise<string | undefined>;
+  readonly decode: (hash: string) => Promise<Result<Experiment>>;
+}
+
+type AddressState =
+  | { readonly status: 'reading' | 'read' }
+  | { readonly status: 'failed'; readonly detail: string };
+
+/** Safari refuses more than 100 changes of the address in 30 seconds. */
+const WRITE_INTERVAL_MS = 320;
+
+/** Only this page can write a history entry's state, so a link cannot bring its own consent. */
+function savedLab(): OpenLab | undefined {
+  const state: { readonly lab?: OpenLab; readonly hash?: string } | null = history.state;
+  const lab = state?.hash === location.hash ? state.lab : undefined;
+  return experimentSchema.safeParse(lab?.experiment).success ? lab : undefined;
+}
+
+function followAddress(codec: LinkCodec, onState: (state: AddressState) => void): () => void {
+  const { pathname } = location;
+  const stopped = new AbortController();
+  let navigations = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let writtenAtMs = Number.NEGATIVE_INFINITY;
+  const isCurrent = (navigation: number) =>
+    navigation === navigations && !stopped.signal.aborted && location.pathname === pathname;
+
+  async function read() {
+    const saved = savedLab();
+    if (saved !== undefined && saved.id === labStore.getState().open?.id) return;
+    const navigation = (navigations += 1);
+    const hasLink = saved === undefined && location.hash.startsWith('#x=');
+    labStore.setState({ open: saved });
+    onState({ status: hasLink ? 'reading' : 'read' });
+    if (!hasLink) return;
+    const decoded = await codec.decode(location.hash);
+    if (!isCurrent(navigation)) return;
+    if (decoded.ok) openExperiment(decoded.value, { isTrusted: false });
+    onState(decoded.ok ? { status: 'read' } : { status: 'failed', detail: decoded.failure.detail });
+  }
+
+  async function write() {
+    timer = undefined;
+    writtenAtMs = performance.now();
+    const navigation = navigations;
+    const { open: lab } = labStore.getState();
+    if (lab === undefined) return;
+    const hash = (await codec.encode(lab.experiment)) ?? '';
+    if (!isCurrent(navigation)) return;
+    const query = new URLSearchParams(location.search);
+    const address = `${pathname}${query.get('present') === '1' ? '?present=1' : ''}${hash}`;
+    query.delete('present');
+    // The start page keeps its own entry, so that Back returns to it.
+    const isAtStart = query.size === 0 && location.hash === '' && history.state === null;
+    history[isAtStart ? 'pushState' : 'replaceState']({ lab, hash }, '', address);
+  }
+
+  const unsubscribe = labStore.subscribe(({ open }) => {
+    if (open !== undefined)
+      timer ??= setTimeout(() => void write(), writtenAtMs + WRITE_INTERVAL_MS - performance.now());
+  });
+  for (const type of ['popstate', 'pushState'])
+    window.addEventListener(type, () => void read(), { signal: stopped.signal });
+  void read();
+  return () => {
+    stopped.abort();
+    clearTimeout(timer);
+    unsubscribe();
+    labStore.setState({ open: undefined });
+  };
+}
+
+/** `codec` must keep its identity. */
+export function useLabAddress(codec: LinkCodec): AddressState {
+  const [state, setState] = useState<AddressState>({ status: 'reading' });
+  useLayoutEffect(() => followAddress(codec, setState), [codec]);
+  return state;
+}
