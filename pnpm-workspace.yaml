@@ -67,8 +67,6 @@ catalog:
   strip-ansi: ^8.0.0
   '@noble/hashes': 2.5.1
   sucrase: 3.35.1
-  '@stormglass/functions': workspace:*
-  '@stormglass/simulator': workspace:*
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

@@ -6,6 +6,7 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
+import { labFrame } from './lab-frame.config.ts';
 
 const server = { target: 'http://127.0.0.1:4600', ws: true };
 const proxy = { '/api': server };
@@ -66,7 +67,13 @@ const precompressed: Plugin = {
 };
 
 export default defineConfig({
-  plugins: [react(), englishOnly, withoutNeverCalled, precompressed],
+  plugins: [
+    react(),
+    englishOnly,
+    withoutNeverCalled,
+    labFrame([withoutNeverCalled]),
+    precompressed,
+  ],
   server: { proxy },
   preview: { proxy },
   // Small files inlined as data: would need a wider content security policy.

@@ -386,7 +386,7 @@ const studioZones: readonly Zone[] = [
       '@stormglass/core',
       '@stormglass/contract/lab',
       '@stormglass/functions/page',
-      '@stormglass/simulator/lab',
+      '@stormglass/simulator',
     ],
   },
   {

@@ -3,7 +3,6 @@
  * hold nothing but plain data.
  */
 import type { Experiment, PlayOptions } from '@stormglass/contract/lab';
-import { isProblemType, type ProblemType } from '@stormglass/core';
 import * as z from 'zod';
 
 /** How often a working thread shows that it is not caught in a loop. */
@@ -16,14 +15,6 @@ export type WorkerRequest = {
   readonly options: PlayOptions;
 };
 
-const failure = z.object({
-  type: z.custom<ProblemType>(isProblemType),
-  detail: z.string().transform((text) => text.slice(0, 2_000)),
-  function: z.string().exactOptional(),
-  line: z.number().exactOptional(),
-  column: z.number().exactOptional(),
-});
-
 const userCode = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('function'), name: z.string().max(64) }),
   z.object({ kind: z.literal('rule') }),
@@ -35,6 +26,6 @@ export const workerReply = z.discriminatedUnion('type', [
   z.object({ type: z.literal('entering'), code: userCode }),
   z.object({ type: z.literal('progress'), value: z.unknown() }),
   z.object({ type: z.literal('done'), value: z.unknown() }),
-  z.object({ type: z.literal('failed'), failure }),
+  z.object({ type: z.literal('failed'), detail: z.string() }),
 ]);
 export type WorkerReply = z.infer<typeof workerReply>;

@@ -13,6 +13,7 @@ import {
   type WorkerRequest,
 } from './messages.ts';
 
+const DETAIL_LENGTH_MAX = 2_000;
 const SILENCE_MS_MAX = 4_000;
 /** Includes loading the frame. */
 const START_MS_MAX = 60_000;
@@ -115,7 +116,10 @@ export class WorkerQueue {
       if (reply === undefined) this.terminate(INVALID);
       else if (reply.type === 'alive') code = undefined;
       else if (reply.type === 'entering') code = reply.code;
-      else if (reply.type === 'failed') resolve(fail(reply.failure));
+      else if (reply.type === 'failed')
+        resolve(
+          fail({ type: 'invalid-request', detail: reply.detail.slice(0, DETAIL_LENGTH_MAX) }),
+        );
       else {
         const value = schema.safeParse(reply.value);
         if (!value.success) this.terminate(INVALID);
