@@ -42,7 +42,7 @@ export function CopyButton({ text, label, isLabelShown = false }: CopyButtonProp
 }
 
 /** Puts a text into the clipboard, also over plain HTTP, where a page has no `navigator.clipboard`. */
-async function writeClipboard(text: string): Promise<void> {
+export async function writeClipboard(text: string): Promise<void> {
   if (isSecureContext) {
     await navigator.clipboard.writeText(text);
     return;

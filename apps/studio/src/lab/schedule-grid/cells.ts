@@ -1,0 +1,146 @@
+/** Describes the steps of a play as cells in lanes. Pure. */
+import {
+  type LabAccess,
+  type LabStep,
+  MAIN_RUN,
+  type Move,
+  type NodeMove,
+  type PlayResult,
+} from '@stormglass/contract/lab';
+import type { MarkKind } from '../../run/marks/mark-shapes.ts';
+import { markOfRead } from '../../run/marks/read-outcome.ts';
+
+export const OUTSIDE_LANE = 'other runs';
+
+export interface Cell {
+  readonly lane: string;
+  readonly name: string;
+  /** The second line: a key, or a verb. */
+  readonly detail: string;
+  /** The step in words: "dan reads posts:ben". */
+  readonly label: string;
+  readonly mark?: MarkKind | 'crash' | undefined;
+  readonly isDifferent?: boolean | undefined;
+  /** Draws the cell dashed, and says why: "does not happen at Causal". */
+  readonly absence?: string | undefined;
+}
+
+export const verbs: Readonly<Record<NodeMove['operation'], string>> = {
+  get: 'reads',
+  all: 'reads',
+  argument: 'reads',
+  put: 'writes',
+  merge: 'merges into',
+  delete: 'deletes',
+  flush: 'flushes',
+  sleep: 'sleeps',
+  send: 'sends',
+  recv: 'receives',
+  return: 'returns',
+  fail: 'fails',
+  call: 'runs',
+};
+const fates = { hold: 'Held back', release: 'Let go', drop: 'Dropped' };
+
+export const isRead = ({ operation }: LabAccess): boolean => verbs[operation] === 'reads';
+
+export const nodeName = ({ run, node }: Pick<NodeMove, 'run' | 'node'>): string =>
+  run === MAIN_RUN || run === node ? node : `${run}.${node}`;
+
+const keysText = (keys: readonly string[]): string =>
+  keys.length > 1 ? `${keys.length} keys` : (keys[0] ?? '');
+
+/** The cell of a move that has not been played, so that the outcome of a read is not known. */
+export function cellOfMove(move: Move, worker?: string): Cell {
+  switch (move.kind) {
+    case 'node': {
+      const [name, verb, keys] = [nodeName(move), verbs[move.operation], keysText(move.keys)];
+      return {
+        lane: worker ?? move.worker,
+        name,
+        detail: keys || verb,
+        label: `${name} ${verb} ${keys}`.trimEnd(),
+      };
+    }
+    case 'push': {
+      const detail = keysText(move.keys);
+      const label = `${detail} ${move.keys.length > 1 ? 'reach' : 'reaches'} ${move.worker}`;
+      return { lane: `to ${move.worker}`, name: 'update', detail, label, mark: 'update' };
+    }
+    case 'trigger':
+    case 'mail': {
+      const name = move.kind === 'mail' ? 'message' : 'result';
+      const label = `${move.from}’s ${name} reaches ${move.to}`;
+      return {
+        lane: `to ${worker ?? 'a worker'}`,
+        name,
+        detail: `of ${move.from}`,
+        label,
+        mark: 'update',
+      };
+    }
+    case 'hold':
+    case 'release':
+    case 'drop': {
+      const cell = cellOfMove(move.message, worker);
+      const label = `${fates[move.kind]}: ${cell.label}`;
+      return { ...cell, name: move.kind, label, mark: move.kind === 'drop' ? 'left' : 'update' };
+    }
+    case 'start':
+      return { lane: OUTSIDE_LANE, name: move.run, detail: 'starts', label: `${move.run} starts` };
+    case 'write':
+    case 'erase': {
+      const label = `another run ${move.kind === 'write' ? 'writes' : 'deletes'} ${move.key}`;
+      return { lane: OUTSIDE_LANE, name: 'other', detail: move.key, label, mark: 'write' };
+    }
+    case 'evict': {
+      const detail = keysText(move.keys);
+      return {
+        lane: move.worker,
+        name: 'evict',
+        detail,
+        label: `${move.worker} evicts ${detail}`,
+        mark: 'left',
+      };
+    }
+    case 'crash':
+      return {
+        lane: move.worker,
+        name: move.worker,
+        detail: 'crashes',
+        label: `${move.worker} crashes`,
+        mark: 'crash',
+      };
+    case 'wait':
+      return { lane: OUTSIDE_LANE, name: 'time', detail: 'passes', label: 'time passes' };
+  }
+}
+
+export function markOfAccess({ records }: PlayResult, access: LabAccess): MarkKind {
+  if (!isRead(access)) return access.operation === 'merge' ? 'merge' : 'write';
+  if (access.siblings.length > 1) return 'siblings';
+  const record = records[(access.seq ?? 0) - 1];
+  return record?.kind === 'cache.read' ? markOfRead(record) : 'hit';
+}
+
+/** The access that represents a step: one of the followed key, or else its last write, or its first read. */
+export const leadAccess = (accesses: readonly LabAccess[], followed: string | undefined) =>
+  accesses.findLast(({ key }) => key === followed) ??
+  accesses.findLast((one) => !isRead(one)) ??
+  accesses[0];
+
+function cellOfStep(play: PlayResult, step: LabStep, lead: LabAccess | undefined): Cell {
+  const { move, worker } = step;
+  if (step.status === 'skipped') return { ...cellOfMove(move, worker), absence: 'does not happen' };
+  if (lead === undefined || move.kind !== 'node') return cellOfMove(move, worker);
+  const shown =
+    move.operation === 'call' ? { ...move, operation: lead.operation, keys: [lead.key] } : move;
+  return { ...cellOfMove(shown, worker), mark: markOfAccess(play, lead) };
+}
+
+export function cellsOf(play: PlayResult, followed?: string): Cell[] {
+  const byStep = Map.groupBy(play.accesses, ({ step }) => step);
+  return play.steps.map((step, at) =>
+    cellOfStep(play, step, leadAccess(byStep.get(at + 1) ?? [], followed)),
+  );
+}
