@@ -229,6 +229,8 @@ const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
   defects: ['schedule', 'workload', 'cluster', 'checks', 'shrink', 'run'],
   scenarios: ['world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'run'],
   lab: ['world', 'schedule', 'cluster'],
+  rules: ['lab'],
+  search: ['world', 'lab', 'rules'],
 };
 
 const simulatorFolder = (name: string): RegExp =>
@@ -247,7 +249,14 @@ const simulatorCommandsZone: Zone = {
   name: 'simulator commands',
   pattern: /^packages\/simulator\/src\/commands\//u,
   own: [simulatorZone.pattern],
-  outside: [...simulatorZone.outside, '@stormglass/node', '@stormglass/functions', 'node:', 'vite'],
+  outside: [
+    ...simulatorZone.outside,
+    '@stormglass/node',
+    '@stormglass/functions',
+    '@stormglass/functions/page',
+    'node:',
+    'vite',
+  ],
 };
 
 const domainPackages = ['@stormglass/core', '@stormglass/contract', '@stormglass/runtime'];

@@ -4,3 +4,4 @@
 export { runSimulation } from './run/run-simulation.ts';
 export type { LabCode, LabSession } from './lab/lab-session.ts';
 export { openSession, playExperiment } from './lab/play-experiment.ts';
+export { searchExperiment } from './search/search-experiment.ts';

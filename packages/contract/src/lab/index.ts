@@ -30,11 +30,12 @@ export {
 export { offeredRules } from './offered-rules.ts';
 export {
   type FoundWay,
+  judgedSchedule,
+  type JudgedSchedule,
   type Odds,
   type SearchOptions,
   searchResult,
   type SearchResult,
-  verdict,
   type Verdict,
   type Witness,
 } from './search-result.ts';

@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
 import { grain } from './experiment.ts';
+import { labStep } from './play-result.ts';
 
 export interface SearchOptions {
   /** Where there are too many ways to try all, draws fewer and does not refine the stair. */
@@ -25,7 +26,7 @@ const witness = z.object({
 export type Witness = z.infer<typeof witness>;
 
 /** The rule's verdict on one way. It is `unjudged` if it needs a node that never got so far. */
-export const verdict = z.object({
+const verdict = z.object({
   status: z.enum(['holds', 'broken', 'unjudged', 'failed']),
   /** The step after which everything that the rule looked at was known. */
   step: count,
@@ -36,6 +37,14 @@ export const verdict = z.object({
   error: z.string().optional(),
 });
 export type Verdict = z.infer<typeof verdict>;
+
+/** A schedule played to its end. It has a verdict if the experiment has a rule. */
+export const judgedSchedule = z.object({
+  steps: z.array(labStep),
+  unfinishedReason: z.string().optional(),
+  verdict: verdict.optional(),
+});
+export type JudgedSchedule = z.infer<typeof judgedSchedule>;
 
 const foundWay = z.object({
   /** The whole way, up to the end of all runs. */

@@ -7,12 +7,7 @@
 import { type ConsistencyLevel, must } from '@stormglass/core';
 import { drawScenario } from '../workload/workload.ts';
 import { ProgressLine } from './simulate/progress-line.ts';
-import {
-  printTrace,
-  readSchedule,
-  replaySchedule,
-  shrinkAndReport,
-} from './simulate/schedule-reports.ts';
+import { printTrace, shrinkAndReport } from './simulate/schedule-reports.ts';
 import { sweepOptionsFrom, type SweepOptions } from './simulate/sweep-options.ts';
 import { brokenSeedText, levelSummary, SHOWN_SEEDS_MAX } from './simulate/sweep-summary.ts';
 import { SweepThreads } from './simulate/sweep-threads.ts';
@@ -73,7 +68,7 @@ const options = sweepOptionsFrom(process.argv.slice(2));
 if (options === undefined) process.exitCode = 2;
 else if (options.replay === undefined) process.exitCode = (await run(options)) ? 0 : 1;
 else {
-  const schedule = readSchedule(options.replay);
-  if (schedule === undefined) process.exitCode = 2;
-  else process.exitCode = (await replaySchedule(schedule)) ? 0 : 1;
+  // Imported here, so that a sweep loads neither the bundler nor the isolates.
+  const { replayFile } = await import('./simulate/replay-file.ts');
+  process.exitCode = await replayFile(options.replay, options);
 }

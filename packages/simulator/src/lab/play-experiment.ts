@@ -16,7 +16,7 @@ import { Stage } from './stage.ts';
 /** A search opens thousands of sessions of one experiment. */
 const programs = new WeakMap<Experiment, Program>();
 
-async function openDirector(
+export async function openDirector(
   experiment: Experiment,
   code: LabCode,
   isTraced: boolean,

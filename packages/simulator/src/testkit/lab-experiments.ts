@@ -2,10 +2,10 @@
  * Experiments for tests of the Lab, and the page's function host to play them with.
  */
 import { experiment, type Experiment, type ExperimentInput } from '@stormglass/contract/lab';
-import { defineFunction, PageFunctions } from '@stormglass/functions/page';
-import type { LabCode } from '../lab/lab-session.ts';
+import { defineFunction, loadRule, PageFunctions } from '@stormglass/functions/page';
+import type { RuleCode } from '../rules/judge.ts';
 
-export const code: LabCode = { defineFunction, PageFunctions };
+export const code: RuleCode = { defineFunction, loadRule, PageFunctions };
 
 /** Loaded at run time, because the server is no dependency of the simulator. */
 export async function loadTimeline(): Promise<Experiment> {

@@ -18,7 +18,7 @@ type Rule = (...values: readonly unknown[]) => Result<unknown>;
  * Fails with `syntax-error` or `unsupported-signature`. A verdict depends only on the arguments: every
  * call gets fresh module state, and time and random numbers are constant.
  */
-export function loadRule(source: string): Result<Rule> {
+export function loadRule(source: string, globals: object = {}): Result<Rule> {
   const compiled = compileModule(source, FILE_NAME);
   if (!compiled.ok) return compiled;
   return succeed<Rule>((...values) => {
@@ -27,9 +27,12 @@ export function loadRule(source: string): Result<Rule> {
     try {
       return succeed(
         compiled.value(
-          simulatedGlobals(
-            () => 0,
-            () => 0.5,
+          Object.assign(
+            simulatedGlobals(
+              () => 0,
+              () => 0.5,
+            ),
+            globals,
           ),
         )(...values),
       );

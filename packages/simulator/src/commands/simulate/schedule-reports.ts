@@ -1,17 +1,15 @@
 /**
  * The parts of `npm run simulate` that work on one schedule: shrink, trace and replay.
  */
-import { mkdirSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { decodeJsonFile } from '@stormglass/core';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { runSchedule, violationsOf } from '../../run/run-schedule.ts';
 import { lengthOf, describeSchedule } from '../../schedule/describe-schedule.ts';
 import type { SeededSchedule } from '../../schedule/scenario.ts';
-import { parseScheduleText, scheduleText } from '../../schedule/schedule-text.ts';
+import { scheduleText } from '../../schedule/schedule-text.ts';
 import { shrinkSchedule } from '../../shrink/shrink-schedule.ts';
 import { describeTrace } from '../../trace/describe-trace.ts';
 import type { TraceStep } from '../../trace/trace-step.ts';
-import { workloadFunctions } from '../../workload/workload.ts';
 
 const FOLDER = '.cache/simulate';
 /** Trace lines printed; the full trace goes to a file. */
@@ -65,20 +63,6 @@ async function traceOf(schedule: SeededSchedule): Promise<readonly string[]> {
 }
 
 const textOf = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
-
-/** Reads a file written by {@link shrinkAndReport}. On failure, prints why and returns `undefined`. */
-export function readSchedule(path: string): SeededSchedule | undefined {
-  // npm runs scripts in the root of the repository, wherever they were called.
-  const called = resolve(process.env['INIT_CWD'] ?? '', path);
-  try {
-    const decoded = decodeJsonFile(readFileSync(existsSync(called) ? called : path), TextDecoder);
-    if (decoded.ok) return parseScheduleText(decoded.text, workloadFunctions);
-    process.stderr.write(`${path} ${decoded.reason}\n`);
-  } catch (error) {
-    process.stderr.write(`${path}: ${error instanceof Error ? error.message : String(error)}\n`);
-  }
-  return undefined;
-}
 
 /** Runs and prints a schedule; returns true if it breaks no rule. */
 export async function replaySchedule(schedule: SeededSchedule): Promise<boolean> {

@@ -3,6 +3,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
+import type { Grain } from '@stormglass/contract/lab';
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 
 export interface SweepOptions {
@@ -19,6 +20,12 @@ export interface SweepOptions {
   readonly isShrunk: boolean;
   /** A file with a schedule, to run instead of seeds. */
   readonly replay: string | undefined;
+  /** Whether the file is an experiment whose ways are searched. */
+  readonly isSearch: boolean;
+  /** These three override the experiment. */
+  readonly hasChosenLevels: boolean;
+  readonly grain: Grain | undefined;
+  readonly mayCrash: boolean | undefined;
 }
 
 const USAGE = `Usage: npm run simulate -- [options]
@@ -30,7 +37,10 @@ const USAGE = `Usage: npm run simulate -- [options]
   --strict            parse each message of each schedule with its schema; otherwise of every 64th
   --no-shrink         leave the first schedule that breaks a rule as long as it is
   --trace SEED        print what happens in the schedule of one seed, at the first level
-  --replay FILE       run the schedule in a file instead
+  --replay FILE       run the schedule in a file instead, or play and judge a test that the Lab saved
+  --search            with --replay: search the ways of that test for one that breaks its rule
+  --grain G           with --search: a step is a whole call, or one access
+  --crash             with --search: one worker may crash
 `;
 
 const isLevel = (text: string): text is ConsistencyLevel =>
@@ -43,26 +53,36 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
     options: {
       seed: { type: 'string', default: '1' },
       schedules: { type: 'string', default: '200' },
-      level: { type: 'string', multiple: true, default: [...consistencyLevels] },
+      level: { type: 'string', multiple: true },
       threads: { type: 'string', default: `${availableParallelism()}` },
       twice: { type: 'boolean', default: false },
       strict: { type: 'boolean', default: false },
       'no-shrink': { type: 'boolean', default: false },
       trace: { type: 'string' },
       replay: { type: 'string' },
+      search: { type: 'boolean', default: false },
+      grain: { type: 'string' },
+      crash: { type: 'boolean' },
     },
   });
   const [firstSeed, schedules, threads] = [values.seed, values.schedules, values.threads].map(
     countOf,
   );
-  const levels = values.level.filter(isLevel);
-  const isLevels = levels.length === values.level.length;
+  const { level: names = [...consistencyLevels] } = values;
+  const levels = names.filter(isLevel);
+  const isLevels = levels.length === names.length;
+  const grain = (['call', 'access'] as const).find((name) => name === values.grain);
+  const isSearchValid = values.search
+    ? values.replay !== undefined
+    : (values.grain ?? values.crash) === undefined;
   if (
     firstSeed === undefined ||
     schedules === undefined ||
     threads === undefined ||
     threads === 0 ||
-    !isLevels
+    !isLevels ||
+    !isSearchValid ||
+    grain !== values.grain
   ) {
     process.stderr.write(USAGE);
     return undefined;
@@ -77,6 +97,10 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
     isShrunk: !values['no-shrink'],
     tracedSeed: values.trace,
     replay: values.replay,
+    isSearch: values.search,
+    hasChosenLevels: values.level !== undefined,
+    grain,
+    mayCrash: values.crash,
   };
 }
 

@@ -1,0 +1,144 @@
+/**
+ * Finds the first occurrence of each anomaly that the offered rules forbid (docs/lab.md#rules).
+ */
+import { compareVersions, type VersionVector } from '@stormglass/contract';
+import { MAIN_RUN, type Witness } from '@stormglass/contract/lab';
+import { isRead } from '../lab/gated-call.ts';
+import { causalHistory, type Operation, OUTSIDE, statedCauses } from './causal-history.ts';
+import type { PlayedWay } from './played-way.ts';
+import { same } from './same.ts';
+
+interface Anomaly {
+  readonly key: string;
+  readonly step: number;
+  readonly witnesses: readonly Witness[];
+}
+
+export const nodeLabel = (run: string, node: string): string =>
+  run === MAIN_RUN ? node : run === OUTSIDE ? run : `${run}.${node}`;
+
+const reads = ({ operation }: Operation): boolean => isRead(operation);
+
+function witnessOf(one: Operation): Witness {
+  const label = `${nodeLabel(one.run, one.node)} ${reads(one) ? 'read' : 'wrote'}`;
+  return { label, key: one.key, value: one.siblings.length > 1 ? one.siblings : one.value };
+}
+
+/** @param contradicted returns the earlier operations that a read contradicts, if there are any */
+function firstRead(
+  way: PlayedWay,
+  contradicted: (
+    read: Operation,
+    earlier: readonly Operation[],
+  ) => readonly (Operation | undefined)[],
+): Anomaly | undefined {
+  const history = causalHistory(way);
+  for (const [index, read] of history.entries()) {
+    const others = reads(read)
+      ? contradicted(read, history.slice(0, index)).filter((one) => one !== undefined)
+      : [];
+    if (others.length > 0)
+      return { key: read.key, step: read.step, witnesses: [...others, read].map(witnessOf) };
+  }
+  return undefined;
+}
+
+function isOlder(
+  read: Operation,
+  version: VersionVector | undefined,
+  earlier: readonly Operation[],
+): boolean {
+  if (version === undefined || compareVersions(read.version, version) !== 'before') return false;
+  // A deleted key may have lost its version.
+  return (
+    read.siblings.length > 0 ||
+    !earlier.some(({ key, operation }) => key === read.key && operation === 'delete')
+  );
+}
+
+const olderRead = (way: PlayedWay) =>
+  firstRead(way, (read, earlier) => [
+    read.session
+      .values()
+      .find(({ key, version }) => key === read.key && isOlder(read, version, earlier)),
+  ]);
+
+const missedCause = (way: PlayedWay) =>
+  firstRead(way, (read, earlier) => {
+    const effects = earlier.filter(
+      (one) => read.session.has(one) && reads(one) && one.key !== read.key,
+    );
+    const cause = read.past
+      .values()
+      .find(
+        (one) =>
+          one.key === read.key &&
+          isOlder(read, one.version, earlier) &&
+          effects.some(({ past }) => past.has(one)),
+      );
+    if (cause !== undefined) return [cause, effects.find(({ past }) => past.has(cause))];
+    return [
+      effects.find((effect) =>
+        statedCauses(way.experiment, effect).some((causes) =>
+          isOlder(read, causes[read.key], earlier),
+        ),
+      ),
+    ];
+  });
+
+const followsOwnWrite = (read: Operation): boolean =>
+  read.past.values().some((one) => one.run === read.run && one.key === read.key && !reads(one));
+
+const unequalRead = (way: PlayedWay) =>
+  firstRead(way, (read, earlier) => [
+    earlier
+      .filter(
+        (one) =>
+          reads(one) && one.run === read.run && one.key === read.key && one.node !== read.node,
+      )
+      .find(
+        (one) =>
+          !same(one.siblings, read.siblings) && !followsOwnWrite(one) && !followsOwnWrite(read),
+      ),
+  ]);
+
+/** A write may replace one that it knew of or, if it never read the key, one that was already committed. */
+function mayReplace(later: Operation, put: Operation): boolean {
+  if (later.past.has(put)) return true;
+  return (
+    put.committedStep < later.step &&
+    !later.session.values().some((one) => reads(one) && one.key === put.key)
+  );
+}
+
+function lostWrite(way: PlayedWay): Anomaly | undefined {
+  const committed = causalHistory(way).filter((one) => !reads(one) && one.committedStep < Infinity);
+  const lost: Anomaly[] = [];
+  for (const [key, writes] of Map.groupBy(committed, (one) => one.key)) {
+    const stored = way.end.keys.find((one) => one.key === key);
+    // Each put needs a value of its own, since two increments may both have written 1.
+    const unclaimed = [...(stored?.siblings ?? [])];
+    for (const put of writes.toReversed()) {
+      if (put.operation !== 'put' || writes.some((later) => mayReplace(later, put))) continue;
+      const index = unclaimed.findIndex((value) => same(value, put.value));
+      if (index !== -1) {
+        unclaimed.splice(index, 1);
+        continue;
+      }
+      const rival = writes.findLast((one) => one !== put && !put.past.has(one));
+      const involved = rival === undefined ? [put] : [put, rival];
+      const witnesses = [
+        ...involved.map(witnessOf),
+        { label: 'the store', key, value: stored?.value },
+      ];
+      lost.push({
+        key,
+        step: Math.max(...involved.map(({ committedStep }) => committedStep)),
+        witnesses,
+      });
+    }
+  }
+  return lost.toSorted((a, b) => a.step - b.step)[0];
+}
+
+export const anomalies = { lostWrite, olderRead, missedCause, unequalRead };

@@ -1,0 +1,69 @@
+/**
+ * The states along one way. Rules judge it with hindsight, so they never see an attempt that was discarded.
+ */
+import type {
+  Experiment,
+  LabAccess,
+  LabRunState,
+  LabStep,
+  Move,
+  Observation,
+} from '@stormglass/contract/lab';
+
+/** A run that failed for any other reason was given up by the cluster, which vouches for nothing it read. */
+const isKept = ({ error }: LabRunState): boolean =>
+  error === undefined || error.type === 'function-failed';
+
+export class PlayedWay {
+  readonly experiment: Experiment;
+  /** The state before the first step, and after each. */
+  readonly states: Observation[];
+  readonly moves: Move[] = [];
+  end: Observation;
+
+  constructor(experiment: Experiment, start: Observation) {
+    this.experiment = experiment;
+    this.states = [start];
+    this.end = start;
+  }
+
+  add({ move }: LabStep, state: Observation): void {
+    this.moves.push(move);
+    this.states.push(state);
+    this.end = state;
+  }
+
+  get unfinishedReason(): string | undefined {
+    if (!this.end.isOver) return `It was still going after ${this.moves.length} steps.`;
+    return this.end.runs.find(({ error }) => error !== undefined)?.error?.detail;
+  }
+
+  /** The step after which all is over. Like the steps below, it is `Infinity` if that never happens. */
+  get overStep(): number {
+    return this.end.isOver ? this.moves.length : Infinity;
+  }
+
+  endStep(run: LabRunState): number {
+    return this.#firstStep(run, ({ status }) => status === 'succeeded' || status === 'failed');
+  }
+
+  returnStep(run: LabRunState, node: string): number {
+    if (!isKept(run)) return Infinity;
+    return this.#firstStep(
+      run,
+      ({ attempts, results }) => attempts === run.attempts && Object.hasOwn(results, node),
+    );
+  }
+
+  keptAccesses(): LabAccess[] {
+    const attempts = new Map(this.end.runs.filter(isKept).map((run) => [run.name, run.attempts]));
+    return this.end.accesses.filter(({ run, attempt }) => attempts.get(run) === attempt);
+  }
+
+  #firstStep({ name }: LabRunState, isReached: (run: LabRunState) => boolean): number {
+    const step = this.states.findIndex(({ runs }) =>
+      runs.some((run) => run.name === name && isReached(run)),
+    );
+    return step === -1 ? Infinity : step;
+  }
+}
