@@ -12,7 +12,7 @@ const server = { target: 'http://127.0.0.1:4600', ws: true };
 const proxy = { '/api': server };
 
 // Drops React Aria's translations, since the studio is English only.
-const englishOnly: Plugin = {
+export const englishOnly: Plugin = {
   name: 'english-only',
   load: (id) =>
     /\/react-aria\/.*\/[a-z]{2}-[A-Z]{2}\.m?js$/u.test(id) && !id.includes('en-US')
@@ -28,7 +28,7 @@ const neverCalled =
   /\/(?:zod\/v4\/core\/(?:to-json-schema|json-schema-processors)\.js|d3-color\/dist\/d3-color\.mjs)$/u;
 const exportedNames = /^export (?:const |function |\{)(?<names>[\w ,$]+)/gmu;
 
-const withoutNeverCalled: Plugin = {
+export const withoutNeverCalled: Plugin = {
   name: 'without-never-called',
   transform: (code, id) => {
     if (!neverCalled.test(id)) return null;

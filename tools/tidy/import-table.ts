@@ -406,8 +406,8 @@ const studioZones: readonly Zone[] = [
   studioZone('backend/testkit', ['backend']),
   studioZone('app', [...studioBase, ...Object.keys(studioFolders)]),
   {
-    ...studioZone('main', [...studioBase, 'app', 'backend/server']),
-    pattern: /^apps\/studio\/src\/main\.tsx$/u,
+    ...studioZone('main', [...studioBase, 'app', 'lab', 'backend/server']),
+    pattern: /^apps\/studio\/src\/(?:lab-)?main\.tsx$/u,
   },
 ];
 

@@ -1,0 +1,34 @@
+/**
+ * Starts the static build: the Lab alone, without a backend.
+ */
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { type AroundNavHandler, Router } from 'wouter';
+import './design/tokens.css';
+import './design/base.css';
+// oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas
+import './backend/no-eval.ts';
+import { guardComposition } from './app/guard-composition.ts';
+import { applyTheme } from './design/theme.ts';
+import { LabScreen } from './lab/LabScreen.tsx';
+import { Region } from './ui/Region.tsx';
+
+/** There is only this page, wherever it is served, so every address keeps its path. */
+const onThisPage = (address: string): string => location.pathname + address.replace(/^[^?#]*/u, '');
+const stayOnPage: AroundNavHandler = (navigate, to, options) => navigate(onThisPage(to), options);
+
+applyTheme();
+guardComposition();
+
+const root = document.getElementById('root');
+if (root !== null) {
+  createRoot(root).render(
+    <StrictMode>
+      <Router hrefs={onThisPage} aroundNav={stayOnPage}>
+        <Region>
+          <LabScreen />
+        </Region>
+      </Router>
+    </StrictMode>,
+  );
+}
