@@ -2,18 +2,16 @@
  * The messages between the studio and a simulator worker. Replies travel as JSON text, so that they can
  * hold nothing but plain data.
  */
-import type { Experiment, PlayOptions } from '@stormglass/contract/lab';
+import type { Experiment, PlayOptions, SearchOptions } from '@stormglass/contract/lab';
 import * as z from 'zod';
 
 /** How often a working thread shows that it is not caught in a loop. */
 export const HEARTBEAT_MS = 250;
 export const REPLY_LENGTH_MAX = 32_000_000;
 
-export type WorkerRequest = {
-  readonly type: 'play';
-  readonly experiment: Experiment;
-  readonly options: PlayOptions;
-};
+export type WorkerRequest =
+  | { readonly type: 'play'; readonly experiment: Experiment; readonly options: PlayOptions }
+  | { readonly type: 'search'; readonly experiment: Experiment; readonly options: SearchOptions };
 
 const userCode = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('function'), name: z.string().max(64) }),

@@ -7,10 +7,13 @@ import {
   type PlayOptions,
   playResult,
   type PlayResult,
+  type SearchOptions,
+  searchResult,
+  type SearchResult,
 } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
 import { startClosedWorker } from './closed-frame.ts';
-import { WorkerQueue } from './worker-queue.ts';
+import { type RequestControls, WorkerQueue } from './worker-queue.ts';
 
 const plays = new WorkerQueue(startClosedWorker);
 const searches = new WorkerQueue(startClosedWorker);
@@ -25,6 +28,15 @@ export const simulator = {
   /** Plays are answered in the order of their requests. */
   play(experiment: Experiment, options: PlayOptions = {}): Promise<Result<PlayResult>> {
     return plays.request({ type: 'play', experiment, options }, playResult);
+  },
+
+  /** Searches take turns. Progress comes at the first find, and otherwise four times a second. */
+  search(
+    experiment: Experiment,
+    options: SearchOptions = {},
+    controls: RequestControls<SearchResult> = {},
+  ): Promise<Result<SearchResult>> {
+    return searches.request({ type: 'search', experiment, options }, searchResult, controls);
   },
 
   /** Ends the workers, and with them all user code. A later request starts them again. */

@@ -1,16 +1,24 @@
 /**
  * Passes a request to the simulator, with the page's host for users' code.
  */
-import { defineFunction, PageFunctions } from '@stormglass/functions/page';
-import { playExperiment } from '@stormglass/simulator';
+import { defineFunction, loadRule, PageFunctions } from '@stormglass/functions/page';
+import { playExperiment, searchExperiment } from '@stormglass/simulator';
 import type { WorkerRequest } from '../messages.ts';
 
-const code = { defineFunction, PageFunctions };
+const PROGRESS_INTERVAL_MS = 250;
+
+const code = { defineFunction, loadRule, PageFunctions };
 
 /** Rejects with an error that names the cause. */
 export function answerRequest(
   request: WorkerRequest,
-  _onProgress: (value: unknown) => void,
+  onProgress: (value: unknown) => void,
 ): Promise<unknown> {
-  return playExperiment(request.experiment, code, request.options);
+  if (request.type === 'play') return playExperiment(request.experiment, code, request.options);
+  let reportedAtMs = performance.now();
+  return searchExperiment(request.experiment, code, request.options, (result, isFirstFind) => {
+    if (!isFirstFind && performance.now() - reportedAtMs < PROGRESS_INTERVAL_MS) return;
+    reportedAtMs = performance.now();
+    onProgress(result());
+  });
 }
