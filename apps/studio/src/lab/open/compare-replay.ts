@@ -116,7 +116,7 @@ function unpairedReason(record: EventRecord, isMissing: boolean): string | undef
     case 'function.finished':
       return isMissing ? `${record.node} did not end.` : undefined;
     case 'invocation.started':
-      return `the run ${isMissing ? 'did not start' : 'started'} again. ${record.cause ?? ''}`;
+      return `the run ${isMissing ? 'did not start' : 'started'} again.`;
     default:
       return undefined;
   }

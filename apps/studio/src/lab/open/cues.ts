@@ -84,7 +84,8 @@ class CueWriter {
       this.#unvisited.get(key)?.delete(visit);
       this.#writeUpTo(key, seen);
       this.#writeUpTo(key, cached ?? seen);
-      this.cues.push({ kind: 'push', key, worker, version: cached ?? seen });
+      if (event.kind === 'cache.write') this.#push(key, worker, seen);
+      else this.cues.push({ kind: 'push', key, worker, version: cached ?? seen });
     }
     this.#batches.delete(batchOf(event));
     const call = callOf(event) ?? '';
@@ -117,8 +118,18 @@ class CueWriter {
   }
 }
 
-export function cuesOf({ moments }: Timeline, pasts: readonly KeyPast[]): Cue[] {
+/**
+ * A cache in the Lab fetches the dependencies of an update at once, which can put it ahead of the real one.
+ * With `on-demand`, others' writes and pushes therefore wait until the run is known to have met them.
+ */
+export type Timing = 'as-recorded' | 'on-demand';
+
+export function cuesOf({ moments }: Timeline, pasts: readonly KeyPast[], timing: Timing): Cue[] {
   const writer = new CueWriter(pasts);
-  for (const moment of withStragglersFirst(moments)) writer.add(moment);
+  for (const moment of withStragglersFirst(moments)) {
+    const { kind } = moment.record;
+    if (timing === 'as-recorded' || (kind !== 'storage.merged' && kind !== 'cache.update'))
+      writer.add(moment);
+  }
   return writer.cues;
 }

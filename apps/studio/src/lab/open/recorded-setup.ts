@@ -1,6 +1,7 @@
 /** The cluster of a recorded run as parts of an experiment: machines, placement, storage and caches. */
-import type { Timeline } from '@stormglass/contract';
+import { joinVersions, type Timeline, type VersionVector } from '@stormglass/contract';
 import type { Experiment, LabEntry } from '@stormglass/contract/lab';
+import type { TracedState } from './key-past.ts';
 import type { WholeValues } from './whole-values.ts';
 
 type Setup = Pick<
@@ -16,9 +17,35 @@ const copiesAt = (worker: string, keys: readonly WholeValues[]): (string | LabEn
       return copy === undefined ? values.past.key : values.entryOf(copy);
     });
 
+/**
+ * At the commit, each causal write comes to depend on the whole context of its run, including the run's other
+ * writes. The events of those writes show the context as far as it had grown.
+ */
+function dependenciesOf(
+  { merge }: TracedState,
+  moments: Timeline['moments'],
+): LabEntry['dependencies'] {
+  if (merge?.record.kind !== 'storage.merged') return undefined;
+  const { key: written, invocation: run } = merge.record;
+  const writes = moments
+    .map(({ record }) => record)
+    .filter((record) => record.kind === 'cache.write')
+    .filter(({ invocation }) => invocation === run);
+  const committed = writes.filter(({ attempt }) => attempt === writes.at(-1)?.attempt);
+  const context = committed.flatMap(({ dependencies }) => Object.entries(dependencies));
+  if (context.length === 0) return undefined;
+  const joined = new Map<string, VersionVector>();
+  for (const [key, version] of [
+    ...context,
+    ...committed.map((write) => [write.key, write.version] as const),
+  ])
+    if (key !== written) joined.set(key, joinVersions(joined.get(key) ?? {}, version));
+  return Object.fromEntries(joined);
+}
+
 /** @param spareWorkers fill up a run on one worker, so that there is another after a crash */
 export function recordedSetup(
-  { ownRecords }: Timeline,
+  { ownRecords, moments }: Timeline,
   keys: readonly WholeValues[],
   spareWorkers: readonly string[],
 ): Setup {
@@ -40,7 +67,7 @@ export function recordedSetup(
     writes: keys.flatMap((values) =>
       values.past.later.map((state) => ({
         ...values.entryOf(state),
-        dependencies: values.dependenciesOf(state),
+        dependencies: dependenciesOf(state, moments),
       })),
     ),
     caches: Object.fromEntries(workers.map((worker) => [worker, copiesAt(worker, keys)])),

@@ -16,7 +16,7 @@ import {
 } from '@stormglass/contract/lab';
 import { wallMsOf } from '@stormglass/core';
 import { compareReplay, type Comparison } from './compare-replay.ts';
-import { cuesOf } from './cues.ts';
+import { cuesOf, type Timing } from './cues.ts';
 import { keyPastsOf } from './key-past.ts';
 import { programOf } from './program.ts';
 import { recordedSetup } from './recorded-setup.ts';
@@ -96,10 +96,17 @@ async function replay(sources: Sources, program: Experiment, timeline: Timeline)
     stamps,
   });
   const unknown = new Map(keys.map((values) => [values.past.key, values.unknown]));
-  const cues = cuesOf(timeline, pasts);
-  const followed = await sources.play(setup, { cues });
-  const store = storeKeyOf(compareReplay(timeline, followed, unknown), timeline);
-  const recorded = { ...setup, store, schedule: followed.steps.map(({ line }) => line).join('\n') };
+  const follow = async (timing: Timing) => {
+    const played = await sources.play(setup, { cues: cuesOf(timeline, pasts, timing) });
+    return {
+      ...compareReplay(timeline, played, unknown),
+      lines: played.steps.map(({ line }) => line),
+    };
+  };
+  const first = await follow('as-recorded');
+  const second = first.sameReads === first.reads ? first : await follow('on-demand');
+  const best = second.sameReads > first.sameReads ? second : first;
+  const recorded = { ...setup, store: storeKeyOf(best, timeline), schedule: best.lines.join('\n') };
   // Other ways may read other keys. Their values of then are known if they have not been written since.
   const accepts = ({ siblings }: KeyState): boolean =>
     siblings?.every(({ timestamp }) => wallMsOf(timestamp) < startMs) ?? false;

@@ -82,12 +82,6 @@ export class WholeValues {
     return { ...head, siblings };
   }
 
-  /** The dependencies that the writing run had recorded at its last write of the key. */
-  dependenciesOf({ merge }: TracedState): LabEntry['dependencies'] {
-    const run = merge?.record.kind === 'storage.merged' ? merge.record.invocation : undefined;
-    return writesOf(this.past).findLast(({ invocation }) => invocation === run)?.dependencies;
-  }
-
   #fetchedFor({ etag, version }: TracedState): KeyState | undefined {
     return this.#fetched.find((one) =>
       etag === undefined ? isSameVersion(one.version, version) : one.etag === etag,
