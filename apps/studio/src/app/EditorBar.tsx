@@ -18,7 +18,7 @@ import { DagTitle } from './DagTitle.tsx';
 import { saveEverything } from './save-everything.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { commands } from '../ui/commands.ts';
-import { dagAddress, runAddress, versionsAddress } from '../address/addresses.ts';
+import { dagAddress, dagLabAddress, runAddress, versionsAddress } from '../address/addresses.ts';
 import { useRun } from '../backend/run-store.ts';
 import { TopBar } from '../page/TopBar.tsx';
 import { useEditorEntries } from './use-editor-entries.ts';
@@ -106,6 +106,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       href: run === undefined ? undefined : `${run}?t=live`,
       hint: 'Run the DAG, or choose one of its runs',
     },
+    { title: 'Lab', href: dagLabAddress(dag) },
     {
       title: 'Versions',
       href: isOnServer ? versionsAddress('dag', dag) : undefined,

@@ -4,6 +4,7 @@
  */
 import { type Experiment, scheduleLines } from '@stormglass/contract/lab';
 import { createStore } from 'zustand/vanilla';
+import type { ReplayReport } from './open/replay-run.ts';
 
 export type LabMode = NonNullable<Experiment['view']['mode']>;
 
@@ -11,6 +12,8 @@ export type LabMode = NonNullable<Experiment['view']['mode']>;
 interface Origin {
   readonly editHref?: string | undefined;
   readonly stepHref?: string | undefined;
+  /** For a recorded run: how its replay went, until the user dismisses that. */
+  readonly report?: ReplayReport | undefined;
 }
 
 export interface OpenLab {
@@ -48,6 +51,9 @@ export function openExperiment(
 function update(change: (open: OpenLab) => Partial<OpenLab>): void {
   labStore.setState(({ open }) => ({ open: open && { ...open, ...change(open) } }));
 }
+
+export const dismissReport = (): void =>
+  update(({ origin }) => ({ origin: { ...origin, report: undefined } }));
 
 export const trustExperiment = (): void => update(() => ({ isTrusted: true }));
 

@@ -16,7 +16,7 @@ import { fromDagBody, lacksPlaces } from '../document/document.ts';
 import { clearSelection, useSelectedNode } from '../document/selection-store.ts';
 import { RunOverview } from '../run/result/RunOverview.tsx';
 import { runStoreOf } from '../backend/run-store.ts';
-import { listedRunAddress } from '../address/addresses.ts';
+import { listedRunAddress, runLabAddress } from '../address/addresses.ts';
 import { PastBand } from './PastBand.tsx';
 import { PastCanvas } from './PastCanvas.tsx';
 import { PastNode } from './PastNode.tsx';
@@ -53,6 +53,7 @@ export function PastRunScreen({ run }: { readonly run: PastRun }) {
   const places = [
     { title: dag === undefined ? 'Run' : 'Edit', href: listedRunAddress(record), isCurrent: true },
     { title: 'Step', href: listedRunAddress(record, { t: 'live' }) },
+    { title: 'Lab', href: runLabAddress(invocation) },
     versionsPlace(record),
   ];
   return (

@@ -5,6 +5,7 @@ import { type InvocationStatus, timelineOf } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
 import { Link } from 'wouter';
 import { usePathname, useSearch } from 'wouter/use-browser-location';
+import { dagLabAddress, runLabAddress } from '../address/addresses.ts';
 import { versionsPlace } from '../page/Places.tsx';
 import { TopBar } from '../page/TopBar.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
@@ -34,13 +35,15 @@ function StepScreenView({ name, invocation }: StepScreenProps) {
   const shown = { ...position, key: position.key ?? (isNamed ? head.key : undefined) ?? keys[0] };
   const title = run?.status?.dag ?? run?.status?.function ?? name;
   const link = useStable(() => `${location.origin}${location.pathname}${searchOf(shown)}`);
+  const ofDag = location.pathname.startsWith('/d/') ? dagLabAddress(name) : undefined;
+  const labHref = run === undefined ? ofDag : runLabAddress(run.trace.invocation);
   usePageTitle(`${title}, Step`);
   return (
     <div
       className={styles['screen']}
       data-presenting={(position.isPresenting && head !== undefined) || undefined}
     >
-      <StepBar title={title} link={link} record={run?.status} />
+      <StepBar labHref={labHref} title={title} link={link} record={run?.status} />
       {run !== undefined && timeline !== undefined && head !== undefined ? (
         <Stepper
           run={run}
@@ -52,9 +55,10 @@ function StepScreenView({ name, invocation }: StepScreenProps) {
         />
       ) : (
         <Nothing
+          labHref={labHref}
           words={
             invocation === undefined
-              ? ['Nothing to step through yet', 'Run it in Edit.']
+              ? ['Nothing to step through yet', 'Run it, or play it in the Lab.']
               : reasonOf(loaded)
           }
         />
@@ -67,16 +71,18 @@ export const StepScreen = memo(StepScreenView);
 
 interface StepBarProps {
   readonly title: string;
+  readonly labHref: string | undefined;
   readonly link: () => string;
   readonly record: InvocationStatus | undefined;
 }
 
-const StepBar = memo(({ title, link, record }: StepBarProps) => {
+const StepBar = memo(({ title, labHref, link, record }: StepBarProps) => {
   const path = usePathname();
   const search = useSearch();
   const places = [
     { title: path.startsWith('/f/') ? 'Run' : 'Edit', href: path },
     { title: 'Step', href: `${path}${search}`, isCurrent: true },
+    { title: 'Lab', href: labHref },
     ...(record === undefined ? [] : [versionsPlace(record)]),
   ];
   return (
@@ -104,15 +110,27 @@ function reasonOf({ run, problem }: ReturnType<typeof useSteppedRun>): Words | u
     : ['The server has no events of this run', missing ?? 'It ran without a trace.'];
 }
 
-function Nothing({ words }: { readonly words: Words | undefined }) {
+interface NothingProps {
+  readonly words: Words | undefined;
+  readonly labHref: string | undefined;
+}
+
+function Nothing({ words, labHref }: NothingProps) {
   if (words === undefined) return <main aria-busy aria-label="Opening the run" />;
   return (
     <main className={messageStyles['message']}>
       <h2 className={messageStyles['title']}>{words[0]}</h2>
       <p className={messageStyles['text']}>{words[1]}</p>
-      <Link href="/runs" className={messageStyles['link'] ?? ''}>
-        All runs
-      </Link>
+      <span className={messageStyles['actions']}>
+        {labHref !== undefined && (
+          <Link href={labHref} className={messageStyles['link'] ?? ''}>
+            Play it in the Lab
+          </Link>
+        )}
+        <Link href="/runs" className={messageStyles['link'] ?? ''}>
+          All runs
+        </Link>
+      </span>
     </main>
   );
 }

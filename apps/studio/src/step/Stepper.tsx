@@ -4,6 +4,8 @@
 import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
 import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { useLocation } from 'wouter';
+import { runLabAddress } from '../address/addresses.ts';
 import { useCommandKeys } from '../ui/commands.ts';
 import { StepGraph } from './graph/StepGraph.tsx';
 import { Headline } from './Headline.tsx';
@@ -48,8 +50,13 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
   const [hasPanel, setHasPanel] = useState(true);
   const [hasTable, setHasTable] = useState(false);
   const [isPickingKey, setPickingKey] = useState(false);
+  const [, navigate] = useLocation();
+  const openInLab = useStable(() =>
+    navigate(runLabAddress(run.trace.invocation, { t: head.record.seq, key: followed })),
+  );
 
   useCommandKeys({
+    'open-in-lab': openInLab,
     'next-step': () => moves.by(1),
     'previous-step': () => moves.by(-1),
     'first-step': () => moves.toStep(0),
@@ -127,6 +134,7 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
           keys={keys}
           tab={isPresenting ? undefined : tab}
           onTab={setTab}
+          onLab={openInLab}
         />
       )}
     </main>

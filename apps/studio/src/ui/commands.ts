@@ -73,6 +73,7 @@ export const commands = {
   'next-crash': { title: 'Next crash', scope: 'step', keys: ['x'] },
   'previous-crash': { title: 'Previous crash', scope: 'step', keys: ['Shift+x'] },
   follow: { title: 'Follow another key', scope: 'step', keys: ['k'] },
+  'open-in-lab': { title: 'Open this moment in the Lab', scope: 'step', keys: ['f'] },
   why: { title: 'Go to the reason', scope: 'step', keys: ['y'] },
   compare: { title: 'Compare with this step', scope: 'step', keys: ['Shift+Enter'] },
   'next-link': { title: 'Along the chain', scope: 'step', keys: [']'] },

@@ -2,8 +2,9 @@
  * Turns a recorded run into an experiment. The recording supplies the initial state, the clocks and the
  * order. The production roles then decide every read, and the outcome is compared with the recording.
  */
-import { getCluster, getInvocation, getProgram, getTrace } from '@stormglass/client';
+import { getCluster, getProgram, getTrace } from '@stormglass/client';
 import {
+  type InvocationStatus,
   type InvocationTrace,
   type KeyState,
   type Timeline,
@@ -26,7 +27,7 @@ import { withServerData } from './with-server-data.ts';
 import { writeStampsOf } from './write-stamps.ts';
 
 export type ReplayReport =
-  | ({ readonly kind: 'replayed' } & Comparison)
+  | ({ readonly kind: 'replayed'; readonly omittedAttempts: number } & Omit<Comparison, 'steps'>)
   /** The trace is incomplete, so the experiment has the run's program and inputs with today's data. */
   | { readonly kind: 'unrecorded'; readonly reason: string };
 
@@ -35,10 +36,9 @@ interface Replay {
   readonly report: ReplayReport;
 }
 
-async function loadProgram({ client }: Sources, run: string): Promise<Experiment> {
-  const [status, { dag, functions }, { storage }] = await Promise.all([
-    answerOf(getInvocation(client, run)),
-    answerOf(getProgram(client, run)),
+async function loadProgram({ client }: Sources, status: InvocationStatus): Promise<Experiment> {
+  const [{ dag, functions }, { storage }] = await Promise.all([
+    answerOf(getProgram(client, status.invocation)),
     answerOf(getCluster(client)),
   ]);
   const name = dag?.name ?? functions[0]?.name ?? '';
@@ -85,7 +85,13 @@ function stepAt(
   );
 }
 
-async function replay(sources: Sources, program: Experiment, timeline: Timeline) {
+async function replay(sources: Sources, program: Experiment, trace: InvocationTrace) {
+  const timeline = timelineOf(trace);
+  checkKeyCount(timeline.byKey.size);
+  if (timeline.steps.length > LAB_STEPS_MAX)
+    throw new Error(
+      `It has ${timeline.steps.length} steps. The Lab plays at most ${LAB_STEPS_MAX}.`,
+    );
   const { startMs = 0 } = program;
   const pasts = keyPastsOf(timeline);
   const keys = await loadWholeValues(sources.client, pasts);
@@ -121,29 +127,51 @@ async function replay(sources: Sources, program: Experiment, timeline: Timeline)
   };
 }
 
+/** The trace as if its last attempt had been the only one. */
+function lastAttemptOf(trace: InvocationTrace, last: number): InvocationTrace {
+  const events = trace.events.flatMap((event): InvocationTrace['events'] => {
+    if (event.kind === 'cluster.changed') return [];
+    if (event.of === 'others' || !('attempt' in event)) return [event];
+    return event.attempt === last ? [{ ...event, attempt: 1 }] : [];
+  });
+  return { ...trace, events };
+}
+
+/** A server also starts a run again for reasons that the Lab does not have, such as a busy worker. */
+async function replayAttempts(sources: Sources, program: Experiment, trace: InvocationTrace) {
+  const whole = { ...(await replay(sources, program, trace)), omittedAttempts: 0 };
+  const last = trace.events.findLast((event) => event.kind === 'invocation.started')?.attempt ?? 1;
+  if (last === 1 || whole.comparison.divergence === undefined) return whole;
+  const alone = await replay(sources, program, lastAttemptOf(trace, last));
+  return alone.comparison.divergence === undefined
+    ? { ...alone, omittedAttempts: last - 1 }
+    : whole;
+}
+
 /** Opens at the event `seq` or else at the end, but not beyond the first difference. */
-export async function replayRun(sources: Sources, run: string, seq?: number): Promise<Replay> {
-  const trace = await answerOf(getTrace(sources.client, run, { with: 'keys' }));
-  const program = await loadProgram(sources, run);
+export async function replayRun(
+  sources: Sources,
+  run: InvocationStatus,
+  seq?: number,
+): Promise<Replay> {
+  const [trace, program] = await Promise.all([
+    answerOf(getTrace(sources.client, run.invocation, { with: 'keys' })),
+    loadProgram(sources, run),
+  ]);
   const reason = whyIncomplete(trace);
   if (reason !== undefined) {
     const experiment = await withServerData(sources, { ...program, startMs: undefined });
     return { experiment, report: { kind: 'unrecorded', reason } };
   }
-  const timeline = timelineOf(trace);
-  checkKeyCount(timeline.byKey.size);
-  if (timeline.steps.length > LAB_STEPS_MAX)
-    throw new Error(
-      `It has ${timeline.steps.length} steps. The Lab plays at most ${LAB_STEPS_MAX}.`,
-    );
-  const { experiment, comparison } = await replay(sources, program, timeline);
+  const { experiment, comparison, omittedAttempts } = await replayAttempts(sources, program, trace);
+  const { reads, sameReads, divergence } = comparison;
   const stops = [
-    seq === undefined ? undefined : stepAt(timeline, comparison, seq),
-    comparison.divergence?.step,
+    seq === undefined ? undefined : stepAt(timelineOf(trace), comparison, seq),
+    divergence?.step,
   ];
   const [step] = stops.filter((stop) => stop !== undefined).toSorted((a, b) => a - b);
   return {
     experiment: { ...experiment, view: { step } },
-    report: { kind: 'replayed', ...comparison },
+    report: { kind: 'replayed', reads, sameReads, divergence, omittedAttempts },
   };
 }

@@ -1,5 +1,5 @@
 /** The panel: one step in three tabs, or two events compared. */
-import { GitCompareArrows } from 'lucide-react';
+import { FlaskConical, GitCompareArrows } from 'lucide-react';
 import { createContext, memo, type ReactNode, use } from 'react';
 import { Button } from '../../ui/Button.tsx';
 import { Tabs } from '../../ui/Tabs.tsx';
@@ -23,9 +23,10 @@ interface PanelProps {
   /** `undefined`: Why, without tabs. */
   readonly tab: PanelTab | undefined;
   readonly onTab: (tab: PanelTab) => void;
+  readonly onLab: () => void;
 }
 
-export function Panel({ run, scene, moves, keys, tab, onTab }: PanelProps) {
+export function Panel({ run, scene, moves, keys, tab, onTab, onLab }: PanelProps) {
   const why = <Why scene={scene} moves={moves} />;
   const contents = {
     why,
@@ -47,7 +48,13 @@ export function Panel({ run, scene, moves, keys, tab, onTab }: PanelProps) {
         why
       ) : (
         <Content value={contents[tab]}>
-          <PanelTabs tab={tab} onTab={onTab} keyCount={keys.length} onCompare={onCompare} />
+          <PanelTabs
+            tab={tab}
+            onTab={onTab}
+            onLab={onLab}
+            keyCount={keys.length}
+            onCompare={onCompare}
+          />
         </Content>
       )}
     </aside>
@@ -61,11 +68,12 @@ const ShownContent = () => use(Content);
 interface PanelTabsProps {
   readonly tab: PanelTab;
   readonly onTab: (tab: PanelTab) => void;
+  readonly onLab: () => void;
   readonly keyCount: number;
   readonly onCompare: () => void;
 }
 
-const PanelTabs = memo(({ tab, onTab, keyCount, onCompare }: PanelTabsProps) => (
+const PanelTabs = memo(({ tab, onTab, onLab, keyCount, onCompare }: PanelTabsProps) => (
   <>
     <Tabs<PanelTab>
       label="About this step"
@@ -78,6 +86,10 @@ const PanelTabs = memo(({ tab, onTab, keyCount, onCompare }: PanelTabsProps) => 
       ]}
     />
     <div className={styles['end']}>
+      <Button onPress={onLab}>
+        <FlaskConical size={15} aria-hidden />
+        Try it another way
+      </Button>
       <Button onPress={onCompare}>
         <GitCompareArrows size={15} aria-hidden />
         Compare with another step

@@ -1,0 +1,98 @@
+/** Opens the DAG of `/lab?dag=` or the recorded run of `/lab?run=`, or says why that is not possible. */
+import { getInvocation } from '@stormglass/client';
+import { useEffect, useState } from 'react';
+import { Link } from 'wouter';
+import { dagAddress, listedRunAddress, runsAddress } from '../../address/addresses.ts';
+import { type AddressQuery, useAddressQuery } from '../../address/use-address-query.ts';
+import { type Backend, useBackend } from '../../backend/backend.ts';
+import { simulator } from '../../backend/simulator/simulator.ts';
+import { Button } from '../../ui/Button.tsx';
+import { openExperiment, type OpenLab } from '../lab-store.ts';
+import { dagExperiment } from './dag-experiment.ts';
+import { replayRun } from './replay-run.ts';
+import { answerOf, type Sources } from './sources.ts';
+import { withServerData } from './with-server-data.ts';
+import styles from '../../ui/Message.module.css';
+
+const sourcesOf = (client: Backend, signal: AbortSignal): Sources => ({
+  client,
+  play: async (experiment, options) => {
+    signal.throwIfAborted();
+    const played = await simulator.play(experiment, options);
+    if (!played.ok) throw new Error(played.failure.detail);
+    return played.value;
+  },
+});
+
+async function load(
+  backend: Backend,
+  { dag = '', run, t, key }: AddressQuery,
+  signal: AbortSignal,
+): Promise<Pick<OpenLab, 'experiment' | 'origin'>> {
+  // Code from a link may have altered its worker, and must neither choose keys nor see their values.
+  simulator.close();
+  simulator.prepare();
+  const sources = sourcesOf(backend, signal);
+  if (run === undefined) {
+    const experiment = await withServerData(sources, await dagExperiment(backend, dag));
+    return { experiment, origin: { editHref: dagAddress(dag) } };
+  }
+  const status = await answerOf(getInvocation(backend, run));
+  const { experiment, report } = await replayRun(
+    sources,
+    status,
+    t === undefined ? undefined : Number(t),
+  );
+  return {
+    experiment: { ...experiment, view: { ...experiment.view, key } },
+    origin: {
+      editHref: listedRunAddress(status),
+      stepHref: listedRunAddress(status, { t: t ?? 'live', key }),
+      report,
+    },
+  };
+}
+
+export function FromServer() {
+  const backend = useBackend();
+  const { dag, run, t, key } = useAddressQuery();
+  const [problem, setProblem] = useState<string>();
+  useEffect(() => {
+    if (problem !== undefined) return undefined;
+    const left = new AbortController();
+    const open = async () => {
+      const { experiment, origin } = await load(backend, { dag, run, t, key }, left.signal);
+      if (!left.signal.aborted) openExperiment(experiment, { isTrusted: true, origin });
+    };
+    open().catch((error: unknown) => {
+      if (!left.signal.aborted) setProblem(error instanceof Error ? error.message : String(error));
+    });
+    return () => left.abort();
+  }, [backend, dag, run, t, key, problem]);
+  if (problem === undefined) {
+    return (
+      <main className={styles['message']}>
+        <p role="status" className={styles['text']}>
+          {run === undefined ? `Fetching the keys that ${dag} touches…` : 'Replaying the run…'}
+        </p>
+      </main>
+    );
+  }
+  return (
+    <main className={styles['message']}>
+      <h2 className={styles['title']}>The Lab cannot open {dag ?? 'this run'}</h2>
+      <p role="alert" className={styles['text']}>
+        {problem}
+      </p>
+      <span className={styles['actions']}>
+        <Link
+          href={dag === undefined ? runsAddress({}) : dagAddress(dag)}
+          className={styles['link'] ?? ''}
+        >
+          {dag === undefined ? 'All runs' : 'Back to Edit'}
+        </Link>
+        <Button onPress={() => setProblem(undefined)}>Retry</Button>
+      </span>
+    </main>
+  );
+}

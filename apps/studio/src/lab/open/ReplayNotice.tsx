@@ -1,0 +1,62 @@
+/** Says whether the replay of a recorded run matched it and, if not, where it went another way. */
+import { scheduleLines } from '@stormglass/contract/lab';
+import { useStore } from 'zustand';
+import { countText } from '../../text/format-amount.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Notice } from '../../ui/Notice.tsx';
+import { changeExperiment, changeView, dismissReport, labStore, selectWay } from '../lab-store.ts';
+import type { ReplayReport } from './replay-run.ts';
+import styles from '../../step/Step.module.css';
+
+function sentenceOf(report: ReplayReport): string {
+  if (report.kind === 'unrecorded')
+    return `This run cannot be replayed. ${report.reason} The Lab has its program and inputs, with today’s data.`;
+  const { reads, sameReads, divergence, omittedAttempts } = report;
+  const scope =
+    omittedAttempts === 0
+      ? ''
+      : `This is attempt ${omittedAttempts + 1} alone: the Lab could not repeat why the run started again. `;
+  if (divergence !== undefined)
+    return `${scope}Step ${divergence.step} went another way than in the recording: ${divergence.reason}`;
+  const proof =
+    reads === 0
+      ? 'It read no key.'
+      : `The same version at ${sameReads} of ${countText(reads, 'read')}.`;
+  return `${scope}The run replayed as recorded. ${proof}`;
+}
+
+/** The recorded steps after a difference no longer mean anything, so the replayed way ends there. */
+function goOnFrom(step: number): void {
+  const lines = scheduleLines(labStore.getState().open?.ways[0] ?? '');
+  selectWay(0);
+  changeExperiment({ schedule: lines.slice(0, step).join('\n') });
+  changeView({ step });
+  dismissReport();
+}
+
+export function ReplayNotice() {
+  const report = useStore(labStore, ({ open }) => open?.origin.report);
+  if (report === undefined) return null;
+  const divergence = report.kind === 'replayed' ? report.divergence : undefined;
+  const isExact =
+    report.kind === 'replayed' && divergence === undefined && report.omittedAttempts === 0;
+  const actions = (
+    <>
+      {divergence !== undefined && (
+        <Button size="small" onPress={() => goOnFrom(divergence.step)}>
+          Go on from here
+        </Button>
+      )}
+      <Button size="small" variant="plain" onPress={dismissReport}>
+        Dismiss
+      </Button>
+    </>
+  );
+  return (
+    <div className={styles['notices']}>
+      <Notice tone={isExact ? 'info' : 'warning'} actions={actions} data-testid="replay-report">
+        {sentenceOf(report)}
+      </Notice>
+    </div>
+  );
+}
