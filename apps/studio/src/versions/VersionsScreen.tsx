@@ -10,6 +10,7 @@ import { RetryNotice } from '../page/RetryNotice.tsx';
 import { useAddressQuery } from '../address/use-address-query.ts';
 import {
   dagAddress,
+  dagLabAddress,
   listedRunAddress,
   runsAddress,
   versionsAddress,
@@ -76,6 +77,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
             href: last && listedRunAddress(last, { t: 'live' }),
             hint: 'Run the DAG first',
           },
+          { title: 'Lab', href: dagLabAddress(name) },
         ]
       : []),
     { title: 'Versions', href: versionsAddress(of.kind, name, query), isCurrent: true },
