@@ -1,5 +1,5 @@
 // The files of this repository as the tidy tests see them: read once, generated folders left out.
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 
 export interface RepositoryFile {
@@ -38,6 +38,8 @@ export function repositoryFiles(): readonly RepositoryFile[] {
   cached ??= [...walk(repositoryRoot)].toSorted((a, b) => (a.path < b.path ? -1 : 1));
   return cached;
 }
+
+export const exists = (path: string): boolean => existsSync(join(repositoryRoot, path));
 
 export function isCode(path: string): boolean {
   return /\.(?:ts|tsx|mjs|js)$/u.test(path);

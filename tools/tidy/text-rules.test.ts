@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isCode, repositoryFiles } from './repository.ts';
-import { adrProblems, LINE_LENGTH_MAX, nameProblems, textProblems } from './text-rules.ts';
+import { adrProblems, commentProblems, LINE_LENGTH_MAX, nameProblems, textProblems } from './text-rules.ts';
 
 test('no line is too long and nothing is marked as unfinished', () => {
   expect(repositoryFiles().flatMap((file) => textProblems(file.path, file.text))).toEqual([]);
@@ -9,6 +9,14 @@ test('no line is too long and nothing is marked as unfinished', () => {
 test('file names say what is in the file', () => {
   const code = repositoryFiles().filter((file) => isCode(file.path));
   expect(code.flatMap((file) => nameProblems(file.path))).toEqual([]);
+});
+
+test('doc comments name their subject', () => {
+  const code = repositoryFiles().filter((file) => isCode(file.path));
+  expect(code.flatMap((file) => commentProblems(file.path, file.text))).toEqual([]);
+  const problemsOf = (comment: string) => commentProblems('a.ts', `/**\n * ${comment}\n */`);
+  expect(problemsOf('Of these there is no end.')).toHaveLength(1);
+  expect(problemsOf('Offset in bytes.')).toEqual([]);
 });
 
 test('decision records are numbered without a hole and have the four parts', () => {

@@ -35,6 +35,15 @@ export function textProblems(path: string, text: string): string[] {
   return problems;
 }
 
+const nounlessComment = /\/\*\*[\s*]*(?:Of|What|[aA]nd) /gu;
+
+/** A doc comment that begins with one of these words usually hides a noun that has a name. */
+export function commentProblems(path: string, text: string): string[] {
+  return [...text.matchAll(nounlessComment)].map(
+    ({ index }) => `${path}:${text.slice(0, index).split('\n').length}: begin the comment by naming the thing`,
+  );
+}
+
 const shapelessNames = /^(?:utils?|helpers?|types|common|misc|.*-?manager|.*-impl)$/iu;
 
 /** Source files are kebab-case and named after what they export; components are PascalCase, hooks useX. */

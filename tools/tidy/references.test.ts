@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { referenceProblems } from './references.ts';
+import { exists, fileText, repositoryFiles } from './repository.ts';
+
+const pages = new Map(
+  repositoryFiles().filter(({ path }) => path.endsWith('.md')).map(({ path, text }) => [path, text]),
+);
+const problemsOf = (path: string, text: string) => referenceProblems({ path, text }, { exists, pages });
+
+test('every reference has a target', () => {
+  // The tests in this folder make up files on purpose.
+  const files = repositoryFiles().filter(({ path }) => !/^tools\/tidy\/.*\.test\.ts$/u.test(path));
+  expect(files.flatMap(({ path, text }) => problemsOf(path, text))).toEqual([]);
+});
+
+test('the README links to every page under docs', () => {
+  const manual = [...pages.keys()].filter((path) => /^docs\/[^/]+$/u.test(path));
+  expect(manual.filter((path) => !fileText('README.md').includes(`(${path})`))).toEqual([]);
+});
+
+test.each([
+  ['docs/http.md', '[x](errors.md)', 'errors'],
+  ['docs/http.md', '[x](errors.md#timeout)', 'timeout'],
+  ['docs/http.md', '[x](#bodies)', 'bodies'],
+  ['README.md', '<img src="docs/images/composition.svg">', 'composition'],
+  ['README.md', 'See `tools/tidy`.', 'tidy'],
+  ['apps/server/src/main.ts', '// As in (docs/protocol.md).', 'protocol'],
+  ['apps/server/src/main.ts', '// docs/protocol.md#read-rules', 'rules'],
+  ['apps/server/src/main.ts', '// ADR 7', '7'],
+])('in %s, %s is accepted until its target is misspelt', (path, text, word) => {
+  expect(problemsOf(path, text)).toEqual([]);
+  expect(problemsOf(path, text.replace(word, `${word}00`))).toHaveLength(1);
+});
