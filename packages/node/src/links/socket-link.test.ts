@@ -1,10 +1,10 @@
 // When a link spins, and how it delivers frames.
 import { emptySession } from '@stormglass/core';
-import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
+import { CausalKnowledge, type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { connectSockets } from '../testkit/connect-sockets.ts';
 import { BusyWait } from './busy-wait.ts';
-import { FrameEncoder } from './frame-codec.ts';
+import { FRAME_BYTES_MAX, FrameEncoder } from './frame-codec.ts';
 import { SocketLink, type SpinTimes } from './socket-link.ts';
 
 const question: LinkFrame = {
@@ -179,4 +179,19 @@ test('a burst of frames yields to the event loop, and is delivered before the li
   expect(link.isOpen).toBe(false);
   expect(receivedInFirstTurn).toBeLessThan(numbers.length / 2);
   expect(received).toEqual(numbers);
+});
+
+test('the causes of a refused frame travel with the next one', async () => {
+  const { near, far, dispose } = await connectSockets();
+  onTestFinished(dispose);
+  const { promise, resolve } = Promise.withResolvers<LinkFrame>();
+  const listener = { received: resolve, closed: () => undefined, refused: () => undefined };
+  new SocketLink(far, listener);
+  const sender = new SocketLink(near, listener);
+  const knowledge = new CausalKnowledge('w1');
+  sender.carryCauses(knowledge);
+  knowledge.countEmitted(3);
+  sender.sendMessage('cache/w2', { type: 'storage.forget', cache: 'x'.repeat(FRAME_BYTES_MAX) });
+  sender.sendMessage('cache/w2', { type: 'storage.forget', cache: 'small' });
+  expect(await promise).toMatchObject({ message: { cache: 'small' }, causes: new Map([['w1', 3]]) });
 });

@@ -90,6 +90,12 @@ export class SentCauses {
     return delta.size === 0 ? undefined : delta;
   }
 
+  /** Takes back a result of `next` whose frame was not sent, so that the next frame carries it. */
+  markUnsent(causes: Causes): void {
+    for (const source of causes.keys()) this.#sent.delete(source);
+    this.#revision = 0;
+  }
+
   /**
    * Records entries that the peer sent, so that they are not echoed. A worker must not call this for
    * its link to the server, which needs every cause in order to sort the log.

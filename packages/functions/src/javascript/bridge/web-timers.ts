@@ -13,8 +13,8 @@ interface Timer {
   readonly callback: Action;
   readonly values: readonly unknown[];
   dueMs: number;
-  /** The period of a `setInterval` timer. */
-  readonly everyMs: number | undefined;
+  readonly delayMs: number;
+  readonly isRepeated: boolean;
 }
 
 const timers = new Map<number, Timer>();
@@ -46,7 +46,7 @@ class Timeout {
 
   refresh(): this {
     const timer = timers.get(this.#id);
-    if (timer !== undefined) timer.dueMs = Date.now() + (timer.everyMs ?? 1);
+    if (timer !== undefined) timer.dueMs = Date.now() + timer.delayMs;
     return this;
   }
 
@@ -86,8 +86,8 @@ function runDue(): void {
   for (const [id, timer] of due.toSorted(([, a], [, b]) => a.dueMs - b.dueMs)) {
     // An earlier callback may have cleared this timer.
     if (timers.get(id) !== timer) continue;
-    if (timer.everyMs === undefined) timers.delete(id);
-    else timer.dueMs = nowMs + timer.everyMs;
+    if (timer.isRepeated) timer.dueMs = nowMs + timer.delayMs;
+    else timers.delete(id);
     try {
       timer.callback(...timer.values);
     } catch (error) {
@@ -114,9 +114,8 @@ function add(callback: unknown, delayMs: number, isRepeated: boolean, values: re
   lastId += 1;
   const handle = new Timeout(lastId);
   const dueMs = Date.now() + delayMs;
-  const everyMs = isRepeated ? delayMs : undefined;
   if (slot === 0) return handle;
-  timers.set(lastId, { handle, callback: callback as Action, values, dueMs, everyMs });
+  timers.set(lastId, { handle, callback: callback as Action, values, dueMs, delayMs, isRepeated });
   wakeAt(dueMs);
   return handle;
 }

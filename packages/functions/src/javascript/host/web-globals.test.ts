@@ -52,6 +52,7 @@ describe('[HOST5] the web’s globals do what those of Node do', () => {
     `try { structuredClone({ f() {} }) } catch (e) { return [e.name, e.code, e instanceof DOMException] }`,
     `const b = new ArrayBuffer(8); const c = structuredClone(b, { transfer: [b] }); return [b.byteLength, c.byteLength]`,
     `const seen = []; const last = new Promise((resolve) => setTimeout((x) => { seen.push(x); resolve() }, 20, 'late')); const off = setTimeout(() => seen.push('never'), 5); clearTimeout(off); setTimeout(() => seen.push('early'), 1); queueMicrotask(() => seen.push('first')); await last; return seen`,
+    `let fired = false; const timer = setTimeout(() => { fired = true }, 60000).refresh(); await new Promise((resolve) => setTimeout(resolve, 5)); clearTimeout(timer); return fired`,
     `let n = 0; await new Promise((resolve) => { const every = setInterval(() => { n += 1; if (n === 3) { clearInterval(every); resolve() } }, 1) }); await new Promise(setImmediate); return n`,
     `const c = new AbortController(); const seen = []; c.signal.onabort = (e) => seen.push(e.type); c.signal.addEventListener('abort', { handleEvent(e) { seen.push(e.target === c.signal) } }, { once: true }); c.abort(); c.abort(); try { c.signal.throwIfAborted() } catch (e) { return [seen, e.name, e.code, e.message, c.signal.aborted] }`,
     `const s = AbortSignal.any([AbortSignal.timeout(5), new AbortController().signal]); await new Promise((resolve) => s.addEventListener('abort', resolve)); return [s.reason.name, s.reason.code]`,
