@@ -31,7 +31,7 @@ test('check-history', () => {
 test('simulate --replay', () => {
   const command = [inPackages('simulator/src/commands/simulate-main.ts'), '--replay'];
   const schedule = readFileSync(
-    inPackages('simulator/src/regressions/told-before-the-key-left.json'),
+    inPackages('simulator/src/regressions/renewed-before-eviction.json'),
     'utf8',
   );
   expect(run(command, `\uFEFF${schedule}`).stdout).toContain('breaks no rule');

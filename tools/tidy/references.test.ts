@@ -3,9 +3,12 @@ import { referenceProblems } from './references.ts';
 import { exists, fileText, repositoryFiles } from './repository.ts';
 
 const pages = new Map(
-  repositoryFiles().filter(({ path }) => path.endsWith('.md')).map(({ path, text }) => [path, text]),
+  repositoryFiles()
+    .filter(({ path }) => path.endsWith('.md'))
+    .map(({ path, text }) => [path, text]),
 );
-const problemsOf = (path: string, text: string) => referenceProblems({ path, text }, { exists, pages });
+const problemsOf = (path: string, text: string) =>
+  referenceProblems({ path, text }, { exists, pages });
 
 test('every reference has a target', () => {
   // The tests in this folder make up files on purpose.

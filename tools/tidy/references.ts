@@ -18,18 +18,27 @@ const buildOutput = /\/(?:dist|\.cache)(?:\/|$)/u;
 /** The anchors that GitHub gives to a page's headings. */
 const anchorsOf = (page: string): string[] =>
   (page.match(/(?<=^#+ ).*/gmu) ?? []).map((heading) =>
-    heading.toLowerCase().replaceAll(/[^\p{L}\d _-]/gu, '').replaceAll(' ', '-'),
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\d _-]/gu, '')
+      .replaceAll(' ', '-'),
   );
 
 /** One message for each reference in the file whose target is missing. */
-export function referenceProblems({ path, text }: RepositoryFile, { exists, pages }: ReferenceTargets): string[] {
+export function referenceProblems(
+  { path, text }: RepositoryFile,
+  { exists, pages }: ReferenceTargets,
+): string[] {
   const folder = posix.dirname(path);
   const packageFolder = path.split('/').slice(0, 2).join('/');
 
   const resolves = (reference: string, base: string): boolean => {
     const [file = '', anchor] = reference.split('#');
     const target = file === '' ? path : posix.join(base, file);
-    return exists(target) && (anchor === undefined || anchorsOf(pages.get(target) ?? '').includes(anchor));
+    return (
+      exists(target) &&
+      (anchor === undefined || anchorsOf(pages.get(target) ?? '').includes(anchor))
+    );
   };
   // Every package may have a SPEC.md, so the bare name refers to no particular one.
   const isPage = (mention: string): boolean =>
@@ -43,7 +52,9 @@ export function referenceProblems({ path, text }: RepositoryFile, { exists, page
       ...(pages.has(path) ? all(link) : []).filter((each) => !resolves(each, folder)),
       ...all(pageMention).filter((each) => !isPage(each)),
       ...all(quotedPath).filter((each) => !buildOutput.test(each) && !exists(each)),
-      ...all(adrNumber).filter((each) => !isAdr(each)).map((each) => `ADR ${each}`),
+      ...all(adrNumber)
+        .filter((each) => !isAdr(each))
+        .map((each) => `ADR ${each}`),
     ]);
     return [...missing].map((reference) => `${path}:${index + 1}: ${reference} leads nowhere`);
   });

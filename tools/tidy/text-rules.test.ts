@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
 import { isCode, repositoryFiles } from './repository.ts';
-import { adrProblems, commentProblems, LINE_LENGTH_MAX, nameProblems, textProblems } from './text-rules.ts';
+import {
+  adrProblems,
+  commentProblems,
+  LINE_LENGTH_MAX,
+  nameProblems,
+  textProblems,
+} from './text-rules.ts';
 
 test('no line is too long and nothing is marked as unfinished', () => {
   expect(repositoryFiles().flatMap((file) => textProblems(file.path, file.text))).toEqual([]);

@@ -40,7 +40,8 @@ const nounlessComment = /\/\*\*[\s*]*(?:Of|What|[aA]nd) /gu;
 /** A doc comment that begins with one of these words usually hides a noun that has a name. */
 export function commentProblems(path: string, text: string): string[] {
   return [...text.matchAll(nounlessComment)].map(
-    ({ index }) => `${path}:${text.slice(0, index).split('\n').length}: begin the comment by naming the thing`,
+    ({ index }) =>
+      `${path}:${text.slice(0, index).split('\n').length}: begin the comment by naming the thing`,
   );
 }
 

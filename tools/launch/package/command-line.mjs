@@ -13,7 +13,7 @@ Runs Stormglass and serves its studio until Ctrl-C.
   -v, --version
   -h, --help
 
-An option overrides the environment variable beside it; README.md lists more.
+An option overrides the environment variable beside it; docs/install.md lists more.
 The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.`;
 
 const variables = { port: 'PORT', host: 'HOST', 'data-dir': 'DATA_DIR', workers: 'WORKERS' };

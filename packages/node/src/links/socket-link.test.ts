@@ -193,5 +193,8 @@ test('the causes of a refused frame travel with the next one', async () => {
   knowledge.countEmitted(3);
   sender.sendMessage('cache/w2', { type: 'storage.forget', cache: 'x'.repeat(FRAME_BYTES_MAX) });
   sender.sendMessage('cache/w2', { type: 'storage.forget', cache: 'small' });
-  expect(await promise).toMatchObject({ message: { cache: 'small' }, causes: new Map([['w1', 3]]) });
+  expect(await promise).toMatchObject({
+    message: { cache: 'small' },
+    causes: new Map([['w1', 3]]),
+  });
 });

@@ -178,7 +178,8 @@ export class SocketLink {
         this.#planEncoder.forget(frame.message);
       }
       this.#dependencyEncoder.forget();
-      if ('causes' in frame && frame.causes !== undefined) this.#sentCauses?.markUnsent(frame.causes);
+      if ('causes' in frame && frame.causes !== undefined)
+        this.#sentCauses?.markUnsent(frame.causes);
       this.#listener.refused(frame, cause);
       return;
     }
