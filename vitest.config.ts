@@ -27,9 +27,9 @@ function project(name: string, root: string, include: readonly string[], isolate
 
 /** STORMGLASS_CHROMIUM names a browser of the system; without one Playwright takes its own. */
 function chromium() {
-  const given = process.env['STORMGLASS_CHROMIUM'] ?? SYSTEM_CHROMIUM;
+  const configured = process.env['STORMGLASS_CHROMIUM'] ?? SYSTEM_CHROMIUM;
   const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking'];
-  const found = existsSync(given) ? { executablePath: given } : {};
+  const found = existsSync(configured) ? { executablePath: configured } : {};
   return playwright({ launchOptions: { ...found, args } });
 }
 

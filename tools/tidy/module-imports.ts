@@ -1,4 +1,4 @@
-// What a module imports, by parsing it: static imports, re-exports, and `import()` of a literal.
+// Parses a module for its imports: static imports, re-exports, and `import()` of a literal.
 import { parseSync } from 'oxc-parser';
 
 /** The specifiers in the order they stand; type-only imports count, since they couple as well. */

@@ -1,5 +1,5 @@
-// What packages/core must not do to reach the world past the linter and the import table. Those two
-// know names; these are the ways around names.
+// Keeps packages/core pure. The linter and the import table forbid names; this file finds the constructs
+// that reach the host without one.
 
 /** Core as it ships: no tests, no test tools. */
 export const isCoreSource = (path: string): boolean =>

@@ -108,3 +108,9 @@ test('a session orders concurrent calls and keeps its token through failures', a
   );
   expect(session.token).toBe('c');
 });
+
+test("the caller's header replaces the client's, in whatever case it is written", async () => {
+  const requests = stubFetch(invoked('a'));
+  await invokeFunction(withRetries(client), 'f', {}, { headers: { 'Idempotency-Key': 'mine' } });
+  expect(requests[0]!.headers.get('idempotency-key')).toBe('mine');
+});

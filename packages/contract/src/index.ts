@@ -107,7 +107,11 @@ export {
 export { problem, type Problem, problemTypes } from './http/problem.ts';
 export { personDetail, type PersonDetail, signInBody } from './http/sign-in.ts';
 export { renameBody, versionList, type VersionList } from './http/versions.ts';
-export { CONTRACT_VERSION, isSupportedContract } from './live/contract-version.ts';
+export {
+  CONTRACT_VERSION,
+  CONTRACT_VERSION_MIN,
+  isSupportedContract,
+} from './live/contract-version.ts';
 export { down, type Down } from './live/down.ts';
 export { up, type Up } from './live/up.ts';
 export { callOf, causesOf } from './step/causes.ts';

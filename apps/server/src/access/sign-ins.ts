@@ -4,9 +4,10 @@
  */
 import { createHash, createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { personDetail, type PersonDetail } from '@stormglass/contract';
+import type { PersonDetail } from '@stormglass/contract';
 import { storedCodec } from '@stormglass/node';
 import type { Store } from '@stormglass/runtime';
+import * as z from 'zod';
 import { readCookie } from './sign-in-cookie.ts';
 
 export const SIGN_IN_LIFETIME_MS = 30 * 24 * 60 * 60 * 1_000;
@@ -22,7 +23,15 @@ export const OWNER: PersonDetail = {
   until: null,
 };
 
-const codec = storedCodec((stored) => personDetail.parse(stored));
+/** A sign-in on disk. Separate from the public schema, which may gain required fields. */
+const signInRecord = z.object({
+  person: z.string(),
+  name: z.string(),
+  role: z.literal('owner'),
+  space: z.string(),
+  until: z.string().nullable(),
+});
+const codec = storedCodec((stored) => signInRecord.parse(stored));
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 const expiryMs = ({ until }: PersonDetail): number => Date.parse(until ?? '');
 

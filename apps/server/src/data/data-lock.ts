@@ -11,7 +11,7 @@ import { CannotStart } from '../config/cannot-start.ts';
 import { identityOf, orUndefined } from './files.ts';
 
 export const LOCK_FILE = 'server.lock';
-/** Not the lock itself. Operators, scripts and earlier releases read this file. */
+/** Holds the server's process id for operators, scripts and earlier releases. It locks nothing. */
 export const PID_FILE = 'server.pid';
 
 const SQLITE_BUSY = 5;

@@ -142,7 +142,7 @@ export class BlockStore {
     return this.withTerm(term, block, block).next().done !== true;
   }
 
-  /** The block that was open at that time. */
+  /** The id of the block that was open at `timeMs`. */
   openAt(timeMs: number): number {
     const id = this.database.number(
       'SELECT id FROM blocks WHERE closed_ms > ? ORDER BY closed_ms LIMIT 1',

@@ -84,7 +84,7 @@ function* byRecord(store: BlockStore, filter: RunFilter): Candidates {
     yield [block, () => (mayMatch(block) ? store.runsOf(block) : [])];
 }
 
-/** A run's events may reach the log so many blocks after its end. */
+/** The number of blocks after a run's end that are searched for its late events. */
 const LATE_BLOCKS = 100;
 
 function* byKey(store: BlockStore, filter: RunFilter, wanted: KeyFilter): Candidates {

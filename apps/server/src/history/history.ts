@@ -17,7 +17,7 @@ import type { RunRecord } from './run-record.ts';
 /** How long a block stays open, and so how much `kill -9` can lose. Longer under load, to batch more. */
 const QUIET_DELAY_MS = 7;
 const BUSY_DELAY_MS = 100;
-/** With more runs in a block the server is under load. */
+/** A block with more runs than this means load, and the next one waits `BUSY_DELAY_MS`. */
 const QUIET_RUNS_MAX = 4;
 /** A block with this many characters is closed early. */
 const BLOCK_LENGTH_MAX = 512 * 1024;
@@ -25,7 +25,7 @@ const BLOCK_LENGTH_MAX = 512 * 1024;
 const BACKLOG_LENGTH_MAX = 256 * 1024 * 1024;
 
 export interface HistoryDependencies {
-  /** When `at` of events was 0, in milliseconds since 1970. */
+  /** The origin of the events' `at`, in milliseconds since 1970. */
   readonly epochMs: number;
   readonly onRecorded: (ids: readonly InvocationId[]) => void;
   /** Receives a fault and its remedy, or `undefined` when the fault has ended. */

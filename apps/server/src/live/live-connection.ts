@@ -2,7 +2,14 @@
  * Streams the event log to viewers. A connection holds only a cursor into the log and sends as much as its
  * socket takes, so a slow viewer builds up no queue.
  */
-import { type Down, type Problem, CONTRACT_VERSION, up, type Up } from '@stormglass/contract';
+import {
+  type Down,
+  type Problem,
+  CONTRACT_VERSION,
+  CONTRACT_VERSION_MIN,
+  up,
+  type Up,
+} from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import type { WebSocket } from 'ws';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
@@ -169,7 +176,14 @@ class LiveConnection {
     this.#socket = socket;
     const { log, cluster } = deps;
     const hello = { type: 'hello', seq: log.newest, oldest: log.oldest };
-    this.#send(JSON.stringify({ ...hello, protocol: CONTRACT_VERSION, cluster }));
+    this.#send(
+      JSON.stringify({
+        ...hello,
+        protocol: CONTRACT_VERSION,
+        protocolMin: CONTRACT_VERSION_MIN,
+        cluster,
+      }),
+    );
   }
 
   /** Handles a frame from the viewer. An invalid frame is refused and leaves the subscription unchanged. */

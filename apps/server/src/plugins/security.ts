@@ -172,7 +172,7 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
   return full;
 }
 
-/** For scripts and style sheets. */
+/** Response headers for scripts and style sheets. */
 export const PART_HEADERS = {
   'x-content-type-options': 'nosniff',
   'cross-origin-resource-policy': 'same-origin',

@@ -93,7 +93,8 @@ const requestOf = (
   consistency: invocationLevel(options.consistency, target.kind === 'dag' ? target.dag : undefined),
   sessionToken: options.session,
   store: options.store,
-  timeoutMs: options.timeoutMs,
+  // A queued invocation keeps the time-out with which it was accepted, also if its DAG changes.
+  timeoutMs: options.timeoutMs ?? (target.kind === 'dag' ? target.dag.timeoutMs : undefined),
   trace: options.trace !== 'off',
 });
 

@@ -105,7 +105,8 @@ function headersOf(request: ApiRequest<unknown>, token: string | undefined): Hea
     ...(ifMatch !== undefined && { 'if-match': ifMatch === '*' ? '*' : `"${ifMatch}"` }),
     ...(ifAbsent && { 'if-none-match': '*' }),
     ...(idempotencyKey !== undefined && { 'idempotency-key': idempotencyKey }),
-    ...request.headers,
+    // `Headers` would join two names that differ only in case.
+    ...Object.fromEntries(new Headers(request.headers)),
   });
 }
 

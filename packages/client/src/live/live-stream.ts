@@ -165,7 +165,9 @@ export class LiveStream {
   #receive(frame: unknown): void {
     const message = down.safeParse(typeof frame === 'string' && parseJsonOrText(frame)).data;
     if (message === undefined) {
-      this.abandon('The server sent a message that this client does not know.');
+      this.abandon(
+        'The server sent a message that this client does not know. Reload the page or update the client.',
+      );
       return;
     }
     this.#silentBeats = 0;
@@ -201,7 +203,7 @@ export class LiveStream {
   }
 
   #onHello(hello: Extract<Down, { type: 'hello' }>): void {
-    if (!isSupportedContract(hello.protocol)) {
+    if (!isSupportedContract(hello)) {
       this.abandon(
         `The server speaks protocol ${hello.protocol}, this client ${CONTRACT_VERSION}. ` +
           'Reload the page or update the client.',

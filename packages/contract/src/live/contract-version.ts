@@ -11,14 +11,18 @@
  * 7: events show values, siblings, the candidates of a read, and the order of requests.
  * 8: a new attempt and a failure report `heardFrom`.
  * 9: a viewer can request an image, the server's time and an invocation's end; a problem has `help`.
+ * 10: `hello` names the oldest version still served.
  */
-export const CONTRACT_VERSION = 9;
+export const CONTRACT_VERSION = 10;
 
-/**
- * The oldest version still served. Nothing is negotiated: the server sends current frames to every
- * client, and the client checks the `hello`. Clients of earlier versions accept only their own number.
- */
-const CONTRACT_VERSION_MIN = 9;
+/** The oldest version still served: all its frames and fields still exist, with the same meaning. */
+export const CONTRACT_VERSION_MIN = 4;
 
-export const isSupportedContract = (version: number): boolean =>
-  version >= CONTRACT_VERSION_MIN && version <= CONTRACT_VERSION;
+/** Whether the server that sent this `hello` serves the version that this code was built with. */
+export const isSupportedContract = ({
+  protocol,
+  protocolMin = protocol,
+}: {
+  readonly protocol: number;
+  readonly protocolMin?: number | undefined;
+}): boolean => protocolMin <= CONTRACT_VERSION && CONTRACT_VERSION <= protocol;

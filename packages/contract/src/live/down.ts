@@ -12,7 +12,9 @@ const hello = z.object({
   seq: z.number(),
   /** The oldest sequence number that the log can still replay. */
   oldest: z.number(),
+  /** The newest and the oldest version of the contract that the server serves. */
   protocol: z.number(),
+  protocolMin: z.number().optional(),
   /** Changes with every start of the server. Sequence numbers are only valid within one start. */
   cluster: z.string(),
 });

@@ -19,6 +19,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   7: 'edc79797',
   8: 'e13ad04b',
   9: '8d8b5bbf',
+  10: 'ca3a2dbc',
 };
 
 /** FNV-1a over UTF-16 code units. */
@@ -44,7 +45,9 @@ test('[WIRE1] every contract version has a fingerprint of its own, and this is t
 });
 
 test('[WIRE1] versions outside the supported range are refused', () => {
-  expect([8, CONTRACT_VERSION, CONTRACT_VERSION + 1].filter(isSupportedContract)).toEqual([
-    CONTRACT_VERSION,
-  ]);
+  const [older, newer] = [CONTRACT_VERSION - 1, CONTRACT_VERSION + 1];
+  expect(isSupportedContract({ protocol: CONTRACT_VERSION })).toBe(true);
+  expect(isSupportedContract({ protocol: newer, protocolMin: CONTRACT_VERSION })).toBe(true);
+  expect(isSupportedContract({ protocol: newer, protocolMin: newer })).toBe(false);
+  expect(isSupportedContract({ protocol: older })).toBe(false);
 });

@@ -29,7 +29,7 @@ interface SharedStore<K, V> {
 
 /** Beyond this many changes per entry, the next view starts a new store without the outdated values. */
 const CHANGES_PER_ENTRY_MAX = 2;
-/** Each layer costs one more lookup. */
+/** The most layers that a map may have. Each costs one more lookup. */
 const DEPTH_MAX = 4;
 
 /**

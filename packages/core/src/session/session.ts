@@ -30,7 +30,7 @@ export interface Session {
   readonly level: ConsistencyLevel;
   readonly reads: ReadonlyMap<Key, SessionRead>;
   readonly readRequirements: ReadonlyMap<Key, ReadRequirement>;
-  /** The session's own writes, one capsule a key, not yet visible to anybody else. */
+  /** The session's uncommitted writes, one capsule a key. */
   readonly writes: ReadonlyMap<Key, Capsule>;
   /** The dependencies of the session's next write: every version read or written so far. */
   readonly causalContext: Dependencies;

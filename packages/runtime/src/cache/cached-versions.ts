@@ -91,7 +91,7 @@ export class CachedVersions {
     return this.#entries.get(key);
   }
 
-  /** As {@link peek}, and the key counts as used now. */
+  /** Returns the key's entry and marks it as most recently used. */
   use(key: Key): CacheEntry | undefined {
     const entry = this.#entries.get(key);
     if (entry === undefined || this.#newest.has(key)) return entry;

@@ -109,8 +109,8 @@ export class Placer {
 }
 
 /**
- * Small calls avoid workers with bulk work. A bulk call follows the last one, whose keys are cached there,
- * but does not queue behind one that still runs. `undefined` where no worker has bulk work.
+ * Small calls avoid workers with bulk work. A bulk call prefers the worker of the previous bulk call, which
+ * has its keys cached, unless that call still runs. `undefined` where no worker has bulk work.
  */
 function preferredOf(
   free: readonly WorkerState[],

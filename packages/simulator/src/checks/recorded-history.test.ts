@@ -111,11 +111,11 @@ describe('recorded history', () => {
       recordedHistory(entries, scenario)
         .sessions.filter((session) => session.id === id)
         .flatMap(({ operations }) => operations.filter(({ kind }) => kind === 'read'));
-    const isGiven = (entry: HistoryEntry): boolean =>
+    const isDelivered = (entry: HistoryEntry): boolean =>
       entry.kind === 'seen' && entry.operation === 'get' && entry.call.endsWith('j.1.g');
-    expect(history.filter(isGiven)).toHaveLength(1);
+    expect(history.filter(isDelivered)).toHaveLength(1);
     expect(readsOf(history, 'j.1.g')).toHaveLength(1);
-    const undelivered = history.filter((entry) => !isGiven(entry));
+    const undelivered = history.filter((entry) => !isDelivered(entry));
     expect(readsOf(undelivered, 'j.1.g')).toEqual([]);
     expect(readsOf(undelivered, 'j.1.f')).toHaveLength(1);
   });

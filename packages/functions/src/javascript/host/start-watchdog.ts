@@ -41,7 +41,7 @@ export interface WatchdogThreadData {
 }
 
 export interface Watchdog {
-  /** For every host on this thread. */
+  /** The watch that all function hosts on this thread share. */
   readonly watch: EntryWatch;
   /** Resolves once the watchdog thread is polling. */
   readonly started: Promise<void>;

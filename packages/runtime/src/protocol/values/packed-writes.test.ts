@@ -76,12 +76,12 @@ test('[WIRE4] parsing a message unpacks its writes', () => {
 });
 
 test('[WIRE4] six times as many writes send six times as many dependencies, not more', () => {
-  const toldOf = (count: number): number => {
+  const sentCountOf = (count: number): number => {
     const growths = packWrites(sessionOf(count).writes)?.growths ?? [];
     return growths.reduce((sum, { added, without }) => sum + added.size + without.length, 0);
   };
-  expect(toldOf(300)).toBe(299);
-  expect(toldOf(50)).toBe(49);
+  expect(sentCountOf(300)).toBe(299);
+  expect(sentCountOf(50)).toBe(49);
 });
 
 test('[WIRE4] few writes cross as they are, and a pack with a part missing is refused', () => {

@@ -25,7 +25,7 @@ interface FoundReport {
   readonly sentence: string;
   /** Operations and faults of the shrunk schedule. */
   readonly length: number;
-  /** Whether nothing more can be left out of it. */
+  /** Whether the schedule cannot be shrunk further. */
   readonly isMinimal: boolean;
   readonly description: readonly string[];
   /** The shrunk schedule as a replayable file. */
