@@ -12,8 +12,8 @@ interface Timer {
   readonly callback: Action;
   readonly values: readonly unknown[];
   dueMs: number;
-  /** The period of a `setInterval` timer. */
-  readonly everyMs: number | undefined;
+  readonly delayMs: number;
+  readonly isRepeated: boolean;
 }
 
 export interface TimersState {
@@ -60,7 +60,7 @@ class Timeout {
 
   refresh(): this {
     const timer = state.timers.get(this.#id);
-    if (timer !== undefined) timer.dueMs = state.nowMs() + (timer.everyMs ?? 1);
+    if (timer !== undefined) timer.dueMs = state.nowMs() + timer.delayMs;
     return this;
   }
 
@@ -105,8 +105,8 @@ function runDue(): void {
   for (const [id, timer] of due.toSorted(([, a], [, b]) => a.dueMs - b.dueMs)) {
     // An earlier callback may have cleared this timer.
     if (state.timers.get(id) !== timer) continue;
-    if (timer.everyMs === undefined) state.timers.delete(id);
-    else timer.dueMs = nowMs + timer.everyMs;
+    if (timer.isRepeated) timer.dueMs = nowMs + timer.delayMs;
+    else state.timers.delete(id);
     try {
       timer.callback(...timer.values);
     } catch (error) {
@@ -128,9 +128,15 @@ function add(callback: unknown, delayMs: number, isRepeated: boolean, values: re
   state.lastId += 1;
   const handle = new Timeout(state.lastId);
   const dueMs = state.nowMs() + delayMs;
-  const everyMs = isRepeated ? delayMs : undefined;
   if (state.slot === 0) return handle;
-  state.timers.set(state.lastId, { handle, callback: callback as Action, values, dueMs, everyMs });
+  state.timers.set(state.lastId, {
+    handle,
+    callback: callback as Action,
+    values,
+    dueMs,
+    delayMs,
+    isRepeated,
+  });
   wakeAt(dueMs);
   return handle;
 }
