@@ -9,10 +9,13 @@ import { usePageTitle } from '../ui/use-page-title.ts';
 import { Consent } from './Consent.tsx';
 import { type LabMode, labStore, type OpenLab } from './lab-store.ts';
 import { LabBar } from './LabBar.tsx';
+import { SearchScreen } from './search/SearchScreen.tsx';
 import styles from '../step/Step.module.css';
 
 /** Each mode renders a `main` that begins with a `LabHeadline`. */
-const screens: Partial<Record<LabMode, ComponentType<{ readonly experiment: Experiment }>>> = {};
+const screens: Partial<Record<LabMode, ComponentType<{ readonly experiment: Experiment }>>> = {
+  search: SearchScreen,
+};
 
 const modeOf = ({ experiment }: OpenLab): LabMode => experiment.view.mode ?? 'play';
 

@@ -1,0 +1,65 @@
+/** The values that the rule looked at. Lines that not all of them share are bold. */
+import type { Verdict } from '@stormglass/contract/lab';
+import { Fragment } from 'react';
+import styles from './Search.module.css';
+
+const LINES_MAX = 5;
+const LINE_LENGTH_MAX = 400;
+
+const textOf = (value: unknown): string =>
+  (typeof value === 'string' && value !== '' ? value : (JSON.stringify(value) ?? 'nothing')).slice(
+    0,
+    LINE_LENGTH_MAX,
+  );
+
+function linesOf(value: unknown): string[] {
+  if (typeof value !== 'object' || value === null || Object.keys(value).length === 0)
+    return [textOf(value)];
+  return Array.isArray(value)
+    ? value.map(textOf)
+    : Object.entries(value).map(([name, field]) => `${name}: ${textOf(field)}`);
+}
+
+export function Witnesses({ verdict: { witnesses, missing } }: { readonly verdict: Verdict }) {
+  if (witnesses.length + missing.length === 0) return null;
+  const rows = witnesses.map((one, id) => ({ ...one, id, lines: linesOf(one.value) }));
+  const keys = [...new Set(witnesses.map(({ key }) => key))];
+  return (
+    <section aria-label="What they saw this way">
+      <div className={styles['row']}>
+        <h3>What they saw this way</h3>
+        {keys.length === 1 && (
+          <small className="ellipsis">
+            <code>{keys[0]}</code>
+          </small>
+        )}
+      </div>
+      <dl className={styles['witnesses']}>
+        {rows.map(({ id, label, key, lines }) => (
+          <Fragment key={id}>
+            <dt>{label}</dt>
+            <dd>
+              {keys.length > 1 && <small className="ellipsis">{key}</small>}
+              {[...lines.slice(0, LINES_MAX).entries()].map(([position, line]) => (
+                <code
+                  key={position}
+                  className="ellipsis"
+                  title={line}
+                  data-differs={rows.some((row) => !row.lines.includes(line))}
+                >
+                  {line}
+                </code>
+              ))}
+              {lines.length > LINES_MAX && <small>and {lines.length - LINES_MAX} more</small>}
+            </dd>
+          </Fragment>
+        ))}
+      </dl>
+      {missing.map((path) => (
+        <small key={path}>
+          There is no <code>{path}</code>.
+        </small>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,88 @@
+/**
+ * Searches an experiment at its own level, then at the others. Results outlive the screen, so that a visit
+ * to Play does not repeat the search.
+ */
+import type { Experiment, SearchResult } from '@stormglass/contract/lab';
+import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { useEffect, useEffectEvent, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { simulator } from '../../backend/simulator/simulator.ts';
+
+export interface LevelSearch {
+  readonly result?: SearchResult;
+  /** Why the experiment could not be searched. */
+  readonly problem?: string;
+  readonly durationMs: number;
+}
+
+export interface Search {
+  /** Everything that the results depend on, as JSON. */
+  readonly subject: string;
+  readonly status: 'searching' | 'stopped' | 'done';
+  readonly levels: Partial<Record<ConsistencyLevel, LevelSearch>>;
+}
+
+const store = createStore<Search>(() => ({ subject: '', status: 'done', levels: {} }));
+let running: AbortController | undefined;
+
+async function searchLevel(experiment: Experiment, isBrief: boolean, signal: AbortSignal) {
+  const known = store.getState().levels[experiment.level]?.result;
+  if (known !== undefined && known.status !== 'searching') return known;
+  const startedMs = performance.now();
+  const show = (outcome: Omit<LevelSearch, 'durationMs'>): void => {
+    if (signal.aborted) return;
+    const entry = { ...outcome, durationMs: performance.now() - startedMs };
+    store.setState(({ levels }) => ({ levels: { ...levels, [experiment.level]: entry } }));
+  };
+  const answer = await simulator.search(
+    experiment,
+    { isBrief },
+    { signal, onProgress: (result) => show({ result }) },
+  );
+  show(answer.ok ? { result: answer.value } : { problem: answer.failure.detail });
+  return answer.ok ? answer.value : undefined;
+}
+
+async function searchLevels(experiment: Experiment): Promise<void> {
+  running?.abort();
+  running = new AbortController();
+  const { signal } = running;
+  const own = await searchLevel(experiment, false, signal);
+  if (own !== undefined && own.status !== 'failed') {
+    // oxlint-disable-next-line no-await-in-loop -- one worker searches one level at a time
+    for (const level of consistencyLevels)
+      await searchLevel({ ...experiment, level, grain: own.grain }, true, signal);
+  }
+  if (!signal.aborted) store.setState({ status: 'done' });
+}
+
+export function stopSearch(): void {
+  running?.abort();
+  store.setState({ status: 'stopped' });
+}
+
+export function useSearch(experiment: Experiment): Search & { readonly restart: () => void } {
+  const subject = useMemo(
+    () => JSON.stringify({ ...experiment, schedule: '', view: {} }),
+    [experiment],
+  );
+  const fresh: Search = {
+    subject,
+    status: experiment.rule === undefined ? 'done' : 'searching',
+    levels: {},
+  };
+  const resume = (search: Search): void => {
+    store.setState(search);
+    if (search.status === 'searching') void searchLevels(experiment);
+  };
+  const open = useEffectEvent((wanted: string) =>
+    resume(store.getState().subject === wanted ? store.getState() : fresh),
+  );
+  useEffect(() => {
+    open(subject);
+    return () => running?.abort();
+  }, [subject]);
+  const search = useStore(store);
+  return { ...(search.subject === subject ? search : fresh), restart: () => resume(fresh) };
+}
