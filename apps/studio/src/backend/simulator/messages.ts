@@ -10,12 +10,7 @@ export const HEARTBEAT_MS = 250;
 export const REPLY_LENGTH_MAX = 32_000_000;
 
 export type WorkerRequest =
-  | {
-      readonly type: 'play';
-      readonly experiment: Experiment;
-      readonly options: PlayOptions;
-      SearchOptions;
-    }
+  | { readonly type: 'play'; readonly experiment: Experiment; readonly options: PlayOptions }
   | { readonly type: 'search'; readonly experiment: Experiment; readonly options: SearchOptions };
 
 const userCode = z.discriminatedUnion('kind', [

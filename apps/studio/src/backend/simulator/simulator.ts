@@ -10,9 +10,6 @@ import {
   type SearchOptions,
   searchResult,
   type SearchResult,
-  type SearchOptions,
-  searchResult,
-  type SearchResult,
 } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
 import { startClosedWorker } from './closed-frame.ts';
@@ -38,15 +35,6 @@ export const simulator = {
     experiment: Experiment,
     options: SearchOptions = {},
     controls: RequestControls<SearchResult> = {},
-  ): Promise<Result<SearchResult>> {
-    return searches.request({ type: 'search', experiment, options }, searchResult, controls);
-  },
-
-  /** Reports the first find at once, and other progress at most four times a second. */
-  search(
-    experiment: Experiment,
-    options: SearchOptions,
-    controls: RequestControls<SearchResult>,
   ): Promise<Result<SearchResult>> {
     return searches.request({ type: 'search', experiment, options }, searchResult, controls);
   },

@@ -1,29 +1,20 @@
 /**
  * Passes a request to the simulator, with the page's host for users' code.
  */
-import { defineFunction, loadRule, loadRule, PageFunctions } from '@stormglass/functions/page';
+import { defineFunction, loadRule, PageFunctions } from '@stormglass/functions/page';
 import { playExperiment, searchExperiment } from '@stormglass/simulator';
 import type { WorkerRequest } from '../messages.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
-const PROGRESS_INTERVAL_MS = 250;
-
-const code = { defineFunction, loadRule, loadRule, PageFunctions };
+const code = { defineFunction, loadRule, PageFunctions };
 
 /** Rejects with an error that names the cause. */
 export function answerRequest(
   request: WorkerRequest,
   onProgress: (value: unknown) => void,
 ): Promise<unknown> {
-  if (request.type === 'play')
-    if (request.type === 'play') return playExperiment(request.experiment, code, request.options);
-  let reportedMs = -Infinity;
-  return searchExperiment(request.experiment, code, request.options, (result, isFirstFind) => {
-    if (!isFirstFind && performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
-    reportedMs = performance.now();
-    onProgress(result());
-  });
+  if (request.type === 'play') return playExperiment(request.experiment, code, request.options);
   let reportedAtMs = performance.now();
   return searchExperiment(request.experiment, code, request.options, (result, isFirstFind) => {
     if (!isFirstFind && performance.now() - reportedAtMs < PROGRESS_INTERVAL_MS) return;
