@@ -5,3 +5,4 @@ export { runSimulation } from './run/run-simulation.ts';
 export type { LabCode, LabSession } from './lab/lab-session.ts';
 export { openSession, playExperiment } from './lab/play-experiment.ts';
 export { searchExperiment } from './search/search-experiment.ts';
+export { judgeSchedule } from './rules/judge-schedule.ts';

@@ -1,11 +1,13 @@
 /** The Lab's top bar: the way back to Edit and Step, the three modes, and the link. */
 import { memo, use } from 'react';
 import { Button } from 'react-aria-components';
+import { useStore } from 'zustand';
 import { BackendContext } from '../backend/backend.ts';
 import { TopBar } from '../page/TopBar.tsx';
 import { commands, useCommandKeys } from '../ui/commands.ts';
 import { Tooltip } from '../ui/Tooltip.tsx';
-import { changeView, type LabMode, type OpenLab } from './lab-store.ts';
+import { changeView, type LabMode, labStore, type OpenLab } from './lab-store.ts';
+import { ShareButtons } from './link/ShareButtons.tsx';
 import badgeStyles from '../page/ConnectionBadge.module.css';
 import styles from './Lab.module.css';
 
@@ -42,6 +44,11 @@ function Modes({ current }: { readonly current: LabMode }) {
   );
 }
 
+function Share() {
+  const experiment = useStore(labStore, ({ open }) => open?.experiment);
+  return experiment && <ShareButtons experiment={experiment} />;
+}
+
 interface LabBarProps {
   readonly title: string;
   /** Absent until an experiment may run. */
@@ -67,7 +74,9 @@ function LabBarView({ title, mode, origin }: LabBarProps) {
           <span className={styles['badgeText']}>in this page, no server</span>
         </span>
       }
-    />
+    >
+      <Share />
+    </TopBar>
   );
 }
 

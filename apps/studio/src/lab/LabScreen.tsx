@@ -1,19 +1,26 @@
 /** The root of the Lab, in the studio and in the static build. It needs no backend. */
 import type { Experiment } from '@stormglass/contract/lab';
-import { type ComponentType, useEffect } from 'react';
+import { type ComponentType, use, useEffect } from 'react';
 import { useStore } from 'zustand';
+import { useAddressQuery } from '../address/use-address-query.ts';
+import { BackendContext } from '../backend/backend.ts';
 import { simulator } from '../backend/simulator/simulator.ts';
 import { usePresenting } from '../page/use-presenting.ts';
+import { Notice } from '../ui/Notice.tsx';
 import { Region } from '../ui/Region.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
 import { Consent } from './Consent.tsx';
 import { type LabMode, labStore, type OpenLab } from './lab-store.ts';
 import { LabBar } from './LabBar.tsx';
+import { FromServer } from './open/FromServer.tsx';
+import { PlayScreen } from './play/PlayScreen.tsx';
 import { SearchScreen } from './search/SearchScreen.tsx';
+import { useLabAddress } from './use-lab-address.ts';
 import styles from '../step/Step.module.css';
 
 /** Each mode renders a `main` that begins with a `LabHeadline`. */
 const screens: Partial<Record<LabMode, ComponentType<{ readonly experiment: Experiment }>>> = {
+  play: PlayScreen,
   search: SearchScreen,
 };
 
@@ -21,6 +28,7 @@ const modeOf = ({ experiment }: OpenLab): LabMode => experiment.view.mode ?? 'pl
 
 export function LabScreen() {
   const { open } = useStore(labStore);
+  const address = useLabAddress();
   const isPresenting = usePresenting();
   const title = open?.experiment.dag.name;
   const mode = open?.isTrusted === true ? modeOf(open) : undefined;
@@ -33,9 +41,19 @@ export function LabScreen() {
     <div className={styles['screen']} data-presenting={mode && isPresenting}>
       <LabBar title={title ?? 'Lab'} mode={mode} origin={open?.origin} />
       <Region key={`${open?.id} ${mode}`}>
-        {open === undefined ? null : <Opened open={open} />}
+        {open === undefined ? <Unopened address={address} /> : <Opened open={open} />}
       </Region>
     </div>
+  );
+}
+
+function Unopened({ address }: { readonly address: ReturnType<typeof useLabAddress> }) {
+  const { dag, run } = useAddressQuery();
+  const hasServer = use(BackendContext) !== undefined;
+  if (address.status === 'reading') return <main aria-busy aria-label="Opening the link" />;
+  if (hasServer && (dag ?? run) !== undefined) return <FromServer />;
+  return (
+    <main>{address.status === 'failed' && <Notice tone="danger">{address.detail}</Notice>}</main>
   );
 }
 

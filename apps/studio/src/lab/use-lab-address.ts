@@ -2,16 +2,10 @@
  * Keeps the open experiment and the address in step. The address holds the link. The history entry holds
  * the rest (other ways, consent, an experiment too large for a link), so Back and a reload lose nothing.
  */
-import { type Experiment, experiment as experimentSchema } from '@stormglass/contract/lab';
-import type { Result } from '@stormglass/core';
+import { experiment as experimentSchema } from '@stormglass/contract/lab';
 import { useLayoutEffect, useState } from 'react';
 import { labStore, openExperiment, type OpenLab } from './lab-store.ts';
-
-interface LinkCodec {
-  /** The fragment with its `#`, or `undefined` if the experiment is too large for a link. */
-  readonly encode: (experiment: Experiment) => Promise<string | undefined>;
-  readonly decode: (hash: string) => Promise<Result<Experiment>>;
-}
+import { decodeLink, encodeLink, isLabLink } from './link/link-codec.ts';
 
 type AddressState =
   | { readonly status: 'reading' | 'read' }
@@ -27,7 +21,7 @@ function savedLab(): OpenLab | undefined {
   return experimentSchema.safeParse(lab?.experiment).success ? lab : undefined;
 }
 
-function followAddress(codec: LinkCodec, onState: (state: AddressState) => void): () => void {
+function followAddress(onState: (state: AddressState) => void): () => void {
   const { pathname } = location;
   const stopped = new AbortController();
   let navigations = 0;
@@ -40,14 +34,14 @@ function followAddress(codec: LinkCodec, onState: (state: AddressState) => void)
     const saved = savedLab();
     if (saved !== undefined && saved.id === labStore.getState().open?.id) return;
     const navigation = (navigations += 1);
-    const hasLink = saved === undefined && location.hash.startsWith('#x=');
+    const hasLink = saved === undefined && isLabLink(location.hash);
     labStore.setState({ open: saved });
     onState({ status: hasLink ? 'reading' : 'read' });
     if (!hasLink) return;
-    const decoded = await codec.decode(location.hash);
+    const decoded = await decodeLink(location.hash);
     if (!isCurrent(navigation)) return;
     if (decoded.ok) openExperiment(decoded.value, { isTrusted: false });
-    onState(decoded.ok ? { status: 'read' } : { status: 'failed', detail: decoded.failure.detail });
+    onState(decoded.ok ? { status: 'read' } : { status: 'failed', detail: decoded.reason });
   }
 
   async function write() {
@@ -56,7 +50,8 @@ function followAddress(codec: LinkCodec, onState: (state: AddressState) => void)
     const navigation = navigations;
     const { open: lab } = labStore.getState();
     if (lab === undefined) return;
-    const hash = (await codec.encode(lab.experiment)) ?? '';
+    const link = await encodeLink(lab.experiment);
+    const hash = link.ok ? link.hash : '';
     if (!isCurrent(navigation)) return;
     const query = new URLSearchParams(location.search);
     const address = `${pathname}${query.get('present') === '1' ? '?present=1' : ''}${hash}`;
@@ -81,9 +76,8 @@ function followAddress(codec: LinkCodec, onState: (state: AddressState) => void)
   };
 }
 
-/** `codec` must keep its identity. */
-export function useLabAddress(codec: LinkCodec): AddressState {
+export function useLabAddress(): AddressState {
   const [state, setState] = useState<AddressState>({ status: 'reading' });
-  useLayoutEffect(() => followAddress(codec, setState), [codec]);
+  useLayoutEffect(() => followAddress(setState), []);
   return state;
 }

@@ -22,7 +22,6 @@ import { Tooltip } from '../ui/Tooltip.tsx';
 import { Mark } from '../run/marks/Mark.tsx';
 import { jumpKinds, type Landmarks } from './moves.ts';
 import { Picker } from './Picker.tsx';
-import { speedNames } from './use-player.ts';
 import styles from './MovesBar.module.css';
 
 /** A click leaves the focus where it was, so that Space still plays. */
@@ -46,13 +45,13 @@ const jumpMarks = {
   crash: <Skull size={14} aria-hidden />,
 };
 
-const Jumps = memo(({ landmarks }: { readonly landmarks: Landmarks }) =>
+const Jumps = memo(({ landmarks }: { readonly landmarks: Landmarks | undefined }) =>
   jumpKinds.map((kind) => (
     <Tooltip key={kind} text={commands[`next-${kind}`].title}>
       <Button
         className={styles['jump'] ?? ''}
         aria-label={`Next ${kind} ${commands[`next-${kind}`].keys[0].toUpperCase()}`}
-        isDisabled={landmarks[kind].length === 0}
+        isDisabled={landmarks?.[kind].length === 0}
         {...pressing(`next-${kind}`)}
       >
         {jumpMarks[kind]}
@@ -64,9 +63,11 @@ const Jumps = memo(({ landmarks }: { readonly landmarks: Landmarks }) =>
 );
 
 interface MovesBarProps {
-  readonly landmarks: Landmarks;
+  /** Absent in the Lab, where anything may still come. */
+  readonly landmarks?: Landmarks;
   readonly isPlaying: boolean;
   readonly onPlay: () => void;
+  readonly speeds: readonly string[];
   readonly speed: string;
   readonly onSpeed: (speed: string) => void;
   readonly keys: readonly string[];
@@ -97,7 +98,7 @@ function MovesBarView(props: MovesBarProps) {
       <CommandButton id="last-step" icon={SkipForward} />
       <Picker
         label="Speed"
-        choices={speedNames}
+        choices={props.speeds}
         value={props.speed}
         onChange={props.onSpeed}
         isOpen={isPickingSpeed}

@@ -10,6 +10,7 @@ import { useCommandKeys } from '../ui/commands.ts';
 import { StepGraph } from './graph/StepGraph.tsx';
 import { Headline } from './Headline.tsx';
 import { Lanes } from './lanes/Lanes.tsx';
+import { focusReason, moveCommands } from './move-commands.ts';
 import { landmarksOf, movesOf } from './moves.ts';
 import { MovesBar } from './MovesBar.tsx';
 import { Panel, type PanelTab } from './panel/Panel.tsx';
@@ -57,35 +58,19 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
 
   useCommandKeys({
     'open-in-lab': openInLab,
-    'next-step': () => moves.by(1),
-    'previous-step': () => moves.by(-1),
+    ...moveCommands(moves),
     'first-step': () => moves.toStep(0),
     'last-step': () => (isRunning ? moves.toLive() : moves.toStep(timeline.steps.length)),
-    'next-of-key': () => moves.alongKey(1),
-    'previous-of-key': () => moves.alongKey(-1),
-    'next-read': () => moves.jump('read', 1),
-    'previous-read': () => moves.jump('read', -1),
-    'next-write': () => moves.jump('write', 1),
-    'previous-write': () => moves.jump('write', -1),
-    'next-conflict': () => moves.jump('conflict', 1),
-    'previous-conflict': () => moves.jump('conflict', -1),
-    'next-crash': () => moves.jump('crash', 1),
-    'previous-crash': () => moves.jump('crash', -1),
-    'next-link': () => moves.alongChain(1),
-    'previous-link': () => moves.alongChain(-1),
     play: () => (isPresenting && !player.isPlaying ? moves.by(1) : player.toggle()),
     faster: () => (isPresenting ? moves.by(1) : player.changeSpeed(1)),
     slower: () => player.changeSpeed(-1),
-    compare: moves.startComparing,
     follow: () => setPickingKey(keys.length > 0),
     why: () => {
       flushSync(() => {
         setHasPanel(true);
         setTab('why');
       });
-      (
-        document.querySelector<HTMLElement>('[data-why]') ?? document.querySelector('aside')
-      )?.focus();
+      focusReason();
     },
     present: () => onChange({ isPresenting: !isPresenting }),
     leave: () => (anchor === undefined ? onChange({ isPresenting: false }) : moves.stopComparing()),
@@ -109,6 +94,7 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
         <MovesBar
           landmarks={landmarks}
           isPlaying={player.isPlaying}
+          speeds={player.speeds}
           speed={player.speed}
           onSpeed={player.setSpeed}
           keys={keys}

@@ -40,7 +40,12 @@ export interface Scene {
   /** The event that stays while the other one of a pair is chosen. */
   readonly anchor: Moment | undefined;
   readonly pair: Pair | undefined;
+  /** The number shown for a step of the timeline. The Lab counts the lines of its schedule instead. */
+  readonly numberOf?: (step: number) => number;
 }
+
+export const stepNumber = ({ numberOf }: Scene, step: number): number =>
+  numberOf?.(step) ?? step + 1;
 
 export const momentAt = ({ bySeq }: Timeline, seq: number | undefined): Moment | undefined =>
   seq === undefined ? undefined : bySeq.get(seq);

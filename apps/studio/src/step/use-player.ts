@@ -11,14 +11,25 @@ const speeds = new Map([
   ['5 steps/s', 200],
   ['as it was', undefined],
 ]);
-export const speedNames = [...speeds.keys()];
+const speedNames = [...speeds.keys()];
+export const steadySpeedNames = speedNames.filter((name) => speeds.get(name) !== undefined);
 const FRAME_MS = 16;
+
+export function useSpeed(names: readonly string[]) {
+  const [speed, setSpeed] = useState('1 step/s');
+  return {
+    speeds: names,
+    speed,
+    setSpeed,
+    stepMs: speeds.get(speed),
+    changeSpeed: (by: 1 | -1) => setSpeed(names[names.indexOf(speed) + by] ?? speed),
+  };
+}
 
 export function usePlayer({ timeline: { steps }, head }: Scene, moves: Moves, isRunning: boolean) {
   const [isPlaying, setPlaying] = useState(false);
-  const [speed, setSpeed] = useState('1 step/s');
+  const { stepMs, ...speed } = useSpeed(speedNames);
   const next = steps[head.step + 1]?.[0];
-  const stepMs = speeds.get(speed);
   const waitMs =
     next === undefined ? 0 : (stepMs ?? Math.max(FRAME_MS, (next.atUs - head.atUs) / 1_000));
   const advance = useEffectEvent(() => {
@@ -39,9 +50,7 @@ export function usePlayer({ timeline: { steps }, head }: Scene, moves: Moves, is
   }, [isPlaying, head.step, waitMs]);
   return {
     isPlaying,
-    speed,
-    setSpeed,
-    changeSpeed: (by: 1 | -1) => setSpeed(speedNames[speedNames.indexOf(speed) + by] ?? speed),
+    ...speed,
     toggle: () => {
       if (!isPlaying && (next === undefined || head.record.kind === 'invocation.finished'))
         moves.toStep(0);

@@ -113,6 +113,10 @@ export const playResult = observation.extend({
   nextLine: z.string().optional(),
   /** The versions in caches and storage nodes before the first step. */
   initial: z.array(z.object({ place: z.string(), key: z.string(), version: versionVector })),
+  /** The parameters of each function, for forms. */
+  signatures: z.array(
+    z.object({ name: z.string(), parameters: z.array(z.string()), optional: z.array(z.string()) }),
+  ),
   /** Calls that wait for something other than `cloud`. */
   stuck: z.array(z.object({ run: z.string(), node: z.string(), function: z.string() })),
   /** The messages between machines, and the bytes of session metadata that triggers carried along. */

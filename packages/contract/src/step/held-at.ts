@@ -80,7 +80,7 @@ function note(changes: Multimap<Change>, { record, step, isOwn, causes }: Moment
   };
   switch (record.kind) {
     case 'cache.read': {
-      learn(THIS_RUN, record.version);
+      if (isOwn) learn(THIS_RUN, record.version);
       if (record.rule === 'session/own-write') break;
       const isNew = causes.some((cause) => !cause.isOwn && cause.step !== BEFORE_THE_RUN);
       if (!isNew) assumeFromStart(record.from ?? record.worker, record.version);

@@ -96,6 +96,7 @@ export class Director implements LabSession {
       held: stage.gate.choices(true),
       nextLine: this.nextLine(),
       initial: initialVersions(stage.program),
+      signatures: signaturesOf(stage.program),
       stuck: stage
         .calls()
         .flatMap(({ run, node, stuckFunction: name }) =>
@@ -109,6 +110,13 @@ export class Director implements LabSession {
     this.#stage.close();
   }
 }
+
+const signaturesOf = ({ functions }: Program): PlayResult['signatures'] =>
+  [...functions].map(([functionName, { parameters }]) => ({
+    name: functionName,
+    parameters: parameters.map(({ name }) => name),
+    optional: parameters.filter(({ required }) => !required).map(({ name }) => name),
+  }));
 
 const copyAt = (place: string, key: Key, capsule: Capsule) => ({
   place,

@@ -11,6 +11,7 @@ export const REPLY_LENGTH_MAX = 32_000_000;
 
 export type WorkerRequest =
   | { readonly type: 'play'; readonly experiment: Experiment; readonly options: PlayOptions }
+  | { readonly type: 'judge'; readonly experiment: Experiment }
   | { readonly type: 'search'; readonly experiment: Experiment; readonly options: SearchOptions };
 
 const userCode = z.discriminatedUnion('kind', [

@@ -10,6 +10,8 @@ import {
   type SearchOptions,
   searchResult,
   type SearchResult,
+  verdict,
+  type Verdict,
 } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
 import { startClosedWorker } from './closed-frame.ts';
@@ -28,6 +30,11 @@ export const simulator = {
   /** Plays are answered in the order of their requests. */
   play(experiment: Experiment, options: PlayOptions = {}): Promise<Result<PlayResult>> {
     return plays.request({ type: 'play', experiment, options }, playResult);
+  },
+
+  /** The verdict of the experiment's rule on its schedule. A slow rule does not delay plays. */
+  judge(experiment: Experiment): Promise<Result<Verdict>> {
+    return searches.request({ type: 'judge', experiment }, verdict);
   },
 
   /** Searches take turns. Progress comes at the first find, and otherwise four times a second. */

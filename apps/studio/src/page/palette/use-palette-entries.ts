@@ -25,6 +25,7 @@ const STEPS: ReadonlySet<CommandId> = new Set<CommandId>([
   'next-region',
   'previous-region',
   'escape',
+  'choose',
 ]);
 
 const themeTitles = { system: 'Theme as the system', light: 'Light theme', dark: 'Dark theme' };

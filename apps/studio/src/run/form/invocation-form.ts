@@ -22,7 +22,7 @@ export interface ArgumentField {
 /** One field for each parameter that no edge binds, in the order of the nodes and of the signature. */
 export function argumentFieldsOf(
   dag: Pick<DagDetail, 'nodes' | 'edges'>,
-  functions: ReadonlyMap<string, FunctionSummary>,
+  functions: ReadonlyMap<string, Pick<FunctionSummary, 'parameters' | 'optional'>>,
 ): readonly ArgumentField[] {
   const bound = new Set(dag.edges.map((edge) => fieldId(edge.to, edge.parameter)));
   return dag.nodes.flatMap((node) => {

@@ -3,7 +3,7 @@
  * steps.
  */
 import { heldAt, type Moment } from '@stormglass/contract';
-import { type MouseEvent, useMemo, useState, useSyncExternalStore } from 'react';
+import { type MouseEvent, type ReactNode, useMemo, useState, useSyncExternalStore } from 'react';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
 import type { Landmarks, Moves } from '../moves.ts';
 import { lettersOf, markOf, type Scene } from '../scene.ts';
@@ -12,6 +12,7 @@ import { Breaks, CallBars } from './Calls.tsx';
 import { Proof, Shades } from './Comparison.tsx';
 import { laneLayoutOf } from './lane-layout.ts';
 import { type Drawing, MarkAt, Marks, Threads } from './Marks.tsx';
+import type { OpenEnd } from './open-end.ts';
 import { Ruler } from './Ruler.tsx';
 import { firstAround, GUTTER, viewportOf } from './viewport.ts';
 import styles from './Lanes.module.css';
@@ -29,16 +30,23 @@ interface LanesProps {
   readonly moves: Moves;
   readonly landmarks: Landmarks;
   readonly isPresenting: boolean;
+  readonly openEnd?: OpenEnd;
+  /** Draws on top of the lanes. */
+  readonly children?: (drawing: Drawing) => ReactNode;
 }
 
-export function Lanes({ scene, moves, landmarks, isPresenting }: LanesProps) {
+export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children }: LanesProps) {
   const { timeline, head, pair, followed } = scene;
   const scale = isPresenting ? PRESENTING_SCALE : 1;
   const isLow = useSyncExternalStore(onResize, () => innerHeight / scale < ROOMY_FROM_HEIGHT);
-  const layout = useMemo(() => laneLayoutOf(timeline, isLow), [timeline, isLow]);
+  const machines = openEnd?.machines;
+  const layout = useMemo(
+    () => laneLayoutOf(timeline, isLow, machines),
+    [timeline, isLow, machines],
+  );
   const [box, ref] = useBox();
   const width = box.width / scale;
-  const count = timeline.steps.length;
+  const count = openEnd?.columns ?? timeline.steps.length;
   const [scroll, setScroll] = useState({ first: 0, step: -1, width });
   const view = viewportOf(width, count, scroll.first);
   if (scroll.step !== head.step || scroll.width !== width)
@@ -50,7 +58,7 @@ export function Lanes({ scene, moves, landmarks, isPresenting }: LanesProps) {
   const select = (event: MouseEvent) => {
     const { left, top } = event.currentTarget.getBoundingClientRect();
     const [x, y] = [(event.clientX - left) / scale, (event.clientY - top) / scale];
-    if (x < GUTTER) return;
+    if (x < GUTTER || (openEnd !== undefined && view.stepAt(x) >= timeline.steps.length)) return;
     const lead = moves.leadAt(view.stepAt(x));
     const distance = (moment: Moment) => Math.abs(layout.yOf(moment) - y);
     const nearest = (timeline.steps[lead.step] ?? [lead]).reduce(
@@ -72,7 +80,15 @@ export function Lanes({ scene, moves, landmarks, isPresenting }: LanesProps) {
         setScroll({ ...scroll, first: Math.max(0, Math.min(count - view.shown, first)) });
       }}
     >
-      <Ruler scene={scene} moves={moves} landmarks={landmarks} view={view} scale={scale} />
+      <Ruler
+        scene={scene}
+        moves={moves}
+        landmarks={landmarks}
+        view={view}
+        scale={scale}
+        openEnd={openEnd}
+      />
+      {openEnd?.belowRuler}
       <svg
         role="img"
         aria-label={`The steps on the lanes of their machines${followed === undefined ? '' : `, following ${followed}`}. The events table has the same as text.`}
@@ -122,6 +138,7 @@ export function Lanes({ scene, moves, landmarks, isPresenting }: LanesProps) {
               )}
             </g>
             <Breaks {...drawing} />
+            {children?.(drawing)}
             {pair !== undefined && <Proof {...drawing} pair={pair} />}
             {lettersOf(scene).map(([letter, moment]) => (
               <g

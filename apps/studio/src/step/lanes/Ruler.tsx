@@ -6,6 +6,7 @@ import type { Landmarks, Moves } from '../moves.ts';
 import type { Scene } from '../scene.ts';
 import { stepSentence } from '../step-sentence.ts';
 import { cutToFit } from './Calls.tsx';
+import type { OpenEnd } from './open-end.ts';
 import { GUTTER, type Viewport } from './viewport.ts';
 import styles from './Lanes.module.css';
 
@@ -38,6 +39,7 @@ interface RulerProps {
   readonly landmarks: Landmarks;
   readonly view: Viewport;
   readonly scale: number;
+  readonly openEnd: OpenEnd | undefined;
 }
 
 export function Ruler({
@@ -46,12 +48,25 @@ export function Ruler({
   landmarks,
   view,
   scale,
+  openEnd,
 }: RulerProps) {
   const { steps } = timeline;
   const { left, right, width } = view;
-  const pitch = (right - left) / steps.length;
+  const columns = openEnd?.columns ?? steps.length;
+  const pitch = (right - left) / columns;
+  const end = openEnd === undefined ? right : left + (openEnd.decidedColumns - 0.5) * pitch;
   const x = left + (head.step + 0.5) * pitch;
-  const number = head.step + 1;
+  const {
+    min,
+    now: number,
+    max,
+    sentence,
+  } = openEnd?.slider ?? {
+    min: 1,
+    now: head.step + 1,
+    max: steps.length,
+    sentence: stepSentence(timeline, head, followed),
+  };
   const radius = Math.max(11, (String(number).length * DIGIT_WIDTH) / 2 + 5);
   const times = useMemo(() => timesOf(steps, left, pitch), [steps, left, pitch]);
   const ticks = useMemo(() => {
@@ -78,10 +93,10 @@ export function Ruler({
       role="slider"
       tabIndex={0}
       aria-label="Step"
-      aria-valuemin={1}
-      aria-valuemax={steps.length}
+      aria-valuemin={min}
+      aria-valuemax={max}
       aria-valuenow={number}
-      aria-valuetext={`step ${number} of ${steps.length}, ${sentenceText(stepSentence(timeline, head, followed))}`}
+      aria-valuetext={`step ${number} of ${max}, ${sentenceText(sentence)}`}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         if (!event.shiftKey) event.currentTarget.setPointerCapture(event.pointerId);
@@ -111,7 +126,7 @@ export function Ruler({
               </text>
             ),
         )}
-        {view.shown < steps.length && (
+        {view.shown < columns && (
           <rect
             x={left + view.first * pitch}
             y={Y - 7}
@@ -121,17 +136,18 @@ export function Ruler({
             className={styles['window']}
           />
         )}
-        <path d={`M${left} ${Y}H${right}`} className={styles['track']} />
+        {end < right && <path d={`M${right} ${Y}H${end}`} className={styles['track']} data-open />}
+        <path d={`M${left} ${Y}H${end}`} className={styles['track']} />
         <path d={`M${left} ${Y}H${x}`} className={styles['track']} data-past />
         <path d={ticks} className={styles['ticks']} />
-        {view.shown < steps.length && view.shows(head.step) && (
+        {view.shown < columns && view.shows(head.step) && (
           <path
             d={`M${x} ${Y}V${HEIGHT - 1}H${view.xOf(head.step)}v1`}
             className={styles['line']}
           />
         )}
         <g
-          className={view.shown < steps.length ? undefined : styles['gliding']}
+          className={view.shown < columns ? undefined : styles['gliding']}
           style={{ translate: `${x}px` }}
         >
           <path d={`M0 ${Y}V${HEIGHT}`} className={styles['line']} />

@@ -58,8 +58,15 @@ function tracksOf(calls: readonly Call[]): readonly (readonly Call[])[] {
   return tracks;
 }
 
+/** The lanes that exist before anything has happened on them. */
+export interface Machines {
+  readonly workers: readonly string[];
+  readonly storages: readonly string[];
+  readonly hasOthers: boolean;
+}
+
 /** @param isLow other runs share the client's lane, and storage nodes share one */
-export function laneLayoutOf(timeline: Timeline, isLow: boolean) {
+export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Machines) {
   const heights = isLow ? LOW : ROOMY;
   const lanes: Lane[] = [];
   const bars = new Map<string | undefined, Bar>();
@@ -75,14 +82,14 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean) {
     bottom += height;
     return lane;
   };
-  const hasOthers = timeline.moments.some(
-    ({ isOwn, record }) => !isOwn && record.kind === 'cache.write',
-  );
+  const hasOthers =
+    machines?.hasOthers === true ||
+    timeline.moments.some(({ isOwn, record }) => !isOwn && record.kind === 'cache.write');
   const others = hasOthers
     ? add('outside', isLow ? 'outside' : 'other runs', heights.outside)
     : undefined;
   const client = (isLow ? others : undefined) ?? add('outside', 'client', heights.outside);
-  const { workers, storages } = machinesOf(timeline);
+  const { workers, storages } = machines ?? machinesOf(timeline);
   for (const worker of workers) {
     const tracks = tracksOf(timeline.calls.filter((call) => call.worker === worker));
     const lane = add(
@@ -111,19 +118,29 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean) {
   if (isLow && storages.length > 1) add('storage', 'store', heights.storage, storages);
   else for (const storage of storages) add('storage', storage, heights.storage, [storage]);
 
+  const outside = others ?? client;
   const laneAt = (place: string): Lane =>
     lanes.find(({ places }) => places.includes(place)) ?? client;
   /** Whatever happens in a call is on the lane of its cache. */
   const laneOf = ({ record, isOwn }: Moment): Lane => {
     if (record.kind === 'storage.merged') return laneAt(record.storage);
     if (record.kind === 'cluster.changed') return laneAt(record.id);
-    if (record.kind === 'cache.write' && !isOwn) return others ?? client;
+    if ((record.kind === 'cache.write' || record.kind === 'cache.read') && !isOwn) return outside;
     return 'worker' in record ? laneAt(record.worker) : client;
   };
   const barOf = ({ record }: Moment) => bars.get(callOf(record));
   const yOf = (moment: Moment): number =>
     ((moment.key === undefined ? barOf(moment) : undefined) ?? laneOf(moment)).y;
-  return { lanes, bars: [...bars.values()], height: bottom + 4, laneOf, barOf, yOf };
+  return {
+    lanes,
+    bars: [...bars.values()],
+    height: bottom + 4,
+    outside,
+    laneAt,
+    laneOf,
+    barOf,
+    yOf,
+  };
 }
 
 export type LaneLayout = ReturnType<typeof laneLayoutOf>;

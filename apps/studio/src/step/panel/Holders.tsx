@@ -2,15 +2,17 @@
 import { heldAt, type Holding, THIS_RUN, type Timeline } from '@stormglass/contract';
 import { useDeferredValue, useMemo } from 'react';
 import { machinesOf } from '../lanes/lane-layout.ts';
-import type { Scene } from '../scene.ts';
+import { type Scene, stepNumber } from '../scene.ts';
 import { Version } from '../Version.tsx';
 import styles from './Panel.module.css';
 
 const KEYS_LISTED_MAX = 100;
 
-function standingText({ standing, untilStep }: Holding): string {
+function standingText({ standing, untilStep }: Holding, scene?: Scene): string {
   const word = standing === 'concurrent' ? 'has a part' : standing;
-  return untilStep === undefined ? word : `${word} until step ${untilStep + 1}`;
+  return untilStep === undefined || scene === undefined
+    ? word
+    : `${word} until step ${stepNumber(scene, untilStep)}`;
 }
 
 const useMachines = (timeline: Timeline) => useMemo(() => machinesOf(timeline), [timeline]);
@@ -19,13 +21,8 @@ const useMachines = (timeline: Timeline) => useMemo(() => machinesOf(timeline), 
 const ownerIn = (held: ReadonlyMap<string, Holding>): string =>
   held.keys().find((place) => place.startsWith('s')) ?? '';
 
-export function Holders({
-  scene: { timeline, head },
-  name,
-}: {
-  readonly scene: Scene;
-  readonly name: string;
-}) {
+export function Holders({ scene, name }: { readonly scene: Scene; readonly name: string }) {
+  const { timeline, head } = scene;
   const { workers } = useMachines(timeline);
   const held = heldAt(timeline, name, head.step);
   const owner = ownerIn(held);
@@ -43,7 +40,7 @@ export function Holders({
             <tr key={place} data-standing={holding?.standing}>
               <th scope="row">{label}</th>
               <td>{holding !== undefined && <Version version={holding.version} />}</td>
-              <td>{holding === undefined ? 'not told' : standingText(holding)}</td>
+              <td>{holding === undefined ? 'not told' : standingText(holding, scene)}</td>
             </tr>
           );
         })}
@@ -125,9 +122,7 @@ function HoldingCell({ holding }: { readonly holding: Holding | undefined }) {
   return (
     <td>
       <Version version={holding.version} />
-      {holding.standing !== 'newest' && (
-        <small>{standingText({ ...holding, untilStep: undefined })}</small>
-      )}
+      {holding.standing !== 'newest' && <small>{standingText(holding)}</small>}
     </td>
   );
 }

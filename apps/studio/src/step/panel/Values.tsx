@@ -1,5 +1,7 @@
 /** Values side by side, with differing lines highlighted. */
+import { use } from 'react';
 import { Link } from 'wouter';
+import { BackendContext } from '../../backend/backend.ts';
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
 import { Version } from '../Version.tsx';
 import { linesOf, type ShownValue } from './shown-values.ts';
@@ -9,6 +11,7 @@ import styles from './Panel.module.css';
 const LINES_MAX = 12;
 
 export function ValueCards({ values }: { readonly values: readonly ShownValue[] }) {
+  const hasServer = use(BackendContext) !== undefined;
   const lines = values.map(({ preview, version }) =>
     preview === undefined
       ? [Object.keys(version).length === 0 ? 'none' : 'not recorded']
@@ -36,7 +39,7 @@ export function ValueCards({ values }: { readonly values: readonly ShownValue[] 
           ))}
         </ul>
         {write?.isOwn === false && <WriterLink write={write} />}
-        {historyHref !== undefined && (
+        {hasServer && historyHref !== undefined && (
           <Link href={historyHref} className={styles['link'] ?? ''}>
             Find who wrote it
           </Link>

@@ -7,7 +7,9 @@ import {
   stalenessOf,
   describeCandidates,
 } from '@stormglass/contract';
+import { use } from 'react';
 import { Link } from 'wouter';
+import { BackendContext } from '../../backend/backend.ts';
 import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
 import { keyAddress } from '../../address/addresses.ts';
 import { eventRowOf } from '../../run/trace/event-row.ts';
@@ -95,6 +97,7 @@ function Access({
   values,
 }: WithValues & { readonly name: string }) {
   const { record } = head;
+  const hasServer = use(BackendContext) !== undefined;
   const etag = 'etag' in record ? record.etag : undefined;
   const title = ['No value', 'The value', 'Both values'][values.length] ?? 'The values';
   const [write] = values.flatMap((value) => (value.write === head ? [] : (value.write ?? [])));
@@ -111,16 +114,18 @@ function Access({
         <p className={styles['rule']}>{eventRowOf(record).detail}</p>
       )}
       <p className={styles['links']}>
-        <Link
-          href={keyAddress(
-            name,
-            etag,
-            record.kind === 'cache.read' ? record.invocation : undefined,
-          )}
-          className={styles['link'] ?? ''}
-        >
-          {etag === undefined ? 'History of this key' : 'Who else got this version'}
-        </Link>
+        {hasServer && (
+          <Link
+            href={keyAddress(
+              name,
+              etag,
+              record.kind === 'cache.read' ? record.invocation : undefined,
+            )}
+            className={styles['link'] ?? ''}
+          >
+            {etag === undefined ? 'History of this key' : 'Who else got this version'}
+          </Link>
+        )}
         {write !== undefined && values.length === 1 && (
           <button type="button" className={styles['link']} onClick={() => moves.compare(write)}>
             How it got here

@@ -1,21 +1,21 @@
 /** Leads to a write in the run that made it. */
 import { getInvocation } from '@stormglass/client';
 import type { InvocationStatus, Moment } from '@stormglass/contract';
-import { useEffect, useState } from 'react';
+import { use, useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../address/addresses.ts';
-import { useBackend } from '../../backend/backend.ts';
+import { BackendContext } from '../../backend/backend.ts';
 import styles from './Panel.module.css';
 
 /** Debounces the request, so that stepping quickly past a write sends none. */
 const REST_MS = 80;
 
 export function WriterLink({ write: { record, key } }: { readonly write: Moment }) {
-  const backend = useBackend();
+  const backend = use(BackendContext);
   const invocation = 'invocation' in record ? record.invocation : undefined;
   const [found, setFound] = useState<{ invocation: string; run: InvocationStatus | undefined }>();
   useEffect(() => {
-    if (invocation === undefined) return undefined;
+    if (invocation === undefined || backend === undefined) return undefined;
     let isWanted = true;
     const load = async () => {
       const response = await getInvocation(backend, invocation);
@@ -27,7 +27,7 @@ export function WriterLink({ write: { record, key } }: { readonly write: Moment 
       clearTimeout(timer);
     };
   }, [backend, invocation]);
-  if (invocation === undefined) return null;
+  if (invocation === undefined || backend === undefined) return null;
   if (found?.invocation !== invocation)
     return <span className={styles['link']}>The run that wrote it</span>;
   if (found.run === undefined) return <span>The run that wrote it cannot be opened.</span>;

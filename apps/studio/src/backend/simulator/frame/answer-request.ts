@@ -2,7 +2,7 @@
  * Passes a request to the simulator, with the page's host for users' code.
  */
 import { defineFunction, loadRule, PageFunctions } from '@stormglass/functions/page';
-import { playExperiment, searchExperiment } from '@stormglass/simulator';
+import { judgeSchedule, playExperiment, searchExperiment } from '@stormglass/simulator';
 import type { WorkerRequest } from '../messages.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
@@ -15,6 +15,8 @@ export function answerRequest(
   onProgress: (value: unknown) => void,
 ): Promise<unknown> {
   if (request.type === 'play') return playExperiment(request.experiment, code, request.options);
+  if (request.type === 'judge')
+    return judgeSchedule(request.experiment, code).then(({ verdict }) => verdict);
   let reportedAtMs = performance.now();
   return searchExperiment(request.experiment, code, request.options, (result, isFirstFind) => {
     if (!isFirstFind && performance.now() - reportedAtMs < PROGRESS_INTERVAL_MS) return;

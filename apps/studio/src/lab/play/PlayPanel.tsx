@@ -1,0 +1,86 @@
+/** The panel of Play: outcomes, the tray, and the reason for the last step. */
+import { Search } from 'lucide-react';
+import { memo, type ReactNode } from 'react';
+import { BackendContext } from '../../backend/backend.ts';
+import type { Moves } from '../../step/moves.ts';
+import { Holders } from '../../step/panel/Holders.tsx';
+import { PairPanel } from '../../step/panel/PairPanel.tsx';
+import { Section } from '../../step/panel/Section.tsx';
+import { Why } from '../../step/panel/Why.tsx';
+import { Button } from '../../ui/Button.tsx';
+import { changeView } from '../lab-store.ts';
+import { AnswerForm } from './AnswerForm.tsx';
+import { RuleVerdict, RunOutcomes } from './Outcomes.tsx';
+import type { PlayScene } from './play-scene.ts';
+import type { Played } from './use-played.ts';
+import panelStyles from '../../step/panel/Panel.module.css';
+import styles from './Play.module.css';
+
+const Footer = memo(() => (
+  <div className={styles['footer']}>
+    <Button onPress={() => changeView({ mode: 'search' })}>
+      <Search size={15} aria-hidden />
+      Break a rule
+    </Button>
+    <Button onPress={() => changeView({ mode: 'compare' })}>Compare levels</Button>
+  </div>
+));
+
+interface PlayPanelProps {
+  readonly played: Played;
+  readonly shown: PlayScene;
+  readonly moves: Moves;
+  /** The tray. */
+  readonly children: ReactNode;
+}
+
+export function PlayPanel({ played, shown, moves, children }: PlayPanelProps) {
+  const { experiment, play } = played;
+  return (
+    <aside
+      className={panelStyles['panel']}
+      aria-label="Choices and reasons"
+      tabIndex={-1}
+      data-region
+      data-testid="step-panel"
+    >
+      {/* Simulated runs and keys are on no server, so nothing here may link to one. */}
+      <BackendContext value={undefined}>
+        {shown.scene.anchor === undefined ? (
+          <>
+            <div className={styles['sections']}>
+              {[...new Set(play.stuck.map((call) => call.function))].map((name) => (
+                <AnswerForm key={name} name={name} answers={experiment.answers} />
+              ))}
+              {play.isOver && <RuleVerdict played={played} />}
+              {play.isOver && <RunOutcomes played={played} />}
+              {children}
+              <Reason shown={shown} moves={moves} />
+              {!play.isOver && <RunOutcomes played={played} />}
+            </div>
+            <Footer />
+          </>
+        ) : (
+          <PairPanel scene={shown.scene} moves={moves} level={experiment.level} />
+        )}
+      </BackendContext>
+    </aside>
+  );
+}
+
+function Reason({ shown: { scene, leadScene }, moves }: Pick<PlayPanelProps, 'shown' | 'moves'>) {
+  if (leadScene !== undefined && leadScene.head.record.kind !== 'invocation.finished')
+    return <Why scene={leadScene} moves={moves} />;
+  if (scene.followed === undefined) return null;
+  return (
+    <Section
+      title={
+        <>
+          Who has <code>{scene.followed}</code> at this step
+        </>
+      }
+    >
+      <Holders scene={scene} name={scene.followed} />
+    </Section>
+  );
+}

@@ -1,0 +1,51 @@
+/** Plays the open experiment whenever it changes. The previous outcome stays until the next one is there. */
+import { type Experiment, type PlayResult, scheduleLines } from '@stormglass/contract/lab';
+import { type Result, succeed } from '@stormglass/core';
+import { useEffect, useState } from 'react';
+import { labStore } from '../lab-store.ts';
+import { playLines, shownLines } from './play-cache.ts';
+
+export interface Played {
+  readonly experiment: Experiment;
+  /** The play up to the shown step. */
+  readonly play: PlayResult;
+  /** The play of the whole way, including the steps that were taken back. */
+  readonly way: PlayResult;
+}
+
+async function playedOf(experiment: Experiment): Promise<Result<Played>> {
+  const play = await playLines(experiment, shownLines(experiment));
+  if (!play.ok) return play;
+  const way = await playLines(experiment, scheduleLines(experiment.schedule));
+  return succeed({ experiment, play: play.value, way: way.ok ? way.value : play.value });
+}
+
+export function usePlayed(): Result<Played> | undefined {
+  const [played, setPlayed] = useState<Result<Played>>();
+  useEffect(() => {
+    const id = labStore.getState().open?.id;
+    let last: Experiment | undefined;
+    let isBusy = false;
+    // One play at a time, so that a drag along the ruler skips the steps that it has already left.
+    const catchUp = async () => {
+      const { open } = labStore.getState();
+      // Another opening may still be waiting for consent.
+      if (
+        isBusy ||
+        open === undefined ||
+        open.id !== id ||
+        !open.isTrusted ||
+        open.experiment === last
+      )
+        return;
+      isBusy = true;
+      last = open.experiment;
+      setPlayed(await playedOf(last));
+      isBusy = false;
+      void catchUp();
+    };
+    void catchUp();
+    return labStore.subscribe(() => void catchUp());
+  }, []);
+  return played;
+}

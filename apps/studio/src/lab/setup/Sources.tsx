@@ -1,0 +1,51 @@
+/** The code of an experiment, one module at a time. */
+import type { LabFunction } from '@stormglass/contract/lab';
+import { lazy, useState } from 'react';
+import { loadCodeEditor } from '../../editor/load-code-editor.ts';
+import { Region } from '../../ui/Region.tsx';
+import { Select } from '../../ui/Select.tsx';
+import styles from './Setup.module.css';
+
+const CodeEditor = lazy(loadCodeEditor);
+
+interface SourcesProps {
+  readonly modules: readonly (Pick<LabFunction, 'name' | 'source'> &
+    Partial<Pick<LabFunction, 'language'>>)[];
+  /** Omit to show the code read-only. */
+  readonly onChange?: (index: number, source: string) => void;
+}
+
+export function Sources({ modules, onChange }: SourcesProps) {
+  const [index, setIndex] = useState(0);
+  const shown = modules[index];
+  if (shown === undefined) return <p>There is no code.</p>;
+  return (
+    <div className={styles['sources']}>
+      <Select
+        label="Function"
+        isLabelHidden
+        choices={modules.map(({ name }, at) => ({ id: String(at), label: name }))}
+        value={String(index)}
+        onChange={(id) => setIndex(Number(id))}
+      />
+      {/* Esc releases the Tab key in the editor. It must not close the dialog and discard the edit. */}
+      <div
+        className={styles['editor']}
+        onKeyDown={(event) => {
+          if (event.key === 'Escape' && onChange !== undefined) event.stopPropagation();
+        }}
+      >
+        <Region>
+          <CodeEditor
+            key={index}
+            label={`Code of ${shown.name}`}
+            source={shown.source}
+            language={shown.language ?? 'javascript'}
+            problem={undefined}
+            {...(onChange && { onChange: (source: string) => onChange(index, source) })}
+          />
+        </Region>
+      </div>
+    </div>
+  );
+}
