@@ -36,6 +36,7 @@ export {
   type SearchOptions,
   searchResult,
   type SearchResult,
+  verdict,
   type Verdict,
   type Witness,
 } from './search-result.ts';

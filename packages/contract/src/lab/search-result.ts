@@ -26,7 +26,7 @@ const witness = z.object({
 export type Witness = z.infer<typeof witness>;
 
 /** The rule's verdict on one way. It is `unjudged` if it needs a node that never got so far. */
-const verdict = z.object({
+export const verdict = z.object({
   status: z.enum(['holds', 'broken', 'unjudged', 'failed']),
   /** The step after which everything that the rule looked at was known. */
   step: count,
