@@ -3,6 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
+import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
 import { englishOnly, withoutNeverCalled } from './vite.config.ts';
 
@@ -67,6 +68,7 @@ export default defineConfig({
     react(),
     englishOnly,
     withoutNeverCalled,
+    labExamples,
     labFrame([withoutNeverCalled]),
     inlineWorkers,
     page,

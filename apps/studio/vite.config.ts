@@ -6,6 +6,7 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
+import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
 
 const server = { target: 'http://127.0.0.1:4600', ws: true };
@@ -71,6 +72,7 @@ export default defineConfig({
     react(),
     englishOnly,
     withoutNeverCalled,
+    labExamples,
     labFrame([withoutNeverCalled]),
     precompressed,
   ],

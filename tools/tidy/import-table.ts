@@ -380,6 +380,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
     '@stormglass/contract/lab',
     '@stormglass/client',
     ...studioPackages,
+    ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],
 });
 

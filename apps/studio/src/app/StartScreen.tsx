@@ -5,7 +5,7 @@ import { listDags, listExamples } from '@stormglass/client';
 import type { DagDetail, Example, Problem } from '@stormglass/contract';
 import { Plus } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
-import { useLocation } from 'wouter';
+import { Link, useLocation } from 'wouter';
 import { type Backend, useBackend } from '../backend/backend.ts';
 import { Button } from '../ui/Button.tsx';
 import { Notice } from '../ui/Notice.tsx';
@@ -88,7 +88,8 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
               or reach upstream, and see which version it got, and why.
             </p>
             <p className={styles['hint']}>
-              Open an example and press <Shortcut keys="$mod+Enter" />: it runs at once.
+              Open an example and press <Shortcut keys="$mod+Enter" />: it runs at once. Or{' '}
+              <Link href="/lab">break one in the Lab</Link>.
             </p>
           </div>
           <Button variant="primary" data-testid="start-empty" onPress={startEmpty}>

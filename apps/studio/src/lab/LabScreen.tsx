@@ -9,18 +9,21 @@ import { usePresenting } from '../page/use-presenting.ts';
 import { Notice } from '../ui/Notice.tsx';
 import { Region } from '../ui/Region.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
+import { CompareScreen } from './compare/CompareScreen.tsx';
 import { Consent } from './Consent.tsx';
 import { type LabMode, labStore, type OpenLab } from './lab-store.ts';
 import { LabBar } from './LabBar.tsx';
 import { FromServer } from './open/FromServer.tsx';
 import { PlayScreen } from './play/PlayScreen.tsx';
 import { SearchScreen } from './search/SearchScreen.tsx';
+import { LabStart } from './start/LabStart.tsx';
 import { useLabAddress } from './use-lab-address.ts';
 import styles from '../step/Step.module.css';
 
 /** Each mode renders a `main` that begins with a `LabHeadline`. */
-const screens: Partial<Record<LabMode, ComponentType<{ readonly experiment: Experiment }>>> = {
+const screens: Record<LabMode, ComponentType<{ readonly experiment: Experiment }>> = {
   play: PlayScreen,
+  compare: CompareScreen,
   search: SearchScreen,
 };
 
@@ -53,11 +56,13 @@ function Unopened({ address }: { readonly address: ReturnType<typeof useLabAddre
   if (address.status === 'reading') return <main aria-busy aria-label="Opening the link" />;
   if (hasServer && (dag ?? run) !== undefined) return <FromServer />;
   return (
-    <main>{address.status === 'failed' && <Notice tone="danger">{address.detail}</Notice>}</main>
+    <LabStart>
+      {address.status === 'failed' && <Notice tone="danger">{address.detail}</Notice>}
+    </LabStart>
   );
 }
 
 function Opened({ open }: { readonly open: OpenLab }) {
   const Screen = open.isTrusted ? screens[modeOf(open)] : Consent;
-  return Screen && <Screen experiment={open.experiment} />;
+  return <Screen experiment={open.experiment} />;
 }

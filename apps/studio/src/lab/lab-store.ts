@@ -66,8 +66,10 @@ export function changeExperiment(change: Partial<Experiment>): void {
 }
 
 export function changeView(change: Experiment['view']): void {
+  // Compare opens at its first difference again, because another mode may change the schedule.
+  const reset = change.mode === undefined ? {} : { comparedStep: undefined };
   update(({ experiment }) => ({
-    experiment: { ...experiment, view: { ...experiment.view, ...change } },
+    experiment: { ...experiment, view: { ...experiment.view, ...reset, ...change } },
   }));
 }
 

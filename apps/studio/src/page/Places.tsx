@@ -44,6 +44,7 @@ export const serverPlaces = (current: 'DAGs' | 'Runs' | 'Keys'): readonly Place[
     { title: 'DAGs', href: '/' },
     { title: 'Runs', href: runsAddress({}) },
     { title: 'Keys', href: '/keys' },
+    { title: 'Lab', href: '/lab' },
   ].map((place) => ({ ...place, isCurrent: place.title === current }));
 
 /** The versions of what a run ran, for the top bar. */

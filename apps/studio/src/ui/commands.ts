@@ -94,6 +94,9 @@ export const commands = {
   'take-back': { title: 'Take back', scope: 'lab', keys: ['Backspace'] },
   hold: { title: 'Hold the message', scope: 'lab', keys: ['h'] },
   drop: { title: 'Drop the message', scope: 'lab', keys: ['d'] },
+  'next-difference': { title: 'Next difference', scope: 'lab', keys: ['n'] },
+  'move-earlier': { title: 'Move the step earlier', scope: 'lab', keys: ['Alt+ArrowLeft'] },
+  'move-later': { title: 'Move the step later', scope: 'lab', keys: ['Alt+ArrowRight'] },
 } as const satisfies Record<string, CommandInfo>;
 
 export type CommandId = keyof typeof commands;

@@ -125,6 +125,8 @@ export const experiment = z.object({
       key: z.string().optional(),
       /** The level that Compare shows beside `level`. */
       otherLevel: level.optional(),
+      /** The step that Compare shows; by default its first difference. */
+      comparedStep: z.number().int().min(0).optional(),
     })
     .default({}),
 });

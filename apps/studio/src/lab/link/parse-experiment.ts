@@ -1,11 +1,14 @@
 /** Validates the JSON text of a link or file as an experiment. */
 import { experiment, type Experiment } from '@stormglass/contract/lab';
+import { parseJsonText } from '@stormglass/core';
 
 /** A failure's `reason` is a whole message for the user. */
 export type Opened =
   | { readonly ok: true; readonly value: Experiment }
   | { readonly ok: false; readonly reason: string };
 
+/** Deeper values would overflow the stack when they are copied to the simulator. */
+const DEPTH_MAX = 1_000;
 const REASON_LENGTH_MAX = 300;
 
 export const refuse = (reason: string): Opened => ({
@@ -15,13 +18,9 @@ export const refuse = (reason: string): Opened => ({
 
 /** @param subject begins each message: "This link", or a file's name */
 export function parseExperiment(text: string, subject: string): Opened {
-  if (text.trim() === '') return refuse(`${subject} is empty.`);
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch (error) {
-    return refuse(`${subject} is not valid JSON: ${error instanceof Error ? error.message : ''}`);
-  }
+  const read = parseJsonText(text, DEPTH_MAX);
+  if (!read.ok) return refuse(`${subject} ${read.reason}`);
+  const json = read.value;
   if (typeof json !== 'object' || json === null || !('stormglass' in json))
     return refuse(`${subject} holds no experiment: the field "stormglass" is missing.`);
   if (typeof json.stormglass === 'number' && json.stormglass > 1)

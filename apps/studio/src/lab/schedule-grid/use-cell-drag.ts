@@ -1,5 +1,5 @@
 /** Drags a cell along its lane. Steps count from 1. */
-import { type PointerEvent, useState } from 'react';
+import { type MouseEvent, type PointerEvent, useRef, useState } from 'react';
 
 const DRAG_PX_MIN = 5;
 
@@ -15,6 +15,7 @@ export function useCellDrag(
   onMove: ((from: number, to: number) => void) | undefined,
 ) {
   const [drag, setDrag] = useState<Drag>();
+  const hasDropped = useRef(false);
   const cancel = () => setDrag(undefined);
   const handlersOf = (from: number) => ({
     onPointerDown: ({ button, currentTarget, pointerId, clientX }: PointerEvent) => {
@@ -32,7 +33,13 @@ export function useCellDrag(
       setDrag({ ...drag, to: from + Math.round(columns), offsetPx: columns * columnPx });
     },
     onPointerUp: () => {
-      if (drag !== undefined && drag.to !== from) onMove?.(from, drag.to);
+      const to = drag?.to ?? from;
+      hasDropped.current = to !== from;
+      if (to !== from) onMove?.(from, to);
+    },
+    // A drop ends in a click, which would select the step that now has the cell's old number.
+    onClickCapture: (event: MouseEvent) => {
+      if (hasDropped.current && event.detail > 0) event.stopPropagation();
     },
     onLostPointerCapture: cancel,
   });

@@ -12,12 +12,21 @@ interface StepWireProps {
   readonly isSent: boolean;
   readonly isNow: boolean;
   readonly sentVersion: VersionVector | undefined;
+  /** Shortens a clock time to its milliseconds. */
+  readonly isBrief?: boolean;
 }
 
-function StepWireView({ wire: { start, end }, isSent, isNow, sentVersion }: StepWireProps) {
+function StepWireView({
+  wire: { start, end },
+  isSent,
+  isNow,
+  sentVersion,
+  isBrief,
+}: StepWireProps) {
   const pull = Math.max(24, (end.x - start.x) / 2);
   const path = `M${start.x} ${start.y}C${start.x + pull} ${start.y} ${end.x - pull} ${end.y} ${end.x} ${end.y}`;
-  const text = sentVersion === undefined ? '' : shortVersionText(sentVersion);
+  const whole = sentVersion === undefined ? '' : shortVersionText(sentVersion);
+  const text = isBrief === true ? whole.replace(/^[\d:]{8}(?=\.)/u, '') : whole;
   const width = text.length * CHARACTER_WIDTH + 12;
   return (
     <g data-sent={isSent}>

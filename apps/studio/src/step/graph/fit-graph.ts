@@ -44,7 +44,13 @@ function fitAxis(places: readonly number[], room: number, size: number, scaleMin
   return { length, place: (at: number) => Math.round((length - used) / 2 + (at - first) * scale) };
 }
 
-export function fitGraph(placed: readonly PlacedNode[], edges: readonly DagEdge[], room: Box) {
+/** @param sizes the sizes of a node to try, largest first */
+export function fitGraph(
+  placed: readonly PlacedNode[],
+  edges: readonly DagEdge[],
+  room: Box,
+  sizes?: readonly Box[],
+) {
   const closest = closestOf(placed);
   const fit = (size: Box) => ({
     size,
@@ -62,10 +68,10 @@ export function fitGraph(placed: readonly PlacedNode[], edges: readonly DagEdge[
     ),
   });
   const { size, across, down } =
-    [FULL_NODE, NARROW_NODE, COMPACT_NODE, TINY_NODE]
+    (sizes ?? [FULL_NODE, NARROW_NODE, COMPACT_NODE, TINY_NODE])
       .map(fit)
       .find((one) => one.across.length <= room.width && one.down.length <= room.height) ??
-    fit(COMPACT_NODE);
+    fit(sizes?.at(-1) ?? COMPACT_NODE);
   const isCompact = size.height === COMPACT_NODE.height;
   const nodes = new Map(
     placed.map((node) => [node.id, { ...node, x: across.place(node.x), y: down.place(node.y) }]),

@@ -63,7 +63,7 @@ export function lastAccessesOf({ timeline, followed = '', head }: Scene, { summa
 /** The version of the followed key that a trigger names, or else the one that its sender could know. */
 export function versionSentBy(
   { record, index }: Moment,
-  { followed = '', threads }: Scene,
+  { followed = '', threads }: Pick<Scene, 'followed' | 'threads'>,
 ): VersionVector | undefined {
   if (record.kind !== 'function.triggered') return undefined;
   for (const named of [record.writes ?? {}, record.dependencies]) {

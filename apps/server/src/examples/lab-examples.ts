@@ -1,0 +1,13 @@
+/**
+ * The examples as experiments, by id. The studio's build puts them on the Lab's start page.
+ */
+import { composition } from './composition/composition.ts';
+import { exampleExperiment } from './example-experiment.ts';
+import { timelineExperiment } from './timeline/timeline-experiment.ts';
+import { weather } from './weather/weather.ts';
+
+export const experiments = {
+  composition: () => exampleExperiment(composition),
+  weather: () => exampleExperiment(weather),
+  timeline: timelineExperiment,
+};

@@ -1,0 +1,18 @@
+// Provides the server's examples as modules `virtual:lab-example/<id>`, so the Lab has them without a server.
+import type { Plugin } from 'vite';
+
+const SOURCE = new URL('../server/src/examples/lab-examples.ts', import.meta.url);
+const PREFIX = /^.?virtual:lab-example\//u;
+
+export const labExamples: Plugin = {
+  name: 'lab-examples',
+  resolveId: { filter: { id: PREFIX }, handler: (id) => `\0${id}` },
+  load: {
+    filter: { id: PREFIX },
+    async handler(id) {
+      // Node imports the module in place, because it reads the files beside it.
+      const { experiments } = await import(SOURCE.href);
+      return `export const experiment = ${JSON.stringify(await experiments[id.replace(PREFIX, '')]())};`;
+    },
+  },
+};

@@ -1,0 +1,25 @@
+/** Draws ways at random until the two levels differ in one. */
+import type { Experiment } from '@stormglass/contract/lab';
+import { compareToEnd, type Comparison } from './comparison.ts';
+import { isSubstantial } from './differences.ts';
+
+const DRAWS_MAX = 200;
+/** After so many known ways in a row, further draws are unlikely to find a new one. */
+const REPEATS_MAX = 20;
+
+/** `onTried` gets the number of distinct ways that showed no difference. */
+export async function findWay(
+  experiment: Experiment,
+  signal: AbortSignal,
+  onTried: (count: number) => void,
+): Promise<Comparison | undefined> {
+  const tried = new Set<string>();
+  for (let draw = 0, repeats = 0; draw < DRAWS_MAX && repeats < REPEATS_MAX; draw += 1) {
+    const drawn = await compareToEnd({ ...experiment, schedule: '' }, `${experiment.seed}/${draw}`);
+    if (signal.aborted) break;
+    if (drawn.differences.some(isSubstantial)) return drawn;
+    repeats = tried.has(drawn.experiment.schedule) ? repeats + 1 : 0;
+    onTried(tried.add(drawn.experiment.schedule).size);
+  }
+  return undefined;
+}

@@ -1,0 +1,49 @@
+/** The cells and the headline of the schedule that both levels share. Pure. */
+import type { Sentence } from '../../text/event-sentence.ts';
+import { countText } from '../../text/format-amount.ts';
+import { levelWords } from '../../text/levels.ts';
+import { type Cell, cellsOf, nodeName, verbs } from '../schedule-grid/cells.ts';
+import type { Comparison } from './comparison.ts';
+import { type Difference, mainDifference } from './differences.ts';
+
+export function sharedCells(
+  { sides: [left, right], differences }: Comparison,
+  followed: string | undefined,
+): Cell[] {
+  const differing = new Set(differences.map(({ step }) => step));
+  const leftCells = cellsOf(left.play, followed);
+  return cellsOf(right.play, followed).map((cell, at) => {
+    const leftCell = leftCells[at] ?? cell;
+    const isDifferent = differing.has(at + 1);
+    if (leftCell.absence === cell.absence) return { ...cell, isDifferent };
+    const [shown, lacking] = cell.absence === undefined ? [cell, left] : [leftCell, right];
+    return { ...shown, isDifferent, absence: `does not happen at ${levelWords(lacking.level)}` };
+  });
+}
+
+function subjectOf({ kind, key = '', accesses }: Difference, label: string): Sentence {
+  if (kind === 'stored') return ['the store takes ', { key }];
+  if (kind === 'restart') return ['one level starts the run again'];
+  const access = accesses?.[1] ?? accesses?.[0];
+  return access === undefined
+    ? [label]
+    : [`${nodeName(access)} ${verbs[access.operation]} `, { key }];
+}
+
+export function headlineOf(
+  { differences }: Comparison,
+  cells: readonly Cell[],
+  step: number,
+): Sentence {
+  const label = cells[step - 1]?.label;
+  if (label === undefined) return ['No steps yet. Choose what comes next.'];
+  if (differences.length === 0)
+    return [
+      `${cells.length === 1 ? 'The one step gives' : `All ${countText(cells.length, 'step')} give`} the same at both levels.`,
+    ];
+  const difference = differences.find((one) => one.step === step);
+  if (difference === undefined) return [`The same at both levels: step ${step}, ${label}`];
+  const title =
+    difference === mainDifference(differences) ? 'First difference' : 'Another difference';
+  return [`${title}: step ${step}, `, ...subjectOf(difference, label)];
+}
