@@ -103,6 +103,6 @@ export function causalHistory(way: PlayedWay): Operation[] {
 export const statedCauses = ({ data, writes }: Experiment, read: Operation): VersionVectors[] =>
   [...data, ...writes].flatMap(({ key, version, dependencies }) =>
     key === read.key && dependencies && version && coversVersion(read.version, version)
-      ? dependencies
+      ? [dependencies]
       : [],
   );

@@ -50,7 +50,6 @@ async function searchLevels(experiment: Experiment): Promise<void> {
   const { signal } = running;
   const own = await searchLevel(experiment, false, signal);
   if (own !== undefined && own.status !== 'failed') {
-    // oxlint-disable-next-line no-await-in-loop -- one worker searches one level at a time
     for (const level of consistencyLevels)
       await searchLevel({ ...experiment, level, grain: own.grain }, true, signal);
   }

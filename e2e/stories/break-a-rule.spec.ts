@@ -1,0 +1,66 @@
+/**
+ * Story: state a rule in the Lab, find the way that breaks it, and keep that way as a test.
+ */
+import { readFile } from 'node:fs/promises';
+import { deflateSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../accessibility.ts';
+import { expect, test } from '../studio-fixture.ts';
+
+const source = `export default async (cloud) => cloud.put('n', (await cloud.get('n')) + 1)`;
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function openCounter(page: Page, otherRuns: readonly string[], grain: string): Promise<void> {
+  const experiment = {
+    stormglass: 1,
+    dag: { name: 'counter', nodes: [{ id: 'add', function: 'add' }], edges: [] },
+    functions: [{ name: 'add', source }],
+    data: [{ key: 'n', value: 0 }],
+    runs: otherRuns.map((name) => ({ name, function: 'add' })),
+    level: 'lww',
+    grain,
+    view: { mode: 'search' },
+  };
+  await page.goto(`/lab#x=${deflateSync(JSON.stringify(experiment)).toString('base64url')}`);
+  await button(page, 'Start').press('Enter');
+}
+
+async function searchFor(page: Page, rule: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Code of the rule' }).fill(`export default ${rule}`);
+  await page.keyboard.press('ControlOrMeta+Enter');
+}
+
+test('a lost update hides among whole calls, and is found among accesses', async ({ page }) => {
+  const sentence = page.getByTestId('step-sentence');
+  await openCounter(page, ['other'], 'call');
+  await button(page, 'No write is lost').press('Enter');
+  await expect(sentence).toHaveText('No way breaks the rule. All 2 were tried.');
+  await button(page, 'Try each access').press('Enter');
+  await expect(sentence).toContainText('nothing could save it');
+  await expect(button(page, 'Causal holds')).toBeVisible();
+  await expectAccessible(page, 'a find');
+
+  const download = page.waitForEvent('download');
+  await button(page, 'Save as a test').press('Enter');
+  expect(JSON.parse(await readFile(await (await download).path(), 'utf8'))).toMatchObject({
+    rule: { title: 'No write is lost' },
+    schedule: expect.stringContaining('put n'),
+  });
+  await button(page, 'Play it').press('Enter');
+  await expect(page.getByTestId('step-number')).toContainText('7');
+});
+
+test('a faulty rule is explained, and a long search can be stopped', async ({ page }) => {
+  const sentence = page.getByTestId('step-sentence');
+  await openCounter(page, ['b', 'c', 'd'], 'access');
+  await searchFor(page, '({ read }) => read.dan.n === 0');
+  await expect(sentence).toContainText('read.dan is undefined.');
+  await searchFor(page, '() => 1 +');
+  await expect(page.getByRole('alert')).toContainText('The rule cannot be read');
+  await searchFor(page, '({ keys }) => keys.n >= 0');
+  await expect(sentence).toContainText('None breaks it.');
+  await button(page, 'Stop').press('Enter');
+  await expect(sentence).toHaveText(/^Stopped\. \d+ of about/u);
+  await expectAccessible(page, 'a stopped search');
+});

@@ -1,0 +1,167 @@
+import {
+  type Experiment,
+  type ExperimentInput,
+  levelText,
+  oddsText,
+  offeredRules,
+  searchCaveats,
+  searchText,
+} from '@stormglass/contract/lab';
+import { describe, expect, test } from 'vitest';
+import { judgeSchedule } from '../rules/judge-schedule.ts';
+import { code, experimentOf, loadTimeline } from '../testkit/lab-experiments.ts';
+import { searchExperiment } from './search-experiment.ts';
+
+const ruleOf = (body: string) => ({
+  title: 'test',
+  source: `export default ({ read, results, keys, runs }) => ${body}`,
+});
+const search = (experiment: Experiment, change: Partial<Experiment> = {}) =>
+  searchExperiment({ ...experiment, ...change }, code);
+
+const INCREMENT = `(cloud) => cloud.put('k', (await cloud.get('k')) + 1)`;
+const data = [{ key: 'k', value: 0 }];
+const increments = experimentOf({ a: INCREMENT }, [], {
+  level: 'lww',
+  data,
+  runs: [{ name: 'other', function: 'a' }],
+});
+const stale = {
+  level: 'lww',
+  data,
+  caches: { w2: ['k'] },
+  placement: { a: 'w1', b: 'w2' },
+} satisfies Partial<ExperimentInput>;
+const readers = (edges: readonly string[]) =>
+  experimentOf({ a: `(cloud) => cloud.get('k')`, b: `(a = 0, cloud) => cloud.get('k')` }, edges, {
+    ...stale,
+    writes: [{ key: 'k', value: 1 }],
+  });
+const reply = experimentOf(
+  { a: `(cloud) => cloud.get('effect')`, b: `(a, cloud) => cloud.get('k')` },
+  ['a>b'],
+  {
+    ...stale,
+    runs: [{ name: 'other', function: 'post', placement: { post: 'w1' } }],
+  },
+);
+reply.functions.push(
+  ...experimentOf({
+    post: `(cloud) => { await cloud.put('k', (await cloud.get('k')) + 1); await cloud.put('effect', 1) }`,
+  }).functions,
+);
+
+test('Timeline breaks in 96 of 210 ways, and its smallest way replays to the same verdict', async () => {
+  const timeline = await loadTimeline();
+  const result = await search(timeline);
+  const { stair, choices, lines, verdict } = result.smallest!;
+  expect(searchText(result)).toBe('Broken in 6 steps. After step 4 nothing could save it.');
+  expect(stair.map(oddsText).join(', ')).toBe(
+    '96 of 210, 20 of 60, 10 of 30, 6 of 12, 3 of 3, 2 of 2, 1 of 1',
+  );
+  expect(choices[3]!.map(({ odds }) => oddsText(odds))).toEqual(['3 of 6', '3 of 3', 'none of 3']);
+  expect((await judgeSchedule({ ...timeline, schedule: lines.join('\n') }, code)).verdict).toEqual(
+    verdict,
+  );
+}, 60_000);
+
+describe('the offered rules', () => {
+  test.each([
+    { rule: offeredRules[0], experiment: increments, level: 'single-key-causal' },
+    { rule: offeredRules[1], experiment: readers(['a>b']), level: 'causal' },
+    { rule: offeredRules[2], experiment: reply, level: 'causal' },
+    { rule: offeredRules[3], experiment: readers(['a>b']), level: 'repeatable-read' },
+  ] as const)(
+    '$rule.title breaks at lww and holds at $level',
+    async ({ rule, experiment, level }) => {
+      const { broken, tried } = await search(experiment, { rule });
+      expect(broken).toBeGreaterThan(0);
+      expect(broken).toBeLessThan(tried);
+      expect(levelText(await search(experiment, { rule, level }))).toMatch(/^holds/u);
+    },
+  );
+
+  test.each(offeredRules)(
+    '$title accepts a run that overwrites and deletes its own write',
+    async (rule) => {
+      const b = `(a, cloud) => { await cloud.get('k'); await cloud.put('k', 5); await cloud.delete('k'); await cloud.get('k') }`;
+      expect(
+        levelText(await search(experimentOf({ a: INCREMENT, b }, ['a>b'], stale), { rule })),
+      ).toBe('holds');
+    },
+  );
+});
+
+describe('a rule of one’s own', () => {
+  const chain = experimentOf({ a: INCREMENT, b: `(a, cloud) => cloud.get('k')` }, ['a>b'], {
+    data,
+    grain: 'call',
+  });
+
+  test.each([
+    'read.b.k === read.a.k + 1',
+    'results.b.toFixed() === "1"',
+    'keys.k === 1',
+    'keys.k === results.b',
+    'same(read.b, { k: 1 })',
+    'runs.main.status === "succeeded"',
+  ])('%s waits for its values', async (body) => {
+    expect(levelText(await search(chain, { rule: ruleOf(body) }))).toBe('holds');
+    expect((await search(chain, { rule: ruleOf(`!(${body})`) })).smallest?.verdict.step).toBe(2);
+  });
+
+  test.each([
+    ['read.a.k === read.dan.k', 'The rule failed after step 1: read.dan is undefined.'],
+    ['{ read.b.k }', 'The rule failed after step 2: it returned nothing instead of true or false.'],
+    ['results.b === 7', 'Decided before the first step: whatever comes, the rule breaks.'],
+  ])('%s is reported', async (body, text) => {
+    expect(searchText(await search(chain, { rule: ruleOf(body) }))).toBe(text);
+  });
+
+  test('a misspelt key is pointed out', async () => {
+    const result = await search(chain, { rule: ruleOf('same(read.a.x, read.b.x)') });
+    expect(searchCaveats(result)).toEqual(['No way had read.a.x or read.b.x. Check the spelling.']);
+  });
+
+  test('an invariant of the store breaks even if a later step repairs it', async () => {
+    const result = await search(increments, { rule: ruleOf('keys.k !== 1'), grain: 'call' });
+    expect(levelText(result)).toBe('2 of 2 break it');
+  });
+
+  test('a run that fails early proves nothing', async () => {
+    const result = await search(experimentOf({ a: `() => { throw new Error('no luck') }` }), {
+      rule: ruleOf('results.a === 1'),
+    });
+    expect(levelText(result)).toBe('1 of 1 not judged');
+    expect(result.unfinishedReason).toContain('no luck');
+  });
+
+  test('a discarded attempt breaks no rule', async () => {
+    const change = { rule: ruleOf('read.a.k === read.b.k'), grain: 'call' } as const;
+    const { broken } = await search(readers([]), change);
+    expect(levelText(await search(readers([]), { ...change, level: 'repeatable-read' }))).toBe(
+      `holds, ${broken} run twice`,
+    );
+  });
+});
+
+test('without a grain, a search that finds nothing among calls goes on with accesses', async () => {
+  const rule = ruleOf('keys.k === 2');
+  expect(await search(increments, { rule, grain: 'call' })).toMatchObject({
+    grain: 'call',
+    broken: 0,
+  });
+  expect(await search(increments, { rule })).toMatchObject({
+    grain: 'access',
+    smallest: { verdict: { status: 'broken' } },
+  });
+});
+
+test('a worker crashes only if the experiment allows it', async () => {
+  const once = experimentOf({ a: INCREMENT }, [], {
+    data,
+    rule: ruleOf('runs.main.attempts === 1'),
+  });
+  expect((await search(once)).broken).toBe(0);
+  expect((await search(once, { mayCrash: true })).smallest?.lines).toContain('crash w1');
+});
