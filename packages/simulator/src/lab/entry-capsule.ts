@@ -29,7 +29,7 @@ import { WALL_START_MS } from '../world/sim-clock.ts';
 
 /** The writer of data that names none. */
 const INITIAL_WRITER = 'init';
-const INITIAL_TIMESTAMP = (WALL_START_MS - 60_000) * HYBRID_TICKS_PER_MS;
+const INITIAL_TIMESTAMP = WALL_START_MS * HYBRID_TICKS_PER_MS;
 
 /** All states of each key that an experiment names, oldest first. */
 export type KeyStates = ReadonlyMap<Key, readonly LabEntry[]>;

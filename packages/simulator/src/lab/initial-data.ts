@@ -29,6 +29,9 @@ export interface InitialData {
   readonly startMs: number;
 }
 
+/** Data without a version dates from the minute before. */
+const START_MS_MIN = WALL_START_MS + 60_000;
+
 /** Grows along the order of versions. */
 const weightOf = ({ version = {} }: LabEntry): number =>
   Object.values(version).reduce((sum, count) => sum + count, 0);
@@ -41,7 +44,7 @@ export function initialDataOf({ data, caches, writes, startMs }: Experiment): In
   const exact = writes.filter(({ version }) => version !== undefined);
   const states = Map.groupBy([...older, ...data, ...exact], ({ key }) => key);
   const stored = new Map<Key, Capsule>();
-  let newestMs = WALL_START_MS;
+  let newestMs = START_MS_MIN;
   for (const entry of data) {
     const capsule = capsuleOf(entry, states);
     if (capsule === undefined) continue;
