@@ -57,11 +57,11 @@ export default defineConfig({
     projects: [
       project('tidy', 'tools', ['**/*.test.ts', `!${installTests}`]),
       project('install', 'tools', [installTests]),
-      // Nothing in these two leaves anything behind, so files need no process of their own.
+      // The pure packages leave no state behind, so their files can share a process.
       project('core', 'packages/core', ['src/**/*.test.ts'], false),
       project('checker', 'packages/checker', ['src/**/*.test.ts'], false),
       project('runtime', 'packages/runtime', ['src/**/*.test.ts']),
-      project('simulator', 'packages/simulator', ['src/**/*.test.ts']),
+      project('simulator', 'packages/simulator', ['src/**/*.test.ts'], false),
       project('functions', 'packages/functions', ['src/**/*.test.ts']),
       project('node', 'packages/node', ['src/**/*.test.ts']),
       project('contract', 'packages/contract', ['src/**/*.test.ts'], false),

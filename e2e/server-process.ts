@@ -11,8 +11,9 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
-const MAIN = fileURLToPath(new URL('../apps/server/src/main.ts', import.meta.url));
 const PROJECT = fileURLToPath(new URL('..', import.meta.url));
+/** `npm test` names the built server, which users run and which starts faster than its sources. */
+const MAIN = join(PROJECT, process.env['STORMGLASS_E2E_SERVER'] ?? 'apps/server/src/main.ts');
 const READY_TIMEOUT_MS = 30_000;
 const STOP_TIMEOUT_MS = 10_000;
 const POLL_INTERVAL_MS = 25;

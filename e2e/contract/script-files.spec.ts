@@ -18,7 +18,7 @@ function run(command: readonly string[], content: string | Buffer) {
 const refusal = (reason: string) => ({ status: 2, stderr: expect.stringContaining(reason) });
 
 test('check-history', () => {
-  const command = [inPackages('checker/src/testkit/check-history-main.ts')];
+  const command = [inPackages('checker/src/commands/check-history-main.ts')];
   const record = '{"sessions":[{"id":"Köln","level":"causal","operations":[]}]}';
   expect(run(command, `\uFEFF${record}`)).toMatchObject({ status: 0 });
   expect(run(command, Buffer.from(record, 'utf16le').swap16()).status).toBe(0);

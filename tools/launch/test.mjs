@@ -8,7 +8,7 @@ import { secondsSince } from './progress.mjs';
 import { playwrightTimings, slowestLines, vitestTimings } from './slowest.mjs';
 import { playwrightCounts, readCounts, vitestCounts } from './test-counts.mjs';
 import { ensureToolchain, pnpmPath, projectRoot, toolchainEnvironment } from './toolchain.mjs';
-import { ensureInstalled } from './workspace.mjs';
+import { ensureInstalled, ensureServerBuilt } from './workspace.mjs';
 
 /** @typedef {import('./test-counts.mjs').Counts} Counts */
 /** @typedef {{ name: string, heading: string, run: () => Promise<Counts> }} Stage */
@@ -112,10 +112,14 @@ const pages = inChromium('page', 'Core and the simulator in Chromium', (env) =>
 
 const stories = inChromium('e2e', 'Stories in a browser', async (env) => {
   const report = join(reports, 'e2e.json');
+  const server = await ensureServerBuilt();
   const code = await run(
     join(projectRoot, 'e2e/node_modules/.bin/playwright'),
     ['test', '--reporter=list,json'],
-    { cwd: join(projectRoot, 'e2e'), env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: report } },
+    {
+      cwd: join(projectRoot, 'e2e'),
+      env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: report, STORMGLASS_E2E_SERVER: server },
+    },
   );
   recordFileTimings(report, playwrightTimings);
   return readCounts(report, playwrightCounts, code);
@@ -126,7 +130,7 @@ const stages = [
   check('lint', 'Lint', tool('oxlint'), []),
   vitest('tidy', 'Imports and house rules', ['tidy']),
   check('unused', 'Unused files, exports and dependencies', tool('knip'), []),
-  check('types', 'Types', tool('tsc'), ['-b']),
+  check('types', 'Types of the source', tool('tsc'), ['-b', 'tsconfig.source.json']),
   vitest('unit', 'Unit and property tests', [
     'core',
     'checker',
