@@ -81,4 +81,12 @@ test('a link opens at the same step, and a large experiment travels as a file', 
   await page.locator('input[type=file]').setInputFiles(await (await saving).path());
   await expect(page).toHaveTitle(/weather/u);
   await expect(button(page, 'Start')).toBeVisible();
+
+  const dataTransfer = await page.evaluateHandle(() => {
+    const dropped = new DataTransfer();
+    dropped.items.add(new File([], 'notes.json'));
+    return dropped;
+  });
+  await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
+  await expect(page.getByRole('dialog')).toContainText('notes.json is empty.');
 });

@@ -1,12 +1,12 @@
 /** The Lab's top bar: the way back to Edit and Step, the three modes, and the link. */
-import { memo, use } from 'react';
+import { memo } from 'react';
 import { Button } from 'react-aria-components';
 import { useStore } from 'zustand';
-import { BackendContext } from '../backend/backend.ts';
 import { TopBar } from '../page/TopBar.tsx';
 import { commands, useCommandKeys } from '../ui/commands.ts';
 import { Tooltip } from '../ui/Tooltip.tsx';
 import { changeView, type LabMode, labStore, type OpenLab } from './lab-store.ts';
+import { OpenFile } from './link/OpenFile.tsx';
 import { ShareButtons } from './link/ShareButtons.tsx';
 import badgeStyles from '../page/ConnectionBadge.module.css';
 import styles from './Lab.module.css';
@@ -57,7 +57,7 @@ interface LabBarProps {
 }
 
 function LabBarView({ title, mode, origin }: LabBarProps) {
-  const hasServer = use(BackendContext) !== undefined;
+  const isFromStudio = (origin?.editHref ?? origin?.stepHref) !== undefined;
   const places = [
     { title: 'Edit', href: origin?.editHref, hint: 'This Lab was not opened from a DAG' },
     { title: 'Step', href: origin?.stepHref, hint: 'This Lab was not opened from a run' },
@@ -66,7 +66,9 @@ function LabBarView({ title, mode, origin }: LabBarProps) {
   return (
     <TopBar
       title={title}
-      places={hasServer && origin !== undefined ? places : []}
+      places={
+        origin === undefined ? [] : isFromStudio ? places : [{ title: 'Examples', href: '/lab' }]
+      }
       note={mode !== undefined && <Modes current={mode} />}
       badge={
         <span className={badgeStyles['badge']} title="in this page, no server">
@@ -76,6 +78,7 @@ function LabBarView({ title, mode, origin }: LabBarProps) {
       }
     >
       <Share />
+      <OpenFile isLabelShown={origin === undefined} />
     </TopBar>
   );
 }

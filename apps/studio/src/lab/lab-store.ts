@@ -99,6 +99,13 @@ export function openWay(lines: readonly string[], view: Experiment['view'] = {})
   });
 }
 
+/** Continues on a copy of the current way. */
+export const copyWay = (): void =>
+  update(({ experiment, ways }) => ({
+    ways: [...ways, experiment.schedule],
+    wayIndex: ways.length,
+  }));
+
 export function selectWay(wayIndex: number): void {
   update(({ experiment, ways }) => ({
     wayIndex,

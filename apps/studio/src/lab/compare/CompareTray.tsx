@@ -55,8 +55,9 @@ export function CompareTray({ comparison, session }: CompareTrayProps) {
           <Button key={at} onPress={() => session.choose(at + 1)}>
             {at < commands.choose.keys.length && <Shortcut keys={String(at + 1)} />}
             {mark === 'crash' && <Skull size={14} aria-hidden />}
-            {label}
-            {note !== undefined && <small>{note}</small>}
+            <span>
+              {label} {note !== undefined && <small>{note}</small>}
+            </span>
           </Button>
         ))}
       </div>

@@ -14,6 +14,7 @@ import styles from './Pane.module.css';
 
 const NODE_SIZES = [
   { width: 116, height: 40 },
+  { width: 96, height: 40 },
   { width: 96, height: 28 },
 ] as const;
 
@@ -26,7 +27,7 @@ interface SmallGraphProps {
 }
 
 const reveal = (node: HTMLElement | null) =>
-  void node?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  node?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 
 export function SmallGraph({ graph, run, side: { play }, step, followed }: SmallGraphProps) {
   const [room, ref] = useBox();

@@ -6,8 +6,8 @@ import type { ValueCard } from './value-cards.ts';
 import styles from './Pane.module.css';
 
 const LINES_MAX = 4;
-const LINE_LENGTH_MAX = 160;
-const CONTEXT_LENGTH = 30;
+const LINE_LENGTH_MAX = 72;
+const CONTEXT_LENGTH = 20;
 
 const linesOfCard = ({ value }: ValueCard) =>
   value === undefined ? ['none'] : linesOf(JSON.stringify(value));
@@ -43,7 +43,7 @@ export function ValueCards({ content: { cards, areSiblings }, all }: ValueCardsP
           <div key={at} className={styles['card']} data-replaced={isReplaced}>
             <p>
               <b className="ellipsis">{card.writer}</b> <small>{isReplaced && 'replaced'}</small>{' '}
-              <Version version={card.version} />
+              {Object.keys(card.version).length > 0 && <Version version={card.version} />}
             </p>
             {lines.slice(first, first + LINES_MAX).map((line, row) => {
               const text = excerpt(

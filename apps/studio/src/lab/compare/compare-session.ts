@@ -6,7 +6,7 @@ import { scheduleLines } from '@stormglass/contract/lab';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 import { countText } from '../../text/format-amount.ts';
-import { changeExperiment, changeView, labStore, openWay } from '../lab-store.ts';
+import { changeExperiment, changeView, copyWay, labStore } from '../lab-store.ts';
 import { compare, compareToEnd, type Comparison } from './comparison.ts';
 import { mainDifference } from './differences.ts';
 import { findWay } from './find-way.ts';
@@ -43,7 +43,7 @@ export class CompareSession {
     this.#isOpen = true;
     this.#enqueue(async () => {
       const experiment = labStore.getState().open?.experiment;
-      if (experiment === undefined) return;
+      if (experiment === undefined || !this.#isOpen) return;
       const isEmpty = scheduleLines(experiment.schedule).length === 0;
       this.#show(
         await (isEmpty ? compareToEnd : compare)(experiment),
@@ -150,10 +150,12 @@ export class CompareSession {
     const { schedule, level, view } = comparison.experiment;
     const lines = linesOf(comparison);
     const selected = Math.min(lines.length, Math.max(1, step));
-    const before = labStore.getState().open;
-    if (schedule !== before?.experiment.schedule) {
-      if (!this.#hasBranched) openWay(lines);
-      this.#hasBranched ||= labStore.getState().open?.ways.length !== before?.ways.length;
+    const before = labStore.getState().open?.experiment.schedule ?? '';
+    if (schedule !== before) {
+      if (!this.#hasBranched && !schedule.startsWith(before)) {
+        copyWay();
+        this.#hasBranched = true;
+      }
       // Play stays at its start if Compare has only filled an empty schedule.
       changeView({ step: this.store.getState().comparison === undefined ? 0 : undefined });
     }

@@ -17,6 +17,8 @@ export interface StepFacts extends LabStep {
   readonly records: readonly EventRecord[];
   /** The keys that reach their final state in storage at this step. */
   readonly stored: readonly LabKey[];
+  /** Set if a node of a run's last attempt returns at this step. */
+  readonly returned: { readonly value: unknown } | undefined;
 }
 
 /** Compare opens at the first difference of the lowest rank. */
@@ -28,6 +30,7 @@ const ranks = {
   stored: 1,
   access: 1,
   outcome: 2,
+  result: 2,
   absence: 3,
 };
 
@@ -39,7 +42,20 @@ export interface Difference {
   readonly accesses?: Both<LabAccess | undefined>;
 }
 
-export function factsOf({ steps, accesses, records, keys }: PlayResult): StepFacts[] {
+function returnedIn(
+  records: readonly EventRecord[],
+  runs: PlayResult['runs'],
+): StepFacts['returned'] {
+  const end = records.findLast((one) => one.kind === 'function.finished');
+  const run = runs.find(
+    ({ name, attempts }) => name === end?.invocation && attempts === end.attempt,
+  );
+  return run === undefined || end?.status !== 'succeeded'
+    ? undefined
+    : { value: run.results[end.node ?? ''] };
+}
+
+export function factsOf({ steps, accesses, records, keys, runs }: PlayResult): StepFacts[] {
   const byStep = Map.groupBy(accesses, ({ step }) => step);
   const lastMerges = new Map(
     records.filter((one) => one.kind === 'storage.merged').map((one) => [one.key, one.seq]),
@@ -48,7 +64,13 @@ export function factsOf({ steps, accesses, records, keys }: PlayResult): StepFac
   return steps.map((step, at) => {
     const own = records.slice(step.recordsFrom, step.recordsTo);
     const stored = own.flatMap(({ seq }) => storedBySeq.get(seq) ?? []);
-    return { ...step, accesses: byStep.get(at + 1) ?? [], records: own, stored };
+    return {
+      ...step,
+      accesses: byStep.get(at + 1) ?? [],
+      records: own,
+      stored,
+      returned: returnedIn(own, runs),
+    };
   });
 }
 
@@ -96,6 +118,11 @@ function* differencesAt(step: number, facts: Both<StepFacts>): Generator<Differe
     if (kind !== undefined) yield { step, kind, accesses, key: (accesses[1] ?? accesses[0])?.key };
   }
   if (differ(facts, (one) => failureOf(one)?.type)) yield { step, kind: 'failure' };
+  if (
+    facts.every(({ returned }) => returned !== undefined) &&
+    differ(facts, ({ returned }) => returned)
+  )
+    yield { step, kind: 'result' };
   for (const one of left.stored) {
     const other = right.stored.find(({ key }) => key === one.key);
     if (other !== undefined && differ([one, other], ({ siblings }) => siblings))
@@ -106,7 +133,7 @@ function* differencesAt(step: number, facts: Both<StepFacts>): Generator<Differe
 export const mainDifference = (differences: readonly Difference[]): Difference | undefined =>
   differences.toSorted((a, b) => ranks[a.kind] - ranks[b.kind])[0];
 
-/** Whether more differs than the path that a value or message took. */
+/** Whether the levels disagree on data or on the fate of a run. A result only follows from those. */
 export const isSubstantial = ({ kind }: Difference): boolean => ranks[kind] < ranks.outcome;
 
 /** The key behind a restart. Its event names the key only in a sentence, where the longest match is safest. */

@@ -74,6 +74,13 @@ function interruptionOf({ level }: Side, facts: StepFacts): PaneContent | undefi
   return { figure: 'does not happen', cards: [], sentence };
 }
 
+/** The content for a step that shows no key. */
+function plainContent({ move, returned }: StepFacts, step: number): PaneContent {
+  const cards =
+    returned === undefined ? [] : [{ writer: 'result', step, value: returned.value, version: {} }];
+  return { figure: '', cards, sentence: `${cellOfMove(move).label}.` };
+}
+
 function valuesAt(
   { experiment, sides, differences }: Comparison,
   at: 0 | 1,
@@ -82,6 +89,7 @@ function valuesAt(
 ) {
   const difference = differences.find((one) => one.step === step);
   const { accesses = [], stored = [] } = sides[at].steps[step - 1] ?? {};
+  if (difference?.kind === 'result') return undefined;
   const isStored = difference?.kind === 'stored';
   const lead =
     difference?.accesses === undefined ? leadAccess(accesses, followed) : difference.accesses[at];
@@ -156,8 +164,7 @@ export function paneContents(
       return { ...(interruption ?? continuationOf(side, step, restart.invocation)), cards };
     }
     const own = values[at];
-    const plain = `${cellOfMove(facts.move).label}.`;
-    if (own === undefined) return interruption ?? { figure: '', cards: [], sentence: plain };
+    if (own === undefined) return interruption ?? plainContent(facts, step);
     const cards = [
       ...own.cards,
       ...replacedCards(own.cards, values[1 - at]?.cards ?? [], own.writes),

@@ -1,19 +1,13 @@
 /** A button that opens an experiment's file. While it is mounted, a file can be dropped on the window. */
-import type { Experiment } from '@stormglass/contract/lab';
 import { FolderOpen } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { FileTrigger } from 'react-aria-components';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
+import { openExperiment } from '../lab-store.ts';
 import { readExperimentFile } from './experiment-file.ts';
 
-interface OpenFileProps {
-  /** The experiment may hold a stranger's code. */
-  readonly onOpen: (experiment: Experiment) => void;
-  readonly isLabelShown?: boolean;
-}
-
-export function OpenFile({ onOpen, isLabelShown = false }: OpenFileProps) {
+export function OpenFile({ isLabelShown }: { readonly isLabelShown: boolean }) {
   const [refusal, setRefusal] = useState<string>();
   const open = async (files: FileList | null) => {
     const [file, ...others] = files ?? [];
@@ -21,7 +15,7 @@ export function OpenFile({ onOpen, isLabelShown = false }: OpenFileProps) {
     if (file === undefined || others.length > 0) return;
     const opened = await readExperimentFile(file);
     setRefusal(opened.ok ? undefined : opened.reason);
-    if (opened.ok) onOpen(opened.value);
+    if (opened.ok) openExperiment(opened.value, { isTrusted: false });
   };
   const onDrag = useEffectEvent((event: DragEvent) => {
     if (event.defaultPrevented || event.dataTransfer?.types.includes('Files') !== true) return;
@@ -40,7 +34,7 @@ export function OpenFile({ onOpen, isLabelShown = false }: OpenFileProps) {
     <>
       <FileTrigger onSelect={(files) => void open(files)}>
         {isLabelShown ? (
-          <Button>{icon} Open a file</Button>
+          <Button size="small">{icon} Open a file</Button>
         ) : (
           <IconButton label="Open a file">{icon}</IconButton>
         )}

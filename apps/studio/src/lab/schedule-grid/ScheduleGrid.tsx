@@ -58,7 +58,7 @@ export function ScheduleGrid({
     event.preventDefault();
     onSelect(selected + by);
   };
-  const rows = `auto 34px repeat(${lanes.length || 1}, minmax(44px, 64px))`;
+  const rows = `${header === undefined ? 0 : 'auto'} 34px repeat(${lanes.length || 1}, minmax(40px, 64px))`;
   const columns = `var(--lane-name-width) repeat(${cells.length || 1}, minmax(var(--column-width), 1fr))`;
   return (
     <section ref={region} className={styles['schedule']} aria-label="Schedule">
@@ -121,7 +121,9 @@ export function ScheduleGrid({
                 >
                   <b>
                     <CellMark cell={cell} />
-                    <span className="ellipsis">{cell.name}</span>
+                    <span className="ellipsis">
+                      {cell.name} <i>{cell.verb}</i>
+                    </span>
                   </b>
                   <code className="ellipsis" data-followed={cell.detail === followed}>
                     {cell.detail}

@@ -15,6 +15,8 @@ export const OUTSIDE_LANE = 'other runs';
 export interface Cell {
   readonly lane: string;
   readonly name: string;
+  /** Follows the name where there is room. */
+  readonly verb?: string | undefined;
   /** The second line: a key, or a verb. */
   readonly detail: string;
   /** The step in words: "dan reads posts:ben". */
@@ -58,6 +60,7 @@ export function cellOfMove(move: Move, worker?: string): Cell {
       return {
         lane: worker ?? move.worker,
         name,
+        verb: keys === '' ? undefined : verb,
         detail: keys || verb,
         label: `${name} ${verb} ${keys}`.trimEnd(),
       };
