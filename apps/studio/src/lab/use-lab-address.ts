@@ -13,6 +13,8 @@ type AddressState =
 
 /** Safari refuses more than 100 changes of the address in 30 seconds. */
 const WRITE_INTERVAL_MS = 320;
+/** A change is drawn before its link is compressed. */
+const DRAW_MS = 50;
 
 /** Only this page can write a history entry's state, so a link cannot bring its own consent. */
 function savedLab(): OpenLab | undefined {
@@ -63,7 +65,10 @@ function followAddress(onState: (state: AddressState) => void): () => void {
 
   const unsubscribe = labStore.subscribe(({ open }) => {
     if (open !== undefined)
-      timer ??= setTimeout(() => void write(), writtenAtMs + WRITE_INTERVAL_MS - performance.now());
+      timer ??= setTimeout(
+        () => void write(),
+        Math.max(DRAW_MS, writtenAtMs + WRITE_INTERVAL_MS - performance.now()),
+      );
   });
   for (const type of ['popstate', 'pushState'])
     window.addEventListener(type, () => void read(), { signal: stopped.signal });

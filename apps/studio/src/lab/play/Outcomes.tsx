@@ -1,7 +1,7 @@
 /** The end of a play: the result or failure of each run, and the rule's verdict. */
 import { type Verdict, verdictText } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { simulator } from '../../backend/simulator/simulator.ts';
 import { Section, Texts } from '../../step/panel/Section.tsx';
 import { Notice } from '../../ui/Notice.tsx';
@@ -35,16 +35,21 @@ export function RunOutcomes({ played: { experiment, play } }: { readonly played:
 
 const tones = { holds: 'info', broken: 'danger', unjudged: 'warning', failed: 'warning' } as const;
 
-export function RuleVerdict({ played: { experiment, play } }: { readonly played: Played }) {
-  const [judged, setJudged] = useState<{ play: Played['play']; verdict: Result<Verdict> }>();
+/** Judges a whole way. A broken rule shows from the step that broke it, any other verdict at the end. */
+export function RuleVerdict({ played: { experiment, play, way } }: { readonly played: Played }) {
+  const [judged, setJudged] = useState<{ way: Played['way']; verdict: Result<Verdict> }>();
+  const judge = useEffectEvent(
+    (schedule: string) => experiment.rule && simulator.judge({ ...experiment, schedule }),
+  );
   useEffect(() => {
-    if (experiment.rule === undefined) return;
-    void simulator
-      .judge({ ...experiment, schedule: linesOf(play).join('\n') })
-      .then((verdict) => setJudged({ play, verdict }));
-  }, [experiment, play]);
-  if (experiment.rule === undefined) return null;
-  const verdict = judged?.play === play ? judged.verdict : undefined;
+    void judge(linesOf(way).join('\n'))?.then((verdict) => setJudged({ way, verdict }));
+  }, [way]);
+  const verdict = judged?.way === way ? judged.verdict : undefined;
+  const isBroken =
+    verdict?.ok === true &&
+    verdict.value.status === 'broken' &&
+    verdict.value.step <= play.steps.length;
+  if (experiment.rule === undefined || !(play.isOver || isBroken)) return null;
   return (
     <>
       <Section title={experiment.rule.title || 'The rule'}>

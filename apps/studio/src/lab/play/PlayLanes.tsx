@@ -2,13 +2,12 @@
 import { isMessageMove, type LabChoice, type PlayResult } from '@stormglass/contract/lab';
 import { useMemo } from 'react';
 import { Lanes } from '../../step/lanes/Lanes.tsx';
-import type { Drawing } from '../../step/lanes/Marks.tsx';
+import { type Drawing, MarkAt } from '../../step/lanes/Marks.tsx';
 import { bend } from '../../step/lanes/viewport.ts';
 import { landmarksOf, type Moves } from '../../step/moves.ts';
 import { sentenceText } from '../../text/event-sentence.ts';
 import type { PlayScene } from './play-scene.ts';
 import { timelineOfRun } from './play-timeline.ts';
-import { WaySwitch } from './Switches.tsx';
 import { DIGIT_MAX, moveSentence } from './tray-entries.ts';
 import type { Played } from './use-played.ts';
 import styles from './Play.module.css';
@@ -58,12 +57,34 @@ export function PlayLanes({
         columns: Math.max(2, growths) * COLUMNS_PER_GROWTH,
         decidedColumns: whole.steps.length,
         slider: { min: 0, now: play.steps.length, max: way.steps.length, sentence },
-        belowRuler: <WaySwitch />,
       }}
     >
-      {(drawing) => <Choices {...drawing} play={play} run={run} onTake={onTake} />}
+      {(drawing) => (
+        <>
+          <OutsideWrites {...drawing} />
+          <Choices {...drawing} play={play} run={run} onTake={onTake} />
+        </>
+      )}
     </Lanes>
   );
+}
+
+/** A write from outside has an event only in storage. This marks it where its disc stood. */
+function OutsideWrites({ scene: { timeline, followed }, layout, view }: Drawing) {
+  return timeline.moments
+    .filter(
+      ({ record, step }) =>
+        record.kind === 'storage.merged' && record.invocation === undefined && view.shows(step),
+    )
+    .map(({ index, step, key }) => (
+      <MarkAt
+        key={index}
+        kind="write"
+        x={view.xOf(step)}
+        y={layout.outside.y}
+        size={key === followed ? 15 : 8}
+      />
+    ));
 }
 
 interface ChoicesProps extends Drawing {

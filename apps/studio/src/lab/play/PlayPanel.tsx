@@ -36,6 +36,7 @@ interface PlayPanelProps {
 
 export function PlayPanel({ played, shown, moves, children }: PlayPanelProps) {
   const { experiment, play } = played;
+  const hasEnded = play.runs.every(({ status }) => status !== 'running');
   return (
     <aside
       className={panelStyles['panel']}
@@ -52,11 +53,11 @@ export function PlayPanel({ played, shown, moves, children }: PlayPanelProps) {
               {[...new Set(play.stuck.map((call) => call.function))].map((name) => (
                 <AnswerForm key={name} name={name} answers={experiment.answers} />
               ))}
-              {play.isOver && <RuleVerdict played={played} />}
-              {play.isOver && <RunOutcomes played={played} />}
+              {played.way.isOver && <RuleVerdict played={played} />}
+              {hasEnded && <RunOutcomes played={played} />}
               {children}
               <Reason shown={shown} moves={moves} />
-              {!play.isOver && <RunOutcomes played={played} />}
+              {!hasEnded && <RunOutcomes played={played} />}
             </div>
             <Footer />
           </>

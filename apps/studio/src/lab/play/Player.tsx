@@ -29,10 +29,11 @@ import { playSceneOf, type Selection } from './play-scene.ts';
 import { PlayHeadline } from './PlayHeadline.tsx';
 import { PlayLanes } from './PlayLanes.tsx';
 import { PlayPanel } from './PlayPanel.tsx';
-import { RunSwitch } from './Switches.tsx';
+import { RunSwitch, WaySwitch } from './Switches.tsx';
 import { focusedLine, Tray } from './Tray.tsx';
 import { useAutoPlay } from './use-auto-play.ts';
 import type { Played } from './use-played.ts';
+import { usePrefetch } from './use-prefetch.ts';
 import { useRunGraph } from './use-run-graph.ts';
 import stepStyles from '../../step/Step.module.css';
 import styles from './Play.module.css';
@@ -67,6 +68,7 @@ function PlayerView({ played }: { readonly played: Played }) {
   const { scene, run } = shown;
   const graph = useRunGraph(experiment, run);
   const player = useAutoPlay(played);
+  usePrefetch(played);
   const isPresenting = useAddressQuery()['present'] === '1';
   const [hasPanel, setHasPanel] = useState(true);
   const [hasTable, setHasTable] = useState(false);
@@ -143,6 +145,7 @@ function PlayerView({ played }: { readonly played: Played }) {
             onTake={take}
           />
         )}
+        <WaySwitch />
       </div>
       {hasPanel && (
         <PlayPanel played={played} shown={shown} moves={moves}>

@@ -1,6 +1,6 @@
 /** Everything that can come next, as a list of buttons. */
 import { isMessageMove, type LabChoice } from '@stormglass/contract/lab';
-import { Check, Clock, Mail, OctagonX, Play, Skull } from 'lucide-react';
+import { Check, Clock, type LucideIcon, Mail, OctagonX, Play, Skull } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { Section } from '../../step/panel/Section.tsx';
@@ -14,21 +14,19 @@ import styles from './Tray.module.css';
 export const focusedLine = (): string | undefined =>
   document.activeElement?.closest('li')?.dataset['line'];
 
-const icons = new Map(
-  Object.entries({
-    crash: Skull,
-    start: Play,
-    wait: Clock,
-    sleep: Clock,
-    return: Check,
-    fail: OctagonX,
-    send: Mail,
-    recv: Mail,
-  }),
-);
+const icons: Partial<Record<string, LucideIcon>> = {
+  crash: Skull,
+  start: Play,
+  wait: Clock,
+  sleep: Clock,
+  return: Check,
+  fail: OctagonX,
+  send: Mail,
+  recv: Mail,
+};
 
 function ChoiceMark({ choice: { move, source } }: { readonly choice: LabChoice }) {
-  const Icon = icons.get(move.kind === 'node' ? move.operation : move.kind);
+  const Icon = icons[move.kind === 'node' ? move.operation : move.kind];
   if (Icon !== undefined) return <Icon size={14} aria-hidden />;
   if (source !== undefined) return <Mark kind={source === 'store' ? 'miss' : 'hit'} size={14} />;
   return <Mark kind={isMessageMove(move) ? 'update' : 'write'} size={14} />;

@@ -33,7 +33,7 @@ function enqueue(action: (experiment: Experiment) => Promise<void> | void): void
     .catch(reportError);
 }
 
-const isCurrent = (experiment: Experiment): boolean =>
+export const isCurrent = (experiment: Experiment): boolean =>
   labStore.getState().open?.experiment === experiment;
 
 export const linesOf = ({ steps }: PlayResult): string[] => steps.map(({ line }) => line);

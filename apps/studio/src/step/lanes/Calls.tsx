@@ -77,19 +77,23 @@ export function Breaks(drawing: Drawing) {
     ));
 }
 
-function Break({ moment, layout }: Drawing & { readonly moment: Moment }) {
+function Break({ moment, layout, scene }: Drawing & { readonly moment: Moment }) {
   const { record } = moment;
-  const { y, top, height } = layout.laneOf(moment);
+  const { y, top, height, label } = layout.laneOf(moment);
   if (record.kind === 'invocation.started') {
+    // On a lane shared with other runs, the Lab's marks and choices would cover the label.
+    const hasRoom = scene.numberOf === undefined || label === 'client';
     return (
       <>
         {record.attempt > 1 && (
           <path d={`M-11 0V${layout.height}m3 0V0`} className={styles['wire']} />
         )}
         <circle cy={y} r={5} className={styles['client']} data-filled />
-        <text x={14} y={y + 4} className={styles['quiet']}>
-          {record.attempt > 1 ? `attempt ${record.attempt}` : 'starts the run'}
-        </text>
+        {hasRoom && (
+          <text x={14} y={y + 4} className={styles['quiet']}>
+            {record.attempt > 1 ? `attempt ${record.attempt}` : 'starts the run'}
+          </text>
+        )}
       </>
     );
   }

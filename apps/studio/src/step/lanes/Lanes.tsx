@@ -88,7 +88,6 @@ export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children
         scale={scale}
         openEnd={openEnd}
       />
-      {openEnd?.belowRuler}
       <svg
         role="img"
         aria-label={`The steps on the lanes of their machines${followed === undefined ? '' : `, following ${followed}`}. The events table has the same as text.`}

@@ -15,14 +15,14 @@ const Y = 25;
 const TIME_JUMP_US = 3_000;
 const DIGIT_WIDTH = 7;
 
-/** Time labels, placed after jumps in time where there is room. */
-function timesOf(steps: readonly Step[], left: number, pitch: number) {
+/** Time labels, placed after jumps in time where there is room. Simulated time `isEven`: it has no jumps. */
+function timesOf(steps: readonly Step[], left: number, pitch: number, isEven: boolean) {
   const times: { x: number; text: string; atUs: number }[] = [];
   for (const [index, [{ atUs }]] of steps.entries()) {
     const x = left + (index + 0.5) * pitch;
     const text = String(Math.round(atUs / 1_000)).replace('-', '−');
     const last = times.at(-1);
-    const isDense = pitch < DIGIT_WIDTH;
+    const isDense = isEven || pitch < DIGIT_WIDTH;
     const sinceUs = atUs - ((isDense ? last : steps[index - 1]?.[0])?.atUs ?? 0);
     if (
       last === undefined ||
@@ -68,7 +68,8 @@ export function Ruler({
     sentence: stepSentence(timeline, head, followed),
   };
   const radius = Math.max(11, (String(number).length * DIGIT_WIDTH) / 2 + 5);
-  const times = useMemo(() => timesOf(steps, left, pitch), [steps, left, pitch]);
+  const isEven = openEnd !== undefined;
+  const times = useMemo(() => timesOf(steps, left, pitch, isEven), [steps, left, pitch, isEven]);
   const ticks = useMemo(() => {
     const pathOf = (kind: keyof Landmarks, shape: string) =>
       [

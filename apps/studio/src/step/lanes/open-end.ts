@@ -1,5 +1,4 @@
 /** The additions to ruler and lanes for a run whose future is not decided, as in the Lab. */
-import type { ReactNode } from 'react';
 import type { Sentence } from '../../text/event-sentence.ts';
 import type { Machines } from './lane-layout.ts';
 
@@ -14,5 +13,4 @@ export interface OpenEnd {
     readonly max: number;
     readonly sentence: Sentence;
   };
-  readonly belowRuler: ReactNode;
 }
