@@ -10,7 +10,7 @@ export interface ClosedWorker {
 }
 
 /** How long a loaded frame may take to confirm a worker. An error page in its place never does. */
-const CONFIRM_MS_MAX = 5_000;
+const CONFIRM_MS_MAX = 10_000;
 
 let loading: Promise<HTMLIFrameElement> | undefined;
 
