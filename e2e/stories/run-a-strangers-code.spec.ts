@@ -123,7 +123,9 @@ test('outside the frame, the attempts get out', async ({ page }) => {
   using listener = await listen(answerNothing);
   await page.goto(listener.url);
   const succeeding = await succeedingIn(page.mainFrame(), attemptsAt(listener.url, listener.url));
-  expect(succeeding).toEqual(expect.arrayContaining(['worker', 'indexedDB', 'caches', 'files', 'api']));
+  expect(succeeding).toEqual(
+    expect.arrayContaining(['worker', 'indexedDB', 'caches', 'files', 'api']),
+  );
   const paths = 'fetch xhr socket events font import.js script.js nested'.split(' ');
   expect(listener.paths).toEqual(expect.arrayContaining(paths.map((path) => `/${path}`)));
 });
@@ -159,4 +161,27 @@ test('an endless loop is stopped and named, and the next link plays', async ({ p
   await expect(page.getByText('The function stranger computed for 4 s').first()).toBeVisible();
   await openLink(page, '/lab', 'await cloud.put("harmless", 1)');
   await expect(choiceWith(page, 'harmless')).toBeVisible();
+});
+
+test('from a disk and offline, an example is searched and its link opens in another profile', async ({
+  page,
+  browser,
+}) => {
+  const start = pathToFileURL(join(folder, 'index.html')).href;
+  await page.context().setOffline(true);
+  await page.goto(start);
+  await page.getByRole('button', { name: /^Break it: Missing question/u }).click();
+  await expect(page.getByText(/^Broken in \d+ steps/u).first()).toBeVisible();
+  await expect(page).toHaveURL(/#x=/u);
+  const link = page.url();
+  await page.getByRole('link', { name: 'Stormglass' }).click();
+  await expect(page.getByRole('heading', { name: 'More to break' })).toBeVisible();
+  await expect(page).toHaveURL(start);
+
+  await using profile = await browser.newContext({ offline: true });
+  const other = await profile.newPage();
+  await other.goto(link);
+  await other.getByRole('button', { name: 'Start', exact: true }).click();
+  await other.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(other.getByText('What comes next').first()).toBeVisible();
 });

@@ -21,7 +21,7 @@ const blank = (text: string): string => text.replaceAll(/[^\n]/gu, ' ');
 
 function toScript(source: string, program: Program): string {
   const exported = exportedByDefault(program);
-  let name = exported !== undefined && 'name' in exported ? String(exported.name) : DEFAULT_NAME;
+  let name = exported !== undefined && 'name' in exported ? exported.name : DEFAULT_NAME;
   let script = '';
   let copiedEnd = 0;
   for (const item of program.body) {
@@ -54,7 +54,7 @@ export function compileModule(javascript: string, fileName: string): Result<Eval
     const exported = findDefaultExport(program.value);
     if (!exported.ok) return exported;
     const script = `${toScript(javascript, program.value)}\n//# sourceURL=${fileName}`;
-    // oxlint-disable-next-line no-new-func, typescript/no-implied-eval -- running user code is the purpose
+    // oxlint-disable-next-line typescript/no-implied-eval -- running user code is the purpose
     const evaluator = new Function(EVALUATOR);
     return succeed<Evaluate>((globals) => Reflect.apply(evaluator, undefined, [globals])(script));
   });

@@ -4,6 +4,5 @@
  */
 export { defineFunction } from './define-function.ts';
 export { loadRule } from './load-rule.ts';
-export { nextTask } from './next-task.ts';
 export { failRunningCall, PageFunctions } from './page-functions.ts';
-export { type UserCode, watchUserCode } from './watch-user-code.ts';
+export { watchUserCode } from './watch-user-code.ts';

@@ -69,10 +69,6 @@ export class PageCall {
     return !bySlot.has(this.#slot);
   }
 
-  get isWaitingForCloud(): boolean {
-    return this.#tickets.size > 0;
-  }
-
   /** Loads the function and calls it. As in an isolate, a module's top level belongs to no call. */
   begin(load: () => UserFunction): void {
     const { id, definition, arguments: texts } = this.call;

@@ -108,19 +108,6 @@ describe('functions in a page', () => {
     });
   });
 
-  test('a call that waits for more than cloud is found, and can be answered', async () => {
-    const play = new Play();
-    await play.start(
-      'export default async (cloud) => { await cloud.flush(); await new Promise(() => {}) }',
-    );
-    expect(play.functions.stuckCalls()).toEqual([]);
-    await play.answerAll({ status: 'done' });
-    expect(play.functions.stuckCalls()).toMatchObject([{ id: 'a' }]);
-    play.host.finish('a', returned(3));
-    await play.functions.untilQuiet();
-    expect(play.outcomes.get('a')).toEqual(returned(3));
-  });
-
   test('a cancelled call is silent', async () => {
     const play = new Play();
     await play.start('export default async (cloud) => { await cloud.flush(); cloud.log("late") }');

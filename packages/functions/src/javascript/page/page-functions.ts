@@ -2,7 +2,6 @@
  * The user code of one play. A page cannot run microtasks on demand, so starts and replies are only
  * queued; {@link PageFunctions.untilQuiet} runs them one by one, each until it can go no further.
  */
-import type { FunctionCall } from '@stormglass/runtime';
 import { nextTask } from './next-task.ts';
 import type { PageCall } from './page-call.ts';
 import { PageHost, type PageHostOptions } from './page-host.ts';
@@ -27,11 +26,6 @@ export class PageFunctions {
     return host;
   }
 
-  /** No user code is ready to run. */
-  get isQuiet(): boolean {
-    return this.#entries.length === 0;
-  }
-
   /** Runs user code until every call has finished or waits. Listeners are called only during this. */
   async untilQuiet(): Promise<void> {
     for (let next = this.#entries.shift(); next !== undefined; next = this.#entries.shift()) {
@@ -39,16 +33,10 @@ export class PageFunctions {
       if (active.isOver) continue;
       running = active;
       active.enter(action);
-      // oxlint-disable-next-line no-await-in-loop -- entries must not overlap
       await nextTask();
       running = undefined;
       active.leave();
     }
-  }
-
-  /** Once quiet: the calls that wait for something other than `cloud` or a timer. */
-  stuckCalls(): readonly FunctionCall[] {
-    return this.#hosts.flatMap((host) => host.stuckCalls());
   }
 
   /** Must be called after the play, to free its unfinished calls. */

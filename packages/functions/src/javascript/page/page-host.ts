@@ -1,19 +1,16 @@
 /**
  * The `FunctionHost` of one simulated executor. As in production, a module instance serves one call at a
- * time and keeps its state for the next.
+ * time and keeps its state for the next. It sets no time-outs, because the Lab decides when time passes.
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import type {
   CallListener,
-  Cancel,
   Clock,
   FunctionCall,
   FunctionHost,
   Outcome,
   Random,
-  Timers,
 } from '@stormglass/runtime';
-import { timeoutFailure } from '../calls/outcomes.ts';
 import { fileNameOf } from '../calls/thrown-error.ts';
 import { compileModule, type UserFunction } from './compile-module.ts';
 import { type Enqueue, PageCall } from './page-call.ts';
@@ -23,8 +20,6 @@ export interface PageHostOptions {
   /** Must advance by the delay of a `sleep` request before that is answered, or no timer becomes due. */
   readonly clock: Pick<Clock, 'wallMs'>;
   readonly random: Random;
-  /** Enforces time-outs in simulated time. Without it, a call may wait indefinitely. */
-  readonly timers?: Timers | undefined;
 }
 
 interface Instances {
@@ -36,10 +31,7 @@ interface Instances {
 export class PageHost implements FunctionHost {
   readonly #options: PageHostOptions;
   readonly #enqueue: Enqueue;
-  readonly #calls = new Map<
-    string,
-    { readonly active: PageCall; readonly cancelTimeout: Cancel | undefined }
-  >();
+  readonly #calls = new Map<string, PageCall>();
   readonly #instances = new Map<string, Instances>();
   readonly #nowMs = (): number => Math.floor(this.#options.clock.wallMs());
 
@@ -49,13 +41,12 @@ export class PageHost implements FunctionHost {
   }
 
   readonly start = (call: FunctionCall, listener: CallListener): void => {
-    const { id, definition, leftMs = Number.POSITIVE_INFINITY } = call;
+    const { id, definition } = call;
     const instances = this.#instancesOf(definition);
     let instance: UserFunction | undefined;
     const finished = (outcome: Outcome): void => {
       this.cancel(id);
-      const isInterrupted = outcome.status === 'failed' && outcome.failure.type === 'timeout';
-      if (instance !== undefined && !isInterrupted) instances.idle.push(instance);
+      if (instance !== undefined) instances.idle.push(instance);
       listener.finished(outcome);
     };
     const active = new PageCall(
@@ -68,10 +59,7 @@ export class PageHost implements FunctionHost {
       this.#nowMs,
       this.#enqueue,
     );
-    const cancelTimeout = this.#options.timers?.after(Math.min(leftMs, definition.timeoutMs), () =>
-      this.finish(id, { status: 'failed', failure: timeoutFailure(definition) }),
-    );
-    this.#calls.set(id, { active, cancelTimeout });
+    this.#calls.set(id, active);
     const load = (): UserFunction => {
       instance = instances.idle.pop() ?? this.#open(definition, instances);
       return instance;
@@ -80,10 +68,8 @@ export class PageHost implements FunctionHost {
   };
 
   readonly cancel = (id: string): void => {
-    const found = this.#calls.get(id);
+    this.#calls.get(id)?.end();
     this.#calls.delete(id);
-    found?.cancelTimeout?.();
-    found?.active.end();
   };
 
   readonly pinnedFunctions = (): readonly string[] => [...this.#instances.keys()];
@@ -91,22 +77,6 @@ export class PageHost implements FunctionHost {
   readonly close = (): void => {
     for (const id of this.#calls.keys()) this.cancel(id);
   };
-
-  /** Ends a call with this outcome in place of its own. */
-  finish(id: string, outcome: Outcome): void {
-    const active = this.#calls.get(id)?.active;
-    if (active === undefined) return;
-    this.#enqueue(active, () => {
-      active.outcome = outcome;
-    });
-  }
-
-  /** Once user code is quiet: the calls that wait for something other than `cloud` or a timer. */
-  stuckCalls(): FunctionCall[] {
-    return [...this.#calls.values()].flatMap(({ active }) =>
-      active.isWaitingForCloud ? [] : [active.call],
-    );
-  }
 
   #instancesOf({ name, version }: FunctionDefinition): Instances {
     const known = this.#instances.get(name);
