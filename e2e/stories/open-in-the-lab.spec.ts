@@ -127,7 +127,10 @@ test('a DAG brings its draft, its inputs and the keys it touches; a link fetches
     'warehouse',
     Array.from({ length: 1_200 }, (_, index) => `box:${index}`),
   );
-  await api.putDag('stocktaking', { nodes: [{ id: 'count', function: 'stock' }] });
+  await api.putDag('stocktaking', {
+    nodes: [{ id: 'count', function: 'stock' }],
+    layout: { count: { x: 0, y: 0 } },
+  });
   await studio.openDag('stocktaking');
   await studio.openFunction('stock');
   const source = 'export default async (list, cloud) => cloud.get(await cloud.get(list))';

@@ -12,7 +12,7 @@ export type LabMode = NonNullable<Experiment['view']['mode']>;
 interface Origin {
   readonly editHref?: string | undefined;
   readonly stepHref?: string | undefined;
-  /** For a recorded run: how its replay went, until the user dismisses that. */
+  /** For a recorded run: how its replay went, until that is dismissed or the experiment changes. */
   readonly report?: ReplayReport | undefined;
 }
 
@@ -59,7 +59,8 @@ export const trustExperiment = (): void => update(() => ({ isTrusted: true }));
 
 /** A new `schedule` overwrites the current way. {@link openWay} keeps it. */
 export function changeExperiment(change: Partial<Experiment>): void {
-  update(({ experiment, ways, wayIndex }) => ({
+  update(({ experiment, ways, wayIndex, origin }) => ({
+    origin: { ...origin, report: undefined },
     experiment: { ...experiment, ...change },
     ways: change.schedule === undefined ? ways : ways.with(wayIndex, change.schedule),
   }));

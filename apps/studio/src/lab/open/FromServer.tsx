@@ -44,7 +44,7 @@ async function load(
     t === undefined ? undefined : Number(t),
   );
   return {
-    experiment: { ...experiment, view: { ...experiment.view, key } },
+    experiment: { ...experiment, view: { ...experiment.view, key: experiment.view.key ?? key } },
     origin: {
       editHref: listedRunAddress(status),
       stepHref: listedRunAddress(status, { t: t ?? 'live', key }),

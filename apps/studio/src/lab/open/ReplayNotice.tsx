@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { countText } from '../../text/format-amount.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
-import { changeExperiment, changeView, dismissReport, labStore, selectWay } from '../lab-store.ts';
+import { changeExperiment, changeView, dismissReport, labStore } from '../lab-store.ts';
 import type { ReplayReport } from './replay-run.ts';
 import styles from '../../step/Step.module.css';
 
@@ -28,14 +28,14 @@ function sentenceOf(report: ReplayReport): string {
 /** The recorded steps after a difference no longer mean anything, so the replayed way ends there. */
 function goOnFrom(step: number): void {
   const lines = scheduleLines(labStore.getState().open?.ways[0] ?? '');
-  selectWay(0);
   changeExperiment({ schedule: lines.slice(0, step).join('\n') });
   changeView({ step });
-  dismissReport();
 }
 
 export function ReplayNotice() {
-  const report = useStore(labStore, ({ open }) => open?.origin.report);
+  const report = useStore(labStore, ({ open }) =>
+    open?.wayIndex === 0 ? open.origin.report : undefined,
+  );
   if (report === undefined) return null;
   const divergence = report.kind === 'replayed' ? report.divergence : undefined;
   const isExact =

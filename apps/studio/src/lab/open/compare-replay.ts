@@ -12,6 +12,7 @@ export interface Divergence {
   /** Counted from 1. */
   readonly step: number;
   readonly reason: string;
+  readonly key?: string | undefined;
   /** The recorded event that the replay lacks, if that is the difference. */
   readonly missing?: EventRecord;
 }
@@ -75,7 +76,7 @@ function readDifference(
       : coversVersion(version, one),
   );
   if (isStandIn)
-    return `the server no longer has the value of ${key} that ${node} read. Today’s value stands in for it.`;
+    return `the server no longer has the value of ${key} that ${node} read. Today’s value stands in.`;
   if (!isSameVersion(version, now.version)) return `${node} read another version of ${key}.`;
   return isSame ? undefined : `${node} read another value of ${key}.`;
 }
@@ -142,7 +143,8 @@ export function compareReplay(
     const then = recorded.get(identity);
     const reason =
       then === undefined ? unpairedReason(now, false) : differenceOf(then, now, unknown);
-    if (reason !== undefined) found.push({ step: stepOf(now), reason });
+    if (reason !== undefined)
+      found.push({ step: stepOf(now), reason, key: 'key' in now ? now.key : undefined });
     if (then !== undefined) steps.set(then.seq, stepOf(now));
     if (
       then?.kind === 'cache.read' &&

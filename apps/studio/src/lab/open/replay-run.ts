@@ -171,7 +171,10 @@ export async function replayRun(
   ];
   const [step] = stops.filter((stop) => stop !== undefined).toSorted((a, b) => a - b);
   return {
-    experiment: { ...experiment, view: { step } },
+    experiment: {
+      ...experiment,
+      view: { step, key: step === divergence?.step ? divergence?.key : undefined },
+    },
     report: { kind: 'replayed', reads, sameReads, divergence, omittedAttempts },
   };
 }

@@ -5,6 +5,7 @@ import {
   experiment,
   type Experiment,
   type ExperimentInput,
+  type LabEntry,
   type PlayOptions,
   type PlayResult,
 } from '@stormglass/contract/lab';
@@ -39,3 +40,12 @@ export function checkedExperiment(input: ExperimentInput): Experiment {
   const [issue] = parsed.error.issues;
   throw new Error(`The Lab cannot take its ${issue?.path.join('.')}: ${issue?.message}.`);
 }
+
+/** The siblings' own versions are left out, since the engine derives them. */
+export const entryOfState = ({ siblings, ...state }: KeyState): LabEntry => ({
+  key: state.key,
+  kind: state.kind,
+  version: state.version,
+  value: state.value,
+  siblings: siblings?.map(({ value, writer, timestamp }) => ({ value, writer, timestamp })),
+});

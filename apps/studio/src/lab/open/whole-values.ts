@@ -7,7 +7,7 @@ import type { KeyState, SiblingPreview, VersionVector } from '@stormglass/contra
 import type { LabEntry } from '@stormglass/contract/lab';
 import { type CapsuleKind, LWW_WRITER } from '@stormglass/core';
 import { isSameVersion, type KeyPast, type TracedState } from './key-past.ts';
-import { fetchStates } from './sources.ts';
+import { entryOfState, fetchStates } from './sources.ts';
 
 /** A cut preview is not valid JSON. */
 function valueIn(preview: string | undefined): unknown {
@@ -69,10 +69,10 @@ export class WholeValues {
     const head = { key: this.past.key, version };
     if (count === 0) return head;
     const fetched = this.#fetchedFor(state);
-    const kind = fetched?.kind ?? this.#kindOf(state);
+    // A restart compacts versions, so the one in the trace counts.
+    if (fetched !== undefined) return entryOfState({ ...fetched, version });
+    const kind = this.#kindOf(state);
     if (kind !== 'register') return { ...head, kind, value: this.#valueOf(version, kind) };
-    if (fetched?.siblings !== undefined)
-      return { ...head, siblings: fetched.siblings.map(({ version: _, ...sibling }) => sibling) };
     if (partsOf(state).length < count) this.unknown.push(version);
     const siblings = partsOf(state).map((part) => {
       const { writer, timestamp } =

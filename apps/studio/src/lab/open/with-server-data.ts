@@ -4,7 +4,7 @@
  */
 import type { KeyState } from '@stormglass/contract';
 import type { Experiment, LabEntry } from '@stormglass/contract/lab';
-import { checkKeyCount, fetchStates, type Sources } from './sources.ts';
+import { checkKeyCount, entryOfState, fetchStates, type Sources } from './sources.ts';
 
 const ROUNDS_MAX = 64;
 const DATA_MB_MAX = 8;
@@ -15,11 +15,6 @@ const VARIANTS: readonly Partial<Experiment>[] = [
   { schedule: '', seed: '2', level: 'lww' },
   { schedule: '', seed: '3', level: 'causal' },
 ];
-
-const entryOf = ({ key, kind, version, value, siblings }: KeyState): LabEntry =>
-  siblings === undefined
-    ? { key, kind, version, value }
-    : { key, version, siblings: siblings.map(({ version: _, ...sibling }) => sibling) };
 
 interface DataOptions {
   /** Keys whose state the experiment already defines, even as absent. */
@@ -57,7 +52,7 @@ export async function withServerData(
       throw new Error(
         `Each key leads it to another, as far as ${keys[0]}. The Lab follows ${ROUNDS_MAX} in a row.`,
       );
-    const more = [...data, ...found.map(entryOf)];
+    const more = [...data, ...found.map(entryOfState)];
     if (JSON.stringify(more).length > DATA_MB_MAX * 1024 * 1024)
       throw new Error(`Its keys hold more than ${DATA_MB_MAX} MB, the most that the Lab takes.`);
     return fetchFor(variant, more, round + 1);

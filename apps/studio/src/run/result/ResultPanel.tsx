@@ -1,6 +1,4 @@
 /** The result of the shown run, or its failure. */
-import { Link } from 'wouter';
-import { runLabAddress } from '../../address/addresses.ts';
 import { nowOf, useBackend } from '../../backend/backend.ts';
 import { shownDurationUs, shownStatus, useRun } from '../../backend/run-store.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
@@ -44,11 +42,6 @@ export function ResultPanel() {
             <span>{dateTimeText(run.outcome.startedAt, nowOf(backend))}</span>
           )}
         </p>
-      )}
-      {status !== undefined && status !== 'running' && (
-        <Link href={runLabAddress(run.invocation)} className={styles['lab'] ?? ''}>
-          Open in the Lab
-        </Link>
       )}
       {run.problem !== undefined && run.records.length === 0 && (
         <ProblemNote problem={run.problem} />

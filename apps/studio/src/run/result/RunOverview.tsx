@@ -6,7 +6,7 @@ import { InvocationsPanel } from './InvocationsPanel.tsx';
 import { ResultPanel } from './ResultPanel.tsx';
 import { useRun } from '../../backend/run-store.ts';
 import { Link } from 'wouter';
-import { listedRunAddress, runsAddress } from '../../address/addresses.ts';
+import { listedRunAddress, runLabAddress, runsAddress } from '../../address/addresses.ts';
 import { RunFacts } from './RunFacts.tsx';
 import styles from './RunOverview.module.css';
 
@@ -17,19 +17,20 @@ export function RunOverview({ dag }: { readonly dag: DagName | undefined }) {
       {invocation !== undefined && (
         <>
           <h2 className={styles['heading']}>
-            Result{' '}
+            <span>Result</span>{' '}
             {dag !== undefined && (
               <Link href={listedRunAddress({ dag, invocation }, { t: 0 })}>
                 Step through this run
               </Link>
-            )}
+            )}{' '}
+            <Link href={runLabAddress(invocation)}>Open in the Lab</Link>
           </h2>
           <ResultPanel />
           <RunFacts />
         </>
       )}
       <h2 className={styles['heading']}>
-        {dag === undefined ? 'Other runs' : 'Runs'}{' '}
+        <span>{dag === undefined ? 'Other runs' : 'Runs'}</span>{' '}
         <Link href={runsAddress({ dag })}>Search all</Link>
       </h2>
       {dag === undefined ? <div /> : <InvocationsPanel dag={dag} />}
