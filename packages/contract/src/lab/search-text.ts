@@ -60,9 +60,12 @@ export function searchText(result: SearchResult): string {
 }
 
 /** The short form for a list of levels. Only a complete search says that the rule holds. */
-export function levelText({ status, tried, broken, unjudged, retried }: SearchResult): string {
+export function levelText({ status, tried, unjudged, retried, smallest }: SearchResult): string {
+  // The stair leaves out the tries that were steered along the find.
+  const odds = smallest?.stair[0];
   if (status === 'failed') return 'the rule failed';
-  if (broken > 0) return `${broken} of ${tried} ${status === 'complete' ? '' : 'tries '}break it`;
+  if (odds !== undefined)
+    return `${odds.broken} of ${odds.ways} ${status === 'complete' ? '' : 'tries '}break it`;
   if (unjudged > 0) return `${unjudged} of ${tried} not judged`;
   if (status !== 'complete') return `none of ${tried} tries`;
   return retried === 0 ? 'holds' : `holds, ${retried} run twice`;

@@ -15,7 +15,7 @@ interface Anomaly {
 }
 
 export const nodeLabel = (run: string, node: string): string =>
-  run === MAIN_RUN ? node : run === OUTSIDE ? run : `${run}.${node}`;
+  run === MAIN_RUN || run === node ? node : run === OUTSIDE ? run : `${run}.${node}`;
 
 const reads = ({ operation }: Operation): boolean => isRead(operation);
 

@@ -40,7 +40,7 @@ export class WaySearch<Outcome extends Judged> {
   readonly #open: () => Promise<Walk<Outcome>>;
   readonly #random: Random;
   #root: Fork<Outcome> | undefined;
-  #refined: Way<Outcome> | undefined;
+  #find: Way<Outcome> | undefined;
   #forks = 0;
 
   constructor(open: () => Promise<Walk<Outcome>>, random: Random) {
@@ -52,11 +52,9 @@ export class WaySearch<Outcome extends Judged> {
     return must(this.#root, 'a way that was tried');
   }
 
-  /** While a find is refined, only a smaller one replaces it. */
+  /** Until all ways are tried, only a smaller find replaces a find, so that its picture stands still. */
   smallest(): Way<Outcome> | undefined {
-    return this.#refined?.outcome.brokenStep === this.root.brokenStepMin
-      ? this.#refined
-      : smallestWay(this.root);
+    return this.root.isComplete ? smallestWay(this.root) : this.#find;
   }
 
   /** Yields each way once it is counted. */
@@ -80,7 +78,7 @@ export class WaySearch<Outcome extends Judged> {
 
   /** Guides that first postpone each step of the find, and then start at each of its forks. */
   *#refinements(): Generator<readonly string[]> {
-    const find = (): Way<Outcome> => (this.#refined = must(this.smallest(), 'a find'));
+    const find = (): Way<Outcome> => must(this.#find, 'a find');
     for (let index = this.root.brokenStepMin - 2; index >= 0; index -= 1)
       yield find().lines.slice(0, this.root.brokenStepMin).toSpliced(index, 1);
     for (;;) {
@@ -120,10 +118,12 @@ export class WaySearch<Outcome extends Judged> {
         forks.push(fork);
       }
       const outcome = walk.judge();
+      const way = { lines, forks, outcome };
+      if ((outcome.brokenStep ?? Infinity) < this.root.brokenStepMin) this.#find = way;
       if (outcome.brokenStep !== undefined) fork.outcome = outcome;
       for (let step = lines.length; step >= 0; step -= 1)
         forks[step]?.count(outcome.brokenStep, step >= guidedSteps);
-      return { lines, forks, outcome };
+      return way;
     } finally {
       walk.close();
     }

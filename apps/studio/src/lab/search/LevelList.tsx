@@ -24,10 +24,15 @@ export function LevelList({
   readonly experiment: Experiment;
   readonly search: Search;
 }) {
+  const searchedGrain =
+    search.levels[experiment.level]?.result?.grain ?? experiment.grain ?? 'call';
   const untried = search.status === 'searching' ? 'waits' : 'not tried';
   return (
     <section aria-label="Where it holds">
-      <h3>Where it holds</h3>
+      <div className={styles['row']}>
+        <h3>Where it holds</h3>
+        {searchedGrain === 'call' && <small>among whole calls</small>}
+      </div>
       <ul className={styles['levels']}>
         {levels.map(({ level, words }) => {
           const { result, problem } = search.levels[level] ?? {};
@@ -55,7 +60,7 @@ export function LevelList({
           isLabelHidden
           size="small"
           choices={grains}
-          value={search.levels[experiment.level]?.result?.grain ?? experiment.grain ?? 'call'}
+          value={searchedGrain}
           onChange={(grain) => changeExperiment({ grain })}
         />
         <label className={styles['crash']}>

@@ -29,7 +29,7 @@ export function NoFind({
         {status !== 'complete' &&
           ' The ways are drawn at random, so one that was not tried may still break the rule.'}
         {retried > 0 &&
-          ` In ${retried} of them a run starts again. Its discarded attempt breaks no rule.`}
+          ` In ${retried} ${retried === 1 ? 'way' : 'ways'} a run starts again. Its discarded attempt breaks no rule.`}
       </p>
       {!isGoingOn && (
         <>

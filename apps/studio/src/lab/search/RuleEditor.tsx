@@ -1,7 +1,7 @@
 /** The rule's title and source. An edit is a draft until the next search. */
 import { type Experiment, offeredRules } from '@stormglass/contract/lab';
 import { ChevronDown } from 'lucide-react';
-import { type KeyboardEvent, lazy, Suspense } from 'react';
+import { type KeyboardEvent, lazy, Suspense, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { loadCodeEditor } from '../../editor/load-code-editor.ts';
@@ -37,6 +37,7 @@ interface RuleEditorProps {
 
 export function RuleEditor({ experiment: { rule }, isSearching, onRestart }: RuleEditorProps) {
   const labId = useStore(labStore, ({ open }) => open?.id);
+  const [isHelpOpen, setHelpOpen] = useState(false);
   const draft = useStore(drafts);
   const own = draft.labId === labId ? draft.own : undefined;
   const shown = (draft.replaces === rule ? own : rule) ?? rule ?? BLANK;
@@ -68,7 +69,7 @@ export function RuleEditor({ experiment: { rule }, isSearching, onRestart }: Rul
   return (
     <section aria-label="The rule" onKeyDownCapture={onKeyDown}>
       <div className={styles['row']}>
-        <h3>The rule</h3>
+        <h3>The rule {isChanged && rule !== undefined && <small>not searched yet</small>}</h3>
         <Menu
           label="Rules"
           items={rules.map(({ title }, index) => ({ id: `${index}`, title }))}
@@ -101,12 +102,16 @@ export function RuleEditor({ experiment: { rule }, isSearching, onRestart }: Rul
         <Button onPress={canStop ? stopSearch : search}>
           {canStop ? 'Stop' : isChanged ? 'Search' : 'Search again'}
         </Button>
-        {isChanged && rule !== undefined && <small>Changed since the last search</small>}
+        <Button
+          variant="plain"
+          size="small"
+          aria-expanded={isHelpOpen}
+          onPress={() => setHelpOpen(!isHelpOpen)}
+        >
+          What a rule gets
+        </Button>
       </div>
-      <details>
-        <summary>What a rule gets</summary>
-        <RuleInputs />
-      </details>
+      {isHelpOpen && <RuleInputs />}
     </section>
   );
 }

@@ -71,7 +71,7 @@ export function SearchScreen({ experiment }: { readonly experiment: Experiment }
       return result && <NoFind experiment={experiment} result={result} isSearching={isSearching} />;
     return (
       <Find
-        key={search.subject}
+        key={experiment.level + search.subject}
         experiment={experiment}
         way={smallest}
         followed={followed}

@@ -17,8 +17,9 @@ export interface LevelSearch {
 }
 
 export interface Search {
-  /** Everything that the results depend on, as JSON. */
+  /** Everything that the results depend on besides the level, as JSON. */
   readonly subject: string;
+  readonly level?: ConsistencyLevel;
   readonly status: 'searching' | 'stopped' | 'done';
   readonly levels: Partial<Record<ConsistencyLevel, LevelSearch>>;
 }
@@ -61,27 +62,41 @@ export function stopSearch(): void {
   store.setState({ status: 'stopped' });
 }
 
+/** A change of level keeps the complete results, unless the new level might need another grain. */
+function carriedOver(known: Search, { level, grain }: Experiment): Search['levels'] {
+  const own = known.levels[level]?.result;
+  if (grain === undefined && (own?.grain !== 'call' || own.broken === 0)) return {};
+  return Object.fromEntries(
+    Object.entries(known.levels).filter(([, { result }]) => result?.status === 'complete'),
+  );
+}
+
 export function useSearch(experiment: Experiment): Search & { readonly restart: () => void } {
+  const { level, rule } = experiment;
   const subject = useMemo(
-    () => JSON.stringify({ ...experiment, schedule: '', view: {} }),
+    () => JSON.stringify({ ...experiment, level: '', schedule: '', view: {} }),
     [experiment],
   );
+  const known = useStore(store);
   const fresh: Search = {
     subject,
-    status: experiment.rule === undefined ? 'done' : 'searching',
+    level,
+    status: rule === undefined ? 'done' : 'searching',
     levels: {},
   };
-  const resume = (search: Search): void => {
-    store.setState(search);
-    if (search.status === 'searching') void searchLevels(experiment);
+  const related =
+    known.level === level ? known : { ...fresh, levels: carriedOver(known, experiment) };
+  const search = known.subject === subject ? related : fresh;
+  const resume = (from: Search): void => {
+    store.setState(from);
+    if (from.status === 'searching') void searchLevels(experiment);
   };
-  const open = useEffectEvent((wanted: string) =>
-    resume(store.getState().subject === wanted ? store.getState() : fresh),
+  const open = useEffectEvent((wanted: Pick<Search, 'subject' | 'level'>) =>
+    resume({ ...search, ...wanted }),
   );
   useEffect(() => {
-    open(subject);
+    open({ subject, level });
     return () => running?.abort();
-  }, [subject]);
-  const search = useStore(store);
-  return { ...(search.subject === subject ? search : fresh), restart: () => resume(fresh) };
+  }, [subject, level]);
+  return { ...search, restart: () => resume(fresh) };
 }
