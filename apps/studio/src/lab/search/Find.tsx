@@ -1,6 +1,6 @@
 /** The smallest way that breaks the rule: its stair, its steps, and the choices at the selected step. */
 import type { Experiment, FoundWay } from '@stormglass/contract/lab';
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import { useCommandKeys } from '../../ui/commands.ts';
 import { ScheduleGrid } from '../schedule-grid/ScheduleGrid.tsx';
 import { Choices } from './Choices.tsx';
@@ -16,7 +16,8 @@ interface FindProps {
   readonly isSettled: boolean;
 }
 
-export function Find({ experiment, way, followed, isSettled }: FindProps) {
+/** Memoized, because the other levels report their progress while it stays the same. */
+export const Find = memo(function Find({ experiment, way, followed, isSettled }: FindProps) {
   const lines = way.lines.slice(0, way.choices.length);
   const cells = useCells(experiment, lines, followed);
   const [wanted, select] = useState<number>();
@@ -50,4 +51,4 @@ export function Find({ experiment, way, followed, isSettled }: FindProps) {
       )}
     </div>
   );
-}
+});
