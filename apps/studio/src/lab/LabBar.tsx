@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { TopBar } from '../page/TopBar.tsx';
 import { commands, useCommandKeys } from '../ui/commands.ts';
 import { Tooltip } from '../ui/Tooltip.tsx';
+import { keepFocus } from './keep-focus.ts';
 import { changeView, type LabMode, labStore, type OpenLab } from './lab-store.ts';
 import { OpenFile } from './link/OpenFile.tsx';
 import { ShareButtons } from './link/ShareButtons.tsx';
@@ -24,7 +25,7 @@ function Modes({ current }: { readonly current: LabMode }) {
     'lab-search': () => changeView({ mode: 'search' }),
   });
   return (
-    <div role="group" aria-label="Mode" className={styles['modes']}>
+    <div role="group" aria-label="Mode" onMouseDownCapture={keepFocus} className={styles['modes']}>
       {modes.map(([mode, title]) => (
         <Tooltip
           key={mode}

@@ -79,7 +79,7 @@ export function KeysDialog({
         {isStepping() ? (
           <>
             <KeyList title="In the Lab" scope="lab" />
-            <KeyList title="In Step" scope="step" />
+            <KeyList title="In Step and the Lab" scope="step" />
           </>
         ) : (
           <>

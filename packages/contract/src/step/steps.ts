@@ -77,7 +77,7 @@ function continues([first]: Step, { record, causes, isOwn }: Moment): boolean {
     case 'cache.read':
       return first.record.kind === 'cache.read' && areTogether(first.record, record);
     case 'cache.write':
-      return !isOwn;
+      return !isOwn && first.record.kind === 'cache.write';
     case 'storage.merged':
       return true;
     case 'function.started':

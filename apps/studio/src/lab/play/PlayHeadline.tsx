@@ -33,14 +33,14 @@ export function PlayHeadline({
   shown,
   isPlaying,
 }: PlayHeadlineProps) {
+  const { scene, leadScene } = shown;
+  const { head } = leadScene?.timeline === scene.timeline ? leadScene : scene;
   const [step, count] = [play.steps.length, way.steps.length];
   return (
     <LabHeadline
       sentence={shown.sentence}
       position={step < count ? `Step ${step} of ${count}` : `Step ${step}`}
-      detail={
-        <span className={styles['time']}>{timeText((shown.leadScene ?? shown.scene).head)}</span>
-      }
+      detail={<span className={styles['time']}>{timeText(head)}</span>}
       isChanging={isPlaying}
     >
       <Controls level={experiment.level} />

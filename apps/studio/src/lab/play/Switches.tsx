@@ -3,6 +3,7 @@ import type { LabRunState } from '@stormglass/contract/lab';
 import { memo } from 'react';
 import { Button } from 'react-aria-components';
 import { useStore } from 'zustand';
+import { keepFocus } from '../keep-focus.ts';
 import { labStore, selectWay } from '../lab-store.ts';
 import styles from './Play.module.css';
 
@@ -15,7 +16,7 @@ export const WaySwitch = memo(() => {
   const current = useStore(labStore, ({ open }) => open?.wayIndex);
   if (count < 2) return null;
   return (
-    <div role="group" aria-label="Ways" className={styles['ways']}>
+    <div role="group" aria-label="Ways" onMouseDownCapture={keepFocus} className={styles['ways']}>
       {Array.from({ length: count }, (_, index) => (
         <Button
           key={index}
@@ -40,7 +41,12 @@ interface RunSwitchProps {
 export function RunSwitch({ runs, shown, onShow }: RunSwitchProps) {
   if (runs.length < 2) return null;
   return (
-    <div role="group" aria-label="Shown run" className={styles['runs']}>
+    <div
+      role="group"
+      aria-label="Shown run"
+      onMouseDownCapture={keepFocus}
+      className={styles['runs']}
+    >
       Shown run
       {runs.map(({ name, status }) => (
         <Button

@@ -7,6 +7,7 @@ import { Section } from '../../step/panel/Section.tsx';
 import { SentenceView } from '../../step/SentenceView.tsx';
 import { type Sentence, sentenceText } from '../../text/event-sentence.ts';
 import { Button } from '../../ui/Button.tsx';
+import { keepFocus } from '../keep-focus.ts';
 import { choiceDetail, DIGIT_MAX, moveSentence, trayEntries } from './tray-entries.ts';
 import type { Played } from './use-played.ts';
 import styles from './Tray.module.css';
@@ -57,13 +58,11 @@ interface RowProps {
 function Row({ position, line, mark, sentence, detail, onPress, children }: RowProps) {
   const digit = position !== undefined && position <= DIGIT_MAX ? position : undefined;
   return (
-    <li className={styles['row']} data-line={line}>
+    <li className={styles['row']} data-line={line} onMouseDownCapture={keepFocus}>
       <button
         type="button"
         className={styles['choice']}
         aria-label={`${digit === undefined ? '' : `${digit}, `}${sentenceText(sentence)} ${detail ?? ''}`.trim()}
-        // A click leaves the focus where it was, so that Space and Enter keep their meaning.
-        onMouseDown={(event) => event.preventDefault()}
         onClick={onPress}
       >
         {position !== undefined && <kbd>{digit}</kbd>} {mark}
