@@ -72,6 +72,9 @@ test('a link opens at the same step, and a large experiment travels as a file', 
   await other.goto(link);
   await press(other, 'Start');
   await expect(headline(other)).toContainText('step 3, inbox reads answers');
+  await other.keyboard.press('Backspace');
+  await press(other, 'Find a way that differs');
+  await expect(headline(other)).toContainText('thread reads questions');
 
   await other.goto(link.slice(0, -20));
   await expect(other.getByText('This link is cut off')).toBeVisible();

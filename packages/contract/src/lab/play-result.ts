@@ -14,6 +14,8 @@ export const playOptions = z.object({
   cues: z.array(cue).optional(),
   /** After the schedule, the cluster goes on by its seed for at most so many steps. */
   furtherSteps: z.number().int().min(0).optional(),
+  /** The seed ranks nodes and messages once instead of drawing at each step, so some wait very long. */
+  isRanked: z.boolean().optional(),
 });
 export type PlayOptions = z.infer<typeof playOptions>;
 

@@ -87,8 +87,17 @@ export const firstToWake = (stage: Stage): GatedCall | undefined =>
     .filter(({ next }) => next?.operation === 'sleep')
     .toSorted((a, b) => (a.next?.dueUs ?? 0) - (b.next?.dueUs ?? 0))[0];
 
+/** Lower ranks go first. Nodes of one run rank close together; starts and triggers only enable them. */
+function rankOf({ program }: Stage, { move, line }: LabChoice): number {
+  const draw = (name: string) => seededRandom(`${program.seed}/rank ${name}`).next();
+  if (move.kind === 'start' || move.kind === 'trigger') return 0;
+  return move.kind === 'node'
+    ? (draw(move.run) + draw(`${move.run}.${move.node}`)) / 2
+    : draw(line);
+}
+
 /** Draws by seed and step number alone. Time passes only when nothing else can happen. */
-export function seededLine(stage: Stage): string | undefined {
+export function seededLine(stage: Stage, isRanked = false): string | undefined {
   const moves = stage
     .calls()
     .flatMap(({ move }) => (move === undefined || move.operation === 'sleep' ? [] : [move]));
@@ -98,6 +107,8 @@ export function seededLine(stage: Stage): string | undefined {
     ...startChoices(stage),
     ...writeChoices(stage),
   ];
+  if (isRanked && ready.length > 0)
+    return ready.toSorted((a, b) => rankOf(stage, a) - rankOf(stage, b))[0]?.line;
   const draw = seededRandom(`${stage.program.seed}/step ${stage.recorder.step}`).next();
   if (ready.length > 0) return ready[Math.floor(draw * ready.length)]?.line;
   const waking = firstToWake(stage)?.move;

@@ -48,8 +48,8 @@ export class Director implements LabSession {
     return searchChoices(this.#stage, grain);
   }
 
-  nextLine(): string | undefined {
-    return this.#steps.length < LAB_STEPS_MAX ? seededLine(this.#stage) : undefined;
+  nextLine(isRanked = false): string | undefined {
+    return this.#steps.length < LAB_STEPS_MAX ? seededLine(this.#stage, isRanked) : undefined;
   }
 
   /** @param later the rest of the schedule, if it is known */

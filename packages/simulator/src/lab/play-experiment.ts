@@ -44,7 +44,7 @@ export const openSession = (
 export async function playExperiment(
   experiment: Experiment,
   code: LabCode,
-  { cues = [], furtherSteps = 0 }: PlayOptions = {},
+  { cues = [], furtherSteps = 0, isRanked }: PlayOptions = {},
 ): Promise<PlayResult> {
   const lines = scheduleLines(experiment.schedule);
   const moves = lines.map(parseStep);
@@ -53,7 +53,7 @@ export async function playExperiment(
     for (const [index, line] of lines.entries()) await director.take(line, moves.slice(index + 1));
     await director.follow(cues);
     for (let count = 0; count < furtherSteps; count += 1) {
-      const line = director.nextLine();
+      const line = director.nextLine(isRanked);
       if (line === undefined) break;
       await director.take(line);
     }

@@ -5,7 +5,7 @@ import type { PaneContent } from './pane-content.ts';
 import type { ValueCard } from './value-cards.ts';
 import styles from './Pane.module.css';
 
-const LINES_MAX = 4;
+const LINES_MAX = 3;
 const LINE_LENGTH_MAX = 72;
 const CONTEXT_LENGTH = 20;
 

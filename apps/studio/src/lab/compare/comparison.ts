@@ -56,17 +56,26 @@ export async function compare(experiment: Experiment): Promise<Comparison> {
   ]);
 }
 
+const scheduleOf = ({ steps }: Side): string => steps.map(({ line }) => line).join('\n');
+
 /** Extends the schedule in the order of `seed` until both sides have ended. */
 export async function compareToEnd(
   experiment: Experiment,
   seed = experiment.seed,
+  isRanked = false,
 ): Promise<Comparison> {
-  let { schedule } = experiment;
-  for (const level of levelsOf(experiment)) {
-    const { steps } = await playSide({ ...experiment, schedule, seed }, level, {
-      furtherSteps: FURTHER_STEPS_MAX,
-    });
-    schedule = steps.map(({ line }) => line).join('\n');
-  }
-  return compare({ ...experiment, schedule });
+  const options = { furtherSteps: FURTHER_STEPS_MAX, isRanked };
+  const [leftLevel, rightLevel] = levelsOf(experiment);
+  const right = await playSide({ ...experiment, seed }, rightLevel, options);
+  const left = await playSide(
+    { ...experiment, seed, schedule: scheduleOf(right) },
+    leftLevel,
+    options,
+  );
+  const extended = { ...experiment, schedule: scheduleOf(left) };
+  const drawn = comparisonOf(extended, [left, right]);
+  // Another seed may change the functions' random numbers, so a difference is confirmed without it.
+  return left.steps.length === right.steps.length && drawn.differences.length === 0
+    ? drawn
+    : compare(extended);
 }

@@ -109,7 +109,6 @@ export function ScheduleGrid({
                   style={isDragged ? { translate: drag.offsetPx } : undefined}
                   tabIndex={step === Math.max(1, Math.min(cells.length, selected)) ? 0 : -1}
                   title={describe(cell)}
-                  aria-label={`Step ${step}, ${describe(cell)}`}
                   aria-current={step === selected ? 'step' : undefined}
                   data-step={step}
                   data-alarming={cell.isDifferent === true || step === decided}
@@ -119,13 +118,14 @@ export function ScheduleGrid({
                   onKeyDown={onKeyDown}
                   {...handlersOf(step)}
                 >
-                  <b>
+                  <span className="visually-hidden">{`Step ${step}, ${describe(cell)}`}</span>
+                  <b aria-hidden>
                     <CellMark cell={cell} />
                     <span className="ellipsis">
                       {cell.name} <i>{cell.verb}</i>
                     </span>
                   </b>
-                  <code className="ellipsis" data-followed={cell.detail === followed}>
+                  <code aria-hidden className="ellipsis" data-followed={cell.detail === followed}>
                     {cell.detail}
                   </code>
                 </button>
