@@ -72,6 +72,9 @@ test('a link opens at the same step, and a large experiment travels as a file', 
   await other.goto(link);
   await press(other, 'Start');
   await expect(headline(other)).toContainText('step 3, inbox reads answers');
+  await other.keyboard.press('Backspace');
+  await press(other, 'Find a way that differs');
+  await expect(headline(other)).toContainText('thread reads questions');
 
   await other.goto(link.slice(0, -20));
   await expect(other.getByText('This link is cut off')).toBeVisible();
@@ -81,4 +84,12 @@ test('a link opens at the same step, and a large experiment travels as a file', 
   await page.locator('input[type=file]').setInputFiles(await (await saving).path());
   await expect(page).toHaveTitle(/weather/u);
   await expect(button(page, 'Start')).toBeVisible();
+
+  const dataTransfer = await page.evaluateHandle(() => {
+    const dropped = new DataTransfer();
+    dropped.items.add(new File([], 'notes.json'));
+    return dropped;
+  });
+  await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
+  await expect(page.getByRole('dialog')).toContainText('notes.json is empty.');
 });

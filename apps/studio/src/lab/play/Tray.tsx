@@ -1,12 +1,13 @@
 /** Everything that can come next, as a list of buttons. */
 import { isMessageMove, type LabChoice } from '@stormglass/contract/lab';
-import { Check, Clock, Mail, OctagonX, Play, Skull } from 'lucide-react';
+import { Check, Clock, type LucideIcon, Mail, OctagonX, Play, Skull } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { Section } from '../../step/panel/Section.tsx';
 import { SentenceView } from '../../step/SentenceView.tsx';
 import { type Sentence, sentenceText } from '../../text/event-sentence.ts';
 import { Button } from '../../ui/Button.tsx';
+import { keepFocus } from '../keep-focus.ts';
 import { choiceDetail, DIGIT_MAX, moveSentence, trayEntries } from './tray-entries.ts';
 import type { Played } from './use-played.ts';
 import styles from './Tray.module.css';
@@ -14,21 +15,19 @@ import styles from './Tray.module.css';
 export const focusedLine = (): string | undefined =>
   document.activeElement?.closest('li')?.dataset['line'];
 
-const icons = new Map(
-  Object.entries({
-    crash: Skull,
-    start: Play,
-    wait: Clock,
-    sleep: Clock,
-    return: Check,
-    fail: OctagonX,
-    send: Mail,
-    recv: Mail,
-  }),
-);
+const icons: Partial<Record<string, LucideIcon>> = {
+  crash: Skull,
+  start: Play,
+  wait: Clock,
+  sleep: Clock,
+  return: Check,
+  fail: OctagonX,
+  send: Mail,
+  recv: Mail,
+};
 
 function ChoiceMark({ choice: { move, source } }: { readonly choice: LabChoice }) {
-  const Icon = icons.get(move.kind === 'node' ? move.operation : move.kind);
+  const Icon = icons[move.kind === 'node' ? move.operation : move.kind];
   if (Icon !== undefined) return <Icon size={14} aria-hidden />;
   if (source !== undefined) return <Mark kind={source === 'store' ? 'miss' : 'hit'} size={14} />;
   return <Mark kind={isMessageMove(move) ? 'update' : 'write'} size={14} />;
@@ -59,13 +58,11 @@ interface RowProps {
 function Row({ position, line, mark, sentence, detail, onPress, children }: RowProps) {
   const digit = position !== undefined && position <= DIGIT_MAX ? position : undefined;
   return (
-    <li className={styles['row']} data-line={line}>
+    <li className={styles['row']} data-line={line} onMouseDownCapture={keepFocus}>
       <button
         type="button"
         className={styles['choice']}
         aria-label={`${digit === undefined ? '' : `${digit}, `}${sentenceText(sentence)} ${detail ?? ''}`.trim()}
-        // A click leaves the focus where it was, so that Space and Enter keep their meaning.
-        onMouseDown={(event) => event.preventDefault()}
         onClick={onPress}
       >
         {position !== undefined && <kbd>{digit}</kbd>} {mark}
