@@ -32,9 +32,15 @@ export class PastValueBatch {
   add(key: Key, capsule: Capsule): void {
     if (this.#bytes >= BATCH_BYTES_MAX || !mayExceedPreview(capsule)) return;
     const bytes = encodedBytes(capsule);
+    // A large set or map is charged although it is dropped, because measuring it took time.
+    if (bytes > VALUE_BYTES_MAX && capsule.kind === 'register') return;
     if (bytes <= VALUE_BYTES_MAX) this.#replaced.push([key, capsule]);
     this.#bytes += Math.min(Math.max(bytes, ROW_BYTES_MIN), VALUE_BYTES_MAX);
-    this.#timer ??= setTimeout(() => this.flush(), BATCH_MS).unref();
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      this.#bytes = 0;
+      this.flush();
+    }, BATCH_MS).unref();
   }
 
   flush(): void {
@@ -43,10 +49,7 @@ export class PastValueBatch {
       etag: etagOf(capsule),
       text: keyStateText(key, capsule),
     }));
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
     this.#replaced = [];
-    this.#bytes = 0;
     if (values.length > 0) this.#save(values);
   }
 }

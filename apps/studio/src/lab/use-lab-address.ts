@@ -4,6 +4,7 @@
  */
 import { experiment as experimentSchema } from '@stormglass/contract/lab';
 import { useLayoutEffect, useState } from 'react';
+import { simulator } from '../backend/simulator/simulator.ts';
 import { labStore, openExperiment, type OpenLab } from './lab-store.ts';
 import { decodeLink, encodeLink, isLabLink } from './link/link-codec.ts';
 
@@ -58,12 +59,15 @@ function followAddress(onState: (state: AddressState) => void): () => void {
     const query = new URLSearchParams(location.search);
     const address = `${pathname}${query.get('present') === '1' ? '?present=1' : ''}${hash}`;
     query.delete('present');
-    // The start page keeps its own entry, so that Back returns to it.
+    // The start page and each experiment keep their own entry, so that Back returns to them.
     const isAtStart = query.size === 0 && location.hash === '' && history.state === null;
-    history[isAtStart ? 'pushState' : 'replaceState']({ lab, hash }, '', address);
+    const isAnother = (savedLab() ?? lab).id !== lab.id;
+    history[isAtStart || isAnother ? 'pushState' : 'replaceState']({ lab, hash }, '', address);
   }
 
-  const unsubscribe = labStore.subscribe(({ open }) => {
+  const unsubscribe = labStore.subscribe(({ open }, { open: before }) => {
+    // An experiment's rule may have changed the built-ins of its worker.
+    if (before !== undefined && before.id !== open?.id) simulator.close();
     if (open !== undefined)
       timer ??= setTimeout(
         () => void write(),

@@ -56,6 +56,8 @@ export function searchText(result: SearchResult): string {
   if (smallest !== undefined) return foundText(smallest);
   if (unjudged === tried) return 'The rule could not be judged: no way got far enough.';
   if (status === 'sampled') return `${tried} of ${estimateText(ways)} were tried. None broke it.`;
+  if (unjudged > 0)
+    return `Only ${tried - unjudged} of ${tried} ways could be judged. None of them broke it.`;
   return `No way breaks the rule. ${tried === 1 ? 'There is only one.' : `All ${tried} were tried.`}`;
 }
 

@@ -4,7 +4,13 @@
 import { compareVersions, type VersionVector } from '@stormglass/contract';
 import { MAIN_RUN, type Witness } from '@stormglass/contract/lab';
 import { isRead } from '../lab/gated-call.ts';
-import { causalHistory, type Operation, OUTSIDE, statedCauses } from './causal-history.ts';
+import {
+  causalHistory,
+  type Operation,
+  OUTSIDE,
+  readsFrom,
+  statedCauses,
+} from './causal-history.ts';
 import type { PlayedWay } from './played-way.ts';
 import { same } from './same.ts';
 
@@ -102,13 +108,15 @@ const unequalRead = (way: PlayedWay) =>
       ),
   ]);
 
-/** A write may replace one that it knew of or, if it never read the key, one that was already committed. */
+/**
+ * A write may replace a put that its session read, or made and did not read back. If the session never read
+ * the key, it may replace any put that it knew of or that was already committed.
+ */
 function mayReplace(later: Operation, put: Operation): boolean {
-  if (later.past.has(put)) return true;
-  return (
-    put.committedStep < later.step &&
-    !later.session.values().some((one) => reads(one) && one.key === put.key)
-  );
+  const keyReads = [...later.session].filter((one) => reads(one) && one.key === put.key);
+  if (keyReads.length === 0) return later.past.has(put) || put.committedStep < later.step;
+  if (keyReads.some((read) => read.past.has(put) && readsFrom(read, put))) return true;
+  return later.session.has(put) && !keyReads.some((read) => read.session.has(put));
 }
 
 function lostWrite(way: PlayedWay): Anomaly | undefined {

@@ -65,7 +65,7 @@ function sessionTest(
       : continued.has(other.run) && other.committedStep < Infinity;
 }
 
-function readsFrom(read: Operation, write: Operation): boolean {
+export function readsFrom(read: Operation, write: Operation): boolean {
   if (!isRead(read.operation) || isRead(write.operation) || read.key !== write.key) return false;
   if (!coversVersion(read.version, write.version)) return false;
   if (write.operation === 'merge') return write.committedStep <= read.step;

@@ -43,6 +43,12 @@ export class PlayedWay {
     return this.end.isOver ? this.moves.length : Infinity;
   }
 
+  /** Whether the absence of an anomaly means anything: a run succeeded, and the cluster gave none up. */
+  get isConclusive(): boolean {
+    const { runs } = this.end;
+    return runs.every(isKept) && runs.some(({ status }) => status === 'succeeded');
+  }
+
   endStep(run: LabRunState): number {
     return this.#firstStep(run, ({ status }) => status === 'succeeded' || status === 'failed');
   }

@@ -40,7 +40,7 @@ export class RuleInput {
       name,
       () => {
         const anomaly = find(way);
-        this.#reach(anomaly?.step ?? way.overStep);
+        this.#reach(anomaly?.step ?? (way.isConclusive ? way.overStep : Infinity));
         for (const [index, witness] of (anomaly?.witnesses ?? []).entries())
           this.witnesses.set(`${name} ${index}`, witness);
         return anomaly && { key: anomaly.key };
@@ -51,7 +51,13 @@ export class RuleInput {
       ['runs', () => this.#table('runs', runs)],
       ['keys', () => this.#store('keys', ({ value }) => value)],
       ['siblings', () => this.#store('siblings', ({ siblings }) => siblings)],
-      ['isOver', () => this.#storeStep === way.overStep],
+      [
+        'isOver',
+        () => {
+          this.#reach(this.#storeStep);
+          return this.#storeStep === way.overStep;
+        },
+      ],
       ['same', () => same],
       ...found,
     ]);
@@ -125,6 +131,10 @@ export class RuleInput {
       has: (_, name) => {
         lookUp(String(name));
         return getters.has(String(name));
+      },
+      getOwnPropertyDescriptor: (target, name) => {
+        this.#reach(completeStep);
+        return Reflect.getOwnPropertyDescriptor(target, name);
       },
       ownKeys: (target) => {
         this.#reach(completeStep);

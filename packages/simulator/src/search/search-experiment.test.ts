@@ -165,3 +165,26 @@ test('a worker crashes only if the experiment allows it', async () => {
   expect((await search(once)).broken).toBe(0);
   expect((await search(once, { mayCrash: true })).smallest?.lines).toContain('crash w1');
 });
+
+test('an update lost between branches is found although a later node overwrites both', async () => {
+  const c = INCREMENT.replace('(cloud)', '(a, b, cloud)');
+  const diamond = experimentOf({ a: INCREMENT, b: INCREMENT, c }, ['a>c', 'b>c'], {
+    level: 'lww',
+    data,
+  });
+  expect((await search(diamond, { rule: offeredRules[0] })).broken).toBeGreaterThan(0);
+});
+
+test.each(offeredRules)(
+  '$title is not said to hold for a program that only fails',
+  async (rule) => {
+    const failing = experimentOf({ a: `() => { throw new Error('no luck') }` });
+    expect(levelText(await search(failing, { rule }))).toBe('1 of 1 not judged');
+  },
+);
+
+test('asking whether a key exists breaks a rule at the step that writes it', async () => {
+  const locking = experimentOf({ a: `(cloud) => cloud.put('lock', 1)` });
+  const { smallest } = await search(locking, { rule: ruleOf(`!Object.hasOwn(keys, 'lock')`) });
+  expect(smallest?.verdict.step).toBe(1);
+});

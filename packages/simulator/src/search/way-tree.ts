@@ -39,10 +39,7 @@ export class Fork<Outcome> {
   }
 
   get odds(): Odds {
-    return this.isComplete ||
-      this.isDecided ||
-      this.drawn === this.drawnBroken ||
-      this.drawnBroken === 0
+    return this.isComplete || this.isDecided || this.drawn === this.drawnBroken
       ? { broken: this.broken, ways: this.tried, isExact: this.isComplete }
       : { broken: this.drawnBroken, ways: this.drawn, isExact: false };
   }

@@ -48,7 +48,7 @@ export const simulator = {
 
   /** Ends the workers, and with them all user code. A later request starts them again. */
   close(): void {
-    plays.terminate();
-    searches.terminate();
+    plays.close();
+    searches.close();
   },
 };

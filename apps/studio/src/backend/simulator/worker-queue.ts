@@ -59,6 +59,7 @@ export class WorkerQueue {
   #worker: ClosedWorker | undefined;
   /** The functions that the worker has run. They may have changed its built-ins, so others get a new one. */
   #sources: string | undefined;
+  #closeCount = 0;
   #last: Promise<unknown> = Promise.resolve();
   #failRequest: ((failure: Failure) => void) | undefined;
 
@@ -83,14 +84,23 @@ export class WorkerQueue {
     this.#failRequest?.(failure);
   }
 
+  /** Ends the worker, and cancels its current request and those that wait. */
+  close(): void {
+    this.#closeCount += 1;
+    this.terminate();
+  }
+
   /** `schema` describes both progress and the result. */
   request<Value>(
     request: WorkerRequest,
     schema: z.ZodType<Value>,
     controls: RequestControls<Value> = {},
   ): Promise<Result<Value>> {
+    const closeCount = this.#closeCount;
     const result = this.#last.then(() =>
-      controls.signal?.aborted === true ? fail(CANCELLED) : this.#send(request, schema, controls),
+      controls.signal?.aborted === true || closeCount !== this.#closeCount
+        ? fail(CANCELLED)
+        : this.#send(request, schema, controls),
     );
     this.#last = result.catch(() => undefined);
     return result;

@@ -42,8 +42,9 @@ export class CompareSession {
   open(): void {
     this.#isOpen = true;
     this.#enqueue(async () => {
-      const experiment = labStore.getState().open?.experiment;
-      if (experiment === undefined || !this.#isOpen) return;
+      const { open } = labStore.getState();
+      if (open?.origin.isTrusted !== true || !this.#isOpen) return;
+      const { experiment } = open;
       const isEmpty = scheduleLines(experiment.schedule).length === 0;
       this.#show(
         await (isEmpty ? compareToEnd : compare)(experiment),
@@ -159,7 +160,8 @@ export class CompareSession {
       // Play stays at its start if Compare has only filled an empty schedule.
       changeView({ step: this.store.getState().comparison === undefined ? 0 : undefined });
     }
-    changeExperiment({ schedule, level });
+    if (schedule !== before || level !== labStore.getState().open?.experiment.level)
+      changeExperiment({ schedule, level });
     changeView({ otherLevel: view.otherLevel, comparedStep: selected });
     this.store.setState({ comparison, selected, note: undefined });
   }

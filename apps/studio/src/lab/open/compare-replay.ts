@@ -98,6 +98,8 @@ function differenceOf(then: EventRecord, now: EventRecord, unknown: Unknown): st
   if (then.kind === 'cache.read' && now.kind === then.kind)
     return readDifference(then, now, unknown);
   if (then.kind === 'function.finished' && now.kind === then.kind) return endDifference(then, now);
+  if (then.kind === 'cache.write' && now.kind === then.kind && then.operation !== now.operation)
+    return `${now.node} made a ${now.operation} of ${now.key} instead of a ${then.operation}. ${CHANCE}`;
   // The event of a merge also shows the worker's earlier merges, which the replay does not have.
   if (then.kind === 'cache.write' && now.kind === then.kind && then.operation === 'put')
     return isSameValue(then, now)

@@ -52,6 +52,17 @@ async function replay(experiment: Experiment): Promise<number> {
     ),
     ...(unfinishedReason === undefined ? [] : [`A run did not succeed: ${unfinishedReason}`]),
   ]);
+  const nodes = new Set([
+    ...[experiment.dag, ...experiment.dags].flatMap((dag) => dag.nodes.map(({ id }) => id)),
+    ...experiment.functions.map(({ name }) => name),
+  ]);
+  const stale = steps.find(
+    ({ move, status }) => status === 'skipped' && 'node' in move && !nodes.has(move.node),
+  );
+  if (stale !== undefined) {
+    print([`The schedule names a node that the experiment does not have: ${stale.line}`]);
+    return EXIT_CODES.unjudged;
+  }
   if (verdict === undefined)
     return unfinishedReason === undefined ? EXIT_CODES.holds : EXIT_CODES.broken;
   print([

@@ -9,6 +9,7 @@ import type { SeededSchedule } from '../../schedule/scenario.ts';
 import { scheduleText } from '../../schedule/schedule-text.ts';
 import { shrinkSchedule } from '../../shrink/shrink-schedule.ts';
 import { describeTrace } from '../../trace/describe-trace.ts';
+import { printable } from './experiment-reports.ts';
 import type { TraceStep } from '../../trace/trace-step.ts';
 
 const FOLDER = '.cache/simulate';
@@ -69,6 +70,8 @@ export async function replaySchedule(schedule: SeededSchedule): Promise<boolean>
   const violations = await violationsOf(schedule);
   const sentences = violations.map(({ kind, sentence }) => `  ${kind}: ${sentence}`);
   const verdict = violations.length === 0 ? ['  breaks no rule'] : sentences;
-  process.stdout.write(`${[...describeSchedule(schedule), ...verdict].join('\n')}\n`);
+  process.stdout.write(
+    `${[...describeSchedule(schedule), ...verdict].map(printable).join('\n')}\n`,
+  );
   return violations.length === 0;
 }
