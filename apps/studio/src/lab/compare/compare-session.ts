@@ -43,7 +43,7 @@ export class CompareSession {
     this.#isOpen = true;
     this.#enqueue(async () => {
       const { open } = labStore.getState();
-      if (open?.origin.isTrusted !== true || !this.#isOpen) return;
+      if (open?.isTrusted !== true || !this.#isOpen) return;
       const { experiment } = open;
       const isEmpty = scheduleLines(experiment.schedule).length === 0;
       this.#show(
