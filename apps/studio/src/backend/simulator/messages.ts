@@ -14,6 +14,9 @@ export type WorkerRequest =
   | { readonly type: 'judge'; readonly experiment: Experiment }
   | { readonly type: 'search'; readonly experiment: Experiment; readonly options: SearchOptions };
 
+/** Asks the worker to end its search after the current way. */
+export const STOP = { type: 'stop' } as const;
+
 const userCode = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('function'), name: z.string().max(64) }),
   z.object({ kind: z.literal('rule') }),

@@ -50,13 +50,16 @@ test.each([done('text'), '{', '{"type":"navigate"}', { type: 'done', value: 1 }]
   },
 );
 
-test('stopping cancels the running request and those that wait', async () => {
-  const { ask, workers } = queueAnswering([PROGRESS]);
+test.each([
+  ['keeps a worker that stops', [done(1)], 0],
+  ['ends a worker that goes on', [], 1],
+])('stopping cancels all requests, and %s', async (_title, answer, terminated) => {
+  const { ask, workers } = queueAnswering([PROGRESS], answer);
   const stop = new AbortController();
   const controls = { signal: stop.signal, onProgress: () => stop.abort() };
   const cancelled = { failure: { type: 'cancelled' } };
   expect(await Promise.all([ask(controls), ask(controls)])).toMatchObject([cancelled, cancelled]);
-  expect(workers).toEqual({ started: 1, terminated: 1 });
+  expect(workers).toEqual({ started: 1, terminated });
 });
 
 test('silence is blamed on the code that ran last', async () => {

@@ -8,6 +8,7 @@ import type { ClosedWorker } from './closed-frame.ts';
 import {
   HEARTBEAT_MS,
   REPLY_LENGTH_MAX,
+  STOP,
   type UserCode,
   workerReply,
   type WorkerRequest,
@@ -15,6 +16,8 @@ import {
 
 const DETAIL_LENGTH_MAX = 2_000;
 const SILENCE_MS_MAX = 4_000;
+/** A worker that stops in time is kept, because a new one is slow until its code is optimised. */
+const STOP_MS_MAX = 500;
 /** Includes loading the frame. */
 const START_MS_MAX = 60_000;
 
@@ -124,7 +127,7 @@ export class WorkerQueue {
         const value = schema.safeParse(reply.value);
         if (!value.success) this.terminate(INVALID);
         else if (reply.type === 'done') resolve(succeed(value.data));
-        else onProgress?.(value.data);
+        else if (signal?.aborted !== true) onProgress?.(value.data);
       }
     };
     // Counts ticks instead of reading the clock, so that a page that was suspended blames nobody.
@@ -134,14 +137,20 @@ export class WorkerQueue {
     }, HEARTBEAT_MS);
     const ended = new AbortController();
     this.#failRequest = (failure) => resolve(fail(failure));
-    signal?.addEventListener('abort', () => this.terminate(), { signal: ended.signal });
+    let stopTimer: ReturnType<typeof setTimeout> | undefined;
+    const stop = (): void => {
+      port.postMessage(STOP);
+      stopTimer = setTimeout(() => this.terminate(), STOP_MS_MAX);
+    };
+    signal?.addEventListener('abort', stop, { signal: ended.signal });
     port.addEventListener('message', receive, { signal: ended.signal });
     port.start();
 
     const result = await promise;
     this.#failRequest = undefined;
     clearInterval(watchdog);
+    clearTimeout(stopTimer);
     ended.abort();
-    return result;
+    return signal?.aborted === true ? fail(CANCELLED) : result;
   }
 }

@@ -12,6 +12,7 @@ const code = { defineFunction, loadRule, PageFunctions };
 /** Rejects with an error that names the cause. */
 export function answerRequest(
   request: WorkerRequest,
+  signal: AbortSignal,
   onProgress: (value: unknown) => void,
 ): Promise<unknown> {
   if (request.type === 'play') return playExperiment(request.experiment, code, request.options);
@@ -19,6 +20,7 @@ export function answerRequest(
     return judgeSchedule(request.experiment, code).then(({ verdict }) => verdict);
   let reportedAtMs = performance.now();
   return searchExperiment(request.experiment, code, request.options, (result, isFirstFind) => {
+    signal.throwIfAborted();
     if (!isFirstFind && performance.now() - reportedAtMs < PROGRESS_INTERVAL_MS) return;
     reportedAtMs = performance.now();
     onProgress(result());

@@ -6,6 +6,7 @@ import { failRunningCall, watchUserCode } from '@stormglass/functions/page';
 import {
   HEARTBEAT_MS,
   REPLY_LENGTH_MAX,
+  type STOP,
   type WorkerReply,
   type WorkerRequest,
 } from '../messages.ts';
@@ -22,6 +23,7 @@ const TOO_LARGE = stringify({
 } satisfies WorkerReply);
 
 function serve(port: MessagePort): void {
+  let stopped = new AbortController();
   let lastText = '';
   const send = (reply: WorkerReply): void => {
     const text = stringify(reply);
@@ -30,10 +32,13 @@ function serve(port: MessagePort): void {
     port.postMessage(text.length > REPLY_LENGTH_MAX ? TOO_LARGE : text);
   };
   const answer = async (request: WorkerRequest): Promise<void> => {
+    stopped = new AbortController();
     send({ type: 'alive' });
     const heartbeat = setInterval(() => send({ type: 'alive' }), HEARTBEAT_MS);
     try {
-      const result = await answerRequest(request, (value) => send({ type: 'progress', value }));
+      const result = await answerRequest(request, stopped.signal, (value) =>
+        send({ type: 'progress', value }),
+      );
       send({ type: 'done', value: result });
     } catch (error) {
       send({ type: 'failed', detail: error instanceof Error ? error.message : String(error) });
@@ -42,7 +47,10 @@ function serve(port: MessagePort): void {
     }
   };
   watchUserCode((code) => send({ type: 'entering', code }));
-  port.addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => void answer(data));
+  port.addEventListener('message', ({ data }: MessageEvent<WorkerRequest | typeof STOP>) => {
+    if (data.type === 'stop') stopped.abort();
+    else void answer(data);
+  });
   port.start();
 }
 
