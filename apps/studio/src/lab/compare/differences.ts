@@ -136,7 +136,7 @@ export const mainDifference = (differences: readonly Difference[]): Difference |
 /** Whether the levels disagree on data or on the fate of a run. A result only follows from those. */
 export const isSubstantial = ({ kind }: Difference): boolean => ranks[kind] < ranks.outcome;
 
-/** The key behind a restart. Its event names the key only in a sentence, where the longest match is safest. */
+/** The key behind a restart. Its event names the key only in a sentence, so the longest match wins. */
 function restartKey(facts: Both<StepFacts>, steps: readonly StepFacts[]): string | undefined {
   const cause = facts.map((one) => restartOf(one)?.cause).join('');
   return steps
