@@ -1,4 +1,5 @@
 // The studio's build. In development the API comes from the server at port 4600.
+import { hash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -44,11 +45,11 @@ export const withoutNeverCalled: Plugin = {
 const commonModules = [
   /\/client\/src\/routes\/(?:dags|examples|functions|invocations)\.ts$/u,
   /\/(?:open-document|function-store|run-store|question-store|example-arguments)\.ts$/u,
-  /\/(?:request-layout|node-geometry)\.ts$/u,
+  /\/(?:request-layout|node-geometry|interaction-store|load-code-editor)\.ts$/u,
   /\/(?:addresses|use-address-query|use-presenting)\.ts$/u,
   /\/(?:read-outcome|run-failure|run-texts|status-words|written-text)\.ts$/u,
   /\/(?:ClockInline|ClockTable|Dialog|Mark|StateMark|TopBar)\.tsx$/u,
-  /\/icons\/(?:chevron-down|play|plus|trash|x)\.m?js$/u,
+  /\/icons\/(?:chevron-down|play|plus|trash|undo-2|x)\.m?js$/u,
 ];
 
 /** Qualities 10 and 11 take seconds, and the first start waits for this build. */
@@ -67,6 +68,10 @@ const precompressed: Plugin = {
   },
 };
 
+/** Vite's own class names end in a line number, which compresses badly. */
+const generateScopedName = (name: string, _file: string, css: string): string =>
+  `_${name}_${hash('sha1', css).slice(0, 6)}`;
+
 export default defineConfig({
   plugins: [
     react(),
@@ -76,12 +81,14 @@ export default defineConfig({
     labFrame([withoutNeverCalled]),
     precompressed,
   ],
+  css: { modules: { generateScopedName } },
   server: { proxy },
   preview: { proxy },
   // Small files inlined as data: would need a wider content security policy.
   build: {
     target: 'es2024',
     assetsInlineLimit: 0,
+ modulePreload: { polyfill: false },
     reportCompressedSize: false,
     rolldownOptions: {
       // Our packages only define things, so the schemas that only the server uses can be left out.

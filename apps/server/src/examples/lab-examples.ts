@@ -6,6 +6,7 @@ import { exampleExperiment } from './example-experiment.ts';
 import { timelineExperiment } from './timeline/timeline-experiment.ts';
 import { weather } from './weather/weather.ts';
 
+/** @public The studio's build imports this by its path. */
 export const experiments = {
   composition: () => exampleExperiment(composition),
   weather: () => exampleExperiment(weather),

@@ -15,7 +15,8 @@
  * 1: capsules, commit records, idempotency records, definitions, accepted invocations.
  * 2: commit records in parts.
  * 3: the history; ids, archived versions and former names of definitions.
- * 4: checksums on records; marks that tie the stores of a folder together.
+ * 4: checksums on records; marks that tie the stores of a folder together. The history may also have
+ *    a table of replaced values, which no reader requires.
  */
 export const STORAGE_VERSION = 4;
 
