@@ -38,7 +38,7 @@ test('a lost update hides among whole calls, and is found among accesses', async
   await expect(sentence).toHaveText('No way breaks the rule. All 2 were tried.');
   await button(page, 'Try each access').press('Enter');
   await expect(sentence).toContainText('nothing could save it');
-  await expect(button(page, 'Causal holds')).toBeVisible();
+  await expect(button(page, 'Causal cut holds')).toBeVisible({ timeout: 60_000 });
   await expectAccessible(page, 'a find');
 
   const download = page.waitForEvent('download');

@@ -19,6 +19,7 @@ function estimateText(ways: number): string {
 export function oddsText({ broken, ways, isExact }: Odds): string {
   if (ways === 0) return 'not tried';
   if (isExact) return `${broken === 0 ? 'none' : broken} of ${ways}`;
+  if (broken === ways && ways > 1) return `all ${ways} tries`;
   if (broken === 0 || broken === ways)
     return `${broken} of ${ways} ${ways === 1 ? 'try' : 'tries'}`;
   return `about ${Math.min(99, Math.max(1, Math.round((100 * broken) / ways)))} %`;
@@ -65,7 +66,7 @@ export function levelText({ status, tried, unjudged, retried, smallest }: Search
   const odds = smallest?.stair[0];
   if (status === 'failed') return 'the rule failed';
   if (odds !== undefined)
-    return `${odds.broken} of ${odds.ways} ${status === 'complete' ? '' : 'tries '}break it`;
+    return `${odds.broken} of ${odds.ways} ${status === 'complete' ? 'break it' : 'tries'}`;
   if (unjudged > 0) return `${unjudged} of ${tried} not judged`;
   if (status !== 'complete') return `none of ${tried} tries`;
   return retried === 0 ? 'holds' : `holds, ${retried} run twice`;

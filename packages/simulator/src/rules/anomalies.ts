@@ -1,7 +1,7 @@
 /**
  * Finds the first occurrence of each anomaly that the offered rules forbid (docs/lab.md#rules).
  */
-import { compareVersions, type VersionVector } from '@stormglass/contract';
+import { compareVersions, coversVersion, type VersionVector } from '@stormglass/contract';
 import { MAIN_RUN, type Witness } from '@stormglass/contract/lab';
 import { isRead } from '../lab/gated-call.ts';
 import { causalHistory, type Operation, OUTSIDE, statedCauses } from './causal-history.ts';
@@ -111,6 +111,14 @@ function mayReplace(later: Operation, put: Operation): boolean {
   );
 }
 
+/** The first concurrent write to be committed that wins over the put. */
+function replacerOf(put: Operation, writes: readonly Operation[]): Operation | undefined {
+  const rivals = writes
+    .filter((one) => one !== put && !put.past.has(one))
+    .toSorted((a, b) => a.committedStep - b.committedStep);
+  return rivals.find(({ version }) => coversVersion(version, put.version)) ?? rivals.at(-1);
+}
+
 function lostWrite(way: PlayedWay): Anomaly | undefined {
   const committed = causalHistory(way).filter((one) => !reads(one) && one.committedStep < Infinity);
   const lost: Anomaly[] = [];
@@ -125,7 +133,7 @@ function lostWrite(way: PlayedWay): Anomaly | undefined {
         unclaimed.splice(index, 1);
         continue;
       }
-      const rival = writes.findLast((one) => one !== put && !put.past.has(one));
+      const rival = replacerOf(put, writes);
       const involved = rival === undefined ? [put] : [put, rival];
       const witnesses = [
         ...involved.map(witnessOf),

@@ -157,6 +157,12 @@ test('without a grain, a search that finds nothing among calls goes on with acce
   });
 });
 
+test('a write is lost as soon as the first rival replaces it', async () => {
+  const runs = ['b', 'c'].map((name) => ({ name, function: 'a', placement: { a: 'w2' } }));
+  const three = experimentOf({ a: INCREMENT }, [], { ...stale, placement: { a: 'w1' }, runs });
+  expect((await search(three, { rule: offeredRules[0] })).smallest?.verdict.step).toBe(4);
+});
+
 test('a worker crashes only if the experiment allows it', async () => {
   const once = experimentOf({ a: INCREMENT }, [], {
     data,

@@ -11,7 +11,7 @@ const grains = (['call', 'access'] as const).map((id) => ({ id, label: grainText
 
 function LevelMark({ result }: { readonly result: LevelSearch['result'] }) {
   if ((result?.broken ?? 0) > 0)
-    return <OctagonAlert size={15} color="var(--mark-conflict)" aria-hidden />;
+    return <OctagonAlert size={15} color="var(--mark-conflict)" aria-label="Broken:" />;
   if (result?.status === 'complete' && result.unjudged === 0)
     return <Check size={15} color="var(--success-ink)" aria-hidden />;
   return <CircleDashed size={15} color="var(--ink-tertiary)" aria-hidden />;

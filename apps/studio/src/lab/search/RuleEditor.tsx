@@ -100,7 +100,7 @@ export function RuleEditor({ experiment: { rule }, isSearching, onRestart }: Rul
       </div>
       <div className={styles['row']}>
         <Button onPress={canStop ? stopSearch : search}>
-          {canStop ? 'Stop' : isChanged ? 'Search' : 'Search again'}
+          {canStop ? 'Stop' : isChanged ? 'Search now' : 'Search again'}
         </Button>
         <Button
           variant="plain"
