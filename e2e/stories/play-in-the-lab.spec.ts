@@ -45,7 +45,9 @@ test('a held update breaks the rule, and a second way keeps it', async ({ page }
   await expect(page.getByRole('list', { name: 'Held back' })).toContainText('price reaches w1');
   await expect(panel(page)).toContainText('has had a newer one');
   await expect(panel(page).getByRole('link')).toHaveCount(0);
-  await expectAfter(page, 'End', 'The client has the answer');
+  await button(page, 'Compare with the write that it missed').click();
+  await expect(panel(page)).toContainText('Neither knows the other');
+  await expectAfter(page, 'Escape End', 'The client has the answer');
   await expect(page.getByTestId('verdict')).toHaveText('The rule is broken after step 3.');
 
   await expectAfter(page, 'ArrowLeft Backspace ArrowLeft 2', 'price reaches w1');

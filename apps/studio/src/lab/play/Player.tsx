@@ -65,7 +65,7 @@ function usePlayScene(played: Played) {
 function PlayerView({ played }: { readonly played: Played }) {
   const { experiment, play } = played;
   const { shown, moves, chooseRun, note, onNote } = usePlayScene(played);
-  const { scene, run } = shown;
+  const { scene, leadScene, run } = shown;
   const graph = useRunGraph(experiment, run);
   const player = useAutoPlay(played);
   usePrefetch(played);
@@ -116,7 +116,13 @@ function PlayerView({ played }: { readonly played: Played }) {
       <div className={stepStyles['stage']}>
         <ReplayNotice />
         <RunSwitch runs={play.runs} shown={run} onShow={chooseRun} />
-        <StepGraph key={run} graph={graph} scene={scene} moves={moves} />
+        <StepGraph
+          key={run}
+          graph={graph}
+          lead={leadScene?.timeline === scene.timeline ? leadScene.head : undefined}
+          scene={scene}
+          moves={moves}
+        />
         <div className={styles['note']}>
           {note !== undefined && <Notice tone="info">{note}</Notice>}
         </div>

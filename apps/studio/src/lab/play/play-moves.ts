@@ -15,10 +15,11 @@ export interface MoveListeners {
 
 export function playMovesOf(
   { play, way }: Played,
-  { run, scene }: PlayScene,
+  { run, scene, leadScene }: PlayScene,
   { onSelect, onNote }: MoveListeners,
 ): Moves {
   const { head, anchor, pair, followed } = scene;
+  const lead = scene.timeline.bySeq.get(leadScene?.head.record.seq ?? 0);
   const timeline = timelineOfRun(way, run);
   const moves = movesOf({ ...scene, timeline }, landmarksOf(timeline), ({ t, key, ...change }) => {
     const other = pair?.a === anchor ? pair?.b : pair?.a;
@@ -47,6 +48,7 @@ export function playMovesOf(
   return {
     ...moves,
     by: anchor === undefined ? (direction) => (direction > 0 ? goOn() : takeBack()) : moves.by,
+    compare: (other, stays?: Moment) => moves.compare(other, stays ?? anchor ?? lead),
     follow: (key) => changeView({ key }),
     jump: (kind, direction) =>
       direction > 0 ? seek(kind, (ahead) => landmarksOf(ahead)[kind]) : moves.jump(kind, direction),

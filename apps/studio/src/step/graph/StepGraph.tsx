@@ -14,12 +14,14 @@ import styles from './StepGraph.module.css';
 interface StepGraphProps {
   readonly graph: Graph;
   readonly scene: Scene;
+  /** The event whose node is highlighted; by default the one at the line. */
+  readonly lead?: Moment | undefined;
   readonly moves: Moves;
 }
 
 const nodeOf = ({ isOwn, record }: Moment) => (isOwn && 'node' in record ? record.node : undefined);
 
-export function StepGraph({ graph, scene, moves }: StepGraphProps) {
+export function StepGraph({ graph, scene, lead, moves }: StepGraphProps) {
   const { timeline, head, followed } = scene;
   const [room, ref] = useBox();
   const fitted = useMemo(() => fitGraph(graph.nodes, graph.edges, room), [graph, room]);
@@ -82,7 +84,7 @@ export function StepGraph({ graph, scene, moves }: StepGraphProps) {
             attempt={attempt}
             result={followed === undefined ? (view.nodes.get(node.id)?.result ?? '') : undefined}
             access={accesses.get(node.id)}
-            isNow={nodeOf(head) === node.id}
+            isNow={nodeOf(lead ?? head) === node.id}
             letters={letters
               .flatMap(([letter, moment]) => (nodeOf(moment) === node.id ? letter : []))
               .join('')}

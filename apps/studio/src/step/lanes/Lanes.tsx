@@ -49,8 +49,10 @@ export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children
   const count = openEnd?.columns ?? timeline.steps.length;
   const [scroll, setScroll] = useState({ first: 0, step: -1, width });
   const view = viewportOf(width, count, scroll.first);
+  // An open end is empty, so the view keeps as much of the past as it can.
+  const from = openEnd === undefined ? view : { ...view, first: 0 };
   if (scroll.step !== head.step || scroll.width !== width)
-    setScroll({ first: firstAround(view, head.step), step: head.step, width });
+    setScroll({ first: firstAround(from, head.step), step: head.step, width });
   const drawing = { scene, layout, view };
   const { height } = layout;
   const mark = markOf(head);
