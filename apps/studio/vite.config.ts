@@ -49,7 +49,7 @@ const commonModules = [
   /\/(?:addresses|use-address-query|use-presenting)\.ts$/u,
   /\/(?:read-outcome|run-failure|run-texts|status-words|written-text)\.ts$/u,
   /\/(?:ClockInline|ClockTable|Dialog|Mark|StateMark|TopBar)\.tsx$/u,
-  /\/icons\/(?:chevron-down|play|plus|trash|undo-2|x)\.m?js$/u,
+  /\/icons\/(?:chevron-down|minus|play|plus|trash|undo-2|x)\.m?js$/u,
 ];
 
 /** Qualities 10 and 11 take seconds, and the first start waits for this build. */
@@ -88,7 +88,12 @@ export default defineConfig({
   build: {
     target: 'es2024',
     assetsInlineLimit: 0,
- modulePreload: { polyfill: false },
+    modulePreload: {
+      polyfill: false,
+      // The list of chunks to preload is part of the first script, so only the editor has one.
+      resolveDependencies: (file, chunks, { hostType }) =>
+        hostType === 'html' || file.includes('Editor') ? chunks : [],
+    },
     reportCompressedSize: false,
     rolldownOptions: {
       // Our packages only define things, so the schemas that only the server uses can be left out.

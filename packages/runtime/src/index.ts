@@ -8,7 +8,7 @@ export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
 export { Gateway, type InvocationRequest, type RegistryChange } from './gateway/gateway.ts';
-export type { KeyWrite, WrittenKey } from './gateway/key-writer.ts';
+export type { KeyWrite } from './gateway/key-writer.ts';
 export { acceptedIdentity, identifyRequest } from './idempotency/request-identity.ts';
 export {
   ATTEMPT_LEASE_MS,
@@ -87,11 +87,7 @@ export { type Argument, type ArgumentMap } from './protocol/to-executor.ts';
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
 export { partPacker, partUnpacker } from './encoding/packed-writes.ts';
-export {
-  type InvocationAnswer,
-  type IdempotentResult,
-  type RequestIdentity,
-} from './protocol/values/request-identity.ts';
+export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
 export type { PlaceAttempt } from './scheduler/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
 export { HashRing } from './storage/hash-ring.ts';

@@ -4,7 +4,7 @@
  */
 import Fastify from 'fastify';
 
-export const COMPOSITION = '/api/v1/dags/composition/invocations';
+const COMPOSITION = '/api/v1/dags/composition/invocations';
 
 type Result = number | Promise<number>;
 

@@ -23,7 +23,6 @@ export class PastValueBatch {
   readonly #save: (values: readonly PastValue[]) => void;
   #replaced: (readonly [Key, Capsule])[] = [];
   #bytes = 0;
-  #timer: NodeJS.Timeout | undefined;
 
   constructor(save: (values: readonly PastValue[]) => void) {
     this.#save = save;
@@ -34,13 +33,14 @@ export class PastValueBatch {
     const bytes = encodedBytes(capsule);
     // A large set or map is charged although it is dropped, because measuring it took time.
     if (bytes > VALUE_BYTES_MAX && capsule.kind === 'register') return;
+    if (this.#bytes === 0) setTimeout(() => this.#endBatch(), BATCH_MS).unref();
     if (bytes <= VALUE_BYTES_MAX) this.#replaced.push([key, capsule]);
     this.#bytes += Math.min(Math.max(bytes, ROW_BYTES_MIN), VALUE_BYTES_MAX);
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.#bytes = 0;
-      this.flush();
-    }, BATCH_MS).unref();
+  }
+
+  #endBatch(): void {
+    this.#bytes = 0;
+    this.flush();
   }
 
   flush(): void {

@@ -22,7 +22,6 @@ export {
   type LabRunState,
   type LabStep,
   type Observation,
-  playOptions,
   type PlayOptions,
   playResult,
   type PlayResult,

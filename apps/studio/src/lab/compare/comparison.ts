@@ -26,7 +26,7 @@ export interface Comparison {
 /** Bounds a program that never ends. */
 const FURTHER_STEPS_MAX = 500;
 
-export const levelsOf = ({ level, view }: Experiment): Both<ConsistencyLevel> => [
+const levelsOf = ({ level, view }: Experiment): Both<ConsistencyLevel> => [
   view.otherLevel ?? (level === 'lww' ? 'causal' : 'lww'),
   level,
 ];
