@@ -135,14 +135,12 @@ function lostWrite(way: PlayedWay): Anomaly | undefined {
       }
       const rival = replacerOf(put, writes);
       const involved = rival === undefined ? [put] : [put, rival];
-      const witnesses = [
-        ...involved.map(witnessOf),
-        { label: 'the store', key, value: stored?.value },
-      ];
+      const step = Math.max(...involved.map(({ committedStep }) => committedStep));
+      const value = way.states[step]?.keys.find((one) => one.key === key)?.value;
       lost.push({
         key,
-        step: Math.max(...involved.map(({ committedStep }) => committedStep)),
-        witnesses,
+        step,
+        witnesses: [...involved.map(witnessOf), { label: 'the store', key, value }],
       });
     }
   }

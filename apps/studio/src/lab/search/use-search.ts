@@ -60,6 +60,8 @@ async function searchLevels(experiment: Experiment): Promise<void> {
 export function stopSearch(): void {
   running?.abort();
   store.setState({ status: 'stopped' });
+  // Stopping ends the worker, and the next search should not wait for a new one.
+  simulator.prepare();
 }
 
 /** A change of level keeps the complete results, unless the new level might need another grain. */
