@@ -1,8 +1,8 @@
 /**
- * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor]`, after the studio is built.
+ * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|lab]`, after the studio is built.
  * The page's CPU time depends less on the machine's load than the frame rate does.
  */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { ApiDriver } from './api-driver.ts';
 import { launchChromium } from './launch-chromium.ts';
 import { ServerProcess } from './server-process.ts';
@@ -11,6 +11,9 @@ const MEASURED_MS = 5_000;
 const NODES = 200;
 const CHAIN_LENGTH = 20;
 const RUNS_PER_SECOND = 20;
+/** The time that a person takes before the next press. */
+const THINK_MS = 700;
+const CHOICES = 12;
 
 /** Counts frames, and presses `key` in each. */
 async function measure(page: Page, title: string, key?: string): Promise<void> {
@@ -105,7 +108,48 @@ async function followALargeDag(page: Page, api: ApiDriver): Promise<void> {
   await measure(page, `a step back among ${NODES} nodes`, 'ArrowLeft');
 }
 
+/** Milliseconds from a click on the control to the first frame in which the page has the text. */
+const clickUntil = (control: Locator, text: string): Promise<number> =>
+  control.evaluate(async (element: HTMLElement, pattern) => {
+    const startMs = performance.now();
+    element.click();
+    do await new Promise(requestAnimationFrame);
+    while (!new RegExp(pattern, 'u').test(document.body.textContent));
+    return Math.round(performance.now() - startMs);
+  }, text);
+
+async function useTheLab(page: Page): Promise<void> {
+  const button = (name: string | RegExp) => page.getByRole('button', { name }).first();
+  const think = () => page.waitForTimeout(THINK_MS);
+  await page.goto('/lab');
+  await button('Ann reads').waitFor();
+  await think();
+  const find = '[1-9]\\d* breaks? it\\.';
+  console.log(
+    `first find from the start page: ${await clickUntil(button('Break it: Timeline'), find)} ms`,
+  );
+  await measure(page, 'while the Lab searches');
+  await button('Causal cut holds').waitFor();
+  for (const level of await page
+    .getByRole('button', { name: /of 210 break it$|run twice$/u })
+    .all()) {
+    await level.click();
+    console.log(await page.getByText(/s in this page/u).innerText());
+  }
+  await page.goto('/lab');
+  await button('Play: Timeline').click();
+  const choicesMs: number[] = [];
+  for (let step = 1; step <= CHOICES; step += 1) {
+    await think();
+    choicesMs.push(
+      await clickUntil(page.getByTestId('step-panel').getByRole('button').first(), `Step ${step}`),
+    );
+  }
+  console.log(`choice to picture: ${choicesMs.join(', ')} ms`);
+}
+
 const [only] = process.argv.slice(2);
+const isChosen = (name: string): boolean => only === undefined || only === name;
 const server = await ServerProcess.start();
 const browser = await launchChromium();
 try {
@@ -114,8 +158,9 @@ try {
     viewport: { width: 1_440, height: 900 },
   });
   const api = new ApiDriver(server.url);
-  if (only !== 'editor') await stepThroughALongRun(page, api);
-  if (only !== 'step') await followALargeDag(page, api);
+  if (isChosen('step')) await stepThroughALongRun(page, api);
+  if (isChosen('editor')) await followALargeDag(page, api);
+  if (isChosen('lab')) await useTheLab(page);
 } finally {
   await browser.close();
   await server.dispose();

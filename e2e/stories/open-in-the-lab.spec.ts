@@ -167,3 +167,18 @@ test('a DAG brings its draft, its inputs and the keys it touches; a link fetches
   await expect(other.getByRole('button', { name: /count reads shelf/u }).first()).toBeVisible();
   expect(requests.filter((url) => url.includes('/api/v1/key'))).toEqual([]);
 });
+
+test('a rule survives a visit to Edit', async ({ page, api, studio }) => {
+  await api.putFunction('mark', `export default (cloud) => cloud.put('mark', 1)`);
+  await api.putDag('marking', { nodes: [{ id: 'mark', function: 'mark' }] });
+  await studio.openDag('marking');
+  await link(page, 'Lab').click();
+  await page.getByRole('button', { name: 'Break a rule' }).click();
+  await page.getByRole('button', { name: 'No write is lost' }).click();
+  await link(page, 'Edit').click();
+  await expect(page.getByTestId('node-mark')).toBeVisible();
+  await link(page, 'Lab').click();
+  await expect
+    .poll(() => openedExperiment(page))
+    .toMatchObject({ rule: { title: 'No write is lost' } });
+});

@@ -101,6 +101,8 @@ async function routesOf({ send }: TestApp): Promise<readonly (readonly [Method, 
 test('no request makes the server fail, and none keeps it from answering the next', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
+  // A request may drain w1, and a server without workers rightly answers 503.
+  await server.send('POST', '/api/v1/cluster/workers');
   const routes = await routesOf(server);
   expect(routes.length).toBeGreaterThan(20);
   const request = fc.record({

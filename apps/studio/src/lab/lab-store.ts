@@ -32,6 +32,21 @@ export const labStore = createStore<{ readonly open: OpenLab | undefined }>(() =
   open: undefined,
 }));
 
+let lastFromStudio: Experiment | undefined;
+labStore.subscribe(({ open }) => {
+  if (open?.origin.editHref !== undefined) lastFromStudio = open.experiment;
+});
+
+/**
+ * The experiment last opened from this DAG. It is returned once, so that parts of it which no longer fit
+ * cannot keep the DAG from opening.
+ */
+export function takeLastExperiment(dag: string): Experiment | undefined {
+  const last = lastFromStudio;
+  lastFromStudio = undefined;
+  return last?.dag.name === dag ? last : undefined;
+}
+
 export function openExperiment(
   experiment: Experiment,
   { isTrusted, origin = {} }: { readonly isTrusted: boolean; readonly origin?: Origin },

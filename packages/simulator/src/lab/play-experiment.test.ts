@@ -178,7 +178,7 @@ describe('a schedule that does not fit', () => {
       'a reads k instead.',
       'a returns without this step.',
       'played',
-      'No update of k for w2 is on its way.',
+      'No update of k for w2 is on its way. A cache gets one only for a key that it holds in an older version.',
       'The run main has no node c.',
       'played',
     ]);

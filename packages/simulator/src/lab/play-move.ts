@@ -58,8 +58,15 @@ function playMessage(
   const acceptsAny = action === 'deliver' || action === 'drop';
   const gated =
     found.find(({ isHeld }) => isHeld === isRelease) ?? (acceptsAny ? found[0] : undefined);
-  if (gated === undefined)
-    return skipped(`No ${describeMessage(move)} is ${isRelease ? 'held back' : 'on its way'}.`);
+  if (gated === undefined) {
+    const hint =
+      move.kind === 'push' && !isRelease
+        ? ' A cache gets one only for a key that it holds in an older version.'
+        : '';
+    return skipped(
+      `No ${describeMessage(move)} is ${isRelease ? 'held back' : 'on its way'}.${hint}`,
+    );
+  }
   if (action === 'deliver') gate.deliver(gated);
   else if (action === 'drop') gate.waiting.delete(gated);
   else gated.isHeld = !isRelease;

@@ -47,6 +47,8 @@ function ask(rule: Rule, input: RuleInput): Verdict {
     witnesses: [...witnesses.values()].slice(-WITNESSES_MAX),
     missing: [...missing].slice(0, WITNESSES_MAX),
   };
+  if (input.unknownPath !== undefined)
+    return { ...seen, status: 'failed', error: `${input.unknownPath} is undefined` };
   if (answer.ok && typeof answer.value === 'boolean')
     return { ...seen, status: answer.value ? 'holds' : 'broken' };
   return { ...seen, status: 'failed', error: errorOf(answer, input) };

@@ -19,6 +19,8 @@ export class RuleInput {
   hasUsedStore = false;
   /** The path of the latest look-up, if it gave `undefined`. */
   undefinedPath: string | undefined;
+  /** The path of a node, run or input that the rule named and that no way can have. */
+  unknownPath: string | undefined;
   readonly witnesses = new Map<string, Witness>();
   readonly missing = new Set<string>();
   readonly #way: PlayedWay;
@@ -111,12 +113,13 @@ export class RuleInput {
     return this.#table(path, fields, this.#storeStep);
   }
 
-  /** @param completeStep the step from which it is known that there are no other fields */
-  #table(path: string, fields: readonly Field[], completeStep = 0): object {
+  /** @param completeStep the step from which it is known that there are no other fields, if they vary */
+  #table(path: string, fields: readonly Field[], completeStep?: number): object {
     const getters = new Map(fields);
     const lookUp = (name: string): unknown => {
       if (!getters.has(name)) {
         this.#reach(completeStep);
+        if (completeStep === undefined) this.unknownPath ??= pathTo(path, name);
         this.missing.add(pathTo(path, name));
       }
       const value = getters.get(name)?.();
@@ -150,7 +153,7 @@ export class RuleInput {
     return witness.value === undefined ? undefined : JSON.parse(JSON.stringify(witness.value));
   }
 
-  #reach(step: number): void {
+  #reach(step = 0): void {
     this.step = Math.max(this.step, step);
   }
 }

@@ -113,6 +113,7 @@ describe('a rule of one’s own', () => {
   test.each([
     ['read.a.k === read.dan.k', 'The rule failed after step 1: read.dan is undefined.'],
     ['{ read.b.k }', 'The rule failed after step 2: it returned nothing instead of true or false.'],
+    ['results.bb !== 7', 'The rule failed before the first step: results.bb is undefined.'],
     ['results.b === 7', 'Decided before the first step: whatever comes, the rule breaks.'],
   ])('%s is reported', async (body, text) => {
     expect(searchText(await search(chain, { rule: ruleOf(body) }))).toBe(text);

@@ -44,6 +44,10 @@ export function headlineOf(
   const difference = differences.find((one) => one.step === step);
   if (difference === undefined) return [`The same at both levels: step ${step}, ${label}`];
   const title =
-    difference === mainDifference(differences) ? 'First difference' : 'Another difference';
+    difference === differences[0]
+      ? 'First difference'
+      : difference === mainDifference(differences)
+        ? 'Main difference'
+        : 'Another difference';
   return [`${title}: step ${step}, `, ...subjectOf(difference, label)];
 }

@@ -11,6 +11,7 @@ import { formOf, openForm } from '../../document/run-form-store.ts';
 import { hasChanges, readStored } from '../../document/stored-document.ts';
 import { currentDocument } from '../../document/undo-history.ts';
 import { argumentFieldsOf, argumentsOf } from '../../run/form/invocation-form.ts';
+import { takeLastExperiment } from '../lab-store.ts';
 import { programOf } from './program.ts';
 import { answerOf, checkedExperiment } from './sources.ts';
 
@@ -54,7 +55,16 @@ export async function dagExperiment(backend: Backend, name: string): Promise<Exp
     const [first] = inputs.errors.values();
     throw new Error(`${first} The Lab takes its inputs from the form in Edit.`);
   }
+  // People find a bug, mend it in Edit, and come back to search again.
+  const last = takeLastExperiment(name);
+  const hasSameNodes =
+    last?.dag.nodes.length === nodes.length &&
+    last.dag.nodes.every((old) =>
+      nodes.some((node) => node.id === old.id && node.function === old.function),
+    );
   return checkedExperiment({
+    rule: last?.rule,
+    runs: hasSameNodes ? last.runs : [],
     ...programOf(name, graph, functions),
     arguments: inputs.arguments,
     level: form.level ?? graph.consistency ?? 'lww',

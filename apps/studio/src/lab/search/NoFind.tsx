@@ -56,6 +56,7 @@ export function NoFind({
               lost messages
               <Button onPress={() => changeView({ mode: 'play' })}>Go to Play</Button>
             </li>
+            <li>Nodes on other workers, and a commit that reaches its own run’s caches late</li>
           </ul>
         </>
       )}

@@ -60,7 +60,7 @@ async function searchLevels(experiment: Experiment): Promise<void> {
 export function stopSearch(): void {
   running?.abort();
   store.setState({ status: 'stopped' });
-  // Stopping ends the worker, and the next search should not wait for a new one.
+  // Stopping may end the worker, and the next search should not wait for a new one.
   simulator.prepare();
 }
 

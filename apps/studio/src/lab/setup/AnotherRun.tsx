@@ -33,7 +33,7 @@ function unusedName({ runs }: Experiment): string {
   return `run${number}`;
 }
 
-const ANY_WORKER = 'Any worker';
+const DEFAULT_WORKERS = 'Default workers';
 
 interface AnotherRunProps {
   readonly experiment: Experiment;
@@ -45,7 +45,7 @@ interface AnotherRunProps {
 export function AnotherRun({ experiment, signatures, onTake, onClose }: AnotherRunProps) {
   const targets = targetsOf(experiment);
   const [chosen, setChosen] = useState(targets[0]?.id ?? '');
-  const [worker, setWorker] = useState(ANY_WORKER);
+  const [worker, setWorker] = useState(DEFAULT_WORKERS);
   const [edits, setEdits] = useState<Texts>();
   const { target, inputs = {} } = targets.find(({ id }) => id === chosen) ?? {};
   const dag = dagOfRun(experiment, target);
@@ -53,7 +53,7 @@ export function AnotherRun({ experiment, signatures, onTake, onClose }: AnotherR
   async function start() {
     const name = unusedName(experiment);
     const placement =
-      worker === ANY_WORKER
+      worker === DEFAULT_WORKERS
         ? undefined
         : Object.fromEntries(dag.nodes.map(({ id }) => [id, worker]));
     const run = { name, ...target, arguments: form.arguments, placement };
@@ -73,7 +73,7 @@ export function AnotherRun({ experiment, signatures, onTake, onClose }: AnotherR
         />
         <Select
           label="On"
-          choices={[ANY_WORKER, ...experiment.workers].map((id) => ({ id, label: id }))}
+          choices={[DEFAULT_WORKERS, ...experiment.workers].map((id) => ({ id, label: id }))}
           value={worker}
           onChange={setWorker}
         />
