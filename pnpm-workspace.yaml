@@ -67,6 +67,9 @@ catalog:
   strip-ansi: ^8.0.0
   '@noble/hashes': 2.5.1
   sucrase: 3.35.1
+  idb-keyval: 6.3.0
+  uqr: 0.1.3
+  jsqr: 1.4.0
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

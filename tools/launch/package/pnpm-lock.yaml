@@ -96,12 +96,18 @@ catalogs:
     fastify:
       specifier: 5.12.8
       version: 5.12.8
+    idb-keyval:
+      specifier: 6.3.0
+      version: 6.3.0
     ioredis:
       specifier: 6.2.0
       version: 6.2.0
     isolated-vm:
       specifier: 7.0.1
       version: 7.0.1
+    jsqr:
+      specifier: 1.4.0
+      version: 1.4.0
     knip:
       specifier: 6.44.2
       version: 6.44.2
@@ -168,6 +174,9 @@ catalogs:
     undici:
       specifier: 8.12.4
       version: 8.12.4
+    uqr:
+      specifier: 0.1.3
+      version: 0.1.3
     vega-datasets:
       specifier: 3.2.1
       version: 3.2.1
@@ -363,6 +372,9 @@ importers:
       diff:
         specifier: 'catalog:'
         version: 9.0.0
+      idb-keyval:
+        specifier: 'catalog:'
+        version: 6.3.0
       lucide-react:
         specifier: 'catalog:'
         version: 1.75.0(@types/react@19.3.0)(react@19.3.1)
@@ -384,6 +396,9 @@ importers:
       tinykeys:
         specifier: 'catalog:'
         version: 4.0.0
+      uqr:
+        specifier: 'catalog:'
+        version: 0.1.3
       wouter:
         specifier: 'catalog:'
         version: 3.13.0(react@19.3.1)
@@ -436,6 +451,9 @@ importers:
       ajv:
         specifier: 'catalog:'
         version: 8.20.0
+      jsqr:
+        specifier: 'catalog:'
+        version: 1.4.0
 
   packages/checker:
     devDependencies:
@@ -2121,6 +2139,9 @@ packages:
     resolution: {integrity: sha512-4fCk79wshMdzMp2rH06qWrJE4iolqLhCUH+OiuIgU++RB0+94NlDL81atO7GX55uUKueo0txHNtvEyI6D7WdMw==}
     engines: {node: '>=0.10.0'}
 
+  idb-keyval@6.3.0:
+    resolution: {integrity: sha512-um+2dgAWmYsu615EXpWVwSmapJhON0G43t3Ka/EVaohzPQXSMqKEqeDK/oIW3Ow+BXaF2PvSc+oBTFp793A5Ow==}
+
   inherits@2.0.4:
     resolution: {integrity: sha512-k/vGaX4/Yla3WzyMCvTQOXYeIHvqOKtnqBduzTHpzpQZzAskKMhZ2K+EnBiSM9zGSoIFeMpXKxa4dYeZIQqewQ==}
 
@@ -2145,6 +2166,9 @@ packages:
 
   json-schema-traverse@1.0.0:
     resolution: {integrity: sha512-NM8/P9n3XjXhIZn1lLhkFaACTOURQXjWhV4BA/RnOv8xvgqtqpAX9IO4mRQxSx1Rlo4tqzeqb0sOlruaOy3dug==}
+
+  jsqr@1.4.0:
+    resolution: {integrity: sha512-dxLob7q65Xg2DvstYkRpkYtmKm2sPJ9oFhrhmudT1dZvNFFTlroai3AWSpLey/w5vMcLBXRgOJsbXpdN9HzU/A==}
 
   knip@6.44.2:
     resolution: {integrity: sha512-6URO7pnqtOnyvSsXfW6+8C9j1lfcicxUCysXO0RgMtHTZ96HqCXh29op8iabeQW5JeIc8dJWwzSdJVWDokeScQ==}
@@ -2651,6 +2675,9 @@ packages:
   undici@8.12.4:
     resolution: {integrity: sha512-8Mx+uNKKER2bA4AdtedkqRbwUCIJFr2nJckXRe5yrDqzePqwLP7VNcctN8/XdmDSbF7mS+jJKIszlL+vbam1VA==}
     engines: {node: '>=22.19.0'}
+
+  uqr@0.1.3:
+    resolution: {integrity: sha512-0rjE8iEJe4YmT9TOhwsZtqCMRLc5DXZUI2UEYUUg63ikBkqqE5EYWaI0etFe/5KUcmcYwLih2RND1kq+hrUJXA==}
 
   use-sync-external-store@1.7.0:
     resolution: {integrity: sha512-6L+EeigHMQhdaIPNIFUKwfWJSwWFQ8gJbJ2DLOs5sDIegTwR9fRxvnM3uciHKjIZhFz+KAv2emhWMRvDmMcY8A==}
@@ -3907,6 +3934,8 @@ snapshots:
     dependencies:
       safer-buffer: 2.1.2
 
+  idb-keyval@6.3.0: {}
+
   inherits@2.0.4: {}
 
   ioredis@6.2.0:
@@ -3932,6 +3961,8 @@ snapshots:
       dequal: 2.0.3
 
   json-schema-traverse@1.0.0: {}
+
+  jsqr@1.4.0: {}
 
   knip@6.44.2:
     dependencies:
@@ -4506,6 +4537,8 @@ snapshots:
   undici-types@7.24.6: {}
 
   undici@8.12.4: {}
+
+  uqr@0.1.3: {}
 
   use-sync-external-store@1.7.0(react@19.3.1):
     dependencies:
