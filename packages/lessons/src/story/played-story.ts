@@ -1,0 +1,125 @@
+/**
+ * A story after it was played, as plain data. Values are written as in claims: `nothing` for an absent key,
+ * `a|b` for siblings. A `lineIndex` counts the lines that were passed to the engine, from 0.
+ */
+import type { ConsistencyLevel, ReadRule } from '@stormglass/core';
+
+export interface PlayedStory {
+  readonly level: ConsistencyLevel;
+  readonly lines: readonly string[];
+  /** For each line that reads: its value in the attempt that was answered, or `refused`. */
+  readonly gives: readonly (string | undefined)[];
+  /** The rows of the table, in the order in which they happened, across all attempts. */
+  readonly events: readonly StoryEvent[];
+  readonly runs: readonly StoryRun[];
+  readonly machines: readonly string[];
+  /** Oldest first. A version's id is its index here. */
+  readonly versions: readonly StoryVersion[];
+  readonly facts: StoryFacts;
+}
+
+/** Everything that a claim can ask about the end of a story. */
+export interface StoryFacts {
+  readonly runs: readonly RunFacts[];
+  /** Every key that the story names. `trips` counts how often machines asked the store for it. */
+  readonly keys: readonly { readonly key: string; readonly stored: string; readonly trips: number }[];
+}
+
+export interface RunFacts {
+  readonly name: string;
+  readonly attempts: number;
+  /** The problem type, if the run was refused. */
+  readonly failure: string | undefined;
+  /** The reads of the attempt that was answered, in order. */
+  readonly reads: readonly { readonly key: string; readonly value: string }[];
+}
+
+/** The DAG of a run. The state of its nodes follows from the events. */
+export interface StoryRun {
+  readonly name: string;
+  /** `Ann` for the runs `ann` and `ann-later`. */
+  readonly person: string;
+  readonly nodes: readonly {
+    readonly name: string;
+    readonly machine: string;
+    readonly lineIndexes: readonly number[];
+  }[];
+  readonly edges: readonly (readonly [from: string, to: string])[];
+  readonly continues: string | undefined;
+}
+
+/** One write of a key, or the key's absence before all writes. */
+export interface StoryVersion {
+  readonly key: string;
+  readonly value: string;
+  /** The index of the event that wrote it; `undefined` for the absence. */
+  readonly eventIndex: number | undefined;
+  /** The versions of the same key that it replaces. */
+  readonly replaces: readonly number[];
+  /** The versions of other keys that its session had read or written, whether or not the level tracks them. */
+  readonly dependsOn: readonly number[];
+}
+
+/** The value of a key in the store (no `machine`) or in a cache. */
+export interface StoryCopy {
+  readonly machine: string | undefined;
+  readonly key: string;
+  readonly value: string;
+}
+
+interface EventBase {
+  /** Line and attempt. Events of two levels with the same id share a row. */
+  readonly id: string;
+  readonly lineIndex: number;
+  /** The line whose turn it was: later than `lineIndex` when a new attempt catches up. Never decreases. */
+  readonly turnIndex: number;
+  /** `Cleo reads audience`, `Cleo starts again and reads audience`, `Machine A dies`. */
+  readonly text: string;
+  /** The `# …` line before its line. */
+  readonly caption: string | undefined;
+  readonly machine: string | undefined;
+  readonly key: string | undefined;
+  /** The value read or written, `+1` for a counter. */
+  readonly value: string | undefined;
+  /** The versions read or written; several for siblings and counters. */
+  readonly versions: readonly number[];
+  /** The contents of store and caches when the turn was over. */
+  readonly copies: readonly StoryCopy[];
+}
+
+interface RunEventBase extends EventBase {
+  readonly run: string;
+  readonly node: string;
+  /** Counts from 1. */
+  readonly attempt: number;
+}
+
+export interface ReadEvent extends RunEventBase {
+  readonly kind: 'read';
+  readonly outcome: 'hit' | 'miss' | 'upstream';
+  readonly rule: ReadRule;
+  /** Why the read gave this value, in plain words. */
+  readonly reason: string;
+}
+
+/** A read that gave no value, because the level made the run start again. */
+export interface ConflictEvent extends RunEventBase {
+  readonly kind: 'conflict';
+  /** The index of the earlier read that it does not fit to, if there is one. */
+  readonly conflictIndex: number | undefined;
+  readonly reason: string;
+}
+
+/** `skipped`: a `put … if` whose condition was false. `refused`: the access or the function failed. */
+export interface ActionEvent extends RunEventBase {
+  readonly kind: 'write' | 'flush' | 'skipped' | 'refused';
+}
+
+/** A line that belongs to no run. */
+export interface StageEvent extends EventBase {
+  readonly kind: 'stage';
+  /** The first word of the line: `init`, `warm`, `push`, `late`, `clock`, `crash`, `lose`, `wait`, … */
+  readonly verb: string;
+}
+
+export type StoryEvent = ReadEvent | ConflictEvent | ActionEvent | StageEvent;
