@@ -62,6 +62,7 @@ export default defineConfig({
       project('checker', 'packages/checker', ['src/**/*.test.ts'], false),
       project('runtime', 'packages/runtime', ['src/**/*.test.ts']),
       project('simulator', 'packages/simulator', ['src/**/*.test.ts'], false),
+      project('lessons', 'packages/lessons', ['src/**/*.test.ts'], false),
       project('functions', 'packages/functions', ['src/**/*.test.ts']),
       project('node', 'packages/node', ['src/**/*.test.ts']),
       project('contract', 'packages/contract', ['src/**/*.test.ts'], false),

@@ -136,6 +136,7 @@ const stages = [
     'checker',
     'runtime',
     'simulator',
+    'lessons',
     'functions',
     'node',
     'contract',

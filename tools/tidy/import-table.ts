@@ -259,6 +259,28 @@ const simulatorCommandsZone: Zone = {
   ],
 };
 
+const lessonsZones: readonly Zone[] = [
+  // The package's first entry loads no simulator, so that a page can show a lesson before it plays it.
+  ...layersOf('lessons', ['format', 'solution'], ['@stormglass/core', '@noble/hashes/']),
+  {
+    name: 'lessons commands',
+    pattern: /^packages\/lessons\/src\/commands\//u,
+    own: [/^packages\/lessons\/src\//u],
+    outside: ['@stormglass/core', 'node:'],
+  },
+  {
+    name: 'lessons engine',
+    pattern: /^packages\/lessons\/src\/(?!commands\/)/u,
+    own: [],
+    outside: [
+      '@stormglass/core',
+      '@stormglass/contract',
+      '@stormglass/simulator',
+      '@stormglass/simulator/',
+    ],
+  },
+];
+
 const domainPackages = ['@stormglass/core', '@stormglass/contract', '@stormglass/runtime'];
 const bridge = /^packages\/functions\/src\/javascript\/bridge\//u;
 
@@ -425,6 +447,8 @@ const serverZone: Zone = {
     '@stormglass/contract/lab',
     '@stormglass/functions',
     '@stormglass/functions/source',
+    '@stormglass/lessons',
+    '@stormglass/lessons/',
     'node:',
     'vega-datasets',
     ...serverPackages,
@@ -511,6 +535,7 @@ const zones: readonly Zone[] = [
   simulatorCommandsZone,
   ...simulatorFolderZones,
   simulatorZone,
+  ...lessonsZones,
   ...functionsZones,
   ...nodeZones,
   ...contractZones,

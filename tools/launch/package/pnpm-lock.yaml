@@ -266,6 +266,9 @@ importers:
       '@stormglass/functions':
         specifier: workspace:*
         version: link:../../packages/functions
+      '@stormglass/lessons':
+        specifier: workspace:*
+        version: link:../../packages/lessons
       '@stormglass/node':
         specifier: workspace:*
         version: link:../../packages/node
@@ -357,6 +360,9 @@ importers:
       '@stormglass/functions':
         specifier: workspace:*
         version: link:../../packages/functions
+      '@stormglass/lessons':
+        specifier: workspace:*
+        version: link:../../packages/lessons
       '@stormglass/simulator':
         specifier: workspace:*
         version: link:../../packages/simulator
@@ -532,6 +538,31 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  packages/lessons:
+    dependencies:
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.5.1
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/simulator':
+        specifier: workspace:*
+        version: link:../simulator
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))

@@ -22,7 +22,11 @@ export interface PlayedStory {
 export interface StoryFacts {
   readonly runs: readonly RunFacts[];
   /** Every key that the story names. `trips` counts how often machines asked the store for it. */
-  readonly keys: readonly { readonly key: string; readonly stored: string; readonly trips: number }[];
+  readonly keys: readonly {
+    readonly key: string;
+    readonly stored: string;
+    readonly trips: number;
+  }[];
 }
 
 export interface RunFacts {

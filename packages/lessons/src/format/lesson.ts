@@ -1,0 +1,159 @@
+/**
+ * A parsed lesson file (docs/lessons.md). All of it is plain data, so it can be sent to a worker.
+ * Every `lineNumber` counts the lines of the file from 1.
+ */
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Claim } from './claim.ts';
+
+export type Inline =
+  | { readonly kind: 'text' | 'code'; readonly text: string }
+  | { readonly kind: 'bold' | 'italic'; readonly children: readonly Inline[] };
+
+export type ProseBlock =
+  | { readonly kind: 'paragraph'; readonly children: readonly Inline[] }
+  | {
+      readonly kind: 'list';
+      readonly isOrdered: boolean;
+      readonly items: readonly (readonly Inline[])[];
+    };
+
+/** Markdown with bold, italic, code and lists. HTML, links and images stay plain text. */
+export type Prose = readonly ProseBlock[];
+
+export interface StoryLine {
+  /** One line of the schedule notation, without its `→ value`. Includes `clock` and `continues`. */
+  readonly line: string;
+  readonly caption?: string;
+  /** The value that the lesson says this read returns. */
+  readonly gives?: string;
+  readonly lineNumber: number;
+}
+
+export interface StatedClaim extends Claim {
+  readonly lineNumber: number;
+}
+
+/** A `schedule` block. */
+export interface StoryPart {
+  /** The level of the new story that this block begins. Without it, the last story goes on. */
+  readonly begins?: ConsistencyLevel;
+  readonly lines: readonly StoryLine[];
+  /** True when the whole story is over. */
+  readonly claims: readonly StatedClaim[];
+  readonly lineNumber: number;
+}
+
+/** An `again` block: the story so far at other levels, with exactly the reads that differ. */
+export interface Again {
+  readonly levels: readonly ConsistencyLevel[];
+  readonly differs: readonly (StoryLine & { readonly gives: string })[];
+  readonly claims: readonly StatedClaim[];
+  readonly lineNumber: number;
+}
+
+export interface Answer {
+  readonly text: Prose;
+  readonly isRight: boolean;
+  readonly why: Prose;
+}
+
+export interface Step {
+  /** The heading without its number. */
+  readonly title: string;
+  readonly prose: Prose;
+  readonly story: readonly StoryPart[];
+  readonly again: readonly Again[];
+  readonly answers?: readonly Answer[];
+  readonly lineNumber: number;
+}
+
+export interface Rule {
+  readonly kind: 'never' | 'always' | 'sometimes';
+  readonly claim: Claim;
+  /** The whole line, such as `never cleo ferry=10`. */
+  readonly text: string;
+  readonly lineNumber: number;
+}
+
+export interface Try {
+  readonly title: string;
+  readonly isRight: boolean;
+  /** Inline Markdown, shown after the search. */
+  readonly why: string;
+  readonly lines: readonly string[];
+  readonly lineNumber: number;
+}
+
+export interface Task {
+  /** The number of the step that sets the task, from 1. */
+  readonly step: number;
+  /** The lines of the `program` block, including its `level` line. */
+  readonly program: readonly string[];
+  /** `level`, `order`, a run's name, or `session of RUN`. */
+  readonly mayChange: readonly string[];
+  readonly rules: readonly Rule[];
+  readonly tries: readonly Try[];
+  readonly lineNumber: number;
+}
+
+export type LevelVerdict = 'yes' | 'no' | 'both kept' | 'starts again' | 'refused';
+
+/** An `anomaly` block with its table. */
+export interface Anomaly {
+  /** The prose before the block, and the prose after the section's last table. */
+  readonly before: Prose;
+  readonly after: Prose;
+  readonly claim: Claim;
+  /** The block's lines, or those of the lesson's first story if it is empty. */
+  readonly schedule: readonly string[];
+  readonly verdicts: Readonly<Partial<Record<ConsistencyLevel, LevelVerdict>>>;
+  readonly lineNumber: number;
+  /** The line of the table's row of verdicts. */
+  readonly rowLineNumber: number;
+}
+
+/** Each node calls the lesson's function of the same name. */
+export interface LessonDag {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  readonly edges: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly parameter: string;
+  }[];
+  readonly lineNumber: number;
+}
+
+export interface LessonFunction {
+  readonly name: string;
+  readonly source: string;
+  readonly lineNumber: number;
+}
+
+export interface Lesson {
+  readonly id: string;
+  /** The lesson's place in its course. */
+  readonly number?: number;
+  readonly title: string;
+  readonly minutes: number;
+  readonly goal: string;
+  readonly people?: string;
+  readonly language?: string;
+  readonly steps: readonly Step[];
+  readonly task: Task;
+  /** Inline Markdown, as is `remember`. */
+  readonly hints: readonly string[];
+  readonly reveal: Prose;
+  readonly remember: readonly string[];
+  readonly teacher: Prose;
+  /** Absent if the lesson has nothing to try on the cluster. */
+  readonly dag?: LessonDag;
+  readonly functions: readonly LessonFunction[];
+  readonly where: readonly Anomaly[];
+}
+
+/** A mistake or an untrue statement in a lesson file. `detail` includes the remedy. */
+export interface LessonProblem {
+  readonly line: number;
+  readonly detail: string;
+}
