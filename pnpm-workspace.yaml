@@ -42,6 +42,7 @@ catalog:
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
   pino: 10.4.0
+  preact: 11.3.0
   prom-client: 15.1.3
   playwright: 1.65.1
   react: 19.3.1

@@ -5,7 +5,8 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
-import { englishOnly, withoutNeverCalled } from './vite.config.ts';
+import { withoutNeverCalled } from './size.config.ts';
+import { englishOnly } from './vite.config.ts';
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 

@@ -67,7 +67,7 @@ export async function ensureInstalled() {
 function builtApp(app, result) {
   const folders = [`apps/${app}`, ...packageFolders.map((folder) => `${folder}/src`)];
   // The Lab's start page has the server's examples built in.
-  if (app === 'studio') folders.push('apps/server/src/examples');
+  if (app === 'studio') folders.push('apps/server/src/examples', 'lessons');
   return {
     root: projectRoot,
     files: [...manifests, ...folders.flatMap((folder) => sourcesBelow(projectRoot, folder))],

@@ -14,6 +14,8 @@ const FOREVER = 'public, max-age=31536000, immutable';
 /** Scripts and styles fall under the page's security policy and need no header for it. Web workers do. */
 const PART_OF_PAGE = /(?<!\.worker-[\w-]+)\.(?:js|css)(?:\.br|\.gz)?$/u;
 const LAB_FRAME = /[/\\]lab-frame\.html(?:\.br|\.gz)?$/u;
+/** The pages that a whole class loads have small builds of their own. */
+const LIGHT_PAGE = /^\/(?<page>learn|join)(?:[/?]|$)/u;
 
 function headersFor(path: string): Readonly<Record<string, string>> {
   if (LAB_FRAME.test(path)) return LAB_FRAME_HEADERS;
@@ -37,11 +39,9 @@ const wantsPage = (request: FastifyRequest): boolean =>
   request.headers.accept?.includes('text/html') === true;
 
 export async function addStudio(app: FastifyInstance, folder: string): Promise<void> {
-  const indexFile = join(folder, 'index.html');
-  const isBuilt = (): boolean => existsSync(indexFile);
-  const sendPage = (reply: FastifyReply): unknown =>
-    isBuilt()
-      ? reply.sendFile('index.html')
+  const sendPage = (reply: FastifyReply, page = 'index'): unknown =>
+    existsSync(join(folder, `${page}.html`))
+      ? reply.sendFile(`${page}.html`)
       : reply
           .code(503)
           .headers(PAGE_HEADERS)
@@ -65,6 +65,8 @@ export async function addStudio(app: FastifyInstance, folder: string): Promise<v
   });
   app.get('/', (_request, reply) => sendPage(reply));
   app.setNotFoundHandler((request, reply) => {
+    const lightPage = LIGHT_PAGE.exec(request.url)?.groups?.['page'];
+    if (lightPage !== undefined && request.method === 'GET') return sendPage(reply, lightPage);
     if (wantsPage(request)) return sendPage(reply);
     sendProblem(reply, addressProblem(request));
     return reply;

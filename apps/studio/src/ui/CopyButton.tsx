@@ -4,6 +4,7 @@
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Button, IconButton } from './Button.tsx';
+import { writeClipboard } from './clipboard.ts';
 
 const SAID_MS = 2_000;
 
@@ -39,22 +40,4 @@ export function CopyButton({ text, label, isLabelShown = false }: CopyButtonProp
       {icon}
     </IconButton>
   );
-}
-
-/** Puts a text into the clipboard, also over plain HTTP, where a page has no `navigator.clipboard`. */
-export async function writeClipboard(text: string): Promise<void> {
-  if (isSecureContext) {
-    await navigator.clipboard.writeText(text);
-    return;
-  }
-  const fill = (event: ClipboardEvent) => {
-    event.clipboardData?.setData('text/plain', text);
-    event.preventDefault();
-    // Keep the event from the canvas, which would copy its selected nodes instead.
-    event.stopImmediatePropagation();
-  };
-  window.addEventListener('copy', fill, true);
-  const isCopied = document.execCommand('copy');
-  window.removeEventListener('copy', fill, true);
-  if (!isCopied) throw new Error('The browser refused to copy.');
 }

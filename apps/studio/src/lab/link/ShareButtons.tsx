@@ -3,7 +3,7 @@ import type { Experiment } from '@stormglass/contract/lab';
 import { Check, Download, Link } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Button, IconButton } from '../../ui/Button.tsx';
-import { writeClipboard } from '../../ui/CopyButton.tsx';
+import { writeClipboard } from '../../ui/clipboard.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { saveExperimentFile } from './experiment-file.ts';
 import { encodeLink } from './link-codec.ts';

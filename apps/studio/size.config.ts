@@ -1,0 +1,51 @@
+// Plugins and options that make the builds smaller.
+import { hash } from 'node:crypto';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { brotliCompress, constants, gzip } from 'node:zlib';
+import type { Plugin } from 'vite';
+
+/**
+ * Library modules that the studio never calls, replaced by empty functions to save bytes: zod's JSON Schema
+ * output and d3's colour parsing.
+ */
+const neverCalled =
+  /\/(?:zod\/v4\/core\/(?:to-json-schema|json-schema-processors)\.js|d3-color\/dist\/d3-color\.mjs)$/u;
+const exportedNames = /^export (?:const |function |\{)(?<names>[\w ,$]+)/gmu;
+
+export const withoutNeverCalled: Plugin = {
+  name: 'without-never-called',
+  transform: (code, id) => {
+    if (!neverCalled.test(id)) return null;
+    const names = [...code.matchAll(exportedNames)]
+      .flatMap((match) => match.groups?.['names']?.split(',') ?? [])
+      .map((name) => `none as ${name.split(' as ').at(-1)?.trim()}`);
+    return { code: `function none() {}\nexport { ${names.join(', ')} };`, map: null };
+  },
+};
+
+/** Qualities 10 and 11 take seconds, and the first start waits for this build. */
+const BROTLI_OPTIONS = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
+
+/** Writes compressed copies for the server to send. Over plain HTTP browsers accept only gzip. */
+export const precompressed: Plugin = {
+  name: 'precompressed',
+  async writeBundle({ dir = '' }, bundle) {
+    const compress = async (path: string) => {
+      const bytes = await readFile(path);
+      await writeFile(`${path}.gz`, await promisify(gzip)(bytes, { level: 9 }));
+      await writeFile(`${path}.br`, await promisify(brotliCompress)(bytes, BROTLI_OPTIONS));
+    };
+    await Promise.all(Object.keys(bundle).map((name) => compress(join(dir, name))));
+  },
+};
+
+/** Vite's own class names end in a line number, which compresses badly. */
+export const generateScopedName = (name: string, _file: string, css: string): string =>
+  `_${name}_${hash('sha1', css).slice(0, 6)}`;
+
+/** Our packages only define things, so the schemas that only the server uses can be left out. */
+export const treeshake = {
+  moduleSideEffects: (id: string) => (/\/packages\/\w+\/src\//u.test(id) ? false : undefined),
+};
