@@ -76,9 +76,19 @@ export {
 } from './routes/keys.ts';
 export { lookUpKeys } from './routes/key-lookups.ts';
 export { getPerson, signIn, signOut } from './routes/sign-in.ts';
+export {
+  deleteSpace,
+  getSpace,
+  listSpaces,
+  previewCopy,
+  putSpace,
+  takeCopy,
+} from './routes/spaces.ts';
 export { Session, type SessionOptions } from './session.ts';
 export type {
   ClusterStatus,
+  CopyBody,
+  CopyMade,
   DagBody,
   DagDetail,
   DagInvocationBody,
@@ -104,6 +114,8 @@ export type {
   PersonDetail,
   Problem,
   Readiness,
+  SpaceBody,
+  SpaceDetail,
   VersionList,
   WorkerChanged,
 } from '@stormglass/contract';

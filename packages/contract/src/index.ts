@@ -113,6 +113,17 @@ export {
 } from './http/key-lookups.ts';
 export { problem, type Problem, problemTypes } from './http/problem.ts';
 export { personDetail, type PersonDetail, signInBody } from './http/sign-in.ts';
+export {
+  copyBody,
+  type CopyBody,
+  copyMade,
+  type CopyMade,
+  spaceBody,
+  type SpaceBody,
+  spaceDetail,
+  type SpaceDetail,
+  spaceList,
+} from './http/spaces.ts';
 export { renameBody, versionList, type VersionList } from './http/versions.ts';
 export {
   CONTRACT_VERSION,

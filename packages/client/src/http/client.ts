@@ -63,6 +63,8 @@ export interface ClientOptions {
   readonly url: string;
   /** Sent as a bearer token. A page that has signed in uses its cookie instead. */
   readonly token?: string | undefined;
+  /** The space of functions, DAGs, invocations, keys and events. By default the caller's own. */
+  readonly space?: string | undefined;
 }
 
 /** The schema of a response whose body is ignored. */
@@ -96,6 +98,14 @@ export const parseJsonOrText = (text: string): unknown => {
 
 export const urlOf = (server: string, path: string): string => server.replace(/\/$/u, '') + path;
 
+export const spacePath = (space: string): string => `/api/v1/spaces/${encodeURIComponent(space)}`;
+
+/** Matches the root of the paths that exist in every space. */
+const SPACE_ROOT = /^\/api\/v1(?=\/(?:functions|dags|invocations|key|examples|cluster$))/u;
+
+const pathIn = (space: string | undefined, path: string): string =>
+  space === undefined ? path : path.replace(SPACE_ROOT, spacePath(space));
+
 function headersOf(request: ApiRequest<unknown>, token: string | undefined): Headers {
   const { body, ifMatch, ifAbsent, idempotencyKey } = request;
   return new Headers({
@@ -122,13 +132,13 @@ function resultOf<T>({ ok, status }: Response, body: unknown, schema: Schema<T>)
 }
 
 /** Sends each request once. A request rejects only if its headers or body cannot be encoded. */
-export const createClient = ({ url, token }: ClientOptions): Client => ({
+export const createClient = ({ url, token, space }: ClientOptions): Client => ({
   async request(method, path, request) {
     const { signal = null, body, schema } = request;
     const init: RequestInit = { method, signal, headers: headersOf(request, token) };
     if (body !== undefined) init.body = JSON.stringify(body);
     try {
-      const response = await fetch(urlOf(url, path), init);
+      const response = await fetch(urlOf(url, pathIn(space, path)), init);
       return resultOf(response, parseJsonOrText(await response.text()), schema);
     } catch {
       return signal?.aborted

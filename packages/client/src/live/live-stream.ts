@@ -11,6 +11,7 @@ import {
 } from '@stormglass/contract';
 import { retryDelayMs } from '../backoff.ts';
 import { type ClientOptions, parseJsonOrText, urlOf } from '../http/client.ts';
+import { queryText } from '../http/query.ts';
 import {
   type Connection,
   type ConnectionInput,
@@ -142,10 +143,10 @@ export class LiveStream {
   }
 
   #connect(): void {
-    const { url, token } = this.#options;
+    const { url, token, space } = this.#options;
     const SocketClass: new (url: string) => Socket = this.#options.WebSocket ?? WebSocket;
     const socket: Socket = Reflect.construct(SocketClass, [
-      urlOf(url, '/api/v1/events').replace(/^http/u, 'ws'),
+      urlOf(url, `/api/v1/events${queryText({ space })}`).replace(/^http/u, 'ws'),
       // Node and `ws` accept options where browsers accept only a list of subprotocols.
       token === undefined ? [] : { headers: { authorization: `Bearer ${token}` } },
     ]);

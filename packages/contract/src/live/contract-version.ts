@@ -12,8 +12,9 @@
  * 8: a new attempt and a failure report `heardFrom`.
  * 9: a viewer can request an image, the server's time and an invocation's end; a problem has `help`.
  * 10: `hello` names the oldest version still served.
+ * 11: `subscribe` takes a space; the frames of a class.
  */
-export const CONTRACT_VERSION = 10;
+export const CONTRACT_VERSION = 11;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

@@ -7,6 +7,8 @@ import { eventKinds } from '../events/runtime-event.ts';
 
 const subscribe = z.strictObject({
   type: z.literal('subscribe'),
+  /** The space whose events are sent. By default that of the address (`?space=`), or the viewer's own. */
+  space: z.string().optional(),
   /** Only events of this invocation. */
   invocation: z.string().optional(),
   kinds: z.array(z.enum(eventKinds)).optional(),

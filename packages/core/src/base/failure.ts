@@ -50,6 +50,8 @@ const problemSlugs = [
   'value-too-large',
   'key-not-found',
   'worker-not-found',
+  'space-not-found',
+  'space-full',
   'storage-full',
   'damaged-record',
   'internal',
@@ -86,6 +88,8 @@ export interface Failure {
   readonly key?: string | undefined;
   /** The parts of a request that differ from the first request with the same idempotency key. */
   readonly differs?: readonly string[] | undefined;
+  /** For `space-full`, the name of the limit, such as `keys`. */
+  readonly limit?: string | undefined;
   readonly cycle?: readonly string[] | undefined;
   readonly line?: number | undefined;
   readonly column?: number | undefined;

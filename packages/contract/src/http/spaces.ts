@@ -1,0 +1,57 @@
+/**
+ * Bodies of `/api/v1/spaces` (docs/spaces.md).
+ */
+import * as z from 'zod';
+
+export const spaceBody = z.strictObject({
+  title: z.string().trim().min(1).max(100).optional(),
+  /** The ids of the people who work in the space. Replaces the list. */
+  people: z.array(z.string().max(100)).max(1_000).optional(),
+});
+export type SpaceBody = z.input<typeof spaceBody>;
+
+export const spaceDetail = z.object({
+  space: z.string(),
+  title: z.string(),
+  people: z.array(z.string()),
+  /** How many functions, DAGs and keys the space has. */
+  functions: z.number(),
+  dags: z.number(),
+  keys: z.number(),
+  /** The size of the keys and their values. */
+  bytes: z.number(),
+  kind: z.enum(['main', 'class', 'personal', 'shared']),
+  /** Whether the caller may change and run things in the space. */
+  mayChange: z.boolean(),
+});
+export type SpaceDetail = z.infer<typeof spaceDetail>;
+
+export const spaceList = z.array(spaceDetail);
+
+export const copyBody = z.strictObject({
+  from: z.union(
+    [
+      z.strictObject({ space: z.string(), dag: z.string() }),
+      z.strictObject({ lesson: z.string() }),
+    ],
+    'expected {"space", "dag"} or {"lesson"}',
+  ),
+  /** The name of the new DAG; by default that of the original. */
+  name: z.string().optional(),
+  /** Also copies the DAG's keys. */
+  data: z.boolean().optional(),
+});
+export type CopyBody = z.input<typeof copyBody>;
+
+export const copyMade = z.object({
+  dag: z.string(),
+  functions: z.array(z.string()),
+  /** How many keys now have the original's values, and the size of those values. */
+  keys: z.number(),
+  bytes: z.number(),
+  /** Keys that the space already had with another value. They stay as they are. */
+  changedKeys: z.array(z.string()).optional(),
+  /** The inputs of the original's newest run: node → parameter → value. */
+  arguments: z.record(z.string(), z.record(z.string(), z.unknown())).optional(),
+});
+export type CopyMade = z.infer<typeof copyMade>;
