@@ -36,7 +36,7 @@ const coreZones = layersOf(
 );
 const contractZones = layersOf(
   'contract',
-  ['values', 'events', 'views', 'http', 'live', 'step', 'lab'],
+  ['values', 'events', 'views', 'http', 'class', 'live', 'step', 'lab'],
   ['@stormglass/core', 'zod'],
 );
 

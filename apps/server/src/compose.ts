@@ -8,6 +8,7 @@ import type { Logger } from 'pino';
 import { SignIns } from './access/sign-ins.ts';
 import { Catalog } from './catalog/catalog.ts';
 import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
+import { ClassHooks } from './class/class-hooks.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { makeExampleCatalog } from './examples/example-catalog.ts';
 import type { HistorySettings } from './history/history-service.ts';
@@ -84,11 +85,18 @@ function logClusterChange(logger: Logger, event: RuntimeEvent): void {
 }
 
 /** Creates the services behind the routes, and subscribes metrics and history to the event log. */
-function makeContext({ cluster, analyzeFunction, logger }: AppDependencies) {
+function makeContext({ cluster, analyzeFunction, logger, security }: AppDependencies) {
   const metrics = new Metrics();
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
+  const signIns = new SignIns({
+    token: security.token,
+    store: cluster.ownStore,
+    nowMs,
+    warn: (err, message) => logger.warn({ err }, message),
+  });
+  const classHooks = new ClassHooks();
   const catalog = new Catalog(cluster, nowMs);
   const { startedAtMs: epochMs, whenLogged, log } = cluster;
   const history: RunHistory = new RunHistory({
@@ -127,7 +135,8 @@ function makeContext({ cluster, analyzeFunction, logger }: AppDependencies) {
   const context: ServerContext = {
     cluster,
     analyzeFunction,
-
+    signIns,
+    classHooks,
     invocations,
     catalog,
     history,
@@ -188,12 +197,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   addCompression(app);
   const codec = new BodyCodec();
   addBodies(app, codec);
-  const signIns = new SignIns({
-    token: dependencies.security.token,
-    store: context.cluster.ownStore,
-    nowMs,
-    warn: (err, message) => app.log.warn({ err }, message),
-  });
+  const { signIns } = context;
   await signIns.load();
   const guard = addSecurity(app, dependencies.security, signIns);
 
@@ -212,7 +216,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);
   addOpenApi(app, endpoints);
-  addLiveStream(app, liveDependenciesOf(context), { guard, onSignOut: signIns.onSignOut });
+  addLiveStream(app, liveDependenciesOf(context), { guard, signIns });
   const apiPaths = new Map(methodsByPath);
   await addStudio(app, dependencies.studioFolder);
   refuseOtherMethods(app, apiPaths);

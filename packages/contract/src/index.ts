@@ -1,6 +1,51 @@
 /**
  * The public contract: HTTP, the live stream, events, and the views folded from events.
  */
+export {
+  type ClassAddress,
+  classDetail,
+  type ClassDetail,
+  classExport,
+  type ClassExport,
+} from './class/class-detail.ts';
+export { type ClassUp, type ClassDown } from './class/class-frames.ts';
+export {
+  PEOPLE_MAX,
+  invitationPatch,
+  type InvitationPatch,
+  invitationBody,
+  type InvitationBody,
+  invitationDetail,
+  type InvitationDetail,
+  invitationList,
+  signInOptions,
+  type SignInOptions,
+  signInPreviewBody,
+  signInPreview,
+  type SignInPreview,
+} from './class/invitations.ts';
+export { leadPlace, type LeadPlace, leadState, type LeadState } from './class/lead.ts';
+export {
+  type InvitedRole,
+  mePatch,
+  personPatch,
+  type PersonPatch,
+  personSummary,
+  type PersonSummary,
+  personList,
+} from './class/people.ts';
+export { type QuestionStatus, type QuestionState } from './class/question-state.ts';
+export {
+  questionBody,
+  type QuestionBody,
+  questionPatch,
+  answerBody,
+  type AnswerBody,
+  questionDetail,
+  type QuestionDetail,
+} from './class/questions.ts';
+export { accessRoles, type AccessRole, hasRole } from './class/roles.ts';
+export { signInBody, personDetail, type PersonDetail } from './class/sign-in.ts';
 export { PREVIEW_LENGTH_MAX } from './events/function-events.ts';
 export {
   type CountedRead,
@@ -112,7 +157,6 @@ export {
   keyStates,
 } from './http/key-lookups.ts';
 export { problem, type Problem, problemTypes } from './http/problem.ts';
-export { personDetail, type PersonDetail, signInBody } from './http/sign-in.ts';
 export {
   copyBody,
   type CopyBody,

@@ -89,11 +89,23 @@ export class SignIns {
     return person !== undefined && expiryMs(person) > this.#deps.nowMs() ? person : undefined;
   }
 
+  find(id: string): PersonDetail | undefined {
+    return [...this.#people.values()].find(({ person }) => person === id);
+  }
+
+  invited(): readonly PersonDetail[] {
+    return [...this.#people.values()].filter(({ role }) => role !== 'owner');
+  }
+
+  ownerName(): string {
+    return [...this.#people.values()].findLast(({ role }) => role === 'owner')?.name ?? OWNER.name;
+  }
+
   async signIn(name = OWNER.name): Promise<{ person: PersonDetail; cookie: string }> {
     const { store, nowMs, warn } = this.#deps;
     const cookie = randomBytes(COOKIE_BYTES).toString('base64url');
     const until = new Date(nowMs() + SIGN_IN_LIFETIME_MS).toISOString();
-    const person = { ...OWNER, person: randomUUID(), name, until };
+    const person = { ...OWNER, role: 'owner' as const, person: randomUUID(), name, until };
     const key = this.#keyOf(cookie);
     this.#people.set(key, person);
     try {
@@ -112,7 +124,7 @@ export class SignIns {
     await this.#deps.store.remove([key]);
   }
 
-  readonly onSignOut = (listener: () => void): void => {
+  readonly onChange = (listener: () => void): void => {
     this.#signOutListeners.add(listener);
   };
 

@@ -2,7 +2,7 @@
  * An API operation: its schemas and its handler. The same schemas validate requests and generate the
  * OpenAPI document, so the two cannot drift.
  */
-import { compiledOnUse } from '@stormglass/contract';
+import { type AccessRole, compiledOnUse, type PersonDetail } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
@@ -14,6 +14,8 @@ import type { BodyToRead, ValuePath } from './read-body.ts';
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 
 export interface EndpointInput {
+  /** Who asks. The caller has at least the role that the endpoint needs. */
+  readonly caller: PersonDetail;
   /** A decoded path parameter; '' if the path has no parameter of that name. */
   readonly param: (name: string) => string;
   /** The body before it went through a schema, own properties called `__proto__` included. */
@@ -33,6 +35,8 @@ export interface EndpointDescription {
   readonly path: string;
   /** False where another endpoint's route takes its requests and passes them on. */
   readonly isRouted?: boolean | undefined;
+  /** The lowest role that may call it; by default `owner`. With `nothing` the caller is not identified. */
+  readonly needs?: AccessRole | 'nothing' | undefined;
   readonly tag: string;
   readonly summary: string;
   readonly description?: string | undefined;
@@ -76,10 +80,13 @@ function headerOf(request: FastifyRequest, name: string): string | undefined {
   return typeof value === 'string' ? value : value?.[0];
 }
 
+/** The caller of endpoints that need nothing. No space has its name. */
+const STRANGER: PersonDetail = { person: '', name: '', role: 'follow', space: '-', until: null };
 const NO_DIGESTS: ReadonlyMap<string, string> = new Map();
 
 function inputOf(request: FastifyRequest): EndpointInput {
   return {
+    caller: request.caller ?? STRANGER,
     param: (name) => paramOf(request, name),
     rawBody: request.body,
     rawQuery: request.query,
@@ -156,14 +163,14 @@ const routerPath = (path: string): string =>
 /** Registers the route. An error in the handler or while sending fails only that request. */
 export function addEndpoint(
   app: FastifyInstance,
-  { method, path, valuePath, takesSource, ignoredFields, run, isRouted = true }: Endpoint,
+  { method, path, needs, valuePath, takesSource, ignoredFields, run, isRouted = true }: Endpoint,
   codec: BodyCodec,
 ): void {
   if (!isRouted) return;
   app.route({
     method,
     url: routerPath(path),
-    config: { valuePath, takesSource, ignoredFields },
+    config: { needs, valuePath, takesSource, ignoredFields },
     handler: (request, reply) => {
       const answer = run(request);
       const send = (value: HttpAnswer): void | Promise<void> =>

@@ -4,6 +4,7 @@
  */
 import {
   type Down,
+  type PersonDetail,
   type Problem,
   CONTRACT_VERSION,
   CONTRACT_VERSION_MIN,
@@ -12,6 +13,7 @@ import {
 } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import type { WebSocket } from 'ws';
+import { roleNeeded } from '../access/role-needed.ts';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { Image, ImageSource } from './cluster-image.ts';
 import type { EventHead, EventLog } from './event-log.ts';
@@ -141,7 +143,7 @@ export class Subscription {
 
 type State =
   | { readonly status: 'greeted' }
-  | { readonly status: 'streaming'; readonly subscription: Subscription }
+  | { readonly status: 'streaming'; readonly subscription: Subscription; readonly request: Up }
   | { readonly status: 'closed' };
 
 export interface LiveDependencies {
@@ -169,8 +171,15 @@ class LiveConnection {
   #state: State = { status: 'greeted' };
   readonly #watched = new Set<InvocationId>();
   #isTurnPlanned = false;
+  #caller: PersonDetail;
 
-  constructor(deps: LiveDependencies, socket: WebSocket, onBug: (error: unknown) => void) {
+  constructor(
+    deps: LiveDependencies,
+    socket: WebSocket,
+    caller: PersonDetail,
+    onBug: (error: unknown) => void,
+  ) {
+    this.#caller = caller;
     this.#onBug = onBug;
     this.#deps = deps;
     this.#socket = socket;
@@ -202,6 +211,21 @@ class LiveConnection {
     this.#state = { status: 'closed' };
   };
 
+  /** Takes over a change of the viewer's rights, and ends a subscription that is no longer allowed. */
+  setCaller(caller: PersonDetail): void {
+    this.#caller = caller;
+    const problem =
+      this.#state.status === 'streaming' ? this.#refusalOf(this.#state.request) : undefined;
+    if (problem === undefined) return;
+    this.#state = { status: 'greeted' };
+    this.#refuse(problem);
+  }
+
+  #refusalOf(message: Up): Problem | undefined {
+    if (message.type !== 'subscribe' && message.type !== 'watch') return undefined;
+    return this.#caller.role === 'owner' ? undefined : roleNeeded('owner', 'Watching this space');
+  }
+
   /** An error in `step` closes only this connection. */
   #guarded(step: () => void): void {
     try {
@@ -227,7 +251,9 @@ class LiveConnection {
       this.#refuse(schemaProblem(message.error, json, 'frame'));
       return;
     }
-    this.#accept(message.data);
+    const problem = this.#refusalOf(message.data);
+    if (problem === undefined) this.#accept(message.data);
+    else this.#refuse(problem);
   }
 
   #accept(message: Up): void {
@@ -235,7 +261,7 @@ class LiveConnection {
     switch (message.type) {
       case 'subscribe': {
         const subscription = new Subscription(log, images, message, this.pump);
-        this.#state = { status: 'streaming', subscription };
+        this.#state = { status: 'streaming', subscription, request: message };
         this.#pump();
         break;
       }
@@ -305,7 +331,7 @@ class LiveConnection {
 export class Viewers {
   readonly #connections = new Map<WebSocket, LiveConnection>();
   readonly #silent = new WeakSet<WebSocket>();
-  readonly #mayStay = new WeakMap<WebSocket, () => boolean>();
+  readonly #identify = new WeakMap<WebSocket, () => PersonDetail | undefined>();
   readonly #onBug: (error: unknown) => void;
   #lastFlushMs = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -314,9 +340,18 @@ export class Viewers {
     this.#onBug = onBug;
   }
 
-  readonly add = (socket: WebSocket, deps: LiveDependencies, mayStay: () => boolean): void => {
-    this.#mayStay.set(socket, mayStay);
-    const connection = new LiveConnection(deps, socket, this.#onBug);
+  readonly add = (
+    socket: WebSocket,
+    deps: LiveDependencies,
+    identify: () => PersonDetail | undefined,
+  ): void => {
+    const caller = identify();
+    if (caller === undefined) {
+      socket.terminate();
+      return;
+    }
+    this.#identify.set(socket, identify);
+    const connection = new LiveConnection(deps, socket, caller, this.#onBug);
     this.#connections.set(socket, connection);
     socket.on('message', (data: Buffer, isBinary: boolean) => {
       connection.receive(isBinary ? '' : data.toString('utf8'));
@@ -339,16 +374,20 @@ export class Viewers {
   };
 
   /** A stream lasts no longer than the sign-in that opened it. */
-  readonly dismissSignedOut = (): void => {
+  readonly reviewAccess = (): void => {
     for (const [socket, connection] of this.#connections) {
-      if (this.#mayStay.get(socket)?.() === true) continue;
+      const caller = this.#identify.get(socket)?.();
+      if (caller !== undefined) {
+        connection.setCaller(caller);
+        continue;
+      }
       connection.close();
       socket.close(POLICY_VIOLATION, 'Signed out.');
     }
   };
 
   readonly ping = (): void => {
-    this.dismissSignedOut();
+    this.reviewAccess();
     for (const socket of this.#connections.keys()) {
       if (this.#silent.has(socket)) socket.terminate();
       else {

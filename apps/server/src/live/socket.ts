@@ -6,6 +6,7 @@ import type { Duplex } from 'node:stream';
 import type { Problem } from '@stormglass/contract';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
+import type { SignIns } from '../access/sign-ins.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { Guard } from '../plugins/security.ts';
 import { type LiveDependencies, Viewers } from './live-connection.ts';
@@ -17,7 +18,7 @@ const PING_INTERVAL_MS = 30_000;
 
 interface Admission {
   readonly guard: Guard;
-  readonly onSignOut: (listener: () => void) => void;
+  readonly signIns: SignIns;
 }
 
 /** Writes the HTTP response by hand, because Fastify no longer owns the socket. */
@@ -38,7 +39,7 @@ const isEventsPath = (url: string | undefined): boolean => url?.split('?')[0] ==
 export function addLiveStream(
   app: FastifyInstance,
   deps: LiveDependencies,
-  { guard, onSignOut }: Admission,
+  { guard, signIns }: Admission,
 ): void {
   const viewers = new Viewers((error) => {
     app.log.error({ err: error }, 'bug');
@@ -59,11 +60,11 @@ export function addLiveStream(
       return;
     }
     upgrader.handleUpgrade(request, socket, head, (webSocket) => {
-      viewers.add(webSocket, deps, () => guard(request) === undefined);
+      viewers.add(webSocket, deps, () => signIns.personOf(request.headers));
     });
   };
   app.server.on('upgrade', onUpgrade);
-  onSignOut(viewers.dismissSignedOut);
+  signIns.onChange(viewers.reviewAccess);
   const stop = deps.log.onAppend(viewers.onAppend);
   const pinging = setInterval(viewers.ping, PING_INTERVAL_MS);
   pinging.unref();

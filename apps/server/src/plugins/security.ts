@@ -1,18 +1,28 @@
 /**
  * Access control, applied before every route and WebSocket upgrade. Checks `Host` against an allow-list
- * (DNS rebinding), `Origin` against an allow-list (cross-site requests), and the token or cookie if a token
- * is set.
+ * (DNS rebinding), `Origin` against an allow-list (cross-site requests), the token or cookie if a token
+ * is set, and the caller's role.
  */
-import type { Problem } from '@stormglass/contract';
+import { type AccessRole, hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
 import type { IncomingHttpHeaders } from 'node:http';
-import type { FastifyInstance } from 'fastify';
+import type { FastifyInstance, FastifyRequest } from 'fastify';
+import { roleNeeded } from '../access/role-needed.ts';
 import { readCookie } from '../access/sign-in-cookie.ts';
 import { bearerOf, type SignIns } from '../access/sign-ins.ts';
 import { sendProblem } from '../http/answer.ts';
 import { HELP_PATH, problemFor } from '../http/problem-document.ts';
 import { addCors } from './cors.ts';
 
-export const SIGN_IN_PATH = '/api/v1/sign-in';
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** The lowest role that may use the route; by default `owner`. */
+    needs?: AccessRole | 'nothing' | undefined;
+  }
+  interface FastifyRequest {
+    /** Absent on routes that need nothing. */
+    caller: PersonDetail | undefined;
+  }
+}
 
 export interface SecurityConfig {
   /** Names this server may be called by, without port; `undefined` when the token alone decides. */
@@ -22,15 +32,8 @@ export interface SecurityConfig {
   readonly token: string | undefined;
 }
 
-/** Routes that reveal no data and need no token: health, sign-in, help, and the studio's files. */
-const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set([
-  '/healthz',
-  '/readyz',
-  SIGN_IN_PATH,
-  `${HELP_PATH}/:type`,
-  '/',
-  '/*',
-]);
+/** Routes besides endpoints that reveal no data and need no token: help, and the studio's files. */
+const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set([`${HELP_PATH}/:type`, '/', '/*']);
 
 interface GuardedRequest {
   readonly headers: IncomingHttpHeaders;
@@ -152,17 +155,28 @@ function makeGuards(
   return { open, full, site: (request) => siteProblem(request, origins) };
 }
 
+/** Sets the request's caller, and checks the role before the body is read. */
+function admit(request: FastifyRequest, needs: AccessRole, signIns: SignIns): Problem | undefined {
+  request.caller = signIns.personOf(request.headers);
+  if (request.caller === undefined) return unauthorizedProblem(request.headers);
+  return hasRole(request.caller, needs) ? undefined : roleNeeded(needs, 'This request');
+}
+
 /** Guards every route of the app. Returns the guard for WebSocket upgrades, which bypass the router. */
 export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIns: SignIns): Guard {
   const origins = allowedOriginsOf(app, config);
   addCors(app, origins);
   const { open, full, site } = makeGuards(config, origins, signIns);
+  app.decorateRequest('caller');
   app.addHook('onRequest', (request, reply, done) => {
     // The route, not the address as it was spelled: `/%61pi` is `/api` to the router.
-    const { url } = request.routeOptions;
-    const isOpen = OPEN_ROUTES.has(url) || request.is404;
+    const { url, config: route } = request.routeOptions;
+    const { needs = 'owner' } = route;
+    const isOpen = needs === 'nothing' || OPEN_ROUTES.has(url) || request.is404;
     const problem =
-      (isOpen ? open(request) : full(request)) ?? (isData(url) ? site(request) : undefined);
+      open(request) ??
+      (isOpen ? undefined : admit(request, needs, signIns)) ??
+      (isData(url) ? site(request) : undefined);
     if (problem === undefined) {
       done();
       return;

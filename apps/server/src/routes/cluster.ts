@@ -77,6 +77,7 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
     endpoint({
       method: 'POST',
       path: `${workerPath}/kill`,
+      needs: 'present',
       tag,
       summary: 'Kill the process of a worker (SIGKILL)',
       answers: { 202: { description: 'Killed.', schema: workerChanged } },

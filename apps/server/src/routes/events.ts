@@ -13,6 +13,7 @@ export function eventRoutes(): readonly Endpoint[] {
     endpoint({
       method: 'GET',
       path: EVENTS_PATH,
+      needs: 'follow',
       tag: 'Live stream',
       summary: 'The live stream (WebSocket)',
       description:

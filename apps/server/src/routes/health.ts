@@ -22,6 +22,7 @@ export function healthRoutes(
     endpoint({
       method: 'GET',
       path: '/healthz',
+      needs: 'nothing',
       tag,
       summary: 'The process answers',
       answers: { 200: { description: 'Alive.', schema: alive } },
@@ -31,6 +32,7 @@ export function healthRoutes(
     endpoint({
       method: 'GET',
       path: '/readyz',
+      needs: 'nothing',
       tag,
       summary: 'At least one worker takes work, and the data folder is in place',
       answers: {
@@ -44,7 +46,7 @@ export function healthRoutes(
         const { workers, conditions: found, damagedRecords } = await statusOfCluster(cluster);
         // This route needs no token, and the details contain keys and paths.
         const conditions =
-          signIns.personOf(headers) === undefined
+          signIns.personOf(headers)?.role !== 'owner'
             ? found?.map(({ type }) => ({
                 type,
                 detail: `${type}: ask with the token, or see the log.`,

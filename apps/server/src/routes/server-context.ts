@@ -1,8 +1,10 @@
 /**
  * The services that routes use.
  */
+import type { SignIns } from '../access/sign-ins.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import type { ClassHooks } from '../class/class-hooks.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ExampleCatalog } from '../examples/example-catalog.ts';
 import type { RunHistory } from '../history/history.ts';
@@ -18,6 +20,8 @@ export interface ServerContext {
   readonly catalog: Catalog;
   readonly history: RunHistory;
   readonly runs: RunDirectory;
+  readonly signIns: SignIns;
+  readonly classHooks: ClassHooks;
   readonly metrics: Metrics;
   readonly examples: ExampleCatalog;
   /** Milliseconds since 1970. */

@@ -9,7 +9,7 @@ import { WrongTries } from '../access/wrong-tries.ts';
 import { json, jsonText, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { SIGN_IN_PATH, unauthorizedProblem } from '../plugins/security.ts';
+import { unauthorizedProblem } from '../plugins/security.ts';
 
 const tag = 'Signing in';
 const NO_STORE = { 'cache-control': 'no-store' };
@@ -18,7 +18,8 @@ function signInRoute(signIns: SignIns): Endpoint {
   const wrongTries = new WrongTries();
   return bodyEndpoint({
     method: 'POST',
-    path: SIGN_IN_PATH,
+    path: '/api/v1/sign-in',
+    needs: 'nothing',
     tag,
     summary: 'Sign in with the token',
     description:

@@ -193,6 +193,10 @@ export class LiveStream {
         return;
       case 'problem':
       case 'ended':
+      case 'lead':
+      case 'question':
+      case 'people':
+      case 'me':
         this.#emit(message);
         return;
     }

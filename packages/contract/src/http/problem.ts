@@ -14,6 +14,13 @@ export const problemTypes = {
   unauthorized: { status: 401, title: 'The request needs a valid token' },
   'wrong-secret': { status: 401, title: 'The secret is wrong' },
   'too-many-tries': { status: 429, title: 'Too many wrong secrets were tried' },
+  'role-needed': { status: 403, title: 'The request needs a higher role' },
+  'class-full': { status: 409, title: 'The class has no room' },
+  'invitation-over': { status: 410, title: 'The invitation has ended' },
+  'invitation-not-found': { status: 404, title: 'There is no such invitation' },
+  'person-not-found': { status: 404, title: 'There is no such person' },
+  'question-not-found': { status: 404, title: 'There is no such question' },
+  'question-closed': { status: 409, title: 'The question takes no more answers' },
   'forbidden-origin': {
     status: 403,
     title: 'The request comes from a page that is not allowed here',

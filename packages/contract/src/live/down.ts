@@ -2,6 +2,7 @@
  * The frames that the server sends on the live stream (docs/http.md).
  */
 import * as z from 'zod';
+import { classDownFrames } from '../class/class-frames.ts';
 import { eventRecord } from '../events/runtime-event.ts';
 import { problem } from '../http/problem.ts';
 import { clusterView } from '../views/cluster-view.ts';
@@ -36,5 +37,14 @@ const pong = z.object({
   at: z.number(),
 });
 
-export const down = z.discriminatedUnion('type', [hello, events, gap, image, refused, ended, pong]);
+export const down = z.discriminatedUnion('type', [
+  hello,
+  events,
+  gap,
+  image,
+  refused,
+  ended,
+  pong,
+  ...classDownFrames,
+]);
 export type Down = z.infer<typeof down>;

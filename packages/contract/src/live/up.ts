@@ -3,6 +3,7 @@
  * refused, not ignored.
  */
 import * as z from 'zod';
+import { classUpFrames } from '../class/class-frames.ts';
 import { eventKinds } from '../events/runtime-event.ts';
 
 const subscribe = z.strictObject({
@@ -23,5 +24,5 @@ const watch = z.strictObject({ type: z.literal('watch'), invocation: z.string() 
 /** Asks for `pong`. A page cannot send the ping of the WebSocket protocol. */
 const ping = z.strictObject({ type: z.literal('ping') });
 
-export const up = z.discriminatedUnion('type', [subscribe, watch, ping]);
+export const up = z.discriminatedUnion('type', [subscribe, watch, ping, ...classUpFrames]);
 export type Up = z.infer<typeof up>;

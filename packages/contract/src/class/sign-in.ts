@@ -2,9 +2,10 @@
  * Bodies of `/api/v1/sign-in` and `/api/v1/me`.
  */
 import * as z from 'zod';
+import { accessRoles } from './roles.ts';
 
 export const signInBody = z.strictObject({
-  /** The token of the server. */
+  /** A code, the part of an invitation's link behind `#`, or the token of the server. */
   secret: z.string(),
   name: z.string().max(100).optional(),
 });
@@ -12,9 +13,10 @@ export const signInBody = z.strictObject({
 export const personDetail = z.object({
   person: z.string(),
   name: z.string(),
-  role: z.literal('owner'),
+  role: z.enum(accessRoles),
+  /** The space of requests that name none: `main` for the owner, `class` for Follow, else the own one. */
   space: z.string(),
-  /** When the cookie expires (ISO 8601); null if the request had no cookie. */
+  /** When the sign-in expires (ISO 8601); null if the request had no cookie. */
   until: z.string().nullable(),
 });
 export type PersonDetail = z.infer<typeof personDetail>;

@@ -1,0 +1,36 @@
+/**
+ * Bodies of `/api/v1/class`.
+ */
+import * as z from 'zod';
+import { personSummary } from './people.ts';
+import { questionState } from './question-state.ts';
+
+const classAddress = z.object({
+  /** An origin, such as `http://192.168.1.20:4600`. */
+  url: z.string(),
+  /** Such as `Wi-Fi (wlan0)`. */
+  network: z.string(),
+});
+export type ClassAddress = z.infer<typeof classAddress>;
+
+export const classDetail = z.object({
+  title: z.string().optional(),
+  /** False if only this machine can reach the server. */
+  isOpenToNetwork: z.boolean(),
+  /** Whether a request has come from another machine since the server started. */
+  isReached: z.boolean(),
+  /** The most promising address first. */
+  addresses: z.array(classAddress),
+});
+export type ClassDetail = z.infer<typeof classDetail>;
+
+const votes = z.array(z.object({ person: z.string(), answer: z.number() }));
+
+/** Solutions and spaces are further fields. */
+export const classExport = z.looseObject({
+  title: z.string().optional(),
+  exportedAt: z.string(),
+  people: z.array(personSummary.pick({ id: true, name: true, role: true, space: true })),
+  questions: z.array(questionState.extend({ votes, votesBefore: votes })),
+});
+export type ClassExport = z.infer<typeof classExport>;

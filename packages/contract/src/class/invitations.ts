@@ -1,0 +1,55 @@
+/**
+ * Bodies of `/api/v1/invitations`, and the facts that the join page gets before somebody signs in.
+ */
+import * as z from 'zod';
+import { invitedRole } from './people.ts';
+import { accessRoles } from './roles.ts';
+
+/** The most invited people on one server. */
+export const PEOPLE_MAX = 2_000;
+
+export const invitationPatch = z.strictObject({
+  title: z.string().trim().max(100).optional(),
+  /** When the invitation and its sign-ins end (ISO 8601). Default: in four hours. */
+  until: z.iso.datetime({ offset: true }).optional(),
+  /** Default 200. */
+  peopleMax: z.number().int().min(1).max(PEOPLE_MAX).optional(),
+});
+export type InvitationPatch = z.infer<typeof invitationPatch>;
+
+export const invitationBody = invitationPatch.extend({ role: invitedRole });
+export type InvitationBody = z.infer<typeof invitationBody>;
+
+export const invitationDetail = z.object({
+  id: z.string(),
+  /** Such as `KELP-4802`. An invitation to Present has only a link. */
+  code: z.string().optional(),
+  /** `<address>/join#<secret>`, with the first of the class's addresses. */
+  link: z.string(),
+  until: z.string(),
+  peopleMax: z.number(),
+  role: invitedRole,
+  title: z.string().optional(),
+  /** How many places are taken. */
+  people: z.number(),
+});
+export type InvitationDetail = z.infer<typeof invitationDetail>;
+
+export const invitationList = z.array(invitationDetail);
+
+export const signInOptions = z.object({ hasInvitations: z.boolean() });
+export type SignInOptions = z.infer<typeof signInOptions>;
+
+export const signInPreviewBody = z.strictObject({ secret: z.string() });
+
+export const signInPreview = z.object({
+  role: z.enum(accessRoles),
+  title: z.string().optional(),
+  /** The name of the person who invites. Absent for the owner's secrets. */
+  by: z.string().optional(),
+  /** How many people have joined the class. */
+  people: z.number(),
+  /** A bird's name that nobody in the class has. Absent for the owner's secrets. */
+  name: z.string().optional(),
+});
+export type SignInPreview = z.infer<typeof signInPreview>;

@@ -1,0 +1,33 @@
+/**
+ * Bodies of `/api/v1/questions`.
+ */
+import * as z from 'zod';
+import { questionState, questionStatus } from './question-state.ts';
+
+export const questionBody = z.union(
+  [
+    z.strictObject({ lesson: z.string().min(1).max(200), step: z.number().int().min(1) }),
+    z.strictObject({
+      text: z.string().min(1).max(1_000),
+      answers: z.array(z.string().min(1).max(300)).min(2).max(10),
+    }),
+  ],
+  'expected {"lesson", "step"} or {"text", "answers"}',
+);
+export type QuestionBody = z.infer<typeof questionBody>;
+
+export const questionPatch = z.strictObject({ status: questionStatus });
+
+export const answerBody = z.strictObject({
+  /** The index of the answer, from 0. */
+  answer: z.number().int().min(0),
+  /** Keeps an answer that was delayed from counting in a later round. */
+  round: z.number().int().min(1).optional(),
+});
+export type AnswerBody = z.infer<typeof answerBody>;
+
+export const questionDetail = questionState.extend({
+  /** For Present: who has answered in this round. */
+  people: z.array(z.object({ id: z.string(), name: z.string() })).optional(),
+});
+export type QuestionDetail = z.infer<typeof questionDetail>;
