@@ -81,13 +81,17 @@ export class RecordedDeletes {
     const { tombstones, writes } = capsule;
     if (tombstones === undefined) return writes.map(nameOf);
     const names = new Set(writes.map(nameOf));
-    const epochs = new Set(tombstones.map((one) => one.kind !== 'register' && one.epoch));
+    // Two deletes can start the same epoch, so the tombstone's clock must have the delete's dot too.
+    const hasTombstone = (gone: Noted): boolean =>
+      tombstones.some(
+        (one) => one.kind !== 'register' && one.epoch === gone.epoch && isIn(one.clock, gone),
+      );
     const all = this.#at(key).writes;
     const there = all.filter(
       (one) =>
         names.has(one.write.value) ||
         (isMergedDelete(one) &&
-          epochs.has(one.epoch ?? 0) &&
+          hasTombstone(one) &&
           // Other attempts see the delete together with its attempt's later writes; its own branches
           // may not.
           (one.attempt === reader ||
