@@ -1,0 +1,25 @@
+/** The page's one polite live region. */
+import { paced } from './pace.ts';
+
+const INTERVAL_MS = 2_000;
+
+// Screen readers only watch a region that was there before its text.
+const region = document.createElement('div');
+region.className = 'visually-hidden';
+region.style.top = '0';
+region.setAttribute('aria-live', 'polite');
+region.setAttribute('aria-atomic', 'true');
+document.body.append(region);
+
+const waiting = new Map<string, string>();
+
+const speak = paced(INTERVAL_MS, () => {
+  region.textContent = [...waiting.values()].join(' ');
+  waiting.clear();
+});
+
+/** Says at most one message in 2 s. A text that has to wait is replaced by a newer one of its topic. */
+export function announce(text: string, topic = 'place'): void {
+  waiting.set(topic, text);
+  speak();
+}

@@ -1,0 +1,33 @@
+/** Requests of the light pages, which have no room for the client and its schemas. */
+import type { ApiResult } from '@stormglass/client';
+
+const TIMEOUT_MS = 10_000;
+
+export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
+
+/** `path` follows `/api/v1`. Never rejects: without a response the problem has the status 0. */
+export async function call<T = unknown>(
+  method: Method,
+  path: string,
+  body?: unknown,
+  timeoutMs = TIMEOUT_MS,
+): Promise<ApiResult<T>> {
+  try {
+    // oxlint-disable-next-line no-restricted-globals -- the light pages have no Backend
+    const response = await fetch(`/api/v1${path}`, {
+      method,
+      // The browser's cache would make a request wait behind an equal one that hangs.
+      cache: 'no-store',
+      signal: AbortSignal.timeout(timeoutMs),
+      ...(body !== undefined && {
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify(body),
+      }),
+    });
+    if (!response.ok) return { ok: false, problem: await response.json() };
+    return { ok: true, value: response.status === 204 ? undefined : await response.json() };
+  } catch {
+    const detail = 'The server does not answer. Check your Wi-Fi, then try again.';
+    return { ok: false, problem: { type: 'unreachable', title: 'No connection', status: 0, detail } };
+  }
+}

@@ -1,0 +1,69 @@
+/** The actions of presenters and followers. Outside a class they send nothing. */
+import type { LeadPlace, QuestionBody, QuestionState, QuestionStatus } from '@stormglass/contract';
+import { call, type Method } from './api.ts';
+import { rememberAside } from './aside-memory.ts';
+import { answerPath, sendReliably, setOwnPlace } from './class-link.ts';
+import { classStore, hasPresenter } from './class-store.ts';
+
+const { getState, setState } = classStore;
+
+export function setAside(isAside: boolean): void {
+  rememberAside(isAside);
+  setState({ isAside });
+}
+
+/**
+ * Call when the reader steps, selects or opens something. Without a presenter or a connection there is
+ * nobody to leave, so the next place that arrives gathers the class.
+ */
+export function goAside(): void {
+  if (hasPresenter(getState()) && getState().status === 'connected') setAside(true);
+}
+
+export const goBack = (): void => setAside(false);
+
+export const reportStep = (step: number | undefined): void => setState({ step });
+
+export function lead(at: LeadPlace): void {
+  setOwnPlace(at);
+  if (!getState().isLeading) setState({ isLeading: true });
+}
+
+/** The followers stay at the last place. */
+export const stopLeading = (): void => setState({ isLeading: false });
+
+let lastChange: Promise<unknown> = Promise.resolve();
+
+/** Changes go out one by one, so that keys pressed in quick succession keep their order. */
+function changeQuestion(method: Method, path: () => string, body: unknown) {
+  const change = lastChange.then(async () => {
+    const before = getState().question;
+    const response = await call<QuestionState>(method, path(), body);
+    if (!response.ok) setState({ refusal: response.problem.detail });
+    else if (getState().question === before) setState({ question: response.value });
+    return response;
+  });
+  lastChange = change;
+  return change;
+}
+
+export const openQuestion = (body: QuestionBody) => changeQuestion('POST', () => '/questions', body);
+
+/** Opening the current question again starts a second vote. */
+export const setQuestionStatus = (status: QuestionStatus) =>
+  changeQuestion('PATCH', () => `/questions/${getState().question?.id}`, { status });
+
+/** Answers the current question. `index` counts from 0. */
+export function answer(index: number): void {
+  const { question } = getState();
+  if (question?.status !== 'open') return;
+  setState({ mine: index });
+  sendReliably(answerPath(question.id), { answer: index, round: question.round });
+}
+
+export function handIn(
+  lesson: string,
+  work: { readonly solution: string; readonly verdict: string; readonly ways: number },
+): void {
+  sendReliably(`/lessons/${encodeURIComponent(lesson)}/mine`, work);
+}

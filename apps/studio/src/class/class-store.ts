@@ -1,0 +1,49 @@
+/** The class as this tab knows it. */
+import type { LeadState, PersonDetail, QuestionState } from '@stormglass/contract';
+import { createStore, useStore } from 'zustand';
+
+export interface ClassState {
+  /**
+   * `none`: nobody is signed in, or the server has no class. `cut`: the server has been silent for 2 s.
+   * `over`: the sign-in has ended.
+   */
+  readonly status: 'unknown' | 'none' | 'connecting' | 'connected' | 'cut' | 'over';
+  readonly me?: PersonDetail | undefined;
+  readonly lead?: LeadState | undefined;
+  readonly question?: QuestionState | undefined;
+  readonly people?: { readonly here: number; readonly aside: number } | undefined;
+  /** The own answer to `question`, also while it waits to be sent. */
+  readonly mine?: number | undefined;
+  readonly isAside: boolean;
+  /** Whether this tab is presenting. */
+  readonly isLeading: boolean;
+  /** The step of the lesson that this tab shows. */
+  readonly step?: number | undefined;
+  /** Why the server refused the latest answer, solution or question. */
+  readonly refusal?: string | undefined;
+}
+
+export const classStore = createStore<ClassState>(() => ({
+  status: 'unknown',
+  isAside: false,
+  isLeading: false,
+}));
+
+export const useClass = <T>(select: (state: ClassState) => T): T => useStore(classStore, select);
+
+export const isInClass = ({ status }: ClassState): boolean =>
+  status === 'connecting' || status === 'connected' || status === 'cut';
+
+export const mayPresent = ({ me }: ClassState): boolean =>
+  me?.role === 'present' || me?.role === 'owner';
+
+/** Whether somebody else leads the class, even if that person is away or out of reach. */
+export function hasPresenter(state: ClassState): boolean {
+  const { lead, me, isLeading } = state;
+  const isLed = lead?.status === 'leading' || lead?.status === 'away';
+  return isLed && isInClass(state) && !isLeading && lead.person !== me?.person;
+}
+
+/** Whether the presenter decides what this tab shows. */
+export const isWithPresenter = (state: ClassState): boolean =>
+  hasPresenter(state) && state.status === 'connected' && !state.isAside;

@@ -1,0 +1,25 @@
+/** The address at which a follower sees a place of the presenter. */
+import type { LeadPlace } from '@stormglass/contract';
+
+function address(
+  parts: readonly string[],
+  query: Readonly<Record<string, string | number | undefined>>,
+): string {
+  const fields = Object.entries(query).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, String(value)]],
+  );
+  const path = parts.map((part) => `/${encodeURIComponent(part)}`).join('');
+  return fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`;
+}
+
+/** `undefined` for a place that names no lesson, DAG or run. */
+export function leadAddress(at: LeadPlace): string | undefined {
+  if (at.lesson !== undefined) {
+    const { id, step, event, level, against } = at.lesson;
+    return address(['learn', id], { step, event, level, against });
+  }
+  const { space = 'class', dag, run, t = 'live', key, a, b, selected } = at;
+  if (run === undefined) return dag && address(['s', space, 'd', dag.name], {});
+  const subject = dag === undefined ? ['f', at.function?.name ?? run] : ['d', dag.name];
+  return address(['s', space, ...subject, 'r', run], { t, key, a, b, selected });
+}
