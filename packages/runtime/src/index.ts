@@ -7,7 +7,8 @@ export { createServerRoles, type ServerRoles, startServerRoles } from './cluster
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
-export { Gateway, type InvocationRequest, type RegistryChange } from './gateway/gateway.ts';
+export { Gateway } from './gateway/gateway.ts';
+export type { InvocationRequest, RegistryChange, SpaceGateway } from './gateway/space-gateway.ts';
 export type { KeyWrite } from './gateway/key-writer.ts';
 export { acceptedIdentity, identifyRequest } from './idempotency/request-identity.ts';
 export {

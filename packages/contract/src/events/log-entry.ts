@@ -3,7 +3,7 @@
  * use, because most events are never looked at.
  */
 import type * as z from 'zod';
-import type { InvocationId, StorageId, WorkerId } from '@stormglass/core';
+import type { InvocationId, SpaceId, StorageId, WorkerId } from '@stormglass/core';
 import { cacheRead } from './cache-events.ts';
 import { becauseOf } from './read-sentences.ts';
 import { type EventKind, runtimeEvent, type RuntimeEvent } from './runtime-event.ts';
@@ -32,17 +32,21 @@ export interface LogEntry {
   readonly rawText: () => string;
   /** The worker that emitted the event; absent for an event of this process. */
   readonly worker?: WorkerId | undefined;
+  /** Absent for events of `main` and of the whole cluster. Neither the event nor its text has this field. */
+  readonly space?: SpaceId | undefined;
 }
 
 /** A class, because the log retains tens of thousands of entries and closures would double their size. */
 class LocalEvent implements LogEntry {
   readonly at: number;
   readonly length: number;
+  readonly space: SpaceId | undefined;
   readonly #event: RuntimeEvent;
   #text: string | undefined;
 
-  constructor(at: number, event: RuntimeEvent) {
+  constructor(at: number, event: RuntimeEvent, space?: SpaceId) {
     this.at = at;
+    this.space = space;
     this.length = estimatedLengthOf(event);
     this.#event = event;
   }
@@ -78,8 +82,11 @@ class LocalEvent implements LogEntry {
 }
 
 /** An event that happened in this process. */
-export const logEntry = (at: number, event: EmittedEvent): LogEntry =>
-  new LocalEvent(at, publicEventOf(event));
+export function logEntry(at: number, emitted: EmittedEvent): LogEntry {
+  if (emitted.space === undefined) return new LocalEvent(at, publicEventOf(emitted));
+  const { space, ...event } = emitted;
+  return new LocalEvent(at, publicEventOf(event), space);
+}
 
 /** The length of a typical event in characters. */
 const USUAL_LENGTH = 300;
@@ -105,6 +112,9 @@ export interface EncodedEntry {
   readonly text: string;
 }
 
+/** Workers put `space` first, so that the server finds it without parsing the event. */
+const SPACE_FIELD = /^\{"space":"([^"]+)",/u;
+
 class RemoteEvent implements LogEntry {
   readonly at: number;
   readonly kind: EventKind;
@@ -113,6 +123,7 @@ class RemoteEvent implements LogEntry {
   /** Storage nodes run in the server, so their events are never remote. */
   readonly mergedAt = undefined;
   readonly worker: WorkerId;
+  readonly space: SpaceId | undefined;
   readonly #outcome: ReadOutcome | undefined;
   /** The text as received, until `text()` replaces it with the public form. */
   #text: string;
@@ -124,7 +135,9 @@ class RemoteEvent implements LogEntry {
     this.kind = kind;
     this.invocation = invocation;
     this.length = text.length;
-    this.#text = text;
+    const field = SPACE_FIELD.exec(text);
+    this.space = field?.[1];
+    this.#text = field === null ? text : `{${text.slice(field[0].length)}`;
     this.worker = worker;
     this.#outcome = outcome;
   }
@@ -194,9 +207,10 @@ const emittedRead = cacheRead.partial({ because: true, held: true });
  * An event as a role emits it. A read may omit `because`, and a plain hit also `held`: most events are
  * never looked at, so {@link publicEventOf} adds both on demand.
  */
-export type EmittedEvent =
+export type EmittedEvent = (
   | Exclude<RuntimeEvent, { kind: 'cache.read' }>
-  | z.infer<typeof emittedRead>;
+  | z.infer<typeof emittedRead>
+) & { readonly space?: SpaceId | undefined };
 
 /** A guard, so that callers keep the original JSON: zod's output drops entries named `__proto__`. */
 const isEmittedEvent = (json: unknown, kind: EventKind): json is EmittedEvent =>

@@ -3,6 +3,7 @@
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { DagName, ExecutorId, FunctionName, NodeId, WorkerId } from '../base/ids.ts';
+import { qualify, type SpaceId } from '../base/space.ts';
 
 export interface DagNode {
   readonly id: NodeId;
@@ -62,7 +63,17 @@ export interface FunctionDefinition extends Saved {
   readonly cloudPosition?: number | undefined;
   readonly timeoutMs: number;
   readonly memoryMb: number;
+  /** Set by the scheduler for executors, unless the space is `main`. Not stored. */
+  readonly space?: SpaceId | undefined;
 }
+
+/** Identifies the code of a function over all spaces. */
+export const functionVersionId = ({
+  space,
+  name,
+  version,
+}: Pick<FunctionDefinition, 'space' | 'name' | 'version'>): string =>
+  qualify(space, `${name}@${version}`);
 
 export type DagProblem =
   | { readonly type: 'dag-cycle'; readonly cycle: readonly NodeId[] }

@@ -8,7 +8,7 @@ const setOf = (size: number, writers = 1): Dependencies => {
   return new Map(Array.from({ length: size }, (_, index) => [`k${index}`, clock]));
 };
 const getResult = (key: string, dependencies: Dependencies): MessageOf<'storage.get-result'> => ({
-  ...{ type: 'storage.get-result', request: 1, from: 'storage/s1', space: 'user', key },
+  ...{ type: 'storage.get-result', request: 1, from: 'storage/s1', keyspace: 'user', key },
   found: registerOf({
     ...{ writer: 'w1.1', counter: 1, timestamp: 1, context: EMPTY_CLOCK, value: '1' },
     dependencies,

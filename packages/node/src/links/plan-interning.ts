@@ -20,7 +20,10 @@ import type { MessageOf, RoleMessage } from '@stormglass/runtime';
 const PLANS_MAX = 1_024;
 
 type Start = MessageOf<'executor.start'>;
-type Plan = Pick<Start, 'dag' | 'nodes' | 'edges' | 'withoutCloud' | 'versions' | 'clusterStart'>;
+type Plan = Pick<
+  Start,
+  'space' | 'dag' | 'nodes' | 'edges' | 'withoutCloud' | 'versions' | 'clusterStart'
+>;
 
 /** The wire form of `executor.start`. */
 export interface ShortStart extends Pick<
@@ -55,8 +58,8 @@ export class PlanEncoder {
       this.#next = (this.#next + 1) % PLANS_MAX;
       this.#numbers.set(nodes, number);
       this.#interned[number] = nodes;
-      const { dag, edges, withoutCloud, versions, clusterStart } = start;
-      plan = { dag, nodes, edges, withoutCloud, versions, clusterStart };
+      const { space, dag, edges, withoutCloud, versions, clusterStart } = start;
+      plan = { space, dag, nodes, edges, withoutCloud, versions, clusterStart };
     }
     return {
       type: start.type,
@@ -97,6 +100,7 @@ export class PlanDecoder {
     const plan = must(this.#plans[number], 'a plan is sent before its number');
     return {
       type: start.type,
+      space: plan.space,
       dag: plan.dag,
       nodes: plan.nodes,
       edges: plan.edges,

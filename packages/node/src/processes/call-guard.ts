@@ -5,6 +5,7 @@
  * the flush, everything sent before a long call, such as its `function.started`, would wait for the
  * call.
  */
+import { functionVersionId } from '@stormglass/core';
 import type { FunctionHost } from '@stormglass/runtime';
 
 /** A function whose previous call took at most this long starts without a flush. */
@@ -39,9 +40,8 @@ export class CallGuard {
       pinnedFunctions: () => host.pinnedFunctions(),
       close: () => host.close(),
       start: (call, listener) => {
-        const { name, version } = call.definition;
         const startedAtMs = this.#options.nowMs();
-        const id = `${name}@${version}`;
+        const id = functionVersionId(call.definition);
         this.#prepare(this.#durations.get(id), startedAtMs);
         host.start(call, {
           request: listener.request,

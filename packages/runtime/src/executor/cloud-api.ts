@@ -8,6 +8,7 @@ import {
   type ExecutorId,
   type Failure,
   type Key,
+  localFailure,
   type NodeId,
   type ProtocolStrategies,
   type Session,
@@ -29,6 +30,7 @@ import { Pieces } from '../turns/pieces.ts';
 import type { Call, LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
 import { PutPipeline } from './put-pipeline.ts';
+import { qualifyRequest } from './space-requests.ts';
 
 /** Longer than any function may run, and within the range of a timer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
@@ -77,6 +79,19 @@ export class CloudApi {
   }
 
   onRequest(call: Call, request: CloudRequest, reply: Reply): void {
+    const { space, writeBudget } = call.local;
+    const qualified = qualifyRequest(space, request);
+    const refused = writeBudget?.take(request);
+    if (refused !== undefined) reply(doneOr(refused));
+    else if (space === undefined && qualified === request) this.#accept(call, request, reply);
+    else {
+      this.#accept(call, qualified, (answer) =>
+        reply(answer.status === 'refused' ? doneOr(localFailure(space, answer.failure)) : answer),
+      );
+    }
+  }
+
+  #accept(call: Call, request: CloudRequest, reply: Reply): void {
     const { pipeline } = call;
     if (pipeline === undefined) this.#serve(call, request, reply);
     else if (request.type === 'put') this.#enqueuePut(call, pipeline, request, reply);

@@ -15,11 +15,15 @@ import {
   type Key,
   keysReadAfter,
   levelTraits,
+  MAIN_SPACE,
   must,
   type NodeId,
   type ProtocolStrategies,
   type Result,
   type Session,
+  type SessionToken,
+  type SpaceId,
+  spaceOf,
   startSession,
   succeed,
   unreadableToken,
@@ -28,6 +32,7 @@ import {
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PutPipeline } from './put-pipeline.ts';
+import { WriteBudget } from './space-requests.ts';
 import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
 
@@ -89,8 +94,19 @@ const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
   return neighbours;
 };
 
+const FOREIGN_TOKEN: Failure = {
+  type: 'invalid-session',
+  detail: 'The session token belongs to another space. Start without a token.',
+};
+
+const isTokenOf = (space: SpaceId, { causalContext, seen }: SessionToken): boolean =>
+  [...causalContext.keys(), ...seen.keys()].every((key) => spaceOf(key) === space);
+
 export class LocalAttempt {
   readonly start: MessageOf<'executor.start'>;
+  /** `undefined` for `main`, which has no write budget either. */
+  readonly space: SpaceId | undefined;
+  readonly writeBudget: WriteBudget | undefined;
   readonly inbox: TriggerInbox;
   readonly calls = new Map<NodeId, Call>();
   /** Nodes placed on this executor that have not finished. */
@@ -117,6 +133,8 @@ export class LocalAttempt {
     }: { readonly strategies: ProtocolStrategies; readonly deadlineUs: number },
   ) {
     this.start = start;
+    this.space = start.space;
+    this.writeBudget = start.space === undefined ? undefined : new WriteBudget();
     this.deadlineUs = deadlineUs;
     this.#definitions = definitions;
     this.nodesLeft = definitions.size;
@@ -134,13 +152,14 @@ export class LocalAttempt {
     return this.start.session.attempt;
   }
 
-  /** The session of the source nodes. Fails if the session token cannot be decoded. */
+  /** The session of the source nodes. Fails if the session token is unreadable or of another space. */
   firstSession(): Result<Session> {
     const { session, sessionToken, clusterStart } = this.start;
     if (sessionToken === undefined) return succeed(session);
     if (this.#continued !== undefined) return succeed(this.#continued);
     const token = decodeSessionToken(sessionToken, clusterStart);
     if (token === undefined) return fail(unreadableToken(sessionToken));
+    if (!isTokenOf(this.space ?? MAIN_SPACE, token)) return fail(FOREIGN_TOKEN);
     this.#continued = startSession({ ...session, token });
     return succeed(this.#continued);
   }

@@ -130,7 +130,7 @@ export class Messenger {
   onDeliver(message: MessageOf<'executor.deliver'>): void {
     const { sender, recipient, sequence, settled } = message;
     const call = this.#calls.get(recipient);
-    if (call === undefined) {
+    if (call === undefined || call.local.space !== message.space) {
       const before = this.#ended.get(recipient)?.mailbox.hasTaken(sender, sequence);
       this.#sendReceipt(message, before ?? false);
       return;
@@ -161,6 +161,7 @@ export class Messenger {
       from,
       sender: call.id,
       recipient: to.call,
+      space: call.local.space,
       sequence,
       settled: oldest - 1,
       message: outgoing.message,
@@ -205,6 +206,7 @@ export class Messenger {
     if (call.traceBudget?.take(kind) !== true) return;
     this.#ports.events.emit({
       kind,
+      space: call.local.space,
       invocation: call.local.invocation,
       attempt: call.local.attempt,
       node: call.node,

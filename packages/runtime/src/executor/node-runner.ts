@@ -181,7 +181,7 @@ export class NodeRunner {
     if (local.isCancelled) return;
     const { executor, worker, ports, host, messenger } = this.#options;
     const { invocation, attempt } = local;
-    const place = { invocation, attempt, node, worker, executor };
+    const place = { space: local.space, invocation, attempt, node, worker, executor };
     const call: Call = {
       local,
       node,
@@ -233,6 +233,7 @@ export class NodeRunner {
       this.#close(call);
       const cause = `${call.definition.name} computes for long: it gets a worker of its own.`;
       this.restart(local, node, call.session, lostReason(cause), true);
+      this.#stopOthers(local);
       return;
     }
     if (outcome.status === 'failed') {
@@ -243,12 +244,18 @@ export class NodeRunner {
       const isLost = failure.type === 'unavailable' && failure.error === undefined;
       if (isLost) this.restart(local, node, call.session, lostReason(failure.detail));
       else this.#fail(local, node, call.session, failure);
+      this.#stopOthers(local);
       return;
     }
     this.#cloud.whenWritten(call, (refused) => {
       if (refused === undefined) this.#onReturned(call, outcome.value);
       else this.#succeed(call, outcome.value, refused);
     });
+  }
+
+  /** Without this, each parallel loop of a limited space would get its turn before the cancel is read. */
+  #stopOthers(local: LocalAttempt): void {
+    if (local.space !== undefined) this.cancelAll(local);
   }
 
   #onReturned(call: Call, value: EncodedValue | undefined): void {
@@ -424,6 +431,7 @@ const describeOutcome = (
 };
 
 const originOf = (call: Call) => ({
+  space: call.local.space,
   invocation: call.local.invocation,
   attempt: call.local.attempt,
   node: call.node,
@@ -484,6 +492,7 @@ const emitTriggered = (
   );
   ports.events.emit({
     kind: 'function.triggered',
+    space: call.local.space,
     invocation: call.local.invocation,
     attempt: call.local.attempt,
     worker: call.worker,

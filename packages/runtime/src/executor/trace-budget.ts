@@ -2,7 +2,7 @@
  * Limits the reads, writes and messages that one call adds to its trace, and reports the number of the
  * others as `events.omitted`. Affects only the trace.
  */
-import type { RuntimeEvent } from '@stormglass/contract';
+import type { EmittedEvent, RuntimeEvent } from '@stormglass/contract';
 import { ACCESSES_TRACED_MAX } from '../limits.ts';
 import type { EventSink } from '../ports/event-sink.ts';
 
@@ -19,7 +19,8 @@ const countOf = {
 export type CallOrigin = Pick<
   OmittedEvent,
   'invocation' | 'attempt' | 'node' | 'worker' | 'executor'
->;
+> &
+  Pick<EmittedEvent, 'space'>;
 
 export class TraceBudget {
   readonly #events: EventSink;

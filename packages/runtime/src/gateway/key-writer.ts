@@ -13,6 +13,7 @@ import {
   type InvocationId,
   isDeleted,
   type Key,
+  localName,
   must,
   newestTimestamp,
   nextTimestamp,
@@ -190,7 +191,7 @@ export class KeyWriter {
     };
     const store = (sent?: Capsule): Promise<MessageOf<'storage.write-result'>> => {
       const clock = versionOf(sent);
-      results.set(key, JSON.stringify(toVersionVector(clock)));
+      results.set(localName(key), JSON.stringify(toVersionVector(clock)));
       return this.#options.store(identity.key, {
         type: 'storage.commit',
         invocation,
@@ -213,7 +214,7 @@ export class KeyWriter {
     const reply = await this.#unanswered.send(key, capsule, (sent) =>
       this.#options.store(key, {
         type: 'storage.merge',
-        space: 'user',
+        keyspace: 'user',
         writes: [[key, sent]],
         ...conditionsOf(write),
         trace: true,
@@ -243,7 +244,7 @@ const conditionsOf = ({ key, precondition }: KeyWrite) =>
 
 const writtenOf = ({ results }: InvocationAnswer, key: Key, isReplayed: boolean): WrittenKey => ({
   version: versionVector.parse(
-    JSON.parse(must(results.get(key), 'the answer to a write names its key')),
+    JSON.parse(must(results.get(localName(key)), 'the answer to a write names its key')),
   ),
   etag: results.get(ETAG_RESULT),
   isReplayed,

@@ -2,7 +2,14 @@
  * Identifies a request by its idempotency key and a digest of each of its parts. The digests distinguish a
  * retry from a different request that reuses the key.
  */
-import { fail, type Failure, type InvocationId, type Result, succeed } from '@stormglass/core';
+import {
+  fail,
+  type Failure,
+  type InvocationId,
+  localName,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import type { RequestIdentity } from '../protocol/values/request-identity.ts';
 
 const LENGTH_MAX = 255;
@@ -53,6 +60,6 @@ export const keyReused = (key: string, differs: readonly string[]): Failure => (
   type: 'idempotency-key-reused',
   differs,
   detail:
-    `The key ${JSON.stringify(key)} belongs to a request with other ${differs.join(', ')}. ` +
+    `The key ${JSON.stringify(localName(key))} belongs to a request with other ${differs.join(', ')}. ` +
     'Use a new key for a new request.',
 });

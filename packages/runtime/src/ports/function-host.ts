@@ -72,7 +72,7 @@ export interface FunctionHost {
   readonly start: (call: FunctionCall, listener: CallListener) => void;
   /** Ends an unfinished call. Its listener is not called again. */
   readonly cancel: (id: string) => void;
-  /** Names of the functions that are compiled and warm. */
+  /** Names of the functions of `main` that are compiled and warm. */
   readonly pinnedFunctions: () => readonly string[];
   readonly close: () => void;
 }

@@ -6,5 +6,5 @@ import type { Keyspace } from '../protocol/to-storage.ts';
 
 export interface Ownership {
   readonly nodes: readonly StorageId[];
-  readonly ownerOf: (space: Keyspace, key: Key) => StorageId;
+  readonly ownerOf: (keyspace: Keyspace, key: Key) => StorageId;
 }

@@ -6,13 +6,13 @@ import { capsuleOrAbsent, dependencies, vectorClock } from './values/capsule.ts'
 import { failure } from './values/failure.ts';
 import { invocationAnswer, idempotentResult } from './values/request-identity.ts';
 import { keyedCapsule } from './values/packed-writes.ts';
-import { space } from './to-storage.ts';
+import { keyspace } from './to-storage.ts';
 
 const getResult = z.object({
   type: z.literal('storage.get-result'),
   request: z.number(),
   from: z.string(),
-  space,
+  keyspace,
   key: z.string(),
   found: capsuleOrAbsent,
   /** The id of the cache's registration, if the request subscribed. */

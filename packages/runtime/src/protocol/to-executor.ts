@@ -24,6 +24,8 @@ const executorStart = z.object({
   type: z.literal('executor.start'),
   /** The cluster start, for session tokens. If absent, the scheduler makes the token. */
   clusterStart: z.number().optional(),
+  /** Absent for `main`. */
+  space: z.string().optional(),
   dag: z.string(),
   nodes: z.array(dagNode),
   edges: z.array(dagEdge),
@@ -119,6 +121,8 @@ export const executorDeliver = z.object({
    */
   sender: z.string(),
   recipient: z.string(),
+  /** The sender's space; absent for `main`. A recipient in another space counts as not running. */
+  space: z.string().optional(),
   /** Counts the messages of this sender to this recipient, from 1. */
   sequence: z.number(),
   /** The sender no longer awaits receipts up to and including this sequence number. */

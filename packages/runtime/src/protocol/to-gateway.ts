@@ -28,4 +28,7 @@ const peeked = z.object({
   held: z.object({ etag: z.string(), version: versionVector }).optional(),
 });
 
-export const toGateway = [registered, invoked, peeked] as const;
+/** Answers `scheduler.cancel-space`. */
+const spaceIdle = z.object({ type: z.literal('space-idle'), request: z.number() });
+
+export const toGateway = [registered, invoked, peeked, spaceIdle] as const;

@@ -125,6 +125,8 @@ const schedulerRegister = z.object({
   type: z.literal('scheduler.register'),
   request: z.number(),
   from: z.string(),
+  /** Absent for `main`. */
+  space: z.string().optional(),
   change: z.discriminatedUnion('type', [
     z.object({ type: z.literal('put-function'), definition: functionDefinition }),
     z.object({ type: z.literal('delete-function'), name: z.string() }),
@@ -148,6 +150,8 @@ const schedulerInvoke = z.object({
   request: z.number(),
   from: z.string(),
   invocation: z.string(),
+  /** Absent for `main`. The target's name is local; keys and the idempotency key are qualified. */
+  space: z.string().optional(),
   target: z.union([z.object({ dag: z.string() }), z.object({ function: z.string() })]),
   arguments: argumentMap,
   /** If present, the answer becomes durable with the invocation's writes, as an idempotency record. */
@@ -158,6 +162,14 @@ const schedulerInvoke = z.object({
 const schedulerCancel = z.object({
   type: z.literal('scheduler.cancel'),
   invocation: z.string(),
+});
+
+/** Cancels every invocation of a space but `main`; answered with `space-idle` when all have ended. */
+const schedulerCancelSpace = z.object({
+  type: z.literal('scheduler.cancel-space'),
+  request: z.number(),
+  from: z.string(),
+  space: z.string(),
 });
 
 /**
@@ -186,4 +198,5 @@ export const toScheduler = [
   schedulerRegister,
   schedulerInvoke,
   schedulerCancel,
+  schedulerCancelSpace,
 ] as const;

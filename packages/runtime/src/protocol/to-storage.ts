@@ -9,9 +9,9 @@ import { capsule, dependencies, vectorClock } from './values/capsule.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { idempotentResult } from './values/request-identity.ts';
 
-export const spaces = ['user', 'functions', 'dags'] as const;
-export const space = z.enum(spaces);
-export type Keyspace = (typeof spaces)[number];
+export const keyspaces = ['user', 'functions', 'dags'] as const;
+export const keyspace = z.enum(keyspaces);
+export type Keyspace = (typeof keyspaces)[number];
 
 /** A cache's newest version of a key. */
 const heldEntry = z.object({
@@ -29,7 +29,7 @@ const storageGet = z.object({
   type: z.literal('storage.get'),
   request: z.number(),
   from: z.string(),
-  space,
+  keyspace,
   key: z.string(),
   subscribe: z.boolean(),
 });
@@ -77,7 +77,7 @@ const storageMerge = z.object({
   type: z.literal('storage.merge'),
   request: z.number(),
   from: z.string(),
-  space,
+  keyspace,
   writes: keyedWrites,
   conditions,
   invocation: z.string().optional(),
@@ -161,7 +161,7 @@ const storageScan = z.object({
   type: z.literal('storage.scan'),
   request: z.number(),
   from: z.string(),
-  space,
+  keyspace,
   prefix: z.string(),
   after: z.string().optional(),
   limit: z.number(),

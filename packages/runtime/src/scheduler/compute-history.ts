@@ -2,15 +2,13 @@
  * Predicts from earlier calls which functions block a thread for long. A wrong prediction costs a move,
  * never a result.
  */
-import type { FunctionDefinition } from '@stormglass/core';
+import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
 import { LONG_CALL_MS, LONG_FUNCTION_BELIEVED_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Plan } from './plan.ts';
 
 /** How long a prediction lasts if the call had computed for less than `LONG_CALL_MS`. */
 const TENTATIVE_MS = 1_000;
-
-const nameOf = ({ name, version }: FunctionDefinition): string => `${name}@${version}`;
 
 export class ComputeHistory {
   readonly #clock: Clock;
@@ -26,7 +24,7 @@ export class ComputeHistory {
   /** Records that a call of the function has blocked its thread for `forMs`. */
   noteLong(definition: FunctionDefinition, forMs: number): void {
     const believedMs = forMs >= LONG_CALL_MS ? LONG_FUNCTION_BELIEVED_MS : TENTATIVE_MS;
-    const name = nameOf(definition);
+    const name = functionVersionId(definition);
     const untilUs = this.#clock.nowUs() + believedMs * 1_000;
     this.#long.set(name, Math.max(untilUs, this.#long.get(name) ?? 0));
   }
@@ -35,7 +33,7 @@ export class ComputeHistory {
   noteDone({ definitions }: Plan, durationUs: number): void {
     for (const definition of definitions.values()) this.#tried.add(definition);
     if (this.#long.size === 0 || durationUs > (LONG_CALL_MS * 1_000) / 2) return;
-    for (const definition of definitions.values()) this.#long.delete(nameOf(definition));
+    for (const definition of definitions.values()) this.#long.delete(functionVersionId(definition));
   }
 
   /** Whether one of the plan's functions has not succeeded since the scheduler started. */
@@ -50,7 +48,7 @@ export class ComputeHistory {
     if (this.#long.size === 0) return false;
     const nowUs = this.#clock.nowUs();
     for (const definition of definitions.values()) {
-      const name = nameOf(definition);
+      const name = functionVersionId(definition);
       const untilUs = this.#long.get(name);
       if (untilUs === undefined) continue;
       if (untilUs > nowUs) return true;

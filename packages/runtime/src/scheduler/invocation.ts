@@ -24,7 +24,8 @@ export interface Invocation {
   readonly level: ConsistencyLevel;
   readonly startedUs: number;
   readonly timeoutMs: number;
-  readonly deadlineUs: number;
+  /** In a limited space, each attempt brings the deadline forward to the end of its running time. */
+  deadlineUs: number;
   /** Cancels the invocation's only timer, which drives probes and the deadline. */
   cancelTimer: Cancel;
   /**

@@ -13,19 +13,24 @@ import {
   type ExecutorId,
   type Failure,
   type FunctionDefinition,
+  functionVersionId,
   InFlightMap,
   type InvocationId,
   invocationOf,
   joinDependencies,
   type Key,
+  localFailure,
   must,
   NO_DEPENDENCIES,
   type NodeId,
   type ProblemType,
   type ProtocolStrategies,
+  qualify,
   type Schedule,
   type Session,
   sessionTokenSteps,
+  SPACE_LIMITS,
+  type SpaceId,
   startSession,
   type WorkerId,
 } from '@stormglass/core';
@@ -60,13 +65,16 @@ import {
   isUnderWay,
   workersOf,
 } from './invocation.ts';
-import { type PlaceAttempt, Placer } from './placer.ts';
+import { type PlaceAttempt, type Placed, Placer } from './placer.ts';
+import { SpacePlacer } from './space-placer.ts';
+import { SpaceTurns } from './space-turns.ts';
 
 /** Failures that get no idempotency record, because a retry may succeed. */
 const transientFailures: ReadonlySet<ProblemType> = new Set([
   'unavailable',
   'overloaded',
   'storage-full',
+  'space-full',
   'damaged-record',
 ]);
 
@@ -96,6 +104,9 @@ export class Invocations {
   readonly #strategies: ProtocolStrategies;
   readonly #clusterStart: number | undefined;
   readonly #placer: Placer;
+  /** Absent if the pool cannot have a second worker; spaces are then placed like `main`. */
+  readonly #spacePlacer: SpacePlacer | undefined;
+  readonly #turns = new SpaceTurns();
   readonly #place: PlaceAttempt | undefined;
   readonly #pieces: Pieces;
   readonly #bulk: BulkCalls;
@@ -120,6 +131,8 @@ export class Invocations {
     this.#pieces = new Pieces(ports.timers);
     this.#bulk = new BulkCalls(fleet, ports.clock);
     this.#placer = new Placer(fleet, ports.clock, workersMax);
+    this.#spacePlacer =
+      workersMax > 1 ? new SpacePlacer(fleet, ports.clock, workersMax) : undefined;
     this.#place = options.place;
     this.#computeHistory = computeHistory;
     this.#onIdle = options.onIdle;
@@ -176,6 +189,29 @@ export class Invocations {
     return this.#waiting.size;
   }
 
+  get waitingInMain(): number {
+    return [...this.#waiting].filter(({ plan }) => plan.space === undefined).length;
+  }
+
+  /** Whether one more worker would let an invocation of a limited space begin. */
+  get isIdleWorkerWanted(): boolean {
+    return [...this.#waiting].some(
+      (one) => one.plan.space !== undefined && this.#spacePlacer?.mayReserve(one) === true,
+    );
+  }
+
+  isQueueFull(space: SpaceId): boolean {
+    return this.#turns.isFull(space);
+  }
+
+  /** Cancels the space's invocations, the waiting ones first. `then` runs when all have ended. */
+  cancelSpace(space: SpaceId, then: () => void): void {
+    for (const { id } of this.#turns.invocationsOf(space).toReversed()) {
+      this.onCancel({ type: 'scheduler.cancel', invocation: id });
+    }
+    this.#turns.whenEmpty(space, then);
+  }
+
   /** The function of a node; `undefined` once the invocation has ended. */
   definitionOf(id: InvocationId, node: NodeId): FunctionDefinition | undefined {
     const plan = this.#inFlight.get(id)?.plan;
@@ -203,7 +239,30 @@ export class Invocations {
     const invocation = openInvocation(request, terms, this.#ports.clock.nowUs());
     this.#inFlight.set(invocation.id, invocation);
     this.#watch.begin(invocation);
-    this.#begin(invocation, undefined);
+    const { space } = request;
+    if (space === undefined || this.#turns.enter(space, invocation))
+      this.#begin(invocation, undefined);
+  }
+
+  #placementOf(
+    invocation: Invocation,
+    expected: Parameters<Placer['place']>[2],
+  ): Placed | undefined {
+    const { plan, request } = invocation;
+    if (this.#place !== undefined) return this.#place(invocation.id, invocation.attempt);
+    return plan.space === undefined || this.#spacePlacer === undefined
+      ? this.#placer.place(plan, refsOf(request), expected)
+      : this.#spacePlacer.place(invocation, refsOf(request), expected.isLong);
+  }
+
+  /** The running time of a limited space counts from the placement of each attempt. */
+  #limitRunningTime(invocation: Invocation, isPlaced: boolean): void {
+    invocation.deadlineUs = requestedDeadlineUs(invocation);
+    if (!isPlaced) return;
+    const limitUs = this.#ports.clock.nowUs() + SPACE_LIMITS.timeoutMs * 1_000;
+    invocation.deadlineUs = Math.min(invocation.deadlineUs, limitUs);
+    invocation.cancelTimer();
+    this.#watch.begin(invocation);
   }
 
   /** Places the attempt and starts it; without a worker it waits for one to join. */
@@ -214,10 +273,8 @@ export class Invocations {
     const isUntried = this.#computeHistory.isUntried(plan);
     // An untried function may well use the keys of the last bulk call.
     const expected = { isLong, isBulk: isBulk || isUntried };
-    const placement =
-      this.#place === undefined
-        ? this.#placer.place(plan, refsOf(request), expected)
-        : this.#place(invocation.id, invocation.attempt);
+    const placement = this.#placementOf(invocation, expected);
+    if (plan.space !== undefined) this.#limitRunningTime(invocation, placement !== undefined);
     if (placement === undefined) {
       invocation.status = 'waiting';
       if (this.#waiting.has(invocation)) return;
@@ -245,6 +302,7 @@ export class Invocations {
     if (request.trace) {
       this.#ports.events.emit({
         kind: 'invocation.started',
+        space: plan.space,
         invocation: invocation.id,
         attempt: invocation.attempt,
         dag: plan.label,
@@ -457,6 +515,7 @@ export class Invocations {
 
   /** Ends the running attempt everywhere. */
   #stop(invocation: Invocation, participants: readonly string[]): void {
+    this.#waiting.delete(invocation);
     sendCancel(invocation, this.#ports);
     const caches = cachesOf(invocation.schedule, participants);
     sendFinish(
@@ -494,8 +553,18 @@ export class Invocations {
     this.#ended.add(invocation.id);
     this.#completed += 1;
     this.#unload(invocation);
+    const next = this.#endTurn(invocation, answer);
     reply(invocation, answer, this.#ports);
     if (this.#waiting.size > 0) this.beginWaiting();
+    if (next?.status === 'waiting') this.#begin(next, undefined);
+  }
+
+  /** @returns the next invocation of the same limited space, if its turn has come */
+  #endTurn(invocation: Invocation, { failure }: InvocationAnswer): Invocation | undefined {
+    const { space } = invocation.plan;
+    if (space === undefined) return undefined;
+    this.#spacePlacer?.onEnded(space, failure?.type === 'timeout');
+    return this.#turns.leave(space, invocation);
   }
 
   onFlush(message: MessageOf<'scheduler.flush'>): void {
@@ -527,11 +596,9 @@ export class Invocations {
     for (const other of [...this.#inFlight.values()]) {
       if (!this.#bulk.isHeldUp(other, worker) || !this.#placer.isSliceable(other.plan)) continue;
       other.moves += 1;
-      this.#restart(
-        other,
-        lostReason(`${invocation.plan.label} moves much data on ${worker}.`),
-        [],
-      );
+      const name =
+        other.plan.space === invocation.plan.space ? invocation.plan.label : 'A function';
+      this.#restart(other, lostReason(`${name} moves much data on ${worker}.`), []);
     }
   }
 
@@ -547,18 +614,13 @@ export class Invocations {
   }
 
   #onDeadline(invocation: Invocation): void {
-    const { timeoutMs } = invocation;
-    const detail =
-      invocation.status === 'waiting'
-        ? `No worker was free for it within ${timeoutMs} ms.`
-        : `${nodesAwaited(invocation).join(', ')} did not finish within ${timeoutMs} ms. ` +
-          'Raise "timeoutMs", or look for a function that waits.';
-    this.#fail(invocation, { type: 'timeout', detail });
+    this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) });
   }
 
   /** Places waiting invocations. Call when a worker has joined or become free. */
   beginWaiting(): void {
-    for (const invocation of [...this.#waiting]) {
+    const rankOf = (one: Invocation): number => this.#spacePlacer?.rankOf(one) ?? 0;
+    for (const invocation of [...this.#waiting].toSorted((a, b) => rankOf(a) - rankOf(b))) {
       if (this.#fleet.freeWorkers().length === 0) return;
       if (this.#waiting.has(invocation)) this.#begin(invocation, undefined);
     }
@@ -572,7 +634,8 @@ export class Invocations {
     for (const invocation of [...this.#inFlight.values()]) {
       if (!isHeldUp(invocation, { ...worker, computing }, where)) continue;
       invocation.moves += 1;
-      const cause = `${computing.function} computes on ${worker.id}, and nothing else runs there.`;
+      const name = invocation.plan.space === undefined ? computing.function : 'A function';
+      const cause = `${name} computes on ${worker.id}, and nothing else runs there.`;
       this.#restart(invocation, lostReason(cause), []);
     }
   }
@@ -623,11 +686,24 @@ export class Invocations {
   #unload(invocation: Invocation): void {
     const { schedule, holds, isLong } = invocation;
     this.#bulk.onEnded(invocation);
+    if (invocation.plan.space !== undefined) this.#spacePlacer?.release(invocation);
     invocation.schedule = NOT_PLACED;
     invocation.holds = NO_WORKERS;
     for (const { executor } of schedule.values()) this.#addLoad(executor, -1);
     for (const worker of holds) this.#fleet.release(worker, isLong);
   }
+}
+
+const requestedDeadlineUs = ({ startedUs, timeoutMs }: Invocation): number =>
+  startedUs + timeoutMs * 1_000;
+
+function timeoutDetail(invocation: Invocation): string {
+  const { status, timeoutMs, deadlineUs } = invocation;
+  if (status === 'waiting') return `No worker was free for it within ${timeoutMs} ms.`;
+  const late = `${nodesAwaited(invocation).join(', ')} did not finish within`;
+  return deadlineUs < requestedDeadlineUs(invocation)
+    ? `${late} ${SPACE_LIMITS.timeoutMs} ms, the limit in this space. Look for a loop that does not end.`
+    : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
 }
 
 const NO_REFS: ReadonlyMap<string, readonly string[]> = new Map();
@@ -732,6 +808,7 @@ const sendStart = (
   const messages = executorsOf(schedule).map((executor) => {
     const message: MessageOf<'executor.start'> = {
       type: 'executor.start',
+      space: plan.space,
       dag,
       nodes,
       edges,
@@ -785,8 +862,8 @@ const unsentDefinitions = (
   for (const { id, function: name } of plan.dag.nodes) {
     if (schedule.get(id)?.executor !== executor) continue;
     const definition = must(plan.definitions.get(name), `${name} is part of the plan`);
-    fleet.warm(state, name);
-    const version = `${name}@${definition.version}`;
+    fleet.warm(state, qualify(plan.space, name));
+    const version = functionVersionId(definition);
     if (state.definitions.has(version)) continue;
     state.definitions.add(version);
     unsent.push(definition);
@@ -823,7 +900,7 @@ const answerOf = (
   durationUs: ports.clock.nowUs() - invocation.startedUs,
   results: resultsOf(invocation),
   sessionToken: end.sessionToken ?? '',
-  failure: end.failure,
+  failure: end.failure && localFailure(invocation.plan.space, end.failure),
   workers: invocation.workers,
 });
 
@@ -844,6 +921,7 @@ const reply = (invocation: Invocation, answer: InvocationAnswer, ports: Ports): 
   if (request.trace) {
     ports.events.emit({
       kind: 'invocation.finished',
+      space: request.space,
       invocation: invocation.id,
       status: statusOf(failure),
       durationUs,

@@ -12,7 +12,9 @@ import {
   type Key,
   must,
   type NodeId,
+  qualify,
   type Schedule,
+  type SpaceId,
   type WorkerId,
 } from '@stormglass/core';
 import { SLICE_MS, UTILISATION_MAX, UTILISATION_PERIOD_MS } from '../limits.ts';
@@ -148,6 +150,7 @@ const warmthOf = ({ isExtra, executors }: WorkerState): number =>
   isExtra ? executors.reduce((sum, { warm }) => sum + warm.size, 0) : Number.MAX_SAFE_INTEGER;
 
 export interface PlacementRequest {
+  readonly space?: SpaceId | undefined;
   readonly nodes: readonly DagNode[];
   readonly edges: readonly DagEdge[];
   /** The nodes in topological order. */
@@ -214,7 +217,7 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
       rank[5] = -workerLoad(candidates, loads, candidate.worker, placed?.executor);
       rank[6] = isInherited ? 1 : 0;
       rank[7] = placed?.worker === candidate.worker ? 1 : 0;
-      rank[8] = candidate.warm.has(name) ? 1 : 0;
+      rank[8] = candidate.warm.has(qualify(request.space, name)) ? 1 : 0;
       if (at > 0 && !isHigher(rank, highest)) continue;
       chosenAt = at;
       [rank, highest] = [highest, rank];

@@ -3,14 +3,22 @@
  * registry, then answered, in order of arrival.
  */
 import {
+  type Dag,
   describeDagProblem,
   EMPTY_CLOCK,
+  fail,
   type Failure,
   type HybridTimestamp,
   newestTimestamp,
   nextTimestamp,
   NO_DEPENDENCIES,
+  qualify,
   registerOf,
+  type Result,
+  SPACE_LIMITS,
+  spaceFull,
+  spaceOf,
+  succeed,
   validateDag,
 } from '@stormglass/core';
 import type { Ports } from '../ports/ports.ts';
@@ -24,12 +32,13 @@ import {
   encodeFunction,
 } from '../storage/records/definitions.ts';
 import type { RegistryStore } from './registry-store.ts';
-import type { Registry } from './registry.ts';
+import type { Registries, Registry } from './registry.ts';
 
 type Register = MessageOf<'scheduler.register'>;
+type Named = Pick<Dag, 'name' | 'id'>;
 
 interface Change {
-  readonly space: Keyspace;
+  readonly keyspace: Keyspace;
   readonly name: string;
   /** The definition as JSON text; `null` deletes. */
   readonly text: string | null;
@@ -41,7 +50,7 @@ interface Change {
 
 export class Registrar {
   readonly #ports: Ports;
-  readonly #registry: Registry;
+  readonly #registries: Registries;
   readonly #storage: RegistryStore;
   readonly #isFirst: boolean;
   #lastTimestamp: HybridTimestamp = 0;
@@ -51,12 +60,12 @@ export class Registrar {
 
   constructor(options: {
     readonly ports: Ports;
-    readonly registry: Registry;
+    readonly registries: Registries;
     readonly storage: RegistryStore;
     readonly incarnation: number;
   }) {
     this.#ports = options.ports;
-    this.#registry = options.registry;
+    this.#registries = options.registries;
     this.#storage = options.storage;
     this.#isFirst = options.incarnation === 1;
   }
@@ -65,14 +74,14 @@ export class Registrar {
   load(onLoaded: () => void): void {
     this.#isBusy = true;
     this.#storage.scanAll('functions', (functions) => {
-      for (const [, capsule] of functions) {
+      for (const [name, capsule] of functions) {
         const definition = decodeFunction(capsule);
-        if (definition !== undefined) this.#registry.putFunction(definition);
+        if (definition !== undefined) this.#registries.of(spaceOf(name)).putFunction(definition);
       }
       this.#storage.scanAll('dags', (dags) => {
-        for (const [, capsule] of dags) {
+        for (const [name, capsule] of dags) {
           const dag = decodeDag(capsule);
-          if (dag !== undefined) this.#registry.putDag(dag);
+          if (dag !== undefined) this.#registries.of(spaceOf(name)).putDag(dag);
         }
         this.#isBusy = false;
         onLoaded();
@@ -90,7 +99,12 @@ export class Registrar {
     if (this.#isBusy) return;
     const message = this.#queue.shift();
     if (message === undefined) return;
-    const change = this.#changeOf(message.change);
+    const registry = this.#registries.of(message.space);
+    const allowed =
+      message.space === undefined
+        ? succeed(message.change)
+        : withinLimits(registry, message.change);
+    const change = allowed.ok ? this.#changeOf(registry, allowed.value) : allowed.failure;
     if ('type' in change) {
       this.#reply(message, { version: 0, created: false, failure: change });
       this.#next();
@@ -102,7 +116,7 @@ export class Registrar {
       return;
     }
     // The write must win over one by an earlier scheduler whose clock was ahead.
-    this.#storage.get(change.space, change.name, (found) => {
+    this.#storage.get(change.keyspace, qualify(message.space, change.name), (found) => {
       if (found !== 'absent')
         this.#lastTimestamp = Math.max(this.#lastTimestamp, newestTimestamp(found));
       this.#store(message, change);
@@ -118,15 +132,25 @@ export class Registrar {
       dependencies: NO_DEPENDENCIES,
       value: change.text,
     });
-    this.#storage.merge(change.space, change.name, capsule, (failure) => {
-      this.#isBusy = false;
-      if (failure === undefined) {
-        change.apply();
-        this.#ports.events.emit({ kind: 'cluster.changed', change: change.event, id: change.name });
-      }
-      this.#reply(message, { ...change, failure });
-      this.#next();
-    });
+    this.#storage.merge(
+      change.keyspace,
+      qualify(message.space, change.name),
+      capsule,
+      (failure) => {
+        this.#isBusy = false;
+        if (failure === undefined) {
+          change.apply();
+          this.#ports.events.emit({
+            kind: 'cluster.changed',
+            space: message.space,
+            change: change.event,
+            id: change.name,
+          });
+        }
+        this.#reply(message, { ...change, failure });
+        this.#next();
+      },
+    );
   }
 
   #reply(
@@ -146,36 +170,39 @@ export class Registrar {
     });
   }
 
-  #changeOf(change: Register['change']): Change | Failure {
+  #changeOf(registry: Registry, change: Register['change']): Change | Failure {
     switch (change.type) {
       case 'put-function':
-        return this.#putFunction(change.definition);
+        return this.#putFunction(registry, change.definition);
       case 'delete-function':
-        return this.#deleteFunction(change.name);
+        return this.#deleteFunction(registry, change.name);
       case 'put-dag':
-        return this.#putDag(change.dag);
+        return this.#putDag(registry, change.dag);
       case 'delete-dag':
-        return this.#deleteDag(change.name);
+        return this.#deleteDag(registry, change.name);
     }
   }
 
-  #putFunction(input: Extract<Register['change'], { type: 'put-function' }>['definition']): Change {
+  #putFunction(
+    registry: Registry,
+    input: Extract<Register['change'], { type: 'put-function' }>['definition'],
+  ): Change {
     // A renamed function keeps its version, unless executors may know another by that name and version.
-    const version = Math.max(input.version, this.#registry.nextFunctionVersion(input.name));
+    const version = Math.max(input.version, registry.nextFunctionVersion(input.name));
     const definition = { ...input, version };
     return {
-      space: 'functions',
+      keyspace: 'functions',
       name: input.name,
       text: encodeFunction(definition),
       version,
-      created: this.#registry.function(input.name) === undefined,
-      apply: () => this.#registry.putFunction(definition),
+      created: registry.function(input.name) === undefined,
+      apply: () => registry.putFunction(definition),
       event: 'function-registered',
     };
   }
 
-  #deleteFunction(name: string): Change | Failure {
-    const definition = this.#registry.function(name);
+  #deleteFunction(registry: Registry, name: string): Change | Failure {
+    const definition = registry.function(name);
     if (definition === undefined) {
       return {
         type: 'function-not-found',
@@ -183,7 +210,7 @@ export class Registrar {
         detail: `There is no function ${name}.`,
       };
     }
-    const users = this.#registry.dagsUsing(name);
+    const users = registry.dagsUsing(name);
     if (users.length > 0) {
       return {
         type: 'function-in-use',
@@ -192,45 +219,69 @@ export class Registrar {
       };
     }
     return {
-      space: 'functions',
+      keyspace: 'functions',
       name,
       text: null,
       version: definition.version,
       created: false,
-      apply: () => this.#registry.deleteFunction(name),
+      apply: () => registry.deleteFunction(name),
       event: 'function-deleted',
     };
   }
 
-  #putDag(input: Extract<Register['change'], { type: 'put-dag' }>['dag']): Change | Failure {
+  #putDag(
+    registry: Registry,
+    input: Extract<Register['change'], { type: 'put-dag' }>['dag'],
+  ): Change | Failure {
     // A rename brings its version, and must work also for a DAG that a changed function has broken.
     const isRename = input.version > 0 && input.id !== undefined;
-    const [problem] = isRename ? [] : validateDag(input, (name) => this.#registry.function(name));
+    const [problem] = isRename ? [] : validateDag(input, (name) => registry.function(name));
     if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem) };
-    const version = isRename ? input.version : this.#registry.nextDagVersion(input.name);
+    const version = isRename ? input.version : registry.nextDagVersion(input.name);
     const dag = { ...input, version };
     return {
-      space: 'dags',
+      keyspace: 'dags',
       name: input.name,
       text: encodeDag(dag),
       version,
-      created: this.#registry.dag(input.name) === undefined,
-      apply: () => this.#registry.putDag(dag),
+      created: registry.dag(input.name) === undefined,
+      apply: () => registry.putDag(dag),
       event: 'dag-registered',
     };
   }
 
-  #deleteDag(name: string): Change | Failure {
-    const dag = this.#registry.dag(name);
+  #deleteDag(registry: Registry, name: string): Change | Failure {
+    const dag = registry.dag(name);
     if (dag === undefined) return { type: 'dag-not-found', detail: `There is no DAG ${name}.` };
     return {
-      space: 'dags',
+      keyspace: 'dags',
       name,
       text: null,
       version: dag.version,
       created: false,
-      apply: () => this.#registry.deleteDag(name),
+      apply: () => registry.deleteDag(name),
       event: 'dag-deleted',
     };
   }
+}
+
+/** A rename registers the new name before it deletes the old one, so a known id needs no room either. */
+function hasRoom(all: readonly Named[], { name, id }: Named, max: number): boolean {
+  return (
+    all.length < max || all.some((one) => one.name === name || (id !== undefined && one.id === id))
+  );
+}
+
+/** The change as a limited space allows it: with capped time and memory, or refused. */
+function withinLimits(registry: Registry, change: Register['change']): Result<Register['change']> {
+  if (change.type === 'put-dag' && !hasRoom(registry.dags(), change.dag, SPACE_LIMITS.dags)) {
+    return fail(spaceFull('dags'));
+  }
+  if (change.type !== 'put-function') return succeed(change);
+  const { definition } = change;
+  if (!hasRoom(registry.functions(), definition, SPACE_LIMITS.functions))
+    return fail(spaceFull('functions'));
+  const timeoutMs = Math.min(definition.timeoutMs, SPACE_LIMITS.timeoutMs);
+  const memoryMb = Math.min(definition.memoryMb, SPACE_LIMITS.memoryMb);
+  return succeed({ ...change, definition: { ...definition, timeoutMs, memoryMb } });
 }

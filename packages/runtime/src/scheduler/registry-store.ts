@@ -25,22 +25,22 @@ export class RegistryStore {
   }
 
   /** A damaged record counts as absent. */
-  get(space: Keyspace, key: Key, then: (found: CapsuleOrAbsent) => void): void {
+  get(keyspace: Keyspace, key: Key, then: (found: CapsuleOrAbsent) => void): void {
     const message = {
       type: 'storage.get',
       ...this.#header(),
-      space,
+      keyspace,
       key,
       subscribe: false,
     } as const;
-    this.#send(this.#ring.ownerOf(space, key), message, (reply) => {
+    this.#send(this.#ring.ownerOf(keyspace, key), message, (reply) => {
       if (reply.type === 'storage.get-result') then(reply.found);
     });
   }
 
   /** `then` runs when the write is durable or refused. */
   merge(
-    space: Keyspace,
+    keyspace: Keyspace,
     key: Key,
     capsule: Capsule,
     then: (failure: Failure | undefined) => void,
@@ -49,21 +49,21 @@ export class RegistryStore {
     const message = {
       type: 'storage.merge',
       ...this.#header(),
-      space,
+      keyspace,
       writes,
       trace: false,
     } as const;
-    this.#send(this.#ring.ownerOf(space, key), message, (reply) => {
+    this.#send(this.#ring.ownerOf(keyspace, key), message, (reply) => {
       if (reply.type === 'storage.write-result') then(reply.failure);
     });
   }
 
   /** Collects all entries of a keyspace from every storage node. */
-  scanAll(space: Keyspace, then: (entries: readonly (readonly [Key, Capsule])[]) => void): void {
+  scanAll(keyspace: Keyspace, then: (entries: readonly (readonly [Key, Capsule])[]) => void): void {
     const entries: (readonly [Key, Capsule])[] = [];
     let nodesLeft = this.#ring.nodes.length;
     const scan = (node: StorageId, after?: Key): void => {
-      const range = { space, prefix: '', after, limit: SCAN_LIMIT };
+      const range = { keyspace, prefix: '', after, limit: SCAN_LIMIT };
       this.#send(node, { type: 'storage.scan', ...this.#header(), ...range }, (reply) => {
         if (reply.type !== 'storage.scan-result') return;
         entries.push(...reply.entries);

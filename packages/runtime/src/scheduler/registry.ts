@@ -1,8 +1,28 @@
 /**
  * The in-memory copy of the registered functions and DAGs. `Registrar` persists them.
  */
-import type { Dag, DagName, FunctionDefinition, FunctionName } from '@stormglass/core';
+import {
+  type Dag,
+  type DagName,
+  type FunctionDefinition,
+  type FunctionName,
+  MAIN_SPACE,
+  type SpaceId,
+} from '@stormglass/core';
 
+export class Registries {
+  readonly #bySpace = new Map<SpaceId, Registry>();
+
+  of(space: SpaceId = MAIN_SPACE): Registry {
+    const known = this.#bySpace.get(space);
+    if (known !== undefined) return known;
+    const registry = new Registry();
+    this.#bySpace.set(space, registry);
+    return registry;
+  }
+}
+
+/** The functions and DAGs of one space, under their local names. */
 export class Registry {
   readonly #functions = new Map<FunctionName, FunctionDefinition>();
   readonly #dags = new Map<DagName, Dag>();

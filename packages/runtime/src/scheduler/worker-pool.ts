@@ -30,14 +30,16 @@ export interface WorkerPoolOptions {
   readonly control: PoolControl;
   /** Invocations that wait for a worker. */
   readonly waiting: () => number;
+  /** See {@link PoolSnapshot.isIdleWanted}. */
+  readonly isIdleWanted?: () => boolean;
 }
 
 /**
  * A worker reserved for a long call counts as blocked even before the call computes, because nothing else
  * is placed there.
  */
-const takenSinceUs = ({ computing, longAttempts, longPlacedUs }: WorkerState) =>
-  computing?.sinceUs ?? (longAttempts > 0 ? longPlacedUs : undefined);
+const takenSinceUs = ({ computing, longAttempts, isReserved, longPlacedUs }: WorkerState) =>
+  computing?.sinceUs ?? (longAttempts > 0 || isReserved ? longPlacedUs : undefined);
 
 export class WorkerPool {
   readonly #options: WorkerPoolOptions;
@@ -98,6 +100,7 @@ export class WorkerPool {
       starting: this.#starting,
       missing: control.missing(),
       waiting: waiting(),
+      isIdleWanted: this.#options.isIdleWanted?.(),
       cores: control.cores,
       recentNeed: this.#needs[0]?.needed ?? 0,
       sinceChangeMs: (nowUs - this.#changedAtUs) / 1_000,

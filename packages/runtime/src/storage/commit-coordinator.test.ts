@@ -142,7 +142,7 @@ const merge = (request: number, key: string, capsule: Capsule): MessageOf<'stora
   type: 'storage.merge',
   request,
   from: 'scheduler',
-  space: 'user',
+  keyspace: 'user',
   writes: [[key, capsule]],
   trace: false,
 });

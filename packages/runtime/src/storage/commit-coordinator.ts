@@ -44,8 +44,10 @@ export interface CommitCoordinatorOptions {
     request: PrepareRequest,
     done: (failure: Failure | undefined) => void,
   ) => void;
-  /** Reserves disk space for the commit record, in addition to that for the writes. */
+  /** Reserves room on disk for the commit record, and room in their space for the writes. */
   readonly reserveRecord: (writes: CommitRecord['writes']) => Failure | undefined;
+  /** The commit of these writes is durable or refused. */
+  readonly onSettled: (writes: CommitRecord['writes']) => void;
   readonly releaseHere: (commit: string) => void;
 }
 
@@ -116,7 +118,7 @@ class Commit {
   /** @param part `undefined` to merge all writes at once, without a prepare */
   mergeOf(part?: CommitPart): MergeRequest {
     return {
-      space: 'user',
+      keyspace: 'user',
       writes: (part ?? this.record).writes,
       invocation: this.record.invocation,
       commit: part?.id,
@@ -309,8 +311,8 @@ export class CommitCoordinator {
       };
       if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));
       else {
-        const { space, invocation, trace } = commit.mergeOf(part);
-        const fields = { space, writes: part.writes, invocation, commit: part.id, trace };
+        const { keyspace, invocation, trace } = commit.mergeOf(part);
+        const fields = { keyspace, writes: part.writes, invocation, commit: part.id, trace };
         this.#send(part.owner, { type: 'storage.merge', ...this.#header(), ...fields }, onMerged);
       }
     };
@@ -380,6 +382,7 @@ export class CommitCoordinator {
 
   #settle(commit: Commit, failure?: Failure, earlier?: InvocationAnswer): void {
     this.#inFlight.delete(commit.id);
+    this.#options.onSettled(commit.record.writes);
     if (failure === undefined) this.#committed.add(commit.id);
     else this.#noteRefusal(commit.id, failure);
     this.#reply(commit, failure, earlier);

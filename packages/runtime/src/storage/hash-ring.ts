@@ -1,7 +1,15 @@
 /**
  * The consistent-hash ring that maps each key to its storage node. Every role computes the same owner.
  */
-import { assert, copyOfText, type Key, must, type StorageId } from '@stormglass/core';
+import {
+  assert,
+  copyOfText,
+  type Key,
+  MAIN_SPACE,
+  must,
+  type StorageId,
+  unqualify,
+} from '@stormglass/core';
 import type { Keyspace } from '../protocol/to-storage.ts';
 import murmurhash from 'murmurhash';
 import type { Ownership } from '../ports/ownership.ts';
@@ -50,18 +58,22 @@ export class HashRing implements Ownership {
       .toSorted((a, b) => a.position - b.position || (a.node < b.node ? -1 : 1));
   }
 
-  ownerOf(space: Keyspace, key: Key): StorageId {
-    if (space !== 'user') return this.#computeOwner(space, key);
+  ownerOf(keyspace: Keyspace, key: Key): StorageId {
+    if (keyspace !== 'user') return this.#computeOwner(keyspace, key);
     const known = this.#owners.get(key);
     if (known !== undefined) return known;
     if (this.#owners.size >= REMEMBERED_KEYS_MAX) this.#owners.clear();
-    const owner = this.#computeOwner(space, key);
+    const owner = this.#computeOwner(keyspace, key);
     this.#owners.set(copyOfText(key), owner);
     return owner;
   }
 
-  #computeOwner(space: Keyspace, key: Key): StorageId {
-    const position = positionOf(`${space}:${key}`);
+  #computeOwner(keyspace: Keyspace, key: Key): StorageId {
+    const { space, name } = unqualify(key);
+    // A limited space has one owner, which can then enforce the limits without asking other nodes.
+    const position = positionOf(
+      space === MAIN_SPACE ? `${keyspace}:${name}` : `${keyspace}@${space}`,
+    );
     let low = 0;
     let high = this.#points.length;
     while (low < high) {

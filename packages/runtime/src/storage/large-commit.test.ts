@@ -50,7 +50,7 @@ async function nodeOn(store: Store, incarnation: number) {
         type: 'storage.get',
         request: 1,
         from: 'client',
-        space: 'user',
+        keyspace: 'user',
         key,
         subscribe: false,
       });

@@ -48,13 +48,13 @@ function withLeaving(
 }
 
 export const scanRange = async (
-  range: Pick<MessageOf<'storage.scan'>, 'space' | 'prefix' | 'after' | 'limit'>,
+  range: Pick<MessageOf<'storage.scan'>, 'keyspace' | 'prefix' | 'after' | 'limit'>,
   { store, known, leaving, decode }: ScanRangeOptions,
 ): Promise<ScannedRange> => {
-  const { space, limit } = range;
-  const prefix = storeKeyOf(space, range.prefix);
+  const { keyspace, limit } = range;
+  const prefix = storeKeyOf(keyspace, range.prefix);
   const entries: [Key, Capsule][] = [];
-  let after = range.after === undefined ? undefined : storeKeyOf(space, range.after);
+  let after = range.after === undefined ? undefined : storeKeyOf(keyspace, range.after);
   // Holds the values, which could be evicted before the page is processed.
   const inMemory = new Map<string, CapsuleOrAbsent>();
   const isKnown = (storeKey: string): boolean => {

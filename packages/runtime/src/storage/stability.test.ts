@@ -66,7 +66,7 @@ class TwoNodes extends RoleStage {
       type: 'storage.merge',
       request: this.#request,
       from: 'scheduler',
-      space: 'user',
+      keyspace: 'user',
       writes: [[key, capsule]],
       trace: false,
     });
@@ -77,7 +77,7 @@ class TwoNodes extends RoleStage {
   async get(cache: string, key: string): Promise<number> {
     this.#request += 1;
     const request = this.#request;
-    const get = { type: 'storage.get', request, from: cache, space: 'user', key } as const;
+    const get = { type: 'storage.get', request, from: cache, keyspace: 'user', key } as const;
     this.#ownerOf(key).receive({ ...get, subscribe: true });
     await this.settle();
     return (
@@ -105,7 +105,7 @@ class TwoNodes extends RoleStage {
 
   async dependenciesOfB(): Promise<readonly string[]> {
     this.#request += 1;
-    const get = { type: 'storage.get', from: 'client', space: 'user', key: 'b' } as const;
+    const get = { type: 'storage.get', from: 'client', keyspace: 'user', key: 'b' } as const;
     this.#ownerOf('b').receive({ ...get, request: this.#request, subscribe: false });
     await this.settle();
     const found = this.take('storage.get-result').find(

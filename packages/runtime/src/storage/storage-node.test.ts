@@ -99,7 +99,7 @@ const merge = (request: number, writes: [string, Capsule][]) =>
     type: 'storage.merge',
     request,
     from: 'scheduler',
-    space: 'user',
+    keyspace: 'user',
     writes,
     trace: true,
   }) as const;
@@ -109,7 +109,7 @@ const get = (request: number, key: string) =>
     type: 'storage.get',
     request,
     from: 'cache/w1',
-    space: 'user',
+    keyspace: 'user',
     key,
     subscribe: true,
   }) as const;
@@ -331,7 +331,7 @@ test('[STO11] deleted keys are in no list and not counted, and are gone after th
   first.receive(merge(2, [['b', tombstone]]));
   await taken(stage, 'storage.write-result');
   const listed = async (node: StorageNode): Promise<readonly string[]> => {
-    const scan = { type: 'storage.scan', request: 3, from: 'client', space: 'user' } as const;
+    const scan = { type: 'storage.scan', request: 3, from: 'client', keyspace: 'user' } as const;
     node.receive({ ...scan, prefix: '', limit: 10 });
     return (await taken(stage, 'storage.scan-result')).entries.map(([key]) => key);
   };
@@ -366,7 +366,7 @@ test('[STO2] a list shows only durable writes', async () => {
   const node = nodeOn(stage, 's1', unflushed, new HashRing(['s1']));
   node.receive(merge(1, [['k', write('a', 10)]]));
   await vi.waitFor(async () => expect(await disk.count('user/')).toBe(1));
-  const scan = { type: 'storage.scan', request: 2, from: 'client', space: 'user' } as const;
+  const scan = { type: 'storage.scan', request: 2, from: 'client', keyspace: 'user' } as const;
   node.receive({ ...scan, prefix: '', limit: 10 });
   expect((await taken(stage, 'storage.scan-result')).entries).toEqual([]);
 });

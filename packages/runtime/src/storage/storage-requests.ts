@@ -15,7 +15,7 @@ import type { Keyspace, KindOffer, WriteCondition } from '../protocol/to-storage
 import type { Writes } from '../turns/write-parts.ts';
 
 export interface MergeRequest {
-  readonly space: Keyspace;
+  readonly keyspace: Keyspace;
   readonly writes: readonly (readonly [Key, Capsule])[];
   readonly conditions?: ReadonlyMap<Key, WriteCondition> | undefined;
   readonly invocation?: InvocationId | undefined;

@@ -25,7 +25,7 @@ const merge = {
   type: 'storage.merge',
   request: 1,
   from: 'scheduler',
-  space: 'user',
+  keyspace: 'user',
   writes: KEYS.map((key): [string, Capsule] => [key, written]),
   trace: true,
 } as const;
@@ -62,7 +62,7 @@ async function cachedTwice(): Promise<{ stage: RoleStage; node: StorageNode }> {
   await untilWritten(stage);
   for (const from of ['cache/w1', 'cache/w2']) {
     for (const key of KEYS) {
-      const get = { type: 'storage.get', request: 1, from, space: 'user', key } as const;
+      const get = { type: 'storage.get', request: 1, from, keyspace: 'user', key } as const;
       node.receive({ ...get, subscribe: true });
     }
   }

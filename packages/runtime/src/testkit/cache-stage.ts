@@ -107,7 +107,7 @@ export class CacheStage extends RoleStage {
       type: 'storage.get-result',
       request,
       from: 'storage/s1',
-      space: 'user',
+      keyspace: 'user',
       key,
       found,
       registration: this.#options.registration,

@@ -34,7 +34,7 @@ export class MessageRecorder {
         this.#onWriteResult(this.#take(to, message.request), message);
         break;
       case 'storage.merge':
-        if (message.from === CLIENT && message.space === 'user') this.#onSent(message.writes);
+        if (message.from === CLIENT && message.keyspace === 'user') this.#onSent(message.writes);
         break;
       case 'scheduler.flush':
       case 'executor.flushed': {

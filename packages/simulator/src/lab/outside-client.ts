@@ -97,7 +97,7 @@ export class OutsideClient {
       const reply = await this.#ask(storageAddress(owner), {
         type: 'storage.merge',
         ...this.#envelope(),
-        space: 'user',
+        keyspace: 'user',
         writes,
         trace,
       });

@@ -2,7 +2,7 @@
  * The instances of all functions of one executor. Idle isolates are disposed of when their version is
  * replaced, when the pool is full, or after a burst of concurrent calls.
  */
-import type { FunctionDefinition } from '@stormglass/core';
+import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
 import type { Instance, Sandbox } from './sandbox.ts';
 
 const SHARED_BY_MAX = 16;
@@ -104,8 +104,6 @@ const IDLE_MS = 10_000;
 /** Busy isolates may exceed the pool's size by this factor; beyond that, calls wait. */
 const BUSY_FACTOR_MAX = 4;
 
-const labelOf = ({ name, version }: FunctionDefinition): string => `${name}@${version}`;
-
 export class InstancePool<Call> {
   readonly #sandboxesMax: number;
   readonly #functions = new Map<string, FunctionInstances<Call>>();
@@ -117,7 +115,7 @@ export class InstancePool<Call> {
   }
 
   of(definition: FunctionDefinition): FunctionInstances<Call> {
-    const label = labelOf(definition);
+    const label = functionVersionId(definition);
     let instances = this.#functions.get(label);
     if (instances === undefined) {
       instances = new FunctionInstances<Call>(definition);
@@ -133,7 +131,9 @@ export class InstancePool<Call> {
     const { definition } = instances;
     let size = 0;
     for (const other of this.#functions.values()) {
-      const isReplaced = other !== instances && other.definition.name === definition.name;
+      const { space, name } = other.definition;
+      const isReplaced =
+        other !== instances && name === definition.name && space === definition.space;
       if (isReplaced) this.#disposeIdle(other);
       size += other.sandboxes.size;
     }
@@ -157,11 +157,13 @@ export class InstancePool<Call> {
 
   forgetEmpty(instances: FunctionInstances<Call>): void {
     if (instances.sandboxes.size > 0 || instances.waiting.size > 0) return;
-    this.#functions.delete(labelOf(instances.definition));
+    this.#functions.delete(functionVersionId(instances.definition));
   }
 
   functionNames(): readonly string[] {
-    const warm = [...this.#functions.values()].filter(({ isEmpty }) => !isEmpty);
+    const warm = [...this.#functions.values()].filter(
+      ({ isEmpty, definition }) => !isEmpty && definition.space === undefined,
+    );
     return [...new Set(warm.map(({ definition }) => definition.name))];
   }
 

@@ -55,6 +55,8 @@ import type { EntryWatch } from './watched-entry.ts';
  */
 const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-base-64'];
 const ISOLATES_MAX_DEFAULT = 64;
+/** The watchdog's reports reach other spaces, so they name only the functions of `main`. */
+const UNNAMED = 'A function';
 /** Time limit of entries that run no user code. */
 const HOUSEKEEPING_MS = 1_000;
 /** How long a call waits for a free instance. */
@@ -362,7 +364,8 @@ class IsolateHost implements FunctionHost {
     const sandbox = room === 'new' ? this.#makeSandbox(call.definition) : room;
     const instance = sandbox.open();
     active.instance = instance;
-    this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isSliced: false });
+    const isSliced = call.definition.space !== undefined;
+    this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isSliced });
     if (active.isOver) {
       if (room === 'new') sandbox.dispose();
       else instance.release();
@@ -404,7 +407,7 @@ class IsolateHost implements FunctionHost {
     const timeoutMs = isCutOff ? sliceMs : leftMs;
     // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
     // disposing of an isolate with many pending requests is slow.
-    this.#watch?.enter(id, leftMs, definition.name);
+    this.#watch?.enter(id, leftMs, definition.space === undefined ? definition.name : UNNAMED);
     try {
       action(timeoutMs);
     } catch (error) {

@@ -33,6 +33,7 @@ export const functionDefinition: z.ZodType<FunctionDefinition> = z.object({
   cloudPosition: z.number().optional(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
+  space: z.string().optional(),
 });
 
 export const schedule: z.ZodType<Schedule> = z.map(

@@ -35,6 +35,8 @@ export interface PoolSnapshot {
   readonly missing: number;
   /** Invocations that wait for a worker. */
   readonly waiting: number;
+  /** An invocation of a limited space waits for a worker, and none of the present ones will do. */
+  readonly isIdleWanted?: boolean | undefined;
   readonly cores: number;
   /** The most workers that were needed lately. */
   readonly recentNeed: number;
@@ -72,7 +74,10 @@ const describe = ({ workers, waiting }: PoolSnapshot): string => {
 /** @param max limits the policy only; people may add more workers */
 export const planPoolSize = (snapshot: PoolSnapshot, max: number): PoolPlan => {
   const { workers, starting, missing, waiting, recentNeed, sinceChangeMs } = snapshot;
-  const needed = neededFor(snapshot);
+  const needed = Math.max(
+    neededFor(snapshot),
+    snapshot.isIdleWanted === true ? workers.length + 1 : 0,
+  );
   const have = workers.length + starting + missing;
   const add = Math.max(0, Math.min(needed, max) - have);
   const keep = Math.max(needed, recentNeed);

@@ -25,6 +25,8 @@ export const commitRecord = z.object({
   /** Counts the commits of the invocation. The oldest records lack it. */
   ordinal: z.number().default(1),
   writes: z.union([writes, packedWrites]),
+  /** Set if a key has a space prefix. Without it all keys are local names of `main`, as before version 5. */
+  isQualified: z.boolean().optional(),
   /** The key of the idempotency record that became durable in the same batch. */
   identityKey: z.string().optional(),
   /** In the head of a large commit, whose `writes` are empty: the number of part records. */

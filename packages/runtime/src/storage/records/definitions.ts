@@ -33,7 +33,7 @@ export const storedFunction: z.ZodType<FunctionDefinition> = z.object({
   cloudPosition: z.number().optional(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
-} satisfies FieldsOf<FunctionDefinition>);
+} satisfies FieldsOf<Omit<FunctionDefinition, 'space'>>);
 
 /** JSON has no maps, so a DAG's layout is stored as pairs. */
 export const encodeDag = (dag: Dag): string =>

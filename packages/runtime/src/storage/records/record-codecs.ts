@@ -1,7 +1,7 @@
 /**
  * Connects the record schemas to a byte encoding.
  */
-import { valueOf } from '@stormglass/core';
+import { hasSpacePrefix, MAIN_SPACE, qualify, valueOf } from '@stormglass/core';
 import { packWrites } from '../../encoding/packed-writes.ts';
 import type { Codec } from '../../ports/codec.ts';
 import { commitRecord, type CommitRecord } from './commit-record.ts';
@@ -15,9 +15,24 @@ export type CodecFactory = <T>(parse: (value: unknown) => T) => Codec<T>;
 /** Packs the writes of a commit record, so that shared dependencies are stored once. */
 export const commitCodecOf = (plain: Codec<unknown>): Codec<CommitRecord> => ({
   encode: (record) =>
-    plain.encode({ ...record, writes: packWrites(record.writes) ?? record.writes }),
-  decode: (bytes) => commitRecord.parse(plain.decode(bytes)),
+    plain.encode({
+      ...record,
+      writes: packWrites(record.writes) ?? record.writes,
+      ...(hasPrefixedKey(record) && { isQualified: true }),
+    }),
+  decode: (bytes) => withQualifiedKeys(commitRecord.parse(plain.decode(bytes))),
 });
+
+const hasPrefixedKey = ({ writes }: CommitRecord): boolean =>
+  writes.some(([key]) => hasSpacePrefix(key));
+
+function withQualifiedKeys(record: CommitRecord): CommitRecord {
+  if (record.isQualified === true || !hasPrefixedKey(record)) return record;
+  return {
+    ...record,
+    writes: record.writes.map(([key, capsule]) => [qualify(MAIN_SPACE, key), capsule]),
+  };
+}
 
 /** Returns a check that throws on any record that a storage node could not read. */
 export function recordCheckOf(codecOf: CodecFactory): (key: string, bytes: Uint8Array) => void {

@@ -1,8 +1,17 @@
 /**
- * Store keys: `<keyspace>/<key>` for values. Other records have prefixes that begin with `!`, which no
- * keyspace does.
+ * Store keys: `<keyspace>/<key>` for values, and `user@<space>/<key>` for the user keys of a space other
+ * than `main`. Other records have prefixes that begin with `!`, which no keyspace does.
  */
-import { assert, type Key, must } from '@stormglass/core';
+import {
+  assert,
+  hasSpacePrefix,
+  type Key,
+  localName,
+  MAIN_SPACE,
+  must,
+  qualify,
+  unqualify,
+} from '@stormglass/core';
 
 /** Prefix of commit records. */
 export const RECORD_PREFIX = '!commit/';
@@ -19,28 +28,47 @@ export const DELETED_PREFIX = '!deleted/';
 const keyspaces = ['user', 'functions', 'dags'] as const;
 type StoredKeyspace = (typeof keyspaces)[number];
 
-export const storeKeyOf = (space: StoredKeyspace, key: Key): string => `${space}/${key}`;
+/** Prefix of the user keys of `main`. */
+export const USER_PREFIX = 'user/';
 
-export const USER_PREFIX = storeKeyOf('user', '');
+/** Prefix of the user keys of all other spaces. */
+export const SPACES_PREFIX = 'user@';
 
+/**
+ * A user key is stored under its local name, so the keys of `main` are where they have always been, whatever
+ * they begin with. Names of functions and DAGs have a small alphabet and are stored qualified.
+ */
+export function storeKeyOf(keyspace: StoredKeyspace, key: Key): string {
+  if (keyspace !== 'user' || !hasSpacePrefix(key)) return `${keyspace}/${key}`;
+  const { space, name } = unqualify(key);
+  return space === MAIN_SPACE ? `${USER_PREFIX}${name}` : `${SPACES_PREFIX}${space}/${name}`;
+}
+
+/** The inverse of {@link storeKeyOf}. */
 export const parseStoreKey = (
   storeKey: string,
-): { readonly space: StoredKeyspace; readonly key: Key } => {
+): { readonly keyspace: StoredKeyspace; readonly key: Key } => {
   const slash = storeKey.indexOf('/');
   assert(slash > 0, `Not a store key: ${storeKey}`);
-  const space = must(
+  const name = storeKey.slice(slash + 1);
+  if (storeKey.startsWith(SPACES_PREFIX)) {
+    return { keyspace: 'user', key: qualify(storeKey.slice(SPACES_PREFIX.length, slash), name) };
+  }
+  const keyspace = must(
     keyspaces.find((candidate) => candidate === storeKey.slice(0, slash)),
-    `Not a space: ${storeKey}`,
+    `Not a keyspace: ${storeKey}`,
   );
-  return { space, key: storeKey.slice(slash + 1) };
+  return { keyspace, key: keyspace === 'user' ? qualify(MAIN_SPACE, name) : name };
 };
+
+export const isUserStoreKey = (storeKey: string): boolean =>
+  storeKey.startsWith(USER_PREFIX) || storeKey.startsWith(SPACES_PREFIX);
 
 /** The store key of a user key's tombstone. Other keyspaces store the tombstone in place of the value. */
 export const deletedKeyOf = (storeKey: string): string | undefined =>
-  storeKey.startsWith(USER_PREFIX) ? `${DELETED_PREFIX}${storeKey}` : undefined;
+  isUserStoreKey(storeKey) ? `${DELETED_PREFIX}${storeKey}` : undefined;
 
 const NOUNS = [
-  [USER_PREFIX, 'the key'],
   [storeKeyOf('functions', ''), 'the function'],
   [storeKeyOf('dags', ''), 'the DAG'],
   [ANSWER_PREFIX, 'the answer for the idempotency key'],
@@ -50,6 +78,8 @@ const NOUNS = [
 
 /** Names a record in messages for people. */
 export function describeStoreKey(storeKey: string): string {
+  if (isUserStoreKey(storeKey))
+    return `the key ${JSON.stringify(storeKey.slice(storeKey.indexOf('/') + 1))}`;
   const [prefix, noun] = NOUNS.find(([one]) => storeKey.startsWith(one)) ?? ['', 'the entry'];
-  return `${noun} ${JSON.stringify(storeKey.slice(prefix.length))}`;
+  return `${noun} ${JSON.stringify(localName(storeKey.slice(prefix.length)))}`;
 }

@@ -82,7 +82,7 @@ function watchStorage(watch: {
     type: 'storage.scan',
     request: 0,
     from: PROBE,
-    space: 'user',
+    keyspace: 'user',
     prefix: '',
     limit: Number.MAX_SAFE_INTEGER - 1,
   };

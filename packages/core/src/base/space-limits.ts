@@ -1,0 +1,33 @@
+/**
+ * The limits of every space but `main`, and the failure for exceeding one.
+ */
+import type { Failure } from './failure.ts';
+
+const MEGABYTE = 1024 * 1024;
+
+export const SPACE_LIMITS = {
+  functions: 50,
+  dags: 200,
+  keys: 1_000,
+  /** UTF-8 bytes of all keys and their values. */
+  bytes: 16 * MEGABYTE,
+  /** Invocations that wait while the space's one invocation runs. */
+  waitingRuns: 16,
+  /** Running time of one attempt. Waiting for a turn or a worker does not count. */
+  timeoutMs: 2_000,
+  memoryMb: 32,
+} as const;
+
+const DETAILS = {
+  functions: '50 functions. Delete some.',
+  dags: '200 DAGs. Delete some.',
+  keys: '1,000 keys. Delete some.',
+  bytes: '16 MB. Delete some keys.',
+  runs: 'one run at a time, and too many wait already. Try again in a moment.',
+} as const;
+
+export const spaceFull = (limit: keyof typeof DETAILS): Failure => ({
+  type: 'space-full',
+  limit,
+  detail: `Your space is full: ${DETAILS[limit]}`,
+});

@@ -1,0 +1,75 @@
+/**
+ * Gives the events of roles local names. An event of a space other than `main` gets `space` as its first
+ * field, by which the server routes it. Events about a key have their space from that key.
+ */
+import type { EmittedEvent } from '@stormglass/contract';
+import {
+  hasSpacePrefix,
+  localName,
+  localText,
+  MAIN_SPACE,
+  type SpaceId,
+  spaceOf,
+} from '@stormglass/core';
+import type { Ports } from '../ports/ports.ts';
+
+export function withLocalEvents(ports: Ports): Ports {
+  const { events } = ports;
+  return {
+    ...ports,
+    events: {
+      emit: (event, at) => events.emit(localEvent(event), at),
+      isListening: (kind) => events.isListening(kind),
+      onReplaced: events.onReplaced,
+      get omitsPreviews() {
+        return events.omitsPreviews;
+      },
+    },
+  };
+}
+
+function localEvent(event: EmittedEvent): EmittedEvent {
+  const isPrefixed = 'key' in event && hasSpacePrefix(event.key);
+  const space = isPrefixed ? spaceOf(event.key) : event.space;
+  if (space === undefined) return event;
+  const local = withLocalNames(
+    'key' in event ? { ...event, key: localName(event.key) } : event,
+    space,
+  );
+  return space === MAIN_SPACE ? local : { space, ...local };
+}
+
+const byLocalName = <T>(byKey: Readonly<Record<string, T>>): Record<string, T> =>
+  Object.fromEntries(Object.entries(byKey).map(([key, value]) => [localName(key), value]));
+
+function withLocalNames(event: EmittedEvent, space: SpaceId): EmittedEvent {
+  switch (event.kind) {
+    case 'cache.read':
+      return {
+        ...event,
+        because: event.because && localText(space, event.because),
+        held: event.held?.map((copy) => ({
+          ...copy,
+          dependsOn: copy.dependsOn && byLocalName(copy.dependsOn),
+        })),
+      };
+    case 'cache.write':
+      return { ...event, dependencies: byLocalName(event.dependencies) };
+    case 'function.triggered':
+      return {
+        ...event,
+        readSet: byLocalName(event.readSet),
+        dependencies: byLocalName(event.dependencies),
+        writes: event.writes && byLocalName(event.writes),
+      };
+    case 'function.finished':
+      return {
+        ...event,
+        error: event.error && { ...event.error, message: localText(space, event.error.message) },
+      };
+    case 'invocation.started':
+      return { ...event, cause: event.cause && localText(space, event.cause) };
+    default:
+      return event;
+  }
+}

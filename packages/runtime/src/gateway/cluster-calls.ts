@@ -1,0 +1,186 @@
+/**
+ * The gateway's requests to the other roles, shared by all spaces. Every key here is qualified.
+ */
+import type { Capsule, InvocationId, Key, WorkerId, WriterId } from '@stormglass/core';
+import { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
+import { REQUEST_RETRY_MS } from '../limits.ts';
+import { Requests } from '../messaging/requests.ts';
+import type { Ownership } from '../ports/ownership.ts';
+import type { Ports } from '../ports/ports.ts';
+import { StoreRefusal } from '../ports/store.ts';
+import type { Address } from '../ports/transport.ts';
+import { cacheAddress, CLIENT, SCHEDULER, storageAddress } from '../protocol/address.ts';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
+import type { Keyspace } from '../protocol/to-storage.ts';
+import type { IdempotentResult } from '../protocol/values/request-identity.ts';
+import { KeyWriter } from './key-writer.ts';
+
+export interface KeyRange {
+  readonly prefix: string;
+  readonly after?: Key | undefined;
+  readonly limit: number;
+}
+
+export interface GatewayOptions {
+  readonly ports: Ports;
+  readonly ring: Ownership;
+  /** Grows with every start of the gateway. */
+  readonly incarnation: number;
+  /** The writer id of the gateway's own writes; never used before in this cluster. */
+  readonly writer: WriterId;
+}
+
+type GatewayReply = MessageOf<
+  | 'storage.get-result'
+  | 'storage.write-result'
+  | 'storage.scan-result'
+  | 'storage.recall-result'
+  | 'registered'
+  | 'invoked'
+  | 'peeked'
+  | 'space-idle'
+>;
+
+/** A worker that is computing cannot reply, and inspecting a key should not wait for it. */
+const PEEK_TIMEOUT_MS = 250;
+
+const UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
+
+export class ClusterCalls {
+  readonly idempotency = new IdempotencyLocks((key) => this.#lookUpResult(key));
+  readonly #ports: Ports;
+  readonly ring: Ownership;
+  readonly #requests: Requests<GatewayReply>;
+  readonly keys: KeyWriter;
+
+  constructor(options: GatewayOptions) {
+    this.#ports = options.ports;
+    this.ring = options.ring;
+    this.#requests = new Requests(options.ports, options.incarnation);
+    this.keys = new KeyWriter({
+      writer: options.writer,
+      clock: options.ports.clock,
+      idempotency: this.idempotency,
+      get: (key) => this.get(key),
+      store: (owned, message) =>
+        this.#requestWithRetry('storage.write-result', this.#ownerOf(owned), {
+          ...message,
+          ...this.envelope(),
+        }),
+    });
+  }
+
+  close(): void {
+    this.#requests.close();
+  }
+
+  receive(message: RoleMessage): void {
+    switch (message.type) {
+      case 'storage.get-result':
+      case 'storage.write-result':
+      case 'storage.scan-result':
+      case 'storage.recall-result':
+      case 'registered':
+      case 'peeked':
+      case 'space-idle':
+      case 'invoked':
+        this.#requests.onReply(message.request, message);
+        break;
+      default:
+        break;
+    }
+  }
+
+  cancel(invocation: InvocationId): void {
+    this.#ports.transport.send(SCHEDULER, { type: 'scheduler.cancel', invocation });
+  }
+
+  /**
+   * Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} if the record is damaged.
+   */
+  async get(key: Key): Promise<Capsule | undefined> {
+    const reply = await this.#requestWithRetry('storage.get-result', this.#ownerOf(key), {
+      type: 'storage.get',
+      ...this.envelope(),
+      keyspace: 'user',
+      key,
+      subscribe: false,
+    });
+    if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
+    return reply.found === 'absent' ? undefined : reply.found;
+  }
+
+  /** The key's version in a worker's cache; `undefined` if the worker does not reply in time. */
+  peek(worker: WorkerId, key: Key): Promise<MessageOf<'peeked'> | undefined> {
+    const message = { type: 'cache.peek', ...this.envelope(), key } as const;
+    return new Promise((resolve) => {
+      this.#requests.send(
+        cacheAddress(worker),
+        message,
+        (reply) => resolve(reply.type === 'peeked' ? reply : undefined),
+        { timeoutMs: PEEK_TIMEOUT_MS, onTimeout: () => resolve(undefined) },
+      );
+    });
+  }
+
+  /** The answer of each storage node. */
+  scan(keyspace: Keyspace, range: KeyRange): Promise<MessageOf<'storage.scan-result'>[]> {
+    return Promise.all(
+      this.ring.nodes.map((node) =>
+        this.#requestWithRetry('storage.scan-result', storageAddress(node), {
+          type: 'storage.scan',
+          ...this.envelope(),
+          keyspace,
+          ...range,
+        }),
+      ),
+    );
+  }
+
+  #ownerOf(key: Key): string {
+    return storageAddress(this.ring.ownerOf('user', key));
+  }
+
+  async #lookUpResult(key: string): Promise<IdempotentResult | undefined> {
+    const reply = await this.#requestWithRetry('storage.recall-result', this.#ownerOf(key), {
+      type: 'storage.recall',
+      ...this.envelope(),
+      key,
+    });
+    if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
+    return reply.found;
+  }
+
+  envelope(): { readonly request: number; readonly from: Address } {
+    return { request: this.#requests.nextNumber(), from: CLIENT };
+  }
+
+  /** Retries until the reply arrives. Requests to storage are idempotent. */
+  #requestWithRetry<Type extends GatewayReply['type']>(
+    type: Type,
+    to: Address,
+    message: RoleMessage & { readonly request: number },
+  ): Promise<MessageOf<Type>> {
+    return this.request(type, to, message, UNTIL_ANSWERED);
+  }
+
+  request<Type extends GatewayReply['type']>(
+    type: Type,
+    to: Address,
+    message: RoleMessage & { readonly request: number },
+    retry?: typeof UNTIL_ANSWERED,
+  ): Promise<MessageOf<Type>> {
+    return new Promise((resolve, reject) => {
+      const onReply = (answer: GatewayReply): void => {
+        if (isOfType(answer, type)) resolve(answer);
+        else reject(new Error(`Expected ${type}, got ${answer.type}`));
+      };
+      this.#requests.send(to, message, onReply, retry);
+    });
+  }
+}
+
+const isOfType = <Type extends GatewayReply['type']>(
+  answer: GatewayReply,
+  type: Type,
+): answer is Extract<GatewayReply, { type: Type }> & MessageOf<Type> => answer.type === type;

@@ -1,0 +1,253 @@
+/**
+ * An application's calls within one space. Callers pass and get local names; keys are qualified here.
+ */
+import {
+  assert,
+  type Capsule,
+  compareTexts,
+  type ConsistencyLevel,
+  type EncodedValue,
+  fail,
+  type InvocationId,
+  type Key,
+  localFailure,
+  localName,
+  MAIN_SPACE,
+  qualify,
+  type Result,
+  type SpaceId,
+  type StorageId,
+  succeed,
+  withDependencies,
+  type WorkerId,
+} from '@stormglass/core';
+import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
+import { failureOfRefusal, StoreRefusal } from '../ports/store.ts';
+import { SCHEDULER } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import type { Argument, ArgumentMap } from '../protocol/to-executor.ts';
+import type { Keyspace } from '../protocol/to-storage.ts';
+import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
+import type { ClusterCalls, KeyRange } from './cluster-calls.ts';
+import type { KeyWrite, WrittenKey } from './key-writer.ts';
+
+export type RegistryChange = MessageOf<'scheduler.register'>['change'];
+
+export interface InvocationRequest {
+  readonly invocation: InvocationId;
+  readonly target: { readonly dag: string } | { readonly function: string };
+  readonly arguments: ArgumentMap;
+  /** Storage records the answer under this identity; see {@link IdempotencyLocks}. */
+  readonly identity?: RequestIdentity | undefined;
+  readonly consistency?: ConsistencyLevel | undefined;
+  readonly sessionToken?: string | undefined;
+  readonly store?: Key | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly trace: boolean;
+}
+
+/** Names that `clear` deletes together. */
+const CLEARED_AT_ONCE_MAX = 250;
+
+export class SpaceGateway {
+  readonly idempotency: Pick<IdempotencyLocks, 'runOnce' | 'release'>;
+  readonly #calls: ClusterCalls;
+  /** `undefined` for `main`, as in messages. */
+  readonly #space: SpaceId | undefined;
+
+  constructor(calls: ClusterCalls, space: SpaceId) {
+    this.#calls = calls;
+    this.#space = space === MAIN_SPACE ? undefined : space;
+    this.idempotency = {
+      runOnce: (identity, invocation, handlers) =>
+        calls.idempotency.runOnce(this.#qualifyIdentity(identity), invocation, handlers),
+      release: (key, answer) => calls.idempotency.release(this.#qualify(key), answer),
+    };
+  }
+
+  register(change: RegistryChange): Promise<MessageOf<'registered'>> {
+    return this.#calls.request('registered', SCHEDULER, {
+      type: 'scheduler.register',
+      ...this.#calls.envelope(),
+      space: this.#space,
+      change,
+    });
+  }
+
+  /**
+   * Resolves when the invocation ends. With an identity the caller must hold its lock, which this releases.
+   */
+  invoke(invocation: InvocationRequest): Promise<InvocationAnswer> {
+    const { identity, store } = invocation;
+    const { request, from } = this.#calls.envelope();
+    const invoked = this.#calls.request('invoked', SCHEDULER, {
+      type: 'scheduler.invoke',
+      request,
+      from,
+      space: this.#space,
+      invocation: invocation.invocation,
+      target: invocation.target,
+      arguments: qualifyReferences(this.#space, invocation.arguments),
+      identity: identity && this.#qualifyIdentity(identity),
+      consistency: invocation.consistency,
+      sessionToken: invocation.sessionToken,
+      store: store && this.#qualify(store),
+      timeoutMs: invocation.timeoutMs,
+      trace: invocation.trace,
+    });
+    if (identity === undefined) return invoked;
+    return invoked.then(({ type: _type, request: _request, ...answer }) => {
+      this.idempotency.release(identity.key, answer);
+      return answer;
+    });
+  }
+
+  /**
+   * Runs the invocation at most once; duplicates get the same answer. Fails if the idempotency key belongs
+   * to a different request.
+   */
+  invokeOnce(
+    invocation: InvocationRequest & { readonly identity: RequestIdentity },
+  ): Promise<Result<InvocationAnswer>> {
+    return this.idempotency.runOnce(invocation.identity, invocation.invocation, {
+      run: async () => succeed(await this.invoke(invocation)),
+      replay: (answer) => answer,
+    });
+  }
+
+  cancel(invocation: InvocationId): void {
+    this.#calls.cancel(invocation);
+  }
+
+  /** Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} for a damaged record. */
+  async get(key: Key): Promise<Capsule | undefined> {
+    const qualified = this.#qualify(key);
+    try {
+      const capsule = await this.#calls.get(qualified);
+      return qualified === key ? capsule : capsule && withLocalDependencies(capsule);
+    } catch (error) {
+      throw new StoreRefusal(localFailure(this.#space, failureOfRefusal(error)));
+    }
+  }
+
+  /** The key's version in a worker's cache; `undefined` if the worker does not reply in time. */
+  peek(worker: WorkerId, key: Key): Promise<MessageOf<'peeked'> | undefined> {
+    return this.#calls.peek(worker, this.#qualify(key));
+  }
+
+  ownerOf(key: Key): StorageId {
+    return this.#calls.ring.ownerOf('user', this.#qualify(key));
+  }
+
+  /** Replaces all siblings of a register. Fails if the key holds another lattice. */
+  put(key: Key, value: EncodedValue): Promise<Result<WrittenKey>> {
+    return this.write({ key, value });
+  }
+
+  /** Writes a tombstone. For a key that never existed, nothing happens and the version is empty. */
+  delete(key: Key): Promise<Result<WrittenKey>> {
+    return this.write({ key, value: null });
+  }
+
+  /** A put or a delete. With an identity it takes effect at most once. */
+  write(write: KeyWrite, identity?: RequestIdentity): Promise<Result<WrittenKey>> {
+    const { keys } = this.#calls;
+    const qualified = { ...write, key: this.#qualify(write.key) };
+    const written =
+      identity === undefined
+        ? keys.write(qualified)
+        : keys.writeOnce(this.#qualifyIdentity(identity), qualified);
+    if (qualified.key === write.key) return written;
+    return written.then((result) =>
+      result.ok ? result : fail(localFailure(this.#space, result.failure)),
+    );
+  }
+
+  /** Keys in order, deleted ones left out, from all storage nodes. */
+  async scan({ prefix, after, limit }: KeyRange): Promise<{
+    readonly entries: readonly (readonly [Key, Capsule])[];
+    readonly complete: boolean;
+  }> {
+    const answers = await this.#calls.scan('user', {
+      prefix: this.#qualify(prefix),
+      after: after === undefined ? after : this.#qualify(after),
+      limit,
+    });
+    const entries = answers
+      .flatMap((answer) => answer.entries)
+      .map(([key, capsule]) => [localName(key), capsule] as const)
+      .toSorted(([a], [b]) => compareTexts(a, b));
+    const complete = entries.length <= limit && answers.every((answer) => answer.complete);
+    return { entries: entries.slice(0, limit), complete };
+  }
+
+  /**
+   * Deletes the space's DAGs, functions and keys, and cancels its invocations. The caller must send nothing
+   * more to the space. After a failure or a crash, a second call finishes the work.
+   */
+  async clear(): Promise<Result<void>> {
+    const space = this.#space;
+    assert(space !== undefined, 'main is never cleared');
+    await this.#calls.request('space-idle', SCHEDULER, {
+      type: 'scheduler.cancel-space',
+      ...this.#calls.envelope(),
+      space,
+    });
+    for (const keyspace of ['dags', 'functions', 'user'] as const) {
+      const cleared = await this.#deleteAll(keyspace);
+      if (!cleared.ok) return cleared;
+    }
+    return succeed(undefined);
+  }
+
+  async #deleteAll(keyspace: Keyspace): Promise<Result<void>> {
+    const range = { prefix: this.#qualify(''), limit: CLEARED_AT_ONCE_MAX };
+    for (;;) {
+      const found = (await this.#calls.scan(keyspace, range)).flatMap(({ entries }) => entries);
+      if (found.length === 0) return succeed(undefined);
+      const results = await Promise.all(
+        found.map(([key]) => this.#deleteOne(keyspace, localName(key))),
+      );
+      const failed = results.find((result) => !result.ok);
+      if (failed !== undefined) return failed;
+    }
+  }
+
+  async #deleteOne(keyspace: Keyspace, name: string): Promise<Result<unknown>> {
+    if (keyspace === 'user') return this.delete(name);
+    const { failure } = await this.register({
+      type: keyspace === 'dags' ? 'delete-dag' : 'delete-function',
+      name,
+    });
+    return failure === undefined ? succeed(undefined) : fail(failure);
+  }
+
+  #qualify(name: string): string {
+    return qualify(this.#space, name);
+  }
+
+  #qualifyIdentity({ key, digests }: RequestIdentity): RequestIdentity {
+    return { key: this.#qualify(key), digests };
+  }
+}
+
+/** Returns the same map if no reference changes. */
+function qualifyReferences(space: SpaceId | undefined, args: ArgumentMap): ArgumentMap {
+  let qualified: ArgumentMap | undefined;
+  for (const [node, parameters] of args) {
+    let changed: Map<string, Argument> | undefined;
+    for (const [parameter, argument] of parameters) {
+      if (!('ref' in argument)) continue;
+      const ref = qualify(space, argument.ref);
+      if (ref !== argument.ref) (changed ??= new Map(parameters)).set(parameter, { ref });
+    }
+    if (changed !== undefined) (qualified ??= new Map(args)).set(node, changed);
+  }
+  return qualified ?? args;
+}
+
+const withLocalDependencies = (capsule: Capsule): Capsule =>
+  withDependencies(
+    capsule,
+    (dependencies) => new Map(Array.from(dependencies, ([key, clock]) => [localName(key), clock])),
+  );

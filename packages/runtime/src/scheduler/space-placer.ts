@@ -1,0 +1,113 @@
+/**
+ * Places the attempts of limited spaces, whose code may be anything. Such an attempt either shares workers
+ * under a time slice, or has one worker to itself. So it never blocks anybody for longer than a slice.
+ */
+import type { Key, NodeId, SpaceId } from '@stormglass/core';
+import { SLICE_MS } from '../limits.ts';
+import type { Clock } from '../ports/clock.ts';
+import type { Fleet, WorkerState } from './fleet.ts';
+import type { Invocation } from './invocation.ts';
+import { placeByLocality, type Placed } from './placer.ts';
+import type { Plan } from './plan.ts';
+
+/** Slices shrink with the load, so that those of all placed nodes add up to about this. */
+const ROUND_MS = 200;
+const SLICE_MS_MIN = 25;
+/** Workers that spaces cannot reserve: one for short calls, one for a long call of `main`. */
+const UNRESERVED_WORKERS = 2;
+/** Workers for all the spaces together whose last invocation ran out of time. */
+const RUNAWAY_WORKERS_MAX = 2;
+
+/** A flush must not be repeated after a cut-off. Mail may be: in a space it stays within the attempt. */
+const mayFlush = ({ definitions }: Plan): boolean =>
+  [...definitions.values()].some(({ source }) => /\bflush\b/u.test(source));
+
+export class SpacePlacer {
+  readonly #fleet: Fleet;
+  readonly #clock: Clock;
+  readonly #workersMax: number;
+  /** Invocation → ends the reservation of its worker. */
+  readonly #reservations = new Map<Invocation, () => void>();
+  readonly #runaways = new Set<SpaceId | undefined>();
+
+  /** @param workersMax the limit of the worker pool, at least 2 */
+  constructor(fleet: Fleet, clock: Clock, workersMax: number) {
+    this.#fleet = fleet;
+    this.#clock = clock;
+    this.#workersMax = workersMax;
+  }
+
+  /** `undefined` if the invocation has to wait for a worker. */
+  place(
+    invocation: Invocation,
+    refs: ReadonlyMap<NodeId, readonly Key[]>,
+    isLong: boolean,
+  ): Placed | undefined {
+    const { plan } = invocation;
+    if (isLong || mayFlush(plan)) return this.#placeAlone(invocation);
+    const { nodes, edges } = plan.dag;
+    const keysOf = (node: NodeId): readonly Key[] => refs.get(node) ?? [];
+    const schedule = placeByLocality(
+      { space: plan.space, nodes, edges, order: plan.order, keysOf, nowUs: this.#clock.nowUs() },
+      this.#fleet,
+    );
+    const shareMs = Math.round(ROUND_MS / (this.#fleet.load + nodes.length));
+    return schedule && { schedule, sliceMs: Math.max(SLICE_MS_MIN, Math.min(SLICE_MS, shareMs)) };
+  }
+
+  /** Whether the spaces' share of the pool has room for the invocation. */
+  mayReserve(invocation: Invocation): boolean {
+    if (this.#reservations.size >= Math.max(1, this.#workersMax - UNRESERVED_WORKERS)) return false;
+    if (!this.#isRunaway(invocation)) return true;
+    return (
+      [...this.#reservations.keys()].filter((one) => this.#isRunaway(one)).length <
+      RUNAWAY_WORKERS_MAX
+    );
+  }
+
+  /** Waiting invocations of a lower rank get a worker first. */
+  rankOf(invocation: Invocation): number {
+    if (invocation.plan.space === undefined) return 0;
+    if (this.#isRunaway(invocation)) return 3;
+    return invocation.wasCutOff ? 2 : 1;
+  }
+
+  /** Call when an attempt has ended. */
+  release(invocation: Invocation): void {
+    this.#reservations.get(invocation)?.();
+    this.#reservations.delete(invocation);
+  }
+
+  onEnded(space: SpaceId, isTimedOut: boolean): void {
+    if (isTimedOut) this.#runaways.add(space);
+    else this.#runaways.delete(space);
+  }
+
+  #isRunaway({ plan }: Invocation): boolean {
+    return this.#runaways.has(plan.space);
+  }
+
+  /** All nodes go to one executor, so parallel loops share one thread and one deadline. */
+  #placeAlone(invocation: Invocation): Placed | undefined {
+    const worker = this.mayReserve(invocation) ? this.#workerToReserve() : undefined;
+    const executor = worker?.executors[0];
+    if (worker === undefined || executor === undefined) return undefined;
+    this.#reservations.set(invocation, this.#fleet.reserve(worker, this.#clock.nowUs()));
+    const place = { worker: worker.id, executor: executor.id };
+    return {
+      schedule: new Map(invocation.plan.order.map((node) => [node, place])),
+      sliceMs: undefined,
+    };
+  }
+
+  /** The newest idle worker, since the oldest have the warm functions. A full pool gives the least loaded. */
+  #workerToReserve(): WorkerState | undefined {
+    const fleet = this.#fleet;
+    if (fleet.untaken < 2) return undefined;
+    const least = fleet
+      .freeWorkers()
+      .toSorted((a, b) => fleet.loadOf(b) - fleet.loadOf(a))
+      .at(-1);
+    return least && (fleet.isIdle(least.id) || fleet.size >= this.#workersMax) ? least : undefined;
+  }
+}

@@ -1,0 +1,158 @@
+/**
+ * Counts the keys and bytes of the limited spaces that this node owns, and refuses writes beyond their
+ * limits. Writes on their way to the disk hold a reservation, so concurrent writes cannot overshoot together.
+ */
+import {
+  type Capsule,
+  copyOfText,
+  type Failure,
+  isDeleted,
+  joinCopies,
+  type Key,
+  localName,
+  MAIN_SPACE,
+  SPACE_LIMITS,
+  spaceFull,
+  type SpaceId,
+  spaceOf,
+  valueOf,
+} from '@stormglass/core';
+import type { Codec } from '../ports/codec.ts';
+import type { Store } from '../ports/store.ts';
+import { parseStoreKey, SPACES_PREFIX } from './records/store-key.ts';
+import type { MergeRequest } from './storage-requests.ts';
+
+export interface KeyUsage {
+  readonly keys: number;
+  /** UTF-8 bytes of the keys and their values, siblings included. */
+  readonly bytes: number;
+}
+
+/** Key → its bytes; 0 for a deleted key. */
+type Sizes = Map<Key, number>;
+
+interface Account {
+  readonly durable: Sizes;
+  durableBytes: number;
+  /** The writes of a merge or commit → the sizes of their keys afterwards. */
+  readonly reserved: Map<MergeRequest['writes'], Sizes>;
+}
+
+/** Limits for one page of the scan. */
+const STEP = { limit: 500, bytesMax: 4 * 1024 * 1024 };
+
+export class SpaceQuotas {
+  readonly #heldOf: (key: Key) => Capsule | undefined;
+  readonly #accounts = new Map<SpaceId, Account>();
+
+  /** @param heldOf the key's value including pending writes, if it is in memory */
+  constructor(heldOf: (key: Key) => Capsule | undefined) {
+    this.#heldOf = heldOf;
+  }
+
+  /** Measures the stored values. No write may be in progress meanwhile. */
+  async load(store: Store, codec: Pick<Codec<Capsule>, 'decode'>): Promise<void> {
+    let after: string | undefined;
+    do {
+      const found = await store.scan({ prefix: SPACES_PREFIX, after, ...STEP });
+      for (const { key, bytes } of found)
+        this.onDurable(parseStoreKey(key).key, codec.decode(bytes));
+      after = found.at(-1)?.key;
+    } while (after !== undefined);
+  }
+
+  usageOf(space: SpaceId): KeyUsage {
+    const account = this.#accounts.get(space);
+    return { keys: account?.durable.size ?? 0, bytes: account?.durableBytes ?? 0 };
+  }
+
+  /**
+   * Reserves room for writes to one space until {@link release} gets the same list. Writes that do not add
+   * to the usage always fit.
+   */
+  reserve(writes: MergeRequest['writes']): Failure | undefined {
+    const space = spaceOfWrites(writes);
+    if (space === MAIN_SPACE) return undefined;
+    const account = this.#accountOf(space);
+    const sizes: Sizes = new Map(
+      writes.map(([key, capsule]) => [key, this.#sizeAfter(account, key, capsule)]),
+    );
+    const before = usageWith(account, new Map());
+    const after = usageWith(account, sizes);
+    for (const limit of ['keys', 'bytes'] as const) {
+      if (after[limit] > Math.max(SPACE_LIMITS[limit], before[limit])) return spaceFull(limit);
+    }
+    account.reserved.set(writes, sizes);
+    return undefined;
+  }
+
+  /** Call when the writes are durable or refused. */
+  release(writes: MergeRequest['writes']): void {
+    const space = spaceOfWrites(writes);
+    const account = this.#accounts.get(space);
+    if (account === undefined) return;
+    account.reserved.delete(writes);
+    if (account.durable.size + account.reserved.size === 0) this.#accounts.delete(space);
+  }
+
+  onDurable(key: Key, capsule: Capsule): void {
+    const account = this.#accountOf(spaceOf(key));
+    const size = sizeOf(key, capsule);
+    account.durableBytes += size - (account.durable.get(key) ?? 0);
+    if (size === 0) account.durable.delete(key);
+    else account.durable.set(copyOfText(key), size);
+  }
+
+  #sizeAfter({ durable }: Account, key: Key, incoming: Capsule): number {
+    const held = this.#heldOf(key);
+    const size = sizeOf(key, joinCopies(held, incoming));
+    // The value may have been evicted since a large commit was prepared. A join is at most the sum.
+    return held === undefined && size > 0 ? size + (durable.get(key) ?? 0) : size;
+  }
+
+  #accountOf(space: SpaceId): Account {
+    const account = this.#accounts.get(space) ?? {
+      durable: new Map(),
+      durableBytes: 0,
+      reserved: new Map(),
+    };
+    this.#accounts.set(space, account);
+    return account;
+  }
+}
+
+const spaceOfWrites = (writes: MergeRequest['writes']): SpaceId => spaceOf(writes[0]?.[0] ?? '');
+
+/** The highest usage once `own` is written. A reserved write may still fail, so it never frees room. */
+function usageWith({ durable, durableBytes, reserved }: Account, own: Sizes): KeyUsage {
+  const changed = new Map(own);
+  for (const sizes of reserved.values()) {
+    for (const [key, size] of sizes)
+      changed.set(key, Math.max(size, changed.get(key) ?? durable.get(key) ?? 0));
+  }
+  let keys = durable.size;
+  let bytes = durableBytes;
+  for (const [key, size] of changed) {
+    keys += Number(size > 0) - Number(durable.has(key));
+    bytes += size - (durable.get(key) ?? 0);
+  }
+  return { keys, bytes };
+}
+
+/** Leaves out clocks and dependencies, which users do not control and a restart drops. */
+function sizeOf(key: Key, capsule: Capsule): number {
+  if (isDeleted(capsule)) return 0;
+  const values =
+    capsule.kind === 'register' ? capsule.writes.map(({ value }) => value) : [valueOf(capsule)];
+  return values.reduce((sum, value) => sum + utf8BytesOf(value ?? ''), utf8BytesOf(localName(key)));
+}
+
+function utf8BytesOf(text: string): number {
+  let bytes = text.length;
+  for (let at = text.search(/\P{ASCII}/u); at >= 0 && at < text.length; at += 1) {
+    const unit = text.charCodeAt(at);
+    const isSurrogate = unit >= 0xd8_00 && unit <= 0xdf_ff;
+    if (unit >= 0x80) bytes += unit < 0x8_00 || isSurrogate ? 1 : 2;
+  }
+  return bytes;
+}
