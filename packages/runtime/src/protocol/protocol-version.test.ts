@@ -10,6 +10,7 @@ import { threadReport } from './thread-report.ts';
  */
 const fingerprints: Readonly<Record<number, string>> = {
   10: 'e3711063',
+  11: '7ac8096e',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

@@ -11,6 +11,7 @@ import { capsuleRecord } from './stored-capsule.ts';
 /** The hash of each version's record schemas. Never change a line: raise `STORAGE_VERSION` and add one. */
 const fingerprints: Readonly<Record<number, string>> = {
   4: '3ac890d9',
+  5: '55d03c33',
 };
 
 test('the record schemas are those of this storage version', () => {

@@ -17,8 +17,9 @@
  * 3: the history; ids, archived versions and former names of definitions.
  * 4: checksums on records; marks that tie the stores of a folder together. The history may also have
  *    a table of replaced values, which no reader requires.
+ * 5: spaces beside `main`, whose records keep their names; the class.
  */
-export const STORAGE_VERSION = 4;
+export const STORAGE_VERSION = 5;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
