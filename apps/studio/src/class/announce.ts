@@ -1,5 +1,5 @@
 /** The page's one polite live region. */
-import { paced } from './pace.ts';
+import { throttle } from '../backend/throttle.ts';
 
 const INTERVAL_MS = 2_000;
 
@@ -13,7 +13,7 @@ document.body.append(region);
 
 const waiting = new Map<string, string>();
 
-const speak = paced(INTERVAL_MS, () => {
+const speak = throttle(INTERVAL_MS, () => {
   region.textContent = [...waiting.values()].join(' ');
   waiting.clear();
 });

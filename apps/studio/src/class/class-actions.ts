@@ -9,7 +9,7 @@ const { getState, setState } = classStore;
 
 export function setAside(isAside: boolean): void {
   rememberAside(isAside);
-  setState({ isAside });
+  setState({ isAside, lateStep: undefined });
 }
 
 /**

@@ -1,15 +1,17 @@
 /** Keeps the class's store in step with the server, and sends this tab's place and answers. */
 import type { Down, LeadPlace, PersonDetail, Problem, SignInOptions } from '@stormglass/contract';
+import { throttle } from '../backend/throttle.ts';
+import { tabStorage } from '../storage/safe-storage.ts';
 import { call } from './api.ts';
 import { recallAside } from './aside-memory.ts';
 import { ClassSocket } from './class-socket.ts';
 import { classStore, mayPresent } from './class-store.ts';
 import { Outbox } from './outbox.ts';
-import { paced } from './pace.ts';
 
 const LEAD_INTERVAL_MS = 100;
 const HERE_INTERVAL_MS = 2_000;
 const RETRY_MS = 1_000;
+const LED_STORED_AS = 'stormglass.was-led';
 
 const { getState, setState } = classStore;
 
@@ -21,11 +23,11 @@ let ownPlace: LeadPlace | undefined;
 /** The highest number of each type of frame on the current connection. */
 const numbers = new Map<string, number>();
 
-const sendLead = paced(LEAD_INTERVAL_MS, () => {
+const sendLead = throttle(LEAD_INTERVAL_MS, () => {
   if (ownPlace !== undefined && mayPresent(getState())) socket?.send({ type: 'lead', at: ownPlace });
 });
 
-const sendHere = paced(HERE_INTERVAL_MS, () => {
+const sendHere = throttle(HERE_INTERVAL_MS, () => {
   const { isAside, step } = getState();
   socket?.send({ type: 'here', status: isAside ? 'aside' : 'with', step });
 });
@@ -103,6 +105,15 @@ function showOwnAnswer(): void {
     setState({ mine: Number(pending['answer']) });
 }
 
+/** Late is whoever finds a lesson under way on this tab's first connection. */
+function lateStepAt(at: LeadPlace | undefined): number | undefined {
+  const { status, lateStep } = getState();
+  const step = at?.lesson?.step ?? 0;
+  const isFirstPlace = status !== 'connected' && tabStorage.getItem(LED_STORED_AS) === null;
+  tabStorage.setItem(LED_STORED_AS, 'true');
+  return step === lateStep || (isFirstPlace && step > 1) ? step : undefined;
+}
+
 function onFrame(frame: Down): void {
   if ('number' in frame) {
     if (frame.number < (numbers.get(frame.type) ?? 0)) return;
@@ -124,10 +135,11 @@ function onFrame(frame: Down): void {
       break;
     case 'lead':
       if (status === 'connected' && frame.person !== me?.person) ownPlace = undefined;
-      setState({ lead: frame, ...(frame.status === 'over' && { question: undefined }) });
+      setState({ lead: frame, lateStep: lateStepAt(frame.at), ...(frame.status === 'over' && { question: undefined }) });
       break;
     case 'question': {
       const isSameVote = question?.id === frame.id && question.round === frame.round;
+      if (!isSameVote) setState({ refusal: undefined });
       const isOwnChoiceNewer = isSameVote && frame.status === 'open';
       setState({ question: frame, mine: isOwnChoiceNewer ? (mine ?? frame.mine) : frame.mine });
       showOwnAnswer();

@@ -10,7 +10,7 @@ export interface ClassState {
   readonly status: 'unknown' | 'none' | 'connecting' | 'connected' | 'cut' | 'over';
   readonly me?: PersonDetail | undefined;
   readonly lead?: LeadState | undefined;
-  readonly question?: QuestionState | undefined;
+  readonly question?: (QuestionState & { readonly number?: number }) | undefined;
   readonly people?: { readonly here: number; readonly aside: number } | undefined;
   /** The own answer to `question`, also while it waits to be sent. */
   readonly mine?: number | undefined;
@@ -19,6 +19,8 @@ export interface ClassState {
   readonly isLeading: boolean;
   /** The step of the lesson that this tab shows. */
   readonly step?: number | undefined;
+  /** The step at which a latecomer came in, until the presenter or the latecomer leaves it. */
+  readonly lateStep?: number | undefined;
   /** Why the server refused the latest answer, solution or question. */
   readonly refusal?: string | undefined;
 }

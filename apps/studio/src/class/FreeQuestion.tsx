@@ -1,0 +1,72 @@
+/** A question in the presenter's own words, as a follower answers it and as the wall shows it. */
+import type { QuestionState } from '@stormglass/contract';
+import { type ReactNode, useEffect } from 'react';
+import { announce } from './announce.ts';
+import { answer } from './class-actions.ts';
+import { type ClassState, useClass } from './class-store.ts';
+import { Dock } from './Dock.tsx';
+import { useNextTab } from './use-next-tab.ts';
+import styles from './FreeQuestion.module.css';
+
+export const letterOf = (index: number): string => String.fromCodePoint(65 + index);
+
+/** The current question, if it belongs to no lesson and the class has not gone on since. */
+export function freeQuestionOf({ question, lead }: ClassState): QuestionState | undefined {
+  if (question?.text === undefined || question.lesson !== undefined) return undefined;
+  const isPassed = (lead?.number ?? 0) > (question.number ?? Infinity);
+  return question.status !== 'open' && isPassed ? undefined : question;
+}
+
+interface FreeQuestionProps {
+  readonly question: QuestionState;
+  /** The presenter's controls. With them the question is drawn for a projector and takes no answer. */
+  readonly controls?: ReactNode;
+}
+
+export function FreeQuestion({ question, controls }: FreeQuestionProps) {
+  const { id, round, text, answers = [], status, before } = question;
+  const mine = useClass((state) => state.mine);
+  const by = useClass((state) => state.lead?.by ?? 'the presenter');
+  const isOnWall = controls !== undefined;
+  const isOpen = status === 'open';
+  const counts = status === 'shown' ? question.counts : undefined;
+  const ref = useNextTab<HTMLDivElement>(isOpen && !isOnWall ? `${id} ${round}` : undefined);
+  const result = counts?.map((count, index) => `${answers[index]}: ${count}.`).join(' ');
+  const spoken = isOpen ? `Question: ${text} ${answers.length} answers.` : (result ?? 'The question is closed.');
+  useEffect(() => announce(spoken, 'question'), [spoken]);
+  return (
+    <Dock label="Question">
+      <div className={styles['question']} data-wall={isOnWall || undefined}>
+        <h2>{text}</h2>
+        <div ref={ref} role="radiogroup" aria-label={text}>
+          {answers.map((option, index) => (
+            <label
+              key={letterOf(index)}
+              style={{ backgroundSize: `${(100 * (counts?.[index] ?? 0)) / (question.answered || 1)}% 6px` }}
+            >
+              <input
+                type="radio"
+                name="free-question"
+                checked={mine === index}
+                disabled={!isOpen || isOnWall}
+                onChange={() => answer(index)}
+              />
+              <b>{letterOf(index)}</b> <span>{option}</span>{' '}
+              {counts && before && <small>before {before[index]}, now </small>}
+              {counts && <strong>{counts[index]}</strong>}
+            </label>
+          ))}
+        </div>
+        <footer>
+          {controls ?? (
+            <p>
+              {mine !== undefined && `Your answer is ${letterOf(mine)}. `}
+              {mine === undefined && isOpen && 'Choose an answer. '}
+              {isOpen ? `You may change it until ${by} closes the question.` : 'The question is closed.'}
+            </p>
+          )}
+        </footer>
+      </div>
+    </Dock>
+  );
+}

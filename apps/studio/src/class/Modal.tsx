@@ -1,0 +1,52 @@
+/** A modal dialog on the browser's own element, since the light pages have no room for React Aria. */
+import { X } from 'lucide-react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { createPortal } from 'react-dom';
+import styles from './Modal.module.css';
+
+interface ModalProps {
+  readonly title: string;
+  /** Only a small dialog shows its title as a heading. */
+  readonly size?: 'small' | 'wide' | 'full';
+  /** The codes of keys that close the dialog, besides Esc. */
+  readonly closingKeys?: readonly string[];
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+export function Modal(props: ModalProps) {
+  return createPortal(<OpenDialog {...props} />, document.body);
+}
+
+function OpenDialog({ title, size = 'small', closingKeys, onClose, children }: ModalProps) {
+  const ref = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const dialog = ref.current;
+    dialog?.showModal();
+    // Closing before the removal gives the focus back.
+    return () => dialog?.close();
+  }, []);
+  return (
+    <dialog
+      ref={ref}
+      role="dialog"
+      aria-label={title}
+      className={styles['modal']}
+      data-size={size}
+      onCancel={(event) => {
+        event.stopPropagation();
+        onClose();
+      }}
+      onKeyDown={(event) => {
+        event.stopPropagation();
+        if (closingKeys?.includes(event.code)) onClose();
+      }}
+    >
+      {size === 'small' && <h2>{title}</h2>}
+      {children}
+      <button type="button" className={styles['close']} aria-label="Close" onClick={onClose}>
+        <X size={20} aria-hidden />
+      </button>
+    </dialog>
+  );
+}

@@ -1,0 +1,65 @@
+/** The own name in the top bar, with its menu. */
+import type { PersonDetail } from '@stormglass/contract';
+import { UserRound } from 'lucide-react';
+import { useId, useState } from 'react';
+import { call } from './api.ts';
+import { endClassLink } from './class-link.ts';
+import { classStore } from './class-store.ts';
+import { FormModal } from './FormModal.tsx';
+import styles from './Pill.module.css';
+
+async function rename(name: string) {
+  const response = await call<PersonDetail>('PATCH', '/me', { name });
+  if (response.ok) classStore.setState({ me: response.value });
+  return response;
+}
+
+async function leave() {
+  const response = await call('DELETE', '/me');
+  if (response.ok) {
+    endClassLink('none');
+    location.assign('/join');
+  }
+  return response;
+}
+
+export function NameMenu({ me }: { readonly me: PersonDetail }) {
+  const id = useId();
+  const [dialog, setDialog] = useState<'rename' | 'leave'>();
+  const close = () => setDialog(undefined);
+  const open = (next: typeof dialog) => {
+    document.getElementById(id)?.hidePopover();
+    setDialog(next);
+  };
+  return (
+    <>
+      <button type="button" className={styles['tool']} aria-label={me.name} popoverTarget={id}>
+        <UserRound size={16} aria-hidden />
+        <span className="ellipsis" data-optional>{me.name}</span>
+      </button>
+      <div id={id} popover="auto" className={styles['menu']}>
+        <p className="ellipsis">{me.name}</p>
+        <button type="button" onClick={() => open('rename')}>Change my name</button>
+        <button type="button" onClick={() => open('leave')}>Leave the class</button>
+      </div>
+      {dialog === 'rename' && (
+        <FormModal title="Change my name" action="Save" onSubmit={(field) => rename(field('name'))} onClose={close}>
+          <label>
+            What shall we call you?
+            <input name="name" defaultValue={me.name} required maxLength={100} />
+          </label>
+        </FormModal>
+      )}
+      {dialog === 'leave' && (
+        <FormModal title="Leave the class?" action="Leave the class" onSubmit={leave} onClose={close}>
+          <p>
+            {me.role === 'owner'
+              ? 'The class goes on. To come back, you need the token of this server.'
+              : 'With the invitation you can come back, but as a new person.'}
+            {(me.role === 'edit' || me.role === 'present') && ' You lose your space.'}
+          </p>
+        </FormModal>
+      )}
+    </>
+  );
+}

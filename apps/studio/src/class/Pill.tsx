@@ -1,0 +1,67 @@
+/** The class in a top bar: whether one is with the presenter, the own name, and Invite for presenters. */
+import { lazy, Suspense } from 'react';
+import { useCommandKeys } from '../ui/commands.ts';
+import { goBack, setAside } from './class-actions.ts';
+import { type ClassState, hasPresenter, isInClass, mayPresent, useClass } from './class-store.ts';
+import { ClassNotice, type LessonActions } from './ClassNotice.tsx';
+import { FreeQuestion, freeQuestionOf } from './FreeQuestion.tsx';
+import { NameMenu } from './NameMenu.tsx';
+import styles from './Pill.module.css';
+
+const InviteButton = lazy(async () => {
+  const { InviteButton: component } = await import('./invite/InviteButton.tsx');
+  return { default: component };
+});
+
+export function Pill(actions: LessonActions) {
+  const state = useClass((whole) => whole);
+  const { me, status, isAside, isLeading } = state;
+  const question = freeQuestionOf(state);
+  const isAsked = hasPresenter(state) ? !isAside : !mayPresent(state);
+  return (
+    <>
+      {me !== undefined && (
+        <div className={styles['bar']}>
+          {(hasPresenter(state) || status === 'cut') && <FollowButton state={state} />}
+          <Suspense>{mayPresent(state) && !isLeading && <InviteButton />}</Suspense>
+          {isInClass(state) && me.until !== null && <NameMenu me={me} />}
+        </div>
+      )}
+      <ClassNotice {...actions} />
+      {question !== undefined && isAsked && <FreeQuestion question={question} />}
+    </>
+  );
+}
+
+function lookOf({ status, isAside, lead }: ClassState) {
+  if (status === 'cut') return { status: 'cut', text: 'On my own' };
+  if (isAside) return { status: 'aside', text: `Back to ${lead?.by}` };
+  return lead?.status === 'away'
+    ? { status: 'away', text: `${lead.by} is away` }
+    : { status: 'with', text: `With ${lead?.by}` };
+}
+
+/** One button for all states, so that it keeps the focus when the state changes. */
+function FollowButton({ state }: { readonly state: ClassState }) {
+  const { isAside, question, mine } = state;
+  const { status, text } = lookOf(state);
+  const isCut = status === 'cut';
+  useCommandKeys({ 'back-to-presenter': goBack });
+  return (
+    <button
+      type="button"
+      className={styles['pill']}
+      data-status={status}
+      data-asked={(isAside && question?.status === 'open' && mine === undefined) || undefined}
+      data-testid="class-pill"
+      title={isCut ? 'No connection' : isAside ? 'Key G' : 'Press to look around by yourself'}
+      aria-keyshortcuts={isAside ? 'G' : undefined}
+      aria-disabled={isCut}
+      onClick={() => isCut || setAside(!isAside)}
+    >
+      <span>
+        <span className="ellipsis">{text}</span>
+      </span>
+    </button>
+  );
+}

@@ -1,0 +1,74 @@
+/** The invitation on the wall: filling the screen, or small beside a question. */
+import { type ReactNode, useEffect } from 'react';
+import { useClass } from '../class-store.ts';
+import { Modal } from '../Modal.tsx';
+import { ensureInvitation, linkOf, useInvitations, wallInvitation } from './invite-store.ts';
+import { QrCode } from './QrCode.tsx';
+import { OneMorePlace, OnlyThisMachine, WhatThen } from './Obstacles.tsx';
+import styles from './Invitation.module.css';
+
+type InvitationProps =
+  | { readonly size: 'full'; readonly onClose: () => void }
+  | { readonly size: 'small'; readonly children?: ReactNode };
+
+export function Invitation(props: InvitationProps) {
+  return props.size === 'full' ? <Full onClose={props.onClose} /> : <Small>{props.children}</Small>;
+}
+
+function Small({ children }: { readonly children: ReactNode }) {
+  const state = useInvitations();
+  const invitation = wallInvitation(state);
+  const link = invitation && linkOf(state, invitation);
+  return (
+    <div className={styles['small']}>
+      {link && <QrCode text={link.href} />}
+      <div>
+        {children}
+        {link && (
+          <p>
+            Late? Scan, or open <code>{link.host}/join</code> <code>{invitation.code}</code>
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}
+
+const CLOSING_KEYS = ['KeyI', 'ArrowRight', 'PageDown'];
+
+function Full({ onClose }: { readonly onClose: () => void }) {
+  const state = useInvitations();
+  const here = useClass(({ people }) => people?.here ?? 0);
+  useEffect(() => ensureInvitation(), []);
+  const { detail, refusal } = state;
+  const invitation = wallInvitation(state);
+  const link = invitation && linkOf(state, invitation);
+  return (
+    <Modal title="Invitation" size="full" closingKeys={CLOSING_KEYS} onClose={onClose}>
+      <div className={styles['full']} tabIndex={-1}>
+        {link && <QrCode text={link.href} />}
+        <div>
+          {link && (
+            <>
+              <h2>{invitation.title || 'Come in'}</h2>
+              <p>
+                Scan, or open <b>{link.host}/join</b> and type <code>{invitation.code}</code>
+              </p>
+              <p>Use the same Wi-Fi as this screen.</p>
+              <footer>
+                {here > 0 || detail?.isReached ? (
+                  <p><strong>{here}</strong> here</p>
+                ) : (
+                  <p>Nobody has reached this machine yet. <WhatThen /></p>
+                )}
+                <OneMorePlace invitation={invitation} />
+              </footer>
+            </>
+          )}
+          {detail?.isOpenToNetwork === false && <OnlyThisMachine />}
+          {refusal !== undefined && <p role="alert">{refusal}</p>}
+        </div>
+      </div>
+    </Modal>
+  );
+}

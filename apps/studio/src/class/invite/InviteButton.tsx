@@ -1,0 +1,53 @@
+/** Invite in the top bar, its key, and the first steps of a teacher whose class has not begun. */
+import { QrCode } from 'lucide-react';
+import { useState } from 'react';
+import { tabStorage } from '../../storage/safe-storage.ts';
+import { useCommandKeys } from '../../ui/commands.ts';
+import { TouchButton } from '../../ui/TouchButton.tsx';
+import { useClass } from '../class-store.ts';
+import { Dock } from '../Dock.tsx';
+import { Invitation } from './Invitation.tsx';
+import { InviteDialog } from './InviteDialog.tsx';
+import styles from '../Pill.module.css';
+
+const GUIDE_HIDDEN_AS = 'stormglass.guide-hidden';
+
+export function InviteButton() {
+  const [shown, setShown] = useState<'dialog' | 'wall'>();
+  const here = useClass(({ people }) => people?.here ?? 0);
+  const isBeforeClass = useClass(({ status, lead }) => status === 'connected' && lead?.status !== 'leading');
+  const close = () => setShown(undefined);
+  const showBig = () => setShown('wall');
+  useCommandKeys({ invitation: showBig });
+  return (
+    <>
+      <button type="button" className={styles['tool']} onClick={() => setShown('dialog')}>
+        <QrCode size={16} aria-hidden />
+        Invite {here > 0 && <span data-optional>· {here} here</span>}
+      </button>
+      {isBeforeClass && location.pathname.startsWith('/learn') && <Guide onShowBig={showBig} />}
+      {shown === 'dialog' && <InviteDialog onShowBig={showBig} onClose={close} />}
+      {shown === 'wall' && <Invitation size="full" onClose={close} />}
+    </>
+  );
+}
+
+function Guide({ onShowBig }: { readonly onShowBig: () => void }) {
+  const [isHidden, setHidden] = useState(tabStorage.getItem(GUIDE_HIDDEN_AS) !== null);
+  const hide = () => {
+    tabStorage.setItem(GUIDE_HIDDEN_AS, 'true');
+    setHidden(true);
+  };
+  if (isHidden) return null;
+  return (
+    <Dock label="How to begin">
+      <ol>
+        <li><kbd>I</kbd> puts the code on the wall.</li>
+        <li>In a lesson, <kbd>Shift+P</kbd> presents: all phones follow.</li>
+        <li><kbd>Q</kbd> asks, <kbd>R</kbd> reveals.</li>
+      </ol>
+      <TouchButton variant="primary" onClick={onShowBig}>Show the code</TouchButton>
+      <TouchButton variant="plain" onClick={hide}>Hide</TouchButton>
+    </Dock>
+  );
+}

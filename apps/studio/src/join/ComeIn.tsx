@@ -1,0 +1,95 @@
+/** Coming in, for the join page and the studio: first a code or the token, then a name. */
+import type { ApiResult } from '@stormglass/client';
+import type { PersonDetail, Problem, SignInOptions, SignInPreview } from '@stormglass/contract';
+import { useEffect, useState } from 'react';
+import { call } from '../class/api.ts';
+import { StormGlass } from '../ui/StormGlass.tsx';
+import { usePageTitle } from '../ui/use-page-title.ts';
+import { EntryForm } from './EntryForm.tsx';
+import { useRefusal } from './refusal.ts';
+import { previewSecret, signIn } from './sign-in.ts';
+import { Welcome } from './Welcome.tsx';
+import styles from './ComeIn.module.css';
+
+/** Longer text is a token, which the room should not read on the wall. */
+const CODE_LENGTH_MAX = 11;
+
+interface ComeInProps {
+  /** The secret of an invitation's link, and the server's answer to it. */
+  readonly link?: { readonly secret: string; readonly preview: ApiResult<SignInPreview> } | undefined;
+  readonly onSignedIn: (me: PersonDetail) => Promise<unknown>;
+}
+
+export function ComeIn({ link, onSignedIn }: ComeInProps) {
+  const [secret, setSecret] = useState(link?.secret ?? '');
+  const [preview, setPreview] = useState(link?.preview);
+  async function submit() {
+    const response = await previewSecret(secret.trim());
+    if (!response.ok || response.value.role !== 'owner') return setPreview(response);
+    const me = await signIn(secret.trim());
+    if (me.ok) await onSignedIn(me.value);
+    else setPreview(me);
+  }
+  return (
+    <div className={styles['screen']}>
+      <header>
+        <StormGlass size={24} />
+        Stormglass
+      </header>
+      {preview?.ok ? (
+        <Welcome secret={secret.trim()} preview={preview.value} onSignedIn={onSignedIn} />
+      ) : (
+        <WhoIsThere
+          secret={secret}
+          problem={preview?.problem}
+          onSubmit={submit}
+          onType={(text) => {
+            setSecret(text);
+            if (preview?.problem.type !== 'too-many-tries') setPreview(undefined);
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+interface WhoIsThereProps {
+  readonly secret: string;
+  readonly problem: Problem | undefined;
+  readonly onType: (text: string) => void;
+  readonly onSubmit: () => Promise<void>;
+}
+
+function WhoIsThere({ secret, problem, onType, onSubmit }: WhoIsThereProps) {
+  usePageTitle('Who is there?');
+  const refusal = useRefusal(problem);
+  const [takesCodes, setTakesCodes] = useState<boolean>();
+  useEffect(() => {
+    void call<SignInOptions>('GET', '/sign-in').then((options) => setTakesCodes(!options.ok || options.value.hasInvitations));
+  }, []);
+  if (takesCodes === undefined) return <main aria-busy />;
+  return (
+    <main>
+      <h1>Who is there?</h1>
+      {takesCodes ? (
+        <p>This Stormglass is open to a network, so it asks. Type the code of your class, or the token of this server.</p>
+      ) : (
+        <p>Type the token of this server. Whoever started it set it as <code>STORMGLASS_TOKEN</code>.</p>
+      )}
+      <EntryForm
+        label={takesCodes ? 'Code or token' : 'Token'}
+        action="Come in"
+        type={takesCodes ? 'text' : 'password'}
+        className={styles['secret']}
+        data-masked={secret.length > CODE_LENGTH_MAX}
+        autoCapitalize="none"
+        autoFocus
+        required
+        value={secret}
+        refusal={refusal}
+        onChange={(event) => onType(event.currentTarget.value)}
+        onSubmit={onSubmit}
+      />
+    </main>
+  );
+}
