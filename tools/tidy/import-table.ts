@@ -195,6 +195,8 @@ const studioPackages = [
   'react-resizable-panels',
   'strip-ansi',
   'tinykeys',
+  'uqr',
+  'idb-keyval',
   '@tanstack/react-query',
   'chrono-node/',
   'diff',
@@ -348,7 +350,9 @@ const studioBase = ['design', 'storage', 'ui', 'text', 'address', 'clock-glyph',
  */
 const studioFolders: Readonly<Record<string, readonly string[]>> = {
   document: [],
-  page: [],
+  class: [],
+  join: ['class'],
+  page: ['class'],
   saving: ['document'],
   library: ['document', 'saving'],
   'run/marks': ['document'],
@@ -363,7 +367,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   keys: ['page', 'saving', 'run/marks'],
   runs: ['page', 'run/marks'],
   versions: ['document', 'page', 'saving', 'canvas'],
-  step: ['page', 'run/marks', 'run/trace', 'canvas'],
+  step: ['class', 'page', 'run/marks', 'run/trace', 'canvas'],
   lab: [
     'backend/simulator',
     'document',
@@ -501,6 +505,7 @@ const appZones: readonly Zone[] = [
       '@playwright/test',
       '@axe-core/playwright',
       'ajv/',
+      'jsqr',
     ],
   },
 ];

@@ -24,7 +24,9 @@ interface Notice {
 
 function endNotice({ lead }: ClassState, { onSave }: LessonActions): Notice {
   const text = lead?.status === 'over' ? 'The class is over.' : 'You are no longer in the class.';
-  return onSave ? { text: `${text} Keep this lesson?`, action: ['Save as a file', onSave] } : { text };
+  return onSave
+    ? { text: `${text} Keep this lesson?`, action: ['Save as a file', onSave] }
+    : { text };
 }
 
 function cutText(state: ClassState, { onSave }: LessonActions): string {
@@ -39,7 +41,12 @@ function noticeOf(state: ClassState, actions: LessonActions): Notice | undefined
     return endNotice(state, actions);
   if (status === 'cut') return { text: cutText(state, actions) };
   if (refusal !== undefined) return { text: refusal };
-  if (lead?.at === undefined && status === 'connected' && state.me?.role === 'follow' && !actions.onSave)
+  if (
+    lead?.at === undefined &&
+    status === 'connected' &&
+    state.me?.role === 'follow' &&
+    !actions.onSave
+  )
     return { text: 'You are in. This page follows as soon as the class begins.' };
   if (!hasPresenter(state)) return undefined;
   if (isAside) {
@@ -51,13 +58,19 @@ function noticeOf(state: ClassState, actions: LessonActions): Notice | undefined
     return { text: `${lead.by} will be back. Stay here, or look around by yourself.` };
   if (lateStep === undefined || actions.onCatchUp === undefined) return undefined;
   const missed = lateStep === 2 ? 'Step 1' : `Steps 1 to ${lateStep - 1}`;
-  return { text: `You are at step ${lateStep}.`, action: [`${missed} in two minutes`, actions.onCatchUp] };
+  return {
+    text: `You are at step ${lateStep}.`,
+    action: [`${missed} in two minutes`, actions.onCatchUp],
+  };
 }
 
 const POSTPONED_AS = 'stormglass.postponed-vote';
 
 export function ClassNotice(actions: LessonActions) {
-  const notice = noticeOf(useClass((state) => state), actions);
+  const notice = noticeOf(
+    useClass((state) => state),
+    actions,
+  );
   if (notice === undefined || notice.vote === tabStorage.getItem(POSTPONED_AS)) return null;
   return <ShownNotice key={notice.vote ?? notice.text} {...notice} />;
 }

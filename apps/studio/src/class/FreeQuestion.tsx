@@ -32,7 +32,9 @@ export function FreeQuestion({ question, controls }: FreeQuestionProps) {
   const counts = status === 'shown' ? question.counts : undefined;
   const ref = useNextTab<HTMLDivElement>(isOpen && !isOnWall ? `${id} ${round}` : undefined);
   const result = counts?.map((count, index) => `${answers[index]}: ${count}.`).join(' ');
-  const spoken = isOpen ? `Question: ${text} ${answers.length} answers.` : (result ?? 'The question is closed.');
+  const spoken = isOpen
+    ? `Question: ${text} ${answers.length} answers.`
+    : (result ?? 'The question is closed.');
   useEffect(() => announce(spoken, 'question'), [spoken]);
   return (
     <Dock label="Question">
@@ -42,7 +44,9 @@ export function FreeQuestion({ question, controls }: FreeQuestionProps) {
           {answers.map((option, index) => (
             <label
               key={letterOf(index)}
-              style={{ backgroundSize: `${(100 * (counts?.[index] ?? 0)) / (question.answered || 1)}% 6px` }}
+              style={{
+                backgroundSize: `${(100 * (counts?.[index] ?? 0)) / (question.answered || 1)}% 6px`,
+              }}
             >
               <input
                 type="radio"
@@ -62,7 +66,9 @@ export function FreeQuestion({ question, controls }: FreeQuestionProps) {
             <p>
               {mine !== undefined && `Your answer is ${letterOf(mine)}. `}
               {mine === undefined && isOpen && 'Choose an answer. '}
-              {isOpen ? `You may change it until ${by} closes the question.` : 'The question is closed.'}
+              {isOpen
+                ? `You may change it until ${by} closes the question.`
+                : 'The question is closed.'}
             </p>
           )}
         </footer>

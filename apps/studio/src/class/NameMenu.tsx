@@ -35,15 +35,26 @@ export function NameMenu({ me }: { readonly me: PersonDetail }) {
     <>
       <button type="button" className={styles['tool']} aria-label={me.name} popoverTarget={id}>
         <UserRound size={16} aria-hidden />
-        <span className="ellipsis" data-optional>{me.name}</span>
+        <span className="ellipsis" data-optional>
+          {me.name}
+        </span>
       </button>
       <div id={id} popover="auto" className={styles['menu']}>
         <p className="ellipsis">{me.name}</p>
-        <button type="button" onClick={() => open('rename')}>Change my name</button>
-        <button type="button" onClick={() => open('leave')}>Leave the class</button>
+        <button type="button" onClick={() => open('rename')}>
+          Change my name
+        </button>
+        <button type="button" onClick={() => open('leave')}>
+          Leave the class
+        </button>
       </div>
       {dialog === 'rename' && (
-        <FormModal title="Change my name" action="Save" onSubmit={(field) => rename(field('name'))} onClose={close}>
+        <FormModal
+          title="Change my name"
+          action="Save"
+          onSubmit={(field) => rename(field('name'))}
+          onClose={close}
+        >
           <label>
             What shall we call you?
             <input name="name" defaultValue={me.name} required maxLength={100} />
@@ -51,7 +62,12 @@ export function NameMenu({ me }: { readonly me: PersonDetail }) {
         </FormModal>
       )}
       {dialog === 'leave' && (
-        <FormModal title="Leave the class?" action="Leave the class" onSubmit={leave} onClose={close}>
+        <FormModal
+          title="Leave the class?"
+          action="Leave the class"
+          onSubmit={leave}
+          onClose={close}
+        >
           <p>
             {me.role === 'owner'
               ? 'The class goes on. To come back, you need the token of this server.'

@@ -28,6 +28,9 @@ export async function call<T = unknown>(
     return { ok: true, value: response.status === 204 ? undefined : await response.json() };
   } catch {
     const detail = 'The server does not answer. Check your Wi-Fi, then try again.';
-    return { ok: false, problem: { type: 'unreachable', title: 'No connection', status: 0, detail } };
+    return {
+      ok: false,
+      problem: { type: 'unreachable', title: 'No connection', status: 0, detail },
+    };
   }
 }

@@ -47,7 +47,8 @@ function changeQuestion(method: Method, path: () => string, body: unknown) {
   return change;
 }
 
-export const openQuestion = (body: QuestionBody) => changeQuestion('POST', () => '/questions', body);
+export const openQuestion = (body: QuestionBody) =>
+  changeQuestion('POST', () => '/questions', body);
 
 /** Opening the current question again starts a second vote. */
 export const setQuestionStatus = (status: QuestionStatus) =>

@@ -24,7 +24,8 @@ let ownPlace: LeadPlace | undefined;
 const numbers = new Map<string, number>();
 
 const sendLead = throttle(LEAD_INTERVAL_MS, () => {
-  if (ownPlace !== undefined && mayPresent(getState())) socket?.send({ type: 'lead', at: ownPlace });
+  if (ownPlace !== undefined && mayPresent(getState()))
+    socket?.send({ type: 'lead', at: ownPlace });
 });
 
 const sendHere = throttle(HERE_INTERVAL_MS, () => {
@@ -135,7 +136,11 @@ function onFrame(frame: Down): void {
       break;
     case 'lead':
       if (status === 'connected' && frame.person !== me?.person) ownPlace = undefined;
-      setState({ lead: frame, lateStep: lateStepAt(frame.at), ...(frame.status === 'over' && { question: undefined }) });
+      setState({
+        lead: frame,
+        lateStep: lateStepAt(frame.at),
+        ...(frame.status === 'over' && { question: undefined }),
+      });
       break;
     case 'question': {
       const isSameVote = question?.id === frame.id && question.round === frame.round;

@@ -75,4 +75,5 @@ export class Outbox {
   }
 }
 
-const isTransient = ({ status }: Problem): boolean => status === 0 || status === 429 || status >= 500;
+const isTransient = ({ status }: Problem): boolean =>
+  status === 0 || status === 429 || status >= 500;

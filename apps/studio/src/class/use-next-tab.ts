@@ -7,7 +7,8 @@ export function useNextTab<T extends HTMLElement>(id: string | undefined) {
   useEffect(() => {
     if (id === undefined) return undefined;
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key !== 'Tab' || event.shiftKey || document.querySelector('[role="dialog"]')) return;
+      if (event.key !== 'Tab' || event.shiftKey || document.querySelector('[role="dialog"]'))
+        return;
       window.removeEventListener('keydown', onKeyDown);
       if (ref.current === null || ref.current.contains(document.activeElement)) return;
       event.preventDefault();

@@ -16,7 +16,9 @@ const CODE_LENGTH_MAX = 11;
 
 interface ComeInProps {
   /** The secret of an invitation's link, and the server's answer to it. */
-  readonly link?: { readonly secret: string; readonly preview: ApiResult<SignInPreview> } | undefined;
+  readonly link?:
+    | { readonly secret: string; readonly preview: ApiResult<SignInPreview> }
+    | undefined;
   readonly onSignedIn: (me: PersonDetail) => Promise<unknown>;
 }
 
@@ -65,16 +67,23 @@ function WhoIsThere({ secret, problem, onType, onSubmit }: WhoIsThereProps) {
   const refusal = useRefusal(problem);
   const [takesCodes, setTakesCodes] = useState<boolean>();
   useEffect(() => {
-    void call<SignInOptions>('GET', '/sign-in').then((options) => setTakesCodes(!options.ok || options.value.hasInvitations));
+    void call<SignInOptions>('GET', '/sign-in').then((options) =>
+      setTakesCodes(!options.ok || options.value.hasInvitations),
+    );
   }, []);
   if (takesCodes === undefined) return <main aria-busy />;
   return (
     <main>
       <h1>Who is there?</h1>
       {takesCodes ? (
-        <p>This Stormglass is open to a network, so it asks. Type the code of your class, or the token of this server.</p>
+        <p>
+          This Stormglass is open to a network, so it asks. Type the code of your class, or the
+          token of this server.
+        </p>
       ) : (
-        <p>Type the token of this server. Whoever started it set it as <code>STORMGLASS_TOKEN</code>.</p>
+        <p>
+          Type the token of this server. Whoever started it set it as <code>STORMGLASS_TOKEN</code>.
+        </p>
       )}
       <EntryForm
         label={takesCodes ? 'Code or token' : 'Token'}

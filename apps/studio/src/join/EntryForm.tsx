@@ -1,5 +1,12 @@
 /** The form of both steps of coming in: a field, its hint or refusal, and a button. */
-import { type ComponentProps, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type ComponentProps,
+  type ReactNode,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { TouchButton } from '../ui/TouchButton.tsx';
 import type { Refusal } from './refusal.ts';
 import styles from './ComeIn.module.css';
@@ -14,7 +21,15 @@ interface EntryFormProps extends Omit<ComponentProps<'input'>, 'onSubmit'> {
   readonly children?: ReactNode;
 }
 
-export function EntryForm({ label, hint, refusal, action, onSubmit, children, ...input }: EntryFormProps) {
+export function EntryForm({
+  label,
+  hint,
+  refusal,
+  action,
+  onSubmit,
+  children,
+  ...input
+}: EntryFormProps) {
   const noteId = useId();
   const [isPending, setPending] = useState(false);
   const field = useRef<HTMLInputElement>(null);
@@ -34,14 +49,31 @@ export function EntryForm({ label, hint, refusal, action, onSubmit, children, ..
     >
       <label>
         {label}
-        <input ref={field} autoComplete="off" spellCheck={false} enterKeyHint="go" aria-invalid={isRefused} aria-describedby={noteId} {...input} />
+        <input
+          ref={field}
+          autoComplete="off"
+          spellCheck={false}
+          enterKeyHint="go"
+          aria-invalid={isRefused}
+          aria-describedby={noteId}
+          {...input}
+        />
       </label>
-      <p id={noteId} className={styles['note']} data-refused={isRefused} aria-live={refusal.isWaiting ? 'off' : 'polite'}>
+      <p
+        id={noteId}
+        className={styles['note']}
+        data-refused={isRefused}
+        aria-live={refusal.isWaiting ? 'off' : 'polite'}
+      >
         {refusal.text ?? hint}
       </p>
       {children}
-      <TouchButton type="submit" variant="primary" disabled={refusal.isWaiting}>{action}</TouchButton>
-      <span role="status" className="visually-hidden">{refusal.isWaiting && 'Too many wrong tries. Wait a moment.'}</span>
+      <TouchButton type="submit" variant="primary" disabled={refusal.isWaiting}>
+        {action}
+      </TouchButton>
+      <span role="status" className="visually-hidden">
+        {refusal.isWaiting && 'Too many wrong tries. Wait a moment.'}
+      </span>
     </form>
   );
 }

@@ -44,7 +44,9 @@ export function Welcome({ secret, preview, onSignedIn }: WelcomeProps) {
       <h1>{heading}</h1>
       <EntryForm
         label="What shall we call you?"
-        hint={isOwner ? 'Your class sees this name.' : 'A made-up name is fine. We have picked a bird.'}
+        hint={
+          isOwner ? 'Your class sees this name.' : 'A made-up name is fine. We have picked a bird.'
+        }
         action={isIn ? 'One moment…' : isOwner ? 'Open the class' : 'Join'}
         // A phone's keyboard would cover the button.
         autoFocus={!matchMedia('(pointer: coarse)').matches}
@@ -58,14 +60,24 @@ export function Welcome({ secret, preview, onSignedIn }: WelcomeProps) {
         {isOwner && (
           <label>
             What is the class called?
-            <input maxLength={100} value={title} onChange={(event) => setTitle(event.currentTarget.value)} />
+            <input
+              maxLength={100}
+              value={title}
+              onChange={(event) => setTitle(event.currentTarget.value)}
+            />
           </label>
         )}
       </EntryForm>
       {!isOwner && (
         <ul>
-          <li><Users size={20} aria-hidden />No account, no mail address. People in this class see your name.</li>
-          <li><Lock size={20} aria-hidden />Everything stays on {preview.by}'s machine, and goes when the class is closed.</li>
+          <li>
+            <Users size={20} aria-hidden />
+            No account, no mail address. People in this class see your name.
+          </li>
+          <li>
+            <Lock size={20} aria-hidden />
+            Everything stays on {preview.by}'s machine, and goes when the class is closed.
+          </li>
         </ul>
       )}
     </main>

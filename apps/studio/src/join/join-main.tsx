@@ -15,7 +15,9 @@ async function start(root: HTMLElement): Promise<void> {
     secret === '' ? undefined : previewSecret(secret),
   ]);
   if (me.ok && (!preview?.ok || hasRole(me.value, preview.value.role))) return goToPresenter();
-  createRoot(root).render(<ComeIn link={preview && { secret, preview }} onSignedIn={goToPresenter} />);
+  createRoot(root).render(
+    <ComeIn link={preview && { secret, preview }} onSignedIn={goToPresenter} />,
+  );
 }
 
 applyTheme();

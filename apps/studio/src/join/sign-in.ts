@@ -5,10 +5,14 @@ import { call } from '../class/api.ts';
 import { rememberAside } from '../class/aside-memory.ts';
 import { leadAddress } from '../class/lead-address.ts';
 
-export const previewSecret = (secret: string) => call<SignInPreview>('POST', '/sign-in/preview', { secret });
+export const previewSecret = (secret: string) =>
+  call<SignInPreview>('POST', '/sign-in/preview', { secret });
 
 export async function signIn(secret: string, name = ''): Promise<ApiResult<PersonDetail>> {
-  const response = await call<PersonDetail>('POST', '/sign-in', { secret, name: name || undefined });
+  const response = await call<PersonDetail>('POST', '/sign-in', {
+    secret,
+    name: name || undefined,
+  });
   if (!response.ok) return response;
   // This request is refused if the browser dropped the cookie.
   const me = await call<PersonDetail>('GET', '/me');

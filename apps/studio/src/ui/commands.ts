@@ -31,6 +31,7 @@ export const commands = {
   keys: { title: 'Show keys', scope: 'everywhere', keys: ['Shift+?', '?'] },
   'next-region': { title: 'Next region', scope: 'everywhere', keys: ['F6'] },
   'previous-region': { title: 'Previous region', scope: 'everywhere', keys: ['Shift+F6'] },
+  'back-to-presenter': { title: 'Back to the presenter', scope: 'everywhere', keys: ['g'] },
   downstream: { title: 'Go downstream', scope: 'canvas', keys: ['ArrowRight'] },
   upstream: { title: 'Go upstream', scope: 'canvas', keys: ['ArrowLeft'] },
   above: { title: 'Go up', scope: 'canvas', keys: ['ArrowUp'] },
@@ -82,6 +83,10 @@ export const commands = {
   'toggle-panel': { title: 'Show or hide the panel', scope: 'step', keys: ['$mod+.'] },
   present: { title: 'Present', scope: 'step', keys: ['Shift+p'] },
   leave: { title: 'Stop comparing, presenting', scope: 'step', keys: ['Escape'] },
+  invitation: { title: 'Presenting: invitation', scope: 'step', keys: ['i'] },
+  blank: { title: 'Presenting: blank', scope: 'step', keys: ['b'] },
+  question: { title: 'Presenting: question', scope: 'step', keys: ['q'] },
+  'second-vote': { title: 'Presenting: second vote', scope: 'step', keys: ['t'] },
   'lab-play': { title: 'Choose what comes next', scope: 'lab', keys: ['Alt+1'] },
   'lab-compare': { title: 'Compare levels', scope: 'lab', keys: ['Alt+2'] },
   'lab-search': { title: 'Break a rule', scope: 'lab', keys: ['Alt+3'] },
@@ -111,6 +116,9 @@ export type CommandRuns = Partial<
 export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof Element &&
   target.closest('input, textarea, select, [contenteditable]') !== null;
+
+const isChoosing = (target: EventTarget | null): boolean =>
+  target instanceof Element && target.matches('[type="radio"], [type="range"]');
 
 /** Undo and plain letters belong to the text field in which they are typed. */
 const staysWithText: ReadonlySet<CommandId> = new Set(['undo', 'redo', 'keys']);
@@ -154,6 +162,7 @@ function isForStep({ target, code, key, shiftKey }: KeyboardEvent): boolean {
 
 function isMeant(event: KeyboardEvent, id: CommandId, within: Within): boolean {
   if (commands[id].scope === 'step' || commands[id].scope === 'lab') return isForStep(event);
+  if (id === 'back-to-presenter') return isForStep(event) || isChoosing(event.target);
   const isOfCanvas = commands[id].scope === 'canvas';
   if (isTyping(event.target) && (isOfCanvas || staysWithText.has(id))) return false;
   return !isOfCanvas || isHere(event, within);

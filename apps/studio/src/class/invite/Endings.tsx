@@ -22,12 +22,16 @@ export function EndInvitation({ invitation: { id, people }, onEnding }: EndInvit
   };
   return (
     <>
-      <TouchButton variant="plain" data-danger onClick={ask}>End this invitation</TouchButton>
+      <TouchButton variant="plain" data-danger onClick={ask}>
+        End this invitation
+      </TouchButton>
       {isAsking && (
         <FormModal
           title="End this invitation?"
           action="End it"
-          onSubmit={(field) => change('DELETE', `/invitations/${id}${field('people') && '?people=true'}`)}
+          onSubmit={(field) =>
+            change('DELETE', `/invitations/${id}${field('people') && '?people=true'}`)
+          }
           onClose={() => setAsking(false)}
         >
           <p>Nobody else can come in with it.</p>
@@ -49,7 +53,8 @@ export function CloseClass({ onClosed }: { readonly onClosed: () => void }) {
   async function saveExport() {
     const response = await call('GET', '/class/export', undefined, EXPORT_TIMEOUT_MS);
     const name = `class-${new Date().toISOString().slice(0, 10)}.json`;
-    if (response.ok) saveFile(name, JSON.stringify(response.value, undefined, 2), 'application/json');
+    if (response.ok)
+      saveFile(name, JSON.stringify(response.value, undefined, 2), 'application/json');
     setExportNote(response.ok ? `Look for ${name} in your downloads.` : response.problem.detail);
   }
   async function close() {
@@ -59,12 +64,19 @@ export function CloseClass({ onClosed }: { readonly onClosed: () => void }) {
   }
   return (
     <>
-      <TouchButton variant="plain" data-danger onClick={() => setAsking(true)}>Close the class</TouchButton>
+      <TouchButton variant="plain" data-danger onClick={() => setAsking(true)}>
+        Close the class
+      </TouchButton>
       {isAsking && (
-        <FormModal title="Close the class?" action="Delete and close" onSubmit={close} onClose={() => setAsking(false)}>
+        <FormModal
+          title="Close the class?"
+          action="Delete and close"
+          onSubmit={close}
+          onClose={() => setAsking(false)}
+        >
           <p>
-            This deletes all people, answers and solutions, and everything in their spaces and the class
-            space. It cannot be undone. The space <code>main</code> stays.
+            This deletes all people, answers and solutions, and everything in their spaces and the
+            class space. It cannot be undone. The space <code>main</code> stays.
           </p>
           <TouchButton onClick={() => void saveExport()}>Save the export first</TouchButton>
           <p role="status">{exportNote}</p>

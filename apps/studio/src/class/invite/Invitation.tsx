@@ -57,9 +57,13 @@ function Full({ onClose }: { readonly onClose: () => void }) {
               <p>Use the same Wi-Fi as this screen.</p>
               <footer>
                 {here > 0 || detail?.isReached ? (
-                  <p><strong>{here}</strong> here</p>
+                  <p>
+                    <strong>{here}</strong> here
+                  </p>
                 ) : (
-                  <p>Nobody has reached this machine yet. <WhatThen /></p>
+                  <p>
+                    Nobody has reached this machine yet. <WhatThen />
+                  </p>
                 )}
                 <OneMorePlace invitation={invitation} />
               </footer>

@@ -15,7 +15,9 @@ const GUIDE_HIDDEN_AS = 'stormglass.guide-hidden';
 export function InviteButton() {
   const [shown, setShown] = useState<'dialog' | 'wall'>();
   const here = useClass(({ people }) => people?.here ?? 0);
-  const isBeforeClass = useClass(({ status, lead }) => status === 'connected' && lead?.status !== 'leading');
+  const isBeforeClass = useClass(
+    ({ status, lead }) => status === 'connected' && lead?.status !== 'leading',
+  );
   const close = () => setShown(undefined);
   const showBig = () => setShown('wall');
   useCommandKeys({ invitation: showBig });
@@ -42,12 +44,22 @@ function Guide({ onShowBig }: { readonly onShowBig: () => void }) {
   return (
     <Dock label="How to begin">
       <ol>
-        <li><kbd>I</kbd> puts the code on the wall.</li>
-        <li>In a lesson, <kbd>Shift+P</kbd> presents: all phones follow.</li>
-        <li><kbd>Q</kbd> asks, <kbd>R</kbd> reveals.</li>
+        <li>
+          <kbd>I</kbd> puts the code on the wall.
+        </li>
+        <li>
+          In a lesson, <kbd>Shift+P</kbd> presents: all phones follow.
+        </li>
+        <li>
+          <kbd>Q</kbd> asks, <kbd>R</kbd> reveals.
+        </li>
       </ol>
-      <TouchButton variant="primary" onClick={onShowBig}>Show the code</TouchButton>
-      <TouchButton variant="plain" onClick={hide}>Hide</TouchButton>
+      <TouchButton variant="primary" onClick={onShowBig}>
+        Show the code
+      </TouchButton>
+      <TouchButton variant="plain" onClick={hide}>
+        Hide
+      </TouchButton>
     </Dock>
   );
 }

@@ -7,7 +7,15 @@ import { TouchButton } from '../../ui/TouchButton.tsx';
 import { useClass } from '../class-store.ts';
 import { Modal } from '../Modal.tsx';
 import { CloseClass, EndInvitation } from './Endings.tsx';
-import { chooseAddress, chooseWallRole, ensureInvitation, invitationFor, linkOf, useInvitations, wallInvitation } from './invite-store.ts';
+import {
+  chooseAddress,
+  chooseWallRole,
+  ensureInvitation,
+  invitationFor,
+  linkOf,
+  useInvitations,
+  wallInvitation,
+} from './invite-store.ts';
 import { Limits } from './Limits.tsx';
 import { OneMorePlace, OnlyThisMachine, WhatThen } from './Obstacles.tsx';
 import { People } from './People.tsx';
@@ -56,10 +64,14 @@ export function InviteDialog({ onShowBig, onClose }: InviteDialogProps) {
           {refusal !== undefined && <p role="alert">{refusal}</p>}
           <footer>
             {link && <CopyLink key={link.href} link={link.href} />}
-            {invitation && <EndInvitation invitation={invitation} onEnding={() => setChosenRole(role)} />}
+            {invitation && (
+              <EndInvitation invitation={invitation} onEnding={() => setChosenRole(role)} />
+            )}
             {isOwner && <CloseClass onClosed={onClose} />}
             {invitation?.code !== undefined && (
-              <TouchButton variant="primary" onClick={onShowBig}>Show it big</TouchButton>
+              <TouchButton variant="primary" onClick={onShowBig}>
+                Show it big
+              </TouchButton>
             )}
           </footer>
         </div>
@@ -86,12 +98,22 @@ function RoleChoice({ chosen, onChoose }: RoleChoiceProps) {
     <fieldset>
       <legend>Whoever comes with this {chosen === 'present' ? 'link' : 'code'} may</legend>
       <div className={styles['roles']}>
-        {roles.filter(({ role }) => isOwner || role !== 'present').map(({ role, title, text }) => (
-          <label key={role}>
-            <input type="radio" name="role" checked={role === chosen} onChange={() => onChoose(role)} />
-            <b>{role === chosen && <Check size={14} aria-hidden />} {title}</b> {text}
-          </label>
-        ))}
+        {roles
+          .filter(({ role }) => isOwner || role !== 'present')
+          .map(({ role, title, text }) => (
+            <label key={role}>
+              <input
+                type="radio"
+                name="role"
+                checked={role === chosen}
+                onChange={() => onChoose(role)}
+              />
+              <b>
+                {role === chosen && <Check size={14} aria-hidden />} {title}
+              </b>{' '}
+              {text}
+            </label>
+          ))}
       </div>
     </fieldset>
   );
@@ -107,19 +129,30 @@ function Code({ invitation: { code }, link, addresses }: CodeProps) {
   return (
     <>
       {code === undefined ? (
-        <p>An invitation to Present is a long link, never a code on the wall. Copy it, and send it to that person.</p>
+        <p>
+          An invitation to Present is a long link, never a code on the wall. Copy it, and send it to
+          that person.
+        </p>
       ) : (
         <>
           <QrCode text={link.href} />
-          <p>or open <b>{link.host}/join</b> and type</p>
+          <p>
+            or open <b>{link.host}/join</b> and type
+          </p>
           <code>{code}</code>
           <small>Use the same Wi-Fi as this screen.</small>
         </>
       )}
       {addresses.length > 1 && (
-        <select aria-label="Address" value={link.origin} onChange={(event) => chooseAddress(event.currentTarget.value)}>
+        <select
+          aria-label="Address"
+          value={link.origin}
+          onChange={(event) => chooseAddress(event.currentTarget.value)}
+        >
           {addresses.map(({ url, network }) => (
-            <option key={url} value={url}>{network}: {new URL(url).host}</option>
+            <option key={url} value={url}>
+              {network}: {new URL(url).host}
+            </option>
           ))}
         </select>
       )}
@@ -131,9 +164,15 @@ function Reach({ isReached }: { readonly isReached: boolean }) {
   const here = useClass(({ people }) => people?.here ?? 0);
   return (
     <div className={styles['reach']}>
-      {isReached ? <Check size={20} color="var(--success-ink)" aria-hidden /> : <Hourglass size={20} aria-hidden />}
+      {isReached ? (
+        <Check size={20} color="var(--success-ink)" aria-hidden />
+      ) : (
+        <Hourglass size={20} aria-hidden />
+      )}
       <p>
-        {isReached ? 'Phones in this room reach this machine' : 'Nobody has reached this machine yet.'}
+        {isReached
+          ? 'Phones in this room reach this machine'
+          : 'Nobody has reached this machine yet.'}
         <small>
           {isReached && `${here} ${here === 1 ? 'is' : 'are'} here. Nobody shows up? `}
           Some networks keep devices apart.
@@ -147,10 +186,18 @@ function Reach({ isReached }: { readonly isReached: boolean }) {
 function CopyLink({ link }: { readonly link: string }) {
   const [status, setStatus] = useState<'ready' | 'copied' | 'refused'>('ready');
   if (status === 'refused') return <input aria-label="Link to copy" readOnly value={link} />;
-  const copy = () => writeClipboard(link).then(() => setStatus('copied'), () => setStatus('refused'));
+  const copy = () =>
+    writeClipboard(link).then(
+      () => setStatus('copied'),
+      () => setStatus('refused'),
+    );
   return (
     <TouchButton onClick={() => void copy()}>
-      {status === 'copied' ? <Check size={14} role="img" aria-label="Copied" /> : <Copy size={14} aria-hidden />}
+      {status === 'copied' ? (
+        <Check size={14} role="img" aria-label="Copied" />
+      ) : (
+        <Copy size={14} aria-hidden />
+      )}
       Copy the link
     </TouchButton>
   );

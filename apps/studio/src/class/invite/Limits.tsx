@@ -21,7 +21,10 @@ export function Limits({ invitation }: { readonly invitation: InvitationDetail }
   const [now] = useState(() => new Date());
   const [typedTitle, setTypedTitle] = useState(title);
   const fullHourMs = new Date(now).setMinutes(0, 0, 0);
-  const endsMs = ascending([Date.parse(until), ...HOURS.map((hours) => fullHourMs + hours * HOUR_MS)]);
+  const endsMs = ascending([
+    Date.parse(until),
+    ...HOURS.map((hours) => fullHourMs + hours * HOUR_MS),
+  ]);
   const patch = (body: InvitationPatch) => void change('PATCH', `/invitations/${id}`, body);
   return (
     <div className={styles['limits']}>
@@ -37,14 +40,30 @@ export function Limits({ invitation }: { readonly invitation: InvitationDetail }
       </label>
       <label>
         Valid
-        <select value={Date.parse(until)} onChange={(event) => patch({ until: new Date(Number(event.currentTarget.value)).toISOString() })}>
-          {endsMs.map((endMs) => <option key={endMs} value={endMs}>{untilText(new Date(endMs), now)}</option>)}
+        <select
+          value={Date.parse(until)}
+          onChange={(event) =>
+            patch({ until: new Date(Number(event.currentTarget.value)).toISOString() })
+          }
+        >
+          {endsMs.map((endMs) => (
+            <option key={endMs} value={endMs}>
+              {untilText(new Date(endMs), now)}
+            </option>
+          ))}
         </select>
       </label>
       <label>
         Places
-        <select value={peopleMax} onChange={(event) => patch({ peopleMax: Number(event.currentTarget.value) })}>
-          {ascending([peopleMax, ...PLACES]).map((places) => <option key={places} value={places}>{places}</option>)}
+        <select
+          value={peopleMax}
+          onChange={(event) => patch({ peopleMax: Number(event.currentTarget.value) })}
+        >
+          {ascending([peopleMax, ...PLACES]).map((places) => (
+            <option key={places} value={places}>
+              {places}
+            </option>
+          ))}
         </select>
       </label>
     </div>

@@ -8,7 +8,8 @@ import { change } from './invite-store.ts';
 export function OnlyThisMachine() {
   return (
     <p>
-      Only this machine can reach this Stormglass. Stop it and start it with <code>npm run class</code>.
+      Only this machine can reach this Stormglass. Stop it and start it with{' '}
+      <code>npm run class</code>.
     </p>
   );
 }
@@ -21,11 +22,14 @@ export function WhatThen() {
       {isOpen && (
         <Modal title="If the network keeps devices apart" onClose={() => setOpen(false)}>
           <ol>
-            <li>Start <code>npm run class</code> on a machine that the network can reach.</li>
+            <li>
+              Start <code>npm run class</code> on a machine that the network can reach.
+            </li>
             <li>Use this laptop's own hotspot, for a small group.</li>
             <li>
-              Go on without phones: count hands with <kbd>H</kbd> while you present, print the hand-outs,
-              and put the lesson on the course page as one file (<code>npm run lesson -- pack</code>).
+              Go on without phones: count hands with <kbd>H</kbd> while you present, print the
+              hand-outs, and put the lesson on the course page as one file (
+              <code>npm run lesson -- pack</code>).
             </li>
           </ol>
         </Modal>
@@ -40,7 +44,9 @@ export function OneMorePlace({ invitation }: { readonly invitation: InvitationDe
   return (
     <p>
       All places are taken.{' '}
-      <TouchButton onClick={() => void change('PATCH', `/invitations/${id}`, { peopleMax: people + 1 })}>
+      <TouchButton
+        onClick={() => void change('PATCH', `/invitations/${id}`, { peopleMax: people + 1 })}
+      >
         One more place
       </TouchButton>
     </p>

@@ -20,26 +20,42 @@ export function People({ people }: { readonly people: readonly PersonSummary[] }
   const [search, setSearch] = useState('');
   const others = people.filter(({ id, role }) => id !== ownId && role !== 'owner');
   const found = others.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()));
-  const count = (status: PersonSummary['status']) => others.filter((person) => person.status === status).length;
+  const count = (status: PersonSummary['status']) =>
+    others.filter((person) => person.status === status).length;
   return (
     <section className={styles['people']} aria-label="Here now">
       <header>
         <h3>Here now</h3>
         {hasNames && (
-          <input aria-label="Find a name" placeholder="Find a name" value={search} onChange={(event) => setSearch(event.currentTarget.value)} />
+          <input
+            aria-label="Find a name"
+            placeholder="Find a name"
+            value={search}
+            onChange={(event) => setSearch(event.currentTarget.value)}
+          />
         )}
-        <TouchButton onClick={() => setHasNames(!hasNames)}>{hasNames ? 'Hide names' : 'Show names'}</TouchButton>
+        <TouchButton onClick={() => setHasNames(!hasNames)}>
+          {hasNames ? 'Hide names' : 'Show names'}
+        </TouchButton>
       </header>
       {hasNames ? (
         <ul>
-          {found.map((person) => <Person key={person.id} person={person} />)}
+          {found.map((person) => (
+            <Person key={person.id} person={person} />
+          ))}
           {found.length === 0 && <li>Nobody.</li>}
         </ul>
       ) : (
         <ul className={styles['counts']}>
-          <li><b>{count('with')}</b> with you</li>
-          <li><b>{count('aside')}</b> looking around</li>
-          <li><b>{count('away')}</b> away</li>
+          <li>
+            <b>{count('with')}</b> with you
+          </li>
+          <li>
+            <b>{count('aside')}</b> looking around
+          </li>
+          <li>
+            <b>{count('away')}</b> away
+          </li>
         </ul>
       )}
     </section>
@@ -54,17 +70,46 @@ function Person({ person }: { readonly person: PersonSummary }) {
   const path = `/people/${id}`;
   return (
     <li>
-      <span className="ellipsis" title={name}>{name}</span>
+      <span className="ellipsis" title={name}>
+        {name}
+      </span>
       <small>{statusText(person)}</small>
-      <select aria-label={`Role of ${name}`} value={person.role} disabled={isFixed} onChange={(event) => void change('PATCH', path, { role: event.currentTarget.value })}>
+      <select
+        aria-label={`Role of ${name}`}
+        value={person.role}
+        disabled={isFixed}
+        onChange={(event) => void change('PATCH', path, { role: event.currentTarget.value })}
+      >
         {roles.map(({ role, title }) => (
-          <option key={role} value={role} disabled={role === 'present' && !isOwner}>{title}</option>
+          <option key={role} value={role} disabled={role === 'present' && !isOwner}>
+            {title}
+          </option>
         ))}
       </select>
-      <TouchButton variant="plain" aria-label={`Rename ${name}`} disabled={isFixed} onClick={() => setRenaming(true)}>Rename</TouchButton>
-      <TouchButton variant="plain" data-danger aria-label={`Ask to leave: ${name}`} disabled={isFixed} onClick={() => void change('DELETE', path)}>Ask to leave</TouchButton>
+      <TouchButton
+        variant="plain"
+        aria-label={`Rename ${name}`}
+        disabled={isFixed}
+        onClick={() => setRenaming(true)}
+      >
+        Rename
+      </TouchButton>
+      <TouchButton
+        variant="plain"
+        data-danger
+        aria-label={`Ask to leave: ${name}`}
+        disabled={isFixed}
+        onClick={() => void change('DELETE', path)}
+      >
+        Ask to leave
+      </TouchButton>
       {isRenaming && (
-        <FormModal title="Rename" action="Save" onSubmit={(field) => change('PATCH', path, { name: field('name') })} onClose={() => setRenaming(false)}>
+        <FormModal
+          title="Rename"
+          action="Save"
+          onSubmit={(field) => change('PATCH', path, { name: field('name') })}
+          onClose={() => setRenaming(false)}
+        >
           <label>
             New name
             <input name="name" required maxLength={100} />

@@ -1,6 +1,11 @@
 /** The invitations, and which of them is on the wall under which address. */
 import type { ApiResult } from '@stormglass/client';
-import type { ClassDetail, InvitationDetail, InvitedRole, PersonSummary } from '@stormglass/contract';
+import type {
+  ClassDetail,
+  InvitationDetail,
+  InvitedRole,
+  PersonSummary,
+} from '@stormglass/contract';
 import { useEffect } from 'react';
 import { createStore, useStore } from 'zustand';
 import { browserStorage } from '../../storage/safe-storage.ts';
@@ -31,7 +36,9 @@ export const invitationFor = ({ invitations }: InviteState, role: InvitedRole) =
   invitations.findLast((invitation) => invitation.role === role);
 
 export const wallInvitation = (state: InviteState) =>
-  invitationFor(state, state.wallRole) ?? invitationFor(state, 'follow') ?? invitationFor(state, 'edit');
+  invitationFor(state, state.wallRole) ??
+  invitationFor(state, 'follow') ??
+  invitationFor(state, 'edit');
 
 /** The invitation's link under the chosen address. */
 export function linkOf({ detail, chosenUrl }: InviteState, invitation: InvitationDetail): URL {
@@ -67,7 +74,11 @@ async function refresh(): Promise<void> {
 }
 
 /** Makes a request, and shows its effect or its refusal. */
-export async function change(method: Method, path: string, body?: unknown): Promise<ApiResult<unknown>> {
+export async function change(
+  method: Method,
+  path: string,
+  body?: unknown,
+): Promise<ApiResult<unknown>> {
   const response = await call(method, path, body);
   changeCount += 1;
   store.setState({ refusal: response.ok ? undefined : response.problem.detail });
