@@ -9,6 +9,8 @@ import './design/base.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas
 import './backend/no-eval.ts';
 import { App } from './app/App.tsx';
+import { spaceOfPath, spacePrefix } from './address/space-address.ts';
+import { bindToSpace } from './app/bind-to-space.ts';
 import { keepPresenting } from './address/keep-presenting.ts';
 import { BackendContext } from './backend/backend.ts';
 import { connectToServer } from './backend/server/server-backend.ts';
@@ -19,14 +21,15 @@ import { guardDrafts } from './storage/draft-storage.ts';
 applyTheme();
 guardComposition();
 guardDrafts();
-const backend = connectToServer(location.origin);
+const backend = connectToServer(location.origin, spaceOfPath(location.pathname));
+bindToSpace(backend);
 
 const root = document.getElementById('root');
 if (root !== null) {
   createRoot(root).render(
     <StrictMode>
       <BackendContext value={backend}>
-        <Router aroundNav={keepPresenting}>
+        <Router base={spacePrefix(backend.space)} aroundNav={keepPresenting}>
           <App />
         </Router>
       </BackendContext>

@@ -2,6 +2,7 @@
 import { type Query, queryText } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
 import type { DagName, InvocationId, Key } from '@stormglass/core';
+import { withoutSpace } from './space-address.ts';
 
 export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag)}`;
 
@@ -39,7 +40,7 @@ export const keyAddress = (key: Key, etag?: string, run?: InvocationId): string 
 
 /** Takes the raw `location.pathname`: the router's path is partly decoded and confuses `%2F` with `%252F`. */
 export function keyOfPath(path: string): Key {
-  const text = path.slice(KEY_PREFIX.length);
+  const text = withoutSpace(path).slice(KEY_PREFIX.length);
   try {
     return decodeURIComponent(text);
   } catch {

@@ -1,16 +1,33 @@
 /**
  * Finds out whether a backend accepts this browser.
  */
-import { type ApiResult, getPerson } from '@stormglass/client';
-import type { Backend } from './backend.ts';
+import { type ApiResult, getPerson, getSpace } from '@stormglass/client';
+import type { PersonDetail } from '@stormglass/contract';
+import type { AuthState, Backend } from './backend.ts';
 
 const TIMEOUT_MS = 5_000;
+
+/** While the server is unreachable, the last known rights stay. */
+async function loadSpace(backend: Backend, person: PersonDetail): Promise<Partial<AuthState>> {
+  const name = backend.space ?? person.space;
+  if (name === 'main' && person.role === 'owner')
+    return { space: undefined, spaceProblem: undefined };
+  const response = await getSpace(backend, name, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+  if (response.ok) return { space: response.value, spaceProblem: undefined };
+  const { problem } = response;
+  return problem.status === 403 || problem.status === 404 ? { spaceProblem: problem } : {};
+}
 
 /** Updates `backend.auth`. A refusal is not handled here: the backend signs out on any `unauthorized`. */
 export async function refreshAuth(backend: Backend): Promise<ApiResult<unknown>> {
   const { auth } = backend;
   const response = await getPerson(backend, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-  if (response.ok) auth.setState({ status: 'signed-in', person: response.value });
+  if (response.ok)
+    auth.setState({
+      status: 'signed-in',
+      person: response.value,
+      ...(await loadSpace(backend, response.value)),
+    });
   else if (auth.getState().status === 'unknown') auth.setState({ status: 'signed-in' });
   return response;
 }

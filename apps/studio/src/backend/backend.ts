@@ -3,7 +3,7 @@
  * so that two parts of one page can show different clusters.
  */
 import type { Client, ConnectionStore } from '@stormglass/client';
-import type { Down, PersonDetail, Up } from '@stormglass/contract';
+import type { Down, PersonDetail, Problem, SpaceDetail, Up } from '@stormglass/contract';
 import { createContext, use } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
 import type { LiveState } from './live-store.ts';
@@ -27,10 +27,16 @@ export interface AuthState {
   /** Also `signed-in` while the server is unreachable, so that local drafts can still be opened. */
   readonly status: 'unknown' | 'signed-out' | 'signed-in';
   readonly person?: PersonDetail;
+  /** The backend's space. Absent for the owner in `main`, who needs no request to know it. */
+  readonly space?: SpaceDetail | undefined;
+  /** Why the person cannot open the backend's space. */
+  readonly spaceProblem?: Problem | undefined;
 }
 
 /** A cluster as the studio sees it. As a `Client`, it is the first argument of every route function. */
 export interface Backend extends Client {
+  /** The space that requests name. Without one the server takes the person's own. */
+  readonly space?: string | undefined;
   readonly stream: LiveSource;
   /** The fold of `stream`, from `createLiveStore`. It must exist before the first message. */
   readonly live: StoreApi<LiveState>;

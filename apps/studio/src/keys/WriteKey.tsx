@@ -4,6 +4,7 @@ import { keyDetail, type KeyDetail } from '@stormglass/contract';
 import { isKey, type Key, KEY_LENGTH_MAX, parseJsonText } from '@stormglass/core';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
+import { inThisSpace } from '../address/space-address.ts';
 import { useBackend } from '../backend/backend.ts';
 import { reloadQueries } from '../backend/queries.ts';
 import { Field } from '../ui/Field.tsx';
@@ -36,7 +37,7 @@ export function WriteKey({ name, detail, onClose }: WriteKeyProps) {
     const response = await putKey(backend, key, parsed.value, ifUnchanged(seen));
     if (isNew && isConflict(response)) return `There is already a key ${key}.`;
     if (!response.ok) return response;
-    if (isNew) navigate(keyAddress(key));
+    if (isNew) navigate(inThisSpace(keyAddress(key)));
     else await reloadQueries(backend);
     return response;
   }

@@ -4,6 +4,7 @@ import type { FunctionName } from '@stormglass/core';
 import { Ellipsis } from 'lucide-react';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
+import { inThisSpace } from '../address/space-address.ts';
 import { type Backend, useBackend } from '../backend/backend.ts';
 import { ActionDialog } from '../ui/ActionDialog.tsx';
 import { IconButton } from '../ui/Button.tsx';
@@ -47,7 +48,12 @@ export function FunctionMenu({ name }: { readonly name: FunctionName }) {
         items={items}
         onChoose={(id) => {
           if (id === 'rename') setWanted(name);
-          else navigate(versionsAddress('function', name, { dag: documentStore.getState().name }));
+          else
+            navigate(
+              inThisSpace(
+                versionsAddress('function', name, { dag: documentStore.getState().name }),
+              ),
+            );
         }}
       >
         <IconButton label="Versions and name" data-testid="function-menu">

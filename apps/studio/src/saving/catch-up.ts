@@ -2,6 +2,7 @@
 import { getFunction } from '@stormglass/client';
 import type { DagName } from '@stormglass/core';
 import { navigate } from 'wouter/use-browser-location';
+import { inThisSpace, withoutSpace } from '../address/space-address.ts';
 import { type Backend, perBackend } from '../backend/backend.ts';
 import { documentStore, getDocument } from '../document/document-store.ts';
 import { followFunctionRename } from '../document/follow-function-rename.ts';
@@ -24,9 +25,11 @@ export function shownFunctions() {
 
 /** Replaces a DAG's name in the address, and keeps the rest. */
 export function followInAddress(from: DagName, to: DagName): void {
-  const { pathname, search } = location;
+  const pathname = withoutSpace(location.pathname);
   if (!`${pathname}/`.startsWith(`${dagAddress(from)}/`)) return;
-  navigate(pathname.replace(dagAddress(from), dagAddress(to)) + search, { replace: true });
+  navigate(inThisSpace(pathname.replace(dagAddress(from), dagAddress(to))) + location.search, {
+    replace: true,
+  });
 }
 
 async function catchUpWithFunctions(backend: Backend): Promise<void> {

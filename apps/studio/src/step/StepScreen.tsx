@@ -6,6 +6,7 @@ import { memo, useMemo } from 'react';
 import { Link } from 'wouter';
 import { usePathname, useSearch } from 'wouter/use-browser-location';
 import { dagLabAddress, runLabAddress } from '../address/addresses.ts';
+import { withoutSpace } from '../address/space-address.ts';
 import { versionsPlace } from '../page/Places.tsx';
 import { TopBar } from '../page/TopBar.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
@@ -35,7 +36,7 @@ function StepScreenView({ name, invocation }: StepScreenProps) {
   const shown = { ...position, key: position.key ?? (isNamed ? head.key : undefined) ?? keys[0] };
   const title = run?.status?.dag ?? run?.status?.function ?? name;
   const link = useStable(() => `${location.origin}${location.pathname}${searchOf(shown)}`);
-  const ofDag = location.pathname.startsWith('/d/') ? dagLabAddress(name) : undefined;
+  const ofDag = withoutSpace(location.pathname).startsWith('/d/') ? dagLabAddress(name) : undefined;
   const labHref = run === undefined ? ofDag : runLabAddress(run.trace.invocation);
   usePageTitle(`${title}, Step`);
   return (
@@ -77,7 +78,7 @@ interface StepBarProps {
 }
 
 const StepBar = memo(({ title, labHref, link, record }: StepBarProps) => {
-  const path = usePathname();
+  const path = withoutSpace(usePathname());
   const search = useSearch();
   const places = [
     { title: path.startsWith('/f/') ? 'Run' : 'Edit', href: path },

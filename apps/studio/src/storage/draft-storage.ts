@@ -3,7 +3,7 @@
  * that outlives the tab, under a key of its own; a tab without a copy starts from the newest backup.
  */
 import { createStore } from 'zustand/vanilla';
-import { browserStorage, type SafeStorage, tabStorage } from './safe-storage.ts';
+import { browserStorage, scopedStorage, tabStorage, type TextStorage } from './safe-storage.ts';
 
 /** In the tab's storage: the key of a draft's backup. */
 const BACKUP_OF = 'backup-of.';
@@ -15,10 +15,10 @@ const REMOVED = '';
 export class DraftStorage {
   /** The keys of unsaved work that would be lost with the tab. */
   readonly atRisk = createStore<readonly string[]>(() => []);
-  readonly #tab: SafeStorage;
-  readonly #browser: SafeStorage;
+  readonly #tab: TextStorage;
+  readonly #browser: TextStorage;
 
-  constructor(tab: SafeStorage, browser: SafeStorage) {
+  constructor(tab: TextStorage, browser: TextStorage) {
     this.#tab = tab;
     this.#browser = browser;
   }
@@ -110,11 +110,25 @@ export class DraftStorage {
   }
 }
 
-export const draftStorage = new DraftStorage(tabStorage, browserStorage);
+/** The drafts of a space. Those of `main` have no prefix, as in releases without spaces. */
+export function draftStorageOf(space: () => string): DraftStorage {
+  const scope = () => (space() === 'main' ? '' : `space/${space()}/`);
+  return new DraftStorage(scopedStorage(tabStorage, scope), scopedStorage(browserStorage, scope));
+}
+
+let pageSpace = 'main';
+
+/** The drafts of this page's space. */
+export const draftStorage = draftStorageOf(() => pageSpace);
+
+/** Call before the first draft is read. */
+export function setDraftSpace(space: string): void {
+  pageSpace = space;
+  draftStorage.renewBackups();
+}
 
 /** Makes the browser confirm leaving the page while unsaved work has no backup. */
 export function guardDrafts(): void {
-  draftStorage.renewBackups();
   window.addEventListener('pagehide', () => draftStorage.renewBackups());
   window.addEventListener('beforeunload', (event) => {
     draftStorage.renewBackups();

@@ -48,5 +48,15 @@ export class SafeStorage {
   }
 }
 
+export type TextStorage = Pick<SafeStorage, 'getItem' | 'setItem' | 'removeItem' | 'keys'>;
+
+/** The part of a storage whose keys begin with `scope()`. */
+export const scopedStorage = (storage: TextStorage, scope: () => string): TextStorage => ({
+  getItem: (key) => storage.getItem(scope() + key),
+  setItem: (key, text) => storage.setItem(scope() + key, text),
+  removeItem: (key) => storage.removeItem(scope() + key),
+  keys: (prefix) => storage.keys(scope() + prefix).map((key) => key.slice(scope().length)),
+});
+
 export const browserStorage = new SafeStorage(() => localStorage);
 export const tabStorage = new SafeStorage(() => sessionStorage);

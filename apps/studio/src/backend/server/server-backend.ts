@@ -8,8 +8,8 @@ import { type AuthState, type Backend, type ClusterClock, nowOf } from '../backe
 import { createLiveStore } from '../live-store.ts';
 
 /** Connects at once, and keeps the stream open for as long as the browser is signed in. */
-export function connectToServer(url: string): Backend {
-  const client = createClient({ url });
+export function connectToServer(url: string, space?: string): Backend {
+  const client = createClient({ url, space });
   const auth = createStore<AuthState>(() => ({ status: 'unknown' }));
   const clock = createStore<ClusterClock>(() => ({
     offsetMs: Date.now() - performance.now(),
@@ -17,6 +17,7 @@ export function connectToServer(url: string): Backend {
   }));
   const stream = new LiveStream({
     url,
+    space,
     nowMs: () => nowOf({ clock }).getTime(),
     // The server read its clock between the ping and now. An offset in that range stays, to avoid jitter.
     onPong: ({ nowMs, at }, sentAtMs) =>
@@ -26,6 +27,7 @@ export function connectToServer(url: string): Backend {
       })),
   });
   const backend: Backend = {
+    space,
     stream,
     live: createLiveStore(stream),
     connection: stream.connection,
@@ -38,12 +40,15 @@ export function connectToServer(url: string): Backend {
       const isRefused = !response.ok && response.problem.type === 'unauthorized';
       // The refusal of a request sent before a sign-in says nothing about the new cookie.
       if (isRefused && auth.getState().person === person) auth.setState({ status: 'signed-out' });
+      // The person's role may have changed since the page was loaded.
+      if (!response.ok && response.problem.type === 'role-needed' && method !== 'GET')
+        void refreshAuth(backend);
       return response;
     },
   };
 
-  auth.subscribe(({ status }) => {
-    if (status === 'signed-in') stream.open();
+  auth.subscribe(({ status, spaceProblem }) => {
+    if (status === 'signed-in' && spaceProblem === undefined) stream.open();
     else stream.close();
   });
   stream.connection.subscribe((now, before) => {

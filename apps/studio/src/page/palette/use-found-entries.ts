@@ -6,6 +6,7 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { use, useEffect, useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
 import { keyAddress, listedRunAddress, runsAddress } from '../../address/addresses.ts';
+import { inThisSpace } from '../../address/space-address.ts';
 import { type Backend, nowOf, BackendContext } from '../../backend/backend.ts';
 import { TYPING_PAUSE_MS } from '../FilterField.tsx';
 import { inputFilterOf, inputText, outputText } from '../../text/run-texts.ts';
@@ -26,7 +27,7 @@ const entryTo = (href: string, kind: 'run' | 'key', title: string): PaletteEntry
   id: href,
   kind,
   title,
-  run: () => keepPresenting(navigate, href),
+  run: () => keepPresenting(navigate, inThisSpace(href)),
 });
 
 const runEntry = (backend: Backend, run: InvocationStatus) =>
