@@ -21,11 +21,13 @@ const segmentOf = (block: number): number => Math.floor(block / BLOCKS_PER_SEGME
 
 export class BlockStore {
   readonly database: Database;
-  readonly #runs = new LRUCache<number, readonly RunRecord[]>({ maxSize: CACHED_LENGTH_MAX });
-  readonly #events = new LRUCache<number, string>({ maxSize: CACHED_LENGTH_MAX });
+  readonly #runs: LRUCache<number, readonly RunRecord[]>;
+  readonly #events: LRUCache<number, string>;
 
-  constructor(database: Database) {
+  constructor(database: Database, cachedLengthMax = CACHED_LENGTH_MAX) {
     this.database = database;
+    this.#runs = new LRUCache({ maxSize: cachedLengthMax });
+    this.#events = new LRUCache({ maxSize: cachedLengthMax });
   }
 
   /** The id of the oldest block that has not been dropped. */

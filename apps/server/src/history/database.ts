@@ -56,6 +56,16 @@ export class Database {
     const walPages = Math.ceil(Math.min(WAL_BYTES_MAX, budgetBytes / 8) / PAGE_BYTES);
     this.bytesMax = budgetBytes - 2 * walPages * PAGE_BYTES;
     this.#sqlite = new DatabaseSync(path);
+    try {
+      this.#setUp(path, walPages);
+    } catch (error) {
+      // An open connection would keep its lock on the file.
+      this.close();
+      throw error;
+    }
+  }
+
+  #setUp(path: string, walPages: number): void {
     this.#sqlite.exec(`
       PRAGMA page_size = ${PAGE_BYTES};
       PRAGMA auto_vacuum = INCREMENTAL;

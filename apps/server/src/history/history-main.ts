@@ -1,13 +1,26 @@
 /**
- * The thread that compresses, writes and searches the history, so that no answer waits for that.
+ * The thread that compresses, writes and searches histories, so that no answer waits for that.
  */
-import { parentPort, workerData } from 'node:worker_threads';
+import { type MessagePort, parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { makeHistoryService, type HistorySettings } from './history-service.ts';
 
-const settings: HistorySettings = workerData;
+/** A file that cannot be opened fails its first call, and leaves the thread's other files alone. */
+function serviceFor(settings: HistorySettings): object {
+  try {
+    return makeHistoryService(settings);
+  } catch (error) {
+    return {
+      newest: () => {
+        throw error;
+      },
+    };
+  }
+}
 
-createBirpc(makeHistoryService(settings), {
-  post: (message) => parentPort?.postMessage(message),
-  on: (receive) => parentPort?.on('message', receive),
+parentPort?.on('message', ({ settings, port }: { settings: HistorySettings; port: MessagePort }) => {
+  createBirpc(serviceFor(settings), {
+    post: (message) => port.postMessage(message),
+    on: (receive) => port.on('message', receive),
+  });
 });

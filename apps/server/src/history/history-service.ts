@@ -15,14 +15,16 @@ import type { RunRecord } from './run-record.ts';
 export interface HistorySettings {
   readonly path: string;
   readonly bytesMax: number;
+  /** Characters of decompressed blocks kept in memory. */
+  readonly cachedLengthMax?: number;
 }
 
 /** Loaded lazily: readers need the event schemas, which would slow down start-up. */
 const readers = () => import('./readers.ts');
 
-export function makeHistoryService({ path, bytesMax }: HistorySettings) {
+export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistorySettings) {
   const database = new Database(path, bytesMax);
-  const store = new BlockStore(database);
+  const store = new BlockStore(database, cachedLengthMax);
   let lastSearch: Promise<unknown> = Promise.resolve();
   /** Runs one search per event-loop turn, so that appends and short queries can interleave. */
   const search = <T>(work: (loaded: Awaited<ReturnType<typeof readers>>) => T): Promise<T> => {

@@ -4,7 +4,7 @@
  */
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { Worker } from 'node:worker_threads';
+import type { MessagePort } from 'node:worker_threads';
 import type { HistoryStatus, LogEntry } from '@stormglass/contract';
 import type { Capsule, InvocationId, Key } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
@@ -12,6 +12,7 @@ import { createBirpc, type BirpcReturn } from 'birpc';
 import { OpenBlock } from './block.ts';
 import { HistoryHealth } from './history-health.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
+import { HistoryThread } from './history-thread.ts';
 import { PastValueBatch } from './past-value-batch.ts';
 import type { RunRecord } from './run-record.ts';
 
@@ -31,6 +32,8 @@ export interface HistoryDependencies {
   readonly onRecorded: (ids: readonly InvocationId[]) => void;
   /** Receives a fault and its remedy, or `undefined` when the fault has ended. */
   readonly onCondition: (detail: string | undefined) => void;
+  /** A thread shared with other histories. By default the history has its own. */
+  readonly thread?: HistoryThread | undefined;
 }
 
 /** Smaller drift is jitter between the wall clock and the monotonic clock, and must not reorder events. */
@@ -40,8 +43,9 @@ const REOPEN_MS = 5_000;
 
 export class RunHistory {
   readonly #deps: HistoryDependencies;
+  readonly #thread: HistoryThread;
   /** `undefined` where nothing is recorded. */
-  #thread: { readonly worker: Worker; readonly service: BirpcReturn<HistoryService> } | undefined;
+  #file: { readonly port: MessagePort; readonly service: BirpcReturn<HistoryService> } | undefined;
   #bytesMax = 0;
   #block = new OpenBlock(1);
   #timer: NodeJS.Timeout | undefined;
@@ -57,18 +61,19 @@ export class RunHistory {
   #reopen: NodeJS.Timeout | undefined;
   readonly #pastValues = new PastValueBatch((values) => {
     // The blocks with the same merges report a failing disk, and its recovery.
-    this.#thread?.service.addPastValues(values).catch(() => undefined);
+    this.#file?.service.addPastValues(values).catch(() => undefined);
   });
 
   constructor(deps: HistoryDependencies) {
     this.#deps = deps;
+    this.#thread = deps.thread ?? new HistoryThread();
   }
 
   /** Where the file cannot be opened, the failure is reported and the server runs without a history. */
   async open(settings: HistorySettings): Promise<void> {
     const health = (this.#health ??= new HistoryHealth(settings.path, this.#deps.onCondition));
     try {
-      await this.#startThread(settings, health);
+      await this.#connect(settings, health);
       health.onOpened();
     } catch (error) {
       health.onError(error);
@@ -82,17 +87,18 @@ export class RunHistory {
     return this.#lastOrdinal;
   }
 
-  async #startThread(settings: HistorySettings, health: HistoryHealth): Promise<void> {
+  async #connect(settings: HistorySettings, health: HistoryHealth): Promise<void> {
     await mkdir(dirname(settings.path), { recursive: true });
-    const worker = new Worker(new URL('history-main.ts', import.meta.url), {
-      workerData: settings,
-      execArgv: ['--disable-warning=ExperimentalWarning'],
+    const port = this.#thread.connect(settings, (error) => {
+      this.#file = undefined;
+      health.onError(error);
+      service.$close(new Error(error instanceof Error ? error.message : String(error)));
     });
     const service = createBirpc<HistoryService>(
       {},
       {
-        post: (message) => worker.postMessage(message),
-        on: (receive) => worker.on('message', receive),
+        post: (message) => port.postMessage(message),
+        on: (receive) => port.on('message', receive),
         timeout: -1,
         onRequest: (request, send) =>
           send(request).catch((error: unknown) => {
@@ -101,47 +107,42 @@ export class RunHistory {
           }),
       },
     );
-    worker.on('error', (error) => {
-      this.#thread = undefined;
-      health.onError(error);
-      service.$close(new Error(error instanceof Error ? error.message : String(error)));
-    });
     const newest = await service.newest().catch(async (error: unknown) => {
-      await worker.terminate();
+      await this.#thread.disconnect(port);
       throw error;
     });
     this.#block = new OpenBlock(newest.block + 1);
     this.#lastOrdinal = Math.max(this.#lastOrdinal, newest.ordinal);
     this.#bytesMax = settings.bytesMax;
-    this.#thread = { worker, service };
+    this.#file = { port, service };
     service.prepare().catch((error: unknown) => health.onError(error));
   }
 
   /** @returns the run's first block */
   readonly addStart = (id: InvocationId, ordinal: number): number => {
     this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
-    if (this.#thread !== undefined) this.#block.addStart(id);
+    if (this.#file !== undefined) this.#block.addStart(id);
     return this.#block.id;
   };
 
   addEvent(seq: number, entry: LogEntry): void {
-    if (this.#thread === undefined) return;
+    if (this.#file === undefined) return;
     this.#block.addEvent(seq, entry);
     this.#writeSoon();
   }
 
   readonly addReplaced = (key: Key, before: Capsule): void => {
-    if (this.#thread !== undefined && !this.#isFailing) this.#pastValues.add(key, before);
+    if (this.#file !== undefined && !this.#isFailing) this.#pastValues.add(key, before);
   };
 
   /** The JSON text of a replaced state of the key, if it was kept. */
   async pastValue(key: Key, etag: string): Promise<string | undefined> {
     this.#pastValues.flush();
-    return this.#thread?.service.pastValue(key, etag);
+    return this.#file?.service.pastValue(key, etag);
   }
 
   get isRecording(): boolean {
-    return this.#thread !== undefined;
+    return this.#file !== undefined;
   }
 
   /** The last block could not be written. */
@@ -162,7 +163,7 @@ export class RunHistory {
       >
     | undefined {
     this.#write();
-    return this.#thread?.service;
+    return this.#file?.service;
   }
 
   async status(): Promise<HistoryStatus> {
@@ -177,10 +178,11 @@ export class RunHistory {
     this.#health?.close();
     this.#pastValues.flush();
     this.#write();
-    const thread = this.#thread;
-    this.#thread = undefined;
-    await thread?.service.close();
-    await thread?.worker.terminate();
+    const file = this.#file;
+    this.#file = undefined;
+    if (file === undefined) return;
+    await file.service.close();
+    await this.#thread.disconnect(file.port);
   }
 
   #writeSoon(): void {
@@ -198,7 +200,7 @@ export class RunHistory {
     this.#timer = undefined;
     this.#urgent = undefined;
     const block = this.#block;
-    if (block.length === 0 || this.#thread === undefined) return;
+    if (block.length === 0 || this.#file === undefined) return;
     this.#block = new OpenBlock(block.id + 1);
     const { ended, length } = block;
     this.#delayMs = ended.length > QUIET_RUNS_MAX ? BUSY_DELAY_MS : QUIET_DELAY_MS;
@@ -215,7 +217,7 @@ export class RunHistory {
       closedMs: Date.now(),
       lastOrdinal: this.#lastOrdinal,
     };
-    void this.#thread.service
+    void this.#file.service
       .append(block.close(clocks))
       .then(
         () => this.#onRecorded(ended),
