@@ -474,6 +474,7 @@ const serverFolderZones: readonly Zone[] = [
   'history',
   'invocations',
   'metrics',
+  'spaces',
   'routes',
 ].map((folder, index, folders) => ({
   name: `server ${folder}`,

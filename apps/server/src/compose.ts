@@ -4,21 +4,15 @@
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
+import { MAIN_SPACE } from '@stormglass/core';
 import type { Logger } from 'pino';
 import { SignIns } from './access/sign-ins.ts';
-import { Catalog } from './catalog/catalog.ts';
 import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
 import { ClassHooks } from './class/class-hooks.ts';
 import type { Cluster } from './cluster/cluster.ts';
-import { makeExampleCatalog } from './examples/example-catalog.ts';
 import type { HistorySettings } from './history/history-service.ts';
-import { RunHistory } from './history/history.ts';
 import { BodyCodec } from './http/body-codec.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
-import { DurableQueue } from './invocations/durable-queue.ts';
-import { InvocationService } from './invocations/invocation-service.ts';
-import { RunDirectory } from './invocations/run-directory.ts';
-import type { LiveDependencies } from './live/live-connection.ts';
 import { addLiveStream } from './live/socket.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { addBodies } from './plugins/bodies.ts';
@@ -31,12 +25,13 @@ import {
   refuseOtherMethods,
 } from './plugins/problems.ts';
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
-import { clusterRoutes } from './routes/cluster.ts';
+import { clusterRoutes, clusterStatusRoute } from './routes/cluster.ts';
 import { dagRoutes } from './routes/dags.ts';
 import { eventRoutes } from './routes/events.ts';
 import { exampleRoutes } from './routes/examples.ts';
 import { functionRoutes } from './routes/functions.ts';
 import { healthRoutes } from './routes/health.ts';
+import { inSpaces } from './routes/in-spaces.ts';
 import { invocationRoutes } from './routes/invocations.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyLookupRoute } from './routes/key-lookups.ts';
@@ -44,7 +39,9 @@ import { keyRoutes } from './routes/keys.ts';
 import { addOpenApi } from './routes/openapi.ts';
 import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
+import { spaceRoutes } from './routes/spaces.ts';
 import { addStudio } from './routes/studio.ts';
+import { SpaceDirectory } from './spaces/space-directory.ts';
 import fastify, {
   LogController,
   type FastifyBaseLogger,
@@ -84,8 +81,8 @@ function logClusterChange(logger: Logger, event: RuntimeEvent): void {
   logger[level]({ change, id, detail }, 'cluster changed');
 }
 
-/** Creates the services behind the routes, and subscribes metrics and history to the event log. */
-function makeContext({ cluster, analyzeFunction, logger, security }: AppDependencies) {
+/** Creates the services behind the routes, and subscribes the metrics to the events. */
+function makeContext({ cluster, analyzeFunction, logger, security, history }: AppDependencies) {
   const metrics = new Metrics();
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
@@ -97,69 +94,64 @@ function makeContext({ cluster, analyzeFunction, logger, security }: AppDependen
     warn: (err, message) => logger.warn({ err }, message),
   });
   const classHooks = new ClassHooks();
-  const catalog = new Catalog(cluster, nowMs);
-  const { startedAtMs: epochMs, whenLogged, log } = cluster;
-  const history: RunHistory = new RunHistory({
-    epochMs,
-    onRecorded: (ids) => invocations.release(ids),
-    onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
-  });
-  const invocations: InvocationService = new InvocationService({
-    cluster,
-    queue: new DurableQueue(cluster),
-    catalog,
-    history,
-    nowMs,
-    onBug,
-    onSettled: (record, isAccepted) => {
-      metrics.countInvocation(record);
-      runs.onSettled(record, isAccepted);
-    },
-  });
-  const runs = new RunDirectory({
-    invocations,
-    history,
-    log,
-    store: cluster.ownStore,
-    epochMs,
-    whenLogged,
-    onBug,
-  });
-  const stopListening = log.onAppend((entry) => {
+  const spaces = new SpaceDirectory(
+    { cluster, analyzeFunction, history, metrics, logger, nowMs, onBug },
+    signIns,
+  );
+  classHooks.add(spaces);
+  const stopListening = cluster.router.onAppend((entry) => {
     metrics.countEvent(entry);
-    if (entry.kind === 'cluster.changed') logClusterChange(logger, entry.event());
-    history.addEvent(log.newest, entry);
+    if (entry.kind === 'cluster.changed' && entry.space === undefined)
+      logClusterChange(logger, entry.event());
   });
-  cluster.valueChanges?.on('replaced', history.addReplaced);
-  const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
   const context: ServerContext = {
-    cluster,
-    analyzeFunction,
+    ...spaces.main.services,
+    spaces,
     signIns,
     classHooks,
-    invocations,
-    catalog,
-    history,
-    runs,
     metrics,
-    examples,
     nowMs,
     after,
   };
   return { context, close: stopListening };
 }
 
-function liveDependenciesOf({ invocations, cluster }: ServerContext): LiveDependencies {
+function liveDependenciesOf({
+  spaces,
+  cluster,
+}: ServerContext): Parameters<typeof addLiveStream>[1] {
+  const start = randomUUID();
   // Event times use a monotonic clock, so changes of the wall clock do not affect them.
   const startMs = performance.now() - (nowMs() - cluster.startedAtMs);
   return {
-    log: cluster.log,
-    images: cluster.images,
-    cluster: randomUUID(),
-    whenSettled: invocations.whenSettled,
+    onAppend: cluster.router.onAppend,
+    sourceFor: (caller, space = caller.space) => {
+      const admitted = spaces.admit(caller, space, 'read');
+      if (!admitted.ok) return admitted;
+      const { log, images, space: id } = admitted.space.cluster;
+      const { whenSettled } = admitted.space;
+      return {
+        space,
+        log,
+        images,
+        whenSettled,
+        cluster: id === MAIN_SPACE ? start : `${start}-${id}`,
+      };
+    },
     readClock: () => ({ nowMs: nowMs(), at: Math.round((performance.now() - startMs) * 1_000) }),
   };
 }
+
+const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
+  ...functionRoutes(context),
+  ...dagRoutes(context),
+  ...invokeRoutes(context),
+  ...invocationRoutes(context),
+  ...keyRoutes(context),
+  keyLookupRoute(context),
+  ...exampleRoutes(context),
+  clusterStatusRoute(context),
+];
 
 function makeFastify({ logger, server }: AppDependencies): FastifyInstance {
   const loggerInstance: FastifyBaseLogger = logger;
@@ -182,11 +174,9 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   const app = makeFastify(dependencies);
   const { context, close } = makeContext(dependencies);
   app.addHook('onClose', async () => {
-    await context.cluster.whenLogged();
+    await context.spaces.close();
     close();
-    await context.history.close();
   });
-  const opened = dependencies.history && context.history.open(dependencies.history);
   const methodsByPath = new Map<string, Set<string>>();
   app.addHook('onRoute', ({ url, method }) => {
     const methods = methodsByPath.get(url) ?? new Set();
@@ -201,28 +191,27 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   await signIns.load();
   const guard = addSecurity(app, dependencies.security, signIns);
 
+  const { own, prefixed } = inSpaces(context, routesOfSpace);
   const endpoints: readonly Endpoint[] = [
-    ...functionRoutes(context),
-    ...dagRoutes(context),
-    ...invokeRoutes(context),
-    ...invocationRoutes(context),
-    ...keyRoutes(context),
-    keyLookupRoute(context),
+    ...own,
     ...clusterRoutes(context),
-    ...exampleRoutes(context),
+    ...spaceRoutes(context),
     ...eventRoutes(),
     ...signInRoutes(signIns),
     ...healthRoutes(context, signIns),
+    ...prefixed,
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);
   addOpenApi(app, endpoints);
-  addLiveStream(app, liveDependenciesOf(context), { guard, signIns });
+  addLiveStream(app, liveDependenciesOf(context), {
+    guard,
+    signIns,
+    onSpacesChange: context.spaces.onChange,
+  });
   const apiPaths = new Map(methodsByPath);
   await addStudio(app, dependencies.studioFolder);
   refuseOtherMethods(app, apiPaths);
   // Not in Fastify's `onReady` hook, which times out after ten seconds.
-  await Promise.all([context.cluster.whenWorkersJoined(), context.catalog.load(), opened]);
-  await context.invocations.resume();
-  await context.runs.resumePins();
+  await context.spaces.load();
   return app;
 }

@@ -97,6 +97,7 @@ export { StorageNode } from './storage/storage-node.ts';
 export {
   DELETED_PREFIX,
   describeStoreKey,
+  isUserStoreKey,
   parseStoreKey,
   storeKeyOf,
   USER_PREFIX,

@@ -78,7 +78,7 @@ export class Catalog {
   constructor(cluster: Cluster, nowMs: () => number) {
     this.#cluster = cluster;
     this.#nowMs = nowMs;
-    const { registry } = cluster.scheduler;
+    const registry = cluster.scheduler.registryOf(cluster.space);
     this.dags = new Definitions(
       'dag',
       {

@@ -20,6 +20,7 @@ import {
   StoreRefusal,
 } from '@stormglass/runtime';
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
+import { boundsOf } from '../cluster/space-bounds.ts';
 import { describeDamage } from '../data/open-stores.ts';
 import type { DefinitionKind, VersionReference } from './program.ts';
 
@@ -58,6 +59,8 @@ interface RegistryAccess<T> {
 /** Store keys contain this number minus the version, so that a scan finds the newest first. */
 const VERSION_BOUND = 2_000_000_000;
 const SCAN_BYTES_MAX = 1024 * 1024;
+/** A full archive is trimmed to this share of its limit, so that most saves trim nothing. */
+const TRIMMED_SHARE = 0.75;
 
 export class Definitions<T extends Definition> {
   readonly kind: DefinitionKind;
@@ -67,6 +70,8 @@ export class Definitions<T extends Definition> {
   readonly #codec: ReturnType<typeof storedCodec<T>>;
   /** Former name → id. */
   readonly #aliases = new Map<string, string>();
+  /** At least the size of the archived versions. Unknown until the archive is first trimmed. */
+  #archivedBytes = Infinity;
 
   constructor(kind: DefinitionKind, registry: RegistryAccess<T>, cluster: Cluster) {
     this.kind = kind;
@@ -164,7 +169,18 @@ export class Definitions<T extends Definition> {
     const definition = this.named(from);
     if (definition === undefined) return;
     const id = idOf(definition);
-    await this.#store.save([{ key: this.#aliasKey(from), bytes: Buffer.from(id) }]);
+    const excess = this.#aliases.size + 1 - (boundsOf(this.#cluster)?.formerNames ?? Infinity);
+    const dropped = [
+      ...this.#aliases
+        .keys()
+        .filter((name) => name !== from)
+        .take(Math.max(0, excess)),
+    ];
+    await this.#store.save(
+      [{ key: this.#aliasKey(from), bytes: Buffer.from(id) }],
+      dropped.map((name) => this.#aliasKey(name)),
+    );
+    for (const name of dropped) this.#aliases.delete(name);
     this.#aliases.set(from, id);
     if (this.named(to) === undefined) mustSucceed(await this.put({ ...definition, id, name: to }));
   }
@@ -172,7 +188,27 @@ export class Definitions<T extends Definition> {
   async archive(definition: T | undefined): Promise<void> {
     if (definition === undefined) return;
     const key = this.#versionKey(idOf(definition), definition.version);
-    await this.#store.save([{ key, bytes: this.#codec.encode(definition) }]);
+    const bytes = this.#codec.encode(definition);
+    await this.#store.save([{ key, bytes }]);
+    this.#archivedBytes += bytes.length;
+    const bytesMax = boundsOf(this.#cluster)?.archiveBytes ?? Infinity;
+    if (this.#archivedBytes > bytesMax) await this.#trimArchive(bytesMax * TRIMMED_SHARE);
+  }
+
+  /** Drops the oldest versions. Refusing to save would be a dead end: users cannot delete versions. */
+  async #trimArchive(bytesMax: number): Promise<void> {
+    const range = { prefix: `version/${this.kind}/`, limit: Number.MAX_SAFE_INTEGER };
+    const newestFirst = (await this.#store.scan(range))
+      .map(({ key, bytes }) => ({ key, bytes, atMs: this.#codec.decode(bytes).savedAtMs ?? 0 }))
+      .toSorted((a, b) => b.atMs - a.atMs);
+    const dropped: string[] = [];
+    let keptBytes = 0;
+    for (const { key, bytes } of newestFirst) {
+      if (dropped.length > 0 || keptBytes + bytes.length > bytesMax) dropped.push(key);
+      else keptBytes += bytes.length;
+    }
+    if (dropped.length > 0) await this.#store.remove(dropped);
+    this.#archivedBytes = keptBytes;
   }
 
   #registryKey(name: string): string {

@@ -3,27 +3,36 @@
  */
 import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
-import type { Capsule, Key } from '@stormglass/core';
+import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import {
-  type Gateway,
+  isUserStoreKey,
+  parseStoreKey,
   type ServerRoles,
+  type SpaceGateway,
   type Store,
   StoreRefusal,
-  USER_PREFIX,
 } from '@stormglass/runtime';
 import type { Conditions } from '../data/conditions.ts';
 import type { DataFolder } from '../data/data-folder.ts';
 import type { ImageSource } from '../live/cluster-image.ts';
 import type { EventLog } from '../live/event-log.ts';
+import type { EventRouter } from '../live/event-router.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
 
-export type ValueChanges = EventEmitter<{ replaced: [key: Key, before: Capsule] }>;
+export type ValueChanges = EventEmitter<
+  Record<`replaced in ${SpaceId}`, [key: Key, before: Capsule]>
+>;
 
-export interface Cluster extends Pick<ServerRoles, 'scheduler' | 'storages' | 'ring'> {
+export interface Cluster extends Pick<
+  ServerRoles,
+  'client' | 'usageOf' | 'scheduler' | 'storages' | 'ring'
+> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;
-  readonly gateway: Gateway;
+  /** The space to which `gateway`, `ownStore`, `log` and `images` belong. */
+  readonly space: SpaceId;
+  readonly gateway: SpaceGateway;
   readonly supervisor: Pick<
     Supervisor,
     'workers' | 'spares' | 'failedStarts' | 'refresh' | 'addWorker' | 'drainWorker' | 'killWorker'
@@ -36,6 +45,7 @@ export interface Cluster extends Pick<ServerRoles, 'scheduler' | 'storages' | 'r
   readonly conditions: Conditions;
   /** The events of all processes, in causal order. */
   readonly log: EventLog;
+  readonly router: EventRouter;
   readonly images: ImageSource;
   /** Absent if values must stay out of the history. */
   readonly valueChanges?: ValueChanges | undefined;
@@ -77,14 +87,15 @@ export async function statusOfCluster(cluster: Cluster): Promise<ClusterStatus> 
 
 /** Removes damaged records for good. Rejects with a {@link StoreRefusal} if the disk refuses. */
 export async function dropDamagedRecords(
-  { gateway, folder }: Cluster,
+  { client, folder }: Cluster,
   storeKeys: readonly string[],
 ): Promise<void> {
   if (folder === undefined) return;
   // User keys are deleted through storage, which counts them and notifies the caches.
-  for (const storeKey of storeKeys.filter((one) => one.startsWith(USER_PREFIX))) {
+  for (const storeKey of storeKeys.filter(isUserStoreKey)) {
     if (!folder.damaged().includes(storeKey)) continue;
-    const deleted = await gateway.delete(storeKey.slice(USER_PREFIX.length));
+    const { space, name } = unqualify(parseStoreKey(storeKey).key);
+    const deleted = await client.in(space).delete(name);
     if (!deleted.ok) throw new StoreRefusal(deleted.failure);
   }
   await folder.drop(new Set(storeKeys));

@@ -6,7 +6,7 @@ import { EventEmitter } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { FailedStarts } from '@stormglass/contract';
-import type { StorageId, WorkerId } from '@stormglass/core';
+import { MAIN_SPACE, type StorageId, unqualify, type WorkerId } from '@stormglass/core';
 import {
   monotonicNs,
   nodeTimers,
@@ -32,7 +32,7 @@ import { Conditions } from '../data/conditions.ts';
 import { DataFolder } from '../data/data-folder.ts';
 import { StoreFailed } from '../data/store-failed.ts';
 import { createLogWithImages } from '../live/cluster-image.ts';
-import type { EventLog } from '../live/event-log.ts';
+import { EventRouter } from '../live/event-router.ts';
 import type { Cluster, ValueChanges } from './cluster.ts';
 import { Incarnations } from './incarnations.ts';
 import { SessionTokenSigner } from './session-token-signer.ts';
@@ -56,7 +56,7 @@ interface PartDependencies {
   readonly stores: ReadonlyMap<StorageId, Store>;
   readonly incarnations: Incarnations;
   readonly conditions: Conditions;
-  readonly eventLog: EventLog;
+  readonly router: EventRouter;
   readonly valueChanges: ValueChanges | undefined;
 }
 
@@ -81,7 +81,7 @@ async function startParts(
     clock,
     log,
     omitsPreviews: !config.hasPreviews,
-    onEvent: deps.eventLog.append,
+    onEvent: deps.router.append,
   });
   const ports: Ports = {
     clock,
@@ -90,7 +90,10 @@ async function startParts(
     transport: hub.transport,
     events: {
       ...hub.events,
-      onReplaced: (key, before) => deps.valueChanges?.emit('replaced', key, before),
+      onReplaced: (key, before) => {
+        const { space, name } = unqualify(key);
+        deps.valueChanges?.emit(`replaced in ${space}`, name, before);
+      },
     },
   };
   const starts = await Promise.all(Array.from(stores.values(), readStart));
@@ -170,7 +173,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   const { log, images } = createLogWithImages();
   const deps: PartDependencies = {
     valueChanges: config.hasPreviews ? new EventEmitter() : undefined,
-    eventLog: log,
+    router: new EventRouter(log),
     startedAtNs,
     startedAtWallMs,
     clock,
@@ -186,6 +189,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   joined.catch(() => undefined);
   return {
     ...roles,
+    space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,
     supervisor,
@@ -194,6 +198,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     folder,
     conditions,
     log,
+    router: deps.router,
     images,
     valueChanges: deps.valueChanges,
     whenLogged: () => hub.whenLogged(),

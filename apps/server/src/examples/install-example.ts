@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { dagBody, type ExampleInstalled } from '@stormglass/contract';
 import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
-import type { Gateway } from '@stormglass/runtime';
+import type { SpaceGateway } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { type DagDraft, draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -13,7 +13,7 @@ import { type ExampleDefinition, functionName } from './example-definition.ts';
 
 export interface Destination {
   readonly catalog: Catalog;
-  readonly gateway: Gateway;
+  readonly gateway: SpaceGateway;
 }
 
 interface DraftRegistry<Draft> {

@@ -18,9 +18,12 @@ function serviceFor(settings: HistorySettings): object {
   }
 }
 
-parentPort?.on('message', ({ settings, port }: { settings: HistorySettings; port: MessagePort }) => {
-  createBirpc(serviceFor(settings), {
-    post: (message) => port.postMessage(message),
-    on: (receive) => port.on('message', receive),
-  });
-});
+parentPort?.on(
+  'message',
+  ({ settings, port }: { settings: HistorySettings; port: MessagePort }) => {
+    createBirpc(serviceFor(settings), {
+      post: (message) => port.postMessage(message),
+      on: (receive) => port.on('message', receive),
+    });
+  },
+);

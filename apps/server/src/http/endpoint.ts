@@ -2,7 +2,12 @@
  * An API operation: its schemas and its handler. The same schemas validate requests and generate the
  * OpenAPI document, so the two cannot drift.
  */
-import { type AccessRole, compiledOnUse, type PersonDetail } from '@stormglass/contract';
+import {
+  type AccessRole,
+  compiledOnUse,
+  type PersonDetail,
+  type Problem,
+} from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
@@ -37,6 +42,8 @@ export interface EndpointDescription {
   readonly isRouted?: boolean | undefined;
   /** The lowest role that may call it; by default `owner`. With `nothing` the caller is not identified. */
   readonly needs?: AccessRole | 'nothing' | undefined;
+  /** True for an operation that changes nothing although its method is not GET. */
+  readonly isReadOnly?: boolean | undefined;
   readonly tag: string;
   readonly summary: string;
   readonly description?: string | undefined;
@@ -56,6 +63,8 @@ export interface EndpointDescription {
 }
 
 export interface Endpoint extends EndpointDescription {
+  /** A further check of the caller, made before the body is read. */
+  readonly refusalOf?: ((request: FastifyRequest) => Problem | undefined) | undefined;
   readonly run: (request: FastifyRequest) => Handled;
 }
 
@@ -64,7 +73,7 @@ type Handled = HttpAnswer | Promise<HttpAnswer>;
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
-function paramOf(request: FastifyRequest, name: string): string {
+export function paramOf(request: FastifyRequest, name: string): string {
   const params: unknown = request.params;
   if (!isRecord(params)) return '';
   const { [name]: named, '*': rest } = params;
@@ -163,14 +172,24 @@ const routerPath = (path: string): string =>
 /** Registers the route. An error in the handler or while sending fails only that request. */
 export function addEndpoint(
   app: FastifyInstance,
-  { method, path, needs, valuePath, takesSource, ignoredFields, run, isRouted = true }: Endpoint,
+  {
+    method,
+    path,
+    needs,
+    refusalOf,
+    valuePath,
+    takesSource,
+    ignoredFields,
+    run,
+    isRouted = true,
+  }: Endpoint,
   codec: BodyCodec,
 ): void {
   if (!isRouted) return;
   app.route({
     method,
     url: routerPath(path),
-    config: { needs, valuePath, takesSource, ignoredFields },
+    config: { needs, refusalOf, valuePath, takesSource, ignoredFields },
     handler: (request, reply) => {
       const answer = run(request);
       const send = (value: HttpAnswer): void | Promise<void> =>

@@ -5,7 +5,7 @@
  * takes effect once and can be looked up even if every process dies in between. It waits for capacity
  * instead of being refused. Its record stays until the history has the run, or the service evicts it.
  */
-import { consistencyLevels, type InvocationId } from '@stormglass/core';
+import { consistencyLevels, type InvocationId, MAIN_SPACE } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import {
   type ArgumentMap,
@@ -28,6 +28,8 @@ const PREFIX = 'accepted/';
 const WAITING_MAX = 10_000;
 /** The queue is also full when the waiting arguments have this many characters. */
 const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
+/** A full scheduler is asked again after this time, because the runs of other spaces end unnoticed. */
+const RETRY_MS = 100;
 
 const storedArgument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
 const storedArguments = z.map(z.string(), z.map(z.string(), storedArgument));
@@ -77,6 +79,7 @@ export class DurableQueue {
   readonly #store: Store;
   readonly #scheduler: Cluster['scheduler'];
   readonly #capacity: number;
+  readonly #runningMax: number;
   readonly #accepted = new Map<
     InvocationId,
     { readonly accepted: Accepted; readonly durable: Promise<void> }
@@ -85,12 +88,18 @@ export class DurableQueue {
   readonly #waiting = new Map<InvocationId, QueueEntry>();
   #waitingCharacters = 0;
   #running = 0;
+  #retry: NodeJS.Timeout | undefined;
 
   /** @param capacity how many invocations the scheduler takes at a time */
-  constructor({ ownStore, scheduler }: Cluster, capacity = INVOCATIONS_MAX) {
+  constructor({ ownStore, scheduler, space }: Cluster, capacity = INVOCATIONS_MAX) {
     this.#store = ownStore;
     this.#scheduler = scheduler;
     this.#capacity = capacity;
+    this.#runningMax = space === MAIN_SPACE ? capacity / 2 : 1;
+  }
+
+  static async hasRecords(store: Store): Promise<boolean> {
+    return (await store.count(PREFIX)) > 0;
   }
 
   get waiting(): number {
@@ -148,8 +157,12 @@ export class DurableQueue {
    */
   dispatch(): void {
     for (const [id, entry] of this.#waiting) {
-      if (this.#running >= this.#capacity / 2) return;
-      if (this.#scheduler.statistics().running >= this.#capacity) return;
+      if (this.#running >= this.#runningMax) return;
+      if (this.#scheduler.statistics().running >= this.#capacity) {
+        this.#retry ??= setTimeout(() => this.dispatch(), RETRY_MS).unref();
+        this.#retry.refresh();
+        return;
+      }
       this.#dequeue(id, entry);
       entry.resolve(this.#run(entry));
     }

@@ -13,6 +13,8 @@ import {
   type InvocationId,
   must,
   type Result,
+  SPACE_LIMITS,
+  spaceFull,
   succeed,
 } from '@stormglass/core';
 import {
@@ -26,6 +28,7 @@ import {
 import { type Catalog, unversionedProgram } from '../catalog/catalog.ts';
 import { type InvocationTarget, parseProgram, type Program } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { boundsOf } from '../cluster/space-bounds.ts';
 import type { RunHistory } from '../history/history.ts';
 import type { AcceptedInvocation, DurableQueue } from './durable-queue.ts';
 import { type InvocationRecord, lengthOfArguments, runOf } from './invocation-record.ts';
@@ -116,6 +119,7 @@ function weightOf({ failure, sessionToken, results }: InvocationAnswer): number 
 export class InvocationService {
   readonly #deps: ServiceDependencies;
   readonly #queue: DurableQueue;
+  readonly #bounds: ReturnType<typeof boundsOf>;
   readonly #records = new InFlightMap<InvocationId, InvocationRecord>();
   readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer>>();
   /** In order of completion, so a long invocation can still be looked up after it ends. */
@@ -124,10 +128,13 @@ export class InvocationService {
   #evicted = 0;
   #lastOrdinal = 0;
   #weight = 0;
+  /** Asynchronous invocations whose request is being made durable. */
+  #accepting = 0;
 
   constructor(deps: ServiceDependencies) {
     this.#deps = deps;
     this.#queue = deps.queue;
+    this.#bounds = boundsOf(deps.cluster);
   }
 
   /** How many accepted invocations wait for the scheduler. */
@@ -167,7 +174,15 @@ export class InvocationService {
 
   /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended or is unknown. */
   cancel(id: InvocationId): void {
+    // The scheduler knows the invocations of all spaces.
+    if (!this.#pending.has(id)) return;
     if (!this.#queue.withdraw(id)) this.#deps.cluster.gateway.cancel(id);
+  }
+
+  /** Resolves when every invocation has ended. */
+  async cancelAll(): Promise<void> {
+    for (const { id } of this.all()) this.cancel(id);
+    await Promise.all(this.#pending.values());
   }
 
   find(id: InvocationId): InvocationRecord | undefined {
@@ -209,16 +224,18 @@ export class InvocationService {
     identity: RequestIdentity | undefined,
     isAsync: boolean,
   ): Promise<Result<Submission>> {
-    if (!bound.ok || (isAsync && this.#queue.isFull)) {
+    const admitted = this.#admit(bound, isAsync);
+    if (!admitted.ok) {
       this.#unlock(identity);
-      return bound.ok ? fail(QUEUE_FULL) : bound;
+      return admitted;
     }
-    const request = bound.value;
+    const request = admitted.value;
     const arrival = this.#arrive(id, request);
     if (!isAsync)
       return succeed({ status: 'ended', answer: await this.#start(request, arrival, identity) });
     // The identity keeps a restart from running the invocation a second time.
     const durableIdentity = identity ?? acceptedIdentity(id);
+    this.#accepting += 1;
     try {
       const accepted = await this.#accept(request, arrival, durableIdentity);
       void this.#start(request, arrival, durableIdentity);
@@ -226,7 +243,19 @@ export class InvocationService {
     } catch (error) {
       this.#unlock(identity);
       throw error;
+    } finally {
+      this.#accepting -= 1;
     }
+  }
+
+  #admit(bound: Result<BoundRequest>, isAsync: boolean): Result<BoundRequest> {
+    if (!bound.ok) return bound;
+    if (
+      this.#bounds !== undefined &&
+      this.#pending.size + this.#accepting > SPACE_LIMITS.waitingRuns
+    )
+      return fail(spaceFull('runs'));
+    return isAsync && this.#queue.isFull ? fail(QUEUE_FULL) : bound;
   }
 
   async #accept(
@@ -483,8 +512,8 @@ export class InvocationService {
 
   #isWithinLimits(): boolean {
     return (
-      this.#records.size <= INVOCATIONS_RETAINED_MAX &&
-      this.#weight <= RESULT_CHARACTERS_RETAINED_MAX
+      this.#records.size <= (this.#bounds?.retainedRuns ?? INVOCATIONS_RETAINED_MAX) &&
+      this.#weight <= (this.#bounds?.retainedLength ?? RESULT_CHARACTERS_RETAINED_MAX)
     );
   }
 }

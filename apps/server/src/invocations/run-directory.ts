@@ -21,6 +21,7 @@ export interface RunDirectoryDependencies {
   readonly history: RunHistory;
   readonly log: EventLog;
   readonly store: Cluster['ownStore'];
+  readonly pinsMax: number | undefined;
   /** When `at` of the log's events was 0, in milliseconds since 1970. */
   readonly epochMs: number;
   readonly whenLogged: Cluster['whenLogged'];
@@ -83,6 +84,13 @@ export class RunDirectory {
       .toSorted(newestFirst);
     const runs = all.slice(0, limit);
     return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : recorded.reached };
+  }
+
+  async hasRoomForPin(): Promise<boolean> {
+    const { pinsMax } = this.#deps;
+    if (pinsMax === undefined) return true;
+    const { runs } = await this.list({ targets: [], pinned: true }, pinsMax);
+    return runs.length < pinsMax;
   }
 
   async pin(id: InvocationId, pinned: boolean): Promise<void> {

@@ -13,7 +13,6 @@ import {
 } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import type { WebSocket } from 'ws';
-import { roleNeeded } from '../access/role-needed.ts';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { Image, ImageSource } from './cluster-image.ts';
 import type { EventHead, EventLog } from './event-log.ts';
@@ -26,6 +25,7 @@ const FRAMES_IN_TURN_MAX = 4;
 
 const FRAME_INTERVAL_MS = 16;
 const POLICY_VIOLATION = 1008;
+const SERVICE_RESTART = 1012;
 export const RECORDS_IN_FRAME_MAX = 512;
 /** A frame ends with the record that brings it to this many characters. */
 const FRAME_LENGTH_MAX = 256 * 1024;
@@ -143,16 +143,32 @@ export class Subscription {
 
 type State =
   | { readonly status: 'greeted' }
-  | { readonly status: 'streaming'; readonly subscription: Subscription; readonly request: Up }
+  | {
+      readonly status: 'streaming';
+      readonly subscription: Subscription;
+      readonly source: LiveSource;
+    }
   | { readonly status: 'closed' };
 
-export interface LiveDependencies {
+/** The events of one space. */
+interface LiveSource {
+  readonly space: string;
   readonly log: EventLog;
   readonly images: ImageSource;
-  /** Changes with every start of the cluster. */
+  /** Changes with every start of the cluster, and differs between spaces. */
   readonly cluster: string;
   /** `undefined` for an invocation that does not run. */
   readonly whenSettled: (invocation: InvocationId) => Promise<unknown> | undefined;
+}
+
+export interface LiveDependencies {
+  /** The space that the socket's address names. */
+  readonly space?: string | undefined;
+  /** Without a name, the caller's own space. */
+  readonly sourceFor: (
+    caller: PersonDetail,
+    space: string | undefined,
+  ) => LiveSource | { readonly problem: Problem };
   readonly readClock: () => Omit<Extract<Down, { type: 'pong' }>, 'type'>;
 }
 
@@ -183,7 +199,13 @@ class LiveConnection {
     this.#onBug = onBug;
     this.#deps = deps;
     this.#socket = socket;
-    const { log, cluster } = deps;
+    const source = this.#admitTo(undefined);
+    if (source === undefined) {
+      this.close();
+      socket.close(POLICY_VIOLATION, 'The space cannot be read.');
+      return;
+    }
+    const { log, cluster } = source;
     const hello = { type: 'hello', seq: log.newest, oldest: log.oldest };
     this.#send(
       JSON.stringify({
@@ -214,16 +236,21 @@ class LiveConnection {
   /** Takes over a change of the viewer's rights, and ends a subscription that is no longer allowed. */
   setCaller(caller: PersonDetail): void {
     this.#caller = caller;
-    const problem =
-      this.#state.status === 'streaming' ? this.#refusalOf(this.#state.request) : undefined;
-    if (problem === undefined) return;
+    if (this.#state.status !== 'streaming') return;
+    const { space, log } = this.#state.source;
+    const source = this.#admitTo(space);
+    if (source?.log === log) return;
     this.#state = { status: 'greeted' };
-    this.#refuse(problem);
+    // A new space has taken the name, so the viewer needs a new `hello`.
+    if (source !== undefined) this.#socket.close(SERVICE_RESTART, 'The space was emptied.');
   }
 
-  #refusalOf(message: Up): Problem | undefined {
-    if (message.type !== 'subscribe' && message.type !== 'watch') return undefined;
-    return this.#caller.role === 'owner' ? undefined : roleNeeded('owner', 'Watching this space');
+  /** Sends the refusal if the viewer may not read the space. */
+  #admitTo(space: string | undefined): LiveSource | undefined {
+    const source = this.#deps.sourceFor(this.#caller, space ?? this.#deps.space);
+    if ('log' in source) return source;
+    this.#refuse(source.problem);
+    return undefined;
   }
 
   /** An error in `step` closes only this connection. */
@@ -251,17 +278,17 @@ class LiveConnection {
       this.#refuse(schemaProblem(message.error, json, 'frame'));
       return;
     }
-    const problem = this.#refusalOf(message.data);
-    if (problem === undefined) this.#accept(message.data);
-    else this.#refuse(problem);
+    this.#accept(message.data);
   }
 
   #accept(message: Up): void {
-    const { log, images, readClock } = this.#deps;
+    const { readClock } = this.#deps;
     switch (message.type) {
       case 'subscribe': {
-        const subscription = new Subscription(log, images, message, this.pump);
-        this.#state = { status: 'streaming', subscription, request: message };
+        const source = this.#admitTo(message.space);
+        if (source === undefined) break;
+        const subscription = new Subscription(source.log, source.images, message, this.pump);
+        this.#state = { status: 'streaming', subscription, source };
         this.#pump();
         break;
       }
@@ -276,8 +303,11 @@ class LiveConnection {
 
   async #watch(invocation: InvocationId): Promise<void> {
     if (this.#watched.has(invocation)) return;
+    const source =
+      this.#state.status === 'streaming' ? this.#state.source : this.#admitTo(undefined);
+    if (source === undefined) return;
     this.#watched.add(invocation);
-    await this.#deps.whenSettled(invocation);
+    await source.whenSettled(invocation);
     this.#watched.delete(invocation);
     this.#guarded(() => this.#answer({ type: 'ended', invocation }));
   }

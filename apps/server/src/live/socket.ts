@@ -9,6 +9,7 @@ import { WebSocketServer } from 'ws';
 import type { SignIns } from '../access/sign-ins.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { Guard } from '../plugins/security.ts';
+import type { EventRouter } from './event-router.ts';
 import { type LiveDependencies, Viewers } from './live-connection.ts';
 
 export const EVENTS_PATH = '/api/v1/events';
@@ -19,6 +20,7 @@ const PING_INTERVAL_MS = 30_000;
 interface Admission {
   readonly guard: Guard;
   readonly signIns: SignIns;
+  readonly onSpacesChange: (listener: () => void) => void;
 }
 
 /** Writes the HTTP response by hand, because Fastify no longer owns the socket. */
@@ -38,8 +40,8 @@ const isEventsPath = (url: string | undefined): boolean => url?.split('?')[0] ==
 /** Handles the upgrade requests of `app`'s server. They bypass the router and its hooks. */
 export function addLiveStream(
   app: FastifyInstance,
-  deps: LiveDependencies,
-  { guard, signIns }: Admission,
+  deps: LiveDependencies & Pick<EventRouter, 'onAppend'>,
+  { guard, signIns, onSpacesChange }: Admission,
 ): void {
   const viewers = new Viewers((error) => {
     app.log.error({ err: error }, 'bug');
@@ -60,12 +62,14 @@ export function addLiveStream(
       return;
     }
     upgrader.handleUpgrade(request, socket, head, (webSocket) => {
-      viewers.add(webSocket, deps, () => signIns.personOf(request.headers));
+      const space = new URLSearchParams(request.url?.split('?')[1]).get('space') ?? undefined;
+      viewers.add(webSocket, { ...deps, space }, () => signIns.personOf(request.headers));
     });
   };
   app.server.on('upgrade', onUpgrade);
   signIns.onChange(viewers.reviewAccess);
-  const stop = deps.log.onAppend(viewers.onAppend);
+  onSpacesChange(viewers.reviewAccess);
+  const stop = deps.onAppend(viewers.onAppend);
   const pinging = setInterval(viewers.ping, PING_INTERVAL_MS);
   pinging.unref();
   app.addHook('preClose', (done) => {

@@ -43,7 +43,8 @@ export class Metrics {
   #attempts = 0;
   #crashes = 0;
 
-  countInvocation(record: InvocationRecord): void {
+  /** Only `main` has metrics by name: in other spaces the same name means something else. */
+  countInvocation(record: InvocationRecord, isInMain: boolean): void {
     const { answer, program } = record;
     if (answer === undefined) return;
     const status = statusOf(record);
@@ -51,6 +52,7 @@ export class Metrics {
     this.#all.add(status, seconds);
     this.#attempts += answer.attempts;
     if (answer.failure !== undefined) this.#failures.add(answer.failure.type);
+    if (!isInMain) return;
     if (program.kind === 'dag') this.#of.dag.memo(program.name).add(status, seconds);
     const failedFunction = answer.failure?.function;
     for (const { name } of program.functions) {

@@ -18,6 +18,8 @@ declare module 'fastify' {
   interface FastifyRequest {
     /** A digest for each field of the body, if the request has an `Idempotency-Key`. */
     bodyDigests: ReadonlyMap<string, string> | undefined;
+    /** The size of the body, once it has arrived. */
+    bodyBytes: number | undefined;
   }
 }
 
@@ -42,6 +44,7 @@ const formats: Readonly<Record<BodyToRead['format'], readonly string[]>> = {
 
 export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
   app.decorateRequest('bodyDigests', undefined);
+  app.decorateRequest('bodyBytes', undefined);
   const take = (request: FastifyRequest, read: BodyRead): unknown => {
     if (!read.ok) throw new UnreadableBody(read.type, read.detail);
     request.bodyDigests = read.digests;
@@ -58,6 +61,7 @@ export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
           done(error instanceof Error ? error : new Error(String(error)));
         };
         try {
+          request.bodyBytes = bytes.length;
           refuseEncoded(request);
           const { valuePath, takesSource, ignoredFields } = request.routeOptions.config;
           if (isSource && takesSource !== true) {

@@ -10,6 +10,7 @@ import { roleNeeded } from '../access/role-needed.ts';
 import { readCookie } from '../access/sign-in-cookie.ts';
 import { bearerOf, type SignIns } from '../access/sign-ins.ts';
 import { sendProblem } from '../http/answer.ts';
+import type { Endpoint } from '../http/endpoint.ts';
 import { HELP_PATH, problemFor } from '../http/problem-document.ts';
 import { addCors } from './cors.ts';
 
@@ -17,6 +18,7 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** The lowest role that may use the route; by default `owner`. */
     needs?: AccessRole | 'nothing' | undefined;
+    refusalOf?: Endpoint['refusalOf'];
   }
   interface FastifyRequest {
     /** Absent on routes that need nothing. */
@@ -176,7 +178,8 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
     const problem =
       open(request) ??
       (isOpen ? undefined : admit(request, needs, signIns)) ??
-      (isData(url) ? site(request) : undefined);
+      (isData(url) ? site(request) : undefined) ??
+      route.refusalOf?.(request);
     if (problem === undefined) {
       done();
       return;

@@ -4,9 +4,9 @@
 import { clusterStatus, droppedRecords, workerChanged } from '@stormglass/contract';
 import type { Failure, WorkerId } from '@stormglass/core';
 import { describeStoreKey } from '@stormglass/runtime';
-import { statusOfCluster } from '../cluster/cluster.ts';
 import { json, refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
+import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Cluster';
@@ -30,19 +30,20 @@ const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
     handle: async () => json(200, { dropped: (await catalog.dropDamaged()).map(describeStoreKey) }),
   });
 
+export const clusterStatusRoute = (context: ServerContext): Endpoint =>
+  endpoint({
+    method: 'GET',
+    path: '/api/v1/cluster',
+    tag,
+    summary: 'Workers, storage nodes and schedulers',
+    answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
+    problems: ['unavailable'],
+    handle: async () => json(200, await clusterStatusIn(context, context.spaces)),
+  });
+
 export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
-  const { cluster } = context;
-  const { supervisor } = cluster;
+  const { supervisor } = context.cluster;
   return [
-    endpoint({
-      method: 'GET',
-      path: '/api/v1/cluster',
-      tag,
-      summary: 'Workers, storage nodes and schedulers',
-      answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
-      problems: ['unavailable'],
-      handle: async () => json(200, await statusOfCluster(cluster)),
-    }),
     endpoint({
       method: 'POST',
       path: '/api/v1/cluster/workers',

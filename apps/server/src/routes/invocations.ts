@@ -12,8 +12,9 @@ import type { Dag } from '@stormglass/core';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
+import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
 import type { RunRecord } from '../history/run-record.ts';
-import { type HttpAnswer, json, jsonText, refuse } from '../http/answer.ts';
+import { type HttpAnswer, json, jsonText, refuse, refuseFailure } from '../http/answer.ts';
 import {
   bodyEndpoint,
   endpoint,
@@ -42,13 +43,17 @@ const statusQuery = z.object({
 
 const NO_HISTORY = 'This server records no history: HISTORY_MB is 0, or its log says why.';
 
-async function whyUnknown({ history }: ServerContext): Promise<string> {
+async function whyUnknown({ history, cluster }: ServerContext): Promise<string> {
   const { bytesMax, forgottenUntil } = await history.status();
-  if (bytesMax === 0) return `${NO_HISTORY} It knows the 10,000 that ended last.`;
+  const bounds = boundsOf(cluster);
+  if (bytesMax === 0)
+    return `${NO_HISTORY} It knows the ${bounds?.retainedRuns ?? '10,000'} that ended last.`;
   if (forgottenUntil === undefined) return 'GET /api/v1/invocations lists the kept ones.';
+  const megabytes = bytesMax / 1024 / 1024;
+  const limit = bounds === undefined ? `HISTORY_MB=${megabytes}` : `the ${megabytes} MB of a space`;
   return (
     `The history has forgotten the runs until ${forgottenUntil} ` +
-    `to stay within HISTORY_MB=${bytesMax / 1024 / 1024}. Pinned runs go last.`
+    `to stay within ${limit}. Pinned runs go last.`
   );
 }
 
@@ -170,6 +175,8 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       handle: (input, { pinned }) =>
         withRun(context, input, async (run) => {
           if (!history.isRecording) return refuse(problemFor('invalid-request', NO_HISTORY));
+          if (pinned && run.isPinned !== true && !(await runs.hasRoomForPin()))
+            return refuseFailure(boundReached('pins'));
           await runs.pin(run.id, pinned);
           return jsonText(200, statusText(catalog, { ...run, isPinned: pinned }));
         }),

@@ -52,12 +52,12 @@ const unrecordedVersion = (capsule: Capsule, nowMs: number): KeyVersion => ({
 });
 
 /** The key's owner, the version in each cache, and the workers that did not answer in time. */
-async function locateKey({ gateway, ring, supervisor }: Cluster, key: Key) {
+async function locateKey({ gateway, supervisor }: Cluster, key: Key) {
   const answers = await Promise.all(
     supervisor.workers().map(async ({ id }) => ({ id, answer: await gateway.peek(id, key) })),
   );
   return {
-    owner: ring.ownerOf('user', key),
+    owner: gateway.ownerOf(key),
     caches: answers.flatMap(({ id, answer }) =>
       answer?.held === undefined ? [] : [{ place: id, ...answer.held }],
     ),

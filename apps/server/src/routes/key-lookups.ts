@@ -30,6 +30,7 @@ export const keyLookupRoute = (context: ServerContext): Endpoint =>
   bodyEndpoint({
     method: 'POST',
     path: '/api/v1/key-lookups',
+    isReadOnly: true,
     tag: 'Keys',
     summary: 'The whole values of many keys, in current or past versions',
     description:

@@ -235,7 +235,8 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
   });
   const run: Endpoint['run'] = async (request) => {
     const [address = '', query] = request.url.split('?');
-    if (!/^\/api\/v1\/keys\/.+\/history$/u.test(address)) return value.run(request);
+    if (!/^\/api\/v1(?:\/spaces\/[^/]+)?\/keys\/.+\/history$/u.test(address))
+      return value.run(request);
     const parameters = new URLSearchParams(query);
     if (parameters.has('limit') || parameters.has('cursor')) return versions.run(request);
     const stored = await value.run(request);

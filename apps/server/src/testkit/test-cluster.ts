@@ -3,7 +3,7 @@
  * cache and one executor on the server's own transport.
  */
 import type { WorkerStatus } from '@stormglass/contract';
-import type { WorkerId } from '@stormglass/core';
+import { MAIN_SPACE, type WorkerId } from '@stormglass/core';
 import { createIsolateHost } from '@stormglass/functions';
 import {
   monotonicNs,
@@ -30,6 +30,7 @@ import { Incarnations } from '../cluster/incarnations.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../live/cluster-image.ts';
+import { EventRouter } from '../live/event-router.ts';
 
 const STORAGE = 's1';
 
@@ -124,7 +125,8 @@ export async function startTestCluster({
   const startedAtMs = Date.now();
   const clock = systemClock(monotonicNs());
   const { log, images } = createLogWithImages(eventCapacity);
-  const hub = new ServerHub({ clock, log: logger, onEvent: log.append });
+  const router = new EventRouter(log);
+  const hub = new ServerHub({ clock, log: logger, onEvent: router.append });
   const { transport, events } = hub;
   const ports: Ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
   const incarnation = await new Incarnations(ownStore).next('api');
@@ -150,6 +152,7 @@ export async function startTestCluster({
   onTestFinished(close);
   return {
     ...roles,
+    space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,
     supervisor,
@@ -158,6 +161,7 @@ export async function startTestCluster({
     nodeStore,
     conditions: new Conditions(logger),
     log,
+    router,
     images,
     emit: events.emit,
     whenLogged: () => hub.whenLogged(),

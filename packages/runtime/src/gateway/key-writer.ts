@@ -3,6 +3,7 @@
  */
 import { toVersionVector, type VersionVector, versionVector } from '@stormglass/contract';
 import {
+  applyMerge,
   type Capsule,
   deletion,
   EMPTY_CLOCK,
@@ -14,6 +15,7 @@ import {
   isDeleted,
   type Key,
   localName,
+  type MergeOperand,
   must,
   newestTimestamp,
   nextTimestamp,
@@ -41,6 +43,8 @@ import { UnansweredWrites } from './unanswered-writes.ts';
 export interface KeyWrite {
   readonly key: Key;
   readonly value: EncodedValue | null;
+  /** Gives a key that has no value this lattice, in place of a register with `value`. */
+  readonly operand?: MergeOperand | undefined;
   readonly precondition?: Precondition | undefined;
 }
 
@@ -131,7 +135,12 @@ export class KeyWriter {
   }
 
   /** Builds the capsule to write; `undefined` if there is nothing to delete. */
-  async #make({ key, value, precondition }: KeyWrite): Promise<Result<Capsule | undefined>> {
+  async #make({
+    key,
+    value,
+    operand,
+    precondition,
+  }: KeyWrite): Promise<Result<Capsule | undefined>> {
     const found = await this.#options.get(key).catch(failureOfRefusal);
     const isDamaged = found !== undefined && 'detail' in found;
     // A damaged record can be overwritten, but no precondition can be checked against it.
@@ -162,6 +171,7 @@ export class KeyWriter {
     if (value === null) {
       return succeed(deletion(held, { ...by, dependencies: NO_DEPENDENCIES }));
     }
+    if (operand !== undefined) return firstMerge(key, held, operand, by);
     const write = {
       level: 'lww',
       value,
@@ -234,6 +244,18 @@ export class KeyWriter {
     );
     return this.#lastTimestamp;
   }
+}
+
+function firstMerge(
+  key: Key,
+  held: Capsule | undefined,
+  operand: MergeOperand,
+  by: Omit<Parameters<typeof applyMerge>[2], 'dependencies'>,
+): Result<Capsule> {
+  const merged = applyMerge(held, operand, { ...by, dependencies: NO_DEPENDENCIES });
+  if (!('mismatch' in merged)) return succeed(merged);
+  const detail = `${JSON.stringify(key)} holds a ${merged.mismatch.held}. Delete it first.`;
+  return fail({ type: 'lattice-mismatch', key, detail });
 }
 
 /** The entry of a recorded answer's `results` that holds the etag. No user key is empty. */

@@ -1,0 +1,41 @@
+/**
+ * The server's limits for each space but `main`. The runtime enforces its own, `SPACE_LIMITS`.
+ */
+import { type Failure, MAIN_SPACE } from '@stormglass/core';
+import type { Cluster } from './cluster.ts';
+
+const KB = 1024;
+const MB = 1024 * KB;
+
+export const SPACE_BOUNDS = {
+  pins: 20,
+  /** The body of any request but a write of a key. */
+  bodyBytes: 256 * KB,
+  // Past the limits below, the oldest entries are dropped and nothing is refused.
+  /** Earlier versions of functions, and as much of DAGs. */
+  archiveBytes: 2 * MB,
+  formerNames: 100,
+  historyBytes: 8 * MB,
+  historyCachedLength: 256 * KB,
+  /** Ended runs in memory, where no history is recorded. */
+  retainedRuns: 100,
+  retainedLength: 2 * MB,
+  logEvents: 2_048,
+  logLength: 512 * KB,
+} as const;
+
+export const boundsOf = ({ space }: Cluster): typeof SPACE_BOUNDS | undefined =>
+  space === MAIN_SPACE ? undefined : SPACE_BOUNDS;
+
+const DETAILS = {
+  pins: `Your space is full: ${SPACE_BOUNDS.pins} pinned runs. Unpin some.`,
+  body:
+    `A request in a space may have ${SPACE_BOUNDS.bodyBytes / KB} KB. ` +
+    'PUT large values into keys, and pass {"$ref": key}.',
+};
+
+export const boundReached = (limit: keyof typeof DETAILS): Failure => ({
+  type: 'space-full',
+  limit,
+  detail: DETAILS[limit],
+});

@@ -1,0 +1,31 @@
+/**
+ * The cluster as one space sees it: the same machines, with keys, definitions, events and records of its own.
+ */
+import type { SpaceId } from '@stormglass/core';
+import type { Store } from '@stormglass/runtime';
+import type { Logger } from 'pino';
+import { Conditions } from '../data/conditions.ts';
+import { prefixedStore } from '../data/prefixed-store.ts';
+import { createLogWithImages } from '../live/cluster-image.ts';
+import type { Cluster } from './cluster.ts';
+import { SPACE_BOUNDS } from './space-bounds.ts';
+
+export const storeOfSpace = (main: Cluster, space: SpaceId): Store =>
+  prefixedStore(main.ownStore, `space-data/${space}/`);
+
+/** The space's log receives events until it is removed from the router. */
+export function clusterOfSpace(main: Cluster, space: SpaceId, logger: Logger): Cluster {
+  // The data folder reports on the records of all spaces, so only `main` has it.
+  const { folder: _folder, ...shared } = main;
+  const { log, images } = createLogWithImages(SPACE_BOUNDS.logEvents, SPACE_BOUNDS.logLength);
+  main.router.add(space, log);
+  return {
+    ...shared,
+    space,
+    gateway: main.client.in(space),
+    ownStore: storeOfSpace(main, space),
+    conditions: new Conditions(logger),
+    log,
+    images,
+  };
+}

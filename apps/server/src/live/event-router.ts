@@ -1,0 +1,57 @@
+/**
+ * Puts each event into the log of its space. Each log has its own sequence numbers, so a viewer sees no
+ * holes and a busy space evicts only its own events. Changes of the machines go to every log.
+ */
+import { logEntry, type LogEntry } from '@stormglass/contract';
+import type { SpaceId } from '@stormglass/core';
+import type { EventLog } from './event-log.ts';
+
+export class EventRouter {
+  readonly #main: EventLog;
+  readonly #logs = new Map<SpaceId, EventLog>();
+  /** The last change of each machine. A new log begins with them. */
+  readonly #machines = new Map<string, LogEntry>();
+  readonly #listeners = new Set<(entry: LogEntry) => void>();
+
+  constructor(main: EventLog) {
+    this.#main = main;
+  }
+
+  readonly append = (entry: LogEntry): void => {
+    const { space, kind } = entry;
+    if (space === undefined) {
+      this.#main.append(entry);
+      if (kind === 'cluster.changed' || kind === 'plan.made') this.#share(entry);
+    } else this.#logs.get(space)?.append(entry);
+    for (const listener of this.#listeners) listener(entry);
+  };
+
+  add(space: SpaceId, log: EventLog): void {
+    for (const entry of this.#machines.values()) log.append(entry);
+    this.#logs.set(space, log);
+  }
+
+  remove(space: SpaceId): void {
+    this.#logs.delete(space);
+  }
+
+  /** Calls `listener` once for each event of any space. Returns a function that removes the listener. */
+  readonly onAppend = (listener: (entry: LogEntry) => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  #share(entry: LogEntry): void {
+    const event = entry.event();
+    let shared = entry;
+    if (event.kind === 'cluster.changed') {
+      const { kind, change, id } = event;
+      if (!/^(?:worker|storage)-/u.test(change)) return;
+      // The detail is left out, because the reason for a crash may name a function and its run.
+      shared = logEntry(entry.at, { kind, change, id });
+      this.#machines.delete(id);
+      if (!change.endsWith('-left')) this.#machines.set(id, shared);
+    }
+    for (const log of this.#logs.values()) log.append(shared);
+  }
+}

@@ -1,0 +1,156 @@
+/**
+ * `/api/v1/spaces`: the directory of spaces.
+ */
+import {
+  hasRole,
+  type PersonDetail,
+  type SpaceBody,
+  spaceBody,
+  spaceDetail,
+  type SpaceDetail,
+  spaceList,
+} from '@stormglass/contract';
+import { isSpaceId } from '@stormglass/core';
+import { roleNeeded } from '../access/role-needed.ts';
+import { type HttpAnswer, json, NO_CONTENT, refuse } from '../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
+import { problemFor, shown } from '../http/problem-document.ts';
+import { refusalOf } from '../spaces/space-rights.ts';
+import type { Space } from '../spaces/space.ts';
+import type { ServerContext } from './server-context.ts';
+
+const common = { tag: 'Spaces', path: '/api/v1/spaces/{space}', needs: 'follow' } as const;
+
+const MAIN_IS_FIXED = refuse(
+  problemFor(
+    'invalid-request',
+    'The space main cannot be renamed, shared or deleted. Create another.',
+  ),
+);
+
+function detailOf(
+  { spaces, signIns, cluster }: ServerContext,
+  caller: PersonDetail,
+  { record }: Space,
+): SpaceDetail {
+  const { id, name, kind, holder = '' } = record;
+  const titles = {
+    main: 'Main',
+    class: 'Class',
+    personal: signIns.find(holder)?.name,
+    shared: name,
+  };
+  return {
+    space: name,
+    title: record.title ?? titles[kind] ?? name,
+    people: spaces.peopleOf(record),
+    ...cluster.usageOf(id),
+    kind,
+    mayChange: refusalOf(caller, record, 'change') === undefined,
+  };
+}
+
+function checkPeople({ signIns }: ServerContext, { people }: SpaceBody): HttpAnswer | undefined {
+  const unknown = people?.find((id) => signIns.find(id) === undefined);
+  if (unknown === undefined) return undefined;
+  return refuse(
+    problemFor('person-not-found', `Nobody in the class has the id ${shown(unknown)}.`),
+  );
+}
+
+function checkNewSpace(caller: PersonDetail, name: string): HttpAnswer | undefined {
+  if (!hasRole(caller, 'present'))
+    return refuse(
+      roleNeeded('present', 'Creating a space', 'Add people to your own space instead.'),
+    );
+  if (isSpaceId(name)) return undefined;
+  const detail =
+    'The name of a space has 1 to 64 letters, digits, _ and -, and does not start with -; ' +
+    `this one is ${shown(name)}.`;
+  return refuse(problemFor('invalid-name', detail));
+}
+
+async function putSpace(
+  context: ServerContext,
+  { caller, param }: EndpointInput,
+  body: SpaceBody,
+): Promise<HttpAnswer> {
+  const { spaces } = context;
+  const name = param('space');
+  const { title, people } = body;
+  const change = { ...(title !== undefined && { title }), ...(people && { people }) };
+  const space = spaces.find(name);
+  if (space === undefined) {
+    const refused = checkNewSpace(caller, name) ?? checkPeople(context, body);
+    if (refused !== undefined) return refused;
+    const holder = caller.role === 'owner' ? undefined : caller.person;
+    return json(201, detailOf(context, caller, await spaces.create(name, { ...change, holder })));
+  }
+  const problem = refusalOf(caller, space.record, 'manage');
+  const refused = problem === undefined ? checkPeople(context, body) : refuse(problem);
+  if (refused !== undefined) return refused;
+  if (space === spaces.main) return MAIN_IS_FIXED;
+  await spaces.update(space, change);
+  return json(200, detailOf(context, caller, space));
+}
+
+export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
+  const { spaces } = context;
+  return [
+    endpoint({
+      ...common,
+      method: 'GET',
+      path: '/api/v1/spaces',
+      summary: 'The spaces that the caller may read',
+      answers: { 200: { description: 'All of them.', schema: spaceList } },
+      problems: [],
+      handle: ({ caller }) => {
+        const readable = spaces
+          .all()
+          .filter(({ record }) => refusalOf(caller, record, 'read') === undefined);
+        return json(
+          200,
+          readable.map((space) => detailOf(context, caller, space)),
+        );
+      },
+    }),
+    endpoint({
+      ...common,
+      method: 'GET',
+      summary: 'One space, and how much it holds',
+      answers: { 200: { description: 'The space.', schema: spaceDetail } },
+      problems: ['role-needed', 'space-not-found'],
+      handle: ({ caller, param }) => {
+        const found = spaces.admit(caller, param('space'), 'read');
+        return found.ok ? json(200, detailOf(context, caller, found.space)) : refuse(found.problem);
+      },
+    }),
+    bodyEndpoint({
+      ...common,
+      method: 'PUT',
+      summary: 'Create a space, or change its title or its people',
+      body: spaceBody,
+      answers: {
+        201: { description: 'New.', schema: spaceDetail },
+        200: { description: 'Changed.', schema: spaceDetail },
+      },
+      problems: ['role-needed', 'invalid-name', 'person-not-found', 'space-full'],
+      handle: (input, body) => putSpace(context, input, body),
+    }),
+    endpoint({
+      ...common,
+      method: 'DELETE',
+      summary: 'Delete a space with its functions, DAGs, keys and runs',
+      description: "The class space and a person's own space start again empty.",
+      answers: { 204: { description: 'Deleted.' } },
+      problems: ['role-needed', 'space-not-found'],
+      handle: async ({ caller, param }) => {
+        const found = spaces.admit(caller, param('space'), 'manage');
+        if (!found.ok) return refuse(found.problem);
+        if (found.space === spaces.main) return MAIN_IS_FIXED;
+        await spaces.delete([found.space]);
+        return NO_CONTENT;
+      },
+    }),
+  ];
+}

@@ -1,0 +1,49 @@
+/**
+ * The cluster's status for one space: all machines, but no function, run or key of another space.
+ */
+import type { ClusterStatus } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import { statusOfCluster } from '../cluster/cluster.ts';
+import type { SpaceDirectory } from './space-directory.ts';
+import type { SpaceServices } from './space-services.ts';
+
+export async function clusterStatusIn(
+  { cluster, invocations }: SpaceServices,
+  spaces: SpaceDirectory,
+): Promise<ClusterStatus> {
+  const status = await statusOfCluster(spaces.main.cluster);
+  const isMain = cluster === spaces.main.cluster;
+  // A call can outlast its invocation. Such a call is shown in `main`, which only the owner reads.
+  const isShown = (id: InvocationId): boolean =>
+    invocations.find(id) !== undefined ||
+    (isMain && spaces.all().every((space) => space.whenSettled(id) === undefined));
+  const workers = status.workers.map((worker) => ({
+    ...worker,
+    executors: worker.executors.map(({ computing, pinnedFunctions, ...executor }) => ({
+      ...executor,
+      pinnedFunctions: isMain ? pinnedFunctions : [],
+      ...(computing !== undefined && isShown(computing.invocation) && { computing }),
+    })),
+  }));
+  if (isMain) return { ...status, workers };
+  // The details of faults name keys and paths.
+  const conditions = [...(status.conditions ?? []), ...cluster.conditions.all()].map(
+    ({ type }) => ({
+      type,
+      detail: `${type}: ask the owner of this server.`,
+    }),
+  );
+  const { startedAt, spares, schedulers } = status;
+  const storage = status.storage.map((node, index) => ({
+    ...node,
+    ...cluster.storages[index]?.usageOf(cluster.space),
+  }));
+  return {
+    startedAt,
+    workers,
+    spares,
+    storage,
+    schedulers,
+    ...(conditions.length > 0 && { conditions }),
+  };
+}

@@ -1,0 +1,162 @@
+/**
+ * The durable directory of spaces. `class` and the personal spaces exist without being created: their
+ * records are stored at their first use, and after a delete they start again empty.
+ */
+import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
+import { MAIN_SPACE } from '@stormglass/core';
+import { ignoreRefusal, StoreRefusal } from '@stormglass/runtime';
+import type { SignIns } from '../access/sign-ins.ts';
+import { HistoryThread } from '../history/history-thread.ts';
+import { problemOf } from '../http/problem-document.ts';
+import {
+  CLASS_SPACE,
+  newRecord,
+  RECORD_PREFIX,
+  recordCodec,
+  type SpaceRecord,
+} from './space-record.ts';
+import { refusalOf, type SpaceAction } from './space-rights.ts';
+import { Space, type SpaceDependencies, spaceNotFound } from './space.ts';
+
+const SHARED_SPACES_MAX = 1_000;
+const ABANDONED_SPACES_MAX = 500;
+const MAIN_RECORD: SpaceRecord = { id: MAIN_SPACE, name: MAIN_SPACE, kind: 'main', people: [] };
+
+export type Admission =
+  | { readonly ok: true; readonly space: Space }
+  | { readonly ok: false; readonly problem: Problem };
+
+export class SpaceDirectory {
+  readonly main: Space;
+  readonly #deps: SpaceDependencies;
+  readonly #signIns: SignIns;
+  readonly #byName = new Map<string, Space>();
+  readonly #listeners = new Set<() => void>();
+
+  constructor(deps: SpaceDependencies, signIns: SignIns) {
+    this.main = new Space(deps, MAIN_RECORD, true);
+    this.#byName.set(MAIN_SPACE, this.main);
+    // The history of `main` keeps a thread to itself.
+    this.#deps = { ...deps, historyThread: new HistoryThread() };
+    this.#signIns = signIns;
+  }
+
+  /** Starts `main`, loads the other records, and finishes the deletes that a restart interrupted. */
+  async load(): Promise<void> {
+    await this.main.resume();
+    const range = { prefix: RECORD_PREFIX, limit: Number.MAX_SAFE_INTEGER };
+    const stored = await this.#deps.cluster.ownStore.scan(range);
+    await Promise.all(
+      stored.map(({ bytes }) => {
+        const record = recordCodec.decode(bytes);
+        const space = new Space(this.#deps, record, true);
+        if (record.isDeleted === true) return space.erase().catch(ignoreRefusal);
+        this.#byName.set(record.name, space);
+        return space.resume().catch(ignoreRefusal);
+      }),
+    );
+  }
+
+  find(name: string): Space | undefined {
+    const known = this.#byName.get(name);
+    if (known !== undefined) return known;
+    if (name === CLASS_SPACE) return this.#add(newRecord({ name, kind: 'class' }));
+    const holder = this.#editors().find(({ space }) => space === name)?.person;
+    return holder === undefined
+      ? undefined
+      : this.#add(newRecord({ name, kind: 'personal', holder }));
+  }
+
+  all(): readonly Space[] {
+    const personal = this.#editors().map(({ space }) => space);
+    const names = new Set([MAIN_SPACE, CLASS_SPACE, ...personal, ...this.#byName.keys()]);
+    return [...names].flatMap((name) => this.find(name) ?? []);
+  }
+
+  admit(caller: PersonDetail, name: string, action: SpaceAction): Admission {
+    const space = this.find(name);
+    if (space === undefined) return { ok: false, problem: problemOf(spaceNotFound(name)) };
+    const problem = refusalOf(caller, space.record, action);
+    return problem === undefined ? { ok: true, space } : { ok: false, problem };
+  }
+
+  /** Creates a shared space under a name that is free. */
+  async create(name: string, fields: Partial<SpaceRecord>): Promise<Space> {
+    if (this.all().filter(({ record }) => record.kind === 'shared').length >= SHARED_SPACES_MAX) {
+      const detail = `This server has ${SHARED_SPACES_MAX.toLocaleString('en')} shared spaces. Delete some.`;
+      throw new StoreRefusal({ type: 'space-full', limit: 'spaces', detail });
+    }
+    const space = this.#add(newRecord({ name, kind: 'shared' }));
+    try {
+      await space.update(fields);
+    } catch (error) {
+      this.#byName.delete(name);
+      throw error;
+    }
+    return space;
+  }
+
+  async update(space: Space, change: Partial<SpaceRecord>): Promise<void> {
+    await space.update(change);
+    this.#notify();
+  }
+
+  /** The spaces are gone once that is durable. If removing their data fails, the next start finishes it. */
+  async delete(spaces: readonly Space[]): Promise<void> {
+    const mark = async (space: Space): Promise<void> => {
+      await space.update({ isDeleted: true });
+      this.#byName.delete(space.record.name);
+    };
+    await Promise.all(spaces.map(mark)).finally(() => this.#notify());
+    await Promise.all(spaces.map((space) => space.erase().catch(ignoreRefusal)));
+  }
+
+  /** Deletes every space but `main`. */
+  readonly onClosed = (): Promise<void> =>
+    this.delete([...this.#byName.values()].filter((space) => space !== this.main));
+
+  /**
+   * The work of a person who leaves stays for the owner until the class closes. Their space goes at once if
+   * it is empty, or if joining and leaving has piled up too many.
+   */
+  readonly onPersonLeft = async ({ person }: PersonDetail): Promise<void> => {
+    const abandoned = [...this.#byName.values()].filter(
+      ({ record }) =>
+        record.kind === 'personal' && this.peopleOf(record).every((id) => id === person),
+    );
+    const space = abandoned.find(({ record }) => record.holder === person);
+    if (space === undefined) return;
+    const { functions, keys } = this.#deps.cluster.usageOf(space.record.id);
+    if (functions + keys === 0 || abandoned.length > ABANDONED_SPACES_MAX)
+      await this.delete([space]);
+  };
+
+  /** The ids of a space's people who are still in the class, its holder first. */
+  peopleOf({ holder, people }: SpaceRecord): string[] {
+    const ids = new Set(holder === undefined ? people : [holder, ...people]);
+    return [...ids].filter((id) => this.#signIns.find(id) !== undefined);
+  }
+
+  /** Calls back when a space was deleted or its people have changed. */
+  readonly onChange = (listener: () => void): void => {
+    this.#listeners.add(listener);
+  };
+
+  async close(): Promise<void> {
+    await Promise.all(Array.from(this.#byName.values(), (space) => space.close()));
+  }
+
+  #editors(): readonly PersonDetail[] {
+    return this.#signIns.invited().filter((person) => hasRole(person, 'edit'));
+  }
+
+  #add(record: SpaceRecord): Space {
+    const space = new Space(this.#deps, record, false);
+    this.#byName.set(record.name, space);
+    return space;
+  }
+
+  #notify(): void {
+    for (const listener of this.#listeners) listener();
+  }
+}

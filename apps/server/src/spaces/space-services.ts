@@ -1,0 +1,110 @@
+/**
+ * The services that each space has of its own, `main` included. They know only their space's view of the
+ * cluster, so none of them can reach another space.
+ */
+import { Catalog } from '../catalog/catalog.ts';
+import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { boundsOf } from '../cluster/space-bounds.ts';
+import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
+import type { HistorySettings } from '../history/history-service.ts';
+import type { HistoryThread } from '../history/history-thread.ts';
+import { RunHistory } from '../history/history.ts';
+import { DurableQueue } from '../invocations/durable-queue.ts';
+import { InvocationService } from '../invocations/invocation-service.ts';
+import { RunDirectory } from '../invocations/run-directory.ts';
+import type { Metrics } from '../metrics/metrics.ts';
+import { Copies } from './copies.ts';
+
+export interface SpaceServices {
+  readonly cluster: Cluster;
+  /** Checks a source's syntax and extracts its parameters, without running it. */
+  readonly analyzeFunction: FunctionAnalyzer;
+  readonly invocations: InvocationService;
+  readonly catalog: Catalog;
+  readonly history: RunHistory;
+  readonly runs: RunDirectory;
+  readonly examples: ExampleCatalog;
+  readonly copies: Copies;
+}
+
+export interface ServicesDependencies {
+  readonly cluster: Cluster;
+  readonly analyzeFunction: FunctionAnalyzer;
+  /** If absent, no history is recorded. */
+  readonly history: HistorySettings | undefined;
+  readonly historyThread?: HistoryThread;
+  readonly metrics: Metrics;
+  readonly nowMs: () => number;
+  readonly onBug: (error: unknown) => void;
+}
+
+export interface ManagedServices {
+  readonly services: SpaceServices;
+  /** Loads the stored state, and resumes the work that a restart interrupted. */
+  readonly start: () => Promise<void>;
+  readonly close: () => Promise<void>;
+}
+
+function makeServices(deps: ServicesDependencies): SpaceServices {
+  const { cluster, analyzeFunction, metrics, nowMs, onBug } = deps;
+  const { startedAtMs: epochMs, whenLogged, log } = cluster;
+  const bounds = boundsOf(cluster);
+  const catalog = new Catalog(cluster, nowMs);
+  const history: RunHistory = new RunHistory({
+    epochMs,
+    thread: deps.historyThread,
+    onRecorded: (ids) => invocations.release(ids),
+    onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
+  });
+  const invocations: InvocationService = new InvocationService({
+    cluster,
+    queue: new DurableQueue(cluster),
+    catalog,
+    history,
+    nowMs,
+    onBug,
+    onSettled: (record, isAccepted) => {
+      metrics.countInvocation(record, bounds === undefined);
+      runs.onSettled(record, isAccepted);
+    },
+  });
+  const runs = new RunDirectory({
+    invocations,
+    history,
+    log,
+    store: cluster.ownStore,
+    pinsMax: bounds?.pins,
+    epochMs,
+    whenLogged,
+    onBug,
+  });
+  const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
+  const copies = new Copies(cluster, catalog);
+  return { cluster, analyzeFunction, invocations, catalog, history, runs, examples, copies };
+}
+
+/** Begins to open the history at once. */
+export function manageServices(deps: ServicesDependencies): ManagedServices {
+  const services = makeServices(deps);
+  const { cluster, catalog, history, invocations, runs, copies } = services;
+  const { log } = cluster;
+  const stopListening = log.onAppend((entry) => history.addEvent(log.newest, entry));
+  cluster.valueChanges?.on(`replaced in ${cluster.space}`, history.addReplaced);
+  const opened = deps.history && history.open(deps.history);
+  return {
+    services,
+    start: async () => {
+      await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
+      await copies.undoInterrupted();
+      await invocations.resume();
+      await runs.resumePins();
+    },
+    close: async () => {
+      await Promise.all([cluster.whenLogged(), opened]);
+      stopListening();
+      cluster.valueChanges?.off(`replaced in ${cluster.space}`, history.addReplaced);
+      await history.close();
+    },
+  };
+}

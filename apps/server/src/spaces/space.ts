@@ -1,0 +1,188 @@
+/**
+ * The life of one space. Its event log and its services are made at their first use, so a space that nobody
+ * opens costs only its record.
+ */
+import { rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { type Failure, SPACE_LIMITS, succeed } from '@stormglass/core';
+import { type Store, StoreRefusal } from '@stormglass/runtime';
+import type { Logger } from 'pino';
+import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { SPACE_BOUNDS } from '../cluster/space-bounds.ts';
+import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
+import type { HistorySettings } from '../history/history-service.ts';
+import { DurableQueue } from '../invocations/durable-queue.ts';
+import { oneAtATime } from './one-at-a-time.ts';
+import { RECORD_PREFIX, recordCodec, type SpaceRecord } from './space-record.ts';
+import {
+  type ManagedServices,
+  manageServices,
+  type ServicesDependencies,
+  type SpaceServices,
+} from './space-services.ts';
+
+/** The dependencies of `main`, from which each space derives its own. */
+export interface SpaceDependencies extends ServicesDependencies {
+  readonly logger: Logger;
+}
+
+export const spaceNotFound = (name: string): Failure => ({
+  type: 'space-not-found',
+  detail: `No space is called ${JSON.stringify(name.slice(0, 100))}. GET /api/v1/spaces lists them.`,
+});
+
+/** A space takes one of the analyzer's threads at most, and its functions get its time and memory. */
+const limitedAnalyzer = (analyze: FunctionAnalyzer): FunctionAnalyzer =>
+  oneAtATime(async (source) => {
+    const analyzed = await analyze(source);
+    if (!analyzed.ok) return analyzed;
+    return succeed({
+      ...analyzed.value,
+      timeoutMs: Math.min(analyzed.value.timeoutMs, SPACE_LIMITS.timeoutMs),
+      memoryMb: Math.min(analyzed.value.memoryMb, SPACE_LIMITS.memoryMb),
+    });
+  });
+
+async function removeAll(store: Store): Promise<void> {
+  const damaged: string[] = [];
+  const entries = await store.scan({
+    prefix: '',
+    limit: Number.MAX_SAFE_INTEGER,
+    isKnown: () => true,
+    onDamaged: (key) => void damaged.push(key),
+  });
+  await store.remove([...entries.map(({ key }) => key), ...damaged]);
+}
+
+export class Space {
+  readonly #deps: SpaceDependencies;
+  #record: SpaceRecord;
+  #isStored: boolean;
+  #cluster: Cluster | undefined;
+  #managed: ManagedServices | undefined;
+  #started: Promise<SpaceServices> | undefined;
+  readonly #uses = new Set<Promise<unknown>>();
+
+  constructor(deps: SpaceDependencies, record: SpaceRecord, isStored: boolean) {
+    this.#deps = deps;
+    this.#record = record;
+    this.#isStored = isStored;
+  }
+
+  get record(): SpaceRecord {
+    return this.#record;
+  }
+
+  /** The cluster as this space sees it. */
+  get cluster(): Cluster {
+    const { cluster, logger } = this.#deps;
+    const { kind, id, name } = this.#record;
+    this.#cluster ??=
+      kind === 'main' ? cluster : clusterOfSpace(cluster, id, logger.child({ space: name }));
+    return this.#cluster;
+  }
+
+  /** The services, which may not have started yet. Requests go through {@link use}. */
+  get services(): SpaceServices {
+    return this.#manage().services;
+  }
+
+  readonly whenSettled = (invocation: string): Promise<unknown> | undefined =>
+    this.#managed?.services.invocations.whenSettled(invocation);
+
+  /** Changes the record, and resolves when that is durable. */
+  readonly update = oneAtATime(async (change: Partial<SpaceRecord>): Promise<void> => {
+    this.#refuseIfDeleted();
+    const record = { ...this.#record, ...change };
+    await this.#deps.cluster.ownStore.save([
+      { key: RECORD_PREFIX + record.id, bytes: recordCodec.encode(record) },
+    ]);
+    this.#record = record;
+    this.#isStored = true;
+  });
+
+  /** Runs `work` once the services have started. The space's data is not removed while it runs. */
+  async use<T>(work: (services: SpaceServices) => T | Promise<T>): Promise<T> {
+    this.#refuseIfDeleted();
+    this.#started ??= this.#start().catch((error: unknown) => {
+      this.#started = undefined;
+      throw error;
+    });
+    const done = this.#started.then(work);
+    this.#uses.add(done);
+    try {
+      return await done;
+    } finally {
+      this.#uses.delete(done);
+    }
+  }
+
+  /** After a restart, starts the services if they have accepted invocations to run. `main` always starts. */
+  async resume(): Promise<void> {
+    if (this.#record.kind === 'main' || (await DurableQueue.hasRecords(this.#store())))
+      await this.use(() => undefined);
+  }
+
+  /** Removes all data of a space that is marked as deleted, and its record last. Can be repeated. */
+  async erase(): Promise<void> {
+    const { cluster } = this.#deps;
+    const { id } = this.#record;
+    const cancelRuns = () => this.#managed?.services.invocations.cancelAll();
+    await cancelRuns();
+    await Promise.allSettled(this.#uses);
+    // A request that was under way may have started another run.
+    await cancelRuns();
+    await this.close();
+    const cleared = await cluster.client.in(id).clear();
+    if (!cleared.ok) throw new StoreRefusal(cleared.failure);
+    await removeAll(this.#store());
+    const history = this.#historySettings();
+    if (history !== undefined) await rm(dirname(history.path), { recursive: true, force: true });
+    await cluster.ownStore.remove([RECORD_PREFIX + id]);
+  }
+
+  async close(): Promise<void> {
+    await this.#managed?.close();
+    this.#deps.cluster.router.remove(this.#record.id);
+  }
+
+  async #start(): Promise<SpaceServices> {
+    if (!this.#isStored) await this.update({});
+    await this.#manage().start();
+    return this.services;
+  }
+
+  #manage(): ManagedServices {
+    const deps = this.#deps;
+    this.#managed ??= manageServices(
+      this.#record.kind === 'main'
+        ? deps
+        : {
+            ...deps,
+            cluster: this.cluster,
+            analyzeFunction: limitedAnalyzer(deps.analyzeFunction),
+            history: this.#historySettings(),
+          },
+    );
+    return this.#managed;
+  }
+
+  #store(): Store {
+    return storeOfSpace(this.#deps.cluster, this.#record.id);
+  }
+
+  #historySettings(): HistorySettings | undefined {
+    if (this.#deps.history === undefined) return undefined;
+    const { path, bytesMax } = this.#deps.history;
+    return {
+      path: join(dirname(path), 'spaces', this.#record.id, basename(path)),
+      bytesMax: Math.min(bytesMax, SPACE_BOUNDS.historyBytes),
+      cachedLengthMax: SPACE_BOUNDS.historyCachedLength,
+    };
+  }
+
+  #refuseIfDeleted(): void {
+    if (this.#record.isDeleted === true) throw new StoreRefusal(spaceNotFound(this.#record.name));
+  }
+}
