@@ -3,19 +3,12 @@ import type { QuestionState } from '@stormglass/contract';
 import { type ReactNode, useEffect } from 'react';
 import { announce } from './announce.ts';
 import { answer } from './class-actions.ts';
-import { type ClassState, useClass } from './class-store.ts';
+import { useClass } from './class-store.ts';
 import { Dock } from './Dock.tsx';
 import { useNextTab } from './use-next-tab.ts';
 import styles from './FreeQuestion.module.css';
 
 export const letterOf = (index: number): string => String.fromCodePoint(65 + index);
-
-/** The current question, if it belongs to no lesson and the class has not gone on since. */
-export function freeQuestionOf({ question, lead }: ClassState): QuestionState | undefined {
-  if (question?.text === undefined || question.lesson !== undefined) return undefined;
-  const isPassed = (lead?.number ?? 0) > (question.number ?? Infinity);
-  return question.status !== 'open' && isPassed ? undefined : question;
-}
 
 interface FreeQuestionProps {
   readonly question: QuestionState;

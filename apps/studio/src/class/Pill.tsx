@@ -2,9 +2,16 @@
 import { lazy, Suspense } from 'react';
 import { useCommandKeys } from '../ui/commands.ts';
 import { goBack, setAside } from './class-actions.ts';
-import { type ClassState, hasPresenter, isInClass, mayPresent, useClass } from './class-store.ts';
+import {
+  type ClassState,
+  freeQuestionOf,
+  hasPresenter,
+  isInClass,
+  mayPresent,
+  useClass,
+} from './class-store.ts';
 import { ClassNotice, type LessonActions } from './ClassNotice.tsx';
-import { FreeQuestion, freeQuestionOf } from './FreeQuestion.tsx';
+import { FreeQuestion } from './FreeQuestion.tsx';
 import { NameMenu } from './NameMenu.tsx';
 import styles from './Pill.module.css';
 

@@ -1,5 +1,6 @@
 /** Requests of the light pages, which have no room for the client and its schemas. */
 import type { ApiResult } from '@stormglass/client';
+import type { SignInOptions } from '@stormglass/contract';
 
 const TIMEOUT_MS = 10_000;
 
@@ -33,4 +34,9 @@ export async function call<T = unknown>(
       problem: { type: 'unreachable', title: 'No connection', status: 0, detail },
     };
   }
+}
+
+export async function hasInvitations(): Promise<boolean> {
+  const options = await call<SignInOptions>('GET', '/sign-in');
+  return options.ok && options.value.hasInvitations;
 }

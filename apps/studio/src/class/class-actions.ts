@@ -3,7 +3,7 @@ import type { LeadPlace, QuestionBody, QuestionState, QuestionStatus } from '@st
 import { call, type Method } from './api.ts';
 import { rememberAside } from './aside-memory.ts';
 import { answerPath, sendReliably, setOwnPlace } from './class-link.ts';
-import { classStore, hasPresenter } from './class-store.ts';
+import { classStore, freeQuestionOf, hasPresenter } from './class-store.ts';
 
 const { getState, setState } = classStore;
 
@@ -53,6 +53,14 @@ export const openQuestion = (body: QuestionBody) =>
 /** Opening the current question again starts a second vote. */
 export const setQuestionStatus = (status: QuestionStatus) =>
   changeQuestion('PATCH', () => `/questions/${getState().question?.id}`, { status });
+
+/** Reveals the question that this tab presents in a run. Returns false if none waits for that. */
+export function revealFreeQuestion(): boolean {
+  const question = getState().isLeading ? freeQuestionOf(getState()) : undefined;
+  if (question === undefined || question.status === 'shown') return false;
+  void setQuestionStatus('shown');
+  return true;
+}
 
 /** Answers the current question. `index` counts from 0. */
 export function answer(index: number): void {

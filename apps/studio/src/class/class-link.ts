@@ -1,8 +1,8 @@
 /** Keeps the class's store in step with the server, and sends this tab's place and answers. */
-import type { Down, LeadPlace, PersonDetail, Problem, SignInOptions } from '@stormglass/contract';
+import type { Down, LeadPlace, PersonDetail, Problem } from '@stormglass/contract';
 import { throttle } from '../backend/throttle.ts';
 import { tabStorage } from '../storage/safe-storage.ts';
-import { call } from './api.ts';
+import { call, hasInvitations } from './api.ts';
 import { recallAside } from './aside-memory.ts';
 import { ClassSocket } from './class-socket.ts';
 import { classStore, mayPresent } from './class-store.ts';
@@ -77,11 +77,6 @@ async function identify(): Promise<void> {
   outbox = new Outbox(me.person, onRefusal);
   void outbox.restore().then(showOwnAnswer);
   socket = new ClassSocket({ probe, onFrame, onCut: () => setState({ status: 'cut' }) });
-}
-
-async function hasInvitations(): Promise<boolean> {
-  const options = await call<SignInOptions>('GET', '/sign-in');
-  return options.ok && options.value.hasInvitations;
 }
 
 async function probe(timeoutMs: number): Promise<boolean> {

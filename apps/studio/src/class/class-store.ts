@@ -49,3 +49,10 @@ export function hasPresenter(state: ClassState): boolean {
 /** Whether the presenter decides what this tab shows. */
 export const isWithPresenter = (state: ClassState): boolean =>
   hasPresenter(state) && state.status === 'connected' && !state.isAside;
+
+/** The current question, if it belongs to no lesson and the class has not gone on since. */
+export function freeQuestionOf({ question, lead }: ClassState): QuestionState | undefined {
+  if (question?.text === undefined || question.lesson !== undefined) return undefined;
+  const isPassed = (lead?.number ?? 0) > (question.number ?? Infinity);
+  return question.status !== 'open' && isPassed ? undefined : question;
+}

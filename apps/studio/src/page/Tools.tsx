@@ -1,5 +1,5 @@
 /**
- * The buttons at the end of every top bar, with their shortcuts: palette, shortcut list, theme, sign-out.
+ * The buttons at the end of every top bar, with their shortcuts: palette, shortcut list, theme, account.
  */
 import { Keyboard, Search } from 'lucide-react';
 import { lazy, Suspense, use, useState } from 'react';
@@ -12,8 +12,8 @@ import type { ScreenEntries } from './palette/palette-entries.ts';
 import { walkRegions } from './walk-regions.ts';
 import styles from './TopBar.module.css';
 
-const SignOutButton = lazy(async () => {
-  const { SignOutButton: component } = await import('./SignOutButton.tsx');
+const Account = lazy(async () => {
+  const { Account: component } = await import('./Account.tsx');
   return { default: component };
 });
 
@@ -29,9 +29,9 @@ export async function loadCommandPalette() {
 
 const CommandPalette = lazy(loadCommandPalette);
 
-function SignOut({ backend }: { readonly backend: Backend }) {
+function AccountIfSignedIn({ backend }: { readonly backend: Backend }) {
   const hasCookie = useStore(backend.auth, ({ person }) => typeof person?.until === 'string');
-  return hasCookie && <SignOutButton />;
+  return hasCookie && <Account />;
 }
 
 export function Tools({ entries }: { readonly entries?: ScreenEntries | undefined }) {
@@ -61,7 +61,7 @@ export function Tools({ entries }: { readonly entries?: ScreenEntries | undefine
       </IconButton>
       <ThemeSwitch />
       <Suspense fallback={<span className={styles['toolComing']} />}>
-        {backend !== undefined && <SignOut backend={backend} />}
+        {backend !== undefined && <AccountIfSignedIn backend={backend} />}
       </Suspense>
       <Suspense>
         {isFinding ? <CommandPalette entries={entries} onClose={() => setFinding(false)} /> : null}

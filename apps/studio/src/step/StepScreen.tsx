@@ -11,9 +11,10 @@ import { versionsPlace } from '../page/Places.tsx';
 import { TopBar } from '../page/TopBar.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
 import { CopyButton } from '../ui/CopyButton.tsx';
+import { useLedPosition } from './lead/use-led-position.ts';
 import { headAt, rankedKeys } from './scene.ts';
 import { Stepper } from './Stepper.tsx';
-import { searchOf, usePosition } from './use-position.ts';
+import { searchOf } from './use-position.ts';
 import { useStable } from './use-stable.ts';
 import { useSteppedRun } from './use-stepped-run.ts';
 import messageStyles from '../ui/Message.module.css';
@@ -26,7 +27,7 @@ interface StepScreenProps {
 }
 
 function StepScreenView({ name, invocation }: StepScreenProps) {
-  const [position, setPosition] = usePosition();
+  const [position, setPosition] = useLedPosition(invocation);
   const loaded = useSteppedRun(invocation);
   const { run } = loaded;
   const timeline = useMemo(() => run && timelineOf(run.trace), [run]);

@@ -2,17 +2,21 @@
  * The regions of Step around one scene, and the keys that move it.
  */
 import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
-import { useMemo, useState } from 'react';
+import { lazy, Suspense, useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from 'wouter';
 import { runLabAddress } from '../address/addresses.ts';
+import { revealFreeQuestion } from '../class/class-actions.ts';
+import { isInClass, mayPresent, useClass } from '../class/class-store.ts';
 import { useCommandKeys } from '../ui/commands.ts';
 import { StepGraph } from './graph/StepGraph.tsx';
 import { Headline } from './Headline.tsx';
 import { Lanes } from './lanes/Lanes.tsx';
+import { useLedPlace } from './lead/use-led-position.ts';
 import { focusReason, moveCommands } from './move-commands.ts';
 import { landmarksOf, movesOf } from './moves.ts';
 import { MovesBar } from './MovesBar.tsx';
+import { currentNode, NodeCode } from './panel/NodeCode.tsx';
 import { Panel, type PanelTab } from './panel/Panel.tsx';
 import { momentAt, pairOf } from './scene.ts';
 import { StepEvents } from './StepEvents.tsx';
@@ -22,6 +26,11 @@ import type { Position } from './use-position.ts';
 import { useStable } from './use-stable.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
 import styles from './Step.module.css';
+
+const RunPresenter = lazy(async () => {
+  const { RunPresenter: component } = await import('./lead/RunPresenter.tsx');
+  return { default: component };
+});
 
 interface StepperProps {
   readonly run: SteppedRun;
@@ -55,10 +64,21 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
   const openInLab = useStable(() =>
     navigate(runLabAddress(run.trace.invocation, { t: head.record.seq, key: followed })),
   );
+  const hasClass = useClass(isInClass);
+  const mayLead = useClass(mayPresent) && hasClass;
+  const ledPlace = useLedPlace(run.trace.invocation);
+  const isLed = ledPlace !== undefined;
+  const selected = hasClass ? (ledPlace?.selected ?? currentNode(scene)) : undefined;
+  const pause = useStable(player.pause);
+  useEffect(() => {
+    if (isLed) pause();
+  }, [isLed, pause]);
+  const moveRuns = moveCommands(moves);
 
   useCommandKeys({
     'open-in-lab': openInLab,
-    ...moveCommands(moves),
+    ...moveRuns,
+    'next-read': () => revealFreeQuestion() || moveRuns['next-read']?.(),
     'first-step': () => moves.toStep(0),
     'last-step': () => (isRunning ? moves.toLive() : moves.toStep(timeline.steps.length)),
     play: () => (isPresenting && !player.isPlaying ? moves.by(1) : player.toggle()),
@@ -79,7 +99,7 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
   });
 
   return (
-    <main className={styles['stepper']}>
+    <main className={styles['stepper']} data-in-class={hasClass || undefined}>
       <Headline
         scene={scene}
         trace={run.trace}
@@ -118,11 +138,29 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
           scene={scene}
           moves={moves}
           keys={keys}
-          tab={isPresenting ? undefined : tab}
+          preface={
+            <>
+              {ledPlace?.caption && <section>{ledPlace.caption}</section>}
+              <NodeCode graph={run.graph} node={selected} />
+            </>
+          }
+          tab={isPresenting || isLed ? undefined : tab}
           onTab={setTab}
           onLab={openInLab}
         />
       )}
+      <Suspense>
+        {isPresenting && mayLead && (
+          <RunPresenter
+            run={run}
+            t={head.record.seq}
+            followed={followed}
+            a={a}
+            b={b}
+            selected={selected}
+          />
+        )}
+      </Suspense>
     </main>
   );
 }

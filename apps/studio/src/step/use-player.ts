@@ -51,6 +51,7 @@ export function usePlayer({ timeline: { steps }, head }: Scene, moves: Moves, is
   return {
     isPlaying,
     ...speed,
+    pause: () => setPlaying(false),
     toggle: () => {
       if (!isPlaying && (next === undefined || head.record.kind === 'invocation.finished'))
         moves.toStep(0);

@@ -6,6 +6,7 @@ import { getInvocation, getTrace } from '@stormglass/client';
 import type { InvocationStatus, InvocationTrace, Problem } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { type Backend, useBackend } from '../backend/backend.ts';
+import { recallAside } from '../class/aside-memory.ts';
 import { type Graph, loadGraph } from './graph/load-graph.ts';
 
 export interface SteppedRun {
@@ -22,6 +23,14 @@ interface Loaded {
 const PAUSE_MIN_MS = 150;
 /** Reload at least this often, since other runs' writes cause no event of this run. */
 const QUIET_PAUSE_MS = 2_000;
+/** A whole class opens the presenter's run at once, so its requests are spread over this time. */
+const CLASS_SPREAD_MS = 500;
+
+function spreadMs({ auth }: Backend): number {
+  const role = auth.getState().person?.role;
+  const isFollowing = (role === 'follow' || role === 'edit') && recallAside() !== true;
+  return isFollowing ? Math.random() * CLASS_SPREAD_MS : 0;
+}
 
 function followRun(
   backend: Backend,
@@ -48,7 +57,10 @@ function followRun(
     show(trace.ok ? { run } : { run, problem: trace.problem });
     if (trace.ok ? trace.value.status !== 'running' : trace.problem.status === 404) return;
     // The longer a trace takes to load, the longer the pause.
-    wait(Math.max(PAUSE_MIN_MS, 2 * (performance.now() - startMs)), QUIET_PAUSE_MS);
+    wait(
+      Math.max(PAUSE_MIN_MS, 2 * (performance.now() - startMs)) + spreadMs(backend),
+      QUIET_PAUSE_MS,
+    );
   };
   const wait = (pauseMs: number, leftMs: number) => {
     timer = setTimeout(() => {
@@ -64,7 +76,7 @@ function followRun(
       hasUpdates ||= now.status !== before.status;
     }),
   ];
-  void load();
+  timer = setTimeout(() => void load(), spreadMs(backend));
   return () => {
     isStopped = true;
     clearTimeout(timer);

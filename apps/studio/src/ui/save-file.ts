@@ -1,6 +1,6 @@
 /** Offers a text as a download. */
 
-/** The browser reads the text some time after the click. */
+/** Some browsers read the data only after the user has chosen a folder. */
 const KEEP_URL_MS = 60_000;
 
 export function saveFile(name: string, text: string, type: string): void {

@@ -1,6 +1,6 @@
 /** The graph that a run had, with a place for every node. */
 import { getProgram } from '@stormglass/client';
-import type { InvocationTrace } from '@stormglass/contract';
+import type { FunctionDetail, InvocationTrace } from '@stormglass/contract';
 import type { DagEdge, DagNode, NodePlace } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
 import { requestLayout } from '../../canvas/layout/request-layout.ts';
@@ -9,6 +9,7 @@ import { FULL_NODE } from './fit-graph.ts';
 export interface Graph {
   readonly nodes: readonly (DagNode & NodePlace)[];
   readonly edges: readonly DagEdge[];
+  readonly functions?: readonly FunctionDetail[];
   /** The run's program could not be loaded, so the graph comes from the trace, without the user's layout. */
   readonly isFromTrace: boolean;
 }
@@ -31,6 +32,7 @@ export async function loadGraph(backend: Backend, trace: InvocationTrace): Promi
       ...(places.get(node.id) ?? { x: 0, y: at * 2 * height }),
     })),
     edges,
+    functions: program.ok ? program.value.functions : [],
     isFromTrace: !program.ok,
   };
 }

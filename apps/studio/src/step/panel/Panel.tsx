@@ -19,6 +19,8 @@ interface PanelProps {
   readonly run: SteppedRun;
   readonly scene: Scene;
   readonly moves: Moves;
+  /** Shown above Why. */
+  readonly preface: ReactNode;
   readonly keys: readonly string[];
   /** `undefined`: Why, without tabs. */
   readonly tab: PanelTab | undefined;
@@ -26,8 +28,13 @@ interface PanelProps {
   readonly onLab: () => void;
 }
 
-export function Panel({ run, scene, moves, keys, tab, onTab, onLab }: PanelProps) {
-  const why = <Why scene={scene} moves={moves} />;
+export function Panel({ run, scene, moves, keys, preface, tab, onTab, onLab }: PanelProps) {
+  const why = (
+    <>
+      {preface}
+      <Why scene={scene} moves={moves} />
+    </>
+  );
   const contents = {
     why,
     keys: <KeysTable scene={scene} keys={keys} onFollow={moves.follow} />,

@@ -1,0 +1,23 @@
+/** The end of the top bar for a browser with a cookie: the class if there is one, else Sign out. */
+import { lazy, useEffect } from 'react';
+import { useStore } from 'zustand';
+import { useBackend } from '../backend/backend.ts';
+import { hasInvitations } from '../class/api.ts';
+import { classStore, useClass } from '../class/class-store.ts';
+import { SignOutButton } from './SignOutButton.tsx';
+
+const StudioPill = lazy(async () => {
+  const { StudioPill: component } = await import('./StudioPill.tsx');
+  return { default: component };
+});
+
+export function Account() {
+  const person = useStore(useBackend().auth, (state) => state.person);
+  const isKnownToClass = useClass(({ me }) => me !== undefined);
+  const hasClass = isKnownToClass || person?.role !== 'owner';
+  useEffect(() => {
+    if (hasClass) return;
+    void hasInvitations().then((isInviting) => isInviting && classStore.setState({ me: person }));
+  }, [hasClass, person]);
+  return hasClass ? <StudioPill /> : <SignOutButton />;
+}
