@@ -1,6 +1,7 @@
 /** The class in a top bar: whether one is with the presenter, the own name, and Invite for presenters. */
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useEffect } from 'react';
 import { useCommandKeys } from '../ui/commands.ts';
+import { openLiveRegion } from './announce.ts';
 import { goBack, setAside } from './class-actions.ts';
 import {
   type ClassState,
@@ -23,6 +24,7 @@ const InviteButton = lazy(async () => {
 export function Pill(actions: LessonActions) {
   const state = useClass((whole) => whole);
   const { me, status, isAside, isLeading } = state;
+  useEffect(() => void openLiveRegion(), []);
   const question = freeQuestionOf(state);
   const isAsked = hasPresenter(state) ? !isAside : !mayPresent(state);
   return (

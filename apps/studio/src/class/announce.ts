@@ -3,18 +3,23 @@ import { throttle } from '../backend/throttle.ts';
 
 const INTERVAL_MS = 2_000;
 
-// Screen readers only watch a region that was there before its text.
-const region = document.createElement('div');
-region.className = 'visually-hidden';
-region.style.top = '0';
-region.setAttribute('aria-live', 'polite');
-region.setAttribute('aria-atomic', 'true');
-document.body.append(region);
+let region: HTMLElement | undefined;
+
+/** Call early: screen readers only watch a region that was there before its text. */
+export function openLiveRegion(): HTMLElement {
+  if (region !== undefined) return region;
+  region = document.createElement('div');
+  region.className = 'visually-hidden';
+  region.style.top = '0';
+  region.setAttribute('aria-live', 'polite');
+  region.setAttribute('aria-atomic', 'true');
+  return document.body.appendChild(region);
+}
 
 const waiting = new Map<string, string>();
 
 const speak = throttle(INTERVAL_MS, () => {
-  region.textContent = [...waiting.values()].join(' ');
+  openLiveRegion().textContent = [...waiting.values()].join(' ');
   waiting.clear();
 });
 

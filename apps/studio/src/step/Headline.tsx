@@ -1,7 +1,11 @@
 /** The current step as one sentence, with its position in the run. */
 import type { InvocationTrace } from '@stormglass/contract';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../backend/backend.ts';
+import { announce } from '../class/announce.ts';
+import { isWithPresenter, useClass } from '../class/class-store.ts';
+import { sentenceText } from '../text/event-sentence.ts';
 import { Button } from '../ui/Button.tsx';
 import { levelWords } from '../text/levels.ts';
 import type { Scene } from './scene.ts';
@@ -31,6 +35,12 @@ export function Headline({
   const isRunning = trace.status === 'running';
   const isLive = isRunning && isAtLive && !isLost;
   const sentence = pair === undefined ? stepSentence(timeline, head, followed) : pairSentence(pair);
+  const presenter = useClass((state) => (isWithPresenter(state) ? state.lead?.by : undefined));
+  const spoken =
+    presenter && `${presenter} goes to step ${head.step + 1}. ${sentenceText(sentence)}`;
+  useEffect(() => {
+    if (spoken !== undefined) announce(spoken);
+  }, [spoken]);
   return (
     <HeadlineBand
       provenance={isLost ? 'LAST KNOWN STATE' : isLive ? 'LIVE' : 'RECORDED'}
@@ -41,6 +51,7 @@ export function Headline({
           : `Step ${head.step + 1} of ${timeline.steps.length}`
       }
       detail={`${timeText(head)} · ${levelWords(trace.consistency)}`}
+      isSilent={spoken !== undefined}
       isChanging={isPlaying || isLive}
       isPresenting={isPresenting}
     >

@@ -17,6 +17,8 @@ export interface HeadlineBandProps {
   /** The sentence changes by itself, so screen readers get only samples of it. */
   readonly isChanging?: boolean;
   readonly isPresenting?: boolean;
+  /** The sentence is announced elsewhere. */
+  readonly isSilent?: boolean;
   /** Controls, shown after the sentence. */
   readonly children?: ReactNode;
 }
@@ -38,9 +40,11 @@ export function HeadlineBand(props: HeadlineBandProps) {
       >
         <SentenceView sentence={sentence} />
       </Heading>
-      <span className="visually-hidden" aria-live="polite" aria-atomic>
-        {isChanging ? <Sampled text={text} /> : text}
-      </span>
+      {!props.isSilent && (
+        <span className="visually-hidden" aria-live="polite" aria-atomic>
+          {isChanging ? <Sampled text={text} /> : text}
+        </span>
+      )}
       {props.children}
       <p className={styles['where']}>
         <b data-testid="step-number">{props.position}</b>

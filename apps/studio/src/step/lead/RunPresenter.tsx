@@ -1,6 +1,7 @@
 /** Leads the class through the run that Step presents, with questions, the invitation and a blank wall. */
 import type { LeadPlace, QuestionState } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
+import { useBackend } from '../../backend/backend.ts';
 import { lead, openQuestion, setQuestionStatus, stopLeading } from '../../class/class-actions.ts';
 import { classStore, freeQuestionOf, useClass } from '../../class/class-store.ts';
 import { Dock } from '../../class/Dock.tsx';
@@ -20,9 +21,8 @@ interface RunPresenterProps extends Pick<LeadPlace, 't' | 'a' | 'b' | 'selected'
 }
 
 export function RunPresenter(props: RunPresenterProps) {
-  const space = useClass(
-    ({ me }) => /^\/s\/([^/]+)/u.exec(location.pathname)?.[1] ?? me?.space ?? 'main',
-  );
+  const ownSpace = useClass(({ me }) => me?.space ?? 'main');
+  const space = useBackend().space ?? ownSpace;
   const [isBlank, setBlank] = useState(false);
   useCommandKeys({ blank: () => setBlank(true) });
   return (
