@@ -36,7 +36,7 @@ const coreZones = layersOf(
 );
 const contractZones = layersOf(
   'contract',
-  ['values', 'events', 'views', 'http', 'class', 'live', 'step', 'lab'],
+  ['values', 'events', 'views', 'http', 'class', 'live', 'step', 'notation', 'lab'],
   ['@stormglass/core', 'zod'],
 );
 
@@ -212,6 +212,7 @@ const simulatorZone: Zone = {
     '@stormglass/core',
     '@stormglass/contract',
     '@stormglass/contract/lab',
+    '@stormglass/contract/notation',
     '@stormglass/runtime',
     ...purePackages,
   ],
@@ -229,7 +230,8 @@ const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
   shrink: ['world', 'schedule', 'checks'],
   run: ['world', 'history', 'schedule', 'trace', 'cluster', 'checks'],
   defects: ['schedule', 'workload', 'cluster', 'checks', 'shrink', 'run'],
-  scenarios: ['world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'run'],
+  scripted: ['world', 'schedule', 'cluster'],
+  scenarios: ['scripted', 'world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'run'],
   lab: ['world', 'schedule', 'cluster'],
   rules: ['lab'],
   search: ['world', 'lab', 'rules'],

@@ -29,6 +29,7 @@ export {
 export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';
 export { memoryStore } from './memory/memory-store.ts';
 export { plainDataCodec } from './memory/plain-data-codec.ts';
+export { referenceCodec } from './memory/reference-codec.ts';
 export { canonicalText, isPlainObject } from './memory/plain-data.ts';
 export {
   CausalKnowledge,

@@ -1,6 +1,19 @@
 /**
  * Converts between moves and the lines of a schedule. `move.ts` describes the notation.
  */
+import {
+  commonForms,
+  form,
+  type Form,
+  isRemark,
+  KEY,
+  KEYS,
+  NAME,
+  parseForms,
+  parseKey,
+  parseKeys,
+  parseValue,
+} from '../notation/grammar.ts';
 import { isMessageMove, type Move, nodeOperations } from './move.ts';
 
 /** The lines that are steps, without blank lines and comments. */
@@ -8,7 +21,7 @@ export const scheduleLines = (schedule: string): string[] =>
   schedule
     .split('\n')
     .map((line) => line.trim())
-    .filter((line) => line !== '' && !line.startsWith('#'));
+    .filter((line) => !isRemark(line));
 
 const formatKey = (key: string): string => (/^[^\s",=]+$/u.test(key) ? key : JSON.stringify(key));
 const formatKeys = (keys: readonly string[]): string => keys.map(formatKey).join(',');
@@ -42,28 +55,8 @@ export function formatMove(move: Move): string {
   }
 }
 
-const NAME = String.raw`[^\s.@>:]+`;
-const KEY = String.raw`(?:"(?:[^"\\]|\\.)*"|[^\s",=]+)`;
-const KEYS = `${KEY}(?:,${KEY})*`;
-const everyKey = new RegExp(KEY, 'gu');
-
-function parseValue(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
-}
-
-const parseKey = (text = ''): string => (text.startsWith('"') ? String(parseValue(text)) : text);
-const parseKeys = (text = ''): string[] => (text.match(everyKey) ?? []).map((key) => parseKey(key));
-
-const form = (pattern: string, build: (...groups: (string | undefined)[]) => Move | undefined) => ({
-  pattern: new RegExp(`^${pattern}$`, 'su'),
-  build,
-});
-
-const forms = [
+const forms: readonly Form<Move>[] = [
+  ...commonForms,
   // A scripted schedule's `put k=2` is accepted, but the function decides the value.
   form(
     `(${NAME})\\.(${NAME})@(${NAME}) (\\w+)(?: (${KEYS})(?:=.+)?)?`,
@@ -72,11 +65,6 @@ const forms = [
       return operation && { kind: 'node', run, node, worker, operation, keys: parseKeys(keys) };
     },
   ),
-  form(`push (${KEYS}) to (${NAME})`, (keys, worker = '') => ({
-    kind: 'push',
-    keys: parseKeys(keys),
-    worker,
-  })),
   form(`trigger (${NAME})\\.(${NAME})>(${NAME})`, (run = '', from = '', to = '') => ({
     kind: 'trigger',
     run,
@@ -101,22 +89,11 @@ const forms = [
     key: parseKey(key),
     value: parseValue(value),
   })),
-  form(`erase (${KEY})`, (key) => ({ kind: 'erase', key: parseKey(key) })),
-  form(`evict (${NAME}):(${KEYS})`, (worker = '', keys) => ({
-    kind: 'evict',
-    worker,
-    keys: parseKeys(keys),
-  })),
-  form(`crash (${NAME})`, (worker = '') => ({ kind: 'crash', worker })),
   form('wait', () => ({ kind: 'wait' })),
   form('wait (\\d{1,6})', (durationMs) => ({ kind: 'wait', durationMs: Number(durationMs) })),
 ];
 
 /** Returns `undefined` if the line is not in the notation. */
 export function parseMove(line: string): Move | undefined {
-  for (const { pattern, build } of forms) {
-    const match = pattern.exec(line);
-    if (match !== null) return build(...match.slice(1));
-  }
-  return undefined;
+  return parseForms(forms, line);
 }

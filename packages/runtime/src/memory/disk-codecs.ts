@@ -9,7 +9,6 @@ import {
 } from '../storage/records/idempotency-record.ts';
 import { parseStoredCapsule, type StoredCapsule } from '../storage/records/stored-capsule.ts';
 import { plainDataCodec } from './plain-data-codec.ts';
-import { referenceCodec } from './reference-codec.ts';
 
 export interface DiskCodecs {
   readonly value: Codec<StoredCapsule>;
@@ -17,12 +16,9 @@ export interface DiskCodecs {
   readonly answer: Codec<IdempotencyRecord>;
 }
 
-/** Strict codecs serialise to text and parse with the record schemas. The others only store references. */
-export const diskCodecs = (isStrict: boolean): DiskCodecs =>
-  isStrict
-    ? {
-        value: plainDataCodec((data) => parseStoredCapsule(data)),
-        record: plainDataCodec((data) => commitRecord.parse(data)),
-        answer: plainDataCodec((data) => idempotencyRecord.parse(data)),
-      }
-    : { value: referenceCodec(), record: referenceCodec(), answer: referenceCodec() };
+/** These codecs serialise to text and parse with the record schemas. */
+export const diskCodecs = (): DiskCodecs => ({
+  value: plainDataCodec((data) => parseStoredCapsule(data)),
+  record: plainDataCodec((data) => commitRecord.parse(data)),
+  answer: plainDataCodec((data) => idempotencyRecord.parse(data)),
+});

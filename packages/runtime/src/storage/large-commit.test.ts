@@ -18,7 +18,7 @@ import { StorageNode } from './storage-node.ts';
 
 const keys = ['a', 'b', 'c', 'd', 'e', 'f'];
 const shared: Dependencies = new Map([...keys, 'read'].map((key) => [key, clockOf([['w1.1', 1]])]));
-const codecs = diskCodecs(true);
+const codecs = diskCodecs();
 
 async function nodeOn(store: Store, incarnation: number) {
   const stage = new RoleStage();

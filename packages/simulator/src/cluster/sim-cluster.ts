@@ -5,6 +5,8 @@
 import {
   type Capsule,
   type CapsuleOrAbsent,
+  type Dag,
+  type FunctionDefinition,
   type FunctionName,
   type Key,
   must,
@@ -18,6 +20,7 @@ import {
   type RoleMessage,
   startEntry,
   type CacheStatistics,
+  type DiskCodecs,
   type Gateway,
   type Ownership,
   type Random,
@@ -26,7 +29,7 @@ import { CONTROL_MACHINE, type Scenario, type ScenarioWorker } from '../schedule
 import type { Tracer } from '../trace/trace-step.ts';
 import { drawInteger } from '../world/draws.ts';
 import type { EventQueue } from '../world/event-queue.ts';
-import type { FaultCounter } from '../world/fault-counter.ts';
+import { FaultCounter } from '../world/fault-counter.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
 import type { FunctionObserver } from '../world/sim-function-host.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
@@ -36,25 +39,29 @@ import type { Planted } from './planted.ts';
 import { SimControl } from './sim-control.ts';
 import { heldOnDisk, SimStorage } from './sim-storage.ts';
 import { SimWorker } from './sim-worker.ts';
-import { SimEnvironment } from './sim-environment.ts';
+import { SimEnvironment, type Steering } from './sim-environment.ts';
 
 export interface SimClusterOptions {
   readonly queue: EventQueue;
   readonly random: Random;
-  readonly log: SimEventLog;
+  readonly log: Pick<SimEventLog, 'sinkOf'>;
   readonly scenario: Scenario;
   readonly planted?: Planted | undefined;
-  readonly isStrict: boolean;
-  readonly faults: FaultCounter;
-  readonly trace: Tracer | undefined;
+  readonly steering?: Steering | undefined;
+  /** Checks every message and stored value. Passed in, so that a page can do without the schemas. */
+  readonly schemas?:
+    | { readonly parse: (message: RoleMessage) => RoleMessage; readonly codecs: DiskCodecs }
+    | undefined;
+  readonly faults?: FaultCounter;
+  readonly trace?: Tracer | undefined;
   readonly ring: Ownership | undefined;
-  readonly observe: FunctionObserver;
+  readonly observe?: FunctionObserver;
   /** Sees each message just before its recipient does. */
-  readonly onDelivery: (to: string, message: RoleMessage) => void;
-  readonly onAnswer: (answer: MessageOf<'invoked'>) => void;
-  readonly onFault: (kind: 'crash' | 'restart', machine: string) => void;
+  readonly onDelivery?: ((to: string, message: RoleMessage) => void) | undefined;
+  readonly onAnswer?: (answer: MessageOf<'invoked'>) => void;
+  readonly onFault?: (kind: 'crash' | 'restart', machine: string) => void;
   /** Called when the whole cluster restarts, with the contents of storage after recovery. */
-  readonly onStart: (start: number, held: ReadonlyMap<Key, Capsule>) => void;
+  readonly onStart?: (start: number, held: ReadonlyMap<Key, Capsule>) => void;
 }
 
 /** A client's connection to one incarnation of the server. */
@@ -88,13 +95,13 @@ export class SimCluster {
   #watch: (machine: string) => void = () => undefined;
 
   constructor(options: SimClusterOptions) {
-    const { queue, random, scenario, isStrict, faults } = options;
+    const { queue, random, scenario, schemas, faults = new FaultCounter() } = options;
     this.#options = options;
     this.network = new SimNetwork({
       queue,
       random: random.fork('network'),
       network: scenario.network,
-      isStrict,
+      parse: schemas?.parse,
       faults,
       trace: options.trace,
       beforeDelivery: (to, lifetime, message) => this.#beforeDelivery(to, lifetime, message),
@@ -103,6 +110,10 @@ export class SimCluster {
       ...options,
       ring: options.ring ?? new HashRing(scenario.storages),
       planted: options.planted,
+      observe: options.observe,
+      steering: options.steering ?? {},
+      codecs: schemas?.codecs,
+      faults,
       network: this.network,
     });
     for (const id of scenario.storages) this.#startStorage(id);
@@ -126,6 +137,33 @@ export class SimCluster {
   get isWhole(): boolean {
     const lifetimes = [...this.#workers.values(), ...this.#storages.values(), this.#control];
     return lifetimes.every(({ lifetime }) => lifetime.isAlive);
+  }
+
+  get ring(): Ownership {
+    return this.#deps.ring;
+  }
+
+  liveWorkers(): WorkerId[] {
+    return [...this.#workers].flatMap(([id, { lifetime }]) => (lifetime.isAlive ? id : []));
+  }
+
+  /** Registers at once and in memory only. The scheduler must have loaded its registry. */
+  define(functions: Iterable<FunctionDefinition>, dags: Iterable<Dag>): void {
+    for (const definition of functions) this.#control.registry.putFunction(definition);
+    for (const dag of dags) this.#control.registry.putDag(dag);
+  }
+
+  /** The user keys on all disks. */
+  stored(): ReadonlyMap<Key, Capsule> {
+    const { value } = this.#deps.codecs;
+    return new Map(
+      [...this.#disks.values()].flatMap((disk) => [...heldOnDisk(disk, value, this.#begunStart)]),
+    );
+  }
+
+  /** A cache's copy of a key, if it has one. Looking changes nothing. */
+  cached(worker: WorkerId, key: Key): CapsuleOrAbsent | undefined {
+    return this.#worker(worker).cache.peek(key);
   }
 
   /** The pins and calls of each live worker. */
@@ -209,7 +247,7 @@ export class SimCluster {
   crashStorage(id: StorageId, restartAfterMs: number, disk?: SimDisk): void {
     const storage = must(this.#storages.get(id), `There is no storage node ${id}`);
     if (!storage.lifetime.isAlive) return;
-    this.#options.faults.count('storage crash');
+    this.#deps.faults.count('storage crash');
     this.#endStorage(id, storage);
     if (disk !== undefined) this.#disks.set(id, disk);
     if (!this.#control.lifetime.isAlive) return;
@@ -223,14 +261,14 @@ export class SimCluster {
    */
   crashServer(restartAfterMs: number, { withStorage }: { readonly withStorage: boolean }): void {
     if (!this.#control.lifetime.isAlive) return;
-    const { queue, faults, onFault, scenario } = this.#options;
-    faults.count(withStorage ? 'server crash' : 'scheduler crash');
+    const { queue, onFault, scenario } = this.#options;
+    this.#deps.faults.count(withStorage ? 'server crash' : 'scheduler crash');
     const isStarting = this.#control.isWaiting;
     // If this server never came up, waiting clients keep their promise for the next one.
     if (this.#isUp) this.#up = Promise.withResolvers<undefined>();
     this.#isUp = false;
     this.#control.crash();
-    onFault('crash', CONTROL_MACHINE);
+    onFault?.('crash', CONTROL_MACHINE);
     this.#era += 1;
     for (const [id, storage] of this.#storages) {
       if (withStorage && storage.lifetime.isAlive) this.#endStorage(id, storage);
@@ -248,7 +286,7 @@ export class SimCluster {
   }
 
   #restartServer(isWhole: boolean): void {
-    this.#options.onFault('restart', CONTROL_MACHINE);
+    this.#options.onFault?.('restart', CONTROL_MACHINE);
     for (const [id, { lifetime }] of this.#storages)
       if (!lifetime.isAlive) this.#restartStorage(id);
     if (isWhole) this.#clusterStart = this.#era;
@@ -265,7 +303,7 @@ export class SimCluster {
     this.#options.queue.notePromise();
     await Promise.all(storages.map(({ recovered }) => recovered));
     // In production storage nodes share a process, so no message between them arrives after recovery.
-    while (!this.#isQuietAmong(storages)) await this.#wait(QUIET_POLL_US);
+    while (!this.#isQuietAmong(storages)) await this.#options.queue.wait(QUIET_POLL_US / 1000);
     if (!control.isWaiting || storages.some(({ lifetime }) => !lifetime.isAlive)) return;
     this.#noteStart(start);
     await Promise.all(storages.map((storage) => storage.startAnew(start)));
@@ -277,25 +315,12 @@ export class SimCluster {
     return machines.every((from) => machines.every((to) => this.network.isQuiet(from, to)));
   }
 
-  #wait(durationUs: number): Promise<void> {
-    const { queue } = this.#options;
-    return new Promise((resolve) => {
-      queue.after(durationUs, () => {
-        queue.notePromise();
-        resolve();
-      });
-    });
-  }
-
   #noteStart(start: number): void {
     // The same start is begun again if a storage node died during it.
     if (start === this.#begunStart) return;
-    const { value } = this.#deps.codecs;
-    const held = [...this.#disks.values()].flatMap((disk) => [
-      ...heldOnDisk(disk, value, this.#begunStart),
-    ]);
+    const held = this.stored();
     this.#begunStart = start;
-    this.#options.onStart(start, new Map(held));
+    this.#options.onStart?.(start, held);
   }
 
   #startServing(control: SimControl): void {
@@ -303,7 +328,7 @@ export class SimCluster {
     control.start();
     const era = this.#era;
     for (const [id, { incarnation }] of this.#workers) {
-      this.#options.onFault('restart', id);
+      this.#options.onFault?.('restart', id);
       this.#startWorker(this.#scenarioOf(id), incarnation + 1);
       // Any worker's join message may trigger a planned server crash. The next server then starts all
       // workers.
@@ -320,17 +345,17 @@ export class SimCluster {
 
   #endWorker(id: WorkerId): void {
     this.#worker(id).lifetime.end();
-    this.#options.faults.count('worker crash');
-    this.#options.onFault('crash', id);
+    this.#deps.faults.count('worker crash');
+    this.#options.onFault?.('crash', id);
   }
 
   #endStorage(id: StorageId, storage: SimStorage): void {
-    this.#options.faults.count('lost save', storage.crash());
-    this.#options.onFault('crash', id);
+    this.#deps.faults.count('lost save', storage.crash());
+    this.#options.onFault?.('crash', id);
   }
 
   #restartStorage(id: StorageId): void {
-    this.#options.onFault('restart', id);
+    this.#options.onFault?.('restart', id);
     this.#startStorage(id);
     // The node may have died while the server waited for its recovery.
     if (this.#control.isWaiting) void this.#startWhenRecovered(this.#control);
@@ -364,7 +389,7 @@ export class SimCluster {
       this.#inThisEra(queue.nowUs + QUIET_POLL_US, () => this.#replaceWorker(id));
       return;
     }
-    this.#options.onFault('restart', id);
+    this.#options.onFault?.('restart', id);
     this.#startWorker(this.#scenarioOf(id), incarnation + 1);
   }
 
@@ -404,7 +429,7 @@ export class SimCluster {
     this.#watch(lifetime.machine);
     if (to === CLIENT) this.#options.queue.notePromise();
     if (!lifetime.isAlive) return;
-    this.#options.onDelivery(to, message);
-    if (message.type === 'invoked') this.#options.onAnswer(message);
+    this.#options.onDelivery?.(to, message);
+    if (message.type === 'invoked') this.#options.onAnswer?.(message);
   }
 }

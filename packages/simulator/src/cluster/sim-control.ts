@@ -38,6 +38,7 @@ export class SimControl {
       strategies: planted?.strategies,
       incarnation,
       clusterStart,
+      place: deps.steering.place,
       writesPerPartMax: deps.scenario.writesPerPartMax,
     });
     this.client = new Gateway({
@@ -48,6 +49,10 @@ export class SimControl {
     });
     network.attach(this.#scheduler, this.lifetime);
     network.attach(this.client, this.lifetime);
+  }
+
+  get registry(): Scheduler['registry'] {
+    return this.#scheduler.registry;
   }
 
   /** Whether the process is alive and `start` has not been called. */

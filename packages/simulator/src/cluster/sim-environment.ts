@@ -5,7 +5,8 @@ import {
   type Ownership,
   type Ports,
   type Random,
-  diskCodecs,
+  type PlaceAttempt,
+  referenceCodec,
   type DiskCodecs,
 } from '@stormglass/runtime';
 import type { Scenario } from '../schedule/scenario.ts';
@@ -18,18 +19,30 @@ import type { SimLifetime } from '../world/sim-lifetime.ts';
 import type { SimNetwork } from '../world/sim-network.ts';
 import type { Planted } from './planted.ts';
 
+/** The decisions that a schedule takes away from the cluster. */
+export interface Steering {
+  readonly place?: PlaceAttempt;
+}
+
+export const referenceCodecs = (): DiskCodecs => ({
+  value: referenceCodec(),
+  record: referenceCodec(),
+  answer: referenceCodec(),
+});
+
 export interface SimEnvironmentOptions {
   readonly queue: EventQueue;
   readonly random: Random;
-  readonly log: SimEventLog;
+  readonly log: Pick<SimEventLog, 'sinkOf'>;
   readonly scenario: Scenario;
   readonly ring: Ownership;
   readonly faults: FaultCounter;
   readonly planted: Planted | undefined;
-  readonly observe: FunctionObserver;
+  readonly observe: FunctionObserver | undefined;
+  readonly steering: Steering;
   readonly network: SimNetwork;
-  /** Whether messages and stored values are parsed with their schemas. */
-  readonly isStrict: boolean;
+  /** Without codecs, disks only store references. */
+  readonly codecs: DiskCodecs | undefined;
 }
 
 export class SimEnvironment {
@@ -39,10 +52,11 @@ export class SimEnvironment {
   readonly ring: Ownership;
   readonly faults: FaultCounter;
   readonly planted: Planted | undefined;
-  readonly observe: FunctionObserver;
+  readonly observe: FunctionObserver | undefined;
+  readonly steering: Steering;
   readonly network: SimNetwork;
   readonly codecs: DiskCodecs;
-  readonly #log: SimEventLog;
+  readonly #log: Pick<SimEventLog, 'sinkOf'>;
   /** Wall clocks by machine. A clock keeps its error across restarts. */
   readonly #walls = new Map<string, WallClock>();
 
@@ -55,7 +69,8 @@ export class SimEnvironment {
     this.planted = options.planted;
     this.observe = options.observe;
     this.network = options.network;
-    this.codecs = diskCodecs(options.isStrict);
+    this.codecs = options.codecs ?? referenceCodecs();
+    this.steering = options.steering;
     this.#log = options.log;
   }
 

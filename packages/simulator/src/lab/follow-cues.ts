@@ -12,7 +12,7 @@ import {
 } from '@stormglass/contract/lab';
 import { must, type NodeId, versionOf } from '@stormglass/core';
 import { seededLine } from './choices.ts';
-import { updatesIn } from './message-gate.ts';
+import { updatesIn } from '../world/sim-network.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
 

@@ -6,7 +6,6 @@ import { type Capsule, type Key, must, type StorageId, type WorkerId } from '@st
 import {
   type Address,
   Cache,
-  diskCodecs,
   type EventSink,
   Executor,
   type FunctionHost,
@@ -21,6 +20,7 @@ import {
   StorageNode,
   type WriteClocks,
 } from '@stormglass/runtime';
+import { referenceCodecs } from '../cluster/sim-environment.ts';
 import { heldOnDisk } from '../cluster/sim-storage.ts';
 import { CONTROL_MACHINE } from '../schedule/scenario.ts';
 import { seededRandom } from '../world/seeded-random.ts';
@@ -75,7 +75,7 @@ export class LabCluster {
   readonly #roles = new Map<Address, { readonly role: Role; readonly lifetime: SimLifetime }>();
   readonly #workers = new Map<WorkerId, LabWorker>();
   readonly #disks: SimDisk[] = [];
-  readonly #codecs = diskCodecs(false);
+  readonly #codecs = referenceCodecs();
   #stored: ReadonlyMap<Key, Capsule> | undefined;
 
   constructor(options: LabClusterOptions) {

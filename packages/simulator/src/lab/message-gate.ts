@@ -2,19 +2,15 @@
  * Keeps the messages between machines that are worth a choice: updates to caches, triggers and mail.
  */
 import { formatMove, type LabChoice, type MessageMove } from '@stormglass/contract/lab';
-import { type Capsule, type Key, parseCallAddress } from '@stormglass/core';
+import { parseCallAddress } from '@stormglass/core';
 import type { RoleMessage } from '@stormglass/runtime';
+import { updatesIn } from '../world/sim-network.ts';
 import type { Transit } from './lab-cluster.ts';
 
 export interface GatedMessage {
   readonly transit: Transit;
   readonly choice: LabChoice & { readonly move: MessageMove };
   isHeld: boolean;
-}
-
-export function updatesIn(message: RoleMessage): readonly (readonly [Key, Capsule])[] {
-  if (message.type === 'cache.update') return [[message.key, message.capsule]];
-  return message.type === 'cache.updates' ? message.writes : [];
 }
 
 function nameOfCall(address: string): string {

@@ -6,12 +6,13 @@ import { must, type NodeId, parseCallAddress, type WorkerId } from '@stormglass/
 import type { FunctionHost } from '@stormglass/runtime';
 import { seededRandom } from '../world/seeded-random.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
+import { updatesIn } from '../world/sim-network.ts';
 import { GatedCall } from './gated-call.ts';
 import type { OutsideWrite } from './initial-data.ts';
 import { LabCluster, type Transit } from './lab-cluster.ts';
 import type { LabCode, SessionFunctions } from './lab-session.ts';
 import { LabTime } from './lab-time.ts';
-import { MessageGate, updatesIn } from './message-gate.ts';
+import { MessageGate } from './message-gate.ts';
 import { OutsideClient } from './outside-client.ts';
 import type { Program } from './program.ts';
 import { recordedClocks } from './recorded-clocks.ts';

@@ -2,14 +2,7 @@
  * Runs the scenario's client steps against the gateway and records the results.
  */
 import { toVersionVector } from '@stormglass/contract';
-import {
-  assert,
-  type FunctionDefinition,
-  type InvocationId,
-  type Key,
-  valueOf,
-  versionOf,
-} from '@stormglass/core';
+import { assert, type InvocationId, type Key, valueOf, versionOf } from '@stormglass/core';
 import {
   type Argument,
   type ArgumentMap,
@@ -20,13 +13,8 @@ import {
 } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
 import type { AnswerEntry, GetEntry, SimHistory, HistoryEntry } from '../history/history.ts';
-import type {
-  ClientStep,
-  InvokeStep,
-  Scenario,
-  ScenarioArgument,
-  ScenarioFunction,
-} from '../schedule/scenario.ts';
+import type { ClientStep, InvokeStep, Scenario, ScenarioArgument } from '../schedule/scenario.ts';
+import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
@@ -49,9 +37,6 @@ const UNANSWERED = Symbol('unanswered');
 
 const isUnanswered = (answer: unknown): answer is typeof UNANSWERED => answer === UNANSWERED;
 
-const FUNCTION_TIMEOUT_MS = 10_000;
-const FUNCTION_MEMORY_MB = 64;
-
 export class ClientScripts {
   readonly #options: ClientScriptsOptions;
 
@@ -67,9 +52,9 @@ export class ClientScripts {
         type: 'put-function' as const,
         definition: definitionOf(declared),
       })),
-      ...scenario.dags.map(({ name, nodes, edges }) => ({
+      ...scenario.dags.map((declared) => ({
         type: 'put-dag' as const,
-        dag: { name, nodes: [...nodes], edges: [...edges], version: 0 },
+        dag: dagOf(declared),
       })),
     ];
     for (const change of changes) {
@@ -119,13 +104,7 @@ export class ClientScripts {
   }
 
   wait(durationMs: number): Promise<void> {
-    const { queue } = this.#options;
-    return new Promise((resolve) => {
-      queue.after(durationMs * 1000, () => {
-        queue.notePromise();
-        resolve();
-      });
-    });
+    return this.#options.queue.wait(durationMs);
   }
 
   async #runClient(client: number, steps: readonly ClientStep[]): Promise<void> {
@@ -298,22 +277,6 @@ async function invokeAs(
 }
 
 /** The host finds the script by the name; there is no source. */
-const definitionOf = ({
-  name,
-  parameters,
-  usesCloud = true,
-}: ScenarioFunction): FunctionDefinition => ({
-  name,
-  version: 0,
-  language: 'javascript',
-  source: '',
-  javascript: '',
-  parameters: parameters.map((parameter) => ({ name: parameter, required: false })),
-  ...(usesCloud ? { cloudPosition: parameters.length } : {}),
-  timeoutMs: FUNCTION_TIMEOUT_MS,
-  memoryMb: FUNCTION_MEMORY_MB,
-});
-
 const argumentsOf = (step: InvokeStep): ArgumentMap =>
   new Map(
     [...(step.arguments ?? [])].map(([node, parameters]) => [

@@ -2,12 +2,14 @@
  * Runs a scenario to its end with the production roles, drawing every choice from the seed.
  */
 import { type RuntimeEvent, type TimedEvent, publicEventOf } from '@stormglass/contract';
-import { assert, type Key, type ProtocolStrategies } from '@stormglass/core';
+import { type Key, type ProtocolStrategies } from '@stormglass/core';
 import {
   ATTEMPT_LEASE_MS,
   INVOCATION_TIMEOUT_MS_DEFAULT,
   LEASE_SWEEP_MS,
   REGISTRATION_PACE,
+  diskCodecs,
+  roleMessage,
   type RoleMessage,
   RUN_SWEEP_MS,
   type CloudRequest,
@@ -15,6 +17,7 @@ import {
 } from '@stormglass/runtime';
 import type { Plant, Planted } from '../cluster/planted.ts';
 import { SimCluster } from '../cluster/sim-cluster.ts';
+import type { Steering } from '../cluster/sim-environment.ts';
 import {
   entryOfEvent,
   hashOfHistory,
@@ -25,10 +28,10 @@ import {
 import { MessageRecorder } from '../history/message-recorder.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
+import { drive } from '../world/drive.ts';
 import { EventQueue } from '../world/event-queue.ts';
 import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
 import { seededRandom } from '../world/seeded-random.ts';
-import { settlePromises } from '../world/settle-promises.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
 import { ClientScripts } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
@@ -67,6 +70,7 @@ export interface SimulationOptions {
   readonly ring?: Ownership | undefined;
   /** Runs beside the scenario's clients; the cluster comes to rest when both are done. */
   readonly steer?: ((handle: SimulationHandle) => Promise<void>) | undefined;
+  readonly steering?: Steering | undefined;
   /** Protocol decisions for all roles, for tests that replace some. */
   readonly strategies?: ProtocolStrategies | undefined;
   /** A defect to plant. Its strategies override `strategies`. */
@@ -122,6 +126,7 @@ export async function runSimulation(
     isStrict,
     ring,
     trace,
+    steering: options.steering,
     onDelivery: options.onDelivery,
   });
   const driver = new FaultDriver({ queue, cluster, scenario, faults, trace });
@@ -189,6 +194,7 @@ function clusterOf(
     readonly planted: Planted;
     readonly faults: FaultCounter;
     readonly isStrict: boolean;
+    readonly steering: Steering | undefined;
     readonly ring: Ownership | undefined;
     readonly trace: Tracer | undefined;
     readonly onDelivery: SimulationOptions['onDelivery'];
@@ -198,6 +204,9 @@ function clusterOf(
   const messages = new MessageRecorder(record, () => queue.nowUs);
   return new SimCluster({
     ...deps,
+    schemas: deps.isStrict
+      ? { parse: (message) => roleMessage.parse(message), codecs: diskCodecs() }
+      : undefined,
     random: seededRandom(seed),
     scenario,
     observe: {
@@ -298,21 +307,3 @@ const mayLose = ({ network, faults, storages }: Scenario): boolean =>
 
 const hasLeftovers = (cluster: SimCluster): boolean =>
   cluster.leftovers().some(({ pinned, calls }) => pinned + calls > 0);
-
-/** Runs turns until `play` is over; returns how many. */
-async function drive(queue: EventQueue, play: Promise<void>, turnsMax: number): Promise<number> {
-  const state = { isOver: false };
-  const over = play.finally(() => {
-    state.isOver = true;
-  });
-  let turns = 0;
-  await settlePromises();
-  while (!state.isOver) {
-    assert(turns < turnsMax, () => `The simulation did not end in ${turnsMax} turns`);
-    assert(queue.runNext(), 'Nothing is left to happen, and a client still waits');
-    turns += 1;
-    if (queue.takePromise()) await settlePromises();
-  }
-  await over;
-  return turns;
-}

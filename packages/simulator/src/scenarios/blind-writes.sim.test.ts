@@ -10,7 +10,6 @@ test('T4 blind writes one after the other leave the last one, on every replica',
      r2@C2 get k
      r3@C3 get k
      crash C1
-     settle C1
      H@C1 put k=h
      r4@C4 all k
      r4@C4 get k

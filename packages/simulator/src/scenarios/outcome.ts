@@ -1,27 +1,21 @@
 /**
  * The result of a scripted schedule: each run's reads and answer, and the messages sent.
  */
-import {
-  assert,
-  type Capsule,
-  dependenciesOf,
-  type Key,
-  must,
-  type WorkerId,
-} from '@stormglass/core';
+import type { RunName } from '@stormglass/contract/notation';
+import { type Capsule, dependenciesOf, type Key, must, type WorkerId } from '@stormglass/core';
 import type { CacheStatistics, InvocationAnswer } from '@stormglass/runtime';
 import { checkHistory } from '../checks/check-history.ts';
 import type { ReadEntry, WriteEntry } from '../history/history.ts';
 import type { Simulation } from '../run/run-simulation.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import type { Envelope } from '../world/sim-network.ts';
-import type { ScheduledRun, Seen } from './schedule-cluster.ts';
-import type { RunName } from './schedule.ts';
+import { seenIn } from '../scripted/scripted-scenario.ts';
+import type { ScriptedRun } from '../scripted/scripted-schedule.ts';
 
 export interface OutcomeParts {
   readonly simulation: Simulation;
   readonly scenario: Scenario;
-  readonly runs: readonly ScheduledRun[];
+  readonly runs: ReadonlyMap<RunName, ScriptedRun>;
   readonly answers: ReadonlyMap<RunName, InvocationAnswer>;
   readonly envelopes: readonly Envelope[];
   readonly marks: ReadonlyMap<string, Mark>;
@@ -32,7 +26,7 @@ export interface Mark {
   readonly statistics: ReadonlyMap<WorkerId, CacheStatistics>;
   readonly answered: ReadonlySet<RunName>;
   /** The stored value of every key in the schedule. Empty for the end mark. */
-  readonly stored: ReadonlyMap<Key, Capsule>;
+  readonly stored: ReadonlyMap<Key, Capsule | undefined>;
 }
 
 /** The implicit mark after the last step, before links heal. */
@@ -43,7 +37,6 @@ export class Outcome {
 
   constructor(parts: OutcomeParts) {
     this.#parts = parts;
-    this.#checkPlacement();
   }
 
   get simulation(): Simulation {
@@ -65,12 +58,10 @@ export class Outcome {
 
   /** The values of a key that the run's answered attempt read, in step order; `null` for absent. */
   saw(run: RunName, key: Key): readonly unknown[] {
-    const seen = this.#seenBy(run);
-    const steps = this.#runOf(run).nodes.flatMap(({ steps: ofNode }) => ofNode);
-    return steps
-      .toSorted((a, b) => a.number - b.number)
-      .filter(({ operation }) => 'key' in operation && operation.key === key)
-      .flatMap(({ number }) => (number in seen ? [seen[number]] : []));
+    const seen = seenIn(this.answer(run));
+    return must(this.#parts.runs.get(run), `There is no run ${run}`)
+      .steps.filter(({ operation }) => 'key' in operation && operation.key === key)
+      .flatMap(({ lineIndex }) => (lineIndex in seen ? [seen[lineIndex]] : []));
   }
 
   /** The reads of a key by all attempts of a run, as they happened. */
@@ -153,35 +144,7 @@ export class Outcome {
     return this.messages(matches).length;
   }
 
-  /** Asserts that first attempts ran where the schedule says. Later attempts may run anywhere. */
-  #checkPlacement(): void {
-    for (const { name, nodes } of this.#parts.runs) {
-      const first = this.simulation.history.find(
-        (entry) => entry.kind === 'attempt' && entry.invocation === name,
-      );
-      const placement = first?.kind === 'attempt' ? first.placement : {};
-      for (const { id, cache } of nodes) {
-        assert(placement[id] === cache, `${name}.${id} is placed on ${placement[id]}`);
-      }
-    }
-  }
-
   #markOf(mark: string): Mark {
     return must(this.#parts.marks.get(mark), `There is no mark ${mark}`);
-  }
-
-  #runOf(run: RunName): ScheduledRun {
-    return must(
-      this.#parts.runs.find(({ name }) => name === run),
-      `There is no run ${run}`,
-    );
-  }
-
-  #seenBy(run: RunName): Seen {
-    const merged: Record<string, unknown> = {};
-    for (const [, result] of this.answer(run).results) {
-      if (result !== undefined) Object.assign(merged, JSON.parse(result));
-    }
-    return merged;
   }
 }

@@ -15,12 +15,13 @@ const byLevel = <T>(repeatable: T, causal: T, others: T): AtEveryLevel<T> => ({
 
 test('T5 exact version: g fetches it from where f has read it, h has it', async () => {
   const seen = byLevel([10, 10, 10], [10, 20, 20], [10, 20, 20]);
-  // At causal-cut C2 has retained the older version, so it needs no fetch.
+  // At causal-cut C2 has retained the older version since the first read of g, so it needs no fetch.
   const fetches = { ...byLevel(1, 0, 0), 'causal-cut': 0 };
   await playAtEveryLevel(
     `init k=10
      warm C2:k
      d.f@C1 get k
+     d.g@C2 get other
      w@C3 get k
      w@C3 put k=20
      push k to C2

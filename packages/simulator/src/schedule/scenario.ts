@@ -130,6 +130,14 @@ export const CALM_SCENARIO: Scenario = {
   faults: [],
 };
 
+/** Delays without chance, so that only the schedule decides what happens. */
+export const FIXED_DELAYS = {
+  network: { ...CALM_SCENARIO.network, delayUs: { min: 100, max: 100 } },
+  diskUs: { min: 50, max: 50 },
+  functionStartUs: { min: 0, max: 0 },
+  crashDetectionUs: { min: 100, max: 100 },
+} satisfies Partial<Scenario>;
+
 /** A seed and a scenario, which together determine a run. */
 export interface SeededSchedule {
   readonly seed: string;

@@ -46,6 +46,16 @@ export class EventQueue {
     return this.at(this.#nowUs + delayUs, run);
   }
 
+  /** Resolves after this much virtual time. */
+  wait(durationMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      this.after(durationMs * 1000, () => {
+        this.notePromise();
+        resolve();
+      });
+    });
+  }
+
   /** Notes that this turn settled a promise, whose continuations must run before the next turn. */
   notePromise(): void {
     this.#hasPromise = true;

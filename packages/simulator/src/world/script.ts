@@ -16,13 +16,17 @@ interface OwnId {
   readonly type: 'id';
 }
 
-export type ScriptStep = CloudRequest | Work | OwnId;
-export type ScriptRun = Generator<ScriptStep, unknown, CloudReply>;
+/** Suspends the script until `resume` is called. */
+interface Pause {
+  readonly type: 'pause';
+  readonly until: (resume: () => void) => void;
+}
+
+export type ScriptStep = CloudRequest | Work | Pause | OwnId;
+export type ScriptRun<Result = unknown> = Generator<ScriptStep, Result, CloudReply>;
 
 /** Arguments in the order of the parameters, decoded; the result is JSON data. */
 export type Script = (...parameters: readonly unknown[]) => ScriptRun;
-
-type Step<T> = Generator<ScriptStep, T, CloudReply>;
 
 /** Thrown into a script when the platform refuses its request. */
 export class RefusedRequest extends Error {
@@ -42,59 +46,59 @@ export class RefusedRequest extends Error {
 const decode = (value: EncodedValue | undefined): unknown =>
   value === undefined ? undefined : JSON.parse(value);
 
-function* valuesOf(request: CloudRequest | OwnId): Step<readonly unknown[]> {
+function* valuesOf(request: CloudRequest | OwnId): ScriptRun<readonly unknown[]> {
   const reply = yield request;
   return reply.status === 'values' ? reply.values.map(decode) : [];
 }
 
-export function* get(key: Key): Step<unknown> {
+export function* get(key: Key): ScriptRun<unknown> {
   const [value] = yield* valuesOf({ type: 'get', keys: [key] });
   return value;
 }
 
 /** The address of the call. */
-export function* callId(): Step<string> {
+export function* callId(): ScriptRun<string> {
   const [id] = yield* valuesOf({ type: 'id' });
   return String(id);
 }
 
 /** Several keys in one round trip, in their order. */
-export function* getAll(keys: readonly Key[]): Step<readonly unknown[]> {
+export function* getAll(keys: readonly Key[]): ScriptRun<readonly unknown[]> {
   return yield* valuesOf({ type: 'get', keys });
 }
 
-export function* siblings(key: Key): Step<readonly unknown[]> {
+export function* siblings(key: Key): ScriptRun<readonly unknown[]> {
   return yield* valuesOf({ type: 'siblings', key });
 }
 
-export function* put(key: Key, value: unknown): Step<void> {
+export function* put(key: Key, value: unknown): ScriptRun<void> {
   yield { type: 'put', key, value: JSON.stringify(value) };
 }
 
-export function* remove(key: Key): Step<void> {
+export function* remove(key: Key): ScriptRun<void> {
   yield { type: 'delete', key };
 }
 
-export function* merge(key: Key, operand: MergeOperand): Step<void> {
+export function* merge(key: Key, operand: MergeOperand): ScriptRun<void> {
   yield { type: 'merge', key, operand };
 }
 
 /** Commits what the session has written so far. */
-export function* flush(): Step<void> {
+export function* flush(): ScriptRun<void> {
   yield { type: 'flush' };
 }
 
 /** @param to the recipient's `callAddress` */
-export function* send(to: string, message: unknown): Step<void> {
+export function* send(to: string, message: unknown): ScriptRun<void> {
   yield { type: 'send', to, message: JSON.stringify(message) };
 }
 
 /** The message, or `undefined` when none came in this time. */
-export function* receive(timeoutMs: number): Step<unknown> {
+export function* receive(timeoutMs: number): ScriptRun<unknown> {
   const reply = yield { type: 'receive', timeoutMs };
   return reply.status === 'message' ? decode(reply.message) : undefined;
 }
 
-export function* work(durationMs: number): Step<void> {
+export function* work(durationMs: number): ScriptRun<void> {
   yield { type: 'work', durationMs };
 }

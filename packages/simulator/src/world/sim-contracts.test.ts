@@ -1,7 +1,7 @@
 // The simulated disk and network under the contracts that every Store and Transport keeps. The
 // tests of a contract wait for real promises, so virtual time runs by itself here, one burst after
 // each call.
-import type { Store } from '@stormglass/runtime';
+import { roleMessage, type Store } from '@stormglass/runtime';
 import { describeStoreContract, describeTransportContract } from '@stormglass/runtime/testkit';
 import { EventQueue } from './event-queue.ts';
 import { FaultCounter } from './fault-counter.ts';
@@ -59,7 +59,7 @@ for (const isLocalInline of [true, false]) {
         isLocalInline,
         duplicateShare: 0,
       },
-      isStrict: true,
+      parse: (message) => roleMessage.parse(message),
       faults: new FaultCounter(),
       beforeDelivery: () => undefined,
     });

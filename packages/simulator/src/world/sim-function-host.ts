@@ -37,7 +37,7 @@ export interface SimFunctionHostOptions {
   readonly scripts: ReadonlyMap<FunctionName, Script>;
   /** The delay before a call's first step. */
   readonly startUs: Range;
-  readonly observe: FunctionObserver;
+  readonly observe: FunctionObserver | undefined;
 }
 
 interface Call {
@@ -67,7 +67,7 @@ export class SimFunctionHost implements FunctionHost {
     const { random, startUs, scripts } = this.#options;
     const { name, timeoutMs } = call.definition;
     const script = must(scripts.get(name), `The scenario has no script for the function ${name}`);
-    this.#options.observe.called(call);
+    this.#options.observe?.called(call);
     const run: Call = {
       id: call.id,
       definition: call.definition,
@@ -115,6 +115,10 @@ export class SimFunctionHost implements FunctionHost {
         this.#later(step.value.durationMs * 1000, call, () => this.#advance(call, { reply: DONE }));
         return;
       }
+      if (step.value.type === 'pause') {
+        step.value.until(() => this.#later(0, call, () => this.#advance(call, { reply: DONE })));
+        return;
+      }
       resumption =
         step.value.type === 'id' ? { reply: idOf(call) } : this.#request(call, step.value);
     }
@@ -127,7 +131,7 @@ export class SimFunctionHost implements FunctionHost {
     let atOnce: Resumption | undefined;
     let isInside = true;
     call.listener.request(request, (reply) => {
-      this.#options.observe.replied(call.id, request, reply);
+      this.#options.observe?.replied(call.id, request, reply);
       const resumption = resumptionOf(reply);
       if (isInside) atOnce = resumption;
       else if (this.#options.lifetime.isAlive) this.#advance(call, resumption);

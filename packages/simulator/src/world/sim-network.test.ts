@@ -1,5 +1,5 @@
 // The simulated network, with small roles that record and echo.
-import type { Role, RoleMessage } from '@stormglass/runtime';
+import { roleMessage, type Role, type RoleMessage } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { EventQueue } from './event-queue.ts';
 import { FaultCounter } from './fault-counter.ts';
@@ -29,7 +29,7 @@ function networkOf(seed: string, options: Partial<NetworkOptions> = {}, isStrict
     queue,
     random: seededRandom(seed),
     network: { ...orderly, ...options },
-    isStrict,
+    parse: isStrict ? (message) => roleMessage.parse(message) : undefined,
     faults: new FaultCounter(),
     beforeDelivery: () => undefined,
   });

@@ -3,9 +3,8 @@
  * and arrives as a copy; otherwise sender and recipient share the object. A link delivers once and in
  * order, except for the configured shares of faults and for held or cut links.
  */
-import { assert } from '@stormglass/core';
+import { assert, type Capsule, type Key } from '@stormglass/core';
 import {
-  roleMessage,
   type RoleMessage,
   type Address,
   type Random,
@@ -58,7 +57,7 @@ interface Delivery {
   readonly recipient: Attachment;
 }
 
-/** A message between two machines, as a gate sees it. */
+/** A message as a gate sees it. */
 export interface Envelope {
   readonly from: Address;
   readonly to: Address;
@@ -99,7 +98,7 @@ export class SimNetwork {
   readonly #queue: EventQueue;
   readonly #random: Random;
   #options: NetworkOptions;
-  readonly #parse: (message: RoleMessage) => RoleMessage = (message) => message;
+  readonly #parse: (message: RoleMessage) => RoleMessage;
   readonly #faultCounter: FaultCounter;
   readonly #trace: MessageTracer | undefined;
   readonly #beforeDelivery: (to: Address, lifetime: SimLifetime, message: RoleMessage) => void;
@@ -113,7 +112,8 @@ export class SimNetwork {
   readonly #slow = new Map<string, Range>();
   /** Storage node → the offset of its refresh ticks. */
   readonly #refreshPhasesUs = new Map<string, number>();
-  readonly #atGate: Delivery[] = [];
+  readonly #atGate = new Map<Envelope, Delivery>();
+  #gateSeesLocal = false;
   #gate: ((envelope: Envelope) => boolean) | undefined;
   /** For each process: the nesting depth of `send`, and the number of queued local messages. */
   readonly #local = new Map<SimLifetime, { depth: number; waiting: number }>();
@@ -122,8 +122,8 @@ export class SimNetwork {
     readonly queue: EventQueue;
     readonly random: Random;
     readonly network: NetworkOptions;
-    /** Whether a message that does not fit its schema stops the run. */
-    readonly isStrict: boolean;
+    /** Checks and copies each message. Throwing stops the run. */
+    readonly parse?: ((message: RoleMessage) => RoleMessage) | undefined;
     readonly faults: FaultCounter;
     readonly trace?: MessageTracer | undefined;
     /** Called just before each delivery. It may crash the recipient. */
@@ -133,7 +133,7 @@ export class SimNetwork {
     this.#random = options.random;
     this.#links = new Links(options.random);
     this.#options = options.network;
-    if (options.isStrict) this.#parse = (message) => roleMessage.parse(message);
+    this.#parse = options.parse ?? ((message) => message);
     this.#faultCounter = options.faults;
     this.#trace = options.trace;
     this.#beforeDelivery = options.beforeDelivery;
@@ -192,18 +192,27 @@ export class SimNetwork {
   /**
    * Holds every message between machines that `keeps` accepts, until {@link letPass}. Unlike a held
    * link, a gate can reorder the messages of one link.
+   * With `seesLocal`, it may hold messages within a machine too.
    */
-  setGate(keeps: ((envelope: Envelope) => boolean) | undefined): void {
+  setGate(keeps: ((envelope: Envelope) => boolean) | undefined, { seesLocal = false } = {}): void {
     this.#gate = keeps;
+    this.#gateSeesLocal = seesLocal;
   }
 
   /** Releases the matching messages at the gate and returns their number. */
   letPass(matches: (envelope: Envelope) => boolean): number {
-    const waiting = this.#atGate.splice(0);
-    const passing = waiting.filter((delivery) => matches(envelopeOf(delivery)));
-    this.#atGate.push(...waiting.filter((delivery) => !passing.includes(delivery)));
-    for (const delivery of passing) if (delivery.sender.isAlive) this.#travel(delivery);
+    const passing = [...this.#atGate.keys()].filter(matches);
+    for (const envelope of passing) this.pass(envelope);
     return passing.length;
+  }
+
+  /** Releases one message at the gate. It is lost if its sender has died. */
+  pass(envelope: Envelope): void {
+    const delivery = this.#atGate.get(envelope);
+    this.#atGate.delete(envelope);
+    if (delivery?.sender.isAlive !== true) return;
+    if (delivery.recipient.lifetime === delivery.sender) this.#deliverLocally(delivery);
+    else this.#travel(delivery);
   }
 
   /** No link is blocked any more, and no message is lost, repeated, overtaken or slow. */
@@ -223,8 +232,16 @@ export class SimNetwork {
     if (recipient === undefined || !recipient.lifetime.isAlive) return;
     const message = this.#parse(sent);
     const delivery: Delivery = { from, to, message, sentUs: this.#queue.nowUs, sender, recipient };
-    if (recipient.lifetime === sender) this.#deliverLocally(delivery);
-    else this.#sendOut(delivery);
+    if (recipient.lifetime !== sender) this.#sendOut(delivery);
+    else if (!this.#gateSeesLocal || !this.#isKept(delivery)) this.#deliverLocally(delivery);
+  }
+
+  #isKept(delivery: Delivery): boolean {
+    if (this.#gate === undefined) return false;
+    const envelope = envelopeOf(delivery);
+    const isKept = this.#gate(envelope);
+    if (isKept) this.#atGate.set(envelope, delivery);
+    return isKept;
   }
 
   #sendOut(delivery: Delivery): void {
@@ -234,10 +251,7 @@ export class SimNetwork {
       this.#lose(delivery);
       return;
     }
-    if (this.#gate?.(envelopeOf(delivery)) === true) {
-      this.#atGate.push(delivery);
-      return;
-    }
+    if (this.#isKept(delivery)) return;
     const link = this.#linkOf(delivery);
     const { lossShare = 0, duplicateShare } = this.#options;
     if (link.happens('loss', lossShare)) {
@@ -371,3 +385,9 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
 ]);
 
 const mayRepeat = ({ type }: RoleMessage): boolean => repeatable.has(type);
+
+/** The writes that a message pushes to a cache; none for other messages. */
+export function updatesIn(message: RoleMessage): readonly (readonly [Key, Capsule])[] {
+  if (message.type === 'cache.update') return [[message.key, message.capsule]];
+  return message.type === 'cache.updates' ? message.writes : [];
+}

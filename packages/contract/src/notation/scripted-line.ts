@@ -7,6 +7,8 @@
  *     d.f@A get k           the function f of the run d, on A, reads k
  *     d.g@B all k           … reads all siblings of k
  *     d.g@B put k=2         … writes k; `k=l+1` adds 1 to what this run last read of l
+ *     d.g@B put k=2 if l=1  … only if the run last read 1 of l; `l=nothing` for an absent key
+ *     d.g@B flush           … commits what the run has written so far
  *     d.g@B count k 1       … adds 1 to the counter k
  *     d.g@B delete k
  *     d.g@B fail            … throws
@@ -21,9 +23,10 @@
  *                           `store(k)` for the one that owns k
  *     keep storage.merge to s2   messages of this type to this machine wait, and nothing else does
  *     pass storage.merge to s2   … and go on their way
+ *     late A                A does not hear of the runs that finish from here on
+ *     clock A +60min        the wall clock of A is wrong by so much, from the start
  *     evict A:k
  *     crash A               the worker or storage node dies, and is replaced
- *     settle A              the worker that replaced it may be named again from here on
  *     backup store(k)       copies the node's disk
  *     restore store(k)      crashes the node and restarts it from that copy
  *     wait 100              milliseconds
@@ -35,63 +38,57 @@
  *
  * The Lab uses this notation for real functions: see `packages/contract/src/lab/move.ts`.
  */
-import type { ConsistencyLevel, Key, NodeId, StorageId, WorkerId } from '@stormglass/core';
+import type { Key, NodeId, StorageId, WorkerId } from '@stormglass/core';
+import type { CommonLine } from './grammar.ts';
 
 export type RunName = string;
+export type Literal = string | number;
 
 export type Operation =
   | { readonly kind: 'get' | 'all' | 'delete' | 'argument'; readonly key: Key }
-  | { readonly kind: 'put'; readonly key: Key; readonly value: WrittenValue }
+  | {
+      readonly kind: 'put';
+      readonly key: Key;
+      /** Data, or what the run last read of a key plus a number. */
+      readonly value: Literal | { readonly key: Key; readonly plus: number };
+      /** `null` stands for an absent key. */
+      readonly onlyIf: { readonly key: Key; readonly value: Literal | null } | undefined;
+    }
   | { readonly kind: 'count'; readonly key: Key; readonly add: number }
-  | { readonly kind: 'fail' };
-
-/** Data, or what the run last read of a key plus a number. */
-export type WrittenValue =
-  | { readonly literal: unknown }
-  | { readonly key: Key; readonly plus: number };
+  | { readonly kind: 'fail' | 'flush' };
 
 export interface RunStep {
   readonly kind: 'run';
   readonly run: RunName;
   readonly node: NodeId;
-  readonly cache: WorkerId;
+  readonly worker: WorkerId;
   readonly operation: Operation;
   /** Whether the next step waits for this one. */
   readonly isAwaited: boolean;
 }
 
 export type StageStep =
-  | { readonly kind: 'init' | 'write'; readonly key: Key; readonly value: unknown }
-  | { readonly kind: 'erase'; readonly key: Key }
-  | {
-      readonly kind: 'warm' | 'evict';
-      readonly cache: WorkerId;
-      readonly keys: readonly Key[];
-    }
-  | {
-      readonly kind: 'push';
-      readonly key: Key | undefined;
-      readonly cache: WorkerId | undefined;
-    }
-  | {
-      readonly kind: 'hold' | 'lose' | 'heal';
-      readonly from: string;
-      readonly to: string;
-    }
+  | CommonLine
+  | { readonly kind: 'init' | 'write'; readonly key: Key; readonly value: Literal }
+  | { readonly kind: 'warm'; readonly worker: WorkerId; readonly keys: readonly Key[] }
+  /** No keys means every key, and no worker every worker. */
+  | { readonly kind: 'push'; readonly keys: readonly Key[]; readonly worker: WorkerId | undefined }
+  | { readonly kind: 'late'; readonly worker: WorkerId }
+  | { readonly kind: 'clock'; readonly worker: WorkerId; readonly skewMinutes: number }
+  | { readonly kind: 'hold' | 'lose' | 'heal'; readonly from: string; readonly to: string }
   | { readonly kind: 'keep' | 'pass'; readonly type: string; readonly machine: string }
-  | { readonly kind: 'crash' | 'settle' | 'backup' | 'restore'; readonly machine: string }
+  | { readonly kind: 'backup' | 'restore'; readonly machine: string }
   | { readonly kind: 'wait'; readonly durationMs: number }
   | { readonly kind: 'mark'; readonly mark: string };
 
-export type Step = RunStep | StageStep;
+/** A line that holds for the whole schedule, wherever it stands. */
+type Declaration =
+  | { readonly kind: 'continues'; readonly run: RunName; readonly earlier: RunName }
+  | {
+      readonly kind: 'shape';
+      readonly run: RunName;
+      readonly edges: readonly (readonly [NodeId, NodeId])[];
+    }
+  | { readonly kind: 'owner'; readonly storage: StorageId; readonly keys: readonly Key[] };
 
-export interface ScriptedSchedule {
-  readonly steps: readonly Step[];
-  readonly edges: ReadonlyMap<RunName, readonly (readonly [NodeId, NodeId])[]>;
-  /** Run → the run whose session it continues. */
-  readonly continues: ReadonlyMap<RunName, RunName>;
-  readonly owners: ReadonlyMap<Key, StorageId>;
-}
-
-/** Run → a level that overrides the schedule's. */
-export type RunLevels = Readonly<Record<RunName, ConsistencyLevel>>;
+export type ScriptedLine = RunStep | StageStep | Declaration;

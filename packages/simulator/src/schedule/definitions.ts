@@ -1,0 +1,31 @@
+/**
+ * The functions and DAGs of a scenario, as the registry takes them.
+ */
+import type { FunctionDefinition } from '@stormglass/core';
+import type { ScenarioDag, ScenarioFunction } from './scenario.ts';
+
+const FUNCTION_TIMEOUT_MS = 10_000;
+const FUNCTION_MEMORY_MB = 64;
+
+export const definitionOf = ({
+  name,
+  parameters,
+  usesCloud = true,
+}: ScenarioFunction): FunctionDefinition => ({
+  name,
+  version: 0,
+  language: 'javascript',
+  source: '',
+  javascript: '',
+  parameters: parameters.map((parameter) => ({ name: parameter, required: false })),
+  ...(usesCloud ? { cloudPosition: parameters.length } : {}),
+  timeoutMs: FUNCTION_TIMEOUT_MS,
+  memoryMb: FUNCTION_MEMORY_MB,
+});
+
+export const dagOf = ({ name, nodes, edges }: ScenarioDag) => ({
+  name,
+  nodes: [...nodes],
+  edges: [...edges],
+  version: 0,
+});

@@ -1,0 +1,111 @@
+/**
+ * Records what happens in the turn of each step: the accesses of all attempts, and the copies afterwards.
+ */
+import { publicEventOf, type RuntimeEvent } from '@stormglass/contract';
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  type Key,
+  must,
+  parseCallAddress,
+  type WorkerId,
+} from '@stormglass/core';
+import type { EventSink, MessageOf, RoleMessage } from '@stormglass/runtime';
+import type { SimCluster } from '../cluster/sim-cluster.ts';
+import type { StepResult } from './scripted-scenario.ts';
+import {
+  keysOf,
+  type RunLine,
+  type ScriptedSchedule,
+  type StageLine,
+} from './scripted-schedule.ts';
+
+export interface Access {
+  readonly step: RunLine;
+  readonly attempt: number;
+  readonly worker: WorkerId;
+  /** A `conflict` restarts the run, because of its earlier reads of `keys`. */
+  readonly result: StepResult | { readonly kind: 'conflict'; readonly keys: readonly Key[] };
+  /** The cache's event for a read or write that succeeded. */
+  readonly event: Extract<RuntimeEvent, { kind: 'cache.read' | 'cache.write' }> | undefined;
+}
+
+export interface Turn {
+  readonly step: RunLine | StageLine;
+  readonly accesses: readonly Access[];
+  readonly stored: ReadonlyMap<Key, Capsule>;
+  readonly cached: readonly {
+    readonly worker: WorkerId;
+    readonly key: Key;
+    readonly copy: CapsuleOrAbsent;
+  }[];
+}
+
+export class TurnRecorder {
+  readonly turns: Turn[] = [];
+  readonly #schedule: ScriptedSchedule;
+  readonly #events: RuntimeEvent[] = [];
+  readonly #reads = new Map<string, MessageOf<'cache.get'>>();
+  readonly #accesses: Access[] = [];
+  #accessesBeforeTurn = 0;
+
+  constructor(schedule: ScriptedSchedule) {
+    this.#schedule = schedule;
+  }
+
+  readonly sink: EventSink = {
+    isListening: () => true,
+    emit: (event) => void this.#events.push(publicEventOf(event)),
+  };
+
+  readonly onResult = (step: RunLine, call: string, result: StepResult): void => {
+    this.#add(step, must(parseCallAddress(call), call).attempt, result);
+  };
+
+  /** A function never learns of a read that restarts its run, so only the cache's reply shows it. */
+  readonly onDelivery = (to: string, message: RoleMessage): void => {
+    if (message.type === 'cache.get')
+      this.#reads.set(`${message.from} ${message.request}`, message);
+    if (message.type !== 'cache.get-result' || message.restart === undefined) return;
+    const { node, session } = must(
+      this.#reads.get(`${to} ${message.request}`),
+      'the request of a reply',
+    );
+    const made = this.#accesses
+      .filter(({ attempt }) => attempt === session.attempt)
+      .map(({ step }) => step);
+    const step = this.#schedule.runs
+      .get(session.invocation)
+      ?.steps.find((one) => one.node === node && !made.includes(one));
+    const keys = [...message.restart.conflicts, ...message.restart.minimumVersions.keys()];
+    if (step !== undefined) this.#add(step, session.attempt, { kind: 'conflict', keys });
+  };
+
+  readonly afterTurn = (step: RunLine | StageLine, cluster: SimCluster): void => {
+    const { workers, keys } = this.#schedule;
+    const cached = workers.flatMap((worker) =>
+      keys.flatMap((key) => {
+        const copy = cluster.cached(worker, key);
+        return copy === undefined ? [] : { worker, key, copy };
+      }),
+    );
+    const accesses = this.#accesses.slice(this.#accessesBeforeTurn);
+    this.#accessesBeforeTurn = this.#accesses.length;
+    this.turns.push({ step, accesses, stored: cluster.stored(), cached });
+  };
+
+  #add(step: RunLine, attempt: number, result: Access['result']): void {
+    const own = this.#events.filter(
+      (one) => 'attempt' in one && one.invocation === step.run && one.attempt === attempt,
+    );
+    const started = own.find((one) => one.kind === 'invocation.started');
+    const event = own
+      .filter((one) => one.kind === 'cache.read' || one.kind === 'cache.write')
+      .findLast(
+        ({ kind, node, key }) =>
+          kind === `cache.${result.kind}` && node === step.node && keysOf(step).includes(key),
+      );
+    const worker = started?.schedule[step.node]?.worker ?? step.worker;
+    this.#accesses.push({ step, attempt, worker, result, event });
+  }
+}

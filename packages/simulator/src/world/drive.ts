@@ -1,0 +1,29 @@
+/**
+ * Lets virtual time pass for as long as a client needs it.
+ */
+import { assert } from '@stormglass/core';
+import type { EventQueue } from './event-queue.ts';
+import { settlePromises } from './settle-promises.ts';
+
+/** Runs turns until `play` is over; returns how many. */
+export async function drive(
+  queue: EventQueue,
+  play: Promise<void>,
+  turnsMax: number,
+): Promise<number> {
+  const state = { isOver: false };
+  const end = (): void => {
+    state.isOver = true;
+  };
+  play.then(end, end);
+  let turns = 0;
+  await settlePromises();
+  while (!state.isOver) {
+    assert(turns < turnsMax, () => `The simulation did not end in ${turnsMax} turns`);
+    assert(queue.runNext(), 'Nothing is left to happen, and a client still waits');
+    turns += 1;
+    if (queue.takePromise()) await settlePromises();
+  }
+  await play;
+  return turns;
+}
