@@ -19,3 +19,23 @@ export type {
   Task,
   Try,
 } from './format/lesson.ts';
+export { installationOf } from './format/installation.ts';
+export { LESSON_LENGTH_MAX, parseLesson } from './format/parse-lesson.ts';
+export { parseInline, parseProse, plainText } from './format/prose.ts';
+export { storiesOf, type Story } from './format/stories.ts';
+export { digestOf } from './format/text.ts';
+export {
+  applySolution,
+  canonicalSolution,
+  mayChangeLine,
+  SOLUTION_LENGTH_MAX,
+} from './solution/apply-solution.ts';
+export { formatSolutionList } from './solution/solution-list.ts';
+export type {
+  PlayedStory,
+  ReadEvent,
+  StoryEvent,
+  StoryRun,
+  StoryVersion,
+} from './story/played-story.ts';
+export type { SearchProgress, SearchResult } from './story/search-result.ts';

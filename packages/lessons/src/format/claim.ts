@@ -1,9 +1,11 @@
 /**
  * Claims about a played schedule, such as `cleo price=12,10 and stored price!=nothing`.
  */
+import type { StoryFacts } from '../story/played-story.ts';
 
 export type Condition =
   | { readonly kind: 'restarted' | 'refused'; readonly run: string }
+  | { readonly kind: 'changed'; readonly run: string; readonly key: string }
   | ({ readonly kind: 'read'; readonly run: string } & Comparison)
   | ({ readonly kind: 'stored' | 'trips' } & Comparison);
 
@@ -17,17 +19,6 @@ export interface Claim {
   readonly text: string;
   /** The claim is true if all conditions of one of these lists are. */
   readonly alternatives: readonly (readonly Condition[])[];
-}
-
-/** The outcome of a played schedule. Values are written as in lessons: `9`, `a|b`, `nothing`. */
-export interface Facts {
-  /** The values that the run's answered attempt read of the key, in order. */
-  readonly reads: (run: string, key: string) => readonly string[];
-  readonly stored: (key: string) => string;
-  /** How often workers asked the store for the key. */
-  readonly trips: (key: string) => number;
-  readonly hasRestarted: (run: string) => boolean;
-  readonly isRefused: (run: string) => boolean;
 }
 
 /** Returns `undefined` if the text is no claim. */
@@ -44,6 +35,8 @@ export function parseClaim(text: string): Claim | undefined {
 function parseCondition(text: string): Condition | undefined {
   const [, run = '', event] = /^(\S+) (\S+)$/u.exec(text) ?? [];
   if (event === 'restarted' || event === 'refused') return { kind: event, run };
+  const [, reader = '', readKey] = /^(\S+) ([^\s=]+) changed$/u.exec(text) ?? [];
+  if (readKey !== undefined) return { kind: 'changed', run: reader, key: readKey };
   const [, subject, key = '', sign, value = ''] =
     /^(\S+) ([^\s=!]+)(!?=)([^=]+)$/u.exec(text) ?? [];
   if (subject === undefined) return undefined;
@@ -52,24 +45,25 @@ function parseCondition(text: string): Condition | undefined {
   return { kind: 'read', run: subject, ...comparison };
 }
 
-export const isTrue = (claim: Claim, facts: Facts): boolean =>
+export const isTrue = (claim: Claim, facts: StoryFacts): boolean =>
   claim.alternatives.some((conditions) => conditions.every((each) => isMet(each, facts)));
 
-function isMet(condition: Condition, facts: Facts): boolean {
-  switch (condition.kind) {
-    case 'restarted':
-      return facts.hasRestarted(condition.run);
-    case 'refused':
-      return facts.isRefused(condition.run);
-    case 'trips':
-      return compare([String(facts.trips(condition.key))], condition);
-    case 'stored':
-      return compare([facts.stored(condition.key)], condition);
-    case 'read': {
-      const { run, key } = condition;
-      return compare(facts.isRefused(run) ? [] : facts.reads(run, key), condition);
-    }
+function isMet(condition: Condition, { runs, keys }: StoryFacts): boolean {
+  if (!('run' in condition)) {
+    const { stored = 'nothing', trips = 0 } = keys.find(({ key }) => key === condition.key) ?? {};
+    return compare([condition.kind === 'stored' ? stored : String(trips)], condition);
   }
+  const {
+    attempts = 0,
+    failure,
+    reads = [],
+  } = runs.find(({ name }) => name === condition.run) ?? {};
+  const isRefused = failure !== undefined;
+  if (!('key' in condition)) return condition.kind === 'refused' ? isRefused : attempts > 1;
+  const values = isRefused
+    ? []
+    : reads.filter(({ key }) => key === condition.key).map(({ value }) => value);
+  return condition.kind === 'changed' ? new Set(values).size > 1 : compare(values, condition);
 }
 
 /** One value is compared with the last of `found`, a list of values with all of them. */

@@ -72,6 +72,8 @@ export interface Rule {
   readonly claim: Claim;
   /** The whole line, such as `never cleo ferry=10`. */
   readonly text: string;
+  /** The rule in words, from the `#` line above it. */
+  readonly caption?: string;
   readonly lineNumber: number;
 }
 

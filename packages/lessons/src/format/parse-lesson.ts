@@ -1,0 +1,117 @@
+/**
+ * Parses a lesson file (docs/lessons.md). Whether its statements are true is decided by `checkLesson`.
+ */
+import type { Lesson, LessonProblem } from './lesson.ts';
+import { blocksOf, joined, outlineOf, type Section } from './outline.ts';
+import { parseProse, rawBlocksOf } from './prose.ts';
+import { readAnomalies } from './read-anomalies.ts';
+import { readFunctions } from './read-functions.ts';
+import { readHead } from './read-head.ts';
+import { readStep, STEP_NUMBER } from './read-step.ts';
+import { readTask } from './read-task.ts';
+import { storiesOf } from './stories.ts';
+import { quoted, type Report } from './text.ts';
+
+export type ParsedLesson =
+  | { readonly ok: true; readonly lesson: Lesson }
+  | { readonly ok: false; readonly problems: readonly LessonProblem[] };
+
+export const LESSON_LENGTH_MAX = 64_000;
+const PROBLEMS_MAX = 100;
+
+const stepBlocks = ['schedule', 'again', 'program', 'rule'];
+/** The fixed headings, each with the kinds of block that it takes. */
+const headings = new Map<string, readonly string[]>([
+  ['Tries', ['wrong', 'right']],
+  ['Hints', []],
+  ['Reveal', []],
+  ['Where it happens', ['anomaly']],
+  ['Remember', []],
+  ['For the teacher', []],
+  ['Functions', ['dag', 'js']],
+]);
+
+export const inFileOrder = (problems: readonly LessonProblem[]): readonly LessonProblem[] =>
+  problems.toSorted((a, b) => a.line - b.line).slice(0, PROBLEMS_MAX);
+
+export function parseLesson(text: string): ParsedLesson {
+  const problems: LessonProblem[] = [];
+  const lesson = readLesson(text, (line, detail) => problems.push({ line, detail }));
+  if (lesson !== undefined && problems.length === 0) return { ok: true, lesson };
+  return { ok: false, problems: inFileOrder(problems) };
+}
+
+function readLesson(text: string, report: Report): Lesson | undefined {
+  if (text.length > LESSON_LENGTH_MAX) {
+    report(1, `A lesson has at most ${LESSON_LENGTH_MAX} characters. Split this one.`);
+    return undefined;
+  }
+  const outline = outlineOf(text, report);
+  if (outline === undefined) return undefined;
+  const { numbered, fixed } = sortSections(outline.sections, report);
+  const steps = numbered.map((section) => readStep(section, report));
+  const [story] = storiesOf({ steps });
+  const [first] = numbered.flatMap((section) => blocksOf(section, 'schedule', 'again'));
+  if (story === undefined || story.lineNumber !== first?.lineNumber) {
+    report(first?.lineNumber ?? 1, 'No story has begun. Begin with a block "schedule new LEVEL".');
+  }
+  const firstStory = story?.lines.map(({ line }) => line) ?? [];
+  const parts = {
+    ...readHead(outline.head, report),
+    steps,
+    hints: readThree(fixed.get('Hints'), report),
+    reveal: parseProse(joined(fixed.get('Reveal')?.lines ?? [])),
+    remember: readThree(fixed.get('Remember'), report),
+    teacher: parseProse(joined(fixed.get('For the teacher')?.lines ?? [])),
+    where: readAnomalies(fixed.get('Where it happens'), firstStory, report),
+    ...readFunctions(fixed.get('Functions'), report),
+  };
+  const task = readTask(numbered, fixed.get('Tries'), report);
+  return task && { ...parts, task };
+}
+
+function sortSections(sections: readonly Section[], report: Report) {
+  const numbered: Section[] = [];
+  const fixed = new Map<string, Section>();
+  const names = [...headings.keys()];
+  for (const section of sections) {
+    const { title, lineNumber } = section;
+    const name = names.find((each) => each.toLowerCase() === title.toLowerCase());
+    if (STEP_NUMBER.test(title)) {
+      const number = numbered.push(section);
+      if (Number.parseInt(title, 10) !== number) report(lineNumber, `Number this step ${number}.`);
+      reportStrayBlocks(section, stepBlocks, report);
+    } else if (name === undefined) {
+      const remedy = `Number it as a step, or use one of: ${names.join(', ')}.`;
+      report(lineNumber, `The heading ${quoted(title)} is unknown. ${remedy}`);
+    } else {
+      if (fixed.has(name)) report(lineNumber, `There are two sections "${name}". Join them.`);
+      fixed.set(name, section);
+      reportStrayBlocks(section, headings.get(name) ?? [], report);
+    }
+  }
+  return { numbered, fixed };
+}
+
+/** A misspelt or misplaced block would otherwise go unchecked. */
+function reportStrayBlocks({ blocks }: Section, kinds: readonly string[], report: Report): void {
+  for (const { kind, lineNumber } of blocks.filter((block) => !kinds.includes(block.kind))) {
+    const [home] = [...headings].find(([, taken]) => taken.includes(kind)) ?? [];
+    let remedy = kinds.length === 0 ? 'Remove it.' : `Use one of ${kinds.join(', ')}.`;
+    if (home !== undefined) remedy = `Move it under "## ${home}".`;
+    if (stepBlocks.includes(kind)) remedy = 'Move it into a numbered step.';
+    report(lineNumber, `A block of the kind ${quoted(kind)} cannot stand here. ${remedy}`);
+  }
+}
+
+function readThree(section: Section | undefined, report: Report): readonly string[] {
+  if (section === undefined) return [];
+  const items = rawBlocksOf(joined(section.lines)).flatMap(({ texts }) => texts);
+  if (items.length !== 3) {
+    report(
+      section.lineNumber,
+      `"${section.title}" has ${items.length} items. Write a list of three.`,
+    );
+  }
+  return items;
+}

@@ -1,0 +1,95 @@
+/**
+ * Reads a lesson's task: the `program` and `rule` blocks of a step, and the tries.
+ */
+import type { Rule, StoryLine, Task, Try } from './lesson.ts';
+import { type Block, blocksOf, listIn, type Section } from './outline.ts';
+import { levelNameIn, runsOf, SETUP } from './program-parts.ts';
+import { commentIn, readClaim, readLevel, readPlainBlock } from './read-notation.ts';
+import { quoted, type Report } from './text.ts';
+
+export function readTask(
+  steps: readonly Section[],
+  triesSection: Section | undefined,
+  report: Report,
+): Task | undefined {
+  const [block, second] = steps.flatMap((step) => blocksOf(step, 'program'));
+  if (block === undefined) {
+    report(
+      steps.at(-1)?.lineNumber ?? 1,
+      'The lesson has no task. Add a "program" block to a step.',
+    );
+    return undefined;
+  }
+  if (second !== undefined)
+    report(second.lineNumber, 'A lesson has one "program". Remove this one.');
+  const { lineNumber } = block;
+  const program = readProgram(block, report);
+  const rules = steps
+    .flatMap((step) => blocksOf(step, 'rule'))
+    .flatMap((each) => readPlainBlock(each, report))
+    .map((line) => readRule(line, report));
+  if (rules.length === 0) report(lineNumber, 'The task has no rule. Add a "rule" block below it.');
+  const tries = blocksOf(triesSection, 'wrong', 'right').map((each) => readTry(each, report));
+  const runs = runsOf([...program, ...tries.flatMap(({ lines }) => lines)]);
+  return {
+    step: steps.findIndex(({ blocks }) => blocks.includes(block)) + 1,
+    program,
+    mayChange: readParts(block, runs, report),
+    rules,
+    tries,
+    lineNumber,
+  };
+}
+
+function readProgram(block: Block, report: Report): readonly string[] {
+  let hasLevel = false;
+  return readPlainBlock(block, report).map(({ line, lineNumber }) => {
+    const name = levelNameIn(line);
+    if (name === undefined) return line;
+    if (hasLevel) report(lineNumber, 'The program has a level already. Remove one of the two.');
+    hasLevel = true;
+    return `level ${readLevel(name, lineNumber, report)}`;
+  });
+}
+
+function readParts(block: Block, runs: readonly string[], report: Report): readonly string[] {
+  const parts = listIn(block);
+  const known = ['level', 'order', ...runs, ...runs.map((run) => `session of ${run}`)];
+  const remedy = `Choose from ${known.join(', ')}.`;
+  if (parts.length === 0) report(block.lineNumber, `Name the parts that may change. ${remedy}`);
+  for (const part of parts) {
+    if (!known.includes(part))
+      report(block.lineNumber, `There is no part ${quoted(part)}. ${remedy}`);
+    else if (runs.includes(part) && ['level', 'order', SETUP].includes(part)) {
+      report(block.lineNumber, `"${part}" names a part of every program. Rename the run.`);
+    }
+  }
+  return parts;
+}
+
+function readRule({ line, ...place }: StoryLine, report: Report): Rule {
+  const [word = '', ...rest] = line.split(' ');
+  const kind = word.toLowerCase();
+  if (kind === 'never' || kind === 'always' || kind === 'sometimes') {
+    return {
+      kind,
+      claim: readClaim(rest.join(' '), place.lineNumber, report),
+      text: line,
+      ...place,
+    };
+  }
+  report(place.lineNumber, `${quoted(line)} is no rule. Begin it with never, always or sometimes.`);
+  return { kind: 'never', claim: { text: line, alternatives: [] }, text: line, ...place };
+}
+
+function readTry(block: Block, report: Report): Try {
+  const { kind, info, lineNumber } = block;
+  if (info === '') report(lineNumber, `This try has no title. Write one after "${kind}".`);
+  return {
+    title: info,
+    isRight: kind === 'right',
+    why: block.lines.flatMap(({ text }) => commentIn(text) ?? []).join(' '),
+    lines: readPlainBlock(block, report).map(({ line }) => line),
+    lineNumber,
+  };
+}

@@ -1,0 +1,35 @@
+/**
+ * Joins the `schedule` blocks of a lesson's steps into whole stories.
+ */
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Again, Lesson, StatedClaim, StoryLine } from './lesson.ts';
+
+/** `step` counts the lesson's steps from 1. */
+export interface Story {
+  readonly level: ConsistencyLevel;
+  readonly lines: (StoryLine & { readonly step: number })[];
+  readonly claims: StatedClaim[];
+  /** `lineCount` is the number of the story's lines before the block. */
+  readonly again: (Again & { readonly step: number; readonly lineCount: number })[];
+  readonly lineNumber: number;
+}
+
+export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
+  const stories: Story[] = [];
+  for (const [index, { story: parts, again }] of steps.entries()) {
+    const step = index + 1;
+    for (const block of [...parts, ...again].toSorted((a, b) => a.lineNumber - b.lineNumber)) {
+      const { lineNumber } = block;
+      if ('begins' in block) {
+        stories.push({ level: block.begins, lines: [], claims: [], again: [], lineNumber });
+      }
+      const story = stories.at(-1);
+      if ('levels' in block) story?.again.push({ ...block, step, lineCount: story.lines.length });
+      else {
+        story?.lines.push(...block.lines.map((line) => ({ ...line, step })));
+        story?.claims.push(...block.claims);
+      }
+    }
+  }
+  return stories;
+}

@@ -1,0 +1,101 @@
+/**
+ * Applies a solution to a task's program. A run's lines replace that run, `level` and `continues` replace
+ * their like, and `after` is added. Repeating a part as it is changes nothing, so a solution may also be the
+ * whole edited program. Leaving a part out never removes it.
+ */
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Task } from '../format/lesson.ts';
+import { levelNameIn, partOf, runOf, runsOf, SETUP } from '../format/program-parts.ts';
+import { levelNamed, quoted, unknownLevel } from '../format/text.ts';
+import { readSolution } from './read-solution.ts';
+
+export const SOLUTION_LENGTH_MAX = 8_000;
+
+export type RefusedSolution =
+  | { readonly verdict: 'not-allowed'; readonly fixed: readonly string[]; readonly reason: string }
+  | { readonly verdict: 'unreadable'; readonly reason: string };
+
+export interface AllowedSolution {
+  readonly verdict: 'allowed';
+  readonly level: ConsistencyLevel;
+  /** The changed program, without its `level` line. */
+  readonly lines: readonly string[];
+}
+
+export function applySolution(task: Task, solution: string): AllowedSolution | RefusedSolution {
+  if (solution.length > SOLUTION_LENGTH_MAX) {
+    const reason = `A solution has at most ${SOLUTION_LENGTH_MAX} characters. Keep only the changed lines.`;
+    return { verdict: 'unreadable', reason };
+  }
+  const typed = readSolution(task, solution);
+  const own = typed.map(({ text }) => text);
+  for (const [index, { text, lineNumber }] of typed.entries()) {
+    const mistake = mistakeIn(text, own.slice(0, index));
+    if (mistake) return { verdict: 'unreadable', reason: `Line ${lineNumber}: ${mistake}` };
+  }
+  const changes = changesOf(task, own);
+  const parts = new Set(changes.flatMap((line) => partOf(line) ?? []));
+  const fixed = [...parts].filter((part) => !task.mayChange.includes(part));
+  if (fixed.length > 0) {
+    const reason = `This changes ${fixed.join(', ')}. Change only ${task.mayChange.join(', ')}.`;
+    return { verdict: 'not-allowed', fixed, reason };
+  }
+  const replaced = new Set(changes.map(slotOf));
+  const program = [...task.program.filter((line) => !replaced.has(slotOf(line))), ...changes];
+  const [name = ''] = program.flatMap((line) => levelNameIn(line) ?? []);
+  return {
+    verdict: 'allowed',
+    level: levelNamed(name) ?? 'lww',
+    lines: program.filter((line) => levelNameIn(line) === undefined),
+  };
+}
+
+/** The changed lines in a fixed order and spelling. Solutions with the same form get the same grade. */
+export function canonicalSolution(task: Task, solution: string): string {
+  if (applySolution(task, solution).verdict === 'unreadable') return solution;
+  return changesOf(
+    task,
+    readSolution(task, solution).map(({ text }) => text),
+  ).join('\n');
+}
+
+/** Whether a solution can replace this line of the task's program. */
+export function mayChangeLine({ mayChange }: Task, line: string): boolean {
+  const part = partOf(line) ?? SETUP;
+  return part !== 'order' && mayChange.includes(part);
+}
+
+/** The lines of a solution replace the program's lines of the same slot. */
+function slotOf(line: string): string {
+  const run = runOf(line);
+  if (run !== undefined) return `run ${run}`;
+  const part = partOf(line) ?? SETUP;
+  return part === 'order' || part === SETUP ? `line ${line}` : `part ${part}`;
+}
+
+function changesOf({ program }: Task, own: readonly string[]): readonly string[] {
+  const inSlot = (lines: readonly string[], slot: string): readonly string[] => {
+    const found = lines.filter((line) => slotOf(line) === slot);
+    return slot.startsWith('run ') ? found : found.slice(0, 1);
+  };
+  const runs = runsOf(program).map((run) => `run ${run}`);
+  return [...new Set(['part level', ...runs, ...own.map(slotOf).toSorted()])].flatMap((slot) => {
+    const lines = inSlot(own, slot);
+    return lines.join('\n') === inSlot([...program, 'level lww'], slot).join('\n') ? [] : lines;
+  });
+}
+
+function mistakeIn(line: string, before: readonly string[]): string | undefined {
+  if (partOf(line) === undefined) {
+    return (
+      `${quoted(line)} is no line of a program. Write "level LEVEL", "RUN.FUNCTION@MACHINE get KEY", ` +
+      '"RUN continues RUN" or the like, and begin a comment with #.'
+    );
+  }
+  const level = levelNameIn(line);
+  if (level !== undefined && levelNamed(level) === undefined) return unknownLevel(level);
+  if (line.endsWith(' &')) return 'The search chooses the order of the lines. Remove "&".';
+  if (runOf(line) !== undefined) return undefined;
+  const other = before.find((each) => each !== line && slotOf(each) === slotOf(line));
+  return other && `${quoted(line)} contradicts ${quoted(other)}. Keep one of them.`;
+}
