@@ -4,7 +4,7 @@
 import type { ReadRecord, WriteRecord } from '@stormglass/contract';
 import type { MarkKind } from './mark-shapes.ts';
 
-export function markOfRead(read: ReadRecord): MarkKind {
+export function markOfRead(read: Pick<ReadRecord, 'outcome' | 'rule'>): MarkKind {
   if (read.outcome !== 'hit') return read.outcome;
   return read.rule.endsWith('/pinned') ? 'pinned' : 'hit';
 }
@@ -15,7 +15,7 @@ export function markOfWrite(write: WriteRecord, isUncommitted = false): MarkKind
 }
 
 /** One word for the outcome, as on the marks' legend. */
-export function outcomeWord(read: ReadRecord): string {
+export function outcomeWord(read: Pick<ReadRecord, 'outcome' | 'rule'>): string {
   if (read.rule === 'session/own-write') return 'own write';
   switch (read.outcome) {
     case 'hit':

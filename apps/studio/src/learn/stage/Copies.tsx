@@ -1,0 +1,50 @@
+/** The values in the store and in each machine's cache after some events. */
+import type { PlayedStory, StoryEvent } from '@stormglass/lessons';
+import { MASKED_VALUE, valueText } from './rows.ts';
+import styles from './Cards.module.css';
+
+interface CopiesProps {
+  readonly story: PlayedStory;
+  readonly events: readonly StoryEvent[];
+  /** Siblings would answer a question about which write wins. */
+  readonly hidesSiblings: boolean;
+  /** Keys that a masked event writes. */
+  readonly maskedKeys: readonly (string | undefined)[];
+  readonly machines: readonly string[];
+}
+
+export function Copies({ story, events, hidesSiblings, maskedKeys, machines }: CopiesProps) {
+  const copies = events.at(-1)?.copies ?? [];
+  const stored = copies.filter(({ machine }) => machine === undefined);
+  const hasDied = (machine: string | undefined) =>
+    events.some(
+      (each) => each.kind === 'stage' && each.verb === 'crash' && each.machine === machine,
+    );
+  return (
+    <div className={styles['copies']} role="group" aria-label="Store and caches">
+      {[undefined, ...machines].map((machine) => {
+        const held = copies.filter((copy) => copy.machine === machine);
+        return (
+          <div
+            key={machine ?? ''}
+            style={{ minHeight: `${2.125 + story.facts.keys.length * 1.5}rem` }}
+          >
+            <b>{machine === undefined ? 'Store' : `Cache on ${machine}`}</b>
+            {held.length === 0 && <small>{hasDied(machine) ? 'gone' : 'empty'}</small>}
+            {held.map(({ key, value }) => {
+              const newest = stored.find((copy) => copy.key === key)?.value ?? value;
+              const isMasked = maskedKeys.includes(key) || (hidesSiblings && value.includes('|'));
+              const isOld = !isMasked && value !== newest && !newest.split('|').includes(value);
+              return (
+                <p key={key} className={styles['chip']}>
+                  <span className="ellipsis">{key}</span> {isOld && <i>old</i>}{' '}
+                  <b>{isMasked ? MASKED_VALUE : valueText(value)}</b>
+                </p>
+              );
+            })}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

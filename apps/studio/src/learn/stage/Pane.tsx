@@ -1,0 +1,77 @@
+/** A story at one level: its outcome so far, its nodes, and either the caches or the cut. */
+import type { Claim, PlayedStory } from '@stormglass/lessons';
+import type { ReactNode } from 'react';
+import { StateMark } from '../../run/marks/StateMark.tsx';
+import { levelWords } from '../../text/levels.ts';
+import { Copies } from './Copies.tsx';
+import { cutOf } from './cut.ts';
+import { CutPicture } from './CutPicture.tsx';
+import { outcomeText, showsAnomaly } from './outcome.ts';
+import { eventsOf } from './rows.ts';
+import { RunCards } from './RunCards.tsx';
+import type { Scene } from './use-scene.ts';
+import styles from './Stage.module.css';
+
+interface PaneProps {
+  readonly scene: Scene;
+  readonly story: PlayedStory;
+  readonly side: number;
+  readonly anomalies: readonly Claim[];
+  readonly showsCut: boolean;
+  /** The choice of the level. */
+  readonly children: ReactNode;
+}
+
+export function Pane(props: PaneProps) {
+  const { scene, story, side } = props;
+  const past = scene.rows.slice(0, scene.event);
+  const events = eventsOf(past, side);
+  const cut = props.showsCut ? cutOf(story, events) : undefined;
+  const maskedWrites = past.filter(({ head }) => head.event === undefined && head.mark === 'write');
+  // Beside another level there is room for the caches of one run.
+  const run = past.findLast(({ head }) => head.run !== undefined)?.head.run;
+  const isShown = (machine: string) =>
+    scene.stories.length === 1 ||
+    scene.rows.some(({ head }) => head.run === run && head.machine === machine);
+  return (
+    <div className={styles['pane']} role="group" aria-label={`At ${levelWords(story.level)}`}>
+      <div className={styles['head']}>
+        {props.children}
+        {scene.script.maskIndex === undefined && <Outcome {...props} />}
+      </div>
+      <RunCards scene={scene} story={story} side={side} />
+      {cut === undefined ? (
+        <Copies
+          story={story}
+          events={events}
+          machines={story.machines.filter(isShown)}
+          hidesSiblings={scene.script.isBeforeAnswer === true}
+          maskedKeys={maskedWrites.map(({ head }) => head.key)}
+        />
+      ) : (
+        <figure>
+          <CutPicture cut={cut} />
+          <figcaption>{cut.sentence}</figcaption>
+        </figure>
+      )}
+    </div>
+  );
+}
+
+function Outcome({ scene, story, side, anomalies }: PaneProps) {
+  const past = scene.rows.slice(0, scene.event);
+  const wrong = scene.stories.map((each, at) => showsAnomaly(each, eventsOf(past, at), anomalies));
+  const isWrong = wrong[side] === true;
+  const isJudged = isWrong || (wrong.includes(true) && past.length === scene.rows.length);
+  return (
+    <p data-wrong={isWrong}>
+      {isJudged && (
+        <>
+          <StateMark status={isWrong ? 'failed' : 'succeeded'} size={16} />
+          <span className="visually-hidden">{isWrong ? 'Goes wrong: ' : 'Goes well: '}</span>
+        </>
+      )}
+      {outcomeText(story, eventsOf(past, side))}
+    </p>
+  );
+}

@@ -1,0 +1,128 @@
+/** A playable story: the panes of its levels, the table of events and the slider. */
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Claim } from '@stormglass/lessons';
+import { isConsistencyLevel, levels, levelWords } from '../../text/levels.ts';
+import { EventSlider } from './EventSlider.tsx';
+import { EventTable } from './EventTable.tsx';
+import { Pane } from './Pane.tsx';
+import { eventsOf, isDifferent } from './rows.ts';
+import type { Script } from './script.ts';
+import { type Scene, useScene, type View } from './use-scene.ts';
+import styles from './Stage.module.css';
+
+interface ScriptStageProps {
+  readonly script: Script;
+  readonly view: View;
+  readonly anomalies: readonly Claim[];
+  readonly onChange: (change: View) => void;
+}
+
+export function ScriptStage({ script, view, anomalies, onChange }: ScriptStageProps) {
+  const { scene, failure } = useScene(script, view);
+  if (failure !== undefined) return <p role="alert">This story cannot be played. {failure}</p>;
+  if (scene === undefined || scene.rows.length === 0) return null;
+  const isMasked = scene.script.maskIndex !== undefined;
+  const showsCut = !isMasked && view.show === 'cut';
+  const onEvent = (event: number) => onChange({ event });
+  const onLevel = (side: number, level: ConsistencyLevel) =>
+    onChange({
+      event: undefined,
+      ...(side === 1 ? { against: level } : { level, against: scene.stories[1]?.level ?? level }),
+    });
+  return (
+    <div
+      className={styles['stage']}
+      data-masked={isMasked}
+      data-levels={scene.stories.length}
+      data-cut={showsCut}
+    >
+      <Band scene={scene} showsCut={showsCut} onChange={onChange} />
+      <div className={styles['panes']}>
+        {scene.stories.map((story, side) => (
+          <Pane
+            key={side === 0 ? 'first' : 'second'}
+            {...{ scene, story, side, anomalies, showsCut }}
+          >
+            {isMasked ? (
+              <b>{levelWords(story.level)}</b>
+            ) : (
+              <select
+                aria-label={side === 0 ? 'Level' : 'Second level'}
+                value={story.level}
+                onChange={({ currentTarget: { value } }) =>
+                  isConsistencyLevel(value) && onLevel(side, value)
+                }
+              >
+                {levels.map(({ level, words }) => (
+                  <option
+                    key={level}
+                    value={level}
+                    disabled={level === scene.stories[1 - side]?.level}
+                  >
+                    {words}
+                  </option>
+                ))}
+              </select>
+            )}
+          </Pane>
+        ))}
+      </div>
+      <div className={styles['table']}>
+        <EventTable scene={scene} variant="full" onEvent={onEvent} />
+      </div>
+      <EventSlider scene={scene} onEvent={onEvent} />
+    </div>
+  );
+}
+
+interface BandProps extends Pick<ScriptStageProps, 'onChange'> {
+  readonly scene: Scene;
+  readonly showsCut: boolean;
+}
+
+function Band({ scene: { script, stories, rows }, showsCut, onChange }: BandProps) {
+  const level = stories[0]?.level;
+  const isCompared = stories.length > 1;
+  const other = ([script.against, 'causal-cut', 'lww'] as const).find(
+    (each) => each !== undefined && each !== level,
+  );
+  const difference = rows.find(isDifferent)?.number;
+  const hasReads = eventsOf(rows, 0).some(({ kind }) => kind === 'read');
+  return (
+    <div className={styles['band']}>
+      <p>
+        <strong>Simulation</strong>{' '}
+        {isCompared && (
+          <>
+            <span>the same story at two levels</span>{' '}
+            {difference === undefined ? (
+              <b>no difference</b>
+            ) : (
+              <span>
+                first difference: <b>event {difference}</b>
+              </span>
+            )}
+          </>
+        )}
+      </p>
+      {script.maskIndex === undefined && hasReads && (
+        <>
+          <button
+            type="button"
+            aria-pressed={isCompared}
+            onClick={() => onChange({ event: undefined, against: isCompared ? level : other })}
+          >
+            Two levels
+          </button>
+          <button
+            type="button"
+            aria-pressed={showsCut}
+            onClick={() => onChange({ show: showsCut ? 'caches' : 'cut' })}
+          >
+            Draw the cut
+          </button>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+/** The reads of a story's last reader, and whether they are the lesson's anomaly. Pure. */
+import {
+  type Claim,
+  isTrue,
+  type PlayedStory,
+  type ReadEvent,
+  type StoryEvent,
+} from '@stormglass/lessons';
+import { personOf, valueText } from './rows.ts';
+
+/** The reads of the run that read last, in that attempt. */
+export function lastReadsOf(events: readonly StoryEvent[]): ReadEvent[] {
+  const reads = events.filter((event) => event.kind === 'read');
+  const last = reads.at(-1);
+  return reads.filter(({ run, attempt }) => run === last?.run && attempt === last.attempt);
+}
+
+/** `Cleo has read audience: everyone, photo: baby`; empty before the first read. */
+export function outcomeText(story: PlayedStory, events: readonly StoryEvent[]): string {
+  const reads = lastReadsOf(events);
+  const values = reads.map(({ key = '', value }) => `${key}: ${valueText(value)}`).join(', ');
+  return values && `${personOf(story, reads[0]?.run)} has read ${values}`;
+}
+
+/** Claims are about the end of a story, so one counts only when all that it depends on has been shown. */
+export function showsAnomaly(
+  story: PlayedStory,
+  events: readonly StoryEvent[],
+  anomalies: readonly Claim[],
+): boolean {
+  const later = story.events.slice(events.length);
+  const reader = lastReadsOf(events)[0]?.run;
+  const readsOn = later.some((event) => event.kind === 'read' && event.run === reader);
+  const isSettled = ({ alternatives }: Claim) =>
+    alternatives
+      .flat()
+      .some((each) => ('run' in each ? each.run === reader && !readsOn : later.length === 0));
+  return anomalies.some((claim) => isSettled(claim) && isTrue(claim, story.facts));
+}

@@ -1,0 +1,57 @@
+/** The part of a story that one step of a lesson shows. Pure. */
+import type { ConsistencyLevel } from '@stormglass/core';
+import { type Lesson, type StoryLine, storiesOf } from '@stormglass/lessons';
+
+/** Indexes count `lines` from 0. */
+export interface Script {
+  /** The whole story, because playing only its beginning would commit unfinished runs. */
+  readonly lines: readonly string[];
+  readonly level: ConsistencyLevel;
+  /** The level that the step compares with. */
+  readonly against?: ConsistencyLevel | undefined;
+  /** The step adds the lines from `startIndex` up to, but without, `endIndex`. */
+  readonly startIndex: number;
+  readonly endIndex: number;
+  /** The first line whose result would answer the step's question. Absent once the answer may be seen. */
+  readonly maskIndex?: number | undefined;
+  /** A question about this story is still to be answered, at this step or the next. */
+  readonly isBeforeAnswer?: boolean;
+}
+
+export const wholeScript = (lines: readonly string[], level: ConsistencyLevel): Script => ({
+  lines,
+  level,
+  startIndex: 0,
+  endIndex: lines.length,
+});
+
+const withCaptions = (lines: readonly StoryLine[]): string[] =>
+  lines.flatMap(({ line, caption }) => (caption === undefined ? [line] : [`# ${caption}`, line]));
+
+export const isReadLine = (line: string): boolean => /^\S+@\S+ (?:get|all) /u.test(line);
+
+/** A question that begins its own story asks for the last reads; the lines before them are its premise. */
+function lastReadsIndex(lines: readonly string[]): number {
+  const untilLastRead = lines.slice(0, lines.findLastIndex(isReadLine) + 1);
+  return untilLastRead.findLastIndex((line) => !isReadLine(line) && !line.startsWith('#')) + 1;
+}
+
+/** Returns an empty script for the steps before the first story. */
+export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean): Script {
+  const story = storiesOf(lesson).findLast(({ lines }) => lines.some((line) => line.step <= step));
+  if (story === undefined) return wholeScript([], 'lww');
+  const before = withCaptions(story.lines.filter((line) => line.step < step));
+  const soFar = withCaptions(story.lines.filter((line) => line.step <= step));
+  const others = story.again.find((again) => again.step === step)?.levels ?? [];
+  const isMasked = isAnswerHidden && lesson.steps[step - 1]?.answers !== undefined;
+  const askedIndex = before.length > 0 ? before.length : lastReadsIndex(soFar);
+  return {
+    lines: withCaptions(story.lines),
+    level: story.level,
+    against: others.includes('causal') ? 'causal' : others[0],
+    startIndex: before.length,
+    endIndex: soFar.length,
+    maskIndex: isMasked ? askedIndex : undefined,
+    isBeforeAnswer: isMasked || lesson.steps[step]?.answers !== undefined,
+  };
+}
