@@ -18,3 +18,7 @@ export const roleNeeded = (
   remedy = 'Ask the person who invited you.',
 ): Problem =>
   problemFor('role-needed', `${action} needs ${ROLE_NAMES[needs]}. ${remedy}`, { needs });
+
+/** Present manages invitations and people below Present; the owner manages all. */
+export const mayManage = (caller: { readonly role: AccessRole }, role: AccessRole): boolean =>
+  !hasRole({ role }, caller.role);

@@ -1,20 +1,22 @@
 /**
- * Authenticates requests by the token, or by a cookie issued for it. Cookies are stored as hashes keyed
- * with the token, so the data folder contains no credentials, and a new token signs everybody out.
+ * The people who are signed in, and who sends a request. Cookies are stored as hashes keyed with the token,
+ * so the records contain no credentials, and a new token signs everybody out.
  */
-import { createHash, createHmac, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
+import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import type { PersonDetail } from '@stormglass/contract';
-import { storedCodec } from '@stormglass/node';
-import type { Store } from '@stormglass/runtime';
+import type { AccessRole, PersonDetail } from '@stormglass/contract';
 import * as z from 'zod';
+import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+import { digestOf } from './secrets.ts';
 import { readCookie } from './sign-in-cookie.ts';
 
 export const SIGN_IN_LIFETIME_MS = 30 * 24 * 60 * 60 * 1_000;
-const SIGN_INS_MAX = 10_000;
+const OWNER_SIGN_INS_MAX = 10_000;
 const COOKIE_BYTES = 32;
-const PREFIX = 'sign-in/';
+/** Timers stand still while a laptop sleeps, so the wall clock is read at least this often. */
+const EXPIRY_CHECK_MS_MAX = 60_000;
 
+/** Whoever sends the token. This person has a record, with the id as its key, only after a change of name. */
 export const OWNER: PersonDetail = {
   person: 'owner',
   name: 'Owner',
@@ -27,118 +29,170 @@ export const OWNER: PersonDetail = {
 const signInRecord = z.object({
   person: z.string(),
   name: z.string(),
-  role: z.literal('owner'),
+  role: z.enum(['follow', 'edit', 'present', 'owner']),
   space: z.string(),
   until: z.string().nullable(),
+  invitation: z.string().optional(),
+  joinedAtMs: z.number().optional(),
 });
-const codec = storedCodec((stored) => signInRecord.parse(stored));
-const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
-const expiryMs = ({ until }: PersonDetail): number => Date.parse(until ?? '');
+export type SignIn = z.infer<typeof signInRecord>;
+
+/** The public fields of a sign-in. */
+export const detailOf = ({ person, name, role, space, until }: SignIn): PersonDetail => ({
+  person, name, role, space, until,
+});
+
+const expiryMs = ({ until }: SignIn): number => (until === null ? Infinity : Date.parse(until));
+
+function spaceOf(person: string, role: AccessRole): string {
+  if (role === 'owner') return OWNER.space;
+  return role === 'follow' ? 'class' : `p-${person}`;
+}
 
 export const bearerOf = ({ authorization = '' }: IncomingHttpHeaders): string | undefined =>
   /^Bearer (?<token>.+)$/iu.exec(authorization)?.groups?.['token'];
 
-interface SignInDependencies {
+interface SignInDependencies extends DurableDependencies {
   readonly token: string | undefined;
-  readonly store: Store;
   readonly nowMs: () => number;
-  readonly warn: (error: unknown, message: string) => void;
 }
 
 export class SignIns {
   readonly hasToken: boolean;
-  readonly #deps: SignInDependencies;
+  readonly #nowMs: () => number;
   readonly #tokenDigest: Buffer;
-  /** By store key, oldest first. */
-  #people = new Map<string, PersonDetail>();
-  readonly #signOutListeners = new Set<() => void>();
+  /** By the hash of the cookie, oldest first. */
+  readonly #records: DurableMap<SignIn>;
+  readonly #keysByPerson = new Map([[OWNER.person, OWNER.person]]);
+  readonly #listeners = new Set<() => void>();
+  #expiryTimer: NodeJS.Timeout | undefined;
+  /** The listeners know of every expiry up to this time. */
+  #notifiedAtMs: number;
 
   constructor(deps: SignInDependencies) {
-    this.#deps = deps;
+    this.#nowMs = deps.nowMs;
+    this.#notifiedAtMs = deps.nowMs();
     this.hasToken = deps.token !== undefined;
-    this.#tokenDigest = digest(deps.token ?? '');
+    this.#tokenDigest = digestOf(deps.token ?? '');
+    this.#records = new DurableMap(deps, 'sign-in/', signInRecord);
   }
 
   async load(): Promise<void> {
-    const { store, warn } = this.#deps;
-    const people: [string, PersonDetail][] = [];
-    for (const { key, bytes } of await store.scan({
-      prefix: PREFIX,
-      limit: Number.MAX_SAFE_INTEGER,
-    })) {
-      try {
-        people.push([key, codec.decode(bytes)]);
-      } catch (error) {
-        warn(error, 'a stored sign-in is damaged: that person has to sign in again');
-      }
-    }
-    this.#people = new Map(people.toSorted(([, a], [, b]) => expiryMs(a) - expiryMs(b)));
+    await this.#records.load(({ joinedAtMs = 0 }) => joinedAtMs);
+    for (const [key, { person }] of this.#records.entries()) this.#keysByPerson.set(person, key);
+    this.#watchExpiry();
+  }
+
+  close(): Promise<void> {
+    clearTimeout(this.#expiryTimer);
+    return this.#records.whenWritten();
   }
 
   /** Compares digests in constant time, which also hides the token's length. */
   isToken(secret: string): boolean {
-    return timingSafeEqual(digest(secret), this.#tokenDigest);
+    return timingSafeEqual(digestOf(secret), this.#tokenDigest);
+  }
+
+  /** A hash that only a holder of the token can compute. */
+  keyedHash(text: string): Buffer {
+    return createHmac('sha256', this.#tokenDigest).update(text).digest();
   }
 
   /** `undefined` if the request has no valid credentials. */
-  personOf(headers: IncomingHttpHeaders): PersonDetail | undefined {
-    if (!this.hasToken) return OWNER;
+  personOf(headers: IncomingHttpHeaders): SignIn | undefined {
+    if (!this.hasToken) return this.find(OWNER.person);
     const bearer = bearerOf(headers);
-    if (bearer !== undefined) return this.isToken(bearer) ? OWNER : undefined;
-    const person = this.#people.get(this.#keyOf(readCookie(headers)));
-    return person !== undefined && expiryMs(person) > this.#deps.nowMs() ? person : undefined;
+    if (bearer !== undefined) return this.isToken(bearer) ? this.find(OWNER.person) : undefined;
+    const person = this.cookieHolder(headers);
+    return person !== undefined && this.isValid(person) ? person : undefined;
   }
 
-  find(id: string): PersonDetail | undefined {
-    return [...this.#people.values()].find(({ person }) => person === id);
+  /** The sign-in of the request's cookie, even if it has expired. */
+  cookieHolder(headers: IncomingHttpHeaders): SignIn | undefined {
+    return this.#records.get(this.#keyOf(readCookie(headers)));
   }
 
-  invited(): readonly PersonDetail[] {
-    return [...this.#people.values()].filter(({ role }) => role !== 'owner');
+  readonly isValid = (person: SignIn): boolean => expiryMs(person) > this.#nowMs();
+
+  find(id: string): SignIn | undefined {
+    const record = this.#records.get(this.#keysByPerson.get(id) ?? '');
+    return record ?? (id === OWNER.person ? OWNER : undefined);
+  }
+
+  /** Includes expired sign-ins: their answers and spaces are kept until the class is closed. */
+  invited(): readonly SignIn[] {
+    return this.#records.values().filter(({ role }) => role !== 'owner');
   }
 
   ownerName(): string {
-    return [...this.#people.values()].findLast(({ role }) => role === 'owner')?.name ?? OWNER.name;
+    const named = this.#records.values().findLast(({ role, name }) => role === 'owner' && name !== OWNER.name);
+    return (named ?? OWNER).name;
   }
 
-  async signIn(name = OWNER.name): Promise<{ person: PersonDetail; cookie: string }> {
-    const { store, nowMs, warn } = this.#deps;
+  /** Issues a cookie, which replaces the person's previous one. */
+  async signIn(fields: Omit<SignIn, 'space'>): Promise<{ person: SignIn; cookie: string }> {
     const cookie = randomBytes(COOKIE_BYTES).toString('base64url');
-    const until = new Date(nowMs() + SIGN_IN_LIFETIME_MS).toISOString();
-    const person = { ...OWNER, role: 'owner' as const, person: randomUUID(), name, until };
+    const person = { ...fields, space: spaceOf(fields.person, fields.role), joinedAtMs: this.#nowMs() };
     const key = this.#keyOf(cookie);
-    this.#people.set(key, person);
-    try {
-      await store.save([{ key, bytes: codec.encode(person) }], this.#dropOldest());
-    } catch (error) {
-      // A full disk must not lock out the operator.
-      warn(error, 'a sign-in cannot be stored: it lasts until the server stops');
-    }
+    this.#forget(person);
+    this.#keysByPerson.set(person.person, key);
+    const written = this.#records.set(key, person);
+    if (person.role === 'owner') this.#forgetOldOwners();
+    this.#notify();
+    await written;
     return { person, cookie };
   }
 
-  async signOut(headers: IncomingHttpHeaders): Promise<void> {
-    const key = this.#keyOf(readCookie(headers));
-    if (!this.#people.delete(key)) return;
-    for (const listener of this.#signOutListeners) listener();
-    await this.#deps.store.remove([key]);
+  /** Replaces the records of these people, except those who have been signed out meanwhile. */
+  update(people: readonly SignIn[]): Promise<void> {
+    for (const record of people) {
+      const key = this.#keysByPerson.get(record.person);
+      if (key !== undefined) void this.#records.set(key, { ...record, space: spaceOf(record.person, record.role) });
+    }
+    this.#notify();
+    return this.#records.whenWritten();
   }
 
+  signOut(people: readonly SignIn[]): Promise<void> {
+    for (const person of people) this.#forget(person);
+    this.#notify();
+    return this.#records.whenWritten();
+  }
+
+  /** Calls back when somebody signs in or out, is changed, or expires. */
   readonly onChange = (listener: () => void): void => {
-    this.#signOutListeners.add(listener);
+    this.#listeners.add(listener);
   };
 
   #keyOf(cookie = ''): string {
-    return `${PREFIX}${createHmac('sha256', this.#tokenDigest).update(cookie).digest('base64url')}`;
+    return this.keyedHash(cookie).toString('base64url');
   }
 
-  #dropOldest(): readonly string[] {
-    const dropped: string[] = [];
-    for (const [key, person] of this.#people) {
-      if (this.#people.size <= SIGN_INS_MAX && expiryMs(person) > this.#deps.nowMs()) break;
-      this.#people.delete(key);
-      dropped.push(key);
+  #forget({ person }: SignIn): void {
+    const key = this.#keysByPerson.get(person);
+    if (key === undefined || person === OWNER.person) return;
+    this.#keysByPerson.delete(person);
+    void this.#records.delete(key);
+  }
+
+  #forgetOldOwners(): void {
+    const owners = this.#records.values().filter(({ role }) => role === 'owner');
+    for (const [index, owner] of owners.entries()) {
+      if (index < owners.length - OWNER_SIGN_INS_MAX || !this.isValid(owner)) this.#forget(owner);
     }
-    return dropped;
+  }
+
+  #notify(): void {
+    this.#notifiedAtMs = this.#nowMs();
+    for (const listener of this.#listeners) listener();
+    this.#watchExpiry();
+  }
+
+  #watchExpiry(): void {
+    clearTimeout(this.#expiryTimer);
+    const nextMs = Math.min(...this.#records.values().map(expiryMs).filter((ms) => ms > this.#notifiedAtMs));
+    if (nextMs === Infinity) return;
+    const delayMs = Math.max(0, Math.min(nextMs - this.#nowMs(), EXPIRY_CHECK_MS_MAX));
+    this.#expiryTimer = setTimeout(() => this.#notify(), delayMs).unref();
   }
 }

@@ -1,80 +1,58 @@
 /**
- * `/api/v1/sign-in` and `/api/v1/me`: a cookie for the token, because a page cannot put a header on a
- * WebSocket.
+ * `/api/v1/sign-in`: a cookie for a secret, because a page cannot put a header on a WebSocket.
  */
-import { personDetail, signInBody } from '@stormglass/contract';
+import { personDetail, signInBody, signInOptions, signInPreview, signInPreviewBody } from '@stormglass/contract';
 import { cookieHeader } from '../access/sign-in-cookie.ts';
-import { OWNER, SIGN_IN_LIFETIME_MS, type SignIns } from '../access/sign-ins.ts';
-import { WrongTries } from '../access/wrong-tries.ts';
-import { json, jsonText, refuse } from '../http/answer.ts';
+import { detailOf, SIGN_IN_LIFETIME_MS } from '../access/sign-ins.ts';
+import type { Classroom } from '../class/classroom.ts';
+import { privateJson, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
-import { problemFor } from '../http/problem-document.ts';
-import { unauthorizedProblem } from '../plugins/security.ts';
 
-const tag = 'Signing in';
-const NO_STORE = { 'cache-control': 'no-store' };
+const path = '/api/v1/sign-in';
+const common = { path, tag: 'Signing in', needs: 'nothing' } as const;
+const problems = ['wrong-secret', 'class-full', 'invitation-over', 'too-many-tries'] as const;
 
-function signInRoute(signIns: SignIns): Endpoint {
-  const wrongTries = new WrongTries();
-  return bodyEndpoint({
-    method: 'POST',
-    path: '/api/v1/sign-in',
-    needs: 'nothing',
-    tag,
-    summary: 'Sign in with the token',
-    description:
-      'Sets a cookie that HTTP and WebSocket accept for 30 days. A server without a token sets none.',
-    body: signInBody,
-    answers: { 201: { description: 'Signed in.', schema: personDetail } },
-    problems: ['wrong-secret', 'too-many-tries'],
-    handle: async ({ headers }, { secret, name }) => {
-      if (!signIns.hasToken) return json(201, OWNER);
-      const retryAfterSeconds = wrongTries.waitSeconds(performance.now());
-      if (retryAfterSeconds > 0) {
-        const detail = `Too many wrong codes just now. Try again in ${retryAfterSeconds} s.`;
-        return refuse(problemFor('too-many-tries', detail, { retryAfterSeconds }));
-      }
-      if (!signIns.isToken(secret)) {
-        wrongTries.add(performance.now());
-        return refuse(problemFor('wrong-secret', 'That is not the token of this server.'));
-      }
-      const { person, cookie } = await signIns.signIn(name);
-      return jsonText(201, JSON.stringify(person), {
-        ...NO_STORE,
-        ...cookieHeader(headers, cookie, SIGN_IN_LIFETIME_MS),
-      });
-    },
-  });
-}
-
-export function signInRoutes(signIns: SignIns): readonly Endpoint[] {
+export function signInRoutes({ admission, invitations, reachability }: Classroom): readonly Endpoint[] {
   return [
-    signInRoute(signIns),
-    endpoint({
-      method: 'GET',
-      path: '/api/v1/me',
-      tag,
-      summary: 'Who is asking',
-      answers: { 200: { description: 'The person.', schema: personDetail } },
-      problems: ['unauthorized'],
-      handle: ({ headers }) => {
-        const person = signIns.personOf(headers);
-        return person === undefined
-          ? refuse(unauthorizedProblem(headers))
-          : jsonText(200, JSON.stringify(person), NO_STORE);
+    bodyEndpoint({
+      ...common,
+      method: 'POST',
+      summary: 'Sign in with a code, a link or the token',
+      description:
+        'Sets a cookie that HTTP and WebSocket accept until `until`. A server without a token sets none.',
+      body: signInBody,
+      answers: { 201: { description: 'Signed in.', schema: personDetail } },
+      problems,
+      handle: async ({ headers }, { secret, name }) => {
+        reachability.noteForwarded(headers);
+        const decision = admission.decide(secret, headers);
+        if (decision.kind === 'refused') return refuse(decision.problem);
+        const { person, cookie } = await admission.admit(decision, name);
+        // The browser keeps the cookie beyond `until`, because an invitation can be extended.
+        const setCookie = cookie === undefined ? {} : cookieHeader(headers, cookie, SIGN_IN_LIFETIME_MS);
+        return privateJson(201, detailOf(person), setCookie);
       },
     }),
     endpoint({
-      method: 'DELETE',
-      path: '/api/v1/me',
-      tag,
-      summary: 'Sign out',
-      description: 'Revokes the cookie and closes the live streams that were opened with it.',
-      answers: { 204: { description: 'Signed out.' } },
-      problems: ['unauthorized'],
-      handle: async ({ headers }) => {
-        await signIns.signOut(headers);
-        return { kind: 'empty', headers: cookieHeader(headers, '', 0) };
+      ...common,
+      method: 'GET',
+      summary: 'Whether to ask for a code',
+      answers: { 200: { description: 'Whether an invitation is open.', schema: signInOptions } },
+      problems: [],
+      handle: () => privateJson(200, { hasInvitations: invitations.open().length > 0 }),
+    }),
+    bodyEndpoint({
+      ...common,
+      method: 'POST',
+      path: `${path}/preview`,
+      summary: 'See what a secret admits to',
+      description: 'Takes no place and uses up no link. A wrong secret counts as a wrong try.',
+      body: signInPreviewBody,
+      answers: { 200: { description: 'The class.', schema: signInPreview } },
+      problems,
+      handle: ({ headers }, { secret }) => {
+        const decision = admission.decide(secret, headers);
+        return decision.kind === 'refused' ? refuse(decision.problem) : privateJson(200, admission.preview(decision));
       },
     }),
   ];

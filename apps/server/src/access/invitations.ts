@@ -1,0 +1,139 @@
+/**
+ * The invitations of a class. Their secrets are derived from the token and never stored, so a new token
+ * changes them all.
+ */
+import type { InvitationBody, InvitationPatch, PersonDetail } from '@stormglass/contract';
+import { fail, type Failure, type Result, succeed } from '@stormglass/core';
+import * as z from 'zod';
+import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+import { codeOf, isSameSecret, linkSecretOf, newId } from './secrets.ts';
+import { SIGN_IN_LIFETIME_MS, type SignIn, type SignIns } from './sign-ins.ts';
+
+const LIFETIME_MS_DEFAULT = 4 * 60 * 60 * 1_000;
+const PLACES_DEFAULT = 200;
+/** Ended invitations are kept while there is room, so that a latecomer learns why the code fails. */
+export const INVITATIONS_MAX = 100;
+
+const invitationRecord = z.object({
+  id: z.string(),
+  role: z.enum(['follow', 'edit', 'present']),
+  title: z.string().optional(),
+  /** The id of the person who invites. */
+  by: z.string(),
+  createdAtMs: z.number(),
+  untilMs: z.number(),
+  /** Ended on purpose: neither a later `until` nor a clock that is set back opens it again. */
+  isEnded: z.boolean(),
+  peopleMax: z.number(),
+});
+export type Invitation = z.infer<typeof invitationRecord>;
+
+export const untilOf = ({ untilMs }: { readonly untilMs: number }): string => new Date(untilMs).toISOString();
+
+interface InvitationDependencies extends DurableDependencies {
+  readonly signIns: SignIns;
+  readonly nowMs: () => number;
+}
+
+export class Invitations {
+  readonly #signIns: SignIns;
+  readonly #nowMs: () => number;
+  readonly #records: DurableMap<Invitation>;
+
+  constructor(deps: InvitationDependencies) {
+    this.#signIns = deps.signIns;
+    this.#nowMs = deps.nowMs;
+    this.#records = new DurableMap(deps, 'class/invitation/', invitationRecord);
+  }
+
+  load(): Promise<void> {
+    return this.#records.load(({ createdAtMs }) => createdAtMs);
+  }
+
+  get(id: string): Invitation | undefined {
+    return this.#records.get(id);
+  }
+
+  readonly isOpen = ({ isEnded, untilMs }: Invitation): boolean => !isEnded && untilMs > this.#nowMs();
+
+  /** Oldest first. */
+  open(): readonly Invitation[] {
+    return this.#records.values().filter(this.isOpen);
+  }
+
+  /** The title of the newest invitation that has one. */
+  classTitle(): string | undefined {
+    return this.#records.values().findLast(({ title }) => title !== undefined)?.title;
+  }
+
+  secretOf({ id, role }: Pick<Invitation, 'id' | 'role'>): string {
+    const seed = this.#signIns.keyedHash(`invitation ${id}`);
+    return role === 'present' ? linkSecretOf(seed) : codeOf(seed);
+  }
+
+  withSecret(secret: string): Invitation | undefined {
+    return this.#records.values().find((invitation) => isSameSecret(this.secretOf(invitation), secret));
+  }
+
+  peopleOf({ id }: Invitation): readonly SignIn[] {
+    return this.#signIns.invited().filter(({ invitation }) => invitation === id);
+  }
+
+  async create(body: InvitationBody, by: PersonDetail): Promise<Result<Invitation>> {
+    const { role, title, until, peopleMax = PLACES_DEFAULT } = body;
+    const failure = this.#untilFailure(until) ?? this.#makeRoom();
+    if (failure !== undefined) return fail(failure);
+    let id = newId();
+    while (this.withSecret(this.secretOf({ id, role })) !== undefined) id = newId();
+    const createdAtMs = this.#nowMs();
+    const untilMs = until === undefined ? createdAtMs + LIFETIME_MS_DEFAULT : Date.parse(until);
+    const invitation = { id, role, title: title || undefined, by: by.person, createdAtMs, untilMs, isEnded: false, peopleMax };
+    await this.#records.set(id, invitation);
+    return succeed(invitation);
+  }
+
+  /** A new `until` also applies to the people who have joined. */
+  async change(before: Invitation, patch: InvitationPatch): Promise<Result<Invitation>> {
+    if (before.isEnded) return fail({ type: 'invitation-over', detail: 'This invitation was ended. Make a new one.' });
+    const { title = before.title, until, peopleMax = before.peopleMax } = patch;
+    const failure = this.#untilFailure(until);
+    if (failure !== undefined) return fail(failure);
+    const untilMs = until === undefined ? before.untilMs : Date.parse(until);
+    const invitation = { ...before, title: title || undefined, untilMs, peopleMax };
+    const people = until === undefined ? [] : this.peopleOf(before);
+    await Promise.all([
+      this.#records.set(before.id, invitation),
+      this.#signIns.update(people.map((person) => ({ ...person, until: untilOf(invitation) }))),
+    ]);
+    return succeed(invitation);
+  }
+
+  /** The people who have joined stay signed in. */
+  end(invitation: Invitation): Promise<void> {
+    const untilMs = Math.min(invitation.untilMs, this.#nowMs());
+    return this.#records.set(invitation.id, { ...invitation, untilMs, isEnded: true });
+  }
+
+  /** Also forgets the title of the class. */
+  async endAll(): Promise<void> {
+    await Promise.all(this.#records.values().map((invitation) => this.end({ ...invitation, title: undefined })));
+  }
+
+  #untilFailure(until: string | undefined): Failure | undefined {
+    if (until === undefined) return undefined;
+    const aheadMs = Date.parse(until) - this.#nowMs();
+    if (aheadMs > 0 && aheadMs <= SIGN_IN_LIFETIME_MS) return undefined;
+    const now = new Date(this.#nowMs()).toISOString();
+    const detail = `until: expected a time within the next 30 days, got ${until}. On the server it is ${now}.`;
+    return { type: 'invalid-request', detail };
+  }
+
+  #makeRoom(): Failure | undefined {
+    const all = this.#records.values();
+    if (all.length < INVITATIONS_MAX) return undefined;
+    const ended = all.find((invitation) => !this.isOpen(invitation));
+    if (ended === undefined) return { type: 'class-full', detail: `${INVITATIONS_MAX} invitations are open. End one first.` };
+    void this.#records.delete(ended.id);
+    return undefined;
+  }
+}

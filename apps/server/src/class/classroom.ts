@@ -1,0 +1,102 @@
+/**
+ * The one class of a server: puts its parts together, and does what concerns several of them.
+ */
+import type { Server } from 'node:http';
+import type { ClassExport } from '@stormglass/contract';
+import { Admission } from '../access/admission.ts';
+import { Invitations } from '../access/invitations.ts';
+import { Reachability } from '../access/reachability.ts';
+import type { SignIn, SignIns } from '../access/sign-ins.ts';
+import type { ClassHooks } from './class-hooks.ts';
+import { ClassStream } from './class-stream.ts';
+import { FrameNumbers } from './frame-numbers.ts';
+import { LeadRegister } from './lead-register.ts';
+import { Presence } from './presence.ts';
+import { exportQuestion } from './question.ts';
+import { type QuestionDependencies, Questions } from './questions.ts';
+
+interface ClassroomDependencies extends Omit<QuestionDependencies, 'publish'> {
+  readonly signIns: SignIns;
+  readonly classHooks: ClassHooks;
+  readonly server: Server;
+  readonly ownerSecret: string | undefined;
+  readonly nowMs: () => number;
+}
+
+export class Classroom {
+  readonly signIns: SignIns;
+  readonly invitations: Invitations;
+  readonly admission: Admission;
+  readonly reachability: Reachability;
+  readonly lead: LeadRegister;
+  readonly questions: Questions;
+  readonly presence: Presence;
+  readonly stream: ClassStream;
+  readonly #deps: ClassroomDependencies;
+  readonly #numbers: FrameNumbers;
+
+  constructor(deps: ClassroomDependencies) {
+    const { signIns } = deps;
+    const publish = (): number => {
+      this.stream.sendSoon();
+      return this.#numbers.next();
+    };
+    const publishLead = (): number => {
+      // The counts leave out the presenter, who may be another one now.
+      this.presence.recount();
+      return publish();
+    };
+    this.#deps = deps;
+    this.#numbers = new FrameNumbers(deps);
+    this.signIns = signIns;
+    this.invitations = new Invitations(deps);
+    this.admission = new Admission({ ...deps, invitations: this.invitations });
+    this.reachability = new Reachability(deps.server);
+    this.lead = new LeadRegister({ ...deps, publish: publishLead });
+    this.questions = new Questions({ ...deps, publish });
+    this.presence = new Presence({ signIns, lead: this.lead, publish });
+    this.stream = new ClassStream(this);
+    signIns.onChange(() => this.presence.recount());
+    if (signIns.hasToken) this.reachability.watchConnections();
+  }
+
+  async load(): Promise<void> {
+    await this.#numbers.load();
+    await Promise.all([this.invitations.load(), this.lead.load(), this.questions.load()]);
+  }
+
+  /** Signs people out for good. */
+  async remove(people: readonly SignIn[]): Promise<void> {
+    await Promise.all([this.signIns.signOut(people), ...people.map(({ person }) => this.questions.withdraw(person))]);
+    for (const person of people) {
+      if (person.role !== 'owner') await this.#deps.classHooks.personLeft(person);
+    }
+  }
+
+  async export(): Promise<ClassExport> {
+    return {
+      title: this.invitations.classTitle(),
+      exportedAt: new Date(this.#deps.nowMs()).toISOString(),
+      people: this.signIns.invited().map(({ person: id, name, role, space }) => ({ id, name, role, space })),
+      questions: this.questions.all().map(exportQuestion),
+      ...(await this.#deps.classHooks.exportFields()),
+    };
+  }
+
+  /** Deletes people, answers and spaces. Can be repeated if it was interrupted. */
+  async closeClass(): Promise<void> {
+    this.lead.end();
+    this.stream.sendNow();
+    const signedOut = this.signIns.signOut(this.signIns.invited());
+    this.lead.forgetIfOver();
+    await Promise.all([signedOut, this.invitations.endAll(), this.questions.clear(), this.lead.whenWritten()]);
+    await this.#deps.classHooks.closed();
+  }
+
+  /** Stops the timers and waits for the disk. The class goes on at the next start. */
+  async shutDown(): Promise<void> {
+    this.stream.close();
+    this.presence.close();
+    await Promise.all([this.lead, this.questions, this.#numbers, this.signIns].map((part) => part.close()));
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * The presenter's place. The last write wins, whichever presenter made it.
+ */
+import { hasRole, type LeadPlace, leadPlace, type LeadState, type PersonDetail } from '@stormglass/contract';
+import { fail, type Result, succeed } from '@stormglass/core';
+import * as z from 'zod';
+import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+import { orUndefined } from '../data/files.ts';
+
+export const AWAY_AFTER_MS = 10_000;
+const PLACE_LENGTH_MAX = 4_096;
+const KEY = 'newest';
+
+const leadRecord = z.object({
+  status: z.enum(['none', 'leading', 'away', 'over']),
+  by: z.string().optional(),
+  person: z.string().optional(),
+  /** JSON text. */
+  at: z.string().optional(),
+});
+
+interface LeadDependencies extends DurableDependencies {
+  /** Numbers a new state, and has it sent to the followers. */
+  readonly publish: () => number;
+}
+
+export class LeadRegister {
+  readonly #publish: () => number;
+  readonly #stored: DurableMap<z.infer<typeof leadRecord>>;
+  #state: LeadState = { number: 0, status: 'none' };
+  #awayTimer: NodeJS.Timeout | undefined;
+
+  constructor(deps: LeadDependencies) {
+    this.#publish = deps.publish;
+    this.#stored = new DurableMap(deps, 'class/lead/', leadRecord);
+  }
+
+  get state(): LeadState {
+    return this.#state;
+  }
+
+  async load(): Promise<void> {
+    await this.#stored.load();
+    const record = this.#stored.get(KEY);
+    if (record === undefined) return;
+    const at = leadPlace.safeParse(JSON.parse(record.at ?? 'null')).data;
+    this.#state = { ...record, at, number: this.#publish() };
+    this.#restartAwayTimer();
+  }
+
+  lead({ person, name }: PersonDetail, at: LeadPlace): Result<LeadState> {
+    if ([at.lesson, at.space, at.dag, at.function, at.run].every((part) => part === undefined)) {
+      const detail = 'A place names a lesson, space, DAG, function or run: {"lesson": {"id": "a-cache-hit", "step": 1}}.';
+      return fail({ type: 'invalid-request', detail });
+    }
+    // Unknown fields may nest too deeply to be written.
+    if ((orUndefined(() => JSON.stringify(at).length) ?? Infinity) > PLACE_LENGTH_MAX) {
+      const detail = `A place may have ${PLACE_LENGTH_MAX} characters as JSON, because every follower gets it.`;
+      return fail({ type: 'body-too-large', detail });
+    }
+    this.#set({ status: 'leading', by: name, person, at });
+    return succeed(this.#state);
+  }
+
+  isPresenter(caller: PersonDetail): boolean {
+    const { person, status } = this.#state;
+    return caller.person === person && status !== 'over' && hasRole(caller, 'present');
+  }
+
+  /** Takes a sign of life, which matters if it is the presenter's. */
+  noteAlive(caller: PersonDetail): void {
+    if (!this.isPresenter(caller)) return;
+    if (this.#state.status === 'leading' && this.#state.by === caller.name) this.#restartAwayTimer();
+    else this.#set({ ...this.#state, status: 'leading', by: caller.name });
+  }
+
+  end(): void {
+    this.#set({ ...this.#state, status: 'over' });
+  }
+
+  /** Forgets a class that is over, so that the next one does not begin with its end. */
+  forgetIfOver(): void {
+    if (this.#state.status === 'over') this.#set({ status: 'none' });
+  }
+
+  whenWritten(): Promise<void> {
+    return this.#stored.whenWritten();
+  }
+
+  close(): Promise<void> {
+    clearTimeout(this.#awayTimer);
+    return this.whenWritten();
+  }
+
+  #set({ status, by, person, at }: Omit<LeadState, 'number'>): void {
+    this.#state = { number: this.#publish(), status, by, person, at };
+    void this.#stored.set(KEY, { status, by, person, at: JSON.stringify(at) });
+    this.#restartAwayTimer();
+  }
+
+  #restartAwayTimer(): void {
+    clearTimeout(this.#awayTimer);
+    if (this.#state.status !== 'leading') return;
+    this.#awayTimer = setTimeout(() => this.#set({ ...this.#state, status: 'away' }), AWAY_AFTER_MS).unref();
+  }
+}
