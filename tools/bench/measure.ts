@@ -13,7 +13,7 @@ export interface Figures {
   readonly p99Us: number;
 }
 
-const quantile = (sorted: readonly number[], share: number): number =>
+export const quantile = (sorted: readonly number[], share: number): number =>
   sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
 
 const timeUs = async (call: () => Promise<void>): Promise<number> => {

@@ -3,6 +3,7 @@
  * Ratios are the message; absolute times depend on the machine. A word chooses another bench:
  * `npm run bench -- help` lists them.
  */
+import { measureClass } from './class.ts';
 import { compareCompositions } from './composition.ts';
 import { measureGrowth } from './growth.ts';
 import { fillStormglass, requests } from './workloads.ts';
@@ -52,6 +53,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['retwis', { does: 'a small social network, causal beside lww', run: measureRetwis }],
   ['neighbours', { does: 'small requests beside large and long calls', run: measureNeighbours }],
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
+  ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
   [
     'all',
     {

@@ -9,6 +9,7 @@ import type { Logger } from 'pino';
 import { SignIns } from './access/sign-ins.ts';
 import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
 import { ClassHooks } from './class/class-hooks.ts';
+import { Classroom } from './class/classroom.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { HistorySettings } from './history/history-service.ts';
 import { BodyCodec } from './http/body-codec.ts';
@@ -25,6 +26,7 @@ import {
   refuseOtherMethods,
 } from './plugins/problems.ts';
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
+import { classRoutes } from './routes/class.ts';
 import { clusterRoutes, clusterStatusRoute } from './routes/cluster.ts';
 import { dagRoutes } from './routes/dags.ts';
 import { eventRoutes } from './routes/events.ts';
@@ -32,11 +34,16 @@ import { exampleRoutes } from './routes/examples.ts';
 import { functionRoutes } from './routes/functions.ts';
 import { healthRoutes } from './routes/health.ts';
 import { inSpaces } from './routes/in-spaces.ts';
+import { invitationRoutes } from './routes/invitations.ts';
 import { invocationRoutes } from './routes/invocations.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyLookupRoute } from './routes/key-lookups.ts';
 import { keyRoutes } from './routes/keys.ts';
+import { leadRoutes } from './routes/lead.ts';
+import { meRoutes } from './routes/me.ts';
 import { addOpenApi } from './routes/openapi.ts';
+import { peopleRoutes } from './routes/people.ts';
+import { questionRoutes } from './routes/questions.ts';
 import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
 import { spaceRoutes } from './routes/spaces.ts';
@@ -116,10 +123,10 @@ function makeContext({ cluster, analyzeFunction, logger, security, history }: Ap
   return { context, close: stopListening };
 }
 
-function liveDependenciesOf({
-  spaces,
-  cluster,
-}: ServerContext): Parameters<typeof addLiveStream>[1] {
+function liveDependenciesOf(
+  { spaces, cluster }: ServerContext,
+  { stream }: Classroom,
+): Parameters<typeof addLiveStream>[1] {
   const start = randomUUID();
   // Event times use a monotonic clock, so changes of the wall clock do not affect them.
   const startMs = performance.now() - (nowMs() - cluster.startedAtMs);
@@ -138,6 +145,7 @@ function liveDependenciesOf({
         cluster: id === MAIN_SPACE ? start : `${start}-${id}`,
       };
     },
+    classStream: stream,
     readClock: () => ({ nowMs: nowMs(), at: Math.round((performance.now() - startMs) * 1_000) }),
   };
 }
@@ -152,6 +160,36 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...exampleRoutes(context),
   clusterStatusRoute(context),
 ];
+
+const CLASS_ROUTES = [
+  signInRoutes,
+  meRoutes,
+  invitationRoutes,
+  peopleRoutes,
+  leadRoutes,
+  questionRoutes,
+  classRoutes,
+];
+
+async function openClassroom(
+  app: FastifyInstance,
+  { cluster, signIns, classHooks }: ServerContext,
+  { ownerSecret }: SecurityConfig,
+): Promise<Classroom> {
+  const classroom = new Classroom({
+    signIns,
+    classHooks,
+    ownerSecret,
+    nowMs,
+    server: app.server,
+    store: cluster.ownStore,
+    warn: (err, message) => app.log.warn({ err }, message),
+    answerCountOf: () => ({ ok: true, value: 4 }),
+  });
+  app.addHook('onClose', () => classroom.shutDown());
+  await classroom.load();
+  return classroom;
+}
 
 function makeFastify({ logger, server }: AppDependencies): FastifyInstance {
   const loggerInstance: FastifyBaseLogger = logger;
@@ -189,6 +227,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   addBodies(app, codec);
   const { signIns } = context;
   await signIns.load();
+  const classroom = await openClassroom(app, context, dependencies.security);
   const guard = addSecurity(app, dependencies.security, signIns);
 
   const { own, prefixed } = inSpaces(context, routesOfSpace);
@@ -197,13 +236,13 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     ...clusterRoutes(context),
     ...spaceRoutes(context),
     ...eventRoutes(),
-    ...signInRoutes(signIns),
+    ...CLASS_ROUTES.flatMap((routesOf) => routesOf(classroom)),
     ...healthRoutes(context, signIns),
     ...prefixed,
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);
   addOpenApi(app, endpoints);
-  addLiveStream(app, liveDependenciesOf(context), {
+  addLiveStream(app, liveDependenciesOf(context, classroom), {
     guard,
     signIns,
     onSpacesChange: context.spaces.onChange,

@@ -75,6 +75,22 @@ export {
   putKey,
 } from './routes/keys.ts';
 export { lookUpKeys } from './routes/key-lookups.ts';
+export {
+  changeInvitation,
+  createInvitation,
+  endInvitation,
+  getSignInOptions,
+  listInvitations,
+  previewSignIn,
+} from './routes/invitations.ts';
+export { changeMyName, changePerson, listPeople, removePerson } from './routes/people.ts';
+export {
+  answerQuestion,
+  getQuestion,
+  openQuestion,
+  setQuestionStatus,
+} from './routes/questions.ts';
+export { closeClass, endLead, exportClass, getClass, getLead, putLead } from './routes/class.ts';
 export { getPerson, signIn, signOut } from './routes/sign-in.ts';
 export {
   deleteSpace,
@@ -86,6 +102,9 @@ export {
 } from './routes/spaces.ts';
 export { Session, type SessionOptions } from './session.ts';
 export type {
+  AnswerBody,
+  ClassDetail,
+  ClassExport,
   ClusterStatus,
   CopyBody,
   CopyMade,
@@ -102,6 +121,9 @@ export type {
   FunctionInvocationBody,
   FunctionSaved,
   FunctionSummary,
+  InvitationBody,
+  InvitationDetail,
+  InvitationPatch,
   InvocationPage,
   InvocationProgram,
   InvocationResult,
@@ -111,9 +133,18 @@ export type {
   KeyHistory,
   KeyPage,
   KeyWritten,
+  LeadPlace,
+  LeadState,
   PersonDetail,
+  PersonPatch,
+  PersonSummary,
   Problem,
+  QuestionBody,
+  QuestionDetail,
+  QuestionStatus,
   Readiness,
+  SignInOptions,
+  SignInPreview,
   SpaceBody,
   SpaceDetail,
   VersionList,

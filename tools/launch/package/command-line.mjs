@@ -2,9 +2,10 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
-export const USAGE = `Usage: stormglass [options]
+export const USAGE = `Usage: stormglass [class] [options]
 
 Runs Stormglass and serves its studio until Ctrl-C.
+With \`class\` it listens to the network, and prints a link that makes you the owner.
 
   --port NUMBER      default 4600; 0 takes any free port                PORT
   --host ADDRESS     default 127.0.0.1; others need STORMGLASS_TOKEN    HOST
@@ -33,15 +34,17 @@ const options = {
  *   | { kind: 'serve', env: NodeJS.ProcessEnv }}
  */
 export function readCommandLine(args, inherited) {
+  const isClass = args[0] === 'class';
   let values;
   try {
-    ({ values } = parseArgs({ args, options }));
+    ({ values } = parseArgs({ args: args.slice(isClass ? 1 : 0), options }));
   } catch (error) {
     return { kind: 'mistake', message: error instanceof Error ? error.message : String(error) };
   }
   if (values['help'] === true) return { kind: 'help' };
   if (values['version'] === true) return { kind: 'version' };
   const env = { ...inherited };
+  if (isClass) env['STORMGLASS_CLASS'] = 'yes';
   for (const [option, variable] of Object.entries(variables)) {
     const value = values[option];
     // An empty value is usually an unset shell variable. Using the default could open the wrong data.

@@ -10,6 +10,12 @@ test('an option overrides its variable, and other variables are passed on', () =
   });
 });
 
+test('`class` takes the same options', () => {
+  expect(readCommandLine(['class', '--port=0'], {})).toMatchObject({
+    env: { STORMGLASS_CLASS: 'yes', PORT: '0' },
+  });
+});
+
 test.each([
   [[], {}, 'stormglass-data'],
   [[], { DATA_DIR: '' }, 'stormglass-data'],

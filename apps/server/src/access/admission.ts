@@ -19,7 +19,11 @@ type Grant =
   /** The cookie of the request already allows what the invitation offers. */
   | { readonly kind: 'signed-in'; readonly invitation: Invitation; readonly person: SignIn }
   /** `known` is the person who comes back with another invitation, and keeps answers and space. */
-  | { readonly kind: 'invited'; readonly invitation: Invitation; readonly known: SignIn | undefined };
+  | {
+      readonly kind: 'invited';
+      readonly invitation: Invitation;
+      readonly known: SignIn | undefined;
+    };
 
 type Decision = Grant | { readonly kind: 'refused'; readonly problem: Problem };
 
@@ -51,14 +55,19 @@ export class Admission {
     const { signIns, invitations, ownerSecret } = this.#deps;
     if (!signIns.hasToken || signIns.isToken(typed)) return { kind: 'token' };
     const secret = readSecret(typed);
-    if (ownerSecret !== undefined && isSameSecret(secret, ownerSecret)) return this.#decideOwnerLink();
+    if (ownerSecret !== undefined && isSameSecret(secret, ownerSecret))
+      return this.#decideOwnerLink();
     // Only codes are short enough to guess, so only they wait. Wrong tries cannot lock out the teacher.
     const retryAfterSeconds = this.#wrongTries.waitSeconds(performance.now());
-    const invitation = retryAfterSeconds === 0 || isLinkSecret(secret) ? invitations.withSecret(secret) : undefined;
-    if (invitation !== undefined) return this.#decideInvitation(invitation, signIns.cookieHolder(headers));
+    const invitation =
+      retryAfterSeconds === 0 || isLinkSecret(secret) ? invitations.withSecret(secret) : undefined;
+    if (invitation !== undefined)
+      return this.#decideInvitation(invitation, signIns.cookieHolder(headers));
     if (retryAfterSeconds > 0) {
       const wait = `${retryAfterSeconds} second${retryAfterSeconds === 1 ? '' : 's'}`;
-      return refused('too-many-tries', `Too many wrong codes just now. Try again in ${wait}.`, { retryAfterSeconds });
+      return refused('too-many-tries', `Too many wrong codes just now. Try again in ${wait}.`, {
+        retryAfterSeconds,
+      });
     }
     this.#wrongTries.add(performance.now());
     return refused('wrong-secret', this.#wrongSecretDetail(secret));
@@ -67,7 +76,8 @@ export class Admission {
   preview(grant: Grant): SignInPreview {
     const { signIns, invitations } = this.#deps;
     const people = signIns.invited().filter(signIns.isValid);
-    if (!('invitation' in grant)) return { role: 'owner', title: invitations.classTitle(), people: people.length };
+    if (!('invitation' in grant))
+      return { role: 'owner', title: invitations.classTitle(), people: people.length };
     const { role, title = invitations.classTitle(), by } = grant.invitation;
     const known = grant.kind === 'invited' ? grant.known : grant.person;
     return {
@@ -80,7 +90,10 @@ export class Admission {
   }
 
   /** Must be called in the same turn as `decide`, or two people could take the last place. */
-  async admit(grant: Grant, typedName: string | undefined): Promise<{ person: SignIn; cookie?: string }> {
+  async admit(
+    grant: Grant,
+    typedName: string | undefined,
+  ): Promise<{ person: SignIn; cookie?: string }> {
     const { signIns, nowMs } = this.#deps;
     const name = cleanName(typedName);
     if (!signIns.hasToken) return { person: signIns.find(OWNER.person) ?? OWNER };
@@ -103,7 +116,8 @@ export class Admission {
   #decideOwnerLink(): Decision {
     const link = this.#ownerLink;
     if (!link.isUsed && link.untilMs > this.#deps.nowMs()) return { kind: 'owner-link' };
-    const detail = 'This link works once, for ten minutes. Type the token, or start the server again for a new link.';
+    const detail =
+      'This link works once, for ten minutes. Type the token, or start the server again for a new link.';
     return refused('invitation-over', detail, { until: untilOf(link), role: 'owner' });
   }
 
@@ -137,7 +151,9 @@ export class Admission {
 
   #wrongSecretDetail(secret: string): string {
     if (isLinkSecret(secret)) return 'Nobody here knows this link. Ask for a new one.';
-    const isMeantAsCode = isCode(secret) || (secret.length < TOKEN_LENGTH_MIN && this.#deps.invitations.open().length > 0);
+    const isMeantAsCode =
+      isCode(secret) ||
+      (secret.length < TOKEN_LENGTH_MIN && this.#deps.invitations.open().length > 0);
     return isMeantAsCode
       ? 'Nobody here knows this code. Compare it with the wall: four letters, four digits.'
       : 'That is not the token of this server.';

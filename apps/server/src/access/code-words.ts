@@ -78,4 +78,7 @@ warm warp wash wasp watt wave wavy waxy ways wear webs week weir weld well went 
 whey whim whom wick wide wiki wild will wind wing wink wins wipe wire wiry wise wish wisp with wits
 woks wolf wood woof wool word wore work worm worn wove wrap wren yaks yams yard yarn yawl yawn year
 yell yeti yews yoga yolk your yoyo yule yurt zany zeal zero zest zeta zinc zing zips zone zoom zoos
-`.trim().toUpperCase().split(/\s+/u);
+`
+  .trim()
+  .toUpperCase()
+  .split(/\s+/u);

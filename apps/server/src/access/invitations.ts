@@ -28,7 +28,8 @@ const invitationRecord = z.object({
 });
 export type Invitation = z.infer<typeof invitationRecord>;
 
-export const untilOf = ({ untilMs }: { readonly untilMs: number }): string => new Date(untilMs).toISOString();
+export const untilOf = ({ untilMs }: { readonly untilMs: number }): string =>
+  new Date(untilMs).toISOString();
 
 interface InvitationDependencies extends DurableDependencies {
   readonly signIns: SignIns;
@@ -54,7 +55,8 @@ export class Invitations {
     return this.#records.get(id);
   }
 
-  readonly isOpen = ({ isEnded, untilMs }: Invitation): boolean => !isEnded && untilMs > this.#nowMs();
+  readonly isOpen = ({ isEnded, untilMs }: Invitation): boolean =>
+    !isEnded && untilMs > this.#nowMs();
 
   /** Oldest first. */
   open(): readonly Invitation[] {
@@ -72,7 +74,9 @@ export class Invitations {
   }
 
   withSecret(secret: string): Invitation | undefined {
-    return this.#records.values().find((invitation) => isSameSecret(this.secretOf(invitation), secret));
+    return this.#records
+      .values()
+      .find((invitation) => isSameSecret(this.secretOf(invitation), secret));
   }
 
   peopleOf({ id }: Invitation): readonly SignIn[] {
@@ -87,14 +91,27 @@ export class Invitations {
     while (this.withSecret(this.secretOf({ id, role })) !== undefined) id = newId();
     const createdAtMs = this.#nowMs();
     const untilMs = until === undefined ? createdAtMs + LIFETIME_MS_DEFAULT : Date.parse(until);
-    const invitation = { id, role, title: title || undefined, by: by.person, createdAtMs, untilMs, isEnded: false, peopleMax };
+    const invitation = {
+      id,
+      role,
+      title: title || undefined,
+      by: by.person,
+      createdAtMs,
+      untilMs,
+      isEnded: false,
+      peopleMax,
+    };
     await this.#records.set(id, invitation);
     return succeed(invitation);
   }
 
   /** A new `until` also applies to the people who have joined. */
   async change(before: Invitation, patch: InvitationPatch): Promise<Result<Invitation>> {
-    if (before.isEnded) return fail({ type: 'invitation-over', detail: 'This invitation was ended. Make a new one.' });
+    if (before.isEnded)
+      return fail({
+        type: 'invitation-over',
+        detail: 'This invitation was ended. Make a new one.',
+      });
     const { title = before.title, until, peopleMax = before.peopleMax } = patch;
     const failure = this.#untilFailure(until);
     if (failure !== undefined) return fail(failure);
@@ -116,7 +133,9 @@ export class Invitations {
 
   /** Also forgets the title of the class. */
   async endAll(): Promise<void> {
-    await Promise.all(this.#records.values().map((invitation) => this.end({ ...invitation, title: undefined })));
+    await Promise.all(
+      this.#records.values().map((invitation) => this.end({ ...invitation, title: undefined })),
+    );
   }
 
   #untilFailure(until: string | undefined): Failure | undefined {
@@ -132,7 +151,11 @@ export class Invitations {
     const all = this.#records.values();
     if (all.length < INVITATIONS_MAX) return undefined;
     const ended = all.find((invitation) => !this.isOpen(invitation));
-    if (ended === undefined) return { type: 'class-full', detail: `${INVITATIONS_MAX} invitations are open. End one first.` };
+    if (ended === undefined)
+      return {
+        type: 'class-full',
+        detail: `${INVITATIONS_MAX} invitations are open. End one first.`,
+      };
     void this.#records.delete(ended.id);
     return undefined;
   }

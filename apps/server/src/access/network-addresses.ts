@@ -14,7 +14,11 @@ const NETWORK_KINDS = [
   { rank: 0, label: 'Wi-Fi', pattern: /^(?:wl|wi-?fi|ap\d)/iu },
   { rank: 1, label: 'Ethernet', pattern: /^(?:eth|en[a-z])/iu },
   { rank: 3, label: 'VPN', pattern: /^(?:u?tun|tap|wg|ppp|tailscale|zt)/iu },
-  { rank: 4, label: 'Virtual network', pattern: /^(?:docker|br-|veth|virbr|vmnet|vbox|lx[cd]|cni|podman)/iu },
+  {
+    rank: 4,
+    label: 'Virtual network',
+    pattern: /^(?:docker|br-|veth|virbr|vmnet|vbox|lx[cd]|cni|podman)/iu,
+  },
 ];
 const UNKNOWN_KIND = { rank: 2, label: 'Network' };
 
@@ -26,15 +30,21 @@ export function networkAddresses(
   port: number,
   // Some sandboxes forbid listing the interfaces.
   interfaces: Interfaces = orUndefined(networkInterfaces) ?? {},
-): readonly ClassAddress[] {
+): ClassAddress[] {
   if (isLoopback(host)) return [];
   return Object.entries(interfaces)
     .flatMap(([name, addresses = []]) => {
-      const { rank, label } = NETWORK_KINDS.find(({ pattern }) => pattern.test(name)) ?? UNKNOWN_KIND;
+      const { rank, label } =
+        NETWORK_KINDS.find(({ pattern }) => pattern.test(name)) ?? UNKNOWN_KIND;
       return addresses
-        .filter(({ address, internal }) => (isWildcard(host) ? !internal && !isIPv6(address) : address === host))
+        .filter(({ address, internal }) =>
+          isWildcard(host) ? !internal && !isIPv6(address) : address === host,
+        )
         .map(({ address }) => ({ rank, address, network: `${label} (${name})` }));
     })
     .toSorted((a, b) => a.rank - b.rank)
-    .map(({ address, network }) => ({ url: `http://${isIPv6(address) ? `[${address}]` : address}:${port}`, network }));
+    .map(({ address, network }) => ({
+      url: `http://${isIPv6(address) ? `[${address}]` : address}:${port}`,
+      network,
+    }));
 }

@@ -11,7 +11,9 @@ Lorikeet Macaw Magpie Mallard Merlin Nightingale Nightjar Nuthatch Oriole Osprey
 Partridge Pelican Penguin Petrel Pheasant Pintail Pipit Plover Puffin Quail Quetzal Raven Redstart
 Redwing Robin Rook Sanderling Sandpiper Shearwater Siskin Skua Skylark Sparrow Spoonbill Starling
 Stork Swan Swift Tanager Teal Toucan Turnstone Wagtail Warbler Waxwing Whimbrel Wigeon Wren
-`.trim().split(/\s+/u);
+`
+  .trim()
+  .split(/\s+/u);
 
 /** Removes line breaks and the controls that reverse the text around a name. `undefined` if nothing is left. */
 export const cleanName = (typed = ''): string | undefined =>

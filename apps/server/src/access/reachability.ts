@@ -29,7 +29,8 @@ export class Reachability {
     this.#server.on('connection', (socket: Socket) => {
       if (this.#isReached) return;
       const { remoteAddress, localAddress } = socket;
-      this.#isReached = remoteAddress !== undefined && remoteAddress !== localAddress && !isLocal(remoteAddress);
+      this.#isReached =
+        remoteAddress !== undefined && remoteAddress !== localAddress && !isLocal(remoteAddress);
     });
   }
 
@@ -45,8 +46,11 @@ export class Reachability {
     const found = bound === undefined ? [] : networkAddresses(bound.address, bound.port);
     const origin = originOf(headers);
     const used = found.find(({ url }) => url === origin) ?? { url: origin, network: 'This page' };
-    const addresses = isLocal(URL.parse(origin)?.hostname ?? 'localhost') ? found : [...new Set([used, ...found])];
-    const isOpenToNetwork = addresses.length > 0 || (bound !== undefined && !isLoopback(bound.address));
+    const addresses = isLocal(URL.parse(origin)?.hostname ?? 'localhost')
+      ? found
+      : [...new Set([used, ...found])];
+    const isOpenToNetwork =
+      addresses.length > 0 || (bound !== undefined && !isLoopback(bound.address));
     return { isOpenToNetwork, isReached: this.#isReached, addresses };
   }
 

@@ -1,7 +1,7 @@
 /**
  * The refusal for a person whose role is too low.
  */
-import type { AccessRole, Problem } from '@stormglass/contract';
+import { type AccessRole, hasRole, type Problem } from '@stormglass/contract';
 import { problemFor } from '../http/problem-document.ts';
 
 export const ROLE_NAMES: Readonly<Record<AccessRole, string>> = {

@@ -14,7 +14,8 @@ export const newId = (): string => randomBytes(ID_BYTES).toString('hex');
 export const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
 
 /** Compares digests in constant time, which also hides the secret's length. */
-export const isSameSecret = (a: string, b: string): boolean => timingSafeEqual(digestOf(a), digestOf(b));
+export const isSameSecret = (a: string, b: string): boolean =>
+  timingSafeEqual(digestOf(a), digestOf(b));
 
 export function codeOf(seed: Buffer): string {
   const word = CODE_WORDS[seed.readUInt32BE(0) % CODE_WORDS.length];
@@ -32,8 +33,14 @@ export const joinLink = (origin: string, secret: string): string => `${origin}/j
 
 /** Accepts a whole link, and a code in any case, with any separators, and with O for 0 or I and l for 1. */
 export function readSecret(typed: string): string {
-  const secret = typed.slice(typed.lastIndexOf('#') + 1).slice(0, TYPED_LENGTH_MAX).trim();
-  const plain = secret.normalize('NFKC').toUpperCase().replaceAll(/[^\p{L}\p{N}]/gu, '');
+  const secret = typed
+    .slice(typed.lastIndexOf('#') + 1)
+    .slice(0, TYPED_LENGTH_MAX)
+    .trim();
+  const plain = secret
+    .normalize('NFKC')
+    .toUpperCase()
+    .replaceAll(/[^\p{L}\p{N}]/gu, '');
   const word = plain.slice(0, 4).replaceAll('0', 'O').replaceAll('1', 'I');
   const digits = plain.slice(4).replaceAll('O', '0').replaceAll(/[IL]/gu, '1');
   const code = `${word}-${digits}`;

@@ -14,7 +14,7 @@ export const readCookie = (headers: IncomingHttpHeaders): string | undefined =>
   parseCookie(headers.cookie ?? '')[cookieName(headers)];
 
 /** TLS ends at a proxy, so it shows only in `X-Forwarded-Proto` or in the page's origin. */
-const isBehindTls = (headers: IncomingHttpHeaders): boolean =>
+export const isBehindTls = (headers: IncomingHttpHeaders): boolean =>
   String(headers['x-forwarded-proto']).startsWith('https') ||
   headers.origin === `https://${headers.host}`;
 

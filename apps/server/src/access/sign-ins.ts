@@ -39,7 +39,11 @@ export type SignIn = z.infer<typeof signInRecord>;
 
 /** The public fields of a sign-in. */
 export const detailOf = ({ person, name, role, space, until }: SignIn): PersonDetail => ({
-  person, name, role, space, until,
+  person,
+  name,
+  role,
+  space,
+  until,
 });
 
 const expiryMs = ({ until }: SignIn): number => (until === null ? Infinity : Date.parse(until));
@@ -107,6 +111,16 @@ export class SignIns {
     return person !== undefined && this.isValid(person) ? person : undefined;
   }
 
+  /** Returns a cheap way to repeat {@link personOf}, for a stream that outlasts its request. */
+  track(headers: IncomingHttpHeaders): () => SignIn | undefined {
+    const id = this.personOf(headers)?.person ?? '';
+    const key = this.#keysByPerson.get(id);
+    return () => {
+      const person = this.#keysByPerson.get(id) === key ? this.find(id) : undefined;
+      return person !== undefined && this.isValid(person) ? person : undefined;
+    };
+  }
+
   /** The sign-in of the request's cookie, even if it has expired. */
   cookieHolder(headers: IncomingHttpHeaders): SignIn | undefined {
     return this.#records.get(this.#keyOf(readCookie(headers)));
@@ -125,14 +139,20 @@ export class SignIns {
   }
 
   ownerName(): string {
-    const named = this.#records.values().findLast(({ role, name }) => role === 'owner' && name !== OWNER.name);
+    const named = this.#records
+      .values()
+      .findLast(({ role, name }) => role === 'owner' && name !== OWNER.name);
     return (named ?? OWNER).name;
   }
 
   /** Issues a cookie, which replaces the person's previous one. */
   async signIn(fields: Omit<SignIn, 'space'>): Promise<{ person: SignIn; cookie: string }> {
     const cookie = randomBytes(COOKIE_BYTES).toString('base64url');
-    const person = { ...fields, space: spaceOf(fields.person, fields.role), joinedAtMs: this.#nowMs() };
+    const person = {
+      ...fields,
+      space: spaceOf(fields.person, fields.role),
+      joinedAtMs: this.#nowMs(),
+    };
     const key = this.#keyOf(cookie);
     this.#forget(person);
     this.#keysByPerson.set(person.person, key);
@@ -147,7 +167,8 @@ export class SignIns {
   update(people: readonly SignIn[]): Promise<void> {
     for (const record of people) {
       const key = this.#keysByPerson.get(record.person);
-      if (key !== undefined) void this.#records.set(key, { ...record, space: spaceOf(record.person, record.role) });
+      if (key !== undefined)
+        void this.#records.set(key, { ...record, space: spaceOf(record.person, record.role) });
     }
     this.#notify();
     return this.#records.whenWritten();
@@ -190,7 +211,12 @@ export class SignIns {
 
   #watchExpiry(): void {
     clearTimeout(this.#expiryTimer);
-    const nextMs = Math.min(...this.#records.values().map(expiryMs).filter((ms) => ms > this.#notifiedAtMs));
+    const nextMs = Math.min(
+      ...this.#records
+        .values()
+        .map(expiryMs)
+        .filter((ms) => ms > this.#notifiedAtMs),
+    );
     if (nextMs === Infinity) return;
     const delayMs = Math.max(0, Math.min(nextMs - this.#nowMs(), EXPIRY_CHECK_MS_MAX));
     this.#expiryTimer = setTimeout(() => this.#notify(), delayMs).unref();

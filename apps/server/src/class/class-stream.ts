@@ -2,7 +2,13 @@
  * The class on the live stream. A connection keeps only the number of the last state it sent, so a slow phone
  * builds up no queue: it skips to the newest states once its socket has room.
  */
-import { type ClassDown, type ClassUp, hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
+import {
+  type ClassDown,
+  type ClassUp,
+  hasRole,
+  type PersonDetail,
+  type Problem,
+} from '@stormglass/contract';
 import type { WebSocket } from 'ws';
 import { roleNeeded } from '../access/role-needed.ts';
 import { detailOf } from '../access/sign-ins.ts';
@@ -58,7 +64,8 @@ export class ClassConnection {
       presence.report(this.#caller.person, this, frame);
       return undefined;
     }
-    if (this.#sentNumber === undefined) presence.report(this.#caller.person, this, { status: 'with' });
+    if (this.#sentNumber === undefined)
+      presence.report(this.#caller.person, this, { status: 'with' });
     this.#sentNumber = 0;
     this.pump();
     return undefined;
@@ -86,11 +93,19 @@ export class ClassConnection {
     if (sent === undefined) return;
     if (this.#sentCaller !== this.#caller) this.#send({ type: 'me', ...detailOf(this.#caller) });
     this.#sentCaller = this.#caller;
-    const { lead, questions: { current }, presence } = this.#states;
+    const {
+      lead,
+      questions: { current },
+      presence,
+    } = this.#states;
     const frames: Exclude<ClassDown, { type: 'me' }>[] = [];
     if (lead.state.number > sent) frames.push({ type: 'lead', ...lead.state });
     if (current !== undefined && current.number > sent)
-      frames.push({ type: 'question', number: current.number, ...questionFor(this.#caller, current.question) });
+      frames.push({
+        type: 'question',
+        number: current.number,
+        ...questionFor(this.#caller, current.question),
+      });
     if (presence.counts.number > sent) frames.push({ type: 'people', ...presence.counts });
     for (const frame of frames.toSorted((a, b) => a.number - b.number)) {
       this.#sentNumber = frame.number;

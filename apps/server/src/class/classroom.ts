@@ -67,7 +67,10 @@ export class Classroom {
 
   /** Signs people out for good. */
   async remove(people: readonly SignIn[]): Promise<void> {
-    await Promise.all([this.signIns.signOut(people), ...people.map(({ person }) => this.questions.withdraw(person))]);
+    await Promise.all([
+      this.signIns.signOut(people),
+      ...people.map(({ person }) => this.questions.withdraw(person)),
+    ]);
     for (const person of people) {
       if (person.role !== 'owner') await this.#deps.classHooks.personLeft(person);
     }
@@ -77,7 +80,9 @@ export class Classroom {
     return {
       title: this.invitations.classTitle(),
       exportedAt: new Date(this.#deps.nowMs()).toISOString(),
-      people: this.signIns.invited().map(({ person: id, name, role, space }) => ({ id, name, role, space })),
+      people: this.signIns
+        .invited()
+        .map(({ person: id, name, role, space }) => ({ id, name, role, space })),
       questions: this.questions.all().map(exportQuestion),
       ...(await this.#deps.classHooks.exportFields()),
     };
@@ -89,7 +94,12 @@ export class Classroom {
     this.stream.sendNow();
     const signedOut = this.signIns.signOut(this.signIns.invited());
     this.lead.forgetIfOver();
-    await Promise.all([signedOut, this.invitations.endAll(), this.questions.clear(), this.lead.whenWritten()]);
+    await Promise.all([
+      signedOut,
+      this.invitations.endAll(),
+      this.questions.clear(),
+      this.lead.whenWritten(),
+    ]);
     await this.#deps.classHooks.closed();
   }
 
@@ -97,6 +107,8 @@ export class Classroom {
   async shutDown(): Promise<void> {
     this.stream.close();
     this.presence.close();
-    await Promise.all([this.lead, this.questions, this.#numbers, this.signIns].map((part) => part.close()));
+    await Promise.all(
+      [this.lead, this.questions, this.#numbers, this.signIns].map((part) => part.close()),
+    );
   }
 }

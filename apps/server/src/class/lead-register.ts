@@ -1,7 +1,13 @@
 /**
  * The presenter's place. The last write wins, whichever presenter made it.
  */
-import { hasRole, type LeadPlace, leadPlace, type LeadState, type PersonDetail } from '@stormglass/contract';
+import {
+  hasRole,
+  type LeadPlace,
+  leadPlace,
+  type LeadState,
+  type PersonDetail,
+} from '@stormglass/contract';
 import { fail, type Result, succeed } from '@stormglass/core';
 import * as z from 'zod';
 import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
@@ -50,7 +56,8 @@ export class LeadRegister {
 
   lead({ person, name }: PersonDetail, at: LeadPlace): Result<LeadState> {
     if ([at.lesson, at.space, at.dag, at.function, at.run].every((part) => part === undefined)) {
-      const detail = 'A place names a lesson, space, DAG, function or run: {"lesson": {"id": "a-cache-hit", "step": 1}}.';
+      const detail =
+        'A place names a lesson, space, DAG, function or run: {"lesson": {"id": "a-cache-hit", "step": 1}}.';
       return fail({ type: 'invalid-request', detail });
     }
     // Unknown fields may nest too deeply to be written.
@@ -70,7 +77,8 @@ export class LeadRegister {
   /** Takes a sign of life, which matters if it is the presenter's. */
   noteAlive(caller: PersonDetail): void {
     if (!this.isPresenter(caller)) return;
-    if (this.#state.status === 'leading' && this.#state.by === caller.name) this.#restartAwayTimer();
+    if (this.#state.status === 'leading' && this.#state.by === caller.name)
+      this.#restartAwayTimer();
     else this.#set({ ...this.#state, status: 'leading', by: caller.name });
   }
 
@@ -101,6 +109,9 @@ export class LeadRegister {
   #restartAwayTimer(): void {
     clearTimeout(this.#awayTimer);
     if (this.#state.status !== 'leading') return;
-    this.#awayTimer = setTimeout(() => this.#set({ ...this.#state, status: 'away' }), AWAY_AFTER_MS).unref();
+    this.#awayTimer = setTimeout(
+      () => this.#set({ ...this.#state, status: 'away' }),
+      AWAY_AFTER_MS,
+    ).unref();
   }
 }

@@ -75,6 +75,7 @@ export class Presence {
       if (status === 'aside') aside += 1;
     }
     const last = this.#counts;
-    if (last.number === 0 || last.here !== here || last.aside !== aside) this.#counts = { number: publish(), here, aside };
+    if (last.number === 0 || last.here !== here || last.aside !== aside)
+      this.#counts = { number: publish(), here, aside };
   }
 }

@@ -1,7 +1,12 @@
 /**
  * A question with its votes, and how much of it each person sees.
  */
-import { type ClassExport, hasRole, type PersonDetail, type QuestionState } from '@stormglass/contract';
+import {
+  type ClassExport,
+  hasRole,
+  type PersonDetail,
+  type QuestionState,
+} from '@stormglass/contract';
 import * as z from 'zod';
 
 /** The index of the answer, by person. */
@@ -30,7 +35,10 @@ function countsOf(votes: Votes, answerCount: number): number[] {
   return counts;
 }
 
-function stateOf(question: Question, shows: { readonly counts: boolean; readonly before: boolean }): QuestionState {
+function stateOf(
+  question: Question,
+  shows: { readonly counts: boolean; readonly before: boolean },
+): QuestionState {
   const { id, subject, status, round, votes, votesBefore, answerCount } = question;
   return {
     id,

@@ -55,11 +55,17 @@ export class Questions {
 
   /** Asking a lesson's question again right after its vote makes a second vote, too. */
   async open(subject: QuestionBody): Promise<Result<Question>> {
-    const count = 'lesson' in subject ? this.#deps.answerCountOf(subject.lesson, subject.step) : succeed(subject.answers.length);
+    const count =
+      'lesson' in subject
+        ? this.#deps.answerCountOf(subject.lesson, subject.step)
+        : succeed(subject.answers.length);
     if (!count.ok) return count;
     const last = this.#current?.question;
     const isRepeat =
-      'lesson' in subject && last?.answerCount === count.value && last.status !== 'open' && isDeepStrictEqual(last.subject, subject);
+      'lesson' in subject &&
+      last?.answerCount === count.value &&
+      last.status !== 'open' &&
+      isDeepStrictEqual(last.subject, subject);
     for (const { id } of this.all().slice(0, 1 - QUESTIONS_MAX)) void this.#records.delete(id);
     return this.#save({
       id: newId(),
@@ -81,7 +87,10 @@ export class Questions {
   async answer(question: Question, person: string, body: AnswerBody): Promise<Result<Question>> {
     const { answer, round = question.round } = body;
     if (question.status !== 'open' || round !== question.round)
-      return fail({ type: 'question-closed', detail: 'This vote is over. The answer is not counted.' });
+      return fail({
+        type: 'question-closed',
+        detail: 'This vote is over. The answer is not counted.',
+      });
     if (answer >= question.answerCount) {
       const detail = `answer: expected 0 to ${question.answerCount - 1}, got ${answer}. Answers count from 0.`;
       return fail({ type: 'invalid-request', detail });

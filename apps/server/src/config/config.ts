@@ -24,12 +24,12 @@ const STORAGE_MEMORY_MB_MIN = 16;
 const STORAGE_MEMORY_MB_MAX = 1024 * 1024;
 const ATTEMPT_TIMEOUT_MS_MIN = 100;
 const ATTEMPT_TIMEOUT_MS_MAX = 600_000;
-const TOKEN_LENGTH_MIN = 16;
+export const TOKEN_LENGTH_MIN = 16;
 const TOKEN_LENGTH_MAX = 1_024;
 
 const environment = z.object({
-  /** Address to listen on. Any but loopback needs `STORMGLASS_TOKEN`. Default 127.0.0.1. */
-  HOST: z.string().min(1).default('127.0.0.1'),
+  /** Address to listen on. Any but loopback needs `STORMGLASS_TOKEN`. Default 127.0.0.1; for a class 0.0.0.0. */
+  HOST: z.string().min(1).optional(),
   /** Default 4600; 0 takes any free port. */
   PORT: z.coerce.number().int().min(0).max(65_535).default(4_600),
   /** Where everything durable lives. Default `.data` in the project folder. */
@@ -89,6 +89,8 @@ const environment = z.object({
    * `http://localhost:5173`.
    */
   ALLOWED_ORIGINS: listText,
+  /** Set by `npm run class`: makes a token if there is none, and prints the owner's link. */
+  STORMGLASS_CLASS: z.enum(['yes', 'no']).default('no'),
   /** Set by the `stormglass` command, so that error messages suggest its flags. */
   STORMGLASS_STARTED_BY: z.enum(['npm', 'command']).default('npm'),
 });
@@ -112,6 +114,7 @@ export interface Config {
   /** `undefined` allows any host name, because a token is required anyway. */
   readonly allowedHosts: readonly string[] | undefined;
   readonly allowedOrigins: readonly string[];
+  readonly isClass: boolean;
   readonly startedBy: 'npm' | 'command';
 }
 
@@ -121,7 +124,7 @@ export type ConfigResult =
 
 const LOOPBACK = ['localhost', '127.0.0.1', '[::1]'] as const;
 
-const isLoopback = (host: string): boolean =>
+export const isLoopback = (host: string): boolean =>
   host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/u.test(host);
 
 /** An empty variable counts as unset, as shells and compose files have it. */
@@ -138,8 +141,9 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     return { ok: false, message: `${name} does not fit: ${issue?.message}${came}.` };
   }
   const values = parsed.data;
-  const { HOST: host, STORMGLASS_TOKEN: token } = values;
-  if (!isLoopback(host) && token === undefined) {
+  const isClass = values.STORMGLASS_CLASS === 'yes';
+  const { HOST: host = isClass ? '0.0.0.0' : '127.0.0.1', STORMGLASS_TOKEN: token } = values;
+  if (!isLoopback(host) && token === undefined && !isClass) {
     const message =
       `HOST=${host} would let others reach this server. ` +
       `Set STORMGLASS_TOKEN to a secret of at least ${TOKEN_LENGTH_MIN} characters first.`;
@@ -174,6 +178,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     token,
     allowedHosts: isLoopback(host) ? [...new Set(names)] : undefined,
     allowedOrigins: values.ALLOWED_ORIGINS,
+    isClass,
     startedBy: values.STORMGLASS_STARTED_BY,
   };
   return { ok: true, config: Object.freeze(config) };

@@ -19,8 +19,9 @@ import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
 import { DAMAGE_REMEDY, NODES_FOLDER, openStores, type FolderSettings } from './open-stores.ts';
 import { OWN_STORE, renewMarks, type OpenStore } from './store-marks.ts';
 import { latestTime, readWatermark, savingWatermark } from './time-watermark.ts';
+import { TOKEN_FILE } from './token-file.ts';
 
-const ENTRIES = [OWN_STORE, NODES_FOLDER, 'history', LOCK_FILE, PID_FILE];
+const ENTRIES = [OWN_STORE, NODES_FOLDER, 'history', LOCK_FILE, PID_FILE, TOKEN_FILE];
 const WATCH_INTERVAL_MS = 500;
 /** The scrub pauses this long after its first step, to leave the CPU to start-up. */
 const SCRUB_DELAY_MS = 2_000;

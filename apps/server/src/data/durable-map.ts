@@ -87,12 +87,15 @@ export class DurableMap<T> {
     try {
       const entries = keys.flatMap((key) => {
         const record = this.#records.get(key);
-        return record === undefined ? [] : { key: this.#prefix + key, bytes: this.#codec.encode(record) };
+        return record === undefined
+          ? []
+          : { key: this.#prefix + key, bytes: this.#codec.encode(record) };
       });
       await store.save(entries, removed);
       this.#isFailing = false;
     } catch (error) {
-      if (!this.#isFailing) warn(error, `changes in ${this.#prefix} cannot be stored: a restart would lose them`);
+      if (!this.#isFailing)
+        warn(error, `changes in ${this.#prefix} cannot be stored: a restart would lose them`);
       this.#isFailing = true;
       for (const key of keys) this.#dirty.add(key);
       // Removals need no room, and a revoked cookie must not return with a restart.

@@ -18,7 +18,10 @@ export function readOrMakeToken(dataDir: string): string {
   try {
     mkdirSync(dataDir, { recursive: true });
     if (sizeOf(path) === 0)
-      writeFileSync(path, `${randomBytes(TOKEN_BYTES).toString('hex')}\n`, { mode: 0o600, flush: true });
+      writeFileSync(path, `${randomBytes(TOKEN_BYTES).toString('hex')}\n`, {
+        mode: 0o600,
+        flush: true,
+      });
     token = readFileSync(path, 'utf8').trim();
   } catch (error) {
     throw new CannotStart(

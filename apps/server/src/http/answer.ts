@@ -36,6 +36,14 @@ export const jsonText = (
 export const json = (status: number, value: unknown): HttpAnswer =>
   jsonText(status, JSON.stringify(value));
 
+/** JSON for one person, which no cache may keep. */
+export const privateJson = (
+  status: number,
+  value: unknown,
+  headers?: Readonly<Record<string, string>>,
+): HttpAnswer =>
+  jsonText(status, JSON.stringify(value), { 'cache-control': 'no-store', ...headers });
+
 export const refuse = (problem: Problem): HttpAnswer => ({ kind: 'problem', problem });
 export const refuseFailure = (failure: Failure): HttpAnswer => refuse(problemOf(failure));
 

@@ -44,6 +44,8 @@ export interface EndpointDescription {
   readonly needs?: AccessRole | 'nothing' | undefined;
   /** True for an operation that changes nothing although its method is not GET. */
   readonly isReadOnly?: boolean | undefined;
+  /** Names the operation when a role is refused, such as `Leading the class`. */
+  readonly action?: string | undefined;
   readonly tag: string;
   readonly summary: string;
   readonly description?: string | undefined;
@@ -177,6 +179,7 @@ export function addEndpoint(
     path,
     needs,
     refusalOf,
+    action,
     valuePath,
     takesSource,
     ignoredFields,
@@ -189,7 +192,7 @@ export function addEndpoint(
   app.route({
     method,
     url: routerPath(path),
-    config: { needs, refusalOf, valuePath, takesSource, ignoredFields },
+    config: { needs, action, refusalOf, valuePath, takesSource, ignoredFields },
     handler: (request, reply) => {
       const answer = run(request);
       const send = (value: HttpAnswer): void | Promise<void> =>

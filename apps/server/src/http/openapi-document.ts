@@ -110,7 +110,9 @@ const TOKEN_SCHEME = {
 };
 
 function operationOf(endpoint: EndpointDescription): JsonObject {
-  const { tag, summary, description, body } = endpoint;
+  const { tag, summary, description, body, needs = 'owner' } = endpoint;
+  const problems = new Set(endpoint.problems);
+  if (needs !== 'nothing' && needs !== 'follow') problems.add('role-needed');
   const parameters = [
     ...pathParameters(endpoint.path),
     ...queryParameters(endpoint.query),
@@ -120,6 +122,7 @@ function operationOf(endpoint: EndpointDescription): JsonObject {
     operationId: operationIdOf(endpoint),
     tags: [tag],
     summary,
+    'x-needs': needs,
     ...(description === undefined ? {} : { description }),
     ...(parameters.length === 0 ? {} : { parameters }),
     ...(body === undefined ? {} : { requestBody: requestBodyOf(body, endpoint) }),
@@ -133,7 +136,7 @@ function operationOf(endpoint: EndpointDescription): JsonObject {
         }),
     responses: {
       ...answersOf(endpoint),
-      ...problemAnswers(endpoint.problems),
+      ...problemAnswers([...problems]),
       default: { description: `A problem: ${EVERYWHERE}.`, content: PROBLEM_CONTENT },
     },
   };
@@ -166,6 +169,7 @@ export function openApiDocument(endpoints: readonly EndpointDescription[]): Open
         'Functions, DAGs of functions, invocations, keys, and the cluster they run on. ' +
         'Bodies are JSON or MessagePack; in JSON a binary value is `{"$bytes": base64}`. ' +
         `Any request may also be answered with ${EVERYWHERE}. ` +
+        '`x-needs` is the lowest role that may call an operation. ' +
         'The live stream is a WebSocket at `/api/v1/events`.',
     },
     paths: Object.fromEntries(paths),

@@ -13,6 +13,7 @@ import {
 } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import type { WebSocket } from 'ws';
+import type { ClassConnection, ClassStream } from '../class/class-stream.ts';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
 import type { Image, ImageSource } from './cluster-image.ts';
 import type { EventHead, EventLog } from './event-log.ts';
@@ -169,6 +170,7 @@ export interface LiveDependencies {
     caller: PersonDetail,
     space: string | undefined,
   ) => LiveSource | { readonly problem: Problem };
+  readonly classStream: ClassStream;
   readonly readClock: () => Omit<Extract<Down, { type: 'pong' }>, 'type'>;
 }
 
@@ -188,6 +190,8 @@ class LiveConnection {
   readonly #watched = new Set<InvocationId>();
   #isTurnPlanned = false;
   #caller: PersonDetail;
+  /** Absent until the viewer sends a frame of the class. */
+  #class: ClassConnection | undefined;
 
   constructor(
     deps: LiveDependencies,
@@ -231,10 +235,13 @@ class LiveConnection {
 
   readonly close = (): void => {
     this.#state = { status: 'closed' };
+    this.#class?.close();
+    this.#class = undefined;
   };
 
   /** Takes over a change of the viewer's rights, and ends a subscription that is no longer allowed. */
   setCaller(caller: PersonDetail): void {
+    this.#class?.setCaller(caller);
     this.#caller = caller;
     if (this.#state.status !== 'streaming') return;
     const { space, log } = this.#state.source;
@@ -290,6 +297,14 @@ class LiveConnection {
         const subscription = new Subscription(source.log, source.images, message, this.pump);
         this.#state = { status: 'streaming', subscription, source };
         this.#pump();
+        break;
+      }
+      case 'follow':
+      case 'lead':
+      case 'here': {
+        this.#class ??= this.#deps.classStream.connect(this.#socket, this.#caller);
+        const problem = this.#class.receive(message);
+        if (problem !== undefined) this.#refuse(problem);
         break;
       }
       case 'ping':
@@ -384,6 +399,8 @@ export class Viewers {
     const connection = new LiveConnection(deps, socket, caller, this.#onBug);
     this.#connections.set(socket, connection);
     socket.on('message', (data: Buffer, isBinary: boolean) => {
+      // The timer that reports an expiry is late after a laptop has slept.
+      if (socket.readyState === socket.OPEN && identify() === undefined) this.reviewAccess();
       connection.receive(isBinary ? '' : data.toString('utf8'));
     });
     // A frame that breaks the protocol: `ws` closes the socket after this.

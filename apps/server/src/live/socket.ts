@@ -11,6 +11,7 @@ import { problemFor } from '../http/problem-document.ts';
 import type { Guard } from '../plugins/security.ts';
 import type { EventRouter } from './event-router.ts';
 import { type LiveDependencies, Viewers } from './live-connection.ts';
+import { StreamLimits } from './stream-limits.ts';
 
 export const EVENTS_PATH = '/api/v1/events';
 const UP_BYTES_MAX = 64 * 1024;
@@ -46,6 +47,7 @@ export function addLiveStream(
   const viewers = new Viewers((error) => {
     app.log.error({ err: error }, 'bug');
   });
+  const limits = new StreamLimits();
   const upgrader = new WebSocketServer({
     noServer: true,
     maxPayload: UP_BYTES_MAX,
@@ -63,7 +65,10 @@ export function addLiveStream(
     }
     upgrader.handleUpgrade(request, socket, head, (webSocket) => {
       const space = new URLSearchParams(request.url?.split('?')[1]).get('space') ?? undefined;
-      viewers.add(webSocket, { ...deps, space }, () => signIns.personOf(request.headers));
+      const identify = signIns.track(request.headers);
+      const caller = identify();
+      if (caller !== undefined && caller.role !== 'owner') limits.add(caller.person, webSocket);
+      viewers.add(webSocket, { ...deps, space }, identify);
     });
   };
   app.server.on('upgrade', onUpgrade);

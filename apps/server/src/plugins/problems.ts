@@ -94,7 +94,7 @@ export function refuseOtherMethods(
     };
     const method = METHODS.filter((name) => !taken.has(name));
     // `onRequest` refuses before the body is parsed.
-    app.route({ method, url, onRequest: refuse, handler: refuse });
+    app.route({ method, url, config: { needs: 'follow' }, onRequest: refuse, handler: refuse });
   }
 }
 

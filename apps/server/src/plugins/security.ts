@@ -19,6 +19,7 @@ declare module 'fastify' {
     /** The lowest role that may use the route; by default `owner`. */
     needs?: AccessRole | 'nothing' | undefined;
     refusalOf?: Endpoint['refusalOf'];
+    action?: string | undefined;
   }
   interface FastifyRequest {
     /** Absent on routes that need nothing. */
@@ -32,6 +33,8 @@ export interface SecurityConfig {
   /** Origins of pages besides the server's own. */
   readonly allowedOrigins: readonly string[];
   readonly token: string | undefined;
+  /** The secret of the link that makes one owner, in the first ten minutes. */
+  readonly ownerSecret?: string;
 }
 
 /** Routes besides endpoints that reveal no data and need no token: help, and the studio's files. */
@@ -112,7 +115,7 @@ function siteProblem(
   return problemFor('forbidden-origin', detail);
 }
 
-export function unauthorizedProblem(headers: IncomingHttpHeaders): Problem {
+function unauthorizedProblem(headers: IncomingHttpHeaders): Problem {
   const what = bearerOf(headers) === undefined ? 'has none' : 'has another';
   const detail =
     `This server needs the header "Authorization: Bearer <token>"; the request ${what}. ` +
@@ -161,7 +164,19 @@ function makeGuards(
 function admit(request: FastifyRequest, needs: AccessRole, signIns: SignIns): Problem | undefined {
   request.caller = signIns.personOf(request.headers);
   if (request.caller === undefined) return unauthorizedProblem(request.headers);
-  return hasRole(request.caller, needs) ? undefined : roleNeeded(needs, 'This request');
+  const { action = 'This request' } = request.routeOptions.config;
+  return hasRole(request.caller, needs) ? undefined : roleNeeded(needs, action);
+}
+
+/** A body can take long to arrive, and its sender may have lost role or sign-in meanwhile. */
+function admitAgainAfterBody(app: FastifyInstance, signIns: SignIns): void {
+  app.addHook('preValidation', (request, reply, done) => {
+    const isInvited = request.caller !== undefined && request.caller.role !== 'owner';
+    const needs = isInvited ? (request.routeOptions.config.needs ?? 'owner') : 'nothing';
+    const problem = needs === 'nothing' ? undefined : admit(request, needs, signIns);
+    if (problem === undefined) done();
+    else sendProblem(reply, problem);
+  });
 }
 
 /** Guards every route of the app. Returns the guard for WebSocket upgrades, which bypass the router. */
@@ -186,6 +201,7 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
     }
     sendProblem(reply, problem);
   });
+  if (signIns.hasToken) admitAgainAfterBody(app, signIns);
   return full;
 }
 

@@ -18,7 +18,8 @@ export function classRoutes(classroom: Classroom): readonly Endpoint[] {
       needs: 'present',
       summary: 'Whether and where other machines reach the class',
       answers: { 200: { description: 'The addresses.', schema: classDetail } },
-      handle: ({ headers }) => privateJson(200, { title: invitations.classTitle(), ...reachability.describe(headers) }),
+      handle: ({ headers }) =>
+        privateJson(200, { title: invitations.classTitle(), ...reachability.describe(headers) }),
     }),
     endpoint({
       ...common,
@@ -34,7 +35,8 @@ export function classRoutes(classroom: Classroom): readonly Endpoint[] {
       method: 'DELETE',
       action: 'Closing the class',
       summary: 'Close the class',
-      description: 'Ends all invitations, and deletes people, answers, solutions and every space but `main`.',
+      description:
+        'Ends all invitations, and deletes people, answers, solutions and every space but `main`.',
       answers: { 204: { description: 'Closed.' } },
       handle: () => classroom.closeClass().then(() => NO_CONTENT),
     }),

@@ -79,6 +79,7 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
       method: 'POST',
       path: `${workerPath}/kill`,
       needs: 'present',
+      action: 'Killing a worker',
       tag,
       summary: 'Kill the process of a worker (SIGKILL)',
       answers: { 202: { description: 'Killed.', schema: workerChanged } },

@@ -19,6 +19,7 @@ export function eventRoutes(): readonly Endpoint[] {
       description:
         'Connect with a WebSocket. The server says `hello`; send a `subscribe` frame, again to change it. ' +
         '`watch` is answered with `ended` once that invocation no longer runs, `ping` with `pong`. ' +
+        '`follow` asks for the frames of the class: `lead`, `question`, `people` and `me`. ' +
         'Each frame is one JSON text.',
       frames: { up, down },
       answers: { 101: { description: 'Switched to WebSocket.' } },

@@ -1,21 +1,37 @@
 /**
  * `/api/v1/invitations`.
  */
-import { invitationBody, type InvitationDetail, invitationDetail, invitationList, invitationPatch } from '@stormglass/contract';
+import {
+  invitationBody,
+  type InvitationDetail,
+  invitationDetail,
+  invitationList,
+  invitationPatch,
+} from '@stormglass/contract';
 import * as z from 'zod';
 import { type Invitation, untilOf } from '../access/invitations.ts';
 import { mayManage, roleNeeded } from '../access/role-needed.ts';
 import { isCode, joinLink } from '../access/secrets.ts';
 import type { Classroom } from '../class/classroom.ts';
 import { answerResult, type HttpAnswer, NO_CONTENT, privateJson, refuse } from '../http/answer.ts';
-import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput, queryEndpoint } from '../http/endpoint.ts';
+import {
+  bodyEndpoint,
+  endpoint,
+  type Endpoint,
+  type EndpointInput,
+  queryEndpoint,
+} from '../http/endpoint.ts';
 import { problemFor, shown } from '../http/problem-document.ts';
 
 const path = '/api/v1/invitations';
 const common = { path, tag: 'Class', needs: 'present', action: 'Inviting' } as const;
 const OWNER_NEEDED = refuse(roleNeeded('owner', 'Inviting to Present'));
 
-function detailOf({ invitations, reachability }: Classroom, { headers }: EndpointInput, invitation: Invitation): InvitationDetail {
+function detailOf(
+  { invitations, reachability }: Classroom,
+  { headers }: EndpointInput,
+  invitation: Invitation,
+): InvitationDetail {
   const { id, role, title, peopleMax } = invitation;
   const secret = invitations.secretOf(invitation);
   return {
@@ -32,9 +48,13 @@ function detailOf({ invitations, reachability }: Classroom, { headers }: Endpoin
 
 function itemRoutes(classroom: Classroom): readonly Endpoint[] {
   const { invitations } = classroom;
-  const withInvitation = ({ param, caller }: EndpointInput, then: (found: Invitation) => Promise<HttpAnswer>) => {
+  const withInvitation = (
+    { param, caller }: EndpointInput,
+    then: (found: Invitation) => Promise<HttpAnswer>,
+  ) => {
     const invitation = invitations.get(param('id'));
-    if (invitation !== undefined) return mayManage(caller, invitation.role) ? then(invitation) : OWNER_NEEDED;
+    if (invitation !== undefined)
+      return mayManage(caller, invitation.role) ? then(invitation) : OWNER_NEEDED;
     const detail = `There is no invitation ${shown(param('id'))}. GET ${path} lists them.`;
     return refuse(problemFor('invitation-not-found', detail));
   };
@@ -50,7 +70,9 @@ function itemRoutes(classroom: Classroom): readonly Endpoint[] {
       problems: ['invitation-not-found', 'invitation-over'],
       handle: (input, patch) =>
         withInvitation(input, async (found) =>
-          answerResult(await invitations.change(found, patch), (changed) => privateJson(200, detailOf(classroom, input, changed))),
+          answerResult(await invitations.change(found, patch), (changed) =>
+            privateJson(200, detailOf(classroom, input, changed)),
+          ),
         ),
     }),
     queryEndpoint({
@@ -65,7 +87,10 @@ function itemRoutes(classroom: Classroom): readonly Endpoint[] {
       handle: (input, query) =>
         withInvitation(input, async (found) => {
           const people = query.people === 'true' ? invitations.peopleOf(found) : [];
-          await Promise.all([invitations.end(found), classroom.remove(people.filter(({ role }) => mayManage(input.caller, role)))]);
+          await Promise.all([
+            invitations.end(found),
+            classroom.remove(people.filter(({ role }) => mayManage(input.caller, role))),
+          ]);
           return NO_CONTENT;
         }),
     }),
@@ -79,7 +104,8 @@ export function invitationRoutes(classroom: Classroom): readonly Endpoint[] {
       ...common,
       method: 'POST',
       summary: 'Invite people',
-      description: 'Only the owner invites to Present. Such an invitation has a long link and no code.',
+      description:
+        'Only the owner invites to Present. Such an invitation has a long link and no code.',
       body: invitationBody,
       answers: { 201: { description: 'The invitation.', schema: invitationDetail } },
       problems: ['class-full'],
@@ -95,11 +121,19 @@ export function invitationRoutes(classroom: Classroom): readonly Endpoint[] {
       ...common,
       method: 'GET',
       summary: 'List the open invitations',
-      answers: { 200: { description: 'Those that the caller may make, oldest first.', schema: invitationList } },
+      answers: {
+        200: {
+          description: 'Those that the caller may make, oldest first.',
+          schema: invitationList,
+        },
+      },
       problems: [],
       handle: (input) => {
         const visible = invitations.open().filter(({ role }) => mayManage(input.caller, role));
-        return privateJson(200, visible.map((invitation) => detailOf(classroom, input, invitation)));
+        return privateJson(
+          200,
+          visible.map((invitation) => detailOf(classroom, input, invitation)),
+        );
       },
     }),
     ...itemRoutes(classroom),

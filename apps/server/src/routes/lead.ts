@@ -25,7 +25,9 @@ export function leadRoutes({ lead }: Classroom): readonly Endpoint[] {
       summary: 'Lead the class to a place',
       description: 'The body is the place, or `{"at": place}` as `GET` returns it.',
       body: leadPlace.extend({ at: leadPlace.optional() }),
-      answers: { 200: { description: 'The number of this state.', schema: leadState.pick({ number: true }) } },
+      answers: {
+        200: { description: 'The number of this state.', schema: leadState.pick({ number: true }) },
+      },
       handle: async ({ caller }, body) => {
         const led = lead.lead(caller, body.at ?? body);
         await lead.whenWritten();

@@ -9,7 +9,12 @@ import type { Classroom } from '../class/classroom.ts';
 import { privateJson } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 
-const common = { path: '/api/v1/me', tag: 'Signing in', needs: 'follow', problems: ['unauthorized'] } as const;
+const common = {
+  path: '/api/v1/me',
+  tag: 'Signing in',
+  needs: 'follow',
+  problems: ['unauthorized'],
+} as const;
 const answers = { 200: { description: 'The person.', schema: personDetail } };
 
 export function meRoutes(classroom: Classroom): readonly Endpoint[] {
@@ -29,7 +34,10 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
       body: mePatch,
       answers,
       handle: async ({ caller }, { name }) => {
-        const renamed = { ...(signIns.find(caller.person) ?? caller), name: cleanName(name) ?? caller.name };
+        const renamed = {
+          ...(signIns.find(caller.person) ?? caller),
+          name: cleanName(name) ?? caller.name,
+        };
         await signIns.update([renamed]);
         return privateJson(200, detailOf(renamed));
       },

@@ -11,16 +11,17 @@ import { HELP_PATH } from '../http/problem-document.ts';
 import { addressProblem } from '../plugins/problems.ts';
 import { PAGE_HEADERS } from '../plugins/security.ts';
 
+const FOR_EVERY_ROLE = { config: { needs: 'follow' } } as const;
 const ERRORS_MANUAL = new URL('../../../../docs/errors.md', import.meta.url);
 
 export function addOpenApi(app: FastifyInstance, endpoints: readonly EndpointDescription[]): void {
   let json: string | undefined;
   let page: string | undefined;
-  app.get('/openapi.json', (_request, reply) => {
+  app.get('/openapi.json', FOR_EVERY_ROLE, (_request, reply) => {
     json ??= JSON.stringify(openApiDocument(endpoints));
     reply.header('content-type', 'application/json; charset=utf-8').send(json);
   });
-  app.get('/docs', (_request, reply) => {
+  app.get('/docs', FOR_EVERY_ROLE, (_request, reply) => {
     page ??= docsPage(openApiDocument(endpoints));
     reply.headers(PAGE_HEADERS).header('content-type', 'text/html; charset=utf-8').send(page);
   });

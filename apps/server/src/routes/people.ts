@@ -11,10 +11,19 @@ import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../ht
 import { problemFor, shown } from '../http/problem-document.ts';
 
 const path = '/api/v1/people';
-const common = { path: `${path}/{id}`, tag: 'Class', needs: 'present', action: 'Managing people' } as const;
+const common = {
+  path: `${path}/{id}`,
+  tag: 'Class',
+  needs: 'present',
+  action: 'Managing people',
+} as const;
 const OWNER_NEEDED = refuse(roleNeeded('owner', 'Changing who may present'));
 
-function withPerson(signIns: SignIns, { param, caller }: EndpointInput, then: (found: SignIn) => Promise<HttpAnswer>) {
+function withPerson(
+  signIns: SignIns,
+  { param, caller }: EndpointInput,
+  then: (found: SignIn) => Promise<HttpAnswer>,
+) {
   const person = signIns.find(param('id'));
   if (person !== undefined && mayManage(caller, person.role)) return then(person);
   if (person !== undefined && caller.role !== 'owner') return OWNER_NEEDED;
@@ -34,7 +43,10 @@ export function peopleRoutes(classroom: Classroom): readonly Endpoint[] {
       problems: [],
       handle: () => {
         const people = signIns.invited().filter(signIns.isValid);
-        return privateJson(200, people.map((person) => presence.summaryOf(person)));
+        return privateJson(
+          200,
+          people.map((person) => presence.summaryOf(person)),
+        );
       },
     }),
     bodyEndpoint({
@@ -59,7 +71,8 @@ export function peopleRoutes(classroom: Classroom): readonly Endpoint[] {
       summary: 'Ask a person to leave',
       answers: { 204: { description: 'The person is signed out.' } },
       problems: ['person-not-found'],
-      handle: (input) => withPerson(signIns, input, (found) => classroom.remove([found]).then(() => NO_CONTENT)),
+      handle: (input) =>
+        withPerson(signIns, input, (found) => classroom.remove([found]).then(() => NO_CONTENT)),
     }),
   ];
 }

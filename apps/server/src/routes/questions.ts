@@ -1,7 +1,13 @@
 /**
  * `/api/v1/questions`.
  */
-import { answerBody, hasRole, questionBody, questionDetail, questionPatch } from '@stormglass/contract';
+import {
+  answerBody,
+  hasRole,
+  questionBody,
+  questionDetail,
+  questionPatch,
+} from '@stormglass/contract';
 import { type Result, succeed } from '@stormglass/core';
 import type { Classroom } from '../class/classroom.ts';
 import { type Question, questionFor } from '../class/question.ts';
@@ -10,8 +16,16 @@ import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../ht
 import { problemFor, shown } from '../http/problem-document.ts';
 
 const path = '/api/v1/questions';
-const detailAnswer = { description: 'The question, as the caller may see it.', schema: questionDetail };
-const common = { path: `${path}/{id}`, tag: 'Class', answers: { 200: detailAnswer }, problems: ['question-not-found'] } as const;
+const detailAnswer = {
+  description: 'The question, as the caller may see it.',
+  schema: questionDetail,
+};
+const common = {
+  path: `${path}/{id}`,
+  tag: 'Class',
+  answers: { 200: detailAnswer },
+  problems: ['question-not-found'],
+} as const;
 const asking = { ...common, needs: 'present', action: 'Asking the class' } as const;
 
 async function withQuestion(
@@ -20,10 +34,13 @@ async function withQuestion(
   then: (found: Question) => Result<Question> | Promise<Result<Question>>,
 ): Promise<HttpAnswer> {
   const found = questions.get(param('id'));
-  if (found === undefined) return refuse(problemFor('question-not-found', `There is no question ${shown(param('id'))}.`));
+  if (found === undefined)
+    return refuse(problemFor('question-not-found', `There is no question ${shown(param('id'))}.`));
   return answerResult(await then(found), (question) => {
     const voters = hasRole(caller, 'present') ? [...question.votes.keys()] : undefined;
-    const people = voters?.flatMap((id) => signIns.find(id) ?? []).map(({ person: id, name }) => ({ id, name }));
+    const people = voters
+      ?.flatMap((id) => signIns.find(id) ?? [])
+      .map(({ person: id, name }) => ({ id, name }));
     return privateJson(200, { ...questionFor(caller, question), people });
   });
 }
@@ -39,15 +56,19 @@ export function questionRoutes(classroom: Classroom): readonly Endpoint[] {
       body: questionBody,
       answers: { 201: detailAnswer },
       handle: async ({ caller }, body) =>
-        answerResult(await questions.open(body), (question) => privateJson(201, questionFor(caller, question))),
+        answerResult(await questions.open(body), (question) =>
+          privateJson(201, questionFor(caller, question)),
+        ),
     }),
     bodyEndpoint({
       ...asking,
       method: 'PATCH',
       summary: 'Close a question, show its counts, or vote again',
-      description: 'Opening a closed or shown question starts a new vote. The last one is kept as `before`.',
+      description:
+        'Opening a closed or shown question starts a new vote. The last one is kept as `before`.',
       body: questionPatch,
-      handle: (input, { status }) => withQuestion(classroom, input, (found) => questions.setStatus(found, status)),
+      handle: (input, { status }) =>
+        withQuestion(classroom, input, (found) => questions.setStatus(found, status)),
     }),
     endpoint({
       ...common,
@@ -65,7 +86,10 @@ export function questionRoutes(classroom: Classroom): readonly Endpoint[] {
       description: 'Each person has one vote, and may change it while the question is open.',
       body: answerBody,
       problems: ['question-not-found', 'question-closed'],
-      handle: (input, body) => withQuestion(classroom, input, (found) => questions.answer(found, input.caller.person, body)),
+      handle: (input, body) =>
+        withQuestion(classroom, input, (found) =>
+          questions.answer(found, input.caller.person, body),
+        ),
     }),
   ];
 }

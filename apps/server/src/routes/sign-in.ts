@@ -1,7 +1,13 @@
 /**
  * `/api/v1/sign-in`: a cookie for a secret, because a page cannot put a header on a WebSocket.
  */
-import { personDetail, signInBody, signInOptions, signInPreview, signInPreviewBody } from '@stormglass/contract';
+import {
+  personDetail,
+  signInBody,
+  signInOptions,
+  signInPreview,
+  signInPreviewBody,
+} from '@stormglass/contract';
 import { cookieHeader } from '../access/sign-in-cookie.ts';
 import { detailOf, SIGN_IN_LIFETIME_MS } from '../access/sign-ins.ts';
 import type { Classroom } from '../class/classroom.ts';
@@ -12,7 +18,11 @@ const path = '/api/v1/sign-in';
 const common = { path, tag: 'Signing in', needs: 'nothing' } as const;
 const problems = ['wrong-secret', 'class-full', 'invitation-over', 'too-many-tries'] as const;
 
-export function signInRoutes({ admission, invitations, reachability }: Classroom): readonly Endpoint[] {
+export function signInRoutes({
+  admission,
+  invitations,
+  reachability,
+}: Classroom): readonly Endpoint[] {
   return [
     bodyEndpoint({
       ...common,
@@ -29,7 +39,8 @@ export function signInRoutes({ admission, invitations, reachability }: Classroom
         if (decision.kind === 'refused') return refuse(decision.problem);
         const { person, cookie } = await admission.admit(decision, name);
         // The browser keeps the cookie beyond `until`, because an invitation can be extended.
-        const setCookie = cookie === undefined ? {} : cookieHeader(headers, cookie, SIGN_IN_LIFETIME_MS);
+        const setCookie =
+          cookie === undefined ? {} : cookieHeader(headers, cookie, SIGN_IN_LIFETIME_MS);
         return privateJson(201, detailOf(person), setCookie);
       },
     }),
@@ -52,7 +63,9 @@ export function signInRoutes({ admission, invitations, reachability }: Classroom
       problems,
       handle: ({ headers }, { secret }) => {
         const decision = admission.decide(secret, headers);
-        return decision.kind === 'refused' ? refuse(decision.problem) : privateJson(200, admission.preview(decision));
+        return decision.kind === 'refused'
+          ? refuse(decision.problem)
+          : privateJson(200, admission.preview(decision));
       },
     }),
   ];

@@ -6,11 +6,12 @@
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
-import { networkUrls } from '../access/network-urls.ts';
+import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig, type Config } from '../config/config.ts';
 import { StoreFailed } from '../data/store-failed.ts';
 import { startEmbeddedCluster } from '../cluster/embedded-cluster.ts';
+import { prepareClass } from './class-start.ts';
 import { serve, type RunningServer } from './serve.ts';
 
 /** How long closing may take before the process ends anyway; workers notice that and end, too. */
@@ -54,18 +55,25 @@ function fail(message: string): never {
 const count = (number: number, noun: string): string =>
   `${number} ${noun}${number === 1 ? '' : 's'}`;
 
-function announce(url: string, config: Config): void {
+function usualBanner(url: string, { host }: Config): readonly string[] {
+  const others = isWildcard(host) ? networkAddresses(host, Number(url.split(':').at(-1))) : [];
+  return [
+    `Stormglass is ready at ${url}`,
+    ...others.map((other) => `Others sign in with the token at ${other.url}`),
+    '',
+    'Open it in a browser and start with an example: it runs at once.',
+    `The API is described at ${url}/docs`,
+  ];
+}
+
+function announce(banner: readonly string[], config: Config): void {
   const cluster = [
     count(config.workers, 'worker'),
     count(config.storageNodes, 'storage node'),
     `data in ${config.dataDir}`,
   ];
   say('');
-  say(`  Stormglass is ready at ${url}`);
-  for (const other of networkUrls(url)) say(`  Others sign in with the token at ${other}`);
-  say('');
-  say('  Open it in a browser and start with an example: it runs at once.');
-  say(`  The API is described at ${url}/docs`);
+  for (const line of banner) say(`  ${line}`.trimEnd());
   say(`  ${cluster.join(', ')}. Ctrl-C stops everything.`);
   say('');
 }
@@ -115,12 +123,14 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   let server: RunningServer | undefined;
   installShutdownHandlers(logger, () => server);
   try {
+    const forClass = config.isClass ? prepareClass(config) : undefined;
     server = await serve({
-      config,
+      config: forClass?.config ?? config,
       logger,
       analyzeFunction: makeFunctionAnalyzer(),
       startCluster: () => startEmbeddedCluster(config, logger),
     });
+    announce(forClass?.bannerOf(server.url) ?? usualBanner(server.url, config), config);
   } catch (error) {
     if (error instanceof CannotStart) fail(error.message);
     if (error instanceof StoreRefusal && error.failure.type === 'storage-full') {
@@ -131,7 +141,6 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
     logger.fatal({ err: error }, 'could not start');
     fail(`Stormglass could not start: ${error instanceof Error ? error.message : String(error)}`);
   }
-  announce(server.url, config);
   process.send?.('ready');
   logger.info({ url: server.url }, 'ready');
 }

@@ -12,6 +12,7 @@ import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Config } from '../config/config.ts';
+import type { SecurityConfig } from '../plugins/security.ts';
 
 /**
  * Longer than the minute that proxies keep idle connections, so that the proxy is the one to close
@@ -26,7 +27,7 @@ export class CannotListen extends CannotStart {
 }
 
 export interface ServeOptions {
-  readonly config: Config;
+  readonly config: Config & SecurityConfig;
   readonly logger: Logger;
   readonly analyzeFunction: FunctionAnalyzer;
   readonly startCluster: () => Promise<Cluster>;
@@ -39,9 +40,11 @@ export interface RunningServer {
 }
 
 function listenFailure(error: NodeJS.ErrnoException, config: Config): CannotListen {
-  const { host, port, startedBy } = config;
+  const { host, port, startedBy, isClass } = config;
   const withPort = (other: number): string =>
-    startedBy === 'command' ? `--port ${other}` : `PORT=${other} npm start`;
+    startedBy === 'command'
+      ? `--port ${other}`
+      : `PORT=${other} npm ${isClass ? 'run class' : 'start'}`;
   switch (error.code) {
     case 'EADDRINUSE': {
       const other = withPort(port + 1);

@@ -1,4 +1,4 @@
-/** Sign-in for pages, which exchange the server's token for a cookie. */
+/** Sign-in for pages, which exchange a code or the token for a cookie. */
 import { type PersonDetail, personDetail } from '@stormglass/contract';
 import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
 
@@ -9,7 +9,7 @@ export const getPerson = (
 ): Promise<ApiResult<PersonDetail>> =>
   client.request('GET', '/api/v1/me', { ...options, schema: personDetail });
 
-/** Fails with `wrong-secret` or `too-many-tries`. */
+/** Fails with `wrong-secret`, `class-full`, `invitation-over` or `too-many-tries`. */
 export const signIn = (
   client: Client,
   body: { readonly secret: string; readonly name?: string },

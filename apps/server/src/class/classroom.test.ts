@@ -1,0 +1,234 @@
+/** A class from outside: leading, presence, questions, restarts and its end. */
+import { once } from 'node:events';
+import { questionDetail } from '@stormglass/contract';
+import { StoreRefusal } from '@stormglass/runtime';
+import { afterEach, expect, test, vi } from 'vitest';
+import { STREAMS_PER_PERSON_MAX } from '../live/stream-limits.ts';
+import { makeTestClass } from '../testkit/test-class.ts';
+import { startTestCluster } from '../testkit/test-cluster.ts';
+import { AWAY_AFTER_MS } from './lead-register.ts';
+import { QUESTIONS_MAX } from './questions.ts';
+
+type Room = Awaited<ReturnType<typeof makeTestClass>>;
+
+const atStep = (step: number) => ({ lesson: { id: 'a-cache-hit', step } });
+const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 5_000 });
+
+async function ask({ owner }: Room, body: object = { text: 'Which?', answers: ['a', 'b', 'c'] }) {
+  return `/questions/${questionDetail.parse(await owner.json('POST', '/questions', body)).id}`;
+}
+
+afterEach(() => vi.useRealTimers());
+
+test('followers get the newest place, at most ten times a second, and latecomers at once', async () => {
+  await using room = await makeTestClass();
+  const tern = await room.join('follow');
+  const [early, eva] = [
+    await tern.follow(),
+    await (await room.signIn((await room.invite('present')).link, 'Eva')).follow(),
+  ];
+  const startedMs = performance.now();
+  for (let step = 1; step <= 40; step += 1) await eva.send({ type: 'lead', at: atStep(step) });
+  await eventually(() => early.last('lead')).toMatchObject({
+    by: 'Eva',
+    status: 'leading',
+    at: atStep(40),
+  });
+  expect(early.all('lead').length).toBeLessThanOrEqual(2 + (performance.now() - startedMs) / 100);
+  expect((await tern.follow()).all('lead')).toEqual([early.last('lead')]);
+  expect(early.all('events')).toEqual([]);
+  expect(await room.owner.json('PUT', '/lead', { leson: {} })).toMatchObject({ status: 400 });
+  expect(
+    await room.owner.json('PUT', '/lead', { run: 'r', note: 'x'.repeat(5_000) }),
+  ).toMatchObject({ status: 413 });
+});
+
+test('a follower whose socket is full skips to the newest place', async () => {
+  await using room = await makeTestClass();
+  const tern = await room.join('follow');
+  const connected = once(room.app.server, 'connection');
+  const [slow, quick] = [await tern.follow(), await tern.follow()];
+  const [serverSide] = await connected;
+  serverSide.cork();
+  for (const step of [1, 2, 3, 4]) {
+    await room.owner.send('PUT', '/lead', atStep(step));
+    await eventually(() => quick.last('lead')?.at).toEqual(atStep(step));
+  }
+  serverSide.uncork();
+  await eventually(() => slow.all('lead').map(({ at }) => at)).toEqual([atStep(1), atStep(4)]);
+});
+
+test('a silent presenter is away after ten seconds, and back with the next sign of life', async () => {
+  await using room = await makeTestClass();
+  const eva = await room.owner.follow({ autoPong: false });
+  const status = async () => (await room.owner.json('GET', '/lead'))['status'];
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  await eva.send({ type: 'lead', at: atStep(1) });
+  vi.advanceTimersByTime(AWAY_AFTER_MS - 1);
+  expect(await status()).toBe('leading');
+  vi.advanceTimersByTime(1);
+  expect(await status()).toBe('away');
+  await once(eva.socket, 'ping');
+  eva.socket.pong();
+  await eva.send();
+  expect(await status()).toBe('leading');
+  await room.owner.send('DELETE', '/lead');
+  expect(await status()).toBe('over');
+  await room.invite('follow');
+  expect(await status()).toBe('none');
+});
+
+test('people count once however many tabs they have, and too many tabs end the oldest', async () => {
+  await using room = await makeTestClass();
+  const [tern, gull] = [await room.join('follow'), await room.join('follow')];
+  const [eva, oldest, aside] = [
+    await room.owner.follow(),
+    await tern.follow(),
+    await gull.follow(),
+  ];
+  await Promise.all(Array.from({ length: STREAMS_PER_PERSON_MAX }, () => tern.follow()));
+  await oldest.closed;
+  await aside.send({ type: 'here', status: 'aside', step: 3 });
+  await eventually(() => eva.last('people')).toMatchObject({ here: 2, aside: 1 });
+  expect(await room.owner.json('GET', '/people')).toMatchObject([
+    { status: 'with' },
+    { status: 'aside', step: 3 },
+  ]);
+  aside.socket.close();
+  await eventually(() => eva.last('people')).toMatchObject({ here: 1, aside: 0 });
+  expect(await room.owner.json('GET', '/people')).toMatchObject([{}, { status: 'away' }]);
+});
+
+test('a flood of frames is read slowly', async () => {
+  await using room = await makeTestClass();
+  const stream = await (await room.join('follow')).follow();
+  const startedMs = performance.now();
+  for (let frames = 0; frames < 150; frames += 1) await stream.send();
+  expect(performance.now() - startedMs).toBeGreaterThan(700);
+});
+
+test('counts are hidden while open, for Present once closed, and for all once shown', async () => {
+  await using room = await makeTestClass();
+  const tern = await room.join('follow', 'Tern');
+  const [phone, wall] = [await tern.follow(), await room.owner.follow()];
+  const path = await ask(room);
+  for (const answer of [0, 1]) await tern.send('PUT', `${path}/mine`, { answer });
+  expect(await tern.json('PUT', `${path}/mine`, { answer: 3 })).toMatchObject({ status: 400 });
+  const counts = [0, 1, 0];
+  for (const [status, forEva, forTern] of [
+    ['open'],
+    ['closed', counts],
+    ['shown', counts, counts],
+  ]) {
+    expect((await room.owner.json('PATCH', path, { status }))['counts']).toEqual(forEva);
+    expect((await tern.json('GET', path))['counts']).toEqual(forTern);
+    await eventually(() => [wall.last('question'), phone.last('question')]).toMatchObject([
+      { status },
+      { status, answered: 1, mine: 1 },
+    ]);
+    expect([wall.last('question')?.counts, phone.last('question')?.counts]).toEqual([
+      forEva,
+      forTern,
+    ]);
+  }
+  expect(await tern.json('PUT', `${path}/mine`, { answer: 0 })).toMatchObject({
+    type: 'question-closed',
+  });
+  expect(await room.owner.json('GET', path)).toMatchObject({ people: [{ name: 'Tern' }] });
+  expect(await tern.json('GET', path)).not.toHaveProperty('people');
+});
+
+test('a second vote keeps the first, and counts neither late answers nor people who left', async () => {
+  await using room = await makeTestClass();
+  const [tern, gull] = [await room.join('follow'), await room.join('follow')];
+  const path = await ask(room);
+  for (const person of [tern, gull]) await person.send('PUT', `${path}/mine`, { answer: 0 });
+  for (const status of ['closed', 'open']) await room.owner.send('PATCH', path, { status });
+  expect(await tern.json('GET', path)).not.toHaveProperty('before');
+  expect(await tern.json('PUT', `${path}/mine`, { answer: 0, round: 1 })).toMatchObject({
+    status: 409,
+  });
+  for (const person of [tern, gull]) await person.send('PUT', `${path}/mine`, { answer: 2 });
+  await gull.send('DELETE', '/me');
+  await room.owner.send('PATCH', path, { status: 'shown' });
+  expect(await tern.json('GET', path)).toMatchObject({
+    round: 2,
+    before: [2, 0, 0],
+    counts: [0, 0, 1],
+  });
+});
+
+test("a lesson's question has the lesson's answers", async () => {
+  await using room = await makeTestClass();
+  const lesson = 'a-causal-cut';
+  const path = await ask(room, { lesson, step: 5 });
+  await room.owner.send('PUT', `${path}/mine`, { answer: 1 });
+  await room.owner.send('PATCH', path, { status: 'closed' });
+  expect(await room.owner.json('POST', '/questions', { lesson, step: 5 })).toMatchObject({
+    before: [0, 1, 0],
+  });
+  for (const body of [
+    { lesson, step: 1 },
+    { lesson: 'none', step: 5 },
+  ])
+    expect(await room.owner.json('POST', '/questions', body)).toMatchObject({ status: 404 });
+});
+
+test('the oldest questions are forgotten', async () => {
+  await using room = await makeTestClass();
+  const oldest = await ask(room);
+  await Promise.all(Array.from({ length: QUESTIONS_MAX }, () => ask(room)));
+  expect(await room.owner.json('GET', oldest)).toMatchObject({ status: 404 });
+  expect(await room.cluster.ownStore.count('class/question/')).toBe(QUESTIONS_MAX);
+});
+
+test('a class goes on after a restart, with higher numbers', async () => {
+  await using first = await makeTestClass();
+  const { link } = await first.invite('follow');
+  const tern = await first.signIn(link);
+  await ask(first);
+  await tern.send('PUT', `${await ask(first)}/mine`, { answer: 2 });
+  const { number } = await first.owner.json('PUT', '/lead', atStep(4));
+  await using second = await makeTestClass(first.cluster);
+  const stream = await second.visitor(tern.headers).follow();
+  expect(stream.last('lead')?.at).toEqual(atStep(4));
+  expect(stream.last('question')).toMatchObject({ status: 'open', mine: 2 });
+  for (const type of ['lead', 'question', 'people'] as const)
+    expect(stream.last(type)?.number).toBeGreaterThan(Number(number));
+  expect((await second.signIn(link)).role).toBe('follow');
+});
+
+test('a class goes on while the disk is full, and is stored once there is room', async () => {
+  const cluster = await startTestCluster();
+  await using first = await makeTestClass(cluster);
+  const full = vi
+    .spyOn(cluster.ownStore, 'save')
+    .mockRejectedValue(new StoreRefusal({ type: 'storage-full', detail: 'Full.' }));
+  await first.join('follow');
+  full.mockRestore();
+  await first.join('follow');
+  await using second = await makeTestClass(cluster);
+  expect(await second.owner.json('GET', '/people')).toHaveLength(2);
+});
+
+test('closing says that the class is over, and deletes what the export held', async () => {
+  await using room = await makeTestClass();
+  const { link: secret } = await room.invite('follow', { title: 'Systems' });
+  const tern = await room.signIn(secret, 'Tern');
+  const stream = await tern.follow();
+  await tern.send('PUT', `${await ask(room)}/mine`, { answer: 1 });
+  expect(await room.owner.json('GET', '/class/export')).toMatchObject({
+    title: 'Systems',
+    people: [{ id: tern.person, name: 'Tern' }],
+    questions: [{ text: 'Which?', votes: [{ person: tern.person, answer: 1 }] }],
+  });
+  await room.owner.send('DELETE', '/class');
+  expect(await stream.closed).toBe(1008);
+  expect(stream.last('lead')?.status).toBe('over');
+  await using next = await makeTestClass(room.cluster);
+  expect(await next.owner.json('GET', '/class/export')).toMatchObject({
+    people: [],
+    questions: [],
+  });
+  expect(await next.stranger.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
+});
