@@ -39,3 +39,4 @@ export type {
   StoryVersion,
 } from './story/played-story.ts';
 export type { SearchProgress, SearchResult } from './story/search-result.ts';
+export type { Grade } from './solution/grade.ts';

@@ -1,0 +1,92 @@
+/**
+ * Proves a task: the program as given and each wrong try fail, and each right try holds.
+ */
+import type { Task, Try } from '../format/lesson.ts';
+import { levelNameIn } from '../format/program-parts.ts';
+import { listWays } from '../play/list-ways.ts';
+import { countBrokenRuns } from '../play/ordinary-runs.ts';
+import { parseProgram } from '../play/program.ts';
+import { searchProgram } from '../play/search-program.ts';
+import { applySolution } from '../solution/apply-solution.ts';
+import type { SearchResult } from '../story/search-result.ts';
+import type { Findings } from './findings.ts';
+import { searchRulesOf, WITHOUT_TIME_LIMIT } from './grade-solution.ts';
+
+export interface CheckedTry extends Pick<Try, 'title' | 'isRight'> {
+  readonly result: SearchResult;
+  /** For a right try that holds: how many ordinary runs broke a rule. */
+  readonly brokenRuns?: number;
+}
+
+/** The number of ways of the program as given. Throws if a line cannot be read. */
+export const countWays = ({ program }: Task): number =>
+  listWays(parseProgram(program.filter((line) => levelNameIn(line) === undefined))).ways.length;
+
+export async function checkTask(
+  task: Task,
+  ordinaryRuns: number,
+  findings: Findings,
+): Promise<readonly CheckedTry[]> {
+  const { program, rules, tries, lineNumber } = task;
+  const lines = [...program, ...tries.flatMap((each) => each.lines)];
+  for (const rule of rules) findings.checkNames(rule.claim, rule.lineNumber, lines);
+  const given: Try = {
+    title: 'The program as given',
+    isRight: false,
+    why: '',
+    lines: [],
+    lineNumber,
+  };
+  // A mistake in the program would come up again in every try.
+  if ((await checkTry(task, given, 0, findings)) === undefined) return [];
+  const checked: CheckedTry[] = [];
+  for (const each of tries) {
+    const outcome = await checkTry(task, each, ordinaryRuns, findings);
+    if (outcome !== undefined) checked.push(outcome);
+  }
+  return checked;
+}
+
+async function checkTry(
+  task: Task,
+  tried: Try,
+  ordinaryRuns: number,
+  findings: Findings,
+): Promise<CheckedTry | undefined> {
+  const { title, isRight, lineNumber } = tried;
+  const add = (detail: string): void => findings.add(lineNumber, `"${title}" ${detail}`);
+  const applied = applySolution(task, tried.lines.join('\n'));
+  if (applied.verdict !== 'allowed') {
+    add(`cannot be applied. ${applied.reason}`);
+    return undefined;
+  }
+  const rules = searchRulesOf(task);
+  return findings.play(applied.lines, lineNumber, async (lines) => {
+    const result = await searchProgram(lines, rules, applied.level, WITHOUT_TIME_LIMIT);
+    const problem = problemOf(tried, result);
+    if (problem !== undefined) add(problem);
+    if (!isRight || problem !== undefined || ordinaryRuns === 0) return { title, isRight, result };
+    const brokenRuns = await countBrokenRuns(lines, rules, applied.level, ordinaryRuns);
+    if (brokenRuns > 0) {
+      add(
+        `breaks a rule in ${brokenRuns} of ${ordinaryRuns} ordinary runs, though in no way of the search. ` +
+          'Add the missing "maybe" line to the program, and mark the try as wrong.',
+      );
+    }
+    return { title, isRight, result, brokenRuns };
+  });
+}
+
+function problemOf({ isRight, lines }: Try, result: SearchResult): string | undefined {
+  if (result.verdict === 'over-budget') return `cannot be searched. ${result.reason}`;
+  if (isRight === (result.verdict === 'holds')) return undefined;
+  if (result.verdict === 'holds') {
+    const remedy = lines.length === 0 ? 'Leave something to repair' : 'Mark it as right';
+    return `holds in every way. ${remedy}, or add a rule that it breaks.`;
+  }
+  const failure =
+    result.verdict === 'broken'
+      ? `breaks "${result.rule}" in way ${result.ways}: ${result.schedule.join('; ')}`
+      : `meets "${result.rule}" in no way`;
+  return `${failure}. Mark it as wrong, or repair it.`;
+}

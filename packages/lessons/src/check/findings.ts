@@ -1,0 +1,60 @@
+/**
+ * Collects the problems of one lesson file, each with its line.
+ */
+import { ScheduleError } from '@stormglass/simulator/scripted';
+import type { Claim } from '../format/claim.ts';
+import type { LessonProblem } from '../format/lesson.ts';
+import { runsOf } from '../format/program-parts.ts';
+import { linesOf, quoted, tidyNotation } from '../format/text.ts';
+
+export class Findings {
+  readonly problems: LessonProblem[] = [];
+  readonly #notation: readonly (string | undefined)[];
+
+  constructor(file: string) {
+    this.#notation = linesOf(file).map(({ text }) => tidyNotation(text).split(' →')[0]);
+  }
+
+  add(line: number, detail: string): void {
+    if (this.problems.some((each) => each.line === line && each.detail === detail)) return;
+    this.problems.push({ line, detail });
+  }
+
+  /** Plays lines that stand below `lineNumber`. If one cannot be played, adds it and returns `undefined`. */
+  async play<T>(
+    lines: readonly string[],
+    lineNumber: number,
+    play: (lines: readonly string[]) => Promise<T>,
+  ): Promise<T | undefined> {
+    try {
+      return await play(lines);
+    } catch (error) {
+      if (!(error instanceof ScheduleError)) throw error;
+      const index = this.#notation.indexOf(lines[error.lineIndex], lineNumber);
+      this.add(index === -1 ? lineNumber : index + 1, error.message);
+      return undefined;
+    }
+  }
+
+  /** A claim about a misspelt run or key is never true, so a `never` or a "no" would pass unnoticed. */
+  checkNames(claim: Claim, lineNumber: number, lines: readonly string[]): void {
+    const runs = runsOf(lines.map((line) => line.replace(/^maybe /u, '')));
+    const words = new Set(
+      lines.flatMap((line) => line.replace(/(warm|evict) \S+?:/u, '').split(/[ =,]/u)),
+    );
+    for (const condition of claim.alternatives.flat()) {
+      if ('run' in condition && !runs.includes(condition.run)) {
+        this.add(
+          lineNumber,
+          `There is no run ${quoted(condition.run)}. Use one of ${runs.join(', ')}.`,
+        );
+      }
+      if ('key' in condition && !words.has(condition.key)) {
+        this.add(
+          lineNumber,
+          `No line uses the key ${quoted(condition.key)}. Correct its spelling.`,
+        );
+      }
+    }
+  }
+}
