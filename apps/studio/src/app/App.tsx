@@ -3,6 +3,7 @@
  */
 import { lazy } from 'react';
 import { Route, Switch, useRoute, useSearchParams } from 'wouter';
+import { useMayChange } from '../backend/use-rights.ts';
 import { NotFound } from './NotFound.tsx';
 import { SignInGate } from './SignInGate.tsx';
 import { Region } from '../ui/Region.tsx';
@@ -39,8 +40,13 @@ const VersionsScreen = lazy(async () => {
   return { default: component };
 });
 
-const FunctionRunScreen = lazy(async () => {
-  const { FunctionRunScreen: component } = await import('../past/FunctionRunScreen.tsx');
+const RecordedRunScreen = lazy(async () => {
+  const { RecordedRunScreen: component } = await import('../past/RecordedRunScreen.tsx');
+  return { default: component };
+});
+
+const ReadOnlyScreen = lazy(async () => {
+  const { ReadOnlyScreen: component } = await import('../past/ReadOnlyScreen.tsx');
   return { default: component };
 });
 
@@ -74,6 +80,7 @@ export function App() {
 const STEPPABLE = /^\/[df]\/(?<name>[^/]+)(?:\/r\/(?<run>[^/]+))?\/?$/u;
 
 function ServerScreens() {
+  const mayChange = useMayChange();
   const [query] = useSearchParams();
   const [isSteppable, path] = useRoute(STEPPABLE);
   if (isSteppable && query.has('t')) {
@@ -91,7 +98,11 @@ function ServerScreens() {
     <Switch>
       <Route path="/">
         <Region>
-          <StartScreen onIdle={() => void loadEditor().catch(() => undefined)} />
+          <StartScreen
+            onIdle={() => {
+              if (mayChange) loadEditor().catch(() => undefined);
+            }}
+          />
         </Region>
       </Route>
       <Route path="/runs">
@@ -126,15 +137,13 @@ function ServerScreens() {
       <Route path="/f/:name/r/:run">
         {({ run }) => (
           <Region>
-            <FunctionRunScreen invocation={run} />
+            <RecordedRunScreen invocation={run} />
           </Region>
         )}
       </Route>
       <Route path="/d/:dag/*?">
         {({ dag }) => (
-          <Region>
-            <EditorScreen name={dag} />
-          </Region>
+          <Region>{mayChange ? <EditorScreen name={dag} /> : <ReadOnlyScreen name={dag} />}</Region>
         )}
       </Route>
       <Route>

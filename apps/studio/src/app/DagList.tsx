@@ -7,6 +7,7 @@ import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../backend/backend.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { toDagDetail } from '../document/document.ts';
 import { currentDocument } from '../document/undo-history.ts';
@@ -90,10 +91,12 @@ interface DagListProps {
 
 export function DagList({ dags, localNames, onChanged }: DagListProps) {
   const runs = useLastRuns(dags);
+  const mayChange = useMayChange();
   const startMs = ({ name }: Row) => Date.parse(runs?.first.get(name)?.run?.startedAt ?? EPOCH);
   const [deleting, setDeleting] = useState<DagName>();
   const onServer = new Set((dags ?? []).map(({ name }) => name));
-  const onlyHere = dags === undefined ? [] : localNames.filter((name) => !onServer.has(name));
+  const onlyHere =
+    dags === undefined || !mayChange ? [] : localNames.filter((name) => !onServer.has(name));
   const rows: readonly Row[] = [
     ...(dags ?? []).map((dag) => ({
       name: dag.name,
@@ -106,7 +109,9 @@ export function DagList({ dags, localNames, onChanged }: DagListProps) {
   if (dags === undefined || runs === undefined)
     return <p className={styles['quiet']}>They appear when the server answers.</p>;
   if (rows.length === 0) {
-    return <p className={styles['quiet']}>None yet. Open an example, or start empty.</p>;
+    return (
+      <p className={styles['quiet']}>None yet. {mayChange && 'Open an example, or start empty.'}</p>
+    );
   }
   return (
     <>
@@ -114,9 +119,11 @@ export function DagList({ dags, localNames, onChanged }: DagListProps) {
         {rows.map((row) => (
           <li key={row.name} className={styles['dag']}>
             <DagRow {...row} />
-            <IconButton label={`Delete ${row.name}`} onPress={() => setDeleting(row.name)}>
-              <Trash2 size={16} aria-hidden />
-            </IconButton>
+            {mayChange && (
+              <IconButton label={`Delete ${row.name}`} onPress={() => setDeleting(row.name)}>
+                <Trash2 size={16} aria-hidden />
+              </IconButton>
+            )}
           </li>
         ))}
       </ul>

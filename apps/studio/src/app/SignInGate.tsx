@@ -9,6 +9,11 @@ const SignInScreen = lazy(async () => {
   return { default: component };
 });
 
+const NoSpace = lazy(async () => {
+  const { NoSpace: component } = await import('../spaces/NoSpace.tsx');
+  return { default: component };
+});
+
 interface SignInGateProps {
   /** Lets everybody through, for a screen that needs no server. */
   readonly isOpen: boolean;
@@ -18,8 +23,15 @@ interface SignInGateProps {
 export function SignInGate({ isOpen, children }: SignInGateProps) {
   const backend = useBackend();
   const status = useStore(backend.auth, (state) => (isOpen ? 'signed-in' : state.status));
+  const problem = useStore(backend.auth, (state) => (isOpen ? undefined : state.spaceProblem));
   const [wasSignedIn, setWasSignedIn] = useState(false);
   if (status === 'signed-in' && !wasSignedIn) setWasSignedIn(true);
+  if (status === 'signed-in' && problem !== undefined)
+    return (
+      <Region>
+        <NoSpace problem={problem} />
+      </Region>
+    );
   return (
     <>
       {/* Hidden rather than unmounted, so that typed text survives an expired cookie. */}

@@ -7,6 +7,8 @@ import { Plus } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { type Backend, useBackend } from '../backend/backend.ts';
+import { useAuth, useMayChange } from '../backend/use-rights.ts';
+import { SpaceButton } from '../spaces/SpaceTools.tsx';
 import { Button } from '../ui/Button.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import { Shortcut } from '../ui/Shortcut.tsx';
@@ -56,6 +58,10 @@ function useCatalog() {
 /** `onIdle` is called once, shortly after the screen appears, as the time to prefetch. */
 export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
   usePageTitle();
+  const mayChange = useMayChange();
+  const foreignTitle = useAuth(({ space, person }) =>
+    space?.kind === 'personal' && space.space === person?.space ? undefined : space?.title,
+  );
   const whenIdle = useEffectEvent(onIdle);
   useEffect(() => {
     const timer = setTimeout(whenIdle, IDLE_AFTER_MS);
@@ -74,6 +80,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
     <div className={styles['screen']}>
       <header className={styles['top']}>
         <Wordmark />
+        <SpaceButton />
         <Places places={serverPlaces('DAGs')} />
         <span className={styles['space']} />
         <ConnectionBadge />
@@ -88,14 +95,22 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
               or reach upstream, and see which version it got, and why.
             </p>
             <p className={styles['hint']}>
-              Open an example and press <Shortcut keys="$mod+Enter" />: it runs at once. Or{' '}
-              <Link href="/lab">break one in the Lab</Link>.
+              {mayChange ? (
+                <>
+                  Open an example and press <Shortcut keys="$mod+Enter" />: it runs at once.
+                </>
+              ) : (
+                'This space is read-only. Open a DAG to see its code and its runs.'
+              )}{' '}
+              Or <Link href="/lab">break one in the Lab</Link>.
             </p>
           </div>
-          <Button variant="primary" data-testid="start-empty" onPress={startEmpty}>
-            <Plus size={16} aria-hidden />
-            Start empty
-          </Button>
+          {mayChange && (
+            <Button variant="primary" data-testid="start-empty" onPress={startEmpty}>
+              <Plus size={16} aria-hidden />
+              Start empty
+            </Button>
+          )}
         </div>
         {problem === undefined ? null : (
           <Notice
@@ -109,15 +124,17 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
             {problem.detail}
           </Notice>
         )}
-        <section aria-labelledby="examples-title">
-          <h2 id="examples-title" className={styles['section']}>
-            Start from an example
-          </h2>
-          <ExampleCards examples={examples} isMissing={problem !== undefined} />
-        </section>
+        {mayChange && (
+          <section aria-labelledby="examples-title">
+            <h2 id="examples-title" className={styles['section']}>
+              Start from an example
+            </h2>
+            <ExampleCards examples={examples} isMissing={problem !== undefined} />
+          </section>
+        )}
         <section aria-labelledby="dags-title">
           <h2 id="dags-title" className={styles['section']}>
-            Your DAGs
+            {foreignTitle === undefined ? 'Your DAGs' : `DAGs in ${foreignTitle}`}
           </h2>
           <DagList dags={dags} localNames={storedNames()} onChanged={load} />
         </section>

@@ -7,20 +7,17 @@ import type { Example } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { useEffect } from 'react';
 import { useBackend } from '../backend/backend.ts';
-import { typedText } from '../run/form/invocation-form.ts';
-import { changeForm, fieldId, formOf, openForm } from '../document/run-form-store.ts';
+import { typedTexts } from '../run/form/invocation-form.ts';
+import { changeForm, formOf, openForm } from '../document/run-form-store.ts';
 
 export function fillForm(dag: DagName, example: Example): void {
   openForm(dag);
   const form = formOf(dag);
   if (form.texts.size > 0) return;
-  const texts = Object.entries(example.arguments).flatMap(([node, values]) =>
-    Object.entries(values).map(([parameter, value]): [string, string] => [
-      fieldId(node, parameter),
-      typedText(value),
-    ]),
-  );
-  changeForm(dag, { texts: new Map(texts), level: form.level ?? example.consistency });
+  changeForm(dag, {
+    texts: typedTexts(example.arguments),
+    level: form.level ?? example.consistency,
+  });
 }
 
 /**

@@ -7,6 +7,7 @@ import type { ComputingStatus, Problem } from '@stormglass/contract';
 import { Skull } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
+import { useHasRole } from '../backend/use-rights.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { Dialog } from '../ui/Dialog.tsx';
 import { bytesText, countText, durationText } from '../text/format-amount.ts';
@@ -21,6 +22,7 @@ interface WorkerCardProps {
 
 export function WorkerCard({ worker, canKill }: WorkerCardProps) {
   const { id, state, executors, keys, bytes, hitRate, reads } = worker;
+  const mayKill = useHasRole('present');
   const [isAsking, setIsAsking] = useState(false);
   return (
     <div
@@ -59,16 +61,18 @@ export function WorkerCard({ worker, canKill }: WorkerCardProps) {
       <span className={styles['quiet']} title={`${countText(reads, 'read')} so far`}>
         {hitRate === undefined ? 'no reads' : `${Math.round(hitRate * 100)} % hits`}
       </span>
-      <IconButton
-        label={`Kill worker ${id}`}
-        data-testid={`kill-${id}`}
-        isDisabled={!canKill || state !== 'running'}
-        onPress={() => {
-          setIsAsking(true);
-        }}
-      >
-        <Skull size={14} aria-hidden />
-      </IconButton>
+      {mayKill && (
+        <IconButton
+          label={`Kill worker ${id}`}
+          data-testid={`kill-${id}`}
+          isDisabled={!canKill || state !== 'running'}
+          onPress={() => {
+            setIsAsking(true);
+          }}
+        >
+          <Skull size={14} aria-hidden />
+        </IconButton>
+      )}
       <KillDialog
         worker={id}
         isOpen={isAsking}

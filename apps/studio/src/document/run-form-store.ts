@@ -4,7 +4,7 @@
 import type { ConsistencyLevel, DagName, NodeId } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 import { isConsistencyLevel } from '../text/levels.ts';
-import { draftStorage } from '../storage/draft-storage.ts';
+import { draftStorage, type DraftStorage } from '../storage/draft-storage.ts';
 
 export interface RunForm {
   /** Field id → what was typed. */
@@ -48,7 +48,11 @@ export function openForm(dag: DagName): void {
 export function changeForm(dag: DagName, change: Partial<RunForm>): void {
   const form = { ...formOf(dag), ...change };
   put(dag, form);
-  draftStorage.write(STORAGE_PREFIX + dag, JSON.stringify({ ...form, texts: [...form.texts] }));
+  storeForm(draftStorage, dag, form);
+}
+
+export function storeForm(storage: DraftStorage, dag: DagName, form: RunForm): void {
+  storage.write(STORAGE_PREFIX + dag, JSON.stringify({ ...form, texts: [...form.texts] }));
 }
 
 export function copyForm(from: DagName, to: DagName): void {

@@ -5,6 +5,7 @@ import type { Key } from '@stormglass/core';
 import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { reloadQueries } from '../backend/queries.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { Button } from '../ui/Button.tsx';
 import { WriteKey } from './WriteKey.tsx';
 import { GuardedDialog } from '../saving/GuardedDialog.tsx';
@@ -18,6 +19,7 @@ export function KeyActions({
   readonly detail: KeyDetail | undefined;
 }) {
   const backend = useBackend();
+  const mayChange = useMayChange();
   const [isWriting, setWriting] = useState(false);
   const [deleting, setDeleting] = useState<KeyDetail>();
   async function remove(seen: Seen) {
@@ -25,6 +27,7 @@ export function KeyActions({
     await reloadQueries(backend);
     return response;
   }
+  if (!mayChange) return null;
   return (
     <>
       <Button

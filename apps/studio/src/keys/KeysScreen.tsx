@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import { useBackend } from '../backend/backend.ts';
 import { usePages } from '../backend/queries.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { serverPlaces } from '../page/Places.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { Button } from '../ui/Button.tsx';
@@ -68,6 +69,7 @@ function KeyTable({ keys }: Pick<KeyPage, 'keys'>) {
 
 export function KeysScreen() {
   const backend = useBackend();
+  const mayChange = useMayChange();
   const { contains, prefix } = useAddressQuery();
   const [isAdding, setAdding] = useState(false);
   const { pages, paging } = usePages(['keys', contains, prefix], (cursor) =>
@@ -85,10 +87,12 @@ export function KeysScreen() {
           parse={(text) => ({ contains: text })}
         />
         <FilterField label="Key begins with" value={prefix} parse={(text) => ({ prefix: text })} />
-        <Button variant="primary" data-testid="new-key" onPress={() => setAdding(true)}>
-          <Plus size={16} aria-hidden />
-          New key
-        </Button>
+        {mayChange && (
+          <Button variant="primary" data-testid="new-key" onPress={() => setAdding(true)}>
+            <Plus size={16} aria-hidden />
+            New key
+          </Button>
+        )}
       </div>
       <div className={page['line']}>
         <p role="status" className={page['heading']}>
@@ -100,7 +104,12 @@ export function KeysScreen() {
       <ListEnd paging={paging} more="More keys" isEmpty={keys.length === 0}>
         {sought === undefined ? (
           <>
-            The store is empty. Add a key here, or call <code>cloud.put</code> in a function.
+            The store is empty.{' '}
+            {mayChange && (
+              <>
+                Add a key here, or call <code>cloud.put</code> in a function.
+              </>
+            )}
           </>
         ) : (
           <>

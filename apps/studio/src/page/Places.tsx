@@ -4,6 +4,7 @@
 import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { runsAddress, versionsAddress } from '../address/addresses.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import styles from './TopBar.module.css';
 
 export interface Place {
@@ -15,6 +16,8 @@ export interface Place {
 }
 
 export function Places({ places }: { readonly places: readonly Place[] }) {
+  const mayChange = useMayChange();
+  const shown = (title: string) => (title === 'Edit' && !mayChange ? 'View' : title);
   return (
     <nav aria-label="Places" className={styles['places']}>
       {places.map(({ title, href, hint, isCurrent = false }) =>
@@ -26,11 +29,11 @@ export function Places({ places }: { readonly places: readonly Place[] }) {
             aria-current={isCurrent ? 'page' : undefined}
             title={hint}
           >
-            {title}
+            {shown(title)}
           </span>
         ) : (
           <Link key={title} href={href} aria-current={isCurrent ? 'page' : undefined}>
-            {title}
+            {shown(title)}
           </Link>
         ),
       )}

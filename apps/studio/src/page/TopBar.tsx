@@ -2,6 +2,7 @@
  * The top bar: title, navigation, connection state, the screen's own buttons, and the common tools.
  */
 import type { ReactNode } from 'react';
+import { SpaceButton, TakeCopyButton } from '../spaces/SpaceTools.tsx';
 import { ConnectionBadge } from './ConnectionBadge.tsx';
 import { type Place, Places } from './Places.tsx';
 import { Tools } from './Tools.tsx';
@@ -26,6 +27,7 @@ export function TopBar({ title, note, places, entries, badge, children }: TopBar
   return (
     <header className={styles['bar']} data-region>
       <Wordmark isCompact={title !== undefined} />
+      <SpaceButton />
       {title !== undefined && (
         <span className={styles['slash']} aria-hidden>
           /
@@ -37,6 +39,7 @@ export function TopBar({ title, note, places, entries, badge, children }: TopBar
       <span className={styles['space']} />
       {badge ?? <ConnectionBadge />}
       {children}
+      <TakeCopyButton />
       <Tools entries={entries} />
     </header>
   );

@@ -2,6 +2,7 @@
 import { History } from 'lucide-react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../backend/backend.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { behindText } from '../text/run-texts.ts';
 import { Button } from '../ui/Button.tsx';
 import { Dialog } from '../ui/Dialog.tsx';
@@ -19,11 +20,12 @@ const closeChanges = () => changeQuery({ changes: undefined });
 
 export function PastBand({ run }: { readonly run: PastRun }) {
   const backend = useBackend();
+  const mayChange = useMayChange();
   const { invocation, dag, startedAt, ranAs, deleted = false } = run.record;
   const { changes } = useAddressQuery();
   const isRunning = useRun(shownStatus) === 'running';
   const behind = versionsBehind(run);
-  const isBesideDraft = dag !== undefined && behind === 0 && !deleted;
+  const isBesideDraft = mayChange && dag !== undefined && behind === 0 && !deleted;
   return (
     <section className={styles['band']} aria-label="This run" data-region>
       <History size={16} aria-hidden />
@@ -43,7 +45,9 @@ export function PastBand({ run }: { readonly run: PastRun }) {
       <span className={styles['end']}>
         {isRunning && <CancelButton key={`cancel ${invocation}`} invocation={invocation} />}
         <PinButton key={invocation} run={run.record} />
-        {!deleted && dag !== undefined && <Link href={dagAddress(dag)}>Edit today’s version</Link>}
+        {!deleted && dag !== undefined && (
+          <Link href={dagAddress(dag)}>{mayChange ? 'Edit' : 'View'} today’s version</Link>
+        )}
       </span>
       <Dialog
         title="Changes since this run"

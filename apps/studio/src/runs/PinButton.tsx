@@ -4,11 +4,13 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { Pin } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { Dialog } from '../ui/Dialog.tsx';
 
 export function PinButton({ run }: { readonly run: InvocationStatus }) {
   const backend = useBackend();
+  const mayChange = useMayChange();
   const [chosen, setChosen] = useState<boolean>();
   const [problem, setProblem] = useState<string>();
   const isPinned = chosen ?? run.pinned === true;
@@ -18,6 +20,7 @@ export function PinButton({ run }: { readonly run: InvocationStatus }) {
     if (response.ok) setChosen(!isPinned);
     else setProblem(response.problem.detail);
   }
+  if (!mayChange) return null;
   return (
     // React bubbles the dialog's clicks through the portal to the surrounding linked row.
     <span onClick={(event) => event.stopPropagation()}>

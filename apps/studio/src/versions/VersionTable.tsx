@@ -2,6 +2,7 @@
 import type { VersionList } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../backend/backend.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { Button } from '../ui/Button.tsx';
 import { changeQuery } from '../address/use-address-query.ts';
 import { countText } from '../text/format-amount.ts';
@@ -18,6 +19,7 @@ interface VersionTableProps {
 
 export function VersionTable({ versions, compared, runsOf, onRestore }: VersionTableProps) {
   const backend = useBackend();
+  const mayChange = useMayChange();
   return (
     <div className={page['card']}>
       <table className={styles['versions']} aria-label="Versions, newest first">
@@ -64,14 +66,16 @@ export function VersionTable({ versions, compared, runsOf, onRestore }: VersionT
                   {index === 0 ? (
                     <span className={page['badge']}>current</span>
                   ) : (
-                    <Button
-                      size="small"
-                      aria-label={`Restore version ${version}`}
-                      data-testid={`restore-${version}`}
-                      onPress={() => onRestore(version)}
-                    >
-                      Restore
-                    </Button>
+                    mayChange && (
+                      <Button
+                        size="small"
+                        aria-label={`Restore version ${version}`}
+                        data-testid={`restore-${version}`}
+                        onPress={() => onRestore(version)}
+                      >
+                        Restore
+                      </Button>
+                    )
                   )}
                 </td>
               </tr>

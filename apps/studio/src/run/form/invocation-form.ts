@@ -174,3 +174,15 @@ export function fieldErrorsOf(problem: Problem, fields: readonly ArgumentField[]
   }
   return errors;
 }
+
+/** The texts of a form that holds these arguments, which are given as node → parameter → value. */
+export const typedTexts = (
+  args: Readonly<Record<string, Readonly<Record<string, unknown>>>>,
+): ReadonlyMap<string, string> =>
+  new Map(
+    Object.entries(args).flatMap(([node, values]) =>
+      Object.entries(values).map(
+        ([parameter, value]) => [fieldId(node, parameter), typedText(value)] as const,
+      ),
+    ),
+  );

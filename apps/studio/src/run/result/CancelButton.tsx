@@ -4,6 +4,7 @@ import type { InvocationId } from '@stormglass/core';
 import { Square } from 'lucide-react';
 import { useState } from 'react';
 import { useBackend } from '../../backend/backend.ts';
+import { useMayChange } from '../../backend/use-rights.ts';
 import { Button } from '../../ui/Button.tsx';
 
 interface CancelButtonProps {
@@ -12,11 +13,13 @@ interface CancelButtonProps {
 
 export function CancelButton({ invocation }: CancelButtonProps) {
   const backend = useBackend();
+  const mayChange = useMayChange();
   const [refusal, setRefusal] = useState<string | undefined>();
   const cancel = async () => {
     const response = await cancelInvocation(backend, invocation);
     setRefusal(response.ok ? undefined : response.problem.detail);
   };
+  if (!mayChange) return null;
   return (
     <>
       {refusal !== undefined && <span role="alert">{refusal}</span>}

@@ -6,6 +6,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { nowOf, useBackend } from '../../backend/backend.ts';
+import { useMayChange } from '../../backend/use-rights.ts';
 import { Button } from '../../ui/Button.tsx';
 import { throttle } from '../../backend/throttle.ts';
 import { useLive } from '../../backend/use-live.ts';
@@ -47,12 +48,13 @@ export function InvocationsPanel({ dag }: InvocationsPanelProps) {
   );
   // The connection badge already reports an unreachable server.
   const isReported = problem?.type === 'unreachable' && invocations.length > 0;
+  const mayChange = useMayChange();
   return (
     <section aria-label="Runs of this DAG" className={styles['panel']}>
       {problem !== undefined && !isReported && <ProblemNote problem={problem} />}
       {invocations.length === 0 && problem === undefined && (
         <p className={styles['empty']}>
-          Nothing has run yet. Press Run, and every run of this DAG is listed here.
+          Nothing has run yet. {mayChange && 'Press Run, and every run of this DAG is listed here.'}
         </p>
       )}
       <ol className={styles['list']}>

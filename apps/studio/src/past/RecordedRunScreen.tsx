@@ -1,4 +1,4 @@
-/** The screen for a run of a single function, without a DAG. */
+/** The screen for a run that has no editor: that of a single function, or one in a read-only space. */
 import type { InvocationId } from '@stormglass/core';
 import { useBackend } from '../backend/backend.ts';
 import { useRequest } from '../backend/queries.ts';
@@ -8,7 +8,7 @@ import { RetryNotice } from '../page/RetryNotice.tsx';
 import { PastRunScreen } from './PastRunScreen.tsx';
 import { loadPastRun } from './past-run.ts';
 
-export function FunctionRunScreen({ invocation }: { readonly invocation: InvocationId }) {
+export function RecordedRunScreen({ invocation }: { readonly invocation: InvocationId }) {
   const backend = useBackend();
   const { value, problem } = useRequest(['past run', invocation], () =>
     loadPastRun(backend, invocation),
