@@ -6,6 +6,7 @@
 import { measureClass } from './class.ts';
 import { compareCompositions } from './composition.ts';
 import { measureGrowth } from './growth.ts';
+import { measureSpaces } from './spaces.ts';
 import { fillStormglass, requests } from './workloads.ts';
 import { measureNeighbours } from './neighbours.ts';
 import { reportLatency, measureLatency } from './one-client.ts';
@@ -52,6 +53,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ],
   ['retwis', { does: 'a small social network, causal beside lww', run: measureRetwis }],
   ['neighbours', { does: 'small requests beside large and long calls', run: measureNeighbours }],
+  ['spaces', { does: '200 spaces, and waiting beside endless loops', run: measureSpaces }],
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
   [

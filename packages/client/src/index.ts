@@ -95,6 +95,7 @@ export { getPerson, signIn, signOut } from './routes/sign-in.ts';
 export {
   deleteSpace,
   getSpace,
+  listCandidates,
   listSpaces,
   previewCopy,
   putSpace,

@@ -167,6 +167,8 @@ export {
   spaceDetail,
   type SpaceDetail,
   spaceList,
+  candidateList,
+  type CandidateList,
 } from './http/spaces.ts';
 export { renameBody, versionList, type VersionList } from './http/versions.ts';
 export {

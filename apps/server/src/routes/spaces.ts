@@ -2,6 +2,7 @@
  * `/api/v1/spaces`: the directory of spaces.
  */
 import {
+  candidateList,
   hasRole,
   type PersonDetail,
   type SpaceBody,
@@ -47,6 +48,8 @@ function detailOf(
     ...cluster.usageOf(id),
     kind,
     mayChange: refusalOf(caller, record, 'change') === undefined,
+    mayShare:
+      kind !== 'main' && kind !== 'class' && refusalOf(caller, record, 'manage') === undefined,
   };
 }
 
@@ -123,6 +126,28 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
       handle: ({ caller, param }) => {
         const found = spaces.admit(caller, param('space'), 'read');
         return found.ok ? json(200, detailOf(context, caller, found.space)) : refuse(found.problem);
+      },
+    }),
+    endpoint({
+      ...common,
+      method: 'GET',
+      path: `${common.path}/candidates`,
+      summary: 'The people who can be added to a space, and those who were',
+      answers: { 200: { description: 'Their ids and names.', schema: candidateList } },
+      problems: ['role-needed', 'space-not-found'],
+      handle: ({ caller, param }) => {
+        const found = spaces.admit(caller, param('space'), 'manage');
+        if (!found.ok) return refuse(found.problem);
+        const { holder, people } = found.space.record;
+        const candidates = context.signIns
+          .invited()
+          .filter(
+            (one) => one.person !== holder && (hasRole(one, 'edit') || people.includes(one.person)),
+          );
+        return json(
+          200,
+          candidates.map(({ person, name }) => ({ id: person, name })),
+        );
       },
     }),
     bodyEndpoint({

@@ -1,11 +1,13 @@
 /** `/api/v1/spaces`: the directory of spaces, and copies into a space. */
 import {
+  type CandidateList,
+  candidateList,
   type CopyBody,
   type CopyMade,
   copyMade,
   type SpaceBody,
-  type SpaceDetail,
   spaceDetail,
+  type SpaceDetail,
   spaceList,
 } from '@stormglass/contract';
 import {
@@ -29,6 +31,14 @@ export const getSpace = (
   options?: RequestOptions,
 ): Promise<ApiResult<SpaceDetail>> =>
   client.request('GET', spacePath(space), { ...options, schema: spaceDetail });
+
+/** The people whom the caller can add to the space. */
+export const listCandidates = (
+  client: Client,
+  space: string,
+  options?: RequestOptions,
+): Promise<ApiResult<CandidateList>> =>
+  client.request('GET', `${spacePath(space)}/candidates`, { ...options, schema: candidateList });
 
 /** Creates a space, or changes its title or its people. */
 export const putSpace = (

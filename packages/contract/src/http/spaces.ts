@@ -23,10 +23,16 @@ export const spaceDetail = z.object({
   kind: z.enum(['main', 'class', 'personal', 'shared']),
   /** Whether the caller may change and run things in the space. */
   mayChange: z.boolean(),
+  /** Whether the caller may add people to the space. */
+  mayShare: z.boolean(),
 });
 export type SpaceDetail = z.infer<typeof spaceDetail>;
 
 export const spaceList = z.array(spaceDetail);
+
+/** The people who could work in a space beside its holder. */
+export const candidateList = z.array(z.object({ id: z.string(), name: z.string() }));
+export type CandidateList = z.infer<typeof candidateList>;
 
 export const copyBody = z.strictObject({
   from: z.union(

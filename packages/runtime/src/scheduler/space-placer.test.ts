@@ -1,0 +1,137 @@
+// The scheduler with limited spaces, on a clock that the test advances.
+import { must } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { HashRing } from '../storage/hash-ring.ts';
+import { lostReason } from '../protocol/values/restart-reason.ts';
+import { RoleStage } from '../testkit/role-stage.ts';
+import { Scheduler } from './scheduler.ts';
+
+function start(workers: number) {
+  const stage = new RoleStage();
+  const added: unknown[] = [];
+  const scheduler = new Scheduler({
+    ports: stage.ports,
+    ring: new HashRing(['s1']),
+    incarnation: 1,
+    attemptTimeoutMs: 60_000,
+    pool: {
+      workersMax: 6,
+      cores: 2,
+      add: (over) => added.push(over),
+      drain: () => {},
+      missing: () => 0,
+    },
+  });
+  scheduler.start();
+  for (let keyspace = 0; keyspace < 2; keyspace += 1) {
+    for (const { request } of stage.take('storage.scan')) {
+      scheduler.receive({
+        type: 'storage.scan-result',
+        request,
+        from: 's1',
+        entries: [],
+        complete: true,
+      });
+    }
+  }
+  const join = (worker: string) =>
+    scheduler.receive({
+      type: 'scheduler.worker',
+      worker,
+      executors: [`${worker}/e1`],
+      status: 'joined',
+    });
+  for (let number = 1; number <= workers; number += 1) join(`w${number}`);
+  /** The attempts that were started since the last call. */
+  const started = () => [
+    ...new Map(
+      stage
+        .take('executor.start')
+        .map(({ session: { invocation }, schedule, sliceMs }) => [
+          invocation,
+          {
+            invocation,
+            sliceMs,
+            workers: [...new Set(schedule.values().map(({ worker }) => worker))],
+          },
+        ]),
+    ).values(),
+  ];
+  /** Invokes a DAG of two parallel nodes. */
+  function invoke(space: string, invocation = space, source = '') {
+    const registry = scheduler.registryOf(space);
+    const limits = { timeoutMs: 2_000, memoryMb: 32 };
+    registry.putFunction({
+      name: 'f',
+      version: 1,
+      language: 'javascript',
+      source,
+      javascript: '',
+      parameters: [],
+      ...limits,
+    });
+    registry.putDag({
+      name: 'd',
+      version: 1,
+      nodes: ['a', 'b'].map((id) => ({ id, function: 'f' })),
+      edges: [],
+    });
+    const envelope = { type: 'scheduler.invoke', request: 1, from: 'client' } as const;
+    scheduler.receive({
+      ...envelope,
+      space,
+      invocation,
+      target: { dag: 'd' },
+      arguments: new Map(),
+      trace: false,
+    });
+    return started();
+  }
+  function cutOff(invocation: string) {
+    const restart = { type: 'scheduler.restart', attempt: 1, node: 'a', isCutOff: true } as const;
+    scheduler.receive({ ...restart, invocation, reason: lostReason(''), participants: [] });
+    return started();
+  }
+  return { stage, added, join, started, invoke, cutOff };
+}
+
+test('[SPACE5] parallel loops get a slice, then one worker that nobody else is placed on', () => {
+  const { invoke, cutOff } = start(2);
+  expect(invoke('a')).toMatchObject([{ sliceMs: 75, workers: ['w1', 'w2'] }]);
+  expect(cutOff('a')).toMatchObject([{ sliceMs: undefined, workers: ['w2'] }]);
+  expect(invoke('b')).toMatchObject([{ sliceMs: 50, workers: ['w1'] }]);
+  expect(cutOff('b')).toEqual([]);
+});
+
+test('[SPACE5] a function that may flush waits for an idle worker, and the pool adds one', () => {
+  const { invoke, added, join, started } = start(2);
+  invoke('a');
+  expect(invoke('b', 'b', 'cloud.flush()')).toEqual([]);
+  expect(added).toHaveLength(1);
+  join('w3');
+  expect(started()).toEqual([{ invocation: 'b', sliceMs: undefined, workers: ['w3'] }]);
+});
+
+test('[SPACE5] spaces leave two workers free, and those that have timed out share two', () => {
+  const { stage, invoke, started } = start(6);
+  const spaces = ['a', 'b', 'c', 'd', 'e'];
+  expect(spaces.flatMap((space) => invoke(space, space, 'flush'))).toHaveLength(4);
+  stage.advance(2_000);
+  expect(started()).toMatchObject([{ invocation: 'e' }]);
+  stage.advance(2_000);
+  expect(spaces.flatMap((space) => invoke(space, `${space}2`, 'flush'))).toHaveLength(2);
+  expect(invoke('new', 'new', 'flush')).toHaveLength(1);
+});
+
+test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
+  const { stage, invoke, started } = start(2);
+  invoke('a', 'first');
+  expect(invoke('a', 'second')).toEqual([]);
+  stage.advance(2_000);
+  expect(must(stage.take('invoked')[0], 'an answer').failure?.detail).toContain(
+    '2000 ms, the limit',
+  );
+  expect(started()).toMatchObject([{ invocation: 'second' }]);
+  stage.advance(1_999);
+  expect(stage.take('invoked')).toEqual([]);
+});
