@@ -6,7 +6,37 @@ import { ServerProcess } from '../server-process.ts';
 
 const ADD = `export default (cloud) => cloud.merge('count', cloud.lattice.counter(1))`;
 
+async function callClassRoutes(client: sdk.Client): Promise<void> {
+  const invitation = await sdk.unwrap(sdk.createInvitation(client, { role: 'follow' }));
+  await sdk.changeInvitation(client, invitation.id, { title: 'Systems' });
+  await sdk.previewSignIn(client, invitation.link);
+  const { person } = await sdk.unwrap(sdk.signIn(client, { secret: invitation.link }));
+  await sdk.changePerson(client, person, { role: 'edit' });
+  await sdk.changeMyName(client, 'Eva');
+  await sdk.putLead(client, { lesson: { id: 'a-cache-hit', step: 1 } });
+  const { id } = await sdk.unwrap(
+    sdk.openQuestion(client, { text: 'Which?', answers: ['a', 'b'] }),
+  );
+  await sdk.answerQuestion(client, id, { answer: 1 });
+  await sdk.setQuestionStatus(client, id, 'shown');
+  await sdk.getQuestion(client, id);
+  for (const route of [
+    sdk.getSignInOptions,
+    sdk.listInvitations,
+    sdk.listPeople,
+    sdk.getLead,
+    sdk.endLead,
+    sdk.getClass,
+    sdk.exportClass,
+  ])
+    await route(client);
+  await sdk.removePerson(client, person);
+  await sdk.endInvitation(client, invitation.id);
+  await sdk.closeClass(client);
+}
+
 async function callEveryRoute(client: sdk.Client, secret: string): Promise<void> {
+  await callClassRoutes(client);
   await sdk.putFunction(client, 'f', { source: ADD }, { ifAbsent: true });
   await sdk.previewFunction(client, 'f', { source: ADD });
   await sdk.putDag(client, 'f', { nodes: [{ id: 'n', function: 'f' }] });

@@ -13,6 +13,11 @@ test('odd requests get answers that fit their schemas, and stall nobody', async 
     onFinding: (one) => findings.push(one),
   });
   expect(findings).toEqual([]);
-  expect([...report.unreached]).toEqual(['GET /api/v1/events']);
+  // Nobody can join a server without a token.
+  expect([...report.unreached]).toEqual([
+    'GET /api/v1/events',
+    'PATCH /api/v1/people/{id}',
+    'DELETE /api/v1/people/{id}',
+  ]);
   expect([...report.statuses.keys()]).toEqual(expect.arrayContaining([200, 400, 404, 413]));
 });

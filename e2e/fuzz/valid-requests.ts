@@ -23,6 +23,18 @@ const dag = {
   layout: { a: { x: 0, y: 0 } },
 } satisfies DagBody;
 
+const CLASS_BODIES: Readonly<Record<string, object>> = {
+  'POST /sign-in/preview': { secret: 'secret' },
+  'PATCH /me': { name: 'Eva' },
+  'POST /invitations': { role: 'follow', title: 'Systems', peopleMax: 10 },
+  'PATCH /invitations/{id}': { title: 'Systems', peopleMax: 20 },
+  'PATCH /people/{id}': { role: 'edit', name: 'Tern' },
+  'PUT /lead': { lesson: { id: 'a-cache-hit', step: 1 } },
+  'POST /questions': { text: 'Which?', answers: ['a', 'b'] },
+  'PATCH /questions/{id}': { status: 'shown' },
+  'PUT /questions/{id}/mine': { answer: 1, round: 1 },
+};
+
 export interface ValidRequest {
   readonly params: Readonly<Record<string, string>>;
   readonly body?: object | undefined;
@@ -93,6 +105,7 @@ export class ValidRequests {
       'POST /key-lookups': { keys: [{ key: 'kept' }, { key: 'kept', etag: 'replaced' }] },
       'POST /examples/{id}/install': { restoreKeys: true },
       'POST /sign-in': { secret: 'secret', name: 'Kim' },
+      ...CLASS_BODIES,
     };
   }
 
@@ -122,6 +135,17 @@ export class ValidRequests {
         return {
           id: (await api.http.send<{ id: string }>('POST', '/api/v1/cluster/workers')).body.id,
         };
+      case 'invitations':
+      case 'questions': {
+        const made = await api.http.send<{ id?: string }>(
+          'POST',
+          `/api/v1/${collection}`,
+          CLASS_BODIES[`POST /${collection}`],
+        );
+        return { id: made.body.id ?? 'none' };
+      }
+      case 'people':
+        return { id: 'none' };
       case 'examples':
         return { id: 'composition' };
       default:
