@@ -13,6 +13,8 @@ export interface Place {
   readonly href: string | undefined;
   readonly hint?: string;
   readonly isCurrent?: boolean;
+  /** Whether the place is a page of its own, which the browser has to load. */
+  readonly isOtherPage?: boolean;
 }
 
 export function Places({ places }: { readonly places: readonly Place[] }) {
@@ -20,7 +22,7 @@ export function Places({ places }: { readonly places: readonly Place[] }) {
   const shown = (title: string) => (title === 'Edit' && !mayChange ? 'View' : title);
   return (
     <nav aria-label="Places" className={styles['places']}>
-      {places.map(({ title, href, hint, isCurrent = false }) =>
+      {places.map(({ title, href, hint, isCurrent = false, isOtherPage = false }) =>
         href === undefined ? (
           <span
             key={title}
@@ -31,6 +33,10 @@ export function Places({ places }: { readonly places: readonly Place[] }) {
           >
             {shown(title)}
           </span>
+        ) : isOtherPage ? (
+          <a key={title} href={href}>
+            {title}
+          </a>
         ) : (
           <Link key={title} href={href} aria-current={isCurrent ? 'page' : undefined}>
             {shown(title)}
@@ -48,6 +54,7 @@ export const serverPlaces = (current: 'DAGs' | 'Runs' | 'Keys'): readonly Place[
     { title: 'Runs', href: runsAddress({}) },
     { title: 'Keys', href: '/keys' },
     { title: 'Lab', href: '/lab' },
+    { title: 'Lessons', href: '/learn', isOtherPage: true },
   ].map((place) => ({ ...place, isCurrent: place.title === current }));
 
 /** The versions of what a run ran, for the top bar. */

@@ -69,6 +69,7 @@ export function usePaletteEntries(entries: ScreenEntries | undefined): readonly 
             { kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
             { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
             { kind: 'place' as const, title: 'Lab', run: () => navigate('/lab') },
+            { kind: 'place' as const, title: 'Lessons', run: () => location.assign('/learn') },
             { kind: 'DAG' as const, title: 'All DAGs', run: () => navigate('/') },
           ]
         : []),

@@ -1,0 +1,150 @@
+/** The page around the list and the player: the top bar and the notice below it. */
+import type { Lesson } from '@stormglass/lessons';
+import { Download, Moon, Presentation, Printer, Sun, X } from 'lucide-react';
+import type { ComponentProps, MouseEvent, ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { goAside } from '../class/class-actions.ts';
+import { isInClass, mayPresent, useClass } from '../class/class-store.ts';
+import { Pill } from '../class/Pill.tsx';
+import { chooseTheme, useTheme } from '../design/theme.ts';
+import { StormGlass } from '../ui/StormGlass.tsx';
+import { TouchButton } from '../ui/TouchButton.tsx';
+import { usePageTitle } from '../ui/use-page-title.ts';
+import { isPacked } from './file/page-parts.ts';
+import { saveLesson } from './file/save-lesson.ts';
+import { noticeStore, showNotice } from './state/notice.ts';
+import { goTo, type Place } from './state/place-store.ts';
+import { addressOf, navigate, type Route } from './state/route.ts';
+import styles from './Frame.module.css';
+
+interface RouteLinkProps extends ComponentProps<'a'> {
+  readonly to: Route;
+  readonly place?: Place;
+}
+
+/** A link within this page. Following it needs no network. */
+export function RouteLink({ to, place, ...rest }: RouteLinkProps) {
+  const follow = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    goAside();
+    navigate(to, place);
+  };
+  return <a {...rest} href={addressOf(to, place ?? { step: 1 })} onClick={follow} />;
+}
+
+interface FrameProps {
+  readonly lesson?: Lesson;
+  readonly step?: number;
+  readonly children: ReactNode;
+}
+
+function catchUp(): void {
+  goAside();
+  goTo({ step: 1 });
+}
+
+export function Frame({ lesson, step = 1, children }: FrameProps) {
+  usePageTitle(lesson?.title ?? 'Lessons');
+  const notice = useStore(noticeStore).text;
+  const otherTheme = useTheme() === 'dark' ? 'light' : 'dark';
+  return (
+    <div className={styles['frame']}>
+      <header className={styles['bar']} data-in-lesson={lesson !== undefined}>
+        <Trail lesson={lesson} />
+        {lesson && <StepMarks step={step} count={lesson.steps.length} />}
+        <div className={styles['tools']}>
+          {lesson && <LessonTools lesson={lesson} />}
+          <TouchButton
+            variant="plain"
+            aria-label={`Use the ${otherTheme} theme`}
+            onClick={() => chooseTheme(otherTheme)}
+          >
+            {otherTheme === 'dark' ? <Moon size={16} /> : <Sun size={16} />}
+          </TouchButton>
+        </div>
+        <Pill {...(lesson && { onSave: () => void saveLesson(lesson), onCatchUp: catchUp })} />
+      </header>
+      {notice !== undefined && (
+        <div className={styles['notice']}>
+          <p>{notice}</p>
+          <TouchButton variant="plain" aria-label="Close the notice" onClick={() => showNotice()}>
+            <X size={16} />
+          </TouchButton>
+        </div>
+      )}
+      {children}
+    </div>
+  );
+}
+
+function Trail({ lesson }: { readonly lesson: Lesson | undefined }) {
+  const logo = <StormGlass size={24} />;
+  return (
+    <nav aria-label="Places" className={styles['trail']}>
+      {isPacked ? (
+        logo
+      ) : (
+        <a href="/" className={styles['home']} aria-label="Stormglass, all DAGs" onClick={goAside}>
+          {logo}
+          <span>Stormglass</span>
+        </a>
+      )}
+      {lesson && !isPacked && (
+        <RouteLink to={{}} className={styles['up']} aria-label="Lessons">
+          {logo}
+          <span>Lessons</span>
+        </RouteLink>
+      )}
+      <b aria-current="page" lang={lesson?.language}>
+        <span>{lesson?.number} </span>
+        {lesson?.title ?? 'Lessons'}
+      </b>
+    </nav>
+  );
+}
+
+function StepMarks({ step, count }: { readonly step: number; readonly count: number }) {
+  const name = step > count ? 'All steps done' : `Step ${step} of ${count}`;
+  return (
+    <span role="img" aria-label={name} className={styles['steps']}>
+      {Array.from({ length: count }, (_, index) => (
+        <i key={index} data-reached={index < step} data-current={index + 1 === step} />
+      ))}
+    </span>
+  );
+}
+
+/** Presenting shows the answers, so a class offers it only to its presenters. */
+export const useMayPresent = (): boolean =>
+  useClass((state) => !isInClass(state) || mayPresent(state));
+
+/** In the top bar of a wide window, and at the beginning and end of a lesson in a narrow one. */
+export function LessonTools({ lesson }: { readonly lesson: Lesson }) {
+  const { id } = lesson;
+  const isPresenter = useMayPresent();
+  return (
+    <>
+      {isPresenter && (
+        <TouchButton
+          variant="plain"
+          title="Present (Shift+P)"
+          onClick={() => navigate({ id, view: 'present' })}
+        >
+          <Presentation size={16} />
+          <span>Present</span>
+        </TouchButton>
+      )}
+      <RouteLink to={{ id, view: 'paper' }} className={styles['tool']} title="Hand-out">
+        <Printer size={16} />
+        <span>Hand-out</span>
+      </RouteLink>
+      {!isPacked && (
+        <TouchButton variant="plain" title="Save as a file" onClick={() => void saveLesson(lesson)}>
+          <Download size={16} />
+          <span>Save as a file</span>
+        </TouchButton>
+      )}
+    </>
+  );
+}

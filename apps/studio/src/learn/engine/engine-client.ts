@@ -1,0 +1,83 @@
+/** The page's side of the engine. Stories and searches have a worker each, so a search delays no story. */
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Grade, Lesson, PlayedStory, SearchProgress } from '@stormglass/lessons';
+import { browserAdvice } from '../../ui/browser-advice.ts';
+import { enginePath, engineSource } from '../file/page-parts.ts';
+import type { EngineReply, EngineRequest } from './messages.ts';
+
+const BUDGET_SECONDS = 20;
+const STORIES_KEPT = 200;
+
+interface JobOptions {
+  readonly onProgress?: (progress: SearchProgress) => void;
+  /** Drops the job if it is still waiting for its turn. */
+  readonly signal?: AbortSignal;
+}
+
+/** A worker from a blob can be started again without the network. */
+const workerUrl = engineSource.then((source) =>
+  URL.createObjectURL(new Blob([source], { type: 'text/javascript' })),
+);
+
+const startWorker = async (): Promise<Worker> =>
+  import.meta.env.DEV ? new Worker(enginePath, { type: 'module' }) : new Worker(await workerUrl);
+
+/** Runs one job at a time. A worker that exceeds the budget is ended, and the next job gets a new one. */
+class JobQueue<Result> {
+  #worker: Worker | undefined;
+  #last: Promise<unknown> = Promise.resolve();
+
+  add(request: EngineRequest, options: JobOptions = {}): Promise<Result> {
+    const result = this.#last.then(() => this.#run(request, options));
+    this.#last = result.catch(() => undefined);
+    return result;
+  }
+
+  async #run(request: EngineRequest, options: JobOptions): Promise<Result> {
+    options.signal?.throwIfAborted();
+    const worker = (this.#worker ??= await startWorker());
+    const listeners = new AbortController();
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    return new Promise<Result>((resolve, reject) => {
+      const fail = (reason: string) => {
+        worker.terminate();
+        this.#worker = undefined;
+        reject(new Error(browserAdvice() ?? reason));
+      };
+      const receive = ({ data }: MessageEvent<EngineReply<Result>>) => {
+        if (data.type === 'progress') options.onProgress?.(data.progress);
+        else if (data.type === 'result') resolve(data.result);
+        else fail(data.reason);
+      };
+      const { signal } = listeners;
+      worker.addEventListener('message', receive, { signal });
+      worker.addEventListener('error', ({ message }) => fail(`The simulator failed: ${message}`), {
+        signal,
+      });
+      timer = setTimeout(
+        () => fail(`Stopped after ${BUDGET_SECONDS} seconds. Try it with fewer lines.`),
+        BUDGET_SECONDS * 1_000,
+      );
+      worker.postMessage(request);
+    }).finally(() => {
+      clearTimeout(timer);
+      listeners.abort();
+    });
+  }
+}
+
+const plays = new JobQueue<PlayedStory>();
+const searches = new JobQueue<Grade>();
+const stories = new Map<string, Promise<PlayedStory>>();
+
+export function play(lines: readonly string[], level: ConsistencyLevel): Promise<PlayedStory> {
+  const key = [level, ...lines].join('\n');
+  const story = stories.get(key) ?? plays.add({ type: 'play', lines, level });
+  if (stories.size >= STORIES_KEPT) stories.clear();
+  stories.set(key, story);
+  story.catch(() => stories.delete(key));
+  return story;
+}
+
+export const grade = ({ task }: Lesson, solution: string, options?: JobOptions): Promise<Grade> =>
+  searches.add({ type: 'grade', task, solution }, options);

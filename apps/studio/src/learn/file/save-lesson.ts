@@ -1,0 +1,17 @@
+/** Saves the open lesson as one HTML file, made of the parts that this page has loaded. */
+import { type Lesson, packLesson } from '@stormglass/lessons';
+import { saveFile } from '../../ui/save-file.ts';
+import { textOfLesson } from '../state/library.ts';
+import { showNotice } from '../state/notice.ts';
+import { enginePath, engineSource, readAsset } from './page-parts.ts';
+
+export async function saveLesson(lesson: Lesson): Promise<void> {
+  try {
+    const html = await packLesson(textOfLesson(lesson), document.head.innerHTML, (path) =>
+      path === enginePath ? engineSource : readAsset(path),
+    );
+    saveFile(`${lesson.id}.html`, html, 'text/html');
+  } catch {
+    showNotice('This browser has not kept all parts of the page. Connect, reload and save again.');
+  }
+}

@@ -1,0 +1,93 @@
+/** The answers of a question as a radio group, and after the reveal their counts and explanations. */
+import type { Answer } from '@stormglass/lessons';
+import { Check } from 'lucide-react';
+import { type KeyboardEvent, useId } from 'react';
+import { Phrase } from '../prose/Prose.tsx';
+import type { QuestionView } from './question-view.ts';
+import { letterOf } from './use-question.ts';
+import styles from './Cards.module.css';
+
+interface AnswersProps {
+  readonly label: string;
+  readonly answers: readonly Answer[];
+  readonly view: QuestionView;
+  readonly onChoose: (index: number) => void;
+}
+
+const MOVES = new Map([
+  ['ArrowDown', 1],
+  ['ArrowRight', 1],
+  ['ArrowUp', -1],
+  ['ArrowLeft', -1],
+]);
+
+/** Arrows only move the focus, because choosing may reveal the answer. Space and Enter choose. */
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  const move = MOVES.get(event.key);
+  if (move === undefined || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  const radios = [...event.currentTarget.querySelectorAll('button')];
+  radios.at((radios.findIndex((radio) => radio === event.target) + move) % radios.length)?.focus();
+}
+
+export function Answers({ label, answers, view, onChoose }: AnswersProps) {
+  const { status, mine, counts, before } = view;
+  const id = useId();
+  const isRevealed = status === 'revealed';
+  const mayChoose = status === 'alone' || status === 'open';
+  return (
+    <div
+      role="radiogroup"
+      aria-label={label}
+      className={styles['cards']}
+      onKeyDown={mayChoose ? moveFocus : undefined}
+    >
+      {answers.map(({ text, isRight, why }, index) => {
+        const isMine = index === mine;
+        const look = !isRevealed ? isMine && 'chosen' : isRight ? 'right' : isMine && 'mistaken';
+        const verdict = [isMine && 'your answer', isRight ? 'right' : 'wrong']
+          .filter(Boolean)
+          .join(', ');
+        return (
+          <div
+            key={index}
+            className={styles['card']}
+            data-look={look}
+            data-waiting={!mayChoose && !isRevealed}
+          >
+            <button
+              type="button"
+              role="radio"
+              className={styles['head']}
+              aria-checked={isMine}
+              aria-disabled={!mayChoose}
+              aria-describedby={isRevealed ? `${id}-${index}` : undefined}
+              tabIndex={index === (mine ?? 0) ? 0 : -1}
+              onClick={() => mayChoose && onChoose(index)}
+            >
+              <span className={styles['letter']}>
+                {look === 'right' ? <Check size={20} strokeWidth={3} /> : letterOf(index)}
+              </span>
+              <span className={styles['title']}>
+                <Phrase prose={text} />
+                {isRevealed && look && <small>{verdict}</small>}
+              </span>
+              {isRevealed && counts && (
+                <span className={styles['count']}>
+                  {counts[index]}
+                  <span className="visually-hidden"> chose it</span>
+                  {before && <small>before: {before[index]}</small>}
+                </span>
+              )}
+            </button>
+            {isRevealed && (
+              <p id={`${id}-${index}`} className={styles['why']}>
+                <Phrase prose={why} />
+              </p>
+            )}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

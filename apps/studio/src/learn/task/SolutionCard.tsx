@@ -1,0 +1,135 @@
+/** A solution with the result of its search and, while it is open, the story that breaks it. */
+import type { Grade, Lesson } from '@stormglass/lessons';
+import { Check, Link, OctagonAlert } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { announce } from '../../class/announce.ts';
+import { writeClipboard } from '../../ui/clipboard.ts';
+import { TouchButton } from '../../ui/TouchButton.tsx';
+import { useIsNarrow } from '../player/use-is-narrow.ts';
+import { Phrase } from '../prose/Prose.tsx';
+import { StoryStage } from '../stage/Story.tsx';
+import { addressOf } from '../state/route.ts';
+import type { Search } from './search.ts';
+import { neverHappensWords, ruleWords, searchWords } from './task-words.ts';
+import cards from '../player/Cards.module.css';
+import styles from './Task.module.css';
+
+interface SolutionProps {
+  readonly lesson: Lesson;
+  readonly solution: string;
+}
+
+interface SolutionCardProps extends SolutionProps {
+  readonly title: string;
+  readonly why?: string;
+  readonly search: Search | undefined;
+  readonly isOpen: boolean;
+  readonly onPress: () => void;
+}
+
+export function SolutionCard({
+  lesson,
+  solution,
+  title,
+  why,
+  search,
+  isOpen,
+  onPress,
+}: SolutionCardProps) {
+  const grade = search?.status === 'done' ? search.grade : undefined;
+  const progress = search?.status === 'running' ? search.progress : undefined;
+  const look =
+    search &&
+    (search.status === 'running' ? 'chosen' : grade?.verdict === 'holds' ? 'right' : 'broken');
+  const card = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (isOpen) card.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOpen, look]);
+  return (
+    <div ref={card} className={cards['card']} data-look={look}>
+      <button
+        type="button"
+        className={cards['head']}
+        aria-expanded={isOpen}
+        aria-label={
+          search &&
+          `${title.replaceAll(/[*`]/gu, '')}, ${look === 'chosen' ? 'searching' : `tried, ${searchWords(search).toLowerCase()}`}`
+        }
+        onClick={onPress}
+      >
+        <span className={cards['title']}>
+          <Phrase prose={title} />
+          {search && <small>{searchWords(search)}</small>}
+        </span>
+        {look === 'right' && <Check size={22} strokeWidth={2.6} />}
+        {look === 'broken' && <OctagonAlert size={22} />}
+      </button>
+      {progress && (
+        <progress aria-label="Ways tried" value={progress.ways} max={progress.waysTotal} />
+      )}
+      {isOpen && search?.status === 'failed' && <p className={cards['details']}>{search.reason}</p>}
+      {isOpen && grade && (
+        <div className={cards['details']}>
+          {why !== undefined && (
+            <p lang={lesson.language}>
+              <Phrase prose={why} />
+            </p>
+          )}
+          <Evidence lesson={lesson} grade={grade} />
+          {!('reason' in grade) && <Share key={solution} lesson={lesson} solution={solution} />}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Evidence({ lesson, grade }: { readonly lesson: Lesson; readonly grade: Grade }) {
+  const isNarrow = useIsNarrow();
+  if ('reason' in grade) return <p>{grade.reason}</p>;
+  if (grade.verdict === 'holds') return null;
+  const rule = lesson.task.rules.find(({ text }) => text === grade.rule);
+  return (
+    <>
+      {rule && grade.verdict === 'never-happens' && <p>{neverHappensWords(rule)}</p>}
+      {isNarrow && grade.verdict === 'broken' && (
+        <StoryStage lines={grade.schedule} level={grade.level} />
+      )}
+      {rule && (
+        <p>
+          It breaks this rule. <Phrase prose={ruleWords(rule)} />
+        </p>
+      )}
+    </>
+  );
+}
+
+function Share({ lesson: { id, task }, solution }: SolutionProps) {
+  const [note, setNote] = useState<string>();
+  const { href } = new URL(addressOf({ id, solution }, { step: task.step }), location.href);
+  const share = async () => {
+    history.replaceState(null, '', href);
+    const text = await writeClipboard(href).then(
+      () => 'The link is copied.',
+      () => 'Copy this link.',
+    );
+    setNote(text);
+    announce(text);
+  };
+  return (
+    <div className={styles['share']}>
+      <TouchButton variant="plain" onClick={() => void share()}>
+        <Link size={16} />
+        Share
+      </TouchButton>
+      {note}
+      {note !== undefined && (
+        <input
+          readOnly
+          aria-label="Link to this solution"
+          value={href}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,144 @@
+/** The two halves of a task: tries and hints in the text, program and counterexample on the stage. */
+import { canonicalSolution, digestOf, type Lesson } from '@stormglass/lessons';
+import { Lightbulb, Pencil } from 'lucide-react';
+import { useMemo } from 'react';
+import { announce } from '../../class/announce.ts';
+import { goAside } from '../../class/class-actions.ts';
+import { TouchButton } from '../../ui/TouchButton.tsx';
+import { useIsNarrow } from '../player/use-is-narrow.ts';
+import { Phrase } from '../prose/Prose.tsx';
+import { StoryStage } from '../stage/Story.tsx';
+import { changeProgress, useProgress } from '../state/progress.ts';
+import { ProgramEditor, ProgramListing } from './Program.tsx';
+import { SolutionCard } from './SolutionCard.tsx';
+import { ruleWords } from './task-words.ts';
+import type { TaskWork } from './use-task.ts';
+import cards from '../player/Cards.module.css';
+import layout from '../player/Player.module.css';
+import styles from './Task.module.css';
+
+interface TaskProps {
+  readonly lesson: Lesson;
+  readonly task: TaskWork;
+}
+
+/** Files list the right tries last. This order hides that, and is the same on every phone. */
+const shuffledTries = ({ id, task }: Lesson) =>
+  task.tries
+    .map(({ title, why, lines }) => ({
+      title,
+      why,
+      solution: canonicalSolution(task, lines.join('\n')),
+    }))
+    .toSorted((a, b) => (digestOf(id + a.title) < digestOf(id + b.title) ? -1 : 1));
+
+export function TaskText({ lesson, task }: TaskProps) {
+  const offered = useMemo(() => shuffledTries(lesson), [lesson]);
+  const { tries, hintsShown } = useProgress(lesson);
+  const nextHint = lesson.hints[hintsShown];
+  const showHint = () => {
+    if (nextHint === undefined) return;
+    changeProgress(lesson, () => ({ hintsShown: hintsShown + 1 }));
+    announce(nextHint.replaceAll(/[*`]/gu, ''));
+  };
+  const toggleWriting = () => {
+    goAside();
+    task.select({ isWriting: !task.isWriting });
+  };
+  return (
+    <>
+      <p className={layout['soft']}>
+        Which change holds in <strong>every</strong> order of events?
+      </p>
+      <ul className={cards['cards']} aria-label="Tries">
+        {offered.map((each) => {
+          const isOpen = !task.isWriting && task.solution === each.solution;
+          const toggle = () =>
+            isOpen ? task.select({ isWriting: false }) : void task.attempt(each.solution, false);
+          return (
+            <li key={each.title}>
+              <SolutionCard
+                {...each}
+                lesson={lesson}
+                search={task.searchOf(each.solution)}
+                isOpen={isOpen}
+                onPress={toggle}
+              />
+            </li>
+          );
+        })}
+      </ul>
+      {hintsShown > 0 && (
+        <ol className={styles['hints']} aria-label="Hints" lang={lesson.language}>
+          {lesson.hints.slice(0, hintsShown).map((hint) => (
+            <li key={hint}>
+              <Phrase prose={hint} />
+            </li>
+          ))}
+        </ol>
+      )}
+      <div className={layout['row']}>
+        <TouchButton variant="plain" aria-expanded={task.isWriting} onClick={toggleWriting}>
+          <Pencil size={16} />
+          Write it yourself
+        </TouchButton>
+        {tries.length > 0 && (
+          <TouchButton variant="plain" aria-disabled={nextHint === undefined} onClick={showHint}>
+            <Lightbulb size={16} />
+            {nextHint === undefined
+              ? 'No more hints'
+              : `Hint ${hintsShown + 1} of ${lesson.hints.length}`}
+          </TouchButton>
+        )}
+      </div>
+    </>
+  );
+}
+
+export function TaskStage({ lesson, task }: TaskProps) {
+  const { isWriting, solution, shared } = task;
+  const isNarrow = useIsNarrow();
+  const search = task.searchOf(solution);
+  const grade = search?.status === 'done' ? search.grade : undefined;
+  const story = !isNarrow && grade?.verdict === 'broken' && (
+    <div className={styles['story']}>
+      <StoryStage key={solution} lines={grade.schedule} level={grade.level} />
+    </div>
+  );
+  if (story && !isWriting) return story;
+  return (
+    <>
+      <section className={layout['panel']}>
+        <h2>The rules</h2>
+        <ul className={styles['rules']}>
+          {lesson.task.rules.map((rule) => (
+            <li key={rule.text}>
+              <Phrase prose={ruleWords(rule)} />
+            </li>
+          ))}
+        </ul>
+      </section>
+      {isWriting ? (
+        <ProgramEditor
+          key={shared}
+          lesson={lesson}
+          shared={shared}
+          onSearch={(text) => void task.attempt(text, true)}
+        />
+      ) : (
+        <ProgramListing task={lesson.task} solution={solution ?? ''} />
+      )}
+      {isWriting && solution !== undefined && (
+        <SolutionCard
+          lesson={lesson}
+          title="Your solution"
+          solution={solution}
+          search={search}
+          isOpen
+          onPress={() => task.select({ isWriting })}
+        />
+      )}
+      {story}
+    </>
+  );
+}

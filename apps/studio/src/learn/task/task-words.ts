@@ -1,0 +1,66 @@
+/** Rules and the results of searches as sentences. */
+import type { Claim, Rule } from '@stormglass/lessons';
+import type { Search } from './search.ts';
+
+type Condition = Claim['alternatives'][number][number];
+
+const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+function conditionWords(condition: Condition): string {
+  if (!('key' in condition)) {
+    return `${capitalized(condition.run)} ${condition.kind === 'refused' ? 'is refused' : 'starts again'}`;
+  }
+  const { key, value, isEqual } = condition;
+  const not = isEqual ? '' : 'not ';
+  if (condition.kind === 'trips') {
+    return `the store is ${not}asked for \`${key}\` exactly ${value === '1' ? 'once' : `${value} times`}`;
+  }
+  const subject =
+    condition.kind === 'read' ? `${capitalized(condition.run)} reads` : 'the store ends with';
+  if (value === '*') return `${subject} ${isEqual ? 'a' : 'no'} value of \`${key}\``;
+  const values = value
+    .split(',')
+    .map((each) => `\`${key}=${each}\``)
+    .join(', then ');
+  return `${subject} ${isEqual ? '' : 'anything but '}${values}`;
+}
+
+const RULE_KINDS = { never: 'Never', always: 'Always', sometimes: 'In some order' };
+
+/** Returns Markdown. */
+export function ruleWords({ kind, claim }: Rule): string {
+  const alternatives = claim.alternatives.map((all) => all.map(conditionWords).join(' and '));
+  return `**${RULE_KINDS[kind]}:** ${alternatives.join(', or ')}.`;
+}
+
+export function neverHappensWords({ claim }: Rule): string {
+  const [first, ...others] = claim.alternatives.flat();
+  const isOneRead = first?.kind === 'read' && first.isEqual && others.length === 0;
+  const wanted = isOneRead
+    ? ` In some order ${capitalized(first.run)} has to see the ${first.key}.`
+    : '';
+  return `Nothing goes wrong, because nothing happens.${wanted}`;
+}
+
+export function searchWords(search: Search): string {
+  if (search.status === 'failed') return 'The search failed';
+  if (search.status === 'running') {
+    const { progress } = search;
+    return progress === undefined
+      ? 'Searching…'
+      : `Tried ${progress.ways} of ${progress.waysTotal} ways.`;
+  }
+  const { grade } = search;
+  switch (grade.verdict) {
+    case 'holds':
+      return grade.ways === 1 ? 'Holds in the only way' : `Holds in all ${grade.ways} ways`;
+    case 'broken':
+      return `Broken by way ${grade.ways} of ${grade.waysTotal}`;
+    case 'never-happens':
+      return 'Never happens';
+    case 'not-allowed':
+      return 'Not allowed';
+    case 'unreadable':
+      return 'Cannot be searched';
+  }
+}

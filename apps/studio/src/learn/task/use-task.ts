@@ -1,0 +1,78 @@
+/** The work on a lesson's task: the selected solution and the searches. */
+import { canonicalSolution, type Grade, type Lesson } from '@stormglass/lessons';
+import { useState } from 'react';
+import { announce } from '../../class/announce.ts';
+import { goAside, handIn } from '../../class/class-actions.ts';
+import { grade as gradeSolution } from '../engine/engine-client.ts';
+import { changeProgress, useProgress } from '../state/progress.ts';
+import { useRoute } from '../state/route.ts';
+import type { Search } from './search.ts';
+import { searchWords } from './task-words.ts';
+
+const TRIES_KEPT = 50;
+
+interface Selection {
+  readonly isWriting: boolean;
+  /** In its canonical form. */
+  readonly solution?: string | undefined;
+}
+
+function keepTry(lesson: Lesson, solution: string, grade: Grade): void {
+  changeProgress(lesson, ({ tries, isDone }) => ({
+    tries: [...tries.filter((each) => each.solution !== solution), { solution, grade }].slice(
+      -TRIES_KEPT,
+    ),
+    isDone: isDone || grade.verdict === 'holds',
+  }));
+}
+
+export type TaskWork = ReturnType<typeof useTask>;
+
+export function useTask(lesson: Lesson) {
+  const shared = useRoute().solution;
+  const { tries } = useProgress(lesson);
+  const [selection, select] = useState<Selection>({ isWriting: false });
+  /** Searches that are no part of the progress: running or failed ones, and refused solutions. */
+  const [unsaved, setUnsaved] = useState<ReadonlyMap<string, Search | undefined>>(new Map());
+  const [openedLink, setOpenedLink] = useState<string>();
+  if (shared !== openedLink) {
+    setOpenedLink(shared);
+    if (shared !== undefined) select({ isWriting: true });
+  }
+
+  const searchOf = (solution: string | undefined): Search | undefined => {
+    if (solution === undefined) return undefined;
+    const grade = tries.find((each) => each.solution === solution)?.grade;
+    return grade === undefined ? unsaved.get(solution) : { status: 'done', grade };
+  };
+
+  /** Selects the solution, searches it unless that has been done, and hands it in. */
+  const attempt = async (text: string, isWriting: boolean) => {
+    const solution = canonicalSolution(lesson.task, text);
+    goAside();
+    select({ isWriting, solution });
+    const known = searchOf(solution);
+    if (known?.status === 'running') return;
+    const show = (search?: Search) => setUnsaved((all) => new Map(all).set(solution, search));
+    show({ status: 'running' });
+    try {
+      const grade =
+        known?.status === 'done'
+          ? known.grade
+          : await gradeSolution(lesson, text, {
+              onProgress: (progress) => show({ status: 'running', progress }),
+            });
+      const done = { status: 'done', grade } as const;
+      announce('reason' in grade ? grade.reason : `${searchWords(done)}.`, 'search');
+      if ('reason' in grade) return show(done);
+      keepTry(lesson, solution, grade);
+      show();
+      handIn(lesson.id, { solution, verdict: grade.verdict, ways: grade.ways });
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      announce(reason, 'search');
+      show({ status: 'failed', reason });
+    }
+  };
+  return { ...selection, shared, select, searchOf, attempt };
+}
