@@ -59,7 +59,6 @@ const buildAndServe: Plugin = {
   name: 'light-pages',
   async writeBundle({ dir }) {
     for (const page of PAGES) {
-      if (globSync(pathOf(`src/${page}/${page}-main.tsx`)).length === 0) continue;
       await build({ ...configOf(page, dir), configFile: false });
     }
   },

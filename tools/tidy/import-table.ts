@@ -409,6 +409,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
     '@stormglass/contract/lab',
     '@stormglass/client',
     ...studioPackages,
+    ...(folder === 'learn' ? ['@stormglass/lessons', '@stormglass/lessons/engine'] : []),
     ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],
 });
@@ -418,6 +419,7 @@ const studioZones: readonly Zone[] = [
   ...Object.entries(studioFolders).map(([folder, imports]) =>
     studioZone(folder, [...studioBase, ...imports]),
   ),
+  studioZone('learn', [...studioBase, 'class', 'run/marks', 'canvas', 'step', 'lab']),
   studioZone('backend/server', ['backend']),
   {
     ...studioZone('backend/simulator/frame', ['backend/simulator']),

@@ -1,7 +1,7 @@
 /**
  * Reading lessons and solutions. This entry loads no simulator; playing is in `engine.ts`.
  */
-export type { Claim } from './format/claim.ts';
+export { type Claim, isTrue } from './format/claim.ts';
 export type {
   Again,
   Anomaly,
@@ -40,3 +40,4 @@ export type {
 } from './story/played-story.ts';
 export type { SearchProgress, SearchResult } from './story/search-result.ts';
 export type { Grade } from './solution/grade.ts';
+export { packLesson } from './pack/pack-lesson.ts';

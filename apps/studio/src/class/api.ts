@@ -21,12 +21,16 @@ export async function call<T = unknown>(
       cache: 'no-store',
       signal: AbortSignal.timeout(timeoutMs),
       ...(body !== undefined && {
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify(body),
+        headers: { 'content-type': body instanceof Blob ? body.type : 'application/json' },
+        body: body instanceof Blob ? body : JSON.stringify(body),
       }),
     });
     if (!response.ok) return { ok: false, problem: await response.json() };
-    return { ok: true, value: response.status === 204 ? undefined : await response.json() };
+    const isText = response.headers.get('content-type')?.startsWith('text/') === true;
+    return {
+      ok: true,
+      value: response.status === 204 ? undefined : await response[isText ? 'text' : 'json'](),
+    };
   } catch {
     const detail = 'The server does not answer. Check your Wi-Fi, then try again.';
     return {

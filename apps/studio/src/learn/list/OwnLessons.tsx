@@ -28,7 +28,7 @@ async function upload(file: File): Promise<Outcome> {
   const response = await call('PUT', `/lessons/${id}`, body, CHECK_TIMEOUT_MS);
   if (!response.ok) {
     const { problems, detail } = response.problem;
-    return { text: problems === undefined ? `${refusal} ${detail}` : refusal, problems };
+    return Array.isArray(problems) ? { text: refusal, problems } : { text: `${refusal} ${detail}` };
   }
   await Promise.all([loadLesson(id), refreshList()]);
   return { text: `"${title}" is checked and in the list.` };

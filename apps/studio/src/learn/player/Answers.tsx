@@ -2,6 +2,7 @@
 import type { Answer } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
 import { type KeyboardEvent, useId } from 'react';
+import { useNextTab } from '../../class/use-next-tab.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import type { QuestionView } from './question-view.ts';
 import { letterOf } from './use-question.ts';
@@ -33,10 +34,14 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 export function Answers({ label, answers, view, onChoose }: AnswersProps) {
   const { status, mine, counts, before } = view;
   const id = useId();
+  const group = useNextTab<HTMLDivElement>(
+    status === 'open' && mine === undefined ? label : undefined,
+  );
   const isRevealed = status === 'revealed';
   const mayChoose = status === 'alone' || status === 'open';
   return (
     <div
+      ref={group}
       role="radiogroup"
       aria-label={label}
       className={styles['cards']}

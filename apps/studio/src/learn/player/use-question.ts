@@ -1,5 +1,5 @@
 import type { Lesson } from '@stormglass/lessons';
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { answer } from '../../class/class-actions.ts';
 import { useClass } from '../../class/class-store.ts';
 import { type AnsweredQuestion, changeProgress, useProgress } from '../state/progress.ts';
@@ -46,6 +46,14 @@ export function useQuestion(lesson: Lesson, step: number) {
       ...(vote && { counts: vote.counts, before: vote.before }),
     });
   }, [lesson, step, isShown, mine, vote]);
+  // The vote may have opened while this tab had no connection.
+  const unsent = useRef(new Map<number, number>());
+  useEffect(() => {
+    const index = unsent.current.get(step);
+    if (vote === undefined || index === undefined) return;
+    unsent.current.delete(step);
+    answer(index);
+  }, [vote, step]);
   if (answers === undefined) return undefined;
   const isVoting = vote !== undefined && (view.status === 'open' || view.status === 'closed');
   return {
@@ -58,6 +66,7 @@ export function useQuestion(lesson: Lesson, step: number) {
     choose: (index: number) => {
       keep(lesson, step, { mine: index });
       if (vote !== undefined) answer(index);
+      else if (state.status === 'cut') unsent.current.set(step, index);
     },
   };
 }

@@ -10,7 +10,7 @@ import { Phrase } from '../prose/Prose.tsx';
 import { StoryStage } from '../stage/Story.tsx';
 import { addressOf } from '../state/route.ts';
 import type { Search } from './search.ts';
-import { neverHappensWords, ruleWords, searchWords } from './task-words.ts';
+import { ruleWords, searchWords } from './task-words.ts';
 import cards from '../player/Cards.module.css';
 import styles from './Task.module.css';
 
@@ -90,13 +90,15 @@ function Evidence({ lesson, grade }: { readonly lesson: Lesson; readonly grade: 
   const rule = lesson.task.rules.find(({ text }) => text === grade.rule);
   return (
     <>
-      {rule && grade.verdict === 'never-happens' && <p>{neverHappensWords(rule)}</p>}
       {isNarrow && grade.verdict === 'broken' && (
         <StoryStage lines={grade.schedule} level={grade.level} />
       )}
       {rule && (
         <p>
-          It breaks this rule. <Phrase prose={ruleWords(rule)} />
+          {grade.verdict === 'broken'
+            ? 'It breaks this rule.'
+            : 'Nothing goes wrong, because nothing happens.'}{' '}
+          <Phrase prose={ruleWords(rule)} />
         </p>
       )}
     </>

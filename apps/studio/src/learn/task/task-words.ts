@@ -10,6 +10,9 @@ function conditionWords(condition: Condition): string {
   if (!('key' in condition)) {
     return `${capitalized(condition.run)} ${condition.kind === 'refused' ? 'is refused' : 'starts again'}`;
   }
+  if (condition.kind === 'changed') {
+    return `${capitalized(condition.run)} reads two different values of \`${condition.key}\``;
+  }
   const { key, value, isEqual } = condition;
   const not = isEqual ? '' : 'not ';
   if (condition.kind === 'trips') {
@@ -28,18 +31,10 @@ function conditionWords(condition: Condition): string {
 const RULE_KINDS = { never: 'Never', always: 'Always', sometimes: 'In some order' };
 
 /** Returns Markdown. */
-export function ruleWords({ kind, claim }: Rule): string {
+export function ruleWords({ kind, claim, caption }: Rule): string {
+  if (caption !== undefined) return caption;
   const alternatives = claim.alternatives.map((all) => all.map(conditionWords).join(' and '));
   return `**${RULE_KINDS[kind]}:** ${alternatives.join(', or ')}.`;
-}
-
-export function neverHappensWords({ claim }: Rule): string {
-  const [first, ...others] = claim.alternatives.flat();
-  const isOneRead = first?.kind === 'read' && first.isEqual && others.length === 0;
-  const wanted = isOneRead
-    ? ` In some order ${capitalized(first.run)} has to see the ${first.key}.`
-    : '';
-  return `Nothing goes wrong, because nothing happens.${wanted}`;
 }
 
 export function searchWords(search: Search): string {
