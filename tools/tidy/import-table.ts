@@ -270,7 +270,7 @@ const lessonsZones: readonly Zone[] = [
     name: 'lessons commands',
     pattern: /^packages\/lessons\/src\/commands\//u,
     own: [/^packages\/lessons\/src\//u],
-    outside: ['@stormglass/core', 'node:'],
+    outside: ['@stormglass/core', '@stormglass/functions/source', 'node:'],
   },
   {
     name: 'lessons engine',
@@ -479,6 +479,7 @@ const serverFolderZones: readonly Zone[] = [
   'history',
   'invocations',
   'metrics',
+  'lessons',
   'spaces',
   'routes',
 ].map((folder, index, folders) => ({
@@ -578,6 +579,7 @@ function testZone(path: string): Zone | undefined {
         ? ['msgpackr', 'zod', '@stormglass/core', '@stormglass/contract', ...purePackages]
         : []),
       ...(owner[0] === 'packages/simulator/' ? ['@stormglass/functions/page'] : []),
+      ...(owner[0] === 'packages/lessons/' ? ['@stormglass/functions/source'] : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/server/' ? ['undici'] : []),
     ],

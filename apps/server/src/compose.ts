@@ -14,6 +14,8 @@ import type { Cluster } from './cluster/cluster.ts';
 import type { HistorySettings } from './history/history-service.ts';
 import { BodyCodec } from './http/body-codec.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
+import { LessonStore } from './lessons/lesson-store.ts';
+import { Solutions } from './lessons/solutions.ts';
 import { addLiveStream } from './live/socket.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { addBodies } from './plugins/bodies.ts';
@@ -41,6 +43,7 @@ import { keyLookupRoute } from './routes/key-lookups.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { leadRoutes } from './routes/lead.ts';
 import { meRoutes } from './routes/me.ts';
+import { lessonRoutes } from './routes/lessons.ts';
 import { addOpenApi } from './routes/openapi.ts';
 import { peopleRoutes } from './routes/people.ts';
 import { questionRoutes } from './routes/questions.ts';
@@ -94,18 +97,19 @@ function makeContext({ cluster, analyzeFunction, logger, security, history }: Ap
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
-  const signIns = new SignIns({
-    token: security.token,
+  const durable = {
     store: cluster.ownStore,
-    nowMs,
-    warn: (err, message) => logger.warn({ err }, message),
-  });
+    warn: (err: unknown, message: string) => logger.warn({ err }, message),
+  };
+  const signIns = new SignIns({ ...durable, token: security.token, nowMs });
   const classHooks = new ClassHooks();
   const spaces = new SpaceDirectory(
     { cluster, analyzeFunction, history, metrics, logger, nowMs, onBug },
     signIns,
   );
   classHooks.add(spaces);
+  const solutions = new Solutions(durable, signIns);
+  classHooks.add(solutions);
   const stopListening = cluster.router.onAppend((entry) => {
     metrics.countEvent(entry);
     if (entry.kind === 'cluster.changed' && entry.space === undefined)
@@ -116,6 +120,8 @@ function makeContext({ cluster, analyzeFunction, logger, security, history }: Ap
     spaces,
     signIns,
     classHooks,
+    lessons: new LessonStore(durable),
+    solutions,
     metrics,
     nowMs,
     after,
@@ -226,7 +232,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   const codec = new BodyCodec();
   addBodies(app, codec);
   const { signIns } = context;
-  await signIns.load();
+  await Promise.all([signIns.load(), context.lessons.load(), context.solutions.load()]);
   const classroom = await openClassroom(app, context, dependencies.security);
   const guard = addSecurity(app, dependencies.security, signIns);
 
@@ -235,6 +241,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     ...own,
     ...clusterRoutes(context),
     ...spaceRoutes(context),
+    ...lessonRoutes(context),
     ...eventRoutes(),
     ...CLASS_ROUTES.flatMap((routesOf) => routesOf(classroom)),
     ...healthRoutes(context, signIns),

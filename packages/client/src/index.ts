@@ -151,3 +151,12 @@ export type {
   VersionList,
   WorkerChanged,
 } from '@stormglass/contract';
+export {
+  deleteLesson,
+  exportSolutions,
+  getLesson,
+  listLessons,
+  listSolutions,
+  putLesson,
+  putSolution,
+} from './routes/lessons.ts';

@@ -26,6 +26,18 @@ export {
 } from './class/invitations.ts';
 export { leadPlace, type LeadPlace, leadState, type LeadState } from './class/lead.ts';
 export {
+  lessonBody,
+  lessonList,
+  type LessonSummary,
+  lessonSummary,
+  type SolutionBody,
+  solutionBody,
+  type SolutionDetail,
+  solutionDetail,
+  solutionList,
+  solutionsQuery,
+} from './class/lessons.ts';
+export {
   type InvitedRole,
   mePatch,
   personPatch,

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 export const USAGE = `Usage: stormglass [class] [options]
+       stormglass lesson check|grade|pack …
 
 Runs Stormglass and serves its studio until Ctrl-C.
 With \`class\` it listens to the network, and prints a link that makes you the owner.

@@ -559,6 +559,9 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
+      '@stormglass/functions':
+        specifier: workspace:*
+        version: link:../functions
       '@stormglass/simulator':
         specifier: workspace:*
         version: link:../simulator

@@ -3,13 +3,23 @@
 // user's cache folder, and every start runs the server from there.
 import { endTogether } from '../child-process.mjs';
 import { launchServer } from '../launch-server.mjs';
+import { runLessonCommand } from '../lesson-command.mjs';
 import { requirePlatform } from '../platform.mjs';
 import { BUILT_SERVER } from '../workspace.mjs';
 import { cacheFolder, ensureCopy } from './cached-copy.mjs';
 import { readCommandLine, USAGE } from './command-line.mjs';
 import { manifest } from './package-files.mjs';
 
+/** @param {readonly string[]} args */
+function lesson(args) {
+  requirePlatform();
+  endTogether({ withParent: false });
+  const env = { ...process.env, INIT_CWD: process.cwd(), STORMGLASS_STARTED_BY: 'command' };
+  return runLessonCommand(() => ensureCopy().catch(endIfUnwritable), args, env);
+}
+
 async function main() {
+  if (process.argv[2] === 'lesson') return lesson(process.argv.slice(3));
   const command = readCommandLine(process.argv.slice(2), process.env);
   if (command.kind === 'mistake') {
     console.error(`${command.message}\n\n${USAGE}`);

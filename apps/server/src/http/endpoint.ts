@@ -56,6 +56,8 @@ export interface EndpointDescription {
   readonly valuePath?: ValuePath | undefined;
   /** A source file may stand for the body `{"source", "language"}`. */
   readonly takesSource?: boolean | undefined;
+  /** A Markdown file may stand for the body `{"text"}`. */
+  readonly takesMarkdown?: boolean | undefined;
   readonly ignoredFields?: BodyToRead['ignoredFields'];
   /** For a WebSocket: the schemas of the client's frames and of the server's. */
   readonly frames?: { readonly up: z.ZodType; readonly down: z.ZodType } | undefined;
@@ -182,6 +184,7 @@ export function addEndpoint(
     action,
     valuePath,
     takesSource,
+    takesMarkdown,
     ignoredFields,
     run,
     isRouted = true,
@@ -192,7 +195,7 @@ export function addEndpoint(
   app.route({
     method,
     url: routerPath(path),
-    config: { needs, action, refusalOf, valuePath, takesSource, ignoredFields },
+    config: { needs, action, refusalOf, valuePath, takesSource, takesMarkdown, ignoredFields },
     handler: (request, reply) => {
       const answer = run(request);
       const send = (value: HttpAnswer): void | Promise<void> =>

@@ -8,7 +8,11 @@ import type { EndpointDescription } from './endpoint.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-const TEXT_TYPES = new Map([['/metrics', 'text/plain']]);
+const TEXT_TYPES = new Map([
+  ['/api/v1/lessons/{id}', 'text/markdown'],
+  ['/api/v1/lessons/{id}/solutions', 'text/plain'],
+  ['/metrics', 'text/plain'],
+]);
 
 /** Removes `$schema`: an embedded schema uses the document's dialect. */
 function schemaOf(schema: z.ZodType, io: 'input' | 'output'): JsonObject {
@@ -49,12 +53,13 @@ const both = (schema: JsonObject): JsonObject => ({
   'application/msgpack': { schema },
 });
 
-function answersOf({ answers, path }: EndpointDescription): JsonObject {
-  const textType = TEXT_TYPES.get(path);
+function answersOf({ answers, method, path }: EndpointDescription): JsonObject {
+  const textType = method === 'GET' ? TEXT_TYPES.get(path) : undefined;
   return Object.fromEntries(
     Object.entries(answers).map(([status, { description, schema }]) => {
       const typed = textType && { [textType]: { schema: { type: 'string' } } };
-      const content = schema === undefined ? typed : both(schemaOf(schema, 'output'));
+      const content =
+        schema === undefined ? typed : { ...both(schemaOf(schema, 'output')), ...typed };
       return [status, content === undefined ? { description } : { description, content }];
     }),
   );
@@ -88,10 +93,17 @@ const SOURCE_CONTENT = {
   'text/typescript': { schema: { type: 'string' } },
 };
 
-const requestBodyOf = (body: z.ZodType, { takesSource }: EndpointDescription): JsonObject => ({
+const requestBodyOf = (
+  body: z.ZodType,
+  { takesSource, takesMarkdown }: EndpointDescription,
+): JsonObject => ({
   // No body is the same as an empty object.
   required: !body.safeParse({}).success,
-  content: { ...both(schemaOf(body, 'input')), ...(takesSource === true ? SOURCE_CONTENT : {}) },
+  content: {
+    ...both(schemaOf(body, 'input')),
+    ...(takesSource === true ? SOURCE_CONTENT : {}),
+    ...(takesMarkdown === true && { 'text/markdown': { schema: { type: 'string' } } }),
+  },
 });
 
 /** The method name in generated clients, such as `putDagsByName`. */

@@ -2,6 +2,7 @@
  * Registers the body parsers. Forms and plain text are refused, because browsers send those across sites
  * without a preflight.
  */
+import { decodeText } from '@stormglass/core';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { BodyCodec } from '../http/body-codec.ts';
 import type { BodyRead, BodyToRead, ValuePath } from '../http/read-body.ts';
@@ -13,6 +14,7 @@ declare module 'fastify' {
     /** The location of user values in this route's bodies. */
     valuePath?: ValuePath | undefined;
     takesSource?: boolean | undefined;
+    takesMarkdown?: boolean | undefined;
     ignoredFields?: BodyToRead['ignoredFields'];
   }
   interface FastifyRequest {
@@ -42,6 +44,17 @@ const formats: Readonly<Record<BodyToRead['format'], readonly string[]>> = {
   ],
 };
 
+async function readMarkdown(request: FastifyRequest, bytes: Buffer): Promise<{ text: string }> {
+  request.bodyBytes = bytes.length;
+  refuseEncoded(request);
+  if (request.routeOptions.config.takesMarkdown !== true) {
+    throw new UnreadableBody('unsupported-media-type', mediaTypeDetail(request));
+  }
+  const decoded = decodeText(bytes, TextDecoder);
+  if (!decoded.ok) throw new UnreadableBody('invalid-request', `The file ${decoded.reason}`);
+  return { text: decoded.text };
+}
+
 export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
   app.decorateRequest('bodyDigests', undefined);
   app.decorateRequest('bodyBytes', undefined);
@@ -51,6 +64,11 @@ export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
     return read.body;
   };
   app.removeAllContentTypeParsers();
+  app.addContentTypeParser(
+    ['text/markdown', 'text/x-markdown'],
+    { parseAs: 'buffer' },
+    readMarkdown,
+  );
   for (const format of ['json', 'msgpack', 'javascript', 'typescript'] as const) {
     const isSource = format === 'javascript' || format === 'typescript';
     app.addContentTypeParser<Buffer>(

@@ -29,6 +29,9 @@ export class UnreadableBody extends Error {
 
 export function mediaTypeDetail({ headers, routeOptions }: FastifyRequest): string {
   const came = headers['content-type'] ?? 'no content type';
+  if (routeOptions.config.takesMarkdown === true) {
+    return `Send the file as text/markdown; this one came as ${came}.`;
+  }
   const source = routeOptions.config.takesSource === true ? ', or a source as text/javascript' : '';
   return `A body is application/json or application/msgpack${source}; this one came as ${came}.`;
 }

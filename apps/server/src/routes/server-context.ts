@@ -3,6 +3,8 @@
  */
 import type { SignIns } from '../access/sign-ins.ts';
 import type { ClassHooks } from '../class/class-hooks.ts';
+import type { LessonStore } from '../lessons/lesson-store.ts';
+import type { Solutions } from '../lessons/solutions.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import type { SpaceDirectory } from '../spaces/space-directory.ts';
 import type { SpaceServices } from '../spaces/space-services.ts';
@@ -11,6 +13,8 @@ export interface ServerContext extends SpaceServices {
   readonly spaces: SpaceDirectory;
   readonly signIns: SignIns;
   readonly classHooks: ClassHooks;
+  readonly lessons: LessonStore;
+  readonly solutions: Solutions;
   readonly metrics: Metrics;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;

@@ -57,6 +57,8 @@ const problemSlugs = [
   'value-too-large',
   'key-not-found',
   'worker-not-found',
+  'lesson-not-found',
+  'lesson-untrue',
   'space-not-found',
   'space-full',
   'storage-full',

@@ -19,7 +19,7 @@ import { Findings } from './findings.ts';
 export interface CheckOptions {
   /** The server's analysis of a source. It is passed in because it needs Node. */
   readonly analyzeFunction: (
-    input: Pick<FunctionDefinition, 'name' | 'source' | 'language'>,
+    input: Pick<FunctionDefinition, 'name' | 'source' | 'version'>,
   ) => Result<FunctionDefinition>;
   /** How many ordinary runs each right try must also survive; default 0. */
   readonly ordinaryRuns?: number;
@@ -81,7 +81,7 @@ function checkFunctions(
 ): void {
   const analysed = new Map<string, FunctionDefinition>();
   for (const { name, source, lineNumber } of functions) {
-    const result = analyzeFunction({ name, source, language: 'javascript' });
+    const result = analyzeFunction({ name, source, version: 1 });
     if (result.ok) analysed.set(name, result.value);
     else findings.add(lineNumber + (result.failure.line ?? 0), result.failure.detail);
   }

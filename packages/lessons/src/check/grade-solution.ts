@@ -28,7 +28,7 @@ export async function gradeSolution(
     const result = await searchProgram(lines, searchRulesOf(task), level, options);
     if (result.verdict === 'over-budget') return { verdict: 'unreadable', reason: result.reason };
     const remarks = result.verdict === 'holds' ? remarksOn(task, lines) : [];
-    return { ...result, level, ...(remarks.length > 0 && { remarks }) };
+    return { level, ...result, ...(remarks.length > 0 && { remarks }) };
   } catch (error) {
     if (error instanceof ScheduleError) return { verdict: 'unreadable', reason: error.message };
     throw error;

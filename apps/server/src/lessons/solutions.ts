@@ -1,0 +1,72 @@
+/**
+ * The newest solution of each person to each lesson. A solution stays when its author leaves, because the
+ * course grades it later, and is deleted when the class closes.
+ */
+import { type SolutionDetail, solutionDetail } from '@stormglass/contract';
+import { fail, type Result, succeed } from '@stormglass/core';
+import { SOLUTION_LENGTH_MAX } from '@stormglass/lessons';
+import * as z from 'zod';
+import type { SignIns } from '../access/sign-ins.ts';
+import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+
+const SOLUTIONS_MAX = 12_000;
+const storedSolution = z.object({ lesson: z.string(), detail: solutionDetail });
+
+export class Solutions {
+  readonly #records: DurableMap<z.infer<typeof storedSolution>>;
+  readonly #signIns: SignIns;
+
+  constructor(deps: DurableDependencies, signIns: SignIns) {
+    this.#records = new DurableMap(deps, 'solutions/', storedSolution);
+    this.#signIns = signIns;
+  }
+
+  load(): Promise<void> {
+    return this.#records.load();
+  }
+
+  async put(lesson: string, detail: SolutionDetail): Promise<Result<SolutionDetail>> {
+    if (detail.solution.length > SOLUTION_LENGTH_MAX) {
+      return fail({
+        type: 'body-too-large',
+        detail: `A solution has at most ${SOLUTION_LENGTH_MAX} characters. Send only the changed lines.`,
+      });
+    }
+    const key = `${lesson}/${detail.person}`;
+    if (this.#records.get(key) === undefined && this.#records.values().length >= SOLUTIONS_MAX) {
+      return fail({
+        type: 'class-full',
+        detail: `The class holds ${SOLUTIONS_MAX} solutions. Its owner has to export and close it.`,
+      });
+    }
+    await this.#records.set(key, { lesson, detail });
+    return succeed(detail);
+  }
+
+  list(lesson: string): readonly SolutionDetail[] {
+    return this.#records
+      .values()
+      .filter((record) => record.lesson === lesson)
+      .map(({ detail }) => this.#withCurrentName(detail));
+  }
+
+  /** Deletes the solutions to one lesson, or all. */
+  async clear(lesson?: string): Promise<void> {
+    const entries = this.#records
+      .entries()
+      .filter(([, record]) => lesson === undefined || record.lesson === lesson);
+    await Promise.all(entries.map(([key]) => this.#records.delete(key)));
+  }
+
+  readonly onClosed = (): Promise<void> => this.clear();
+
+  readonly exportFields = async () => ({
+    solutions: this.#records
+      .values()
+      .map(({ lesson, detail }) => ({ lesson, ...this.#withCurrentName(detail) })),
+  });
+
+  #withCurrentName(detail: SolutionDetail): SolutionDetail {
+    return { ...detail, name: this.#signIns.find(detail.person)?.name ?? detail.name };
+  }
+}

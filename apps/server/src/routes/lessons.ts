@@ -1,0 +1,174 @@
+/**
+ * `/api/v1/lessons`: lesson files, and the solutions that people hand in.
+ */
+import {
+  lessonBody,
+  lessonList,
+  lessonSummary,
+  solutionBody,
+  solutionDetail,
+  solutionList,
+  solutionsQuery,
+} from '@stormglass/contract';
+import { formatSolutionList, LESSON_LENGTH_MAX, type LessonProblem } from '@stormglass/lessons';
+import {
+  answerResult,
+  type HttpAnswer,
+  json,
+  NO_CONTENT,
+  refuse,
+  refuseFailure,
+} from '../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
+import { problemFor, shown } from '../http/problem-document.ts';
+import type { LessonStore } from '../lessons/lesson-store.ts';
+import type { ServerContext } from './server-context.ts';
+
+const tag = 'Lessons';
+const path = '/api/v1/lessons/{id}';
+
+const textAnswer = (type: string, text: string): HttpAnswer => ({
+  kind: 'text',
+  status: 200,
+  type: `${type}; charset=utf-8`,
+  text,
+});
+
+function refuseUntrue(problems: readonly LessonProblem[]): HttpAnswer {
+  const [first, ...others] = problems;
+  const more = others.length === 0 ? '' : ` (And ${others.length} more, see problems.)`;
+  return refuse(
+    problemFor('lesson-untrue', `Line ${first?.line}: ${first?.detail}${more}`, { problems }),
+  );
+}
+
+async function upload(lessons: LessonStore, id: string, text: string): Promise<HttpAnswer> {
+  if (text.length > LESSON_LENGTH_MAX) {
+    const detail = `A lesson has at most ${LESSON_LENGTH_MAX} characters. Split this one.`;
+    return refuse(problemFor('body-too-large', detail));
+  }
+  const result = await lessons.checker.check(text);
+  if (!result.ok) return refuseFailure(result.failure);
+  const checked = result.value;
+  if (!checked.ok) return refuseUntrue(checked.problems);
+  if (checked.id !== id) {
+    const line = text.split(/\r\n?|\n/u).findIndex((each) => /^id\s*:/iu.test(each.trim())) + 1;
+    const detail = `The file has the id "${checked.id}", the address ${shown(id)}. Make them the same.`;
+    return refuseUntrue([{ line, detail }]);
+  }
+  const status = lessons.get(id) === undefined ? 201 : 200;
+  return answerResult(await lessons.put(id, { text, ways: checked.ways }), (summary) =>
+    json(status, summary),
+  );
+}
+
+export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly Endpoint[] => [
+  endpoint({
+    method: 'GET',
+    path: '/api/v1/lessons',
+    needs: 'follow',
+    tag,
+    summary: 'List the lessons',
+    answers: {
+      200: { description: 'The built-in ones, then the uploaded ones.', schema: lessonList },
+    },
+    problems: [],
+    handle: async () => json(200, await lessons.list()),
+  }),
+  endpoint({
+    method: 'GET',
+    path,
+    needs: 'follow',
+    tag,
+    summary: 'Read a lesson',
+    answers: { 200: { description: 'Its file.' } },
+    problems: ['lesson-not-found'],
+    handle: ({ param }) =>
+      answerResult(lessons.find(param('id')), ({ text }) => textAnswer('text/markdown', text)),
+  }),
+  bodyEndpoint({
+    method: 'PUT',
+    path,
+    needs: 'present',
+    action: 'Adding a lesson',
+    tag,
+    summary: 'Check and store a lesson',
+    description: 'Plays every story, table and try of the file, for at most 20 s.',
+    body: lessonBody,
+    takesMarkdown: true,
+    answers: {
+      200: { description: 'Replaced.', schema: lessonSummary },
+      201: { description: 'Added.', schema: lessonSummary },
+    },
+    problems: ['lesson-untrue', 'body-too-large', 'space-full', 'overloaded', 'storage-full'],
+    handle: ({ param }, { text }) => upload(lessons, param('id'), text),
+  }),
+  endpoint({
+    method: 'DELETE',
+    path,
+    needs: 'present',
+    action: 'Deleting a lesson',
+    tag,
+    summary: 'Delete an uploaded lesson',
+    description:
+      'A built-in lesson that it replaced comes back. Otherwise its solutions are deleted too.',
+    answers: { 204: { description: 'Deleted.' } },
+    problems: ['lesson-not-found', 'invalid-request'],
+    handle: async ({ param }) => {
+      const id = param('id');
+      const found = lessons.find(id);
+      if (!found.ok) return refuseFailure(found.failure);
+      if (found.value.isBuiltIn) {
+        return refuse(
+          problemFor(
+            'invalid-request',
+            `The lesson ${id} is built in. It can be replaced, not deleted.`,
+          ),
+        );
+      }
+      await lessons.delete(id);
+      if (lessons.get(id) === undefined) await solutions.clear(id);
+      return NO_CONTENT;
+    },
+  }),
+  bodyEndpoint({
+    method: 'PUT',
+    path: `${path}/mine`,
+    needs: 'follow',
+    tag,
+    summary: 'Hand in your solution',
+    body: solutionBody,
+    answers: { 200: { description: 'It replaces your earlier one.', schema: solutionDetail } },
+    problems: ['lesson-not-found', 'body-too-large', 'class-full'],
+    handle: async ({ param, caller: { person, name } }, body) => {
+      const found = lessons.find(param('id'));
+      if (!found.ok) return refuseFailure(found.failure);
+      return answerResult(await solutions.put(param('id'), { person, name, ...body }), (detail) =>
+        json(200, detail),
+      );
+    },
+  }),
+  queryEndpoint({
+    method: 'GET',
+    path: `${path}/solutions`,
+    needs: 'present',
+    action: 'Reading solutions',
+    tag,
+    summary: "List everybody's solutions",
+    description:
+      'Verdicts are as browsers reported them. `format=text` gives a file for `lesson grade`.',
+    query: solutionsQuery,
+    answers: { 200: { description: 'The newest of each person.', schema: solutionList } },
+    problems: ['lesson-not-found'],
+    handle: ({ param }, { format }) =>
+      answerResult(lessons.find(param('id')), ({ lesson: { id } }) => {
+        const all = solutions.list(id);
+        if (format === 'json') return json(200, all);
+        const named = all.map(({ name, person, solution }) => ({
+          name: `${name} (${person})`,
+          solution,
+        }));
+        return textAnswer('text/plain', formatSolutionList(id, named));
+      }),
+  }),
+];

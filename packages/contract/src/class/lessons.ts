@@ -1,0 +1,41 @@
+/**
+ * Lessons on a server, and the solutions that people hand in.
+ */
+import * as z from 'zod';
+
+/** A lesson file. Sending it as `text/markdown` means the same. */
+export const lessonBody = z.strictObject({ text: z.string() });
+
+export const lessonSummary = z.object({
+  id: z.string(),
+  title: z.string(),
+  digest: z.string(),
+  /** The number of ways of the task's program as given. */
+  ways: z.number(),
+  minutes: z.number(),
+  number: z.number().optional(),
+  /** False for an uploaded lesson, also where it replaces a built-in one. */
+  isBuiltIn: z.boolean(),
+});
+export type LessonSummary = z.infer<typeof lessonSummary>;
+export const lessonList = z.array(lessonSummary);
+
+/** `verdict` and `ways` are what the person's browser reports. The server does not check them. */
+export const solutionBody = z.strictObject({
+  solution: z.string(),
+  verdict: z.enum(['holds', 'broken', 'never-happens', 'not-allowed', 'unreadable']),
+  ways: z.number().int().min(0).default(0),
+  /** How many hints the person has opened. */
+  hints: z.number().int().min(0).optional(),
+});
+export type SolutionBody = z.input<typeof solutionBody>;
+
+export const solutionDetail = z.object({
+  person: z.string(),
+  name: z.string(),
+  ...solutionBody.shape,
+});
+export type SolutionDetail = z.infer<typeof solutionDetail>;
+export const solutionList = z.array(solutionDetail);
+
+export const solutionsQuery = z.strictObject({ format: z.enum(['json', 'text']).default('json') });

@@ -1,0 +1,28 @@
+/**
+ * Reads the lessons that ship in `lessons/`, for the command and the server.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { Lesson } from '../format/lesson.ts';
+import { parseLesson } from '../format/parse-lesson.ts';
+
+export interface LessonFile {
+  readonly lesson: Lesson;
+  readonly text: string;
+}
+
+const folder = fileURLToPath(new URL('../../../../lessons/', import.meta.url));
+
+export const builtInPaths = (): readonly string[] =>
+  readdirSync(folder)
+    .filter((name) => name.endsWith('.md'))
+    .toSorted()
+    .map((name) => folder + name);
+
+/** Leaves out a draft that does not parse; `lesson check` reports it. */
+export const builtInLessons = (): readonly LessonFile[] =>
+  builtInPaths().flatMap((path) => {
+    const text = readFileSync(path, 'utf8');
+    const parsed = parseLesson(text);
+    return parsed.ok ? { lesson: parsed.lesson, text } : [];
+  });

@@ -1,0 +1,78 @@
+/**
+ * `lesson grade`: prints one line of JSON for each solution, and nothing else.
+ */
+import { basename } from 'node:path';
+import { gradeSolution, WITHOUT_TIME_LIMIT } from '../check/grade-solution.ts';
+import type { Task } from '../format/lesson.ts';
+import { digestOf } from '../format/text.ts';
+import { canonicalSolution } from '../solution/apply-solution.ts';
+import type { Grade } from '../solution/grade.ts';
+import { parseSolutionList } from '../solution/solution-list.ts';
+import { filesAt, readLesson, readTextFile, type TextFile } from './files.ts';
+
+const exitCodes: Readonly<Record<Grade['verdict'], number>> = {
+  holds: 0,
+  broken: 1,
+  'never-happens': 1,
+  'not-allowed': 2,
+  unreadable: 2,
+};
+
+/** Names from an exported list begin with the file's, so that no file can speak for another. */
+function solutionsIn(
+  file: TextFile,
+  name: string,
+  lessonId: string,
+): readonly (TextFile & { name: string })[] {
+  const list = file.ok ? parseSolutionList(file.text) : undefined;
+  if (list === undefined) return [{ ...file, name }];
+  if (list.lessonId !== lessonId) {
+    return [
+      { ok: false, reason: `has the solutions to ${list.lessonId}. Name that lesson.`, name },
+    ];
+  }
+  if (list.solutions.length === 0) return [{ ok: false, reason: 'has no solutions.', name }];
+  return list.solutions.map((each) => ({
+    ok: true,
+    text: each.solution,
+    bytes: Buffer.from(each.solution),
+    name: `${name}#${each.name}`,
+  }));
+}
+
+/** Searches equal solutions once. A solution that makes the engine fail does not stop the others. */
+function graderOf(task: Task): (text: string) => Promise<Grade> {
+  const grades = new Map<string, Promise<Grade>>();
+  return (text) => {
+    const form = canonicalSolution(task, text);
+    const grade =
+      grades.get(form) ??
+      gradeSolution(task, text, WITHOUT_TIME_LIMIT).catch((error: unknown): Grade => ({
+        verdict: 'unreadable',
+        reason: `The search failed: ${String(error)}`,
+      }));
+    grades.set(form, grade);
+    return grade;
+  };
+}
+
+/** Returns the exit code of the worst verdict. */
+export async function gradeCommand(lessonName: string, names: readonly string[]): Promise<number> {
+  const { id, task } = readLesson(lessonName).lesson;
+  const paths = names.flatMap((name) => filesAt(name));
+  // Course platforms give each student a folder, with the same file name in each.
+  const needsFolders = new Set(paths.map((path) => basename(path))).size < new Set(paths).size;
+  const grade = graderOf(task);
+  let worst = 0;
+  for (const path of paths) {
+    for (const each of solutionsIn(readTextFile(path), needsFolders ? path : basename(path), id)) {
+      const { verdict, ...fields }: Grade = each.ok
+        ? await grade(each.text)
+        : { verdict: 'unreadable', reason: `The file ${each.reason}` };
+      const digest = each.bytes && digestOf(each.bytes);
+      console.log(JSON.stringify({ lesson: id, solution: each.name, digest, verdict, ...fields }));
+      worst = Math.max(worst, exitCodes[verdict]);
+    }
+  }
+  return worst;
+}
