@@ -409,7 +409,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
     '@stormglass/contract/lab',
     '@stormglass/client',
     ...studioPackages,
-    ...(folder === 'learn' ? ['@stormglass/lessons', '@stormglass/lessons/engine'] : []),
+    ...(folder === 'learn' ? ['@stormglass/lessons', '@stormglass/lessons/engine', 'preact'] : []),
     ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],
 });

@@ -1,4 +1,5 @@
 /** Starts the lessons in the page. */
+import { options } from 'preact';
 import { createRoot } from 'react-dom/client';
 import '../design/tokens.css';
 import '../design/base.css';
@@ -7,6 +8,9 @@ import { applyTheme } from '../design/theme.ts';
 import { isPacked } from './file/page-parts.ts';
 import { LearnApp } from './LearnApp.tsx';
 import { startRouting } from './state/route.ts';
+
+// Preact would delay effects past the next paint, and a quick second key would reach a stale handler.
+options.requestAnimationFrame = (runEffects) => queueMicrotask(runEffects);
 
 applyTheme();
 startRouting();
