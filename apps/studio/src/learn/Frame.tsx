@@ -104,7 +104,7 @@ function Trail({ lesson }: { readonly lesson: Lesson | undefined }) {
   );
 }
 
-function StepMarks({ step, count }: { readonly step: number; readonly count: number }) {
+export function StepMarks({ step, count }: { readonly step: number; readonly count: number }) {
   const name = step > count ? 'All steps done' : `Step ${step} of ${count}`;
   return (
     <span role="img" aria-label={name} className={styles['steps']}>

@@ -1,5 +1,5 @@
 /** Chooses between the list, the player, the presenter's view and the hand-out. */
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { useClass } from '../class/class-store.ts';
 import { useFollowing } from '../class/use-following.ts';
 import { TouchButton } from '../ui/TouchButton.tsx';
@@ -7,6 +7,7 @@ import { Frame, RouteLink } from './Frame.tsx';
 import { LessonList } from './list/LessonList.tsx';
 import { Player } from './player/Player.tsx';
 import { digestOfLesson, refreshList } from './state/library.ts';
+import { showNotice } from './state/notice.ts';
 import { navigate, placeOf, routeStore, useRoute } from './state/route.ts';
 import { useLesson } from './state/use-lesson.ts';
 import styles from './Frame.module.css';
@@ -27,10 +28,33 @@ export function LearnApp() {
   return isList ? <LessonList /> : <OpenLesson key={id} id={id} />;
 }
 
+const loadPresenter = () => import('./present/Presenter.tsx');
+const loadPaper = () => import('./paper/Paper.tsx');
+
+const backToPlayer = (): void => navigate({ id: routeStore.getState().id });
+
+/** Loads a view when it is first wanted. If that fails, the player stays and says so. */
+function useView<Module>(isWanted: boolean, load: () => Promise<Module>): Module | undefined {
+  const [loaded, setLoaded] = useState<Module>();
+  useEffect(() => {
+    if (!isWanted) return;
+    load().then(setLoaded, () => {
+      backToPlayer();
+      showNotice('That view needs the server. Connect, then reload the page.');
+    });
+  }, [isWanted, load]);
+  return isWanted ? loaded : undefined;
+}
+
 function OpenLesson({ id }: { readonly id: string }) {
   const { lesson, failure } = useLesson(id);
+  const { view } = useRoute();
+  const present = useView(view === 'present', loadPresenter);
+  const paper = useView(view === 'paper', loadPaper);
   if (lesson === undefined) return <Missing failure={failure} />;
-  return <Player key={digestOfLesson(lesson)} lesson={lesson} />;
+  if (view === undefined) return <Player key={digestOfLesson(lesson)} lesson={lesson} />;
+  if (paper !== undefined) return <paper.Paper lesson={lesson} onLeave={backToPlayer} />;
+  return present && <present.Presenter lesson={lesson} onLeave={backToPlayer} />;
 }
 
 function Missing({ failure }: { readonly failure: string | undefined }) {

@@ -153,7 +153,7 @@ function isHere(event: KeyboardEvent, within: Within): boolean {
 }
 
 /** Text fields, dialogs and menus come first, and Space or Enter presses the control that has the focus. */
-function isForStep({ target, code, key, shiftKey }: KeyboardEvent): boolean {
+export function isForStep({ target, code, key, shiftKey }: KeyboardEvent): boolean {
   const pressed =
     key === 'Enter' && !shiftKey ? ', button, a, summary' : code === 'Space' ? ', button' : '';
   const owners = `[role="dialog"], [role="menu"], [role="listbox"]${pressed}`;
@@ -185,7 +185,7 @@ const byCode = (key: string): string =>
  * Whether to match the physical key: non-Latin layouts have no Latin letters, and French has no plain
  * digits.
  */
-const goesByCode = ({ key, code }: KeyboardEvent): boolean =>
+export const goesByCode = ({ key, code }: KeyboardEvent): boolean =>
   code.startsWith('Digit') ||
   (code.startsWith('Key') ? !/^\p{sc=Latin}$/u.test(key) : /[^\p{ASCII}\p{sc=Latin}]/u.test(key));
 

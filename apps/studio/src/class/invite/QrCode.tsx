@@ -3,7 +3,12 @@ import { useMemo } from 'react';
 import { encode } from 'uqr';
 import styles from './Invitation.module.css';
 
-export function QrCode({ text }: { readonly text: string }) {
+interface QrCodeProps {
+  readonly text: string;
+  readonly label?: string;
+}
+
+export function QrCode({ text, label = 'QR code of the invitation' }: QrCodeProps) {
   const { size, path } = useMemo(() => {
     // The lowest error correction gives the largest squares.
     const code = encode(text, { ecc: 'L', boostEcc: true, border: 3 });
@@ -13,12 +18,7 @@ export function QrCode({ text }: { readonly text: string }) {
     return { size: code.size, path: squares.join('') };
   }, [text]);
   return (
-    <svg
-      className={styles['qr']}
-      viewBox={`0 0 ${size} ${size}`}
-      role="img"
-      aria-label="QR code of the invitation"
-    >
+    <svg className={styles['qr']} viewBox={`0 0 ${size} ${size}`} role="img" aria-label={label}>
       <rect width={size} height={size} rx={1} fill="white" />
       <path d={path} fill="black" shapeRendering="crispEdges" />
     </svg>

@@ -30,7 +30,7 @@ export function questionView(
   const led = hasPresenter(state) && lead?.at?.lesson?.id === lessonId ? lead.at.lesson : undefined;
   const ledStep = led?.step ?? 1;
   if (ledStep > step || (led === undefined && hasPresenter(state))) return alone;
-  if (ledStep === step && led?.show === 'reveal')
+  if (ledStep === step && (led?.show === 'reveal' || led?.show === 'cut'))
     return { ...alone, status: 'revealed', isShown: true };
   if (vote !== undefined) return { status: 'closed', mine: state.mine };
   return led === undefined || (state.isAside && isAnswered) ? alone : { status: 'ready' };

@@ -6,7 +6,7 @@ import { type Script, wholeScript } from './script.ts';
 import { ScriptStage } from './ScriptStage.tsx';
 import { useScene, type View } from './use-scene.ts';
 
-interface StoryProps {
+export interface StoryProps {
   readonly lines: readonly string[];
   readonly level: ConsistencyLevel;
 }

@@ -1,5 +1,5 @@
 /** The two halves of a task: tries and hints in the text, program and counterexample on the stage. */
-import { canonicalSolution, digestOf, type Lesson } from '@stormglass/lessons';
+import type { Lesson } from '@stormglass/lessons';
 import { Lightbulb, Pencil } from 'lucide-react';
 import { useMemo } from 'react';
 import { announce } from '../../class/announce.ts';
@@ -10,6 +10,7 @@ import { Phrase } from '../prose/Prose.tsx';
 import { StoryStage } from '../stage/Story.tsx';
 import { changeProgress, useProgress } from '../state/progress.ts';
 import { ProgramEditor, ProgramListing } from './Program.tsx';
+import { shuffledTries } from './shuffled-tries.ts';
 import { SolutionCard } from './SolutionCard.tsx';
 import { ruleWords } from './task-words.ts';
 import type { TaskWork } from './use-task.ts';
@@ -21,16 +22,6 @@ interface TaskProps {
   readonly lesson: Lesson;
   readonly task: TaskWork;
 }
-
-/** Files list the right tries last. This order hides that, and is the same on every phone. */
-const shuffledTries = ({ id, task }: Lesson) =>
-  task.tries
-    .map(({ title, why, lines }) => ({
-      title,
-      why,
-      solution: canonicalSolution(task, lines.join('\n')),
-    }))
-    .toSorted((a, b) => (digestOf(id + a.title) < digestOf(id + b.title) ? -1 : 1));
 
 export function TaskText({ lesson, task }: TaskProps) {
   const offered = useMemo(() => shuffledTries(lesson), [lesson]);

@@ -1,0 +1,30 @@
+/** The presenter's keys. Each is a button too, for a screen without a keyboard. */
+import styles from './Notes.module.css';
+
+const KEYS = [
+  ['ArrowRight', '→', 'Next event, then next step'],
+  ['ArrowLeft', '←', 'Back'],
+  ['q', 'Q', 'Open or close the question'],
+  ['r', 'R', 'Reveal'],
+  ['t', 'T', 'Talk to your neighbour'],
+  ['h', 'H', 'Count hands'],
+  ['6', '1–6', 'Play this at that level'],
+  ['l', 'L', 'Draw the causal cut'],
+  ['w', 'W', 'Wall of solutions'],
+  ['i', 'I', 'Invitation'],
+  ['b', 'B', 'Blank'],
+  ['n', 'N', 'Notes in a second window'],
+  ['Escape', 'Esc', 'Leave'],
+] as const;
+
+export function KeyList({ onPress }: { readonly onPress: (key: string) => void }) {
+  return (
+    <div className={styles['keys']}>
+      {KEYS.map(([key, label, title]) => (
+        <button key={key} type="button" onClick={() => onPress(key)}>
+          <kbd>{label}</kbd> {title}
+        </button>
+      ))}
+    </div>
+  );
+}

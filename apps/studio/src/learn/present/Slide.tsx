@@ -1,0 +1,106 @@
+/** One step on the wall, with its question and its footer. */
+import type { Lesson } from '@stormglass/lessons';
+import { useClass } from '../../class/class-store.ts';
+import { levelWords } from '../../text/levels.ts';
+import { letterOf } from '../player/use-question.ts';
+import { Phrase } from '../prose/Prose.tsx';
+import { questionOf } from '../prose/question-of.ts';
+import type { Script } from '../stage/script.ts';
+import { useScene } from '../stage/use-scene.ts';
+import type { Place } from '../state/place-store.ts';
+import { shuffledTries } from '../task/shuffled-tries.ts';
+import { Ballot } from './Ballot.tsx';
+import { Footer } from './Footer.tsx';
+import { nextStepWords, voteWords } from './next-words.ts';
+import { StorySlide } from './StorySlide.tsx';
+import { type Vote } from './votes.ts';
+import styles from './Presenter.module.css';
+
+/** A longer question would take a second line from the picture; the text below has it too. */
+const HEADING_LENGTH_MAX = 36;
+
+interface SlideProps {
+  readonly lesson: Lesson;
+  readonly place: Place;
+  readonly script: Script;
+  readonly vote: Vote;
+  readonly isCounting: boolean;
+}
+
+export function Slide({ lesson, place, script, vote, isCounting }: SlideProps) {
+  const { scene, failure } = useScene(script, place);
+  const here = useClass(({ people }) => people?.here ?? 0);
+  const step = lesson.steps[place.step - 1];
+  if (step === undefined) return null;
+  const isMasked = script.maskIndex !== undefined;
+  const question = step.answers === undefined ? step.title : questionOf(step);
+  const showsCut = !isMasked && place.show === 'cut';
+  const isCompared = (scene?.stories.length ?? 1) > 1;
+  // Two levels need the whole width, unless they are the answer.
+  const answers =
+    isCompared && (showsCut || script.against === undefined) ? undefined : step.answers;
+  const coming = scene?.rows[scene.event]?.head;
+  const footerWords = () => {
+    if (isCounting)
+      return `A to ${letterOf((step.answers?.length ?? 1) - 1)} add a hand, Backspace takes one back. Esc ends.`;
+    if (isMasked && (coming === undefined || vote.status !== 'ready')) return voteWords(vote, here);
+    return coming === undefined ? nextStepWords(lesson, place.step) : `Next: ${coming.text}`;
+  };
+  return (
+    <>
+      <main lang={lesson.language} aria-busy={scene?.script !== script}>
+        <div className={styles['slide']}>
+          <h1>
+            <Phrase prose={question.length > HEADING_LENGTH_MAX ? step.title : question} />
+          </h1>
+          {failure !== undefined && <p role="alert">This story cannot be played. {failure}</p>}
+          {scene && (
+            <StorySlide
+              step={step}
+              scene={scene}
+              showsCut={showsCut}
+              isNarrow={answers !== undefined}
+            />
+          )}
+        </div>
+        {answers && <Ballot answers={answers} vote={vote} isCounting={isCounting} />}
+      </main>
+      <Footer sentence={footerWords()}>
+        {!isCompared && (
+          <span>
+            Level <b>{levelWords(scene?.stories[0]?.level ?? script.level)}</b>
+          </span>
+        )}
+      </Footer>
+    </>
+  );
+}
+
+/** The task with its tries, or after the last step the things to remember. */
+export function ListSlide({ lesson, place }: Pick<SlideProps, 'lesson' | 'place'>) {
+  const step = lesson.steps[place.step - 1];
+  const items =
+    step === undefined ? lesson.remember : shuffledTries(lesson).map(({ title }) => title);
+  return (
+    <>
+      <main lang={lesson.language}>
+        <div className={styles['slide']}>
+          <h1>
+            <Phrase prose={step?.title ?? 'Remember'} />
+          </h1>
+          <ul className={styles['list']}>
+            {items.map((item) => (
+              <li key={item}>
+                <Phrase prose={item} />
+              </li>
+            ))}
+          </ul>
+          <p className={styles['sentence']}>
+            <Phrase prose={step?.prose ?? lesson.goal} />
+          </p>
+        </div>
+      </main>
+      <Footer sentence={nextStepWords(lesson, place.step)} />
+    </>
+  );
+}

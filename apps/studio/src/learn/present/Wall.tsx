@@ -1,0 +1,176 @@
+/** The wall of solutions. Each text is searched again here, because a phone may report any verdict. */
+import type { Lesson } from '@stormglass/lessons';
+import { useEffect, useRef, useState } from 'react';
+import { useClass } from '../../class/class-store.ts';
+import { StateMark } from '../../run/marks/StateMark.tsx';
+import { grade } from '../engine/engine-client.ts';
+import { Phrase } from '../prose/Prose.tsx';
+import type { Search } from '../task/search.ts';
+import { shuffledTries } from '../task/shuffled-tries.ts';
+import { searchWords } from '../task/task-words.ts';
+import { Footer } from './Footer.tsx';
+import { BACK_KEYS, NEXT_KEYS } from './presentation.ts';
+import { useKeys } from './use-keys.ts';
+import { usePolled } from './use-polled.ts';
+import { type HandedIn, hintWords, type WallRow, wallRowsOf } from './wall-rows.ts';
+import { WallStory } from './WallStory.tsx';
+import frame from './Presenter.module.css';
+import styles from './Wall.module.css';
+
+/** Searches the solutions one at a time, always the first that has no result yet. */
+function useSearches(lesson: Lesson, solutions: readonly string[]): (solution: string) => Search {
+  const [searches, setSearches] = useState<ReadonlyMap<string, Search>>(new Map());
+  const next = solutions.find((solution) => !searches.has(solution));
+  useEffect(() => {
+    if (next === undefined) return undefined;
+    const wanted = new AbortController();
+    const keep = (search: Search) => setSearches((all) => new Map(all).set(next, search));
+    grade(lesson, next, { signal: wanted.signal }).then(
+      (result) => keep({ status: 'done', grade: result }),
+      (error: unknown) =>
+        wanted.signal.aborted || keep({ status: 'failed', reason: String(error) }),
+    );
+    return () => wanted.abort();
+  }, [lesson, next]);
+  return (solution) => searches.get(solution) ?? { status: 'running' };
+}
+
+function promptOf(row: WallRow | undefined): string {
+  if (row === undefined) return 'Nobody has tried a change yet.';
+  const { length } = row.names;
+  return length === 0
+    ? 'Who chose this one, and why?'
+    : `Who can say why ${length} of you chose it?`;
+}
+
+interface WallProps {
+  readonly lesson: Lesson;
+  readonly notes: Window | undefined;
+  readonly isBlank: boolean;
+}
+
+export function Wall({ lesson, notes, isBlank }: WallProps) {
+  const handedIn = usePolled<HandedIn>(`/lessons/${lesson.id}/solutions`) ?? [];
+  const here = useClass(({ people }) => people?.here ?? 0);
+  const [chosen, choose] = useState<string>();
+  const [showsNames, setShowsNames] = useState(false);
+  const hasPhones = here > 0 || handedIn.length > 0;
+  const rows = hasPhones
+    ? wallRowsOf(lesson, handedIn)
+    : shuffledTries(lesson).map((each): WallRow => ({ ...each, names: [] }));
+  const index = Math.max(
+    0,
+    rows.findIndex(({ solution }) => solution === chosen),
+  );
+  const selected = rows[index];
+  const searchOf = useSearches(
+    lesson,
+    [selected, ...rows].flatMap((row) => row?.solution ?? []),
+  );
+  useKeys(notes, (key) => {
+    const offset =
+      Number([...NEXT_KEYS, 'ArrowDown'].includes(key)) -
+      Number([...BACK_KEYS, 'ArrowUp'].includes(key));
+    if (!isBlank) choose((rows[index + offset] ?? selected)?.solution);
+  });
+  const thinking = Math.max(0, here - handedIn.length);
+  const hints = hintWords(handedIn);
+  return (
+    <>
+      <main>
+        <div className={frame['slide']}>
+          <h1>{hasPhones ? 'What you have tried' : 'What you could try'}</h1>
+          <div className={styles['wall']}>
+            <div>
+              <ul aria-label="Solutions">
+                {rows.map((row) => (
+                  <Solution
+                    key={row.solution}
+                    row={row}
+                    search={searchOf(row.solution)}
+                    isSelected={row === selected}
+                    showsNames={showsNames}
+                    onSelect={() => choose(row.solution)}
+                  />
+                ))}
+              </ul>
+              {(thinking > 0 || hints !== '') && (
+                <p className={styles['row']}>
+                  <b>{thinking}</b>{' '}
+                  <span>
+                    still thinking <small>{hints}</small>
+                  </span>
+                </p>
+              )}
+            </div>
+            {selected && (
+              <WallStory
+                key={selected.solution}
+                lesson={lesson}
+                row={selected}
+                search={searchOf(selected.solution)}
+              />
+            )}
+          </div>
+        </div>
+      </main>
+      <Footer sentence={promptOf(selected)}>
+        {hasPhones && (
+          <button type="button" onClick={() => setShowsNames(!showsNames)}>
+            {showsNames ? 'Hide names' : 'Show names'}
+          </button>
+        )}
+      </Footer>
+    </>
+  );
+}
+
+interface SolutionProps {
+  readonly row: WallRow;
+  readonly search: Search;
+  readonly isSelected: boolean;
+  readonly showsNames: boolean;
+  readonly onSelect: () => void;
+}
+
+function Solution({
+  row: { title, solution, names },
+  search,
+  isSelected,
+  showsNames,
+  onSelect,
+}: SolutionProps) {
+  const item = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (isSelected) item.current?.scrollIntoView({ block: 'nearest' });
+  }, [isSelected]);
+  const holds = search.status === 'done' && search.grade.verdict === 'holds';
+  const status = search.status === 'running' ? 'running' : holds ? 'succeeded' : 'failed';
+  return (
+    <li ref={item}>
+      <button
+        type="button"
+        className={styles['row']}
+        data-status={status}
+        aria-pressed={isSelected}
+        onClick={onSelect}
+      >
+        {names.length > 0 && <b>{names.length}</b>}{' '}
+        <span>
+          {title === undefined ? (
+            <code>
+              {isSelected
+                ? solution || 'no change'
+                : solution.replaceAll('\n', '; ') || 'no change'}
+            </code>
+          ) : (
+            <Phrase prose={title} />
+          )}{' '}
+          <small>{searchWords(search).toLowerCase()}</small>{' '}
+          {showsNames && <small>{names.join(', ')}</small>}
+        </span>
+        <StateMark status={status} />
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,69 @@
+/** The result of the selected solution. A way that breaks it plays event by event. */
+import type { Lesson } from '@stormglass/lessons';
+import { useEffect, useState } from 'react';
+import { Phrase } from '../prose/Prose.tsx';
+import { EventTable } from '../stage/EventTable.tsx';
+import { type StoryProps, useWholeScript } from '../stage/Story.tsx';
+import { useScene } from '../stage/use-scene.ts';
+import type { Search } from '../task/search.ts';
+import { neverHappensWords, ruleWords, searchWords } from '../task/task-words.ts';
+import type { WallRow } from './wall-rows.ts';
+import styles from './Wall.module.css';
+
+const EVENT_MS = 600;
+
+interface WallStoryProps {
+  readonly lesson: Lesson;
+  readonly row: WallRow;
+  readonly search: Search;
+}
+
+export function WallStory({ lesson: { task }, row, search }: WallStoryProps) {
+  const result = search.status === 'done' ? search.grade : search;
+  const rule = task.rules.find(({ text }) => 'rule' in result && text === result.rule);
+  return (
+    <section className={styles['story']} aria-label="The selected solution">
+      {'schedule' in result ? (
+        <>
+          <h2>The way that breaks it</h2>
+          <Playing lines={result.schedule} level={result.level} />
+          {rule && (
+            <p data-broken>
+              <Phrase prose={ruleWords(rule)} />
+            </p>
+          )}
+        </>
+      ) : (
+        <>
+          <h2>{searchWords(search)}</h2>
+          {'reason' in result && <p>{result.reason}</p>}
+          {rule && <p>{neverHappensWords(rule)}</p>}
+          {search.status === 'done' && row.why !== undefined && (
+            <p>
+              <Phrase prose={row.why} />
+            </p>
+          )}
+        </>
+      )}
+    </section>
+  );
+}
+
+function Playing(props: StoryProps) {
+  const { scene, failure } = useScene(useWholeScript(props));
+  const [index, setIndex] = useState(() =>
+    matchMedia('(prefers-reduced-motion: reduce)').matches ? Infinity : 0,
+  );
+  const rows =
+    scene?.rows.filter(({ head: { event } }) => event?.kind !== 'stage' || event.verb !== 'init') ??
+    [];
+  const { length } = rows;
+  useEffect(() => {
+    const timer = index < length ? setTimeout(() => setIndex(index + 1), EVENT_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [index, length]);
+  if (scene === undefined) return failure;
+  const event = rows[index]?.number ?? scene.event;
+  const playFrom = (number: number) => setIndex(rows.findIndex((row) => row.number === number));
+  return <EventTable scene={{ ...scene, event }} variant="slide" rows={rows} onEvent={playFrom} />;
+}

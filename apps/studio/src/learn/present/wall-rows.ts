@@ -1,0 +1,40 @@
+/** Groups the solutions that were handed in. Pure. */
+import { canonicalSolution, type Lesson } from '@stormglass/lessons';
+import { shuffledTries } from '../task/shuffled-tries.ts';
+
+export interface HandedIn {
+  readonly name: string;
+  readonly solution: string;
+  /** How many hints the person has opened. */
+  readonly hints?: number | undefined;
+}
+
+export interface WallRow {
+  /** In its canonical form. */
+  readonly solution: string;
+  readonly names: readonly string[];
+  /** The lesson's own words, in Markdown, if the solution is one of its tries. */
+  readonly title?: string | undefined;
+  readonly why?: string | undefined;
+}
+
+/** Equal solutions share a row, and the most frequent one comes first. */
+export function wallRowsOf(lesson: Lesson, handedIn: readonly HandedIn[]): WallRow[] {
+  const tries = shuffledTries(lesson);
+  return [...Map.groupBy(handedIn, ({ solution }) => canonicalSolution(lesson.task, solution))]
+    .map(([solution, people]) => ({
+      ...tries.find((each) => each.solution === solution),
+      solution,
+      names: people.map(({ name }) => name),
+    }))
+    .toSorted((a, b) => b.names.length - a.names.length);
+}
+
+/** Names the furthest hint that anybody needed; empty if nobody opened one. */
+export function hintWords(handedIn: readonly HandedIn[]): string {
+  const furthest = Math.max(0, ...handedIn.map(({ hints = 0 }) => hints));
+  const { length } = handedIn.filter(({ hints }) => hints === furthest);
+  return furthest === 0
+    ? ''
+    : `hint ${furthest} was opened ${length === 1 ? 'once' : `${length} times`}`;
+}
