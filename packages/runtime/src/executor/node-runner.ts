@@ -44,6 +44,9 @@ import { Utilisation } from './utilisation.ts';
 /** Writes listed in `function.triggered`. Bounded, because every trigger of a chain repeats them. */
 const WRITES_SHOWN_MAX = 64;
 
+/** After so many attempts a starved call counts as long, well before the invocation runs out of attempts. */
+const STARVED_ATTEMPTS_MAX = 3;
+
 interface NodeRunnerOptions {
   readonly executor: ExecutorId;
   readonly worker: WorkerId;
@@ -231,8 +234,12 @@ export class NodeRunner {
     if (outcome.status === 'cut-off') {
       this.#emitFinished(call, { status: 'cancelled' });
       this.#close(call);
-      const cause = `${call.definition.name} computes for long: it gets a worker of its own.`;
-      this.restart(local, node, call.session, lostReason(cause), true);
+      const { name } = call.definition;
+      const isLong = outcome.isStarved !== true || local.attempt > STARVED_ATTEMPTS_MAX;
+      const cause = isLong
+        ? `${name} computes for long: it gets a worker of its own.`
+        : `The machine was too busy for ${name}.`;
+      this.restart(local, node, call.session, lostReason(cause), isLong);
       this.#stopOthers(local);
       return;
     }

@@ -43,8 +43,11 @@ export type Outcome =
    * run again.
    */
   | { readonly status: 'failed'; readonly failure: Failure }
-  /** The call exceeded its time slice, and may run again without one. */
-  | { readonly status: 'cut-off' };
+  /**
+   * The call exceeded its time slice, and may run again without one. `isStarved`: it hardly got the CPU
+   * meanwhile, so it may well be short.
+   */
+  | { readonly status: 'cut-off'; readonly isStarved?: true | undefined };
 
 export interface FunctionCall {
   /** The call's address, as `cloud.id` returns it; unique in the host. */

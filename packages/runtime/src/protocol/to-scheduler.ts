@@ -73,6 +73,14 @@ const schedulerFlush = z.object({
   session,
 });
 
+/** An executor has handled the `executor.start` of an attempt in a limited space. */
+const schedulerStarted = z.object({
+  type: z.literal('scheduler.started'),
+  invocation: z.string(),
+  attempt: z.number(),
+  executor: z.string(),
+});
+
 /** Answers `executor.probe`. */
 const schedulerProgress = z.object({
   type: z.literal('scheduler.progress'),
@@ -190,6 +198,7 @@ export const toScheduler = [
   schedulerFailed,
   schedulerRestart,
   schedulerFlush,
+  schedulerStarted,
   schedulerProgress,
   schedulerReport,
   schedulerUtilisation,

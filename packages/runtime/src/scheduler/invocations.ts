@@ -196,7 +196,7 @@ export class Invocations {
   /** Whether one more worker would let an invocation of a limited space begin. */
   get isIdleWorkerWanted(): boolean {
     return [...this.#waiting].some(
-      (one) => one.plan.space !== undefined && this.#spacePlacer?.mayReserve(one) === true,
+      (one) => one.plan.space !== undefined && this.#spacePlacer?.wantsWorker(one) === true,
     );
   }
 
@@ -271,6 +271,7 @@ export class Invocations {
     const isLong = invocation.wasCutOff || this.#computeHistory.isLong(plan);
     const isBulk = this.#bulk.isExpected(invocation);
     const isUntried = this.#computeHistory.isUntried(plan);
+    invocation.isUntried = isUntried;
     // An untried function may well use the keys of the last bulk call.
     const expected = { isLong, isBulk: isBulk || isUntried };
     const placement = this.#placementOf(invocation, expected);
@@ -290,7 +291,6 @@ export class Invocations {
       invocation.attempt === 1 ? workers : cachesOf(schedule, invocation.workers);
     invocation.sliceMs = sliceMs;
     invocation.isLong = isLong;
-    invocation.isUntried = isUntried;
     invocation.placedUs = this.#ports.clock.nowUs();
     for (const { executor } of schedule.values()) this.#addLoad(executor, 1);
     if (isBulk) this.#bulk.onPlaced(invocation);
@@ -600,6 +600,14 @@ export class Invocations {
         other.plan.space === invocation.plan.space ? invocation.plan.label : 'A function';
       this.#restart(other, lostReason(`${name} moves much data on ${worker}.`), []);
     }
+  }
+
+  onStarted(message: MessageOf<'scheduler.started'>): void {
+    const invocation = this.#inFlight.get(message.invocation);
+    if (invocation?.attempt === message.attempt)
+      this.#spacePlacer?.onStarted(invocation, message.executor);
+    // Also for an attempt that has been replaced meanwhile, which has made room too.
+    this.beginWaiting();
   }
 
   onProgress(message: MessageOf<'scheduler.progress'>): void {

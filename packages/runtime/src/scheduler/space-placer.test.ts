@@ -45,16 +45,14 @@ function start(workers: number) {
   /** The attempts that were started since the last call. */
   const started = () => [
     ...new Map(
-      stage
-        .take('executor.start')
-        .map(({ session: { invocation }, schedule, sliceMs }) => [
+      stage.take('executor.start').map(({ session: { invocation }, schedule, sliceMs }) => [
+        invocation,
+        {
           invocation,
-          {
-            invocation,
-            sliceMs,
-            workers: [...new Set(schedule.values().map(({ worker }) => worker))],
-          },
-        ]),
+          sliceMs,
+          workers: [...new Set(schedule.values().map(({ worker }) => worker))],
+        },
+      ]),
     ).values(),
   ];
   /** Invokes a DAG of two parallel nodes. */
@@ -92,7 +90,7 @@ function start(workers: number) {
     scheduler.receive({ ...restart, invocation, reason: lostReason(''), participants: [] });
     return started();
   }
-  return { stage, added, join, started, invoke, cutOff };
+  return { scheduler, stage, added, join, started, invoke, cutOff };
 }
 
 test('[SPACE5] parallel loops get a slice, then one worker that nobody else is placed on', () => {
@@ -134,4 +132,15 @@ test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
   expect(started()).toMatchObject([{ invocation: 'second' }]);
   stage.advance(1_999);
   expect(stage.take('invoked')).toEqual([]);
+});
+
+test('[SPACE5] a crowd waits in the scheduler until the workers have got to the attempts before', () => {
+  const { scheduler, invoke, started, added } = start(2);
+  expect(['a', 'b', 'c', 'd', 'e', 'f'].flatMap((space) => invoke(space))).toHaveLength(4);
+  for (const executor of ['w1/e1', 'w2/e1']) {
+    expect(started()).toEqual([]);
+    scheduler.receive({ type: 'scheduler.started', invocation: 'a', attempt: 1, executor });
+  }
+  expect(started()).toMatchObject([{ invocation: 'e' }]);
+  expect(added).toEqual([]);
 });

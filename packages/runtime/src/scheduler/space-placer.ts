@@ -2,11 +2,11 @@
  * Places the attempts of limited spaces, whose code may be anything. Such an attempt either shares workers
  * under a time slice, or has one worker to itself. So it never blocks anybody for longer than a slice.
  */
-import type { Key, NodeId, SpaceId } from '@stormglass/core';
+import type { ExecutorId, Key, NodeId, SpaceId } from '@stormglass/core';
 import { SLICE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Fleet, WorkerState } from './fleet.ts';
-import type { Invocation } from './invocation.ts';
+import { executorsOf, type Invocation } from './invocation.ts';
 import { placeByLocality, type Placed } from './placer.ts';
 import type { Plan } from './plan.ts';
 
@@ -18,9 +18,22 @@ const UNRESERVED_WORKERS = 2;
 /** Workers for all the spaces together whose last invocation ran out of time. */
 const RUNAWAY_WORKERS_MAX = 2;
 
+/**
+ * Attempts that may queue at the workers. Further ones wait in the scheduler, where they use up no running
+ * time and stand in nobody's way.
+ */
+const STARTING_MAX = 4;
+
+const flushingPlans = new WeakMap<Plan, boolean>();
+
 /** A flush must not be repeated after a cut-off. Mail may be: in a space it stays within the attempt. */
-const mayFlush = ({ definitions }: Plan): boolean =>
-  [...definitions.values()].some(({ source }) => /\bflush\b/u.test(source));
+function mayFlush(plan: Plan): boolean {
+  const known =
+    flushingPlans.get(plan) ??
+    [...plan.definitions.values()].some(({ source }) => /\bflush\b/u.test(source));
+  flushingPlans.set(plan, known);
+  return known;
+}
 
 export class SpacePlacer {
   readonly #fleet: Fleet;
@@ -28,6 +41,9 @@ export class SpacePlacer {
   readonly #workersMax: number;
   /** Invocation → ends the reservation of its worker. */
   readonly #reservations = new Map<Invocation, () => void>();
+  /** Invocation → the executors that have not yet got to its time-sliced attempt. */
+  readonly #starting = new Map<Invocation, Set<ExecutorId>>();
+  readonly #needingOwnWorker = new WeakSet<Invocation>();
   readonly #runaways = new Set<SpaceId | undefined>();
 
   /** @param workersMax the limit of the worker pool, at least 2 */
@@ -45,18 +61,32 @@ export class SpacePlacer {
   ): Placed | undefined {
     const { plan } = invocation;
     if (isLong || mayFlush(plan)) return this.#placeAlone(invocation);
+    if (this.#starting.size >= STARTING_MAX) return undefined;
     const { nodes, edges } = plan.dag;
     const keysOf = (node: NodeId): readonly Key[] => refs.get(node) ?? [];
     const schedule = placeByLocality(
       { space: plan.space, nodes, edges, order: plan.order, keysOf, nowUs: this.#clock.nowUs() },
       this.#fleet,
     );
+    if (schedule === undefined) return undefined;
+    this.#starting.set(invocation, new Set(executorsOf(schedule)));
     const shareMs = Math.round(ROUND_MS / (this.#fleet.load + nodes.length));
-    return schedule && { schedule, sliceMs: Math.max(SLICE_MS_MIN, Math.min(SLICE_MS, shareMs)) };
+    return { schedule, sliceMs: Math.max(SLICE_MS_MIN, Math.min(SLICE_MS, shareMs)) };
+  }
+
+  onStarted(invocation: Invocation, executor: ExecutorId): void {
+    const executors = this.#starting.get(invocation);
+    executors?.delete(executor);
+    if (executors?.size === 0) this.#starting.delete(invocation);
+  }
+
+  /** Whether one more worker would let a waiting invocation begin. */
+  wantsWorker(invocation: Invocation): boolean {
+    return this.#needingOwnWorker.has(invocation) && this.#mayReserve(invocation);
   }
 
   /** Whether the spaces' share of the pool has room for the invocation. */
-  mayReserve(invocation: Invocation): boolean {
+  #mayReserve(invocation: Invocation): boolean {
     if (this.#reservations.size >= Math.max(1, this.#workersMax - UNRESERVED_WORKERS)) return false;
     if (!this.#isRunaway(invocation)) return true;
     return (
@@ -68,12 +98,14 @@ export class SpacePlacer {
   /** Waiting invocations of a lower rank get a worker first. */
   rankOf(invocation: Invocation): number {
     if (invocation.plan.space === undefined) return 0;
-    if (this.#isRunaway(invocation)) return 3;
-    return invocation.wasCutOff ? 2 : 1;
+    if (this.#isRunaway(invocation)) return 4;
+    if (!invocation.isUntried) return 1;
+    return invocation.wasCutOff ? 3 : 2;
   }
 
   /** Call when an attempt has ended. */
   release(invocation: Invocation): void {
+    this.#starting.delete(invocation);
     this.#reservations.get(invocation)?.();
     this.#reservations.delete(invocation);
   }
@@ -89,7 +121,8 @@ export class SpacePlacer {
 
   /** All nodes go to one executor, so parallel loops share one thread and one deadline. */
   #placeAlone(invocation: Invocation): Placed | undefined {
-    const worker = this.mayReserve(invocation) ? this.#workerToReserve() : undefined;
+    this.#needingOwnWorker.add(invocation);
+    const worker = this.#mayReserve(invocation) ? this.#workerToReserve() : undefined;
     const executor = worker?.executors[0];
     if (worker === undefined || executor === undefined) return undefined;
     this.#reservations.set(invocation, this.#fleet.reserve(worker, this.#clock.nowUs()));

@@ -113,6 +113,14 @@ export interface IsolateHostOptions {
 const ENTRY_MS_MAX = 10;
 const ENTRY_REQUESTS_MIN = 100;
 
+/** A call that has used less CPU time when its slice ends was only kept waiting by a busy machine. */
+const STARVED_CPU_MS_MAX = 4;
+
+function threadCpuMs(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1_000;
+}
+
 /**
  * One call between `start` and `finished`.
  */
@@ -134,6 +142,8 @@ class ActiveCall {
   /** The listener must not be called any more. */
   isOver = false;
   lastRefusal: Failure | undefined;
+  /** CPU time of the call's entries. Measured only under a time slice in a limited space. */
+  cpuMs = 0;
   #timer: NodeJS.Timeout | undefined;
   #logLines = 0;
   /** Start of the call's current entry, and the number of requests made since. */
@@ -213,6 +223,7 @@ interface EntryTime {
   readonly timeoutMs: number;
   /** The limit was the call's time slice. */
   readonly isCutOff: boolean;
+  readonly isStarved: boolean;
 }
 
 class IsolateHost implements FunctionHost {
@@ -403,15 +414,29 @@ class IsolateHost implements FunctionHost {
       this.#expire(active);
       return;
     }
+    // In a limited space, a loop that yields now and then uses up its slice too.
+    if (active.cpuMs > sliceMs) {
+      this.#interrupt(active, { status: 'cut-off' });
+      return;
+    }
     const isCutOff = isSliced && sliceMs < leftMs;
+    const cpuBeforeMs = isCutOff && definition.space !== undefined ? threadCpuMs() : undefined;
     const timeoutMs = isCutOff ? sliceMs : leftMs;
     // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
     // disposing of an isolate with many pending requests is slow.
     this.#watch?.enter(id, leftMs, definition.space === undefined ? definition.name : UNNAMED);
     try {
       action(timeoutMs);
+      if (cpuBeforeMs !== undefined) active.cpuMs += threadCpuMs() - cpuBeforeMs;
     } catch (error) {
-      this.#fail(active, error, { elapsedMs: performance.now() - enteredMs, timeoutMs, isCutOff });
+      const isStarved =
+        cpuBeforeMs !== undefined && threadCpuMs() - cpuBeforeMs < STARVED_CPU_MS_MAX;
+      this.#fail(active, error, {
+        elapsedMs: performance.now() - enteredMs,
+        timeoutMs,
+        isCutOff,
+        isStarved,
+      });
     } finally {
       this.#watch?.leave();
     }
@@ -431,7 +456,7 @@ class IsolateHost implements FunctionHost {
       this.#decide(
         active,
         isTooLong
-          ? { status: 'cut-off' }
+          ? { status: 'cut-off', isStarved: spent.isStarved || undefined }
           : { status: 'failed', failure: this.#blame(active, failure) },
       );
       if (sandbox !== undefined) this.#abandon(active.instances, sandbox);
@@ -491,9 +516,12 @@ class IsolateHost implements FunctionHost {
   }
 
   #expire(active: ActiveCall): void {
-    const failure = timeoutFailure(active.call.definition);
+    this.#interrupt(active, { status: 'failed', failure: timeoutFailure(active.call.definition) });
+  }
+
+  #interrupt(active: ActiveCall, outcome: Outcome): void {
     active.isInterrupted = true;
-    this.#decide(active, { status: 'failed', failure });
+    this.#decide(active, outcome);
     this.#reportDecided();
   }
 

@@ -1,0 +1,165 @@
+/**
+ * A teacher shares a DAG with the class. Students read it, take a copy, and work together.
+ */
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../accessibility.ts';
+import type { ApiDriver } from '../api-driver.ts';
+import { ServerProcess } from '../server-process.ts';
+import { coldTest, expect } from '../studio-fixture.ts';
+
+const TOKEN = 'correct-horse-battery';
+
+const test = coldTest.extend<{ readonly refused: string[] }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
+  ownServer: async ({}, use) => {
+    const server = await ServerProcess.start({ env: { STORMGLASS_TOKEN: TOKEN } });
+    await use(server);
+    await server.dispose();
+  },
+  refused: async ({ page }, use) => {
+    const refused: string[] = [];
+    page.on('response', (response) => {
+      if (response.status() >= 400) refused.push(`${response.status()} ${response.url()}`);
+    });
+    await use(refused);
+  },
+});
+
+async function asOwner(api: ApiDriver, method: string, path: string, body: object) {
+  const response = await api.http.send<{ code: string }>(method, `/api/v1/${path}`, body, {
+    authorization: `Bearer ${TOKEN}`,
+  });
+  expect(response.status).toBeLessThan(300);
+  return response.body;
+}
+
+/** Saves the DAG `trip` with a key, and runs it once. */
+async function prepare(api: ApiDriver, space: string): Promise<void> {
+  const send = (method: string, path: string, body: object) =>
+    asOwner(api, method, `spaces/${space}/${path}`, body);
+  await send('PUT', 'keys/price', { value: 12 });
+  await send('PUT', 'functions/quote', {
+    source: "export default async (cloud, seats) => seats * (await cloud.get('price'));",
+  });
+  await send('PUT', 'functions/bill', { source: 'export default (sum) => sum + 1;' });
+  const nodes = ['quote', 'bill'].map((id) => ({ id, function: id }));
+  await send('PUT', 'dags/trip', { nodes });
+  await send('PUT', 'dags/trip', {
+    nodes,
+    edges: [{ from: 'quote', to: 'bill', parameter: 'sum' }],
+  });
+  await send('POST', 'dags/trip/invocations', { arguments: { quote: { seats: 3 } } });
+}
+
+/** Returns a function that makes the browser this person's again. */
+async function signIn(page: Page, secret: string, name: string): Promise<() => Promise<void>> {
+  await page.goto('about:blank');
+  await page.context().clearCookies();
+  expect((await page.request.post('/api/v1/sign-in', { data: { secret, name } })).status()).toBe(
+    201,
+  );
+  const cookies = await page.context().cookies();
+  return async () => {
+    await page.goto('about:blank');
+    await page.context().addCookies(cookies);
+  };
+}
+
+async function takeCopyWithData(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Take a copy' }).press('Enter');
+  await page.getByLabel('with its data (1 key, 7 B)').press('Space');
+  await expectAccessible(page, 'copy');
+  await page.getByRole('dialog').getByRole('button', { name: 'Take a copy' }).press('Enter');
+}
+
+test('a copy goes to the class, to a student, and is shared', async ({
+  page,
+  api,
+  studio,
+  refused,
+}) => {
+  await prepare(api, 'main');
+  const { code } = await asOwner(api, 'POST', 'invitations', { role: 'edit' });
+  const becomeTern = await signIn(page, code, 'Tern');
+  await signIn(page, TOKEN, 'Eva');
+  await studio.openDag('trip');
+  await takeCopyWithData(page);
+  await expect(page).toHaveURL('/s/class/d/trip');
+  await studio.run();
+  await studio.expectResult(37);
+  await expect(page).toHaveURL(/\/s\/class\/d\/trip\/r\//u);
+  await expectAccessible(page, 'teacher');
+  await studio.deleteNode('bill');
+
+  await signIn(page, code, 'Wren');
+  await page.goto('/s/class/d/trip');
+  await studio.expectNodes('quote', 'bill');
+  await expectAccessible(page, 'read-only');
+  await takeCopyWithData(page);
+  await expect(page).toHaveURL('/d/trip');
+  // The draft of the same name in the class space stays there.
+  await studio.expectNodes('quote', 'bill');
+  await studio.run();
+  await studio.expectResult(37);
+  await expect(page.getByRole('button', { name: /Kill worker/u })).toHaveCount(0);
+  await page.getByRole('button', { name: 'Space: Your space' }).press('Enter');
+  await expect(page.getByRole('dialog')).toContainText('2 of 50');
+  await expectAccessible(page, 'switcher');
+  await page.getByRole('button', { name: 'Work together' }).press('Enter');
+  await page.getByLabel('Tern').press('Space');
+  await expectAccessible(page, 'together');
+  await page
+    .getByRole('dialog', { name: 'Work together' })
+    .getByRole('button', { name: 'Save' })
+    .press('Enter');
+  await expect(page.getByText('2 people work here')).toBeVisible();
+
+  await becomeTern();
+  await page.goto('/');
+  await expect(page.getByText('None yet.')).toBeVisible();
+  await page.getByRole('button', { name: 'Space: Your space' }).click();
+  await page.getByRole('link', { name: /Wren/u }).click();
+  await page.getByTestId('dag-trip').click();
+  await studio.renameDag('tour');
+  await expect(page).toHaveURL(/\/s\/[^/]+\/d\/tour$/u);
+  expect(refused).toEqual([]);
+});
+
+test('a follower reads the class space, and is offered no change', async ({
+  page,
+  api,
+  studio,
+  refused,
+}) => {
+  await prepare(api, 'class');
+  await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'follow' })).code, 'Gull');
+  const changes = page.getByRole('button', {
+    name: /^(?:Run|Save|Start|Delete|Edit|New|Restore|Pin|Kill|Take a copy)\b/u,
+  });
+  async function open(link: string | RegExp, text: string | RegExp) {
+    await page.getByRole('link', { name: link, exact: true }).first().click();
+    await expect(page.getByText(text).first()).toBeVisible();
+    await expect(page).toHaveURL(/\/s\/class\//u);
+    await expect(changes).toHaveCount(0);
+  }
+  await page.goto('/s/class');
+  await open('Keys', '1 key');
+  await open('price', 'Runs that read it');
+  await open('DAGs', '2 nodes');
+  await expectAccessible(page, 'start');
+  await open(/^trip/u, 'Read-only.');
+  await studio.selectNode('bill');
+  await asOwner(api, 'PUT', 'spaces/class/functions/bill', {
+    source: 'export default (sum) => sum + 2;',
+  });
+  await expect(page.getByLabel('Source of bill')).toContainText('sum + 2');
+  await open('Versions', '1 run');
+  await open('1 run', '37');
+  await open('Step', 'Copy link');
+  await open('View', 'As it ran at');
+  await expectAccessible(page, 'run');
+  await open('Lab', 'Compare');
+  expect(refused).toEqual([]);
+  await page.goto('/s/main/d/trip');
+  await expect(page.getByRole('heading', { name: 'This space is not open to you' })).toBeVisible();
+});
