@@ -179,7 +179,7 @@ const CLASS_ROUTES = [
 
 async function openClassroom(
   app: FastifyInstance,
-  { cluster, signIns, classHooks }: ServerContext,
+  { cluster, signIns, classHooks, lessons }: ServerContext,
   { ownerSecret }: SecurityConfig,
 ): Promise<Classroom> {
   const classroom = new Classroom({
@@ -190,7 +190,7 @@ async function openClassroom(
     server: app.server,
     store: cluster.ownStore,
     warn: (err, message) => app.log.warn({ err }, message),
-    answerCountOf: () => ({ ok: true, value: 4 }),
+    lessons,
   });
   app.addHook('onClose', () => classroom.shutDown());
   await classroom.load();

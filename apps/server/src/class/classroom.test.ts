@@ -55,7 +55,8 @@ test('a follower whose socket is full skips to the newest place', async () => {
     await eventually(() => quick.last('lead')?.at).toEqual(atStep(step));
   }
   serverSide.uncork();
-  await eventually(() => slow.all('lead').map(({ at }) => at)).toEqual([atStep(1), atStep(4)]);
+  await eventually(() => slow.last('lead')?.at).toEqual(atStep(4));
+  expect(slow.all('lead').map(({ at }) => at)).toEqual([atStep(1), atStep(4)]);
 });
 
 test('a silent presenter is away after ten seconds, and back with the next sign of life', async () => {

@@ -6,6 +6,7 @@ import type { AnswerBody, QuestionBody, QuestionStatus } from '@stormglass/contr
 import { fail, type Result, succeed } from '@stormglass/core';
 import { newId } from '../access/secrets.ts';
 import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+import type { LessonStore } from '../lessons/lesson-store.ts';
 import { type Question, questionRecord } from './question.ts';
 
 /** Beyond this many, the oldest question is forgotten. */
@@ -14,8 +15,7 @@ export const QUESTIONS_MAX = 500;
 export interface QuestionDependencies extends DurableDependencies {
   /** Numbers a new state, and has it sent to the followers. */
   readonly publish: () => number;
-  /** How many answers the question at this step of a lesson has. */
-  readonly answerCountOf: (lesson: string, step: number) => Result<number>;
+  readonly lessons: LessonStore;
 }
 
 /** A round in which nobody voted does not replace the round before it. */
@@ -55,10 +55,7 @@ export class Questions {
 
   /** Asking a lesson's question again right after its vote makes a second vote, too. */
   async open(subject: QuestionBody): Promise<Result<Question>> {
-    const count =
-      'lesson' in subject
-        ? this.#deps.answerCountOf(subject.lesson, subject.step)
-        : succeed(subject.answers.length);
+    const count = this.#answerCountOf(subject);
     if (!count.ok) return count;
     const last = this.#current?.question;
     const isRepeat =
@@ -119,6 +116,18 @@ export class Questions {
 
   close(): Promise<void> {
     return this.#records.whenWritten();
+  }
+
+  #answerCountOf(subject: QuestionBody): Result<number> {
+    if ('answers' in subject) return succeed(subject.answers.length);
+    const found = this.#deps.lessons.find(subject.lesson);
+    if (!found.ok) return found;
+    const { steps } = found.value.lesson;
+    const answers = steps[subject.step - 1]?.answers;
+    if (answers !== undefined) return succeed(answers.length);
+    const asking = steps.flatMap((step, index) => (step.answers === undefined ? [] : index + 1));
+    const detail = `Step ${subject.step} of ${subject.lesson} asks nothing. Steps with a question: ${asking.join(', ') || 'none'}.`;
+    return fail({ type: 'question-not-found', detail });
   }
 
   #topRank(): number {

@@ -55,6 +55,7 @@ export function questionRoutes(classroom: Classroom): readonly Endpoint[] {
       summary: "Open a lesson's question, or one of your own",
       body: questionBody,
       answers: { 201: detailAnswer },
+      problems: ['lesson-not-found', 'question-not-found'],
       handle: async ({ caller }, body) =>
         answerResult(await questions.open(body), (question) =>
           privateJson(201, questionFor(caller, question)),
