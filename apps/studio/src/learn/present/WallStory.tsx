@@ -6,7 +6,7 @@ import { EventTable } from '../stage/EventTable.tsx';
 import { type StoryProps, useWholeScript } from '../stage/Story.tsx';
 import { useScene } from '../stage/use-scene.ts';
 import type { Search } from '../task/search.ts';
-import { neverHappensWords, ruleWords, searchWords } from '../task/task-words.ts';
+import { ruleWords, searchWords } from '../task/task-words.ts';
 import type { WallRow } from './wall-rows.ts';
 import styles from './Wall.module.css';
 
@@ -37,7 +37,11 @@ export function WallStory({ lesson: { task }, row, search }: WallStoryProps) {
         <>
           <h2>{searchWords(search)}</h2>
           {'reason' in result && <p>{result.reason}</p>}
-          {rule && <p>{neverHappensWords(rule)}</p>}
+          {rule && (
+            <p>
+              Nothing goes wrong, because nothing happens. <Phrase prose={ruleWords(rule)} />
+            </p>
+          )}
           {search.status === 'done' && row.why !== undefined && (
             <p>
               <Phrase prose={row.why} />
