@@ -13,9 +13,10 @@ export class ApiDriver {
   readonly client: sdk.Client;
   readonly http: RawHttp;
 
-  constructor(url: string) {
+  /** @param space applies to the steps, not to `http` */
+  constructor(url: string, space?: string) {
     this.url = url;
-    this.client = sdk.createClient({ url });
+    this.client = sdk.createClient({ url, space });
     this.http = new RawHttp(url);
   }
 

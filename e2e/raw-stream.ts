@@ -53,7 +53,15 @@ export class RawStream {
     this.#socket.send(text);
   }
 
-  subscribe(filter: { invocation?: string; kinds?: readonly string[]; since?: number } = {}): void {
+  subscribe(
+    filter: {
+      invocation?: string;
+      kinds?: readonly string[];
+      since?: number;
+      space?: string;
+      image?: boolean;
+    } = {},
+  ): void {
     this.say(JSON.stringify({ type: 'subscribe', ...filter }));
   }
 

@@ -63,6 +63,10 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.lookUpKeys(client, [{ key: 'a/b' }]);
   for (const route of [sdk.getKey, sdk.getKeyHistory, sdk.deleteKey]) await route(client, 'a/b');
   await sdk.installExample(client, 'composition');
+  await sdk.putSpace(client, 'team');
+  for (const route of [sdk.previewCopy, sdk.takeCopy])
+    await route(client, 'team', { from: { space: 'main', dag: 'composition' } });
+  for (const route of [sdk.getSpace, sdk.deleteSpace]) await route(client, 'team');
   await sdk.signIn(client, { secret });
   for (const route of [
     sdk.listFunctions,
@@ -70,6 +74,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.listInvocations,
     sdk.listKeys,
     sdk.listExamples,
+    sdk.listSpaces,
     sdk.getCluster,
     sdk.getHealth,
     sdk.getReadiness,
@@ -105,7 +110,9 @@ test('with a token the client reaches every published operation and the stream',
     for (const { method, path } of await publishedOperations(server.url, {
       authorization: `Bearer ${token}`,
     })) {
-      const pattern = `^${method} ${path.replaceAll(/\{\w+\}/gu, '[^/]+')}$`;
+      // The option `space` adds the prefix to the same calls.
+      const plain = path.replace(/\/spaces\/\{space\}(?=\/(?!copies))/u, '');
+      const pattern = `^${method} ${plain.replaceAll(/\{\w+\}/gu, '[^/]+')}$`;
       expect.soft(called).toContainEqual(expect.stringMatching(pattern));
     }
   } finally {

@@ -59,6 +59,14 @@ export class ValidRequests {
 
   /** Throws for an operation that takes a body and is not known here, so that no new route is left out. */
   async of(operation: Operation, isFailing: boolean): Promise<ValidRequest> {
+    if (operation.path.includes('{space}/')) {
+      const path = operation.path.replace('/spaces/{space}', '');
+      const { params, body } = await this.of({ ...operation, path }, isFailing);
+      // The resources are in `main`, so only requests that need none go to another space.
+      const isSelfContained =
+        !path.includes('{') || (operation.method === 'PUT' && !path.includes('dags'));
+      return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, body };
+    }
     this.#count += 1;
     const params = await this.#paramsOf(operation, isFailing);
     if (operation.requestBody === undefined) return { params };
@@ -102,6 +110,8 @@ export class ValidRequests {
       'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
       'PATCH /invocations/{id}': { pinned: isFailing },
       'PUT /keys/{key}': { value: { list: [1] } },
+      'PUT /spaces/{space}': { title: 'Team', people: [] },
+      'POST /copies': { from: { space: 'main', dag: 'used' }, name: 'copy', data: true },
       'POST /key-lookups': { keys: [{ key: 'kept' }, { key: 'kept', etag: 'replaced' }] },
       'POST /examples/{id}/install': { restoreKeys: true },
       'POST /sign-in': { secret: 'secret', name: 'Kim' },
@@ -117,6 +127,9 @@ export class ValidRequests {
     const [collection] = path.split('/').slice(3);
     if (!path.includes('{')) return {};
     switch (collection) {
+      case 'spaces':
+        await api.http.send('PUT', '/api/v1/spaces/team', {});
+        return { space: 'team' };
       case 'keys':
         if (
           method !== 'GET' ||

@@ -30,6 +30,7 @@ import {
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
 import { classRoutes } from './routes/class.ts';
 import { clusterRoutes, clusterStatusRoute } from './routes/cluster.ts';
+import { copyRoute } from './routes/copies.ts';
 import { dagRoutes } from './routes/dags.ts';
 import { eventRoutes } from './routes/events.ts';
 import { exampleRoutes } from './routes/examples.ts';
@@ -49,7 +50,7 @@ import { peopleRoutes } from './routes/people.ts';
 import { questionRoutes } from './routes/questions.ts';
 import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
-import { spaceRoutes } from './routes/spaces.ts';
+import { exportSpaces, spaceRoutes } from './routes/spaces.ts';
 import { addStudio } from './routes/studio.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
 import fastify, {
@@ -107,7 +108,8 @@ function makeContext({ cluster, analyzeFunction, logger, security, history }: Ap
     { cluster, analyzeFunction, history, metrics, logger, nowMs, onBug },
     signIns,
   );
-  classHooks.add(spaces);
+  const { onClosed, onPersonLeft } = spaces;
+  classHooks.add({ onClosed, onPersonLeft, exportFields: () => exportSpaces(context) });
   const solutions = new Solutions(durable, signIns);
   classHooks.add(solutions);
   const stopListening = cluster.router.onAppend((entry) => {
@@ -245,6 +247,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     ...eventRoutes(),
     ...CLASS_ROUTES.flatMap((routesOf) => routesOf(classroom)),
     ...healthRoutes(context, signIns),
+    ...inSpaces(context, (inSpace) => [copyRoute(inSpace)]).prefixed,
     ...prefixed,
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);

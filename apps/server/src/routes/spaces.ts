@@ -18,6 +18,8 @@ import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../ht
 import { problemFor, shown } from '../http/problem-document.ts';
 import { refusalOf } from '../spaces/space-rights.ts';
 import type { Space } from '../spaces/space.ts';
+import { dagDetailOf } from './dags.ts';
+import { functionDetailOf } from './functions.ts';
 import type { ServerContext } from './server-context.ts';
 
 const common = { tag: 'Spaces', path: '/api/v1/spaces/{space}', needs: 'follow' } as const;
@@ -178,4 +180,23 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
       },
     }),
   ];
+}
+
+/** The spaces' part of the class's export: the sources and DAGs of every space that closing deletes. */
+export function exportSpaces({
+  spaces,
+  cluster,
+}: ServerContext): Promise<{ spaces: readonly object[] }> {
+  const exported = spaces.all().flatMap(({ record }) => {
+    const registry = cluster.scheduler.registryOf(record.id);
+    if (record.kind === 'main' || registry.functions().length === 0) return [];
+    return {
+      space: record.name,
+      title: record.title,
+      people: spaces.peopleOf(record),
+      functions: registry.functions().map(functionDetailOf),
+      dags: registry.dags().map(dagDetailOf),
+    };
+  });
+  return Promise.resolve({ spaces: exported });
 }

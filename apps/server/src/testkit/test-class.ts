@@ -53,8 +53,8 @@ export async function makeTestClass(cluster?: TestCluster) {
   const url = await server.listen();
   const visitor = (credentials: Record<string, string>) => {
     const headers = { host: 'class.test:4600', ...credentials };
-    const send = (method: Method, path: string, body?: unknown) =>
-      server.send(method, `/api/v1${path}`, body, headers);
+    const send = (method: Method, path: string, body?: unknown, more?: Record<string, string>) =>
+      server.send(method, `/api/v1${path}`, body, { ...headers, ...more });
     return {
       headers,
       send,

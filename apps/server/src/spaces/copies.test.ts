@@ -1,0 +1,132 @@
+/**
+ * Copies of DAGs and lessons, over HTTP.
+ */
+import { StoreRefusal } from '@stormglass/runtime';
+import { expect, test } from 'vitest';
+import { makeTestClass } from '../testkit/test-class.ts';
+import { startTestCluster } from '../testkit/test-cluster.ts';
+
+const VISIT = `export default async (cloud, who) => {
+  await cloud.merge('visits', cloud.lattice.counter(1));
+  await cloud.merge('guests', cloud.lattice.set([who]));
+  return [await cloud.get(who), await cloud.get('room/' + who), await cloud.get('visits')];
+}`;
+const from = { space: 'class', dag: 'hotel' };
+const inputs = { arguments: { desk: { who: 'ann' } } };
+
+async function startWithHotel() {
+  const server = await makeTestClass();
+  const { owner } = server;
+  await owner.send('PUT', '/spaces/class/functions/visit', { source: VISIT });
+  await owner.send('PUT', '/spaces/class/dags/hotel', {
+    nodes: [{ id: 'desk', function: 'visit' }],
+  });
+  for (const [key, value] of Object.entries({ ann: 'Ann', 'room/ann': 1, 'room/ben': 2, other: 0 }))
+    await owner.send('PUT', `/spaces/class/keys/${key}`, { value });
+  const { send, space } = await server.join('edit', 'Ann');
+  const copy = (body: object, query = '') => send('POST', `/spaces/${space}/copies${query}`, body);
+  return { ...server, send, space, copy };
+}
+
+test("a copy has the functions, the inputs and the DAG's own keys, and goes on by itself", async () => {
+  await using room = await startWithHotel();
+  const { owner, send, copy } = room;
+  await owner.send('POST', '/spaces/class/dags/hotel/invocations', inputs);
+  const preview = (await copy({ from, data: true }, '?dryRun=true')).json();
+  expect(preview).toEqual({ dag: 'hotel', functions: ['visit'], keys: 5, bytes: 46, ...inputs });
+  const made = await copy({ from, data: true });
+  expect([made.statusCode, made.json()]).toEqual([201, preview]);
+  expect((await send('POST', '/dags/hotel/invocations', inputs)).json().result).toEqual([
+    'Ann',
+    1,
+    2,
+  ]);
+  expect((await send('GET', '/keys/other')).statusCode).toBe(404);
+  expect((await owner.send('GET', '/spaces/class/keys/visits')).json().value).toBe(1);
+});
+
+test('a copy overwrites nothing', async () => {
+  await using room = await startWithHotel();
+  const { send, copy } = room;
+  await send('PUT', '/keys/ann', { value: 'mine' });
+  expect((await copy({ from })).json().keys).toBe(0);
+  expect((await copy({ from, data: true })).json()).toMatchObject({
+    dag: 'hotel-2',
+    functions: ['visit-2'],
+    keys: 3,
+    changedKeys: ['ann'],
+  });
+  expect((await send('GET', '/dags/hotel-2')).json().nodes[0].function).toBe('visit-2');
+  expect((await send('GET', '/keys/ann')).json().value).toBe('mine');
+  const long = { from, name: 'x'.repeat(64) };
+  const both = await Promise.all([copy(long), copy(long)]);
+  expect(both.map((made) => made.json().dag)).toEqual([long.name, `${'x'.repeat(62)}-2`]);
+});
+
+test('a copy needs an original that the caller may read', async () => {
+  await using room = await startWithHotel();
+  const { copy } = room;
+  for (const [body, type] of [
+    [{ from: { ...from, space: 'main' } }, 'role-needed'],
+    [{ from: { ...from, space: 'none' } }, 'space-not-found'],
+    [{ from: { ...from, dag: 'none' } }, 'dag-not-found'],
+    [{ from: { lesson: 'none' } }, 'lesson-not-found'],
+    [{ from, name: 'a b' }, 'invalid-name'],
+    [{ from: {} }, 'invalid-request'],
+  ] as const)
+    expect((await copy(body)).json().type).toBe(type);
+});
+
+test('a copy that does not fit adds nothing', async () => {
+  await using room = await startWithHotel();
+  const { send, space, copy } = room;
+  await Promise.all(
+    Array.from({ length: 998 }, (_none, value) => send('PUT', `/keys/${value}`, { value })),
+  );
+  expect((await copy({ from, data: true })).json()).toMatchObject({ status: 429, limit: 'keys' });
+  expect((await send('GET', `/spaces/${space}`)).json()).toMatchObject({
+    functions: 0,
+    dags: 0,
+    keys: 998,
+  });
+});
+
+test.each(['a full disk', 'a crash'])(
+  'a copy that ends at its last step by %s is undone',
+  async (fault) => {
+    await using before = await startWithHotel();
+    const { nodeStore } = before.cluster;
+    const save = nodeStore.save.bind(nodeStore);
+    const crashed = Promise.withResolvers<void>();
+    const saveAllButDags: typeof save = (entries, removed) => {
+      if (!entries.some(({ key }) => key.startsWith('dags/'))) return save(entries, removed);
+      Object.assign(nodeStore, { save });
+      if (fault === 'a full disk')
+        return Promise.reject(new StoreRefusal({ type: 'storage-full', detail: 'No room.' }));
+      crashed.resolve();
+      return Promise.withResolvers<void>().promise;
+    };
+    Object.assign(nodeStore, { save: saveAllButDags });
+    await Promise.race([before.copy({ from, data: true }), crashed.promise]);
+    await using room =
+      fault === 'a crash'
+        ? await makeTestClass(await startTestCluster({ restarts: before.cluster }))
+        : before;
+    for (const kind of ['functions', 'dags', 'keys'])
+      expect((await room.owner.send('GET', `/spaces/${before.space}/${kind}`)).json()).toEqual({
+        [kind]: [],
+      });
+  },
+);
+
+test('every lesson can be copied into one space, and runs there', async () => {
+  await using room = await startWithHotel();
+  const { send, copy } = room;
+  const lessons = (await send('GET', '/lessons')).json<{ id: string }[]>();
+  expect(lessons).toHaveLength(12);
+  for (const { id } of lessons) {
+    const { dag, arguments: args } = (await copy({ from: { lesson: id } })).json();
+    const ran = await send('POST', `/dags/${dag}/invocations`, { arguments: args });
+    expect(ran.statusCode, `${id}: ${ran.body}`).toBe(200);
+  }
+});

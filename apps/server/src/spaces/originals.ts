@@ -1,0 +1,63 @@
+/**
+ * Reads the original of a copy from a space or from a lesson.
+ */
+import { dagBody } from '@stormglass/contract';
+import { fail, type Result, succeed } from '@stormglass/core';
+import { installationOf, type Lesson } from '@stormglass/lessons';
+import { notFound } from '../catalog/catalog.ts';
+import { idOf } from '../catalog/definitions.ts';
+import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
+import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import { SPACE_BOUNDS } from '../cluster/space-bounds.ts';
+import type { Original } from './copies.ts';
+import { keysOfDag } from './dag-keys.ts';
+import type { SpaceServices } from './space-services.ts';
+
+const RECENT_RUNS = 20;
+
+export async function originalOfDag(
+  services: SpaceServices,
+  name: string,
+  withData: boolean,
+): Promise<Result<Original>> {
+  const { catalog, runs, examples } = services;
+  const dag = catalog.dags.find(name);
+  if (dag === undefined) return fail(notFound('dag', name));
+  const used = new Set(dag.nodes.map((node) => node.function));
+  const functions = [...used].flatMap((one) => catalog.functions.named(one) ?? []);
+  const targets = [{ kind: 'dag', name, id: idOf(dag) }] as const;
+  const { runs: recent } = await runs.list({ targets }, withData ? RECENT_RUNS : 1);
+  const sources = functions.map(({ source }) => source);
+  const keys = withData ? await keysOfDag(services, recent, sources) : succeed([]);
+  if (!keys.ok) return keys;
+  // A listed run has only the beginning of long arguments.
+  const text = (recent[0] && (await runs.find(recent[0].id)))?.arguments ?? '';
+  const inputs: Original['arguments'] =
+    text === '' || text.length > SPACE_BOUNDS.bodyBytes
+      ? examples.list.find((example) => example.dag === dag.name)?.arguments
+      : JSON.parse(text);
+  return succeed({ dag, functions, keys: keys.value, arguments: inputs });
+}
+
+export async function originalOfLesson(
+  lesson: Lesson,
+  analyze: FunctionAnalyzer,
+  withData: boolean,
+): Promise<Result<Original>> {
+  const installation = installationOf(lesson);
+  if (installation === undefined)
+    return fail({ type: 'dag-not-found', detail: `The lesson ${lesson.id} has no DAG to copy.` });
+  const functions: FunctionDraft[] = [];
+  for (const { name, source } of installation.functions) {
+    const analyzed = await analyze({ name, source, version: 0 });
+    if (!analyzed.ok) return analyzed;
+    functions.push(analyzed.value);
+  }
+  const { dag, data } = installation;
+  const keys = data.map(({ key, value }) => ({ key, value: JSON.stringify(value) }));
+  return succeed({
+    dag: draftOf(dag.name, dagBody.parse(dag)),
+    functions,
+    keys: withData ? keys : [],
+  });
+}

@@ -1,0 +1,177 @@
+/**
+ * Rights, limits and the life of spaces, over HTTP.
+ */
+import { expect, test } from 'vitest';
+import { makeTestClass } from '../testkit/test-class.ts';
+import { startTestCluster } from '../testkit/test-cluster.ts';
+
+const ONE = { source: 'export default () => 1' };
+const ASYNC = { prefer: 'respond-async' };
+
+test('each role reads and changes only its spaces', async () => {
+  await using room = await makeTestClass();
+  const { owner, join } = room;
+  const [fay, ed, pia] = [
+    await join('follow', 'Fay'),
+    await join('edit', 'Ed'),
+    await join('present', 'Pia'),
+  ];
+  const rightsOf = (send: typeof owner.send) =>
+    Promise.all(
+      ['main', 'class', ed.space, pia.space].map(async (space) => {
+        const read = await send('POST', `/spaces/${space}/key-lookups`, { keys: [{ key: 'k' }] });
+        const written = await send('PUT', `/spaces/${space}/keys/k`, { value: space });
+        return `${read.statusCode} ${written.statusCode}`;
+      }),
+    );
+  const [none, reads, all] = ['403 403', '200 403', '200 200'];
+  expect(await rightsOf(fay.send)).toEqual([none, reads, none, none]);
+  expect(await rightsOf(ed.send)).toEqual([none, reads, all, none]);
+  expect(await rightsOf(pia.send)).toEqual([none, all, none, all]);
+  expect(await rightsOf(owner.send)).toEqual([all, all, all, all]);
+  for (const { send, space } of [fay, ed, { ...owner, space: 'main' }])
+    expect((await send('GET', '/keys/k')).json().value).toBe(space);
+  expect((await fay.send('POST', '/functions/f/invocations')).json()).toMatchObject({
+    needs: 'present',
+    detail: 'Changing the class space needs Present. Take a copy to your own space.',
+  });
+  expect((await ed.send('GET', '/spaces')).json()).toMatchObject([
+    { space: 'class', mayChange: false },
+    { space: ed.space, title: 'Ed', people: [ed.person], keys: 1, mayChange: true },
+  ]);
+  expect((await ed.send('PUT', '/spaces/more')).statusCode).toBe(403);
+  expect((await ed.send('DELETE', '/spaces/class')).statusCode).toBe(403);
+  expect((await owner.send('DELETE', '/spaces/main')).statusCode).toBe(400);
+  expect((await owner.send('PUT', '/spaces/a.b')).json().type).toBe('invalid-name');
+});
+
+test('a person works in a shared space, and watches it, only while they are added', async () => {
+  await using room = await makeTestClass();
+  const { join } = room;
+  const [ann, ben] = [await join('edit', 'Ann'), await join('edit', 'Ben')];
+  const path = `/spaces/${ann.space}`;
+  const stream = await ben.follow();
+  const subscribe = () => stream.send({ type: 'subscribe', space: ann.space, since: 0 });
+  const refused = { problem: { type: 'role-needed' } };
+  await subscribe();
+  await expect.poll(() => stream.all('problem')).toMatchObject([refused]);
+
+  expect((await ann.send('PUT', path, { people: ['nobody'] })).json().type).toBe(
+    'person-not-found',
+  );
+  await ann.send('PUT', path, { people: [ben.person] });
+  await subscribe();
+  await ben.send('PUT', `${path}/keys/k`, { value: 'together' });
+  await expect.poll(() => JSON.stringify(stream.all('events'))).toContain('together');
+  expect((await ben.send('DELETE', path)).statusCode).toBe(403);
+
+  await ann.send('PUT', path, { people: [] });
+  await expect.poll(() => stream.all('problem')).toMatchObject([refused, refused]);
+  expect((await ben.send('GET', `${path}/keys/k`)).statusCode).toBe(403);
+});
+
+test('the work of a person who leaves stays, and an empty space goes', async () => {
+  await using room = await makeTestClass();
+  const { owner, join } = room;
+  const [ann, ben] = [await join('edit', 'Ann'), await join('edit', 'Ben')];
+  await ann.send('PUT', '/functions/one', ONE);
+  await ben.send('GET', '/keys');
+  for (const { send } of [ann, ben]) await send('DELETE', '/me');
+  expect((await owner.send('GET', '/spaces')).json().slice(2)).toMatchObject([
+    { space: ann.space },
+  ]);
+  expect(await owner.json('GET', '/class/export')).toMatchObject({
+    spaces: [{ functions: [ONE] }],
+  });
+});
+
+test('functions and bodies past the limit are refused, and the oldest versions are dropped', async () => {
+  await using room = await makeTestClass();
+  const { owner, join } = room;
+  const { send } = await join('edit', 'Ann');
+  for (let count = 0; count < 50; count += 1) await send('PUT', `/functions/f${count}`, ONE);
+  expect((await send('PUT', '/functions/more', ONE)).json()).toMatchObject({
+    status: 429,
+    limit: 'functions',
+    detail: expect.stringMatching(/^Your space is full: 50 functions\. Delete some, or ask .+\.$/u),
+  });
+  const padded = (length: number) => ({ source: `${ONE.source} // ${'x'.repeat(length)}` });
+  expect((await send('PUT', '/functions/f0', padded(300_000))).json().limit).toBe('body');
+  expect((await owner.send('PUT', '/spaces/main/functions/f0', padded(300_000))).statusCode).toBe(
+    201,
+  );
+  for (let version = 2; version <= 15; version += 1) {
+    const saved = await send('PUT', '/functions/f0', padded(200_000));
+    expect(saved.json()).toMatchObject({ version, timeoutMs: 2_000, memoryMb: 32 });
+  }
+  expect((await send('GET', '/functions/f0/versions/2')).statusCode).toBe(404);
+  expect((await send('GET', '/functions/f0/versions/14')).statusCode).toBe(200);
+  for (let number = 49; number < 151; number += 1)
+    await send('PATCH', `/functions/f${number}`, { name: `f${number + 1}` });
+  expect((await send('GET', '/functions/f49')).statusCode).toBe(404);
+  expect((await send('GET', '/functions/f60')).json().name).toBe('f151');
+});
+
+test('the queue of a space is bounded, and runs after a restart without a request', async () => {
+  await using before = await makeTestClass(await startTestCluster({ workers: 0 }));
+  await before.owner.send('PUT', '/spaces/team', { title: 'The team' });
+  await before.owner.send('PUT', '/spaces/team/functions/one', ONE);
+  const start = () =>
+    before.owner.send('POST', '/spaces/team/functions/one/invocations', {}, ASYNC);
+  const answers = await Promise.all(Array.from({ length: 20 }, start));
+  expect(answers.flatMap((answer) => answer.json().limit ?? [])).toEqual(['runs', 'runs', 'runs']);
+
+  await using room = await makeTestClass(await startTestCluster({ restarts: before.cluster }));
+  const { owner, cluster } = room;
+  await expect.poll(() => cluster.scheduler.statistics().completed, { timeout: 20_000 }).toBe(17);
+  const location = String(answers[0]?.headers.location).replace('/api/v1', '');
+  expect((await owner.send('GET', location)).json()).toMatchObject({
+    status: 'succeeded',
+    result: 1,
+  });
+  expect((await owner.send('GET', '/spaces/team')).json().title).toBe('The team');
+});
+
+test('a delete ends the runs and leaves nothing for a new space of the same name', async () => {
+  await using room = await makeTestClass(await startTestCluster({ workers: 0 }));
+  const { owner, cluster } = room;
+  for (const value of [1, 2]) {
+    expect((await owner.send('PUT', '/spaces/team')).json()).toMatchObject({
+      functions: 0,
+      keys: 0,
+      bytes: 0,
+    });
+    expect((await owner.send('GET', '/spaces/team/invocations')).json().invocations).toEqual([]);
+    expect((await owner.send('PUT', '/spaces/team/functions/one', ONE)).json().version).toBe(1);
+    const written = await owner.send(
+      'PUT',
+      '/spaces/team/keys/k',
+      { value },
+      { 'idempotency-key': 'same' },
+    );
+    expect(written.statusCode).toBe(200);
+    await owner.send('POST', '/spaces/team/functions/one/invocations', {}, ASYNC);
+    await owner.send('POST', '/spaces/team/functions/one/invocations', {}, ASYNC);
+
+    expect((await owner.send('DELETE', '/spaces/team')).statusCode).toBe(204);
+    expect((await owner.send('GET', '/spaces/team/keys')).json().type).toBe('space-not-found');
+    expect(cluster.scheduler.statistics().running).toBe(0);
+    expect(await cluster.ownStore.count('space')).toBe(0);
+    expect(await cluster.nodeStore.count('user@')).toBe(0);
+  }
+});
+
+test('a restart finishes a delete', async () => {
+  await using before = await makeTestClass();
+  await before.owner.send('PUT', '/spaces/class/keys/k', { value: 1 });
+  // Without its roles the cluster never answers, so the delete stops after its first step.
+  await before.cluster.close();
+  void before.owner.send('DELETE', '/spaces/class').then(() => undefined);
+  await expect
+    .poll(async () => (await before.owner.send('GET', '/spaces/class')).json().keys)
+    .toBe(0);
+  expect(await before.cluster.nodeStore.count('user@')).toBe(1);
+  await using room = await makeTestClass(await startTestCluster({ restarts: before.cluster }));
+  const { cluster } = room;
+  expect(await cluster.nodeStore.count('user@')).toBe(0);
+});

@@ -1,0 +1,181 @@
+// Spaces on a real cluster: nothing of one is reachable from another, also after a crash.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import * as sdk from '@stormglass/client';
+import { ApiDriver } from '../api-driver.ts';
+import { expect, test } from '../contract-fixture.ts';
+import { publishedOperations } from '../published-api.ts';
+import { RawStream } from '../raw-stream.ts';
+
+const SWAP = `export default async (cloud, key, value) => {
+  const before = await cloud.get(key);
+  await cloud.put(key, value);
+  return before;
+}`;
+/** The mark of the runtime's qualified names, which users must never see. */
+const QUALIFIER = '\uFDD0';
+
+async function newSpace(url: string, space: string): Promise<ApiDriver> {
+  const api = new ApiDriver(url, space);
+  await sdk.unwrap(sdk.putSpace(api.client, space));
+  return api;
+}
+
+/** Gives the space a function, a DAG and a key called `name`, and returns a run that swaps the key. */
+async function fill(api: ApiDriver, name: string, value: string) {
+  await api.putFunction(name, `${SWAP} // ${value}`);
+  await api.putDag(name, { nodes: [{ id: 'n', function: name }] });
+  await api.putKey(name, `old ${value}`);
+  return api.invokeDag(name, { n: { key: name, value } }, { consistency: 'causal' });
+}
+
+/** Calls each published operation of a space that addresses something that exists, with these names. */
+async function walk(url: string, space: string, name: string, id: string, methods: RegExp) {
+  const values: Record<string, string> = { space, name, id, key: name, version: '1' };
+  const answers: { route: string; status: number; text: string }[] = [];
+  for (const { method, path } of await publishedOperations(url)) {
+    if (!path.includes('{space}/') || !methods.test(method)) continue;
+    const patch = path.includes('{id}') ? { pinned: true } : { name: 'renamed' };
+    const post = path.endsWith('lookups') ? { keys: [{ key: name }] } : {};
+    const body = { PATCH: patch, POST: post }[method];
+    const response = await fetch(
+      url + path.replaceAll(/\{(\w+)\}/gu, (_all, part) => values[part] ?? ''),
+      {
+        method,
+        ...(body && {
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify(body),
+        }),
+      },
+    );
+    answers.push({
+      route: `${method} ${path}`,
+      status: response.status,
+      text: await response.text(),
+    });
+  }
+  return answers;
+}
+
+for (const home of ['main', 'ann']) {
+  test(`no route and no frame of another space shows anything of ${home}`, async ({
+    server,
+    unique,
+  }) => {
+    const { url } = server;
+    const [name, other] = [unique('hidden'), unique('other')];
+    const owner = home === 'main' ? new ApiDriver(url, home) : await newSpace(url, home);
+    const stranger = await newSpace(url, other);
+    using stream = await RawStream.open(url);
+    stream.subscribe({ space: other, since: 0 });
+    const { invocation } = await fill(owner, name, 'secret');
+
+    const foreign = await walk(url, other, name, invocation, /GET|POST|PATCH|DELETE/u);
+    expect(foreign.length).toBeGreaterThan(25);
+    const leak = new RegExp(`secret|${name}|${invocation}`, 'u');
+    for (const { route, status, text } of foreign) {
+      // Deleting a key that does not exist succeeds.
+      if (/^DELETE.*\{key\}/u.test(route)) continue;
+      if (/\{(?:name|id|key)\}/u.test(route)) expect(status, route).toBe(404);
+      else expect(text, route).not.toMatch(leak);
+    }
+    for (const { route, status, text } of await walk(url, home, name, invocation, /GET/u)) {
+      expect(status, route).toBe(200);
+      expect(text, route).not.toContain(QUALIFIER);
+    }
+    expect((await owner.key(name)).value).toBe('secret');
+
+    const own = await fill(stranger, 'mine', 'plain');
+    await stream.untilEvent('the end', ({ kind }) => kind === 'invocation.finished');
+    stream.subscribe({ space: other, image: true });
+    await stream.until('an image', ({ frames }) => frames.some(({ type }) => type === 'image'));
+    expect(JSON.stringify(stream.frames)).not.toMatch(leak);
+    expect(JSON.stringify(stream.frames)).not.toContain(QUALIFIER);
+    expect(stream.events).toContainEqual(
+      expect.objectContaining({ kind: 'cache.read', key: 'mine' }),
+    );
+    expect(stream.events.map(({ seq }) => seq)).toEqual(stream.events.map((_event, at) => at + 1));
+    expect(await owner.http.get(`/api/v1/invocations/${own.invocation}`)).toMatchObject({
+      status: 404,
+    });
+  });
+}
+
+test('a call that computes is seen and cancelled only in its own space', async ({
+  server,
+  api,
+}) => {
+  const [busy, idle] = [await newSpace(server.url, 'busy'), await newSpace(server.url, 'idle')];
+  await busy.putFunction('spin', 'export default () => { for (;;); }');
+  const id = await busy.startFunction('spin');
+  await expect
+    .poll(async () => JSON.stringify(await busy.cluster()), { intervals: [50] })
+    .toContain(id);
+  for (const outside of [idle, api]) {
+    expect(JSON.stringify(await outside.cluster())).not.toContain(id);
+    await sdk.cancelInvocation(outside.client, id);
+  }
+  expect(await busy.awaitInvocation(id)).toMatchObject({ error: { type: 'timeout' } });
+});
+
+test("the client's stream follows a space, also after it was emptied", async ({ server }) => {
+  const api = new ApiDriver(server.url, 'class');
+  const stream = new sdk.LiveStream({ url: server.url, space: 'class' });
+  let seen = '';
+  stream.subscribe((frame) => (seen += JSON.stringify(frame)));
+  stream.open();
+  try {
+    for (const value of ['first', 'second']) {
+      const { invocation } = await fill(api, 'shown', value);
+      await expect.poll(() => seen).toContain(invocation);
+      await sdk.unwrap(sdk.deleteSpace(api.client, 'class'));
+    }
+  } finally {
+    stream.close();
+  }
+});
+
+test('200 spaces with the same names never meet, outlast a crash, and go with the class', async ({
+  ownServer,
+}) => {
+  test.slow();
+  const { url } = ownServer;
+  const main = new ApiDriver(url);
+  await fill(main, 'same', 'main');
+  const spaces = await Promise.all(
+    Array.from({ length: 200 }, async (_none, index) => {
+      const name = `s${index}`;
+      const api = await newSpace(url, name);
+      const { result, invocation } = await fill(api, 'same', name);
+      expect(result).toBe(`old ${name}`);
+      // Reading the run waits until the history has written it.
+      await api.awaitInvocation(invocation);
+      return { name, api, invocation };
+    }),
+  );
+  await ownServer.killEverything();
+  await ownServer.start();
+  await Promise.all(
+    spaces.map(async ({ name, api, invocation }) => {
+      expect((await api.key('same')).value).toBe(name);
+      const { invocations } = await sdk.unwrap(sdk.listInvocations(api.client));
+      expect(invocations).toMatchObject([{ invocation, dag: 'same', result: `old ${name}` }]);
+    }),
+  );
+
+  expect((await fetch(`${url}/api/v1/class`, { method: 'DELETE' })).ok).toBe(true);
+  expect(await sdk.unwrap(sdk.listSpaces(main.client))).toMatchObject([
+    { space: 'main', functions: 1, dags: 1, keys: 1 },
+    { space: 'class', functions: 0 },
+  ]);
+  expect(readdirSync(join(ownServer.dataDir, 'history', 'spaces'))).toEqual([]);
+});
+
+test('a space pins 20 runs', async ({ server }) => {
+  const api = await newSpace(server.url, 'pins');
+  await api.putFunction('one', 'export default () => 1');
+  const pinNew = async () =>
+    sdk.pinInvocation(api.client, (await api.invokeFunction('one')).invocation, true);
+  for (let count = 0; count < 20; count += 1) await sdk.unwrap(pinNew());
+  expect(await pinNew()).toMatchObject({ problem: { type: 'space-full', limit: 'pins' } });
+});
