@@ -81,3 +81,24 @@ test('format 4: records with checksums, also under a long key', () =>
     expect((await read(api, 'functions/greet/versions/1')).source).toContain('first');
     expect((await api.http.get('/readyz')).body).toEqual({ status: 'ok' });
   }));
+
+// The keys of `main` were written in format 4, before a key could be mistaken for a qualified name.
+test('format 5: a space has its own data, and older keys of any spelling stay in main', () =>
+  withFolder(5, async (api) => {
+    for (const name of ['main', 'tern', 'a', 'b']) {
+      expect((await api.key(`\uFDD0${name}\uFDD0price`)).value).toBe(name);
+    }
+    expect((await read(api, 'keys')).keys).toHaveLength(5);
+    expect(await read(api, 'spaces/tern')).toMatchObject({
+      title: 'Tern',
+      functions: 1,
+      dags: 1,
+      keys: 2,
+      bytes: 3_085,
+    });
+    expect((await read(api, 'spaces/tern/invocations')).invocations).toMatchObject([
+      { result: 12 },
+    ]);
+    const { body } = await api.http.send('POST', '/api/v1/spaces/tern/dags/trip/invocations', {});
+    expect(body).toMatchObject({ result: 12 });
+  }));

@@ -182,3 +182,23 @@ test('[POOL4] the watchdog gives a call with a time slice as long as its functio
   expect(Math.min(...budgetsMs)).toBeGreaterThan(1_000);
   host.close();
 });
+
+test.each([
+  ['at the top level', 'for (;;); export default () => 1;'],
+  ['that yields', "export default async (cloud) => { for (;;) await cloud.get('k'); }"],
+])('[SPACE5] in a limited space, a loop %s is cut off too', async (_name, source) => {
+  const host = createIsolateHost({ executor: 'w1/e1' });
+  const definition = { ...defineFunction(source), space: 'a' };
+  const status = await new Promise((resolve) => {
+    host.start(
+      { id: 'loop', definition, arguments: [], sliceMs: 50 },
+      {
+        request: (_request, reply) => reply({ status: 'values', values: ['1'] }),
+        log: () => undefined,
+        finished: (outcome) => resolve(outcome.status),
+      },
+    );
+  });
+  expect(status).toBe('cut-off');
+  host.close();
+});
