@@ -81,7 +81,7 @@ function mustFollow(step: Step, other: Step, { runs, after }: Program): boolean 
     : after.get(step.run)?.includes(other.run) === true;
 }
 
-/** A depth-first search that extends equivalent prefixes once, unless a later one has fewer changes of run. */
+/** Depth first. Extends equivalent prefixes once, unless a later one has fewer changes of run. */
 function waysThrough(entries: readonly Entry[], budget: { prefixes: number }): Way[] {
   const ways = new Map<string, Way>();
   const fewestSwitches = new Map<string, number>();

@@ -49,6 +49,7 @@ export async function searchProgram(
   lines: readonly string[],
   rules: readonly SearchRule[],
   level: ConsistencyLevel,
+  // oxlint-disable-next-line no-restricted-globals -- the budget is real time, and no play depends on it
   { onProgress, signal, nowMs = Date.now }: SearchOptions = {},
 ): Promise<SearchResult> {
   const deadlineMs = nowMs() + DURATION_MS_MAX;

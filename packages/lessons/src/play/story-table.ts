@@ -16,6 +16,9 @@ import { accessText, stageText } from './event-text.ts';
 import { formatCopy, formatValue } from './story-facts.ts';
 import { VersionGraph } from './version-graph.ts';
 
+const PINNED_REASON =
+  'Versions that fit together were set aside for this attempt, and this is one of them.';
+
 interface Attempt {
   readonly number: number;
   /** The versions that its session has read or written. */
@@ -143,11 +146,16 @@ export class StoryTable {
     return attempt;
   }
 
-  #read({ event }: Access, value: string, attempt: Attempt) {
+  #read(access: Access, value: string, attempt: Attempt) {
+    const { event } = access;
     assert(event?.kind === 'cache.read', 'A traced read has an event');
     const { key, outcome, rule } = event;
     const versions = this.graph.at(key, event.version);
     attempt.seen.push(...versions);
+    const isFirst = !this.#readsOf(access).some((read) => read.key === key);
+    // Pins from before a restart count as earlier reads for the cache, but the table shows none.
+    if (isFirst && attempt.number > 1 && rule === 'causal-cut/same')
+      return { value, versions, outcome, rule, reason: PINNED_REASON };
     const show = (vector: VersionVector): string =>
       `the version “${formatValue(this.graph.at(key, vector).map((id) => this.graph.versions[id]?.value))}”`;
     // Lessons speak of one store, not of its nodes.
@@ -172,11 +180,15 @@ export class StoryTable {
     return { value, versions: [id] };
   }
 
-  #conflict({ step, attempt }: Access, keys: readonly string[]) {
-    const [key] = keysOf(step);
-    const reads = this.events.filter(
+  #readsOf({ step, attempt }: Access): StoryEvent[] {
+    return this.events.filter(
       (event) => event.kind === 'read' && event.run === step.run && event.attempt === attempt,
     );
+  }
+
+  #conflict(access: Access, keys: readonly string[]) {
+    const [key] = keysOf(access.step);
+    const reads = this.#readsOf(access);
     const earlier =
       reads.find((read) => read.key === key) ?? reads.find((read) => keys.includes(read.key ?? ''));
     const cause =

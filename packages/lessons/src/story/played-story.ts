@@ -60,7 +60,7 @@ export interface StoryVersion {
   readonly eventIndex: number | undefined;
   /** The versions of the same key that it replaces. */
   readonly replaces: readonly number[];
-  /** The versions of other keys that its session had read or written, whether or not the level tracks them. */
+  /** The versions of other keys that its session had read or written, at every level. */
   readonly dependsOn: readonly number[];
 }
 

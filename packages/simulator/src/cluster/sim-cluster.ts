@@ -228,7 +228,7 @@ export class SimCluster {
     this.#watch = watch;
   }
 
-  crashWorker(id: WorkerId, restartAfterMs: number): void {
+  crashWorker(id: WorkerId, restartAfterMs: number | 'never'): void {
     const worker = this.#worker(id);
     if (!worker.lifetime.isAlive) return;
     this.#endWorker(id);
@@ -238,9 +238,10 @@ export class SimCluster {
     // The supervisor sees the connection close only after all messages sent over it.
     const detectionUs = this.#detectionUs(id, worker.incarnation);
     const seenUs = Math.max(queue.nowUs + detectionUs, this.network.quietAtUs(id, CONTROL_MACHINE));
-    const replaceUs = seenUs + Math.max(PROCESS_START_US, restartAfterMs * 1000);
     this.#inThisEra(seenUs, () => this.#control.reportWorker(this.#scenarioOf(id), 'lost'));
-    this.#inThisEra(replaceUs, () => this.#replaceWorker(id));
+    if (restartAfterMs === 'never') return;
+    const replaceUs = seenUs + Math.max(PROCESS_START_US, restartAfterMs * 1000);
+    this.#inThisEra(replaceUs, () => this.replaceWorker(id));
   }
 
   /** @param disk replaces the node's disk, as a restored backup would */
@@ -378,7 +379,7 @@ export class SimCluster {
    * Addresses have no incarnation, so a replacement joins only after its predecessor's messages have
    * arrived and storage has learnt of the loss.
    */
-  #replaceWorker(id: WorkerId): void {
+  replaceWorker(id: WorkerId): void {
     const { queue } = this.#options;
     const { incarnation } = this.#worker(id);
     const storages = [...this.#storages.keys()];
@@ -386,7 +387,7 @@ export class SimCluster {
       [...storages, ...this.#workers.keys()].every((to) => this.network.isQuiet(id, to)) &&
       storages.every((to) => this.network.isQuiet(CONTROL_MACHINE, to));
     if (!isQuiet) {
-      this.#inThisEra(queue.nowUs + QUIET_POLL_US, () => this.#replaceWorker(id));
+      this.#inThisEra(queue.nowUs + QUIET_POLL_US, () => this.replaceWorker(id));
       return;
     }
     this.#options.onFault?.('restart', id);

@@ -45,7 +45,7 @@ export class SimControl {
       ports: deps.portsOf(CLIENT, this.lifetime),
       ring,
       incarnation,
-      writer: `client.${incarnation}`,
+      writer: `${deps.steering.clientName ?? 'client'}.${incarnation}`,
     });
     network.attach(this.#scheduler, this.lifetime);
     network.attach(this.client, this.lifetime);

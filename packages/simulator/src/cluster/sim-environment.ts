@@ -2,6 +2,10 @@
  * The state shared by all machines of a simulation, and the factory for their roles' ports.
  */
 import {
+  type Clock,
+  type FunctionHost,
+  type Timers,
+  type WriteClocks,
   type Ownership,
   type Ports,
   type Random,
@@ -22,9 +26,16 @@ import type { Planted } from './planted.ts';
 /** The decisions that a schedule takes away from the cluster. */
 export interface Steering {
   readonly place?: PlaceAttempt;
+  readonly writeClocks?: WriteClocks | undefined;
+  /** Replaces the host of the scenario's scripts. */
+  readonly hostOf?: (lifetime: SimLifetime) => FunctionHost;
+  /** Replaces the clocks and timers of all machines. */
+  readonly time?: { readonly clock: Clock; timersOf(lifetime: SimLifetime): Timers };
+  /** The gateway's name in versions; default `client`. */
+  readonly clientName?: string;
 }
 
-export const referenceCodecs = (): DiskCodecs => ({
+const referenceCodecs = (): DiskCodecs => ({
   value: referenceCodec(),
   record: referenceCodec(),
   answer: referenceCodec(),
@@ -75,10 +86,10 @@ export class SimEnvironment {
   }
 
   portsOf(address: string, lifetime: SimLifetime): Ports {
-    const { queue, network } = this;
+    const { queue, network, steering } = this;
     return {
-      clock: simClock(queue, this.wallOf(lifetime.machine)),
-      timers: simTimers(queue, lifetime),
+      clock: steering.time?.clock ?? simClock(queue, this.wallOf(lifetime.machine)),
+      timers: steering.time?.timersOf(lifetime) ?? simTimers(queue, lifetime),
       random: this.random.fork(`${address} from ${queue.nowUs}`),
       transport: network.transportOf(address, lifetime),
       events: this.#log.sinkOf(lifetime),

@@ -41,8 +41,9 @@ export class SimWorker {
       keysPerTurnMax: deps.scenario.writesPerPartMax,
       pace: deps.scenario.pace,
       strategies: planted?.strategies,
-      // Workloads have few concurrent writers, so one worker gets a limit of 1 to exercise waiting.
-      writersTogetherMax: id === 'w2' ? 1 : undefined,
+      // Drawn workloads have few concurrent writers, so one worker gets a limit of 1 to exercise waiting.
+      writersTogetherMax: id === 'w2' && deps.steering.place === undefined ? 1 : undefined,
+      writeClocks: deps.steering.writeClocks,
     });
     const scripts = new Map<FunctionName, Script>(
       deps.scenario.functions.map(({ name, script }) => [name, script]),
@@ -97,14 +98,16 @@ export class SimWorker {
 
   #executorOf(executor: string, scripts: ReadonlyMap<FunctionName, Script>): Executor {
     const { queue, random, scenario, observe, planted } = this.#deps;
-    const host = new SimFunctionHost({
-      queue,
-      random: random.fork(`host ${executor}.${this.incarnation}`),
-      lifetime: this.lifetime,
-      scripts,
-      startUs: scenario.functionStartUs,
-      observe,
-    });
+    const host =
+      this.#deps.steering.hostOf?.(this.lifetime) ??
+      new SimFunctionHost({
+        queue,
+        random: random.fork(`host ${executor}.${this.incarnation}`),
+        lifetime: this.lifetime,
+        scripts,
+        startUs: scenario.functionStartUs,
+        observe,
+      });
     const ports = this.#deps.portsOf(executorAddress(executor), this.lifetime);
     return new Executor({
       id: executor,

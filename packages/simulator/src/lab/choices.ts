@@ -37,7 +37,7 @@ function sourceOf(
   const written = new Set(keysWritten(stage, run, ancestors));
   const others = keys.filter((key) => !written.has(key));
   if (others.length === 0) return 'own-writes';
-  return others.every((key) => stage.cluster.worker(worker).keys.has(key)) ? 'cache' : 'store';
+  return others.every((key) => stage.cluster.cached(worker, key) !== undefined) ? 'cache' : 'store';
 }
 
 export const startChoices = (stage: Stage): LabChoice[] =>

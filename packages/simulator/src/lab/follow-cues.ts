@@ -37,7 +37,7 @@ const pushLine = ({ gate }: Stage, cue: Extract<Cue, { kind: 'push' }>): string 
   gate.waiting
     .values()
     .find(
-      ({ transit: { to, message } }) =>
+      ({ envelope: { toMachine: to, message } }) =>
         to === cue.worker &&
         updatesIn(message).some(
           ([key, capsule]) =>

@@ -1,14 +1,13 @@
 /**
- * Keeps the messages between machines that are worth a choice: updates to caches, triggers and mail.
+ * Offers the messages at the network's gate as choices: updates to caches, triggers and mail.
  */
 import { formatMove, type LabChoice, type MessageMove } from '@stormglass/contract/lab';
 import { parseCallAddress } from '@stormglass/core';
 import type { RoleMessage } from '@stormglass/runtime';
-import { updatesIn } from '../world/sim-network.ts';
-import type { Transit } from './lab-cluster.ts';
+import { type Envelope, type SimNetwork, updatesIn } from '../world/sim-network.ts';
 
 export interface GatedMessage {
-  readonly transit: Transit;
+  readonly envelope: Envelope;
   readonly choice: LabChoice & { readonly move: MessageMove };
   isHeld: boolean;
 }
@@ -18,13 +17,13 @@ function nameOfCall(address: string): string {
   return `${place?.invocation}.${place?.node}`;
 }
 
-function moveOf({ message, to }: Transit): MessageMove | undefined {
+function moveOf({ message, toMachine }: Envelope): MessageMove | undefined {
   if (message.type === 'executor.trigger')
     return { kind: 'trigger', run: message.invocation, from: message.from, to: message.to };
   if (message.type === 'executor.deliver')
     return { kind: 'mail', from: nameOfCall(message.sender), to: nameOfCall(message.recipient) };
   const keys = updatesIn(message).map(([key]) => key);
-  return keys.length === 0 ? undefined : { kind: 'push', keys, worker: to };
+  return keys.length === 0 ? undefined : { kind: 'push', keys, worker: toMachine };
 }
 
 const isSameMail = (a: RoleMessage, b: RoleMessage): boolean =>
@@ -36,21 +35,26 @@ const isSameMail = (a: RoleMessage, b: RoleMessage): boolean =>
 export class MessageGate {
   /** Oldest first. */
   readonly waiting = new Set<GatedMessage>();
+  readonly #network: SimNetwork;
+
+  constructor(network: SimNetwork) {
+    this.#network = network;
+  }
 
   /** Returns whether the gate keeps the message. A retry of waiting mail shares the original's fate. */
-  keep(transit: Transit, sentAtStep: number): boolean {
-    const move = moveOf(transit);
+  keep(envelope: Envelope, sentAtStep: number): boolean {
+    const move = moveOf(envelope);
     if (move === undefined) return false;
-    if (this.waiting.values().some((other) => isSameMail(other.transit.message, transit.message)))
+    if (this.waiting.values().some((other) => isSameMail(other.envelope.message, envelope.message)))
       return true;
     const choice = {
       line: formatMove(move),
       move,
-      worker: transit.to,
-      from: transit.from,
+      worker: envelope.toMachine,
+      from: envelope.fromMachine,
       sentAtStep,
     };
-    this.waiting.add({ transit, choice, isHeld: false });
+    this.waiting.add({ envelope, choice, isHeld: false });
     return true;
   }
 
@@ -79,7 +83,12 @@ export class MessageGate {
 
   deliver(gated: GatedMessage): void {
     this.waiting.delete(gated);
-    gated.transit.deliver(gated.transit.message);
+    this.#network.pass(gated.envelope);
+  }
+
+  drop(gated: GatedMessage): void {
+    this.waiting.delete(gated);
+    this.#network.drop(gated.envelope);
   }
 
   /** Delivers the matching messages that are not held. Returns whether there were any. */
@@ -89,7 +98,7 @@ export class MessageGate {
     return passing.length > 0;
   }
 
-  dropAll(matches: (transit: Transit) => boolean): void {
-    for (const gated of this.waiting) if (matches(gated.transit)) this.waiting.delete(gated);
+  dropAll(matches: (envelope: Envelope) => boolean): void {
+    for (const gated of this.waiting) if (matches(gated.envelope)) this.drop(gated);
   }
 }

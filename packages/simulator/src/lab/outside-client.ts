@@ -1,10 +1,10 @@
 /**
  * Reaches storage and caches from outside any run: loads the initial data, writes, and inspects.
  */
-import { coversVersion, toVersionVector } from '@stormglass/contract';
 import {
   applyMerge,
   type Capsule,
+  covers,
   type Failure,
   isMismatch,
   type Key,
@@ -16,8 +16,9 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import { cacheAddress, type RoleMessage, storageAddress } from '@stormglass/runtime';
+import type { Envelope } from '../world/sim-network.ts';
 import type { OutsideWrite } from './initial-data.ts';
-import { LAB_ADDRESS, type LabCluster, type Transit } from './lab-cluster.ts';
+import { LAB_ADDRESS, type LabCluster } from './lab-cluster.ts';
 import type { LabTime } from './lab-time.ts';
 import type { Program } from './program.ts';
 
@@ -35,27 +36,34 @@ export class OutsideClient {
   }
 
   /** Fills storage and caches. Returns the updates that are under way to caches with an older state. */
-  async load(): Promise<Transit[]> {
+  async load(): Promise<Envelope[]> {
     const { stored, cached } = this.#program.data;
     const failure = await this.#join([...stored], false);
     if (failure !== undefined) throw new Error(`The data cannot be stored: ${failure.detail}`);
-    const updates: Transit[] = [];
+    const updates: Envelope[] = [];
     // A cache gets an older state as the answer to its fetch, as if it had asked earlier.
-    this.#cluster.intercept = (transit) => {
-      const { message } = transit;
+    this.#cluster.intercept = (envelope) => {
+      const { message } = envelope;
       if (message.type !== 'storage.get-result') return false;
       const { key } = message;
       const capsule = stored.get(key);
-      const found = cached.get(transit.to)?.get(key);
-      if (found === undefined || found === capsule) return false;
-      transit.deliver({ ...message, found });
-      const from = storageAddress(transit.from);
+      const found = cached.get(envelope.toMachine)?.get(key);
+      if (found === undefined || found === capsule || found === message.found) return false;
+      this.send({ ...envelope, message: { ...message, found } });
+      const { from } = envelope;
       if (capsule !== undefined)
-        updates.push({ ...transit, message: { type: 'cache.update', from, key, capsule } });
+        updates.push({ ...envelope, message: { type: 'cache.update', from, key, capsule } });
       return true;
     };
     for (const [worker, copies] of cached) await this.#warm(worker, [...copies.keys()]);
     return updates;
+  }
+
+  /** Sends a message in the name of a role. */
+  send({ from, fromMachine, to, message }: Envelope): void {
+    this.#cluster.network
+      .transportOf(from, this.#cluster.lifetimeOf(fromMachine))
+      .send(to, message);
   }
 
   async write({ key, value, operand, capsule }: OutsideWrite): Promise<Failure | undefined> {
@@ -84,10 +92,8 @@ export class OutsideClient {
 
   /** Whether the worker's cache already has every write of the capsule. */
   isCached(worker: WorkerId, key: Key, capsule: Capsule): boolean {
-    this.#cluster.inject(cacheAddress(worker), { type: 'cache.peek', ...this.#envelope(), key });
-    const reply = this.#cluster.lastReply;
-    const held = reply?.type === 'peeked' ? reply.held : undefined;
-    return held !== undefined && coversVersion(held.version, toVersionVector(versionOf(capsule)));
+    const held = this.#cluster.cached(worker, key) ?? 'absent';
+    return held !== 'absent' && covers(versionOf(held), versionOf(capsule));
   }
 
   async #join(all: readonly [Key, Capsule][], trace: boolean): Promise<Failure | undefined> {
@@ -96,7 +102,7 @@ export class OutsideClient {
     )) {
       const reply = await this.#ask(storageAddress(owner), {
         type: 'storage.merge',
-        ...this.#envelope(),
+        ...this.#nextRequest(),
         keyspace: 'user',
         writes,
         trace,
@@ -111,7 +117,7 @@ export class OutsideClient {
     const session = startSession({ invocation: 'warm up', attempt: 1, level: 'lww' });
     await this.#ask(cacheAddress(worker), {
       type: 'cache.get',
-      ...this.#envelope(),
+      ...this.#nextRequest(),
       executor: LAB_ADDRESS,
       node: '',
       session,
@@ -121,11 +127,11 @@ export class OutsideClient {
   }
 
   async #ask(to: string, message: RoleMessage): Promise<RoleMessage | undefined> {
-    await this.#time.run(0, () => this.#cluster.inject(to, message));
+    await this.#time.run(0, () => this.#cluster.network.inject(to, message));
     return this.#cluster.lastReply;
   }
 
-  #envelope(): { readonly request: number; readonly from: string } {
+  #nextRequest(): { readonly request: number; readonly from: string } {
     this.#requests += 1;
     return { request: this.#requests, from: LAB_ADDRESS };
   }

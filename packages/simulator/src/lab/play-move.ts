@@ -68,7 +68,7 @@ function playMessage(
     );
   }
   if (action === 'deliver') gate.deliver(gated);
-  else if (action === 'drop') gate.waiting.delete(gated);
+  else if (action === 'drop') gate.drop(gated);
   else gated.isHeld = !isRelease;
   const { worker, from, sentAtStep } = gated.choice;
   return { status: 'played', worker, from, sentAtStep };

@@ -16,7 +16,7 @@ import {
   versionOf,
 } from '@stormglass/core';
 import type { Clock, EventSink, MessageOf, WriteOperation } from '@stormglass/runtime';
-import type { Transit } from './lab-cluster.ts';
+import type { Envelope } from '../world/sim-network.ts';
 
 interface OpenRequest {
   readonly message: MessageOf<'cache.get' | 'cache.write'>;
@@ -51,7 +51,7 @@ export class Recorder {
     this.#requests.set(`${worker} ${request.message.request}`, request);
   }
 
-  onMessage({ from, to, message }: Transit): void {
+  onMessage({ fromMachine: from, toMachine: to, message }: Envelope): void {
     if (message.type === 'executor.trigger' && this.isTraced) {
       // The trigger's event has counted its result too.
       this.costs.carriedBytes -= message.value?.length ?? 0;

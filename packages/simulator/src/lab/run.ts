@@ -4,7 +4,7 @@
 import type { LabRunState } from '@stormglass/contract/lab';
 import type { EncodedValue, NodeId, WorkerId } from '@stormglass/core';
 import type { Gateway, InvocationAnswer, PlaceAttempt } from '@stormglass/runtime';
-import { executorOf } from './lab-cluster.ts';
+import { placeAsPlanned } from '../cluster/planned-placement.ts';
 import type { RunPlan } from './program.ts';
 
 export class Run {
@@ -59,22 +59,14 @@ export class Run {
 
   /** Begins an attempt as planned. The nodes of a worker that is down move to the first live one. */
   place(attempt: number, live: readonly WorkerId[]): ReturnType<PlaceAttempt> {
-    const [spare] = live;
     const retry = this.plan.retryPlacements[attempt - 2];
     const awaitsWorker = retry?.values().some((worker) => !live.includes(worker)) ?? false;
-    if (spare === undefined || awaitsWorker) return undefined;
+    const placed = placeAsPlanned(retry ?? this.plan.placement, live);
+    if (placed === undefined || awaitsWorker) return undefined;
     this.attempt = attempt;
     this.results.clear();
-    this.placement = new Map(
-      [...(retry ?? this.plan.placement)].map(([node, worker]) => [
-        node,
-        live.includes(worker) ? worker : spare,
-      ]),
-    );
-    const schedule = new Map(
-      [...this.placement].map(([node, worker]) => [node, { worker, executor: executorOf(worker) }]),
-    );
-    return { schedule, sliceMs: undefined };
+    this.placement = new Map([...placed.schedule].map(([node, { worker }]) => [node, worker]));
+    return placed;
   }
 
   noteResult(node: NodeId, value: EncodedValue | undefined): void {

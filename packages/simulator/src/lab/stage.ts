@@ -6,10 +6,10 @@ import { must, type NodeId, parseCallAddress, type WorkerId } from '@stormglass/
 import type { FunctionHost } from '@stormglass/runtime';
 import { seededRandom } from '../world/seeded-random.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
-import { updatesIn } from '../world/sim-network.ts';
+import { type Envelope, updatesIn } from '../world/sim-network.ts';
 import { GatedCall } from './gated-call.ts';
 import type { OutsideWrite } from './initial-data.ts';
-import { LabCluster, type Transit } from './lab-cluster.ts';
+import { LabCluster } from './lab-cluster.ts';
 import type { LabCode, SessionFunctions } from './lab-session.ts';
 import { LabTime } from './lab-time.ts';
 import { MessageGate } from './message-gate.ts';
@@ -29,7 +29,7 @@ export class Stage {
   readonly recorder: Recorder;
   readonly cluster: LabCluster;
   readonly outside: OutsideClient;
-  readonly gate = new MessageGate();
+  readonly gate: MessageGate;
   readonly runs: readonly Run[];
   /** The experiment's writes that are not made yet. */
   readonly writes: Set<OutsideWrite>;
@@ -52,14 +52,17 @@ export class Stage {
       writeClocks: program.stamps && recordedClocks(program.stamps, this.time.clock),
       hostOf: (lifetime) => this.#gatedHost(lifetime),
     });
+    this.gate = new MessageGate(this.cluster.network);
     this.outside = new OutsideClient(this.cluster, this.time, program);
   }
 
   /** Starts the cluster, loads the data and starts the main run. */
   async open(isTraced: boolean): Promise<void> {
     await this.cluster.start();
-    for (const update of await this.outside.load()) this.gate.keep(update, 0);
-    this.cluster.intercept = (transit) => this.#intercept(transit);
+    const updates = await this.outside.load();
+    this.cluster.intercept = (update) => this.gate.keep(update, 0);
+    for (const update of updates) this.outside.send(update);
+    this.cluster.intercept = (envelope) => this.#intercept(envelope);
     this.recorder.isTraced = isTraced;
     this.start(must(this.run(MAIN_RUN), 'the main run'));
     await this.rest();
@@ -106,7 +109,9 @@ export class Stage {
 
   async crash(worker: WorkerId): Promise<void> {
     for (const call of this.calls()) if (call.worker === worker) call.end();
-    this.gate.dropAll(({ from, to }) => from === worker || to === worker);
+    this.gate.dropAll(
+      ({ fromMachine, toMachine }) => fromMachine === worker || toMachine === worker,
+    );
     await this.cluster.crash(worker);
   }
 
@@ -121,17 +126,17 @@ export class Stage {
         this.run(message.invocation)?.isRunning(message.attempt) !== true,
     );
     const hasDelivered = this.gate.deliverAll(
-      ({ choice, transit: { to, message } }) =>
+      ({ choice, envelope: { toMachine: to, message } }) =>
         choice.move.kind === 'push' &&
         updatesIn(message).every(([key, capsule]) => this.outside.isCached(to, key, capsule)),
     );
     if (hasDelivered) await this.time.settle();
   }
 
-  #intercept(transit: Transit): boolean {
-    const { from, to, message } = transit;
-    this.recorder.onMessage(transit);
-    if (from !== to) return this.gate.keep(transit, this.recorder.step);
+  #intercept(envelope: Envelope): boolean {
+    const { fromMachine: from, toMachine: to, message } = envelope;
+    this.recorder.onMessage(envelope);
+    if (from !== to) return this.gate.keep(envelope, this.recorder.step);
     if (message.type === 'cache.write')
       this.recorder.onRequest(to, { message, operation: message.write.type });
     if (message.type !== 'cache.get') return false;
@@ -139,7 +144,7 @@ export class Stage {
     const isArgument = message.together === 0 && this.call(run, message.node) === undefined;
     if (isArgument)
       this.#addCall(run, message.node, to).holdArguments(message.keys, () =>
-        transit.deliver(message),
+        this.cluster.network.pass(envelope),
       );
     this.recorder.onRequest(to, {
       message,

@@ -146,7 +146,7 @@ export class SchedulePlayer implements StepGate {
     cluster.network.setGate(gate, { seesLocal: true });
   }
 
-  /** An executor reads arguments before it calls the function, so that read waits for the node's first step. */
+  /** An executor reads arguments before the call, so that read waits for the node's first step. */
   #keepsArguments(envelope: Envelope): boolean {
     const { message } = envelope;
     if (message.type !== 'cache.get' || message.together !== 0) return false;

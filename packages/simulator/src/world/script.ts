@@ -51,7 +51,7 @@ function* valuesOf(request: CloudRequest | OwnId): ScriptRun<readonly unknown[]>
   return reply.status === 'values' ? reply.values.map(decode) : [];
 }
 
-export function* get(key: Key): ScriptRun<unknown> {
+export function* get(key: Key): ScriptRun {
   const [value] = yield* valuesOf({ type: 'get', keys: [key] });
   return value;
 }
@@ -94,7 +94,7 @@ export function* send(to: string, message: unknown): ScriptRun<void> {
 }
 
 /** The message, or `undefined` when none came in this time. */
-export function* receive(timeoutMs: number): ScriptRun<unknown> {
+export function* receive(timeoutMs: number): ScriptRun {
   const reply = yield { type: 'receive', timeoutMs };
   return reply.status === 'message' ? decode(reply.message) : undefined;
 }

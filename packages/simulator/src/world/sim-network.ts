@@ -3,7 +3,7 @@
  * and arrives as a copy; otherwise sender and recipient share the object. A link delivers once and in
  * order, except for the configured shares of faults and for held or cut links.
  */
-import { assert, type Capsule, type Key } from '@stormglass/core';
+import { assert, type Capsule, type Key, must } from '@stormglass/core';
 import {
   type RoleMessage,
   type Address,
@@ -103,6 +103,7 @@ export class SimNetwork {
   readonly #trace: MessageTracer | undefined;
   readonly #beforeDelivery: (to: Address, lifetime: SimLifetime, message: RoleMessage) => void;
   readonly #roles = new Map<Address, Attachment>();
+  readonly #probes = new Map<Address, (message: RoleMessage) => void>();
   readonly #links: Links;
   readonly #partitions = new Partitions<Delivery>((waiting) => {
     // Held messages are lost if their sender has died.
@@ -145,6 +146,16 @@ export class SimNetwork {
       `Two live roles have the address ${role.address}`,
     );
     this.#roles.set(role.address, { role, lifetime });
+  }
+
+  /** A probe is on no machine: it gets its messages at once, past gate and faults. */
+  attachProbe(address: Address, receive: (message: RoleMessage) => void): void {
+    this.#probes.set(address, receive);
+  }
+
+  /** Hands a role a probe's message at once. */
+  inject(to: Address, message: RoleMessage): void {
+    must(this.#roles.get(to), to).role.receive(message);
   }
 
   transportOf(from: Address, lifetime: SimLifetime): Transport {
@@ -206,6 +217,11 @@ export class SimNetwork {
     return passing.length;
   }
 
+  /** Loses one message at the gate. */
+  drop(envelope: Envelope): void {
+    this.#atGate.delete(envelope);
+  }
+
   /** Releases one message at the gate. It is lost if its sender has died. */
   pass(envelope: Envelope): void {
     const delivery = this.#atGate.get(envelope);
@@ -229,6 +245,7 @@ export class SimNetwork {
 
   #send(from: Address, to: Address, sender: SimLifetime, sent: RoleMessage): void {
     const recipient = this.#roles.get(to);
+    if (recipient === undefined) this.#probes.get(to)?.(sent);
     if (recipient === undefined || !recipient.lifetime.isAlive) return;
     const message = this.#parse(sent);
     const delivery: Delivery = { from, to, message, sentUs: this.#queue.nowUs, sender, recipient };
@@ -290,7 +307,9 @@ export class SimNetwork {
     const { sender, recipient, message } = delivery;
     const { pair } = link;
     const { delayUs, reorderShare = 0, refreshMs } = this.#options;
-    const drawnUs = this.#queue.nowUs + drawInteger(link.drawsOf('delay'), delayUs);
+    const isFixed = delayUs.min === delayUs.max;
+    const drawnUs =
+      this.#queue.nowUs + (isFixed ? delayUs.min : drawInteger(link.drawsOf('delay'), delayUs));
     const arrival = drawnUs + this.#extraUs(link, recipient.lifetime.machine);
     if (
       refreshMs !== undefined &&
