@@ -8,7 +8,7 @@ import {
   LANES_HEIGHT,
   layOutLanes,
   type PlacedCard,
-  routeBetween,
+  routesBetween,
 } from './lane-layout.ts';
 import styles from './Lanes.module.css';
 
@@ -37,8 +37,9 @@ function arrowsInto(story: PlayedStory, to: PlacedCard, cards: readonly PlacedCa
     );
   });
   return [...new Set([previous, ...sources])].flatMap((from) => {
-    const points = from && routeBetween(from, to, cards);
-    return points === undefined ? [] : { points, isValue: sources.some((each) => each === from) };
+    const isValue = sources.some((each) => each === from);
+    const points = from && routesBetween(from, to, cards).at(isValue ? -1 : 0);
+    return points === undefined ? [] : { points, isValue };
   });
 }
 

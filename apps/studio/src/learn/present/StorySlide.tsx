@@ -8,9 +8,10 @@ import { EventTable } from '../stage/EventTable.tsx';
 import { eventsOf, isDifferent, reasonOf } from '../stage/rows.ts';
 import type { Scene } from '../stage/use-scene.ts';
 import { Lanes } from './Lanes.tsx';
+import { mainRows } from './main-rows.ts';
 import styles from './Presenter.module.css';
 
-const TABLE_ROWS = 7;
+const TABLE_ROWS = 6;
 
 interface StorySlideProps {
   readonly step: Step;
@@ -18,12 +19,6 @@ interface StorySlideProps {
   readonly showsCut: boolean;
   /** Whether the answers take a part of the width. */
   readonly isNarrow: boolean;
-}
-
-/** The rows up to the selected one, as many as a slide has room for. */
-export function rowsInView({ rows, event }: Scene, count: number) {
-  const start = Math.max(0, event - count);
-  return rows.slice(start, start + count);
 }
 
 export function StorySlide({ step, scene, showsCut, isNarrow }: StorySlideProps) {
@@ -58,7 +53,7 @@ export function StorySlide({ step, scene, showsCut, isNarrow }: StorySlideProps)
             width={isNarrow ? 760 : rows.length < 6 ? 1_080 : 1_220}
           />
         ) : (
-          <EventTable scene={scene} variant="slide" rows={rowsInView(scene, TABLE_ROWS)} />
+          <EventTable scene={scene} variant="slide" rows={mainRows(rows, TABLE_ROWS, event)} />
         )}
       </div>
       <p className={styles['sentence']}>

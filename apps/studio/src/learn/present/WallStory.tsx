@@ -7,10 +7,12 @@ import { type StoryProps, useWholeScript } from '../stage/Story.tsx';
 import { useScene } from '../stage/use-scene.ts';
 import type { Search } from '../task/search.ts';
 import { ruleWords, searchWords } from '../task/task-words.ts';
+import { mainRows } from './main-rows.ts';
 import type { WallRow } from './wall-rows.ts';
 import styles from './Wall.module.css';
 
 const EVENT_MS = 600;
+const STORY_ROWS = 8;
 
 interface WallStoryProps {
   readonly lesson: Lesson;
@@ -58,9 +60,7 @@ function Playing(props: StoryProps) {
   const [index, setIndex] = useState(() =>
     matchMedia('(prefers-reduced-motion: reduce)').matches ? Infinity : 0,
   );
-  const rows =
-    scene?.rows.filter(({ head: { event } }) => event?.kind !== 'stage' || event.verb !== 'init') ??
-    [];
+  const rows = mainRows(scene?.rows ?? [], STORY_ROWS);
   const { length } = rows;
   useEffect(() => {
     const timer = index < length ? setTimeout(() => setIndex(index + 1), EVENT_MS) : undefined;

@@ -2,6 +2,7 @@
 import type { PlayedStory } from '@stormglass/lessons';
 import type { Point } from '../stage/Arrow.tsx';
 import { personOf, type Row } from '../stage/rows.ts';
+import { MAIN_WEIGHT, weightOf } from './main-rows.ts';
 
 // Sizes are pixels on a screen of 1280 × 720. Letter widths are those of the widest system fonts.
 export const LANES_HEIGHT = 340;
@@ -82,16 +83,6 @@ function place(cards: readonly Card[], spread: number): PlacedCard[] {
   return placed;
 }
 
-/** The order in which cards give way: initial values, reads that precede their run's write, the oldest. */
-function rankOf({ row: { head, number }, machine }: Card, rows: readonly Row[]): number {
-  if (machine === '') return 0;
-  const writes = rows
-    .slice(number)
-    .filter((row) => row.head.run === head.run && row.head.mark === 'write');
-  if (head.event?.kind !== 'read' || writes.length === 0) return 3;
-  return writes.some((row) => row.head.key === head.key) ? 1 : 2;
-}
-
 const SPREADS = Array.from({ length: 13 }, (_, index) => 1.2 - index / 10);
 
 /** Leaves out cards until the rest fits `width`, but never that of the selected `event`. */
@@ -107,11 +98,11 @@ export function layOutLanes(
     place(cards, spread).every((card) => card.x + card.width < width);
   const dispensable = all
     .filter(({ row }) => row.number !== event)
-    .toSorted((a, b) => rankOf(a, rows) - rankOf(b, rows));
+    .toSorted((a, b) => weightOf(a.row, rows) - weightOf(b.row, rows));
   let kept = all;
   for (const card of dispensable) {
     const isLoneInitial = card.machine === '' && kept !== all;
-    if (isLoneInitial || !fits(kept, rankOf(card, rows) < 3 ? 0.4 : 0))
+    if (isLoneInitial || !fits(kept, weightOf(card.row, rows) < MAIN_WEIGHT ? 0.4 : 0))
       kept = kept.filter((each) => each !== card);
   }
   const machines = machinesOf(kept);
@@ -134,8 +125,8 @@ function touches(points: readonly Point[], card: PlacedCard): boolean {
   });
 }
 
-/** An arrow with at most one corner that touches no card; `undefined` if there is none. */
-export function routeBetween(from: PlacedCard, to: PlacedCard, cards: readonly PlacedCard[]) {
+/** The arrows with at most one corner that touch no card: first into the left edge, then from above. */
+export function routesBetween(from: PlacedCard, to: PlacedCard, cards: readonly PlacedCard[]) {
   const edge = Math.sign(to.y - from.y) * (CARD_HEIGHT / 2 + 2);
   const right: Point = [from.x + from.width + 2, from.y];
   const left: Point = [to.x - 3, to.y];
@@ -147,5 +138,5 @@ export function routeBetween(from: PlacedCard, to: PlacedCard, cards: readonly P
           [[early, from.y + edge], [early, to.y], left],
           [right, [late, from.y], [late, to.y - edge]],
         ];
-  return routes.find((points) => !cards.some((card) => touches(points, card)));
+  return routes.filter((points) => !cards.some((card) => touches(points, card)));
 }

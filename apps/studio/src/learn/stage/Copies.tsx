@@ -8,12 +8,10 @@ interface CopiesProps {
   readonly events: readonly StoryEvent[];
   /** Siblings would answer a question about which write wins. */
   readonly hidesSiblings: boolean;
-  /** Keys that a masked event writes. */
-  readonly maskedKeys: readonly (string | undefined)[];
   readonly machines: readonly string[];
 }
 
-export function Copies({ story, events, hidesSiblings, maskedKeys, machines }: CopiesProps) {
+export function Copies({ story, events, hidesSiblings, machines }: CopiesProps) {
   const copies = events.at(-1)?.copies ?? [];
   const stored = copies.filter(({ machine }) => machine === undefined);
   const hasDied = (machine: string | undefined) =>
@@ -33,7 +31,7 @@ export function Copies({ story, events, hidesSiblings, maskedKeys, machines }: C
             {held.length === 0 && <small>{hasDied(machine) ? 'gone' : 'empty'}</small>}
             {held.map(({ key, value }) => {
               const newest = stored.find((copy) => copy.key === key)?.value ?? value;
-              const isMasked = maskedKeys.includes(key) || (hidesSiblings && value.includes('|'));
+              const isMasked = hidesSiblings && value.includes('|');
               const isOld = !isMasked && value !== newest && !newest.split('|').includes(value);
               return (
                 <p key={key} className={styles['chip']}>

@@ -24,7 +24,7 @@ interface RowProps {
 function scrollToCurrent(box: HTMLElement) {
   const row = box.querySelector<HTMLElement>('tr[aria-current]');
   if (row === null) return;
-  const last = box.querySelector<HTMLElement>('tr[data-reasons]') ?? row;
+  const last = box.querySelector<HTMLElement>('[aria-current] + [data-reasons]') ?? row;
   const least = last.offsetTop + last.offsetHeight + 1 - box.clientHeight;
   box.scrollTop = Math.min(Math.max(box.scrollTop, least), row.offsetTop - row.offsetHeight);
 }
@@ -79,9 +79,10 @@ export function EventTable({ scene, variant, rows = scene.rows, onEvent }: Event
                   <Value key={level} scene={scene} row={row} side={side} />
                 ))}
               </tr>
-              {variant === 'full' && row.number === scene.event && (
-                <Reasons scene={scene} row={row} />
-              )}
+              {variant === 'full' &&
+                (row.number === scene.event || row === rows.find(isDifferent)) && (
+                  <Reasons scene={scene} row={row} />
+                )}
             </Fragment>
           ))}
         </tbody>

@@ -27,7 +27,7 @@ export function Pane(props: PaneProps) {
   const past = scene.rows.slice(0, scene.event);
   const events = eventsOf(past, side);
   const cut = props.showsCut ? cutOf(story, events) : undefined;
-  const maskedWrites = past.filter(({ head }) => head.event === undefined && head.mark === 'write');
+  const isMasked = scene.script.maskIndex !== undefined;
   // Beside another level there is room for the caches of one run.
   const run = past.findLast(({ head }) => head.run !== undefined)?.head.run;
   const isShown = (machine: string) =>
@@ -37,18 +37,18 @@ export function Pane(props: PaneProps) {
     <div className={styles['pane']} role="group" aria-label={`At ${levelWords(story.level)}`}>
       <div className={styles['head']}>
         {props.children}
-        {scene.script.maskIndex === undefined && <Outcome {...props} />}
+        {!isMasked && <Outcome {...props} />}
       </div>
       <RunCards scene={scene} story={story} side={side} />
-      {cut === undefined ? (
+      {cut === undefined && !isMasked && (
         <Copies
           story={story}
           events={events}
           machines={story.machines.filter(isShown)}
-          hidesSiblings={scene.script.isBeforeAnswer === true}
-          maskedKeys={maskedWrites.map(({ head }) => head.key)}
+          hidesSiblings={scene.script.isBeforeQuestion === true}
         />
-      ) : (
+      )}
+      {cut !== undefined && (
         <figure>
           <CutPicture cut={cut} />
           <figcaption>{cut.sentence}</figcaption>

@@ -81,13 +81,24 @@ function maskedCell(story: PlayedStory, event: StoryEvent): Cell {
   };
 }
 
+/** The attempt after a crash belongs to the next line, so that a lesson can stop and ask about it. */
+function turnOf({ lines }: PlayedStory, { lineIndex, turnIndex }: StoryEvent): number {
+  const followsCrash = lineIndex < turnIndex && lines[turnIndex]?.startsWith('crash ') === true;
+  return followsCrash ? Math.min(turnIndex + 1, lines.length - 1) : turnIndex;
+}
+
 function cellsOf(story: PlayedStory, { endIndex, maskIndex = endIndex }: Script): Cell[] {
-  const open = story.events.filter(({ turnIndex }) => turnIndex < maskIndex);
+  const open = story.events.filter((event) => turnOf(story, event) < maskIndex);
   const masked = story.lines
     .slice(maskIndex, endIndex)
     .flatMap((_, at) => story.events.find(({ lineIndex }) => lineIndex === maskIndex + at) ?? []);
   return [
-    ...open.map((event) => ({ ...placeOf(event), ...resultOf(event), event })),
+    ...open.map((event) => ({
+      ...placeOf(event),
+      ...resultOf(event),
+      turnIndex: turnOf(story, event),
+      event,
+    })),
     ...masked.map((event) => maskedCell(story, event)),
   ];
 }

@@ -14,8 +14,8 @@ export interface Script {
   readonly endIndex: number;
   /** The first line whose result would answer the step's question. Absent once the answer may be seen. */
   readonly maskIndex?: number | undefined;
-  /** A question about this story is still to be answered, at this step or the next. */
-  readonly isBeforeAnswer?: boolean;
+  /** Whether the next step asks a question. */
+  readonly isBeforeQuestion?: boolean;
 }
 
 export const wholeScript = (lines: readonly string[], level: ConsistencyLevel): Script => ({
@@ -52,6 +52,6 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
     startIndex: before.length,
     endIndex: soFar.length,
     maskIndex: isMasked ? askedIndex : undefined,
-    isBeforeAnswer: isMasked || lesson.steps[step]?.answers !== undefined,
+    isBeforeQuestion: lesson.steps[step]?.answers !== undefined,
   };
 }

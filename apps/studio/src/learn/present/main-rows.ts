@@ -1,0 +1,26 @@
+/** Chooses the events for a slide that has no room for all. Pure. */
+import { isDifferent, type Row } from '../stage/rows.ts';
+
+/** A story can be followed without the rows whose weight is below this. */
+export const MAIN_WEIGHT = 3;
+
+/** Lightest first: initial values, a writer's reads of its own key, its other reads, the rest, differences. */
+export function weightOf(row: Row, rows: readonly Row[]): number {
+  const { event, run, key } = row.head;
+  if (isDifferent(row)) return MAIN_WEIGHT + 1;
+  if (event?.kind === 'stage' && event.verb === 'init') return 0;
+  const writes = rows.filter(
+    ({ number, head }) => number > row.number && head.run === run && head.mark === 'write',
+  );
+  if (event?.kind !== 'read' || writes.length === 0) return MAIN_WEIGHT;
+  return writes.some(({ head }) => head.key === key) ? 1 : 2;
+}
+
+/** At most `count` rows in their order, with the row `event`. Among equals, the oldest give way. */
+export function mainRows(rows: readonly Row[], count: number, event?: number): Row[] {
+  const dropped = rows
+    .filter(({ number }) => number !== event)
+    .toSorted((a, b) => weightOf(a, rows) - weightOf(b, rows))
+    .slice(0, Math.max(0, rows.length - count));
+  return rows.filter((row) => !dropped.includes(row));
+}
