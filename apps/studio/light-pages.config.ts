@@ -50,6 +50,8 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
     rolldownOptions: {
       input: pathOf(`${page}.html`),
       treeshake,
+      // The icons say "use client", which only matters to a server that renders.
+      checks: { moduleLevelDirective: false },
       output: { codeSplitting: { groups: [{ name: page, tags: ['$initial'] }] } },
     },
   },

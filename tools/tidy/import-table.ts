@@ -265,7 +265,11 @@ const simulatorCommandsZone: Zone = {
 
 const lessonsZones: readonly Zone[] = [
   // The package's first entry loads no simulator, so that a page can show a lesson before it plays it.
-  ...layersOf('lessons', ['story', 'format', 'solution'], ['@stormglass/core', '@noble/hashes/']),
+  ...layersOf(
+    'lessons',
+    ['story', 'format', 'solution', 'pack'],
+    ['@stormglass/core', '@noble/hashes/'],
+  ),
   {
     name: 'lessons commands',
     pattern: /^packages\/lessons\/src\/commands\//u,

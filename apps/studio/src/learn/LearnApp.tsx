@@ -20,8 +20,7 @@ export function LearnApp() {
     if (isSignedIn) void refreshList();
   }, [isSignedIn, isList]);
   useFollowing(({ lesson }) => {
-    const { view, solution } = routeStore.getState();
-    if (view !== undefined || solution !== undefined) return true;
+    if (routeStore.getState().view === 'present') return true;
     if (lesson !== undefined) navigate({ id: lesson.id }, placeOf(lesson));
     return lesson !== undefined;
   });

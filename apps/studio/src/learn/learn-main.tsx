@@ -3,17 +3,21 @@ import { options } from 'preact';
 import { createRoot } from 'react-dom/client';
 import '../design/tokens.css';
 import '../design/base.css';
+import { setAside } from '../class/class-actions.ts';
 import { startClassLink } from '../class/class-link.ts';
 import { applyTheme } from '../design/theme.ts';
 import { isPacked } from './file/page-parts.ts';
 import { LearnApp } from './LearnApp.tsx';
-import { startRouting } from './state/route.ts';
+import { routeStore, startRouting } from './state/route.ts';
 
 // Preact would delay effects past the next paint, and a quick second key would reach a stale handler.
 options.requestAnimationFrame = (runEffects) => queueMicrotask(runEffects);
 
 applyTheme();
 startRouting();
+// A link to a solution or a hand-out wins over the presenter's place.
+const { solution, view } = routeStore.getState();
+if (solution !== undefined || view === 'paper') setAside(true);
 if (!isPacked) startClassLink();
 
 const root = document.getElementById('root');

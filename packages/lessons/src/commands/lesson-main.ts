@@ -5,18 +5,21 @@ import { parseArgs } from 'node:util';
 import { checkCommand } from './check-command.ts';
 import { CommandError } from './files.ts';
 import { gradeCommand } from './grade-command.ts';
+import { packCommand } from './pack-command.ts';
 
 const isInstalled = process.env['STORMGLASS_STARTED_BY'] === 'command';
 const USAGE = `Usage: ${isInstalled ? 'stormglass lesson' : 'npm run lesson --'} COMMAND
 
   check [--ordinary N] [LESSON…]  plays all that the lessons state, and N ordinary runs of each right try
   grade LESSON SOLUTION…          prints a line of JSON for each solution
+  pack [--out PATH] LESSON…       writes ID.html, which plays the lesson from a disk, without a network
 
 LESSON is a file, or the id or number of a built-in lesson. A folder stands for its files.
 Exit code: 0 all is true or holds, 1 something is untrue or does not hold, 2 unreadable or not allowed.`;
 
 const options = {
   ordinary: { type: 'string' },
+  out: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
 } as const;
 
@@ -40,6 +43,7 @@ async function main(): Promise<number> {
   }
   if (values.ordinary !== undefined && command !== 'check')
     throw misuse('Only check takes --ordinary.');
+  if (values.out !== undefined && command !== 'pack') throw misuse('Only pack takes --out.');
   switch (command) {
     case 'check': {
       const { ordinary = '0' } = values;
@@ -51,6 +55,9 @@ async function main(): Promise<number> {
       if (lesson === undefined || solutions.length === 0)
         throw misuse('Name a lesson and its solutions.');
       return gradeCommand(lesson, solutions);
+    case 'pack':
+      if (lesson === undefined) throw misuse('Name a lesson.');
+      return packCommand(names, values.out);
     default:
       throw misuse(command === undefined ? 'Name a command.' : `There is no command "${command}".`);
   }

@@ -1,7 +1,7 @@
 /** The answers of a question as a radio group, and after the reveal their counts and explanations. */
 import type { Answer } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
-import { type KeyboardEvent, useId } from 'react';
+import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
 import { useNextTab } from '../../class/use-next-tab.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import type { QuestionView } from './question-view.ts';
@@ -38,6 +38,13 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
     status === 'open' && mine === undefined ? label : undefined,
   );
   const isRevealed = status === 'revealed';
+  const wasRevealed = useRef(isRevealed);
+  // The explanations may push the right answer out of a small window.
+  useEffect(() => {
+    if (!wasRevealed.current)
+      group.current?.querySelector('[data-look="right"]')?.scrollIntoView({ block: 'nearest' });
+    wasRevealed.current = isRevealed;
+  }, [isRevealed, group]);
   const mayChoose = status === 'alone' || status === 'open';
   return (
     <div

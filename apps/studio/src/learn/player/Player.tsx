@@ -125,7 +125,6 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
           </div>
           {step === undefined && <Remember lesson={lesson} />}
           {isTask && <TaskText lesson={lesson} task={task} />}
-          {isNarrow && stage}
           {step && question && (
             <Answers
               label={questionOf(step)}
@@ -139,6 +138,7 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
               {lock}
             </p>
           )}
+          {isNarrow && stage}
           {number === 1 && <About lesson={lesson} />}
           {isNarrow && (number === 1 || step === undefined) && (
             <div className={styles['row']}>

@@ -7,7 +7,7 @@ import { writeClipboard } from '../../ui/clipboard.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { useIsNarrow } from '../player/use-is-narrow.ts';
 import { Phrase } from '../prose/Prose.tsx';
-import { StoryStage } from '../stage/Story.tsx';
+import { StoryStage, StoryTable } from '../stage/Story.tsx';
 import { addressOf } from '../state/route.ts';
 import type { Search } from './search.ts';
 import { ruleWords, searchWords } from './task-words.ts';
@@ -42,9 +42,11 @@ export function SolutionCard({
     search &&
     (search.status === 'running' ? 'chosen' : grade?.verdict === 'holds' ? 'right' : 'broken');
   const card = useRef<HTMLDivElement>(null);
+  // In one column the story follows inside the card, and needs the whole window.
+  const block = useIsNarrow() && grade?.verdict === 'broken' ? 'start' : 'nearest';
   useEffect(() => {
-    if (isOpen) card.current?.scrollIntoView({ block: 'nearest' });
-  }, [isOpen, look]);
+    if (isOpen) card.current?.scrollIntoView({ block });
+  }, [isOpen, look, block]);
   return (
     <div ref={card} className={cards['card']} data-look={look}>
       <button
@@ -85,13 +87,20 @@ export function SolutionCard({
 
 function Evidence({ lesson, grade }: { readonly lesson: Lesson; readonly grade: Grade }) {
   const isNarrow = useIsNarrow();
+  const [isPlaying, setPlaying] = useState(false);
+  const Story = isPlaying ? StoryStage : StoryTable;
   if ('reason' in grade) return <p>{grade.reason}</p>;
   if (grade.verdict === 'holds') return null;
   const rule = lesson.task.rules.find(({ text }) => text === grade.rule);
   return (
     <>
       {isNarrow && grade.verdict === 'broken' && (
-        <StoryStage lines={grade.schedule} level={grade.level} />
+        <>
+          <Story lines={grade.schedule} level={grade.level} />
+          <TouchButton aria-expanded={isPlaying} onClick={() => setPlaying(!isPlaying)}>
+            {isPlaying ? 'Show it in short' : 'Play it event by event'}
+          </TouchButton>
+        </>
       )}
       {rule && (
         <p>

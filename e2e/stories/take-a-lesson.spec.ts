@@ -1,0 +1,156 @@
+/**
+ * Lessons for somebody who is alone: on a phone, on a laptop, and from a file.
+ */
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../accessibility.ts';
+import { lessonTexts, pressByKeyboard, takeLesson, titleOf } from '../lesson-driver.ts';
+import { expect, test } from '../studio-fixture.ts';
+
+const COMMAND = fileURLToPath(
+  new URL('../../packages/lessons/src/commands/lesson-main.ts', import.meta.url),
+);
+const OWN_TITLE = 'Fähre </script><b>100%';
+const ownLesson = lessonTexts[3]!
+  .replace(/^id: .+/mu, 'id: own')
+  .replace(/^title: .+/mu, `title: ${OWN_TITLE}`);
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+/** The texts that stick out of the window, or out of a box that cuts them off. */
+const cutOffTexts = (page: Page) =>
+  page.locator('#root').evaluate((root) =>
+    [...root.querySelectorAll('*')]
+      .filter(
+        (node) => !node.closest('svg, thead, select, .visually-hidden') && node.clientWidth > 1,
+      )
+      .filter(
+        (node) =>
+          node.getBoundingClientRect().right > root.clientWidth + 1 ||
+          (node.scrollWidth > node.clientWidth + 1 &&
+            getComputedStyle(node).overflowX !== 'visible'),
+      )
+      .map((node) => node.textContent.slice(0, 40)),
+  );
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 360, height: 740 } });
+
+  test('all twelve lessons work by keyboard with the network off', async ({ page, context }) => {
+    test.slow();
+    const engine = page.waitForEvent('requestfinished', (request) =>
+      request.url().includes('engine'),
+    );
+    await page.goto('/learn');
+    await page.getByRole('button', { name: 'Invite' }).waitFor();
+    await engine;
+    await context.setOffline(true);
+    await pressByKeyboard(page.getByRole('link', { name: 'A cache hit' }));
+    for (const text of lessonTexts) {
+      await test.step(titleOf(text), () => takeLesson(page, text));
+      await pressByKeyboard(page.getByRole('button', { name: /Next lesson|All lessons/u }));
+    }
+    await context.setOffline(false);
+    await page.reload();
+    await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(12);
+    await expectAccessible(page, 'list');
+  });
+
+  test('320 px with text at 200 % loses nothing', async ({ page, context }) => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    const devTools = await context.newCDPSession(page);
+    await devTools.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
+    await page.goto('/learn/a-causal-cut');
+    await expect(page.getByText("Ann's page shows a photo.")).toHaveCSS('font-size', '32px');
+    await takeLesson(page, lessonTexts[11]!, async (screen) => {
+      expect.soft(await cutOffTexts(page), screen).toEqual([]);
+      if (screen !== 'story') await expectAccessible(page, screen);
+    });
+  });
+});
+
+test('a learner writes solutions, takes a hint, shares, gives up and goes to the cluster', async ({
+  page,
+}) => {
+  await page.goto('/learn/a-causal-cut?step=99&level=nonsense');
+  const main = page.getByRole('main');
+  const field = page.getByRole('textbox', { name: 'Your solution' });
+  const search = async (solution: string, result: string) => {
+    await field.fill(solution);
+    await field.press('ControlOrMeta+Enter');
+    await expect(main).toContainText(result);
+  };
+  await press(page, 'Write it yourself');
+  await expect(field).toHaveValue('level lww\ncleo.ask@C get audience\ncleo.show@D get photo');
+  await search('ann.restrict@A get photo', 'This changes ann.');
+  await search('\nplease', 'Line 2');
+  await expect(main).not.toContainText('Hint 1');
+  await search(
+    'cleo.ask@C get audience',
+    'Nothing goes wrong, because nothing happens. In some order Cleo has to see the photo.',
+  );
+  await press(page, 'Hint 1 of 3');
+  await expect(page.getByRole('list', { name: 'Hints' }).getByRole('listitem')).toHaveCount(1);
+  await search('level causal', 'Broken by way 5 of 30');
+  await expect(page.getByRole('slider')).toBeVisible();
+  await press(page, 'Share');
+  const link = await page.getByLabel('Link to this solution').inputValue();
+  await expectAccessible(page, 'own solution');
+  await expect(main).not.toContainText('Show me');
+  await search('level repeatable-read', 'Show me');
+  await press(page, 'Show me');
+  await press(page, 'Try it on the cluster');
+  await expect(page.locator('.react-flow__node').filter({ hasText: 'show' })).toBeVisible();
+  await page.goto(link);
+  await expect(field).toHaveValue(/^level causal\n/u);
+});
+
+test('a teacher adds a lesson, and it is saved as a file without the network', async ({
+  page,
+  context,
+}, info) => {
+  await page.goto('/');
+  await page.getByRole('link', { name: 'Lessons' }).click();
+  const add = (text: string) =>
+    page
+      .locator('[type=file]')
+      .setInputFiles({ name: 'own.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
+  await add(ownLesson.replace('aboard → 10', 'aboard → 7'));
+  await expect(page.getByRole('main')).toContainText(/own.md was not added.\s*Line \d+/u);
+  await add(ownLesson);
+  await page.getByRole('link', { name: OWN_TITLE }).click();
+  await page.reload();
+  await page.getByRole('table').waitFor();
+
+  await context.setOffline(true);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    press(page, 'Save as a file'),
+  ]);
+  await download.saveAs(info.outputPath('own.html'));
+  await context.setOffline(false);
+  await page.getByRole('link', { name: 'Lessons' }).click();
+  page.once('dialog', (dialog) => void dialog.accept());
+  await press(page, `Remove ${OWN_TITLE}`);
+  await expect(page.getByRole('link', { name: OWN_TITLE })).toBeHidden();
+  await page.goto('/learn/own');
+  await expect(page.getByRole('main')).toContainText('There is no lesson "own"');
+
+  await context.setOffline(true);
+  await page.goto(pathToFileURL(info.outputPath('own.html')).href);
+  await takeLesson(page, ownLesson);
+});
+
+test('a packed lesson plays from a disk, with its hand-out', async ({ page, context }, info) => {
+  writeFileSync(info.outputPath('own.md'), ownLesson);
+  const args = [COMMAND, 'pack', info.outputPath('own.md'), '--out', info.outputDir];
+  const path = execFileSync(process.execPath, args, { encoding: 'utf8' }).trim();
+  await context.setOffline(true);
+  await page.goto(pathToFileURL(path).href);
+  await expect(page).toHaveTitle(`${OWN_TITLE} · Stormglass`);
+  await takeLesson(page, ownLesson);
+  await page.getByRole('link', { name: 'Hand-out' }).click();
+  await expect(page.getByRole('button', { name: 'Print' })).toBeVisible();
+});
