@@ -1,7 +1,7 @@
 /** Every route and every frame with every role. The expected roles are written here, not read from the routes. */
 import { once } from 'node:events';
 import { request } from 'node:http';
-import { type AccessRole, hasRole, up, type Up } from '@stormglass/contract';
+import { type AccessRole, accessRoles, hasRole, up, type Up } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import type { Method } from '../http/endpoint.ts';
 import type { OpenApiDocument } from '../http/openapi-document.ts';
@@ -32,41 +32,44 @@ const needsOf = (route: string) =>
 
 const at = { lesson: { id: 'a-cache-hit' } };
 
-test.each([undefined, 'follow', 'edit', 'present', 'owner'] as const)(
-  'every route admits or refuses the role %s',
-  async (role) => {
-    await using room = await makeTestClass();
-    const other = await room.join('edit');
-    const uninvited = role === undefined ? room.stranger : room.owner;
-    const { headers } = role === undefined || role === 'owner' ? uninvited : await room.join(role);
-    const { paths } = (
-      await room.send('GET', '/openapi.json', undefined, room.owner.headers)
-    ).json<OpenApiDocument>();
-    const routes = Object.entries({ ...paths, '/docs': { get: {} }, '/openapi.json': { get: {} } })
-      .flatMap(([path, methods]) =>
-        Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
-      )
-      .flatMap((route) =>
-        ['class', 'main', other.space].map((space) =>
-          route.replace('{space}', space).replaceAll(/\{\w+\}/gu, 'x'),
-        ),
-      );
-    const signOut = 'DELETE /api/v1/me';
-    const wrong: string[] = [];
-    for (const route of new Set([...routes.filter((one) => one !== signOut), signOut])) {
-      const [method, path] = route.split(' ') as [Method, string];
-      const body = path.endsWith('/copies') ? { from: { space: 'class', dag: 'x' } } : undefined;
-      const { statusCode } = await room.send(method, path, body, headers);
-      const needs = needsOf(route.replace('/api/v1', ''));
-      const isAllowed = needs === 'nothing' || (role !== undefined && hasRole({ role }, needs));
-      const refusal = role === undefined ? 401 : 403;
-      if (isAllowed ? [401, 403].includes(statusCode) : statusCode !== refusal)
-        wrong.push(`${route}: ${statusCode}`);
-    }
-    expect(new Set(routes).size).toBeGreaterThan(150);
-    expect(wrong).toEqual([]);
-  },
-);
+/** Calls every route, and returns those that answer against {@link NEEDS}. */
+async function walk(room: Awaited<ReturnType<typeof makeTestClass>>, role: AccessRole | undefined) {
+  const other = await room.join('edit');
+  const uninvited = role === undefined ? room.stranger : room.owner;
+  const { headers } = role === undefined || role === 'owner' ? uninvited : await room.join(role);
+  const { paths } = (
+    await room.send('GET', '/openapi.json', undefined, room.owner.headers)
+  ).json<OpenApiDocument>();
+  const routes = Object.entries({ ...paths, '/docs': { get: {} }, '/openapi.json': { get: {} } })
+    .flatMap(([path, methods]) =>
+      Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
+    )
+    .flatMap((route) =>
+      ['class', 'main', other.space].map((space) =>
+        route.replace('{space}', space).replaceAll(/\{\w+\}/gu, 'x'),
+      ),
+    );
+  const signOut = 'DELETE /api/v1/me';
+  const wrong: string[] = [];
+  for (const route of new Set([...routes.filter((one) => one !== signOut), signOut])) {
+    const [method, path] = route.split(' ') as [Method, string];
+    const body = path.endsWith('/copies') ? { from: { space: 'class', dag: 'x' } } : undefined;
+    const { statusCode } = await room.send(method, path, body, headers);
+    const needs = needsOf(route.replace('/api/v1', ''));
+    const isAllowed = needs === 'nothing' || (role !== undefined && hasRole({ role }, needs));
+    const refusal = role === undefined ? 401 : 403;
+    if (isAllowed ? [401, 403].includes(statusCode) : statusCode !== refusal)
+      wrong.push(`${route}: ${statusCode}`);
+  }
+  expect(new Set(routes).size).toBeGreaterThan(150);
+  return wrong;
+}
+
+test('every route admits or refuses every role', async () => {
+  await using room = await makeTestClass();
+  for (const role of [undefined, ...accessRoles])
+    expect({ role, wrong: await walk(room, role) }).toEqual({ role, wrong: [] });
+});
 
 test.each(['follow', 'edit', 'present', 'owner'] as const)(
   'every frame admits or refuses the role %s',
