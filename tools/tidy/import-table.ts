@@ -476,6 +476,8 @@ const serverFolderZones: readonly Zone[] = [
   'http',
   'access',
   'plugins',
+  'lessons',
+  'class',
   'live',
   'cluster',
   'catalog',
@@ -483,7 +485,6 @@ const serverFolderZones: readonly Zone[] = [
   'history',
   'invocations',
   'metrics',
-  'lessons',
   'spaces',
   'routes',
 ].map((folder, index, folders) => ({

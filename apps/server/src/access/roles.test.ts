@@ -1,4 +1,4 @@
-/** Every route and every frame with every role. The expected roles are written here, not read from the routes. */
+/** Every route and every frame with every role. The expected roles are not read from the routes. */
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { type AccessRole, accessRoles, hasRole, up, type Up } from '@stormglass/contract';
