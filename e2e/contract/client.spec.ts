@@ -35,8 +35,18 @@ async function callClassRoutes(client: sdk.Client): Promise<void> {
   await sdk.closeClass(client);
 }
 
+async function callLessonRoutes(client: sdk.Client): Promise<void> {
+  const id = 'a-cache-hit';
+  await sdk.listLessons(client);
+  await sdk.putLesson(client, id, await sdk.unwrap(sdk.getLesson(client, id)));
+  await sdk.putSolution(client, id, { solution: 'level causal', verdict: 'broken', ways: 1 });
+  for (const route of [sdk.listSolutions, sdk.exportSolutions, sdk.deleteLesson])
+    await route(client, id);
+}
+
 async function callEveryRoute(client: sdk.Client, secret: string): Promise<void> {
   await callClassRoutes(client);
+  await callLessonRoutes(client);
   await sdk.putFunction(client, 'f', { source: ADD }, { ifAbsent: true });
   await sdk.previewFunction(client, 'f', { source: ADD });
   await sdk.putDag(client, 'f', { nodes: [{ id: 'n', function: 'f' }] });

@@ -1,7 +1,7 @@
 // Packs the checkout, installs it in an empty folder, and runs it.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -119,6 +119,12 @@ test.each([
   const next = start({ DATA_DIR: signal });
   expect(await square(await next.url(), 6)).toMatchObject({ result: 36 });
   expect(next.output()).not.toContain('Installing');
+});
+
+test('a solution is graded, with nothing but JSON on stdout', async () => {
+  writeFileSync(join(folder, 'tern.txt'), 'level causal-cut');
+  const { stdout } = await run(command, ['lesson', 'grade', 'a-causal-cut', 'tern.txt']);
+  expect(JSON.parse(stdout)).toMatchObject({ solution: 'tern.txt', verdict: 'holds' });
 });
 
 test('a port in use is answered with the option, not with npm start', async () => {

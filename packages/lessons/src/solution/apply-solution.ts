@@ -30,7 +30,7 @@ export function applySolution(task: Task, solution: string): AllowedSolution | R
   const typed = readSolution(task, solution);
   const own = typed.map(({ text }) => text);
   for (const [index, { text, lineNumber }] of typed.entries()) {
-    const mistake = mistakeIn(text, own.slice(0, index));
+    const mistake = mistakeIn(task, text, own.slice(0, index));
     if (mistake) return { verdict: 'unreadable', reason: `Line ${lineNumber}: ${mistake}` };
   }
   const changes = changesOf(task, own);
@@ -85,13 +85,20 @@ function changesOf({ program }: Task, own: readonly string[]): readonly string[]
   });
 }
 
-function mistakeIn(line: string, before: readonly string[]): string | undefined {
-  if (partOf(line) === undefined) {
-    return (
-      `${quoted(line)} is no line of a program. Write "level LEVEL", "RUN.FUNCTION@MACHINE get KEY", ` +
-      '"RUN continues RUN" or the like, and begin a comment with #.'
-    );
+/** Hints quote an operation without its run, and students type it as they see it. */
+function remedyFor({ program, mayChange }: Task, line: string): string {
+  const level = levelNamed(line);
+  if (level !== undefined) return `Write "level ${level}".`;
+  const [place] = program.find((each) => mayChange.includes(runOf(each) ?? ''))?.split(' ') ?? [];
+  if (place !== undefined && /^(?:get|all|put|count|delete|flush)\b/u.test(line)) {
+    return `Begin with who does it and where, as in ${quoted(`${place} ${line}`)}.`;
   }
+  return 'Write "level LEVEL", "RUN.FUNCTION@MACHINE get KEY" or the like. Begin a comment with #.';
+}
+
+function mistakeIn(task: Task, line: string, before: readonly string[]): string | undefined {
+  if (partOf(line) === undefined)
+    return `${quoted(line)} is no line of a program. ${remedyFor(task, line)}`;
   const level = levelNameIn(line);
   if (level !== undefined && levelNamed(level) === undefined) return unknownLevel(level);
   if (line.endsWith(' &')) return 'The search chooses the order of the lines. Remove "&".';

@@ -1,0 +1,101 @@
+/** Lessons and solutions, over HTTP. */
+import { digestOf } from '@stormglass/lessons';
+import { builtInLessons } from '@stormglass/lessons/built-in';
+import { expect, test } from 'vitest';
+import { makeTestClass } from '../testkit/test-class.ts';
+
+const ID = 'the-lost-passenger';
+const original = builtInLessons().find(({ lesson }) => lesson.id === ID)!.text;
+const own = original.replace(ID, 'own');
+const work = { solution: 'level causal', verdict: 'broken', ways: 3 };
+
+type Room = Awaited<ReturnType<typeof makeTestClass>>;
+const upload = (
+  { app, owner }: Room,
+  id: string,
+  payload: string | Buffer,
+  type = 'text/markdown',
+) =>
+  app.inject({
+    method: 'PUT',
+    url: `/api/v1/lessons/${id}`,
+    headers: { ...owner.headers, 'content-type': type },
+    payload,
+  });
+
+test('a true lesson is stored, and deleting it brings back what it replaced', async () => {
+  await using room = await makeTestClass();
+  const { send, json } = room.owner;
+  const added = await upload(room, 'own', Buffer.from(`\uFEFF${own}`, 'utf16le'));
+  expect(added.statusCode).toBe(201);
+  expect(added.json()).toMatchObject({
+    id: 'own',
+    title: 'The lost passenger',
+    digest: digestOf(own),
+    ways: 4,
+  });
+  expect(await json('GET', '/lessons')).toMatchObject({
+    11: { ways: 30, isBuiltIn: true },
+    12: added.json<object>(),
+  });
+  await send('PUT', '/lessons/own/mine', work);
+  expect((await send('DELETE', '/lessons/own')).statusCode).toBe(204);
+  expect(await json('GET', '/lessons/own')).toMatchObject({ type: 'lesson-not-found' });
+  expect(await json('GET', '/class/export')).toMatchObject({ solutions: [] });
+
+  expect((await upload(room, ID, original.replace('Two gangways', 'Two doors'))).statusCode).toBe(
+    200,
+  );
+  expect((await send('GET', `/lessons/${ID}`)).body).toContain('Two doors');
+  await send('DELETE', `/lessons/${ID}`);
+  expect((await send('DELETE', `/lessons/${ID}`)).statusCode).toBe(400);
+  expect((await send('GET', `/lessons/${ID}`)).body).toBe(original);
+});
+
+test('a refused lesson names the cause and is not stored', async () => {
+  await using room = await makeTestClass();
+  const line = own.split('\n').findIndex((each) => each.endsWith('→ 12')) + 1;
+  for (const [text, problem] of [
+    [own.replace('→ 12', '→ 13'), { status: 400, type: 'lesson-untrue', problems: [{ line }] }],
+    [original, { problems: [{ line: 3, detail: expect.stringContaining('the address "own"') }] }],
+    ['', { problems: [{ line: 1 }] }],
+    [own.repeat(20), { status: 413 }],
+    [Buffer.from('Köln', 'latin1'), { detail: expect.stringContaining('Save it as UTF-8') }],
+  ] as const) {
+    expect((await upload(room, 'own', text)).json()).toMatchObject(problem);
+  }
+  expect((await upload(room, 'own', own, 'text/plain')).body).toContain('as text/markdown');
+  expect((await room.owner.send('GET', '/lessons/own')).statusCode).toBe(404);
+});
+
+test('uploads beyond the queue are refused', async () => {
+  await using room = await makeTestClass();
+  const answers = await Promise.all(Array.from({ length: 18 }, () => upload(room, 'own', 'x')));
+  expect(answers.filter(({ statusCode }) => statusCode === 503)).toHaveLength(2);
+});
+
+test('the newest solution of each person is kept until the class closes', async () => {
+  await using room = await makeTestClass();
+  const path = `/lessons/${ID}`;
+  const tern = await room.join('follow', 'Tern');
+  const auk = await room.join('follow', 'Auk');
+  await tern.send('PUT', `${path}/mine`, { ...work, solution: 'level lww' });
+  for (const { send } of [tern, auk]) await send('PUT', `${path}/mine`, work);
+  await tern.send('PUT', '/lessons/a-cache-hit/mine', work);
+  await tern.send('PATCH', '/me', { name: 'Gull' });
+  await auk.send('DELETE', '/me');
+  expect(
+    (await tern.send('PUT', `${path}/mine`, { ...work, solution: 'x'.repeat(8_001) })).statusCode,
+  ).toBe(413);
+  expect((await tern.send('PUT', '/lessons/none/mine', work)).statusCode).toBe(404);
+  expect(await room.owner.json('GET', `${path}/solutions`)).toEqual([
+    { person: tern.person, name: 'Gull', ...work },
+    { person: auk.person, name: 'Auk', ...work },
+  ]);
+  expect(await room.owner.json('GET', '/class/export')).toHaveProperty('solutions.length', 3);
+
+  await room.owner.send('DELETE', '/class');
+  await using restarted = await makeTestClass(room.cluster);
+  for (const { owner } of [room, restarted])
+    expect(await owner.json('GET', `${path}/solutions`)).toEqual([]);
+});
