@@ -30,6 +30,9 @@ const CLASS_BODIES: Readonly<Record<string, object>> = {
   'PATCH /invitations/{id}': { title: 'Systems', peopleMax: 20 },
   'PATCH /people/{id}': { role: 'edit', name: 'Tern' },
   'PUT /lead': { lesson: { id: 'a-cache-hit', step: 1 } },
+  // The parser refuses this text at once. Playing a whole lesson would take most of the fuzzer's time.
+  'PUT /lessons/{id}': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
+  'PUT /lessons/{id}/mine': { solution: 'level causal', verdict: 'broken', ways: 1, hints: 0 },
   'POST /questions': { text: 'Which?', answers: ['a', 'b'] },
   'PATCH /questions/{id}': { status: 'shown' },
   'PUT /questions/{id}/mine': { answer: 1, round: 1 },
@@ -159,6 +162,8 @@ export class ValidRequests {
       }
       case 'people':
         return { id: 'none' };
+      case 'lessons':
+        return { id: 'a-cache-hit' };
       case 'examples':
         return { id: 'composition' };
       default:
