@@ -37,6 +37,8 @@ interface OfKey {
   readonly writes: Noted[];
   /** The key's version at rest. */
   readonly rest: Map<string, number>;
+  /** The key's largest epoch at rest. */
+  restEpoch: number;
 }
 
 export class RecordedDeletes {
@@ -107,18 +109,25 @@ export class RecordedDeletes {
   }
 
   noteRest(key: Key, capsule: CapsuleOrAbsent): void {
-    if (capsule !== 'absent') growClock(this.#at(key).rest, versionOf(capsule));
+    if (capsule === 'absent') return;
+    const known = this.#at(key);
+    growClock(known.rest, versionOf(capsule));
+    for (const part of partsOf(capsule))
+      if (part.kind !== 'register') known.restEpoch = Math.max(known.restEpoch, part.epoch);
   }
 
   /** The names of merges and deletes that a later delete removed unseen. They are left out of the record. */
   absorbed(): ReadonlySet<string> {
     const names = new Set<string>();
-    for (const { writes, rest } of this.#keys.values()) {
+    for (const { writes, rest, restEpoch } of this.#keys.values()) {
+      // A later dot of its writer also covers a refused delete, so the epoch must have begun as well.
+      const tookEffect = (gone: Noted): boolean =>
+        isIn(rest, gone) && (gone.epoch ?? 0) <= restEpoch;
       const deletes = writes.filter(isMergedDelete);
       for (const one of writes) {
         const isAbsorbed = deletes.some(
           (later) =>
-            (later.attempt === one.attempt || isIn(rest, later)) &&
+            (later.attempt === one.attempt || tookEffect(later)) &&
             isOlder(one, later) &&
             !isIn(later.context, one),
         );
@@ -129,7 +138,7 @@ export class RecordedDeletes {
   }
 
   #at(key: Key): OfKey {
-    const known = this.#keys.get(key) ?? { writes: [], rest: new Map() };
+    const known = this.#keys.get(key) ?? { writes: [], rest: new Map(), restEpoch: 0 };
     this.#keys.set(key, known);
     return known;
   }
