@@ -67,12 +67,24 @@ const scenario: Scenario = {
         return 1;
       },
     },
+    {
+      name: 'write, then count',
+      parameters: [],
+      *script() {
+        yield* put('k', 'new');
+        yield* remove('k');
+        yield* count();
+        return 1;
+      },
+    },
   ],
-  dags: ['count', 'write', 'clear', 'count and clear', 'write late'].map((name) => ({
-    name,
-    nodes: [{ id: 'f', function: name }],
-    edges: [],
-  })),
+  dags: ['count', 'write', 'clear', 'count and clear', 'write late', 'write, then count'].map(
+    (name) => ({
+      name,
+      nodes: [{ id: 'f', function: name }],
+      edges: [],
+    }),
+  ),
 };
 
 async function answerTo(invocation: string, clients: Scenario['clients']) {
@@ -121,4 +133,18 @@ test('a delete from before the count hides no text either', async () => {
   ]);
   // The invocation deleted a counter, but the key now holds text.
   expect(answer).toMatchObject({ results: [['f', '"new"']], failure: 'lattice-mismatch' });
+});
+
+test('a put over a counter that no cache holds is refused, also if it is deleted again', async () => {
+  const level = 'lww';
+  const answer = await answerTo('i', [
+    [
+      { do: 'invoke', invocation: 'h', dag: 'count', level },
+      { do: 'crash-worker', worker: 'w1', restartAfterMs: 0 },
+      { do: 'crash-worker', worker: 'w2', restartAfterMs: 0 },
+      { do: 'wait', durationMs: 2_000 },
+      { do: 'invoke', invocation: 'i', dag: 'write, then count', level },
+    ],
+  ]);
+  expect(answer).toMatchObject({ attempts: 1, failure: 'lattice-mismatch' });
 });
