@@ -103,12 +103,19 @@ export class SpaceDirectory {
 
   /** The spaces are gone once that is durable. If removing their data fails, the next start finishes it. */
   async delete(spaces: readonly Space[]): Promise<void> {
-    const mark = async (space: Space): Promise<void> => {
-      await space.update({ isDeleted: true });
-      this.#byName.delete(space.record.name);
-    };
-    await Promise.all(spaces.map(mark)).finally(() => this.#notify());
-    await Promise.all(spaces.map((space) => space.erase().catch(ignoreRefusal)));
+    const marked: Space[] = [];
+    const outcomes = await Promise.allSettled(
+      spaces.map(async (space) => {
+        await space.update({ isDeleted: true });
+        this.#byName.delete(space.record.name);
+        marked.push(space);
+      }),
+    );
+    this.#notify();
+    await Promise.all(marked.map((space) => space.erase().catch(ignoreRefusal)));
+    // A space that another request has deleted meanwhile is no failure.
+    const failed = outcomes[spaces.findIndex(({ record }) => record.isDeleted !== true)];
+    if (failed?.status === 'rejected') throw failed.reason;
   }
 
   /** Deletes every space but `main`. */
