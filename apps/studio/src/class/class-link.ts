@@ -5,7 +5,7 @@ import { tabStorage } from '../storage/safe-storage.ts';
 import { call, hasInvitations } from './api.ts';
 import { recallAside } from './aside-memory.ts';
 import { ClassSocket } from './class-socket.ts';
-import { classStore, mayPresent } from './class-store.ts';
+import { type ClassState, classStore, mayPresent } from './class-store.ts';
 import { Outbox } from './outbox.ts';
 
 const LEAD_INTERVAL_MS = 100;
@@ -33,6 +33,10 @@ const sendHere = throttle(HERE_INTERVAL_MS, () => {
   socket?.send({ type: 'here', status: isAside ? 'aside' : 'with', step });
 });
 
+function reportMove(now: ClassState, before: ClassState): void {
+  if (now.isAside !== before.isAside || now.step !== before.step) sendHere();
+}
+
 export function setOwnPlace(at: LeadPlace): void {
   if (JSON.stringify(at) === JSON.stringify(ownPlace) && getState().isLeading) return;
   ownPlace = at;
@@ -47,9 +51,7 @@ export const answerPath = (question: string): string => `/questions/${question}/
 export function startClassLink(): void {
   if (isStarted) return;
   isStarted = true;
-  classStore.subscribe((now, before) => {
-    if (now.isAside !== before.isAside || now.step !== before.step) sendHere();
-  });
+  classStore.subscribe(reportMove);
   void identify();
 }
 
@@ -134,7 +136,7 @@ function onFrame(frame: Down): void {
       setState({
         lead: frame,
         lateStep: lateStepAt(frame.at),
-        ...(frame.status === 'over' && { question: undefined }),
+        ...(['over', 'none'].includes(frame.status) && { question: undefined }),
       });
       break;
     case 'question': {

@@ -8,7 +8,7 @@ function refusalText(problem: Problem, waitSeconds: number): string | undefined 
     const wait = waitSeconds === 1 ? '1 second' : `${waitSeconds} seconds`;
     return waitSeconds > 0 ? `Too many wrong codes just now. Try again in ${wait}.` : undefined;
   }
-  if (type === 'invitation-over' && typeof until === 'string') {
+  if (type === 'invitation-over' && typeof until === 'string' && problem['role'] !== 'owner') {
     // The server may be in another time zone than the room.
     const time = new Date(until).toLocaleTimeString('en-GB', { timeStyle: 'short' });
     return `This invitation ended at ${time}. Ask for a new code.`;

@@ -1,0 +1,31 @@
+/** A TCP proxy whose outages are silent: it closes nothing, and no connection survives one. */
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+
+export async function startBadWifi(serverPort: number) {
+  const sockets = new Set<Socket>();
+  let isOn = true;
+  const keep = (socket: Socket) => {
+    sockets.add(socket);
+    return socket.on('error', () => socket.destroy());
+  };
+  const proxy = createServer((browser) => {
+    keep(browser);
+    if (isOn) browser.pipe(keep(connect(serverPort, '127.0.0.1'))).pipe(browser);
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  return {
+    port: (proxy.address() as AddressInfo).port,
+    turnOff() {
+      isOn = false;
+      for (const socket of sockets) socket.unpipe();
+    },
+    turnOn() {
+      isOn = true;
+    },
+    close() {
+      proxy.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
