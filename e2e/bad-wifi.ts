@@ -12,16 +12,19 @@ export async function startBadWifi(serverPort: number) {
   const proxy = createServer((browser) => {
     keep(browser);
     if (isOn) browser.pipe(keep(connect(serverPort, '127.0.0.1'))).pipe(browser);
+    else browser.resume();
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   return {
     port: (proxy.address() as AddressInfo).port,
     turnOff() {
       isOn = false;
-      for (const socket of sockets) socket.unpipe();
+      for (const socket of sockets) socket.unpipe().resume();
     },
     turnOn() {
       isOn = true;
+      // Like a router that has forgotten them, it resets old connections only when they are used.
+      for (const socket of sockets) socket.on('data', () => socket.destroy());
     },
     close() {
       proxy.close();

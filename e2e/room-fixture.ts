@@ -13,7 +13,12 @@ export const test = coldTest.extend<Room>({
   viewport: { width: 1440, height: 900 },
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
   ownServer: async ({}, use) => {
-    const env = { STORMGLASS_CLASS: 'yes', HOST: '127.0.0.1', ALLOWED_HOSTS: 'classroom.test', WORKERS: '1' };
+    const env = {
+      STORMGLASS_CLASS: 'yes',
+      HOST: '127.0.0.1',
+      ALLOWED_HOSTS: 'classroom.test',
+      WORKERS: '1',
+    };
     const server = await ServerProcess.start({ env });
     await use(server);
     await server.dispose();
@@ -35,7 +40,9 @@ export const test = coldTest.extend<Room>({
     await use(async () => {
       const context = await browser.newContext({ viewport: { width: 360, height: 740 } });
       contexts.push(context);
-      return (await context.newPage()).on('pageerror', (error) => pageErrors.push(String(error.stack)));
+      return (await context.newPage()).on('pageerror', (error) =>
+        pageErrors.push(String(error.stack)),
+      );
     });
     await Promise.all(contexts.map((context) => context.close()));
   },
@@ -45,7 +52,10 @@ export const test = coldTest.extend<Room>({
 export const callAs = <T>(page: Page, method: string, path: string, body?: unknown): Promise<T> =>
   page.evaluate(
     async ([url, init]) => {
-      const response = await fetch(url, { ...init, headers: { 'content-type': 'application/json' } });
+      const response = await fetch(url, {
+        ...init,
+        headers: { 'content-type': 'application/json' },
+      });
       if (!response.ok) throw new Error(await response.text());
       return (await response.json()) as T;
     },

@@ -19,5 +19,10 @@ export function SignInScreen() {
   }, [backend]);
   const enter = ({ role }: PersonDetail) =>
     role !== 'owner' && location.pathname === '/' ? goToPresenter() : refreshAuth(backend);
-  return <><ComeIn onSignedIn={enter} />{isOver && <ClassNotice />}</>;
+  return (
+    <>
+      <ComeIn onSignedIn={enter} />
+      {isOver && <ClassNotice />}
+    </>
+  );
 }

@@ -29,7 +29,8 @@ export class ClassSocket {
   #attempt: { readonly socket: WebSocket; readonly startMs: number } | undefined;
   /** Runs while the server owes a frame. */
   #cutTimer: ReturnType<typeof setTimeout> | undefined;
-  #hasAttempted = false;
+  /** The attempts since the last frame. Each gets more time, so that a busy server can finish one. */
+  #attemptCount = 0;
 
   constructor(options: ClassSocketOptions) {
     this.#options = options;
@@ -53,7 +54,7 @@ export class ClassSocket {
 
   readonly #tick = (): void => {
     if (this.#cutTimer !== undefined) {
-      if (!this.#hasAttempted) this.#connect();
+      if (this.#attemptCount === 0) this.#connect();
       void this.#probe();
     } else if (!document.hidden) {
       this.#expectFrame();
@@ -67,8 +68,9 @@ export class ClassSocket {
 
   async #probe(): Promise<void> {
     const startMs = performance.now();
-    if (!(await this.#options.probe(PROBE_TIMEOUT_MS)) || !this.#hasAttempted) return;
-    const patienceMs = TICK_MS + ATTEMPT_ROUND_TRIPS * (performance.now() - startMs);
+    if (!(await this.#options.probe(PROBE_TIMEOUT_MS)) || this.#attemptCount === 0) return;
+    const patienceMs =
+      this.#attemptCount * TICK_MS + ATTEMPT_ROUND_TRIPS * (performance.now() - startMs);
     if (this.#attempt === undefined || performance.now() - this.#attempt.startMs > patienceMs)
       this.#connect();
   }
@@ -78,7 +80,7 @@ export class ClassSocket {
     // oxlint-disable-next-line no-restricted-globals -- the light pages have no Backend
     const socket = new WebSocket(`${location.origin.replace('http', 'ws')}/api/v1/events`);
     this.#attempt = { socket, startMs: performance.now() };
-    this.#hasAttempted = true;
+    this.#attemptCount += 1;
     socket.addEventListener('message', ({ data }: MessageEvent<string>) => {
       this.#settleOn(socket);
       this.#options.onFrame(JSON.parse(data));
@@ -98,7 +100,7 @@ export class ClassSocket {
     this.#cutTimer = undefined;
     this.#socket = kept;
     this.#attempt = undefined;
-    this.#hasAttempted = false;
+    this.#attemptCount = 0;
     for (const socket of others) socket?.close();
   }
 }
