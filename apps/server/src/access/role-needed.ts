@@ -4,7 +4,7 @@
 import { type AccessRole, hasRole, type Problem } from '@stormglass/contract';
 import { problemFor } from '../http/problem-document.ts';
 
-export const ROLE_NAMES: Readonly<Record<AccessRole, string>> = {
+const ROLE_NAMES: Readonly<Record<AccessRole, string>> = {
   follow: 'Follow',
   edit: 'Edit',
   present: 'Present',
