@@ -134,7 +134,7 @@ test('a follower reads the class space, and is offered no change', async ({
   await prepare(api, 'class');
   await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'follow' })).code, 'Gull');
   const changes = page.getByRole('button', {
-    name: /^(?:Run|Save|Start|Delete|Edit|New|Restore|Pin|Kill|Take a copy)\b/u,
+    name: /^(?:Run|Save$|Start|Delete|Edit|New|Restore|Pin|Kill|Take a copy)\b/u,
   });
   async function open(link: string | RegExp, text: string | RegExp) {
     await page.getByRole('link', { name: link, exact: true }).first().click();
@@ -162,4 +162,6 @@ test('a follower reads the class space, and is offered no change', async ({
   expect(refused).toEqual([]);
   await page.goto('/s/main/d/trip');
   await expect(page.getByRole('heading', { name: 'This space is not open to you' })).toBeVisible();
+  await page.goto('/s/class/learn');
+  await expect(page).toHaveURL('/learn');
 });

@@ -67,6 +67,9 @@ export async function addStudio(app: FastifyInstance, folder: string): Promise<v
   app.setNotFoundHandler((request, reply) => {
     const lightPage = LIGHT_PAGE.exec(request.url)?.groups?.['page'];
     if (lightPage !== undefined && request.method === 'GET') return sendPage(reply, lightPage);
+    // Lessons and invitations belong to no space.
+    const withoutSpace = request.url.replace(/^\/s\/[^/]+/u, '');
+    if (wantsPage(request) && LIGHT_PAGE.test(withoutSpace)) return reply.redirect(withoutSpace);
     if (wantsPage(request)) return sendPage(reply);
     sendProblem(reply, addressProblem(request));
     return reply;

@@ -1,7 +1,7 @@
 /**
  * Finds out whether a backend accepts this browser.
  */
-import { type ApiResult, getPerson, getSpace } from '@stormglass/client';
+import { type ApiResult, getPerson } from '@stormglass/client';
 import type { PersonDetail } from '@stormglass/contract';
 import type { AuthState, Backend } from './backend.ts';
 
@@ -12,10 +12,10 @@ async function loadSpace(backend: Backend, person: PersonDetail): Promise<Partia
   const name = backend.space ?? person.space;
   if (name === 'main' && person.role === 'owner')
     return { space: undefined, spaceProblem: undefined };
-  const response = await getSpace(backend, name, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-  if (response.ok) return { space: response.value, spaceProblem: undefined };
-  const { problem } = response;
-  return problem.status === 403 || problem.status === 404 ? { spaceProblem: problem } : {};
+  return import('./space-access.ts').then(
+    ({ accessTo }) => accessTo(backend, name, AbortSignal.timeout(TIMEOUT_MS)),
+    () => ({}),
+  );
 }
 
 /** Updates `backend.auth`. A refusal is not handled here: the backend signs out on any `unauthorized`. */
