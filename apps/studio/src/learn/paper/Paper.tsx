@@ -115,7 +115,7 @@ function Story({ lesson, step }: { readonly lesson: Lesson; readonly step: numbe
   );
 }
 
-function Line({ cell: { event, text, value, mark, run, machine } }: { readonly cell: Cell }) {
+function Line({ cell: { event, text, value, mark, machine } }: { readonly cell: Cell }) {
   const isAsked = value === MASKED_VALUE || event?.kind === 'read' || event?.kind === 'conflict';
   return (
     <li>
@@ -128,7 +128,7 @@ function Line({ cell: { event, text, value, mark, run, machine } }: { readonly c
           </>
         )}
       </span>{' '}
-      <small>{run !== undefined && `machine ${machine}`}</small>
+      <small>{machine !== undefined && `machine ${machine}`}</small>
       {isAsked && <i role="img" aria-label="to fill in" />}
     </li>
   );

@@ -25,7 +25,10 @@ function arrowsInto(story: PlayedStory, to: PlacedCard, cards: readonly PlacedCa
   const previous = earlier.findLast(
     ({ row: { head } }) => head.run !== undefined && session.includes(head.run),
   );
-  const read = event?.kind === 'read' ? event.versions : [];
+  // Where the read between two writes has no card, the arrow leads from write to write.
+  const causes = story.versions[event?.versions[0] ?? -1]?.dependsOn ?? [];
+  const hiddenRead = event?.kind === 'write' && previous === undefined ? [Math.max(...causes)] : [];
+  const read = event?.kind === 'read' ? event.versions : hiddenRead;
   const sources = read.flatMap((id) => {
     const holders = earlier.filter(({ row }) => row.head.event?.versions.includes(id));
     const copy = holders.findLast(({ machine }) => machine === to.machine);
@@ -60,10 +63,14 @@ export function Lanes({ scene: { rows, event }, story, width }: LanesProps) {
       {lanes.map(({ machine, people }, index) => (
         <g key={machine} transform={`translate(0 ${(index + 0.5) * laneHeight})`}>
           <path className={styles['rule']} d={`M0 ${-laneHeight / 2}h${width}m0 ${laneHeight}H0`} />
-          <text className={styles['person']} y={machine === '' ? 8 : -4}>
+          <text className={styles['person']} y={-4}>
             {machine === '' ? 'Store' : people.length === 1 && people[0]}
           </text>
-          {machine !== '' && <text y={people.length === 1 ? 21 : 7}>machine {machine}</text>}
+          {machine === '' ? (
+            <text y={21}>at first</text>
+          ) : (
+            <text y={people.length === 1 ? 21 : 7}>machine {machine}</text>
+          )}
         </g>
       ))}
       {shown

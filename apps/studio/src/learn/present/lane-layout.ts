@@ -2,7 +2,7 @@
 import type { PlayedStory } from '@stormglass/lessons';
 import type { Point } from '../stage/Arrow.tsx';
 import { personOf, type Row } from '../stage/rows.ts';
-import { MAIN_WEIGHT, weightOf } from './main-rows.ts';
+import { CAUSE_WEIGHT, weightOf } from './main-rows.ts';
 
 // Sizes are pixels on a screen of 1280 × 720. Letter widths are those of the widest system fonts.
 export const LANES_HEIGHT = 340;
@@ -102,7 +102,7 @@ export function layOutLanes(
   let kept = all;
   for (const card of dispensable) {
     const isLoneInitial = card.machine === '' && kept !== all;
-    if (isLoneInitial || !fits(kept, weightOf(card.row, rows) < MAIN_WEIGHT ? 0.4 : 0))
+    if (isLoneInitial || !fits(kept, weightOf(card.row, rows) < CAUSE_WEIGHT ? 0.4 : 0))
       kept = kept.filter((each) => each !== card);
   }
   const machines = machinesOf(kept);

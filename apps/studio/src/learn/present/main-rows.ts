@@ -1,19 +1,19 @@
 /** Chooses the events for a slide that has no room for all. Pure. */
 import { isDifferent, type Row } from '../stage/rows.ts';
 
-/** A story can be followed without the rows whose weight is below this. */
-export const MAIN_WEIGHT = 3;
+/** The weight of a read that leads to a write of another key. Lighter rows are hardly missed. */
+export const CAUSE_WEIGHT = 2;
 
-/** Lightest first: initial values, a writer's reads of its own key, its other reads, the rest, differences. */
+/** Lightest first: the set-up, a writer's reads of its own key, its other reads, the rest, differences. */
 export function weightOf(row: Row, rows: readonly Row[]): number {
   const { event, run, key } = row.head;
-  if (isDifferent(row)) return MAIN_WEIGHT + 1;
-  if (event?.kind === 'stage' && event.verb === 'init') return 0;
+  if (isDifferent(row)) return 4;
+  if (event?.kind === 'stage' && ['init', 'lose', 'heal'].includes(event.verb)) return 0;
   const writes = rows.filter(
     ({ number, head }) => number > row.number && head.run === run && head.mark === 'write',
   );
-  if (event?.kind !== 'read' || writes.length === 0) return MAIN_WEIGHT;
-  return writes.some(({ head }) => head.key === key) ? 1 : 2;
+  if (event?.kind !== 'read' || writes.length === 0) return 3;
+  return writes.some(({ head }) => head.key === key) ? 1 : CAUSE_WEIGHT;
 }
 
 /** At most `count` rows in their order, with the row `event`. Among equals, the oldest give way. */

@@ -98,7 +98,7 @@ function EventName({ row: { number, head } }: Pick<RowProps, 'row'>) {
       <span className={styles['mark']}>{head.mark && <Mark kind={head.mark} />}</span>
       <span>
         {head.text}{' '}
-        {head.run !== undefined && (
+        {head.machine !== undefined && (
           <small className={styles['where']}>machine {head.machine}</small>
         )}
         {head.event?.caption !== undefined && <small>{head.event.caption}</small>}

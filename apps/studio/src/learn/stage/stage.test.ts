@@ -1,0 +1,65 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import type { ConsistencyLevel } from '@stormglass/core';
+import { parseLesson } from '@stormglass/lessons';
+import { playStory } from '@stormglass/lessons/engine';
+import { assert, describe, expect, it } from 'vitest';
+import { cutOf } from './cut.ts';
+import { eventsOf, isDifferent, rowsOf } from './rows.ts';
+import { scriptOf } from './script.ts';
+
+const FOLDER = new URL('../../../../../lessons/', import.meta.url);
+
+async function sceneAt(id: string, step: number, isHidden: boolean, level?: ConsistencyLevel) {
+  const file = readdirSync(FOLDER).find((name) => name.endsWith(`${id}.md`)) ?? id;
+  const parsed = parseLesson(readFileSync(new URL(file, FOLDER), 'utf8'));
+  assert(parsed.ok);
+  const script = scriptOf(parsed.lesson, step, isHidden);
+  const story = await playStory(script.lines, level ?? script.level);
+  return { script, story, rows: rowsOf([story], script) };
+}
+
+describe('an open question', () => {
+  it.each([
+    ['a-cache-hit', 5, '10 10 10 10 9 ?'],
+    ['one-trip-two-prices', 5, '10 10 10 12 12 ?'],
+    ['the-lost-passenger', 3, '10 10 10 ? ? ?'],
+    ['the-machine-dies', 3, '0 0 1 ? ?'],
+  ])('shows the premise and no result in %s', async (id, step, values) => {
+    const { rows } = await sceneAt(id, step, true);
+    expect(rows.flatMap(({ head }) => head.value || []).join(' ')).toBe(values);
+    expect(rows.at(-1)?.head.mark).toBeUndefined();
+  });
+
+  it('looks the same whether or not the run starts again', async () => {
+    const plain = await sceneAt('a-causal-cut', 5, true);
+    const restarting = await sceneAt('a-causal-cut', 5, true, 'causal-cut');
+    expect(restarting.rows.at(-1)).toEqual(plain.rows.at(-1));
+  });
+});
+
+it('aligns two levels, and gives a second attempt rows of its own', async () => {
+  const { script, story } = await sceneAt('a-causal-cut', 7, false);
+  const rows = rowsOf([story, await playStory(script.lines, 'causal-cut')], script);
+  expect(rows.filter(isDifferent).map(({ cells }) => cells.map((cell) => cell?.value))).toEqual([
+    ['baby', 'does not fit'],
+    [undefined, 'family'],
+    [undefined, 'baby'],
+  ]);
+});
+
+it.each([
+  [
+    'a-causal-cut',
+    6,
+    'causal',
+    'the audience everyone and the photo baby. An arrow comes in from the audience family.',
+  ],
+  ['a-causal-cut', 6, 'causal-cut', 'the audience family and the photo baby. No arrow comes in.'],
+  ['word-of-mouth', 3, 'lww', 'An arrow comes in from the weather storm.'],
+  ['word-of-mouth', 5, 'causal-cut', 'No arrow comes in.'],
+  ['an-answer-without-a-question', 3, 'lww', 'An arrow comes in from the question where.'],
+  ['one-trip-two-prices', 3, 'lww', 'A cut has only one version of a key.'],
+] as const)('says the cut of %s, step %i, at %s', async (id, step, level, words) => {
+  const { story, rows } = await sceneAt(id, step, false, level);
+  expect(cutOf(story, eventsOf(rows, 0))?.sentence).toContain(words);
+});
