@@ -1,5 +1,11 @@
 /** The actions of presenters and followers. Outside a class they send nothing. */
-import type { LeadPlace, QuestionBody, QuestionState, QuestionStatus } from '@stormglass/contract';
+import type {
+  LeadPlace,
+  QuestionBody,
+  QuestionState,
+  QuestionStatus,
+  SolutionBody,
+} from '@stormglass/contract';
 import { call, type Method } from './api.ts';
 import { rememberAside } from './aside-memory.ts';
 import { answerPath, sendReliably, setOwnPlace } from './class-link.ts';
@@ -70,9 +76,6 @@ export function answer(index: number): void {
   sendReliably(answerPath(question.id), { answer: index, round: question.round });
 }
 
-export function handIn(
-  lesson: string,
-  work: { readonly solution: string; readonly verdict: string; readonly ways: number },
-): void {
+export function handIn(lesson: string, work: SolutionBody): void {
   sendReliably(`/lessons/${encodeURIComponent(lesson)}/mine`, work);
 }

@@ -115,13 +115,20 @@ function Story({ lesson, step }: { readonly lesson: Lesson; readonly step: numbe
   );
 }
 
-function Line({ cell: { event, text, value, mark, machine } }: { readonly cell: Cell }) {
+function Line({ cell: { event, text, key, value, mark, machine } }: { readonly cell: Cell }) {
   const isAsked = value === MASKED_VALUE || event?.kind === 'read' || event?.kind === 'conflict';
   return (
     <li>
       <span>{(mark === 'write' || mark === 'merge') && <Mark kind={mark} />}</span>
       <span>
-        {text}
+        {key !== undefined && text.endsWith(` ${key}`) ? (
+          <>
+            {text.slice(0, -key.length)}
+            <code>{key}</code>
+          </>
+        ) : (
+          text
+        )}
         {!isAsked && value !== '' && (
           <>
             : <code>{value}</code>

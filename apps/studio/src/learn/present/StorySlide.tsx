@@ -8,7 +8,7 @@ import { EventTable } from '../stage/EventTable.tsx';
 import { eventsOf, isDifferent, reasonOf } from '../stage/rows.ts';
 import type { Scene } from '../stage/use-scene.ts';
 import { Lanes } from './Lanes.tsx';
-import { mainRows } from './main-rows.ts';
+import { mainRows } from '../stage/main-rows.ts';
 import styles from './Presenter.module.css';
 
 const TABLE_ROWS = 6;

@@ -1,4 +1,5 @@
 /** The wall of solutions. Each text is searched again here, because a phone may report any verdict. */
+import type { SolutionDetail } from '@stormglass/contract';
 import type { Lesson } from '@stormglass/lessons';
 import { useEffect, useRef, useState } from 'react';
 import { useClass } from '../../class/class-store.ts';
@@ -12,7 +13,7 @@ import { Footer } from './Footer.tsx';
 import { BACK_KEYS, NEXT_KEYS } from './presentation.ts';
 import { useKeys } from './use-keys.ts';
 import { usePolled } from './use-polled.ts';
-import { type HandedIn, hintWords, type WallRow, wallRowsOf } from './wall-rows.ts';
+import { hintWords, type WallRow, wallRowsOf } from './wall-rows.ts';
 import { WallStory } from './WallStory.tsx';
 import frame from './Presenter.module.css';
 import styles from './Wall.module.css';
@@ -50,7 +51,7 @@ interface WallProps {
 }
 
 export function Wall({ lesson, notes, isBlank }: WallProps) {
-  const handedIn = usePolled<HandedIn>(`/lessons/${lesson.id}/solutions`) ?? [];
+  const handedIn = usePolled<SolutionDetail>(`/lessons/${lesson.id}/solutions`) ?? [];
   const here = useClass(({ people }) => people?.here ?? 0);
   const [chosen, choose] = useState<string>();
   const [showsNames, setShowsNames] = useState(false);

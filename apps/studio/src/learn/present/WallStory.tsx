@@ -7,7 +7,7 @@ import { type StoryProps, useWholeScript } from '../stage/Story.tsx';
 import { useScene } from '../stage/use-scene.ts';
 import type { Search } from '../task/search.ts';
 import { ruleWords, searchWords } from '../task/task-words.ts';
-import { mainRows } from './main-rows.ts';
+import { mainRows } from '../stage/main-rows.ts';
 import type { WallRow } from './wall-rows.ts';
 import styles from './Wall.module.css';
 

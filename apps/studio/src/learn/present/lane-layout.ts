@@ -2,7 +2,7 @@
 import type { PlayedStory } from '@stormglass/lessons';
 import type { Point } from '../stage/Arrow.tsx';
 import { personOf, type Row } from '../stage/rows.ts';
-import { CAUSE_WEIGHT, weightOf } from './main-rows.ts';
+import { CAUSE_WEIGHT, weightOf } from '../stage/main-rows.ts';
 
 // Sizes are pixels on a screen of 1280 × 720. Letter widths are those of the widest system fonts.
 export const LANES_HEIGHT = 340;

@@ -1,13 +1,7 @@
 /** Groups the solutions that were handed in. Pure. */
+import type { SolutionDetail } from '@stormglass/contract';
 import { canonicalSolution, type Lesson } from '@stormglass/lessons';
 import { shuffledTries } from '../task/shuffled-tries.ts';
-
-export interface HandedIn {
-  readonly name: string;
-  readonly solution: string;
-  /** How many hints the person has opened. */
-  readonly hints?: number | undefined;
-}
 
 export interface WallRow {
   /** In its canonical form. */
@@ -19,7 +13,7 @@ export interface WallRow {
 }
 
 /** Equal solutions share a row, and the most frequent one comes first. */
-export function wallRowsOf(lesson: Lesson, handedIn: readonly HandedIn[]): WallRow[] {
+export function wallRowsOf(lesson: Lesson, handedIn: readonly SolutionDetail[]): WallRow[] {
   const tries = shuffledTries(lesson);
   return [...Map.groupBy(handedIn, ({ solution }) => canonicalSolution(lesson.task, solution))]
     .map(([solution, people]) => ({
@@ -31,7 +25,7 @@ export function wallRowsOf(lesson: Lesson, handedIn: readonly HandedIn[]): WallR
 }
 
 /** Names the furthest hint that anybody needed; empty if nobody opened one. */
-export function hintWords(handedIn: readonly HandedIn[]): string {
+export function hintWords(handedIn: readonly SolutionDetail[]): string {
   const furthest = Math.max(0, ...handedIn.map(({ hints = 0 }) => hints));
   const { length } = handedIn.filter(({ hints }) => hints === furthest);
   return furthest === 0

@@ -9,9 +9,11 @@ interface CopiesProps {
   /** Siblings would answer a question about which write wins. */
   readonly hidesSiblings: boolean;
   readonly machines: readonly string[];
+  /** The machines that a small window keeps. */
+  readonly latest: readonly string[];
 }
 
-export function Copies({ story, events, hidesSiblings, machines }: CopiesProps) {
+export function Copies({ story, events, hidesSiblings, machines, latest }: CopiesProps) {
   const copies = events.at(-1)?.copies ?? [];
   const stored = copies.filter(({ machine }) => machine === undefined);
   const hasDied = (machine: string | undefined) =>
@@ -25,6 +27,7 @@ export function Copies({ story, events, hidesSiblings, machines }: CopiesProps) 
         return (
           <div
             key={machine ?? ''}
+            data-spare={machine !== undefined && !latest.includes(machine)}
             style={{ minHeight: `${2.125 + story.facts.keys.length * 1.5}rem` }}
           >
             <b>{machine === undefined ? 'Store' : `Cache on ${machine}`}</b>

@@ -12,6 +12,8 @@ interface EventTableProps {
   readonly variant: 'plain' | 'slide' | 'full';
   /** The rows to show, if not all. */
   readonly rows?: readonly Row[];
+  /** The rows that only screen readers get. */
+  readonly folded?: readonly Row[];
   readonly onEvent?: (event: number) => void;
 }
 
@@ -29,7 +31,13 @@ function scrollToCurrent(box: HTMLElement) {
   box.scrollTop = Math.min(Math.max(box.scrollTop, least), row.offsetTop - row.offsetHeight);
 }
 
-export function EventTable({ scene, variant, rows = scene.rows, onEvent }: EventTableProps) {
+export function EventTable({
+  scene,
+  variant,
+  rows = scene.rows,
+  folded,
+  onEvent,
+}: EventTableProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (box.current !== null) scrollToCurrent(box.current);
@@ -59,12 +67,13 @@ export function EventTable({ scene, variant, rows = scene.rows, onEvent }: Event
           {rows.map((row) => (
             <Fragment key={row.head.id}>
               <tr
+                className={folded?.includes(row) ? 'visually-hidden' : undefined}
                 aria-current={row.number === scene.event ? 'step' : undefined}
                 data-later={row.number > scene.event}
                 data-differs={isDifferent(row)}
               >
                 <th scope="row">
-                  {onEvent === undefined ? (
+                  {onEvent === undefined || folded?.includes(row) ? (
                     <div>
                       <EventName row={row} />
                     </div>

@@ -6,6 +6,7 @@ import { levelWords } from '../../text/levels.ts';
 import { Copies } from './Copies.tsx';
 import { cutOf } from './cut.ts';
 import { CutPicture } from './CutPicture.tsx';
+import { latestTwo } from './main-rows.ts';
 import { outcomeText, showsAnomaly } from './outcome.ts';
 import { eventsOf } from './rows.ts';
 import { RunCards } from './RunCards.tsx';
@@ -28,11 +29,8 @@ export function Pane(props: PaneProps) {
   const events = eventsOf(past, side);
   const cut = props.showsCut ? cutOf(story, events) : undefined;
   const isMasked = scene.script.maskIndex !== undefined;
-  // Beside another level there is room for the caches of one run.
-  const run = past.findLast(({ head }) => head.run !== undefined)?.head.run;
-  const isShown = (machine: string) =>
-    scene.stories.length === 1 ||
-    scene.rows.some(({ head }) => head.run === run && head.machine === machine);
+  const latest = latestTwo(scene, 'machine', story.machines);
+  const isShown = (machine: string) => scene.stories.length === 1 || machine === latest[0];
   return (
     <div className={styles['pane']} role="group" aria-label={`At ${levelWords(story.level)}`}>
       <div className={styles['head']}>
@@ -45,6 +43,7 @@ export function Pane(props: PaneProps) {
           story={story}
           events={events}
           machines={story.machines.filter(isShown)}
+          latest={latest}
           hidesSiblings={scene.script.isBeforeQuestion === true}
         />
       )}

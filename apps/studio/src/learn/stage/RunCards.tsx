@@ -3,6 +3,7 @@ import type { NodeStatus } from '@stormglass/contract';
 import type { PlayedStory } from '@stormglass/lessons';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { StateMark } from '../../run/marks/StateMark.tsx';
+import { latestTwo } from './main-rows.ts';
 import type { Cell } from './rows.ts';
 import type { Scene } from './use-scene.ts';
 import styles from './Cards.module.css';
@@ -75,15 +76,22 @@ interface RunCardsProps {
 /** Beside another level there is room for one run: the one that acted last. */
 export function RunCards({ scene: { rows, event, stories }, story, side }: RunCardsProps) {
   const past = rows.slice(0, event).flatMap(({ cells }) => cells[side] ?? []);
-  const acting = rows.slice(0, event).findLast(({ head }) => head.run !== undefined)?.head.run;
-  const runs =
-    stories.length > 1
-      ? story.runs.filter(({ name }, at) => (acting === undefined ? at === 0 : name === acting))
-      : story.runs;
+  const latest = latestTwo(
+    { rows, event },
+    'run',
+    story.runs.map(({ name }) => name),
+  );
+  const runs = story.runs.filter(({ name }) => stories.length === 1 || name === latest[0]);
+  const isCrowded = runs.flatMap(({ nodes }) => nodes).length > 3;
   return (
     <div className={styles['runs']} aria-hidden>
       {runs.map(({ name, person, nodes, edges, continues }) => (
-        <div key={name} className={styles['run']} style={{ flexGrow: nodes.length }}>
+        <div
+          key={name}
+          className={styles['run']}
+          data-spare={isCrowded && !latest.includes(name)}
+          style={{ flexGrow: nodes.length }}
+        >
           <p className="ellipsis">
             <b>{person}</b> {continues !== undefined && 'same session'}
           </p>

@@ -3,7 +3,7 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import type { Claim } from '@stormglass/lessons';
 import { isConsistencyLevel, levels, levelWords } from '../../text/levels.ts';
 import { EventSlider } from './EventSlider.tsx';
-import { EventTable } from './EventTable.tsx';
+import { FoldedTable } from './FoldedTable.tsx';
 import { Pane } from './Pane.tsx';
 import { eventsOf, isDifferent } from './rows.ts';
 import type { Script } from './script.ts';
@@ -32,7 +32,7 @@ export function ScriptStage({ script, view, anomalies, onChange }: ScriptStagePr
   return (
     <div
       className={styles['stage']}
-      data-masked={isMasked}
+      data-question={scene.script.hasQuestion}
       data-levels={scene.stories.length}
       data-cut={showsCut}
     >
@@ -67,9 +67,7 @@ export function ScriptStage({ script, view, anomalies, onChange }: ScriptStagePr
           </Pane>
         ))}
       </div>
-      <div className={styles['table']}>
-        <EventTable scene={scene} variant="full" onEvent={onEvent} />
-      </div>
+      <FoldedTable scene={scene} onEvent={onEvent} />
       <EventSlider scene={scene} onEvent={onEvent} />
     </div>
   );
@@ -94,7 +92,7 @@ function Band({ scene: { script, stories, rows }, showsCut, onChange }: BandProp
         <strong>Simulation</strong>{' '}
         {isCompared && (
           <>
-            <span>the same story at two levels</span>{' '}
+            <span className={styles['optional']}>the same story at two levels</span>{' '}
             {difference === undefined ? (
               <b>no difference</b>
             ) : (

@@ -14,6 +14,7 @@ export interface Script {
   readonly endIndex: number;
   /** The first line whose result would answer the step's question. Absent once the answer may be seen. */
   readonly maskIndex?: number | undefined;
+  readonly hasQuestion?: boolean;
   /** Whether the next step asks a question. */
   readonly isBeforeQuestion?: boolean;
 }
@@ -43,7 +44,7 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
   const before = withCaptions(story.lines.filter((line) => line.step < step));
   const soFar = withCaptions(story.lines.filter((line) => line.step <= step));
   const others = story.again.find((again) => again.step === step)?.levels ?? [];
-  const isMasked = isAnswerHidden && lesson.steps[step - 1]?.answers !== undefined;
+  const hasQuestion = lesson.steps[step - 1]?.answers !== undefined;
   const askedIndex = before.length > 0 ? before.length : lastReadsIndex(soFar);
   return {
     lines: withCaptions(story.lines),
@@ -51,7 +52,8 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
     against: others.includes('causal') ? 'causal' : others[0],
     startIndex: before.length,
     endIndex: soFar.length,
-    maskIndex: isMasked ? askedIndex : undefined,
+    hasQuestion,
+    maskIndex: hasQuestion && isAnswerHidden ? askedIndex : undefined,
     isBeforeQuestion: lesson.steps[step]?.answers !== undefined,
   };
 }

@@ -3,7 +3,7 @@ import type { Lesson } from '@stormglass/lessons';
 import { Lightbulb, Pencil } from 'lucide-react';
 import { useMemo } from 'react';
 import { announce } from '../../class/announce.ts';
-import { goAside } from '../../class/class-actions.ts';
+import { goAside, handIn } from '../../class/class-actions.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { useIsNarrow } from '../player/use-is-narrow.ts';
 import { Phrase } from '../prose/Prose.tsx';
@@ -30,6 +30,11 @@ export function TaskText({ lesson, task }: TaskProps) {
   const showHint = () => {
     if (nextHint === undefined) return;
     changeProgress(lesson, () => ({ hintsShown: hintsShown + 1 }));
+    const last = tries.at(-1);
+    if (last !== undefined && 'ways' in last.grade) {
+      const { verdict, ways } = last.grade;
+      handIn(lesson.id, { solution: last.solution, verdict, ways, hints: hintsShown + 1 });
+    }
     announce(nextHint.replaceAll(/[*`]/gu, ''));
   };
   const toggleWriting = () => {

@@ -30,7 +30,7 @@ export type TaskWork = ReturnType<typeof useTask>;
 
 export function useTask(lesson: Lesson) {
   const shared = useRoute().solution;
-  const { tries } = useProgress(lesson);
+  const { tries, hintsShown } = useProgress(lesson);
   const [selection, select] = useState<Selection>({ isWriting: false });
   /** Searches that are no part of the progress: running or failed ones, and refused solutions. */
   const [unsaved, setUnsaved] = useState<ReadonlyMap<string, Search | undefined>>(new Map());
@@ -67,7 +67,7 @@ export function useTask(lesson: Lesson) {
       if ('reason' in grade) return show(done);
       keepTry(lesson, solution, grade);
       show();
-      handIn(lesson.id, { solution, verdict: grade.verdict, ways: grade.ways });
+      handIn(lesson.id, { solution, verdict: grade.verdict, ways: grade.ways, hints: hintsShown });
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       announce(reason, 'search');

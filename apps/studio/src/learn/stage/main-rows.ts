@@ -1,5 +1,5 @@
-/** Chooses the events for a slide that has no room for all. Pure. */
-import { isDifferent, type Row } from '../stage/rows.ts';
+/** Chooses the events for a screen that has no room for all. Pure. */
+import { isDifferent, type Row } from './rows.ts';
 
 /** The weight of a read that leads to a write of another key. Lighter rows are hardly missed. */
 export const CAUSE_WEIGHT = 2;
@@ -23,4 +23,14 @@ export function mainRows(rows: readonly Row[], count: number, event?: number): R
     .toSorted((a, b) => weightOf(a, rows) - weightOf(b, rows))
     .slice(0, Math.max(0, rows.length - count));
   return rows.filter((row) => !dropped.includes(row));
+}
+
+/** The two runs or machines that acted last up to `event`, filled up from `all`. */
+export function latestTwo(
+  { rows, event }: { readonly rows: readonly Row[]; readonly event: number },
+  field: 'run' | 'machine',
+  all: readonly string[],
+): string[] {
+  const acted = rows.slice(0, event).flatMap(({ head }) => head[field] ?? []);
+  return [...new Set([...acted.toReversed(), ...all])].slice(0, 2);
 }

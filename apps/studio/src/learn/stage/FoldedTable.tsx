@@ -1,0 +1,37 @@
+/** The table of events. A phone folds minor events away, so that answers and differences stay in sight. */
+import { useState } from 'react';
+import { TouchButton } from '../../ui/TouchButton.tsx';
+import { useIsNarrow } from '../player/use-is-narrow.ts';
+import { EventTable } from './EventTable.tsx';
+import { CAUSE_WEIGHT, weightOf } from './main-rows.ts';
+import type { Scene } from './use-scene.ts';
+import styles from './Stage.module.css';
+
+/** Folding fewer rows gains little, because the button takes the room of one. */
+const FOLDED_ROWS_MIN = 4;
+
+interface FoldedTableProps {
+  readonly scene: Scene;
+  readonly onEvent: (event: number) => void;
+}
+
+export function FoldedTable({ scene, onEvent }: FoldedTableProps) {
+  const { rows, event, script, stories } = scene;
+  const [isUnfolded, setUnfolded] = useState(false);
+  const minor = rows.filter((row) => weightOf(row, rows) < CAUSE_WEIGHT);
+  const mayFold =
+    useIsNarrow() &&
+    (script.hasQuestion === true || stories.length > 1) &&
+    minor.length >= FOLDED_ROWS_MIN;
+  const folded = mayFold && !isUnfolded ? minor.filter(({ number }) => number !== event) : [];
+  return (
+    <div className={styles['table']}>
+      <EventTable scene={scene} variant="full" folded={folded} onEvent={onEvent} />
+      {mayFold && (
+        <TouchButton variant="plain" onClick={() => setUnfolded(!isUnfolded)}>
+          {isUnfolded ? 'Show fewer events' : `Show all ${rows.length} events`}
+        </TouchButton>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,167 @@
+/**
+ * A teacher presents a lesson: to phones, to hands, and on paper.
+ */
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../accessibility.ts';
+import { lessonTexts, titleOf } from '../lesson-driver.ts';
+import { callAs, joinClass, test as inRoom } from '../room-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
+
+const PROJECTOR = { width: 1280, height: 720 };
+const COMMAND = fileURLToPath(
+  new URL('../../packages/lessons/src/commands/lesson-main.ts', import.meta.url),
+);
+
+async function press(page: Page, keys: string): Promise<void> {
+  for (const key of keys.split(' ')) await page.keyboard.press(key);
+}
+
+const heading = (page: Page) => page.getByRole('heading', { level: 1 });
+const footer = (page: Page) => page.getByRole('contentinfo');
+const answers = (page: Page) => page.getByLabel('Answers').getByRole('listitem');
+const lastRead = (page: Page) => page.getByRole('row', { name: 'Cleo reads photo' }).last();
+
+/** No text is below 20 px as drawn, and nothing is cut off. */
+async function expectReadable(page: Page): Promise<void> {
+  const faults = await page.locator('#root *').evaluateAll((elements) =>
+    elements.flatMap((element) => {
+      if (element.getBoundingClientRect().width <= 1) return [];
+      const style = element.ownerDocument.defaultView!.getComputedStyle(element);
+      const scale =
+        'getScreenCTM' in element ? (element as SVGGraphicsElement).getScreenCTM()!.a : 1;
+      const hasText = [...element.childNodes].some(({ nodeValue }) => nodeValue?.trim());
+      const isSmall = hasText && Number.parseFloat(style.fontSize) * scale < 19.99;
+      const excess = Math.max(
+        element.scrollHeight - element.clientHeight,
+        element.scrollWidth - element.clientWidth,
+      );
+      return isSmall || (style.overflow !== 'visible' && excess > 1)
+        ? element.outerHTML.slice(0, 160)
+        : [];
+    }),
+  );
+  expect(faults).toEqual([]);
+}
+
+inRoom(
+  'an hour in small: invite, lead, vote twice, reveal, wall',
+  async ({ eva, newPhone }, info) => {
+    await eva.setViewportSize(PROJECTOR);
+    await eva.goto('/learn/a-causal-cut?step=4');
+    await expect(lastRead(eva)).toBeVisible();
+    await press(eva, 'Shift+P');
+    await expect(footer(eva)).toContainText('Next: Ask first, then show');
+    await press(eva, 'i');
+    await expect(eva.getByRole('dialog')).toContainText(/[A-Z]{4}-\d{4}/u);
+    const tern = await joinClass(await newPhone(), eva);
+    const gull = await joinClass(await newPhone(), eva);
+    await expect(heading(gull)).toHaveText('Causal closes the door');
+    await press(eva, 'i ArrowRight Space');
+    await expect(tern.locator('tr[aria-current]')).toContainText('Cleo reads audience');
+
+    await press(eva, 'q');
+    await tern.getByRole('radio', { name: 'for family' }).click();
+    await press(eva, 'ArrowRight 6 l');
+    await expect(footer(eva)).toContainText('1 of 2. R reveals.');
+    await expect(eva.getByRole('img', { name: 'Cleo reads photo: ?' })).toBeVisible();
+    await expect(eva.getByRole('img', { name: 'QR code' })).toBeVisible();
+    await expect(lastRead(tern)).not.toContainText(/baby|miss/u);
+    await expectReadable(eva);
+    await gull.getByRole('radio', { name: 'for family' }).click();
+    await expect(footer(eva)).toContainText('2 of 2');
+    const [notes] = await Promise.all([eva.waitForEvent('popup'), press(eva, 'q n')]);
+    await expect(answers(notes)).toHaveText([/^0 A/u, /^2 B/u, /^0 C/u]);
+    await expect(answers(eva).nth(1)).not.toContainText('2');
+
+    await press(notes, 't');
+    await expect(footer(eva)).toContainText('Talk to your neighbour. 0 of 2.');
+    await tern.getByRole('radio', { name: 'baby, for everyone' }).click();
+    await gull.getByRole('radio', { name: 'for family', checked: false }).click();
+    await expect(footer(eva)).toContainText('2 of 2');
+    await press(eva, 'h c Escape r');
+    await expect(answers(eva)).toContainText(['0 was 0', '1 was 2', '2 was 0']);
+    await expect(eva.getByRole('heading', { name: 'Why so many said B' })).toBeVisible();
+    await expect(lastRead(tern)).toContainText('baby');
+    await expectAccessible(eva, 'the reveal');
+    await press(eva, 'l');
+    for (const page of [eva, tern]) {
+      await expect(page.getByText('An arrow comes in from the audience family.')).toBeVisible();
+    }
+    await expectReadable(eva);
+
+    await press(eva, 'PageDown . ArrowRight w');
+    await tern.getByRole('button', { name: /^Use the level Causal(?! cut)/u }).click();
+    await tern.getByRole('button', { name: 'Hint 1' }).click();
+    await expect(eva.getByText('still thinking')).toContainText('hint 1 was opened once');
+    const solution = '# It holds, I am sure.\nlevel   causal\n';
+    await callAs(gull, 'PUT', '/lessons/a-causal-cut/mine', {
+      solution,
+      verdict: 'holds',
+      ways: 30,
+    });
+    writeFileSync(info.outputPath('gull.txt'), solution);
+    const { stdout } = spawnSync(process.execPath, [
+      COMMAND,
+      'grade',
+      'a-causal-cut',
+      info.outputPath('gull.txt'),
+    ]);
+    const { verdict, ways } = JSON.parse(String(stdout)) as { verdict: string; ways: number };
+    const rows = eva.getByLabel('Solutions').getByRole('button');
+    await expect(rows).toHaveText([`2 Use the level Causal ${verdict} by way ${ways} of 30`]);
+    await expect(footer(eva)).toContainText('Who can say why 2 of you chose it?');
+    await expect(lastRead(eva).getByText('baby')).toBeVisible();
+    await expectReadable(eva);
+    await expectAccessible(eva, 'the wall');
+    const { name } = await callAs<{ name: string }>(tern, 'GET', '/me');
+    await expect(notes.getByText(`${name} (step 8)`)).toBeVisible();
+    await eva.getByRole('button', { name: 'Show names' }).click();
+    await expect(rows).toContainText(name);
+    await Promise.all([notes.waitForEvent('close'), press(eva, 'Escape Escape')]);
+    await expect(eva).not.toHaveURL(/present/u);
+  },
+);
+
+test('hands are counted with no phones and no network', async ({ page, context }) => {
+  await page.setViewportSize(PROJECTOR);
+  await page.goto('/learn/the-lost-passenger?step=3&present=1');
+  await expect(page.getByRole('img', { name: 'Cleo reads aboard: ?' })).toBeVisible();
+  await context.setOffline(true);
+  await press(page, 'ArrowRight h a a b c Backspace d Escape t h b b a r');
+  await expect(answers(page)).toContainText(['1 was 2', '2 was 1', '0 was 0']);
+  await press(page, 'b');
+  await expect(heading(page)).toBeHidden();
+  await press(page, 'b 6');
+  await expect(page.getByRole('row', { name: 'Cleo reads' })).toContainText('11 | 11');
+  await expectReadable(page);
+  await press(page, '6 ArrowLeft PageUp');
+  await expect(footer(page)).toContainText('Next: Ben writes aboard');
+  await press(page, 'w');
+  await page.getByRole('button', { name: 'A counter for both' }).click();
+  await expect(page.getByLabel('The selected solution')).toContainText(/^Holds in/u);
+});
+
+test('every hand-out is one A4 page', async ({ page }) => {
+  await page.goto('/learn/a-cache-hit/paper');
+  for (const text of lessonTexts) {
+    // Moving within the page saves loading the simulator twelve times.
+    const path = `/learn/${/^id: (.+)/mu.exec(text)![1]}/paper`;
+    await page.evaluate(
+      `history.pushState(null, '', '${path}'); dispatchEvent(new Event('popstate'))`,
+    );
+    await expect(heading(page)).toHaveText(titleOf(text));
+    await expect(page.getByRole('img', { name: 'to fill in' }).first()).toBeVisible();
+    expect(await countPages(page), titleOf(text)).toBe(1);
+  }
+  await expectAccessible(page, 'the hand-out');
+  await page.addStyleTag({ content: 'main li { height: 30mm }' });
+  expect(await countPages(page), 'a longer one is not cut off').toBeGreaterThan(1);
+});
+
+async function countPages(page: Page): Promise<number | undefined> {
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  return pdf.toString('latin1').match(/\/MediaBox \[0 0 59[45]\S* 84[12]/gu)?.length;
+}
