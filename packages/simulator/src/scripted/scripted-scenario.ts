@@ -109,37 +109,42 @@ function functionOf(run: ScriptedRun, node: ScriptedNode, gate: StepGate): Scena
     name: functionNameOf(run.name, node.id),
     parameters: [...upstream, ...keys],
     usesCloud: node.steps.some(({ operation }) => operation.kind !== 'argument'),
-    *script(...values) {
-      const call = yield* callId();
-      const args = new Map(keys.map((key, index) => [key, values[upstream.length + index]]));
-      const seen: Seen = Object.assign({}, ...values.slice(0, upstream.length));
-      const known = { args, lastRead: (key: Key) => lastRead(run, seen, key) };
-      for (const step of node.steps) {
-        yield { type: 'pause', until: (resume) => gate.onTurn(step, resume) };
-        const result = yield* tried(step.operation, known);
-        if (result.kind === 'read' || result.kind === 'refused')
-          seen[step.lineIndex] = result.value;
-        gate.done(step, call, result);
-        if (step.operation.kind === 'fail') throw new Error('as the schedule says');
-      }
-      return seen;
-    },
+    script: (...values) =>
+      performSteps(node.steps, gate, {
+        run,
+        seen: Object.assign({}, ...values.slice(0, upstream.length)),
+        args: new Map(keys.map((key, index) => [key, values[upstream.length + index]])),
+      }),
   };
 }
 
+interface Known {
+  readonly run: ScriptedRun;
+  readonly seen: Seen;
+  readonly args: ReadonlyMap<Key, unknown>;
+}
+
+function* performSteps(steps: readonly RunLine[], gate: StepGate, known: Known): ScriptRun {
+  const { seen } = known;
+  const call = yield* callId();
+  for (const step of steps) {
+    yield { type: 'pause', until: (resume) => gate.onTurn(step, resume) };
+    const result = yield* tried(step.operation, known);
+    if (result.kind === 'read' || result.kind === 'refused') seen[step.lineIndex] = result.value;
+    gate.done(step, call, result);
+    if (step.operation.kind === 'fail') throw new Error('as the schedule says');
+  }
+  return seen;
+}
+
 /** Returns `undefined` if the run has not read the key. Several siblings count as the text `a|b`. */
-function lastRead({ steps }: ScriptedRun, seen: Seen, key: Key): unknown {
-  const step = steps.findLast(
+function lastRead({ run, seen }: Known, key: Key): unknown {
+  const step = run.steps.findLast(
     ({ operation, lineIndex }) => lineIndex in seen && 'key' in operation && operation.key === key,
   );
   const value = step && seen[step.lineIndex];
   if (!Array.isArray(value)) return value;
   return value.length > 1 ? value.join('|') : (value[0] ?? null);
-}
-
-interface Known {
-  readonly lastRead: (key: Key) => unknown;
-  readonly args: ReadonlyMap<Key, unknown>;
 }
 
 /** A refused operation yields `refused: <code>`, and the function continues. */
@@ -180,10 +185,10 @@ function* performPut(
   { key, value, onlyIf }: Extract<Operation, { kind: 'put' }>,
   known: Known,
 ): ScriptRun<StepResult> {
-  if (onlyIf !== undefined && (known.lastRead(onlyIf.key) ?? null) !== onlyIf.value)
+  if (onlyIf !== undefined && (lastRead(known, onlyIf.key) ?? null) !== onlyIf.value)
     return { kind: 'skipped' };
   const written =
-    typeof value === 'object' ? Number(known.lastRead(value.key)) + value.plus : value;
+    typeof value === 'object' ? Number(lastRead(known, value.key)) + value.plus : value;
   yield* put(key, written);
   return { kind: 'write', value: Number.isNaN(written) ? null : written };
 }
