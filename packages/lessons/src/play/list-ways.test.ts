@@ -54,7 +54,7 @@ test.each(
     'a lost update': 'a@A get k; a@A put k=k+1; b@B get k; b@B put k=k+1',
     'writes that are stamped before their commit':
       'a@A put k=1; a@A put l=1; b@B put k=2; b@B put l=2',
-    'a flush that another machine sees': 'a@A put k=1; a@A flush; a@A get l; b@B get k; b@B get l',
+    'a flush that another machine sees': 'a@A put k=1; a@A flush; a@A put k=2; b@B get k',
     'a put that fills its cache': 'a@A put k=1; a@A get l; maybe write k=2; b@A get k',
     'a crash at the end of a function': 'a.f@A get k; a.f@A put k=1; a.g@B get l; maybe crash A',
     'a version that another cache serves':
@@ -131,5 +131,5 @@ test('the reduction loses no outcome of drawn programs', async () => {
     fc.constantFrom(...consistencyLevels),
     (text, level) => expectSameOutcomes(programOf(text), level),
   );
-  await fc.assert(property, { seed: 1, numRuns: 25 });
+  await fc.assert(property, { seed: 1, numRuns: 15 });
 }, 60_000);

@@ -73,6 +73,9 @@ const stories = new Map<string, Promise<PlayedStory>>();
 export function play(lines: readonly string[], level: ConsistencyLevel): Promise<PlayedStory> {
   const key = [level, ...lines].join('\n');
   const story = stories.get(key) ?? plays.add({ type: 'play', lines, level });
+  // A worker's first play costs a phone half a second of compiling, which no search should wait for.
+  if (stories.size === 0)
+    story.then(() => searches.add({ type: 'play', lines, level })).catch(() => undefined);
   if (stories.size >= STORIES_KEPT) stories.clear();
   stories.set(key, story);
   story.catch(() => stories.delete(key));
