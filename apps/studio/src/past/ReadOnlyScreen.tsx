@@ -3,9 +3,15 @@ import { type ApiResult, getDag, getFunction } from '@stormglass/client';
 import { Eye } from 'lucide-react';
 import { useEffect } from 'react';
 import { Redirect, useRoute } from 'wouter';
-import { dagAddress, dagLabAddress, versionsAddress } from '../address/addresses.ts';
+import {
+  dagAddress,
+  dagLabAddress,
+  listedRunAddress,
+  versionsAddress,
+} from '../address/addresses.ts';
 import { type Backend, useBackend } from '../backend/backend.ts';
 import { reloadQueries, useRequest } from '../backend/queries.ts';
+import { useRun } from '../backend/run-store.ts';
 import { throttle } from '../backend/throttle.ts';
 import { useHasRole } from '../backend/use-rights.ts';
 import { Page } from '../page/Page.tsx';
@@ -32,6 +38,7 @@ async function loadProgram(backend: Backend, name: string): Promise<ApiResult<Pr
 
 function SavedDag({ name }: { readonly name: string }) {
   const backend = useBackend();
+  const invocation = useRun((run) => run.invocation);
   const hasOwnSpace = useHasRole('edit');
   const { value: program, problem } = useRequest(['program', name], () =>
     loadProgram(backend, name),
@@ -55,7 +62,11 @@ function SavedDag({ name }: { readonly name: string }) {
   if (program.dag.name !== name) return <Redirect replace to={dagAddress(program.dag.name)} />;
   const places = [
     { title: 'Edit', href: dagAddress(name), isCurrent: true },
-    { title: 'Step', href: undefined, hint: 'Choose one of its runs' },
+    {
+      title: 'Step',
+      href: invocation && listedRunAddress({ dag: name, invocation }, { t: 'live' }),
+      hint: 'Choose one of its runs',
+    },
     { title: 'Lab', href: dagLabAddress(name) },
     { title: 'Versions', href: versionsAddress('dag', name) },
   ];

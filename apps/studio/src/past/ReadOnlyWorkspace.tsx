@@ -3,7 +3,7 @@
 import '@xyflow/react/dist/style.css';
 import type { DagDetail, FunctionDetail } from '@stormglass/contract';
 import { ReactFlowProvider } from '@xyflow/react';
-import { type ReactNode, useEffect, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo, useSyncExternalStore } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { useBackend } from '../backend/backend.ts';
 import { Dock } from '../workspace/Dock.tsx';
@@ -20,6 +20,11 @@ import editorStyles from '../workspace/Workspace.module.css';
 
 /** In a narrower window the inspector stands below the canvas. */
 const SIDE_BY_SIDE_WIDTH_MIN = 600;
+
+function onResize(listener: () => void): () => void {
+  window.addEventListener('resize', listener);
+  return () => window.removeEventListener('resize', listener);
+}
 
 export interface Program {
   readonly dag?: DagDetail | undefined;
@@ -50,7 +55,7 @@ interface ReadOnlyWorkspaceProps {
 export function ReadOnlyWorkspace(props: ReadOnlyWorkspaceProps) {
   const { name, program, dag, isDeleted = false, invocation, children } = props;
   const backend = useBackend();
-  const isNarrow = window.innerWidth < SIDE_BY_SIDE_WIDTH_MIN;
+  const isNarrow = useSyncExternalStore(onResize, () => window.innerWidth < SIDE_BY_SIDE_WIDTH_MIN);
   const picture = useMemo(() => pictureOf(program), [program]);
   const selected = useSelectedNode();
   const node = picture.document.nodes.find(({ id }) => id === selected);
@@ -65,6 +70,7 @@ export function ReadOnlyWorkspace(props: ReadOnlyWorkspaceProps) {
     <div className={editorStyles['screen']} data-presenting={presenting}>
       {children}
       <Group
+        key={String(isNarrow)}
         className={editorStyles['columns'] ?? ''}
         role="main"
         orientation={isNarrow ? 'vertical' : 'horizontal'}

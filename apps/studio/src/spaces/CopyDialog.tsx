@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { dagAddress } from '../address/addresses.ts';
 import { useBackend } from '../backend/backend.ts';
 import { useRequest } from '../backend/queries.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { hasDraft } from '../document/open-document.ts';
 import { formOf, openForm, storeForm } from '../document/run-form-store.ts';
 import { typedTexts } from '../run/form/invocation-form.ts';
@@ -46,6 +47,7 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
   const backend = useBackend();
   const [target, setTarget] = useState(targets[0].space);
   const [hasData, setHasData] = useState(false);
+  const isUnsaved = useMayChange() && hasDraft(dag);
   const from = { space: source, dag };
   const { value: preview, problem } = useRequest(['copy', target, dag], () =>
     previewCopy(backend, target, { from, data: true }),
@@ -92,7 +94,7 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
           already.
         </Notice>
       )}
-      {hasDraft(dag) && (
+      {isUnsaved && (
         <Notice tone="warning">Your unsaved changes are not copied. Save them first.</Notice>
       )}
       {problem !== undefined && <Notice tone="warning">{problem.detail}</Notice>}

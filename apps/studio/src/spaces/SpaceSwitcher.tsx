@@ -150,7 +150,9 @@ export function SpaceSwitcher() {
         aria-haspopup="dialog"
         onPress={() => setOpen(true)}
       >
-        <span className={styles['title']}>{title}</span>
+        <span data-space className={styles['title']}>
+          {title}
+        </span>
         <ChevronsUpDown size={12} aria-hidden />
       </Button>
       {isOpen && <SpacesDialog title={title} onClose={() => setOpen(false)} />}
