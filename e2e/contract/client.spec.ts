@@ -76,7 +76,8 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.putSpace(client, 'team');
   for (const route of [sdk.previewCopy, sdk.takeCopy])
     await route(client, 'team', { from: { space: 'main', dag: 'composition' } });
-  for (const route of [sdk.getSpace, sdk.deleteSpace]) await route(client, 'team');
+  for (const route of [sdk.getSpace, sdk.listCandidates, sdk.deleteSpace])
+    await route(client, 'team');
   await sdk.signIn(client, { secret });
   for (const route of [
     sdk.listFunctions,
@@ -121,7 +122,7 @@ test('with a token the client reaches every published operation and the stream',
       authorization: `Bearer ${token}`,
     })) {
       // The option `space` adds the prefix to the same calls.
-      const plain = path.replace(/\/spaces\/\{space\}(?=\/(?!copies))/u, '');
+      const plain = path.replace(/\/spaces\/\{space\}(?=\/(?!copies|candidates))/u, '');
       const pattern = `^${method} ${plain.replaceAll(/\{\w+\}/gu, '[^/]+')}$`;
       expect.soft(called).toContainEqual(expect.stringMatching(pattern));
     }

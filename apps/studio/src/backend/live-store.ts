@@ -100,6 +100,10 @@ export function applyMessages(state: LiveState, messages: readonly Down[]): Live
       case 'problem':
       case 'ended':
       case 'pong':
+      case 'lead':
+      case 'me':
+      case 'people':
+      case 'question':
         break;
     }
   }
