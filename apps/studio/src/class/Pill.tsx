@@ -60,7 +60,7 @@ function FollowButton({ state }: { readonly state: ClassState }) {
     <button
       type="button"
       className={styles['pill']}
-      data-status={status}
+      data-follow={status}
       data-asked={(isAside && question?.status === 'open' && mine === undefined) || undefined}
       data-testid="class-pill"
       title={isCut ? 'No connection' : isAside ? 'Key G' : 'Press to look around by yourself'}

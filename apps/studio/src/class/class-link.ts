@@ -23,7 +23,7 @@ let ownPlace: LeadPlace | undefined;
 /** The highest number of each type of frame on the current connection. */
 const numbers = new Map<string, number>();
 
-const sendLead = throttle(LEAD_INTERVAL_MS, () => {
+export const sendLead = throttle(LEAD_INTERVAL_MS, () => {
   if (ownPlace !== undefined && mayPresent(getState()))
     socket?.send({ type: 'lead', at: ownPlace });
 });

@@ -54,5 +54,6 @@ export const isWithPresenter = (state: ClassState): boolean =>
 export function freeQuestionOf({ question, lead }: ClassState): QuestionState | undefined {
   if (question?.text === undefined || question.lesson !== undefined) return undefined;
   const isPassed = (lead?.number ?? 0) > (question.number ?? Infinity);
-  return question.status !== 'open' && isPassed ? undefined : question;
+  const isDone = question.status === 'shown' || lead?.at?.lesson !== undefined;
+  return isDone && isPassed ? undefined : question;
 }

@@ -59,7 +59,7 @@ export function InviteDialog({ onShowBig, onClose }: InviteDialogProps) {
           <RoleChoice chosen={role} onChoose={choose} />
           {invitation && <Limits key={invitation.id} invitation={invitation} />}
           {invitation && <OneMorePlace invitation={invitation} />}
-          {detail.isOpenToNetwork ? <Reach isReached={detail.isReached} /> : <OnlyThisMachine />}
+          {detail.isOpenToNetwork ? <Reach isReached={detail.isReached || state.people.some(({ status }) => status !== 'away')} /> : <OnlyThisMachine />}
           <People people={state.people} />
           {refusal !== undefined && <p role="alert">{refusal}</p>}
           <footer>

@@ -2,7 +2,8 @@
 import type { LeadPlace } from '@stormglass/contract';
 import { useLayoutEffect } from 'react';
 import { goAside } from '../../class/class-actions.ts';
-import { classStore, isWithPresenter, useClass } from '../../class/class-store.ts';
+import { sendLead } from '../../class/class-link.ts';
+import { classStore, freeQuestionOf, isWithPresenter, useClass } from '../../class/class-store.ts';
 import { type Position, usePosition } from '../use-position.ts';
 
 const seqOf = (moment: LeadPlace['t']) =>
@@ -31,9 +32,11 @@ export function useLedPosition(invocation: string | undefined): ReturnType<typeo
     });
   }, [at, setPosition]);
   const move = (next: Position) => {
-    const { isLeading, question } = classStore.getState();
-    const isAsking = isLeading && question?.lesson === undefined && question?.status === 'open';
-    if (isAsking && next.t !== position.t) return;
+    const state = classStore.getState();
+    const asked = state.isLeading ? freeQuestionOf(state)?.status : undefined;
+    if (asked === 'open' && next.t !== position.t) return;
+    // A newer lead puts a revealed question away, also at the last step, where the place stays the same.
+    if (asked === 'shown') sendLead();
     goAside();
     setPosition(next);
   };

@@ -1,0 +1,192 @@
+/** A teacher invites a class and leads it through a lesson and a run, also over a bad network. */
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import jsQR from 'jsqr';
+import { expectAccessible } from '../accessibility.ts';
+import { startBadWifi } from '../bad-wifi.ts';
+import { callAs, joinClass, test } from '../room-fixture.ts';
+import { expect } from '../studio-fixture.ts';
+
+const JOIN_PAGE_BYTES_MAX = 30_000;
+const CAMERA_PX = 150;
+
+const button = (page: Page, name: string) => page.getByRole('button', { name }).last();
+const pill = (page: Page) => page.getByTestId('class-pill');
+const notice = (page: Page) => page.getByRole('region', { name: 'Class', exact: true });
+const leadTo = (eva: Page, step: number) => callAs(eva, 'PUT', '/lead', { lesson: { id: 'a-causal-cut', step } });
+
+/** Reads the QR code from a small picture of the screen. */
+async function scan(page: Page): Promise<string> {
+  const png = await page.getByRole('img', { name: 'QR code' }).screenshot();
+  const pixels = await page.evaluate(
+    async ([base64, size]) => {
+      const bytes = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
+      const canvas = new OffscreenCanvas(size, size).getContext('2d')!;
+      canvas.drawImage(await createImageBitmap(new Blob([bytes])), 0, 0, size, size);
+      return canvas.getImageData(0, 0, size, size).data.join();
+    },
+    [png.toString('base64'), CAMERA_PX] as const,
+  );
+  return jsQR.default(Uint8ClampedArray.from(pixels.split(','), Number), CAMERA_PX, CAMERA_PX)!.data;
+}
+
+test('a class comes in from the wall, is managed, and is closed', async ({ eva, newPhone }) => {
+  await eva.keyboard.press('i');
+  const link = await scan(eva);
+  const code = await eva.getByText(/^[A-Z]{4}-\d{4}$/u).innerText();
+  const tern = await newPhone();
+  await tern.goto(link);
+  await expect(tern.getByRole('main')).toContainText('Eva invites you toDistributed systems');
+  const bytes = await tern.evaluate(() =>
+    performance.getEntries().reduce((sum, entry) => sum + (entry instanceof PerformanceResourceTiming ? entry.transferSize : 0), 0),
+  );
+  expect(bytes).toBeGreaterThan(JOIN_PAGE_BYTES_MAX / 4);
+  expect(bytes).toBeLessThanOrEqual(JOIN_PAGE_BYTES_MAX);
+  await expectAccessible(tern, 'join');
+  await tern.keyboard.type('Tern\n');
+  await expect(eva.getByRole('dialog')).toContainText('1 here');
+  await eva.keyboard.press('i');
+  await button(eva, 'Invite').click();
+  await eva.getByRole('combobox', { name: 'Places' }).selectOption('1');
+
+  const gull = await newPhone();
+  await gull.goto('/');
+  const field = gull.getByLabel('Code or token');
+  await field.fill('QQQQ-0000');
+  await field.press('Enter');
+  await expect(field).toHaveAccessibleDescription(/^Nobody here knows this code/u);
+  await field.fill(code.toLowerCase());
+  await field.press('Enter');
+  await expect(field).toHaveAccessibleDescription(/taken. Ask Eva for one more/u);
+  await button(eva, 'One more place').click();
+  await expect(eva.getByRole('combobox', { name: 'Places' })).toHaveValue('2');
+  await field.press('Enter');
+  await expect(gull.getByText('Eva and 1 other wait for you in')).toBeVisible();
+  await gull.keyboard.type('Rude\n');
+
+  await button(tern, 'Tern').click();
+  await button(tern, 'Change my name').click();
+  await tern.getByLabel('What shall we call you?').fill('<b>Skua');
+  await tern.keyboard.press('Enter');
+  await expect(button(tern, '<b>Skua')).toBeFocused();
+  await expect(eva.getByRole('dialog')).not.toContainText(/Tern|Skua/u);
+  await eva.getByRole('combobox', { name: 'Places' }).selectOption('200');
+  await button(eva, 'Show names').click();
+  await eva.getByLabel('Role of <b>Skua').selectOption('Edit');
+  await expect.poll(() => callAs(tern, 'GET', '/me')).toMatchObject({ role: 'edit' });
+  await expectAccessible(eva, 'invite');
+  await button(eva, 'Rename Rude').click();
+  await eva.keyboard.type('Gull\n');
+  await expect(button(gull, 'Gull')).toBeVisible();
+  await button(eva, 'Ask to leave: Gull').click();
+  await expect(notice(gull)).toContainText('You are no longer in the class.');
+
+  await button(eva, 'End this invitation').click();
+  await button(eva, 'End it').click();
+  await expect(button(eva, 'Make a new invitation')).toBeVisible();
+  await gull.goto(link);
+  await expect(field).toHaveAccessibleDescription(/^This invitation ended at \d\d:\d\d/u);
+  await eva.getByRole('radio', { name: 'Present' }).check();
+  await expect(button(eva, 'Copy the link')).toBeVisible();
+  await expect(eva.getByRole('img', { name: 'QR code' })).toBeHidden();
+
+  await leadTo(eva, 2);
+  await tern.goto(link);
+  await expect(pill(tern)).toHaveText('With Eva');
+  await button(eva, 'Close the class').click();
+  const download = eva.waitForEvent('download');
+  await button(eva, 'Save the export first').click();
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('Skua');
+  await button(eva, 'Delete and close').click();
+  await expect(notice(tern)).toContainText('The class is over. Keep this lesson?Save as a file');
+});
+
+test('a phone comes late, goes aside, and loses the network', async ({ eva, newPhone, ownServer }) => {
+  const wifi = await startBadWifi(ownServer.port);
+  await leadTo(eva, 5);
+  const phone = await joinClass(await newPhone(), eva, `http://classroom.test:${wifi.port}`);
+  await expect(notice(phone)).toContainText('You are at step 5.');
+  await button(phone, 'Steps 1 to 4 in two minutes').click();
+  await expect(pill(phone)).toHaveText('Back to Eva');
+  const { id } = await callAs<{ id: string }>(eva, 'POST', '/questions', { lesson: 'a-causal-cut', step: 5 });
+  await expect(phone.locator('[aria-live]')).toContainText('Eva asks something.');
+  await phone.keyboard.press('Tab');
+  await phone.keyboard.press('Enter');
+  await expect(pill(phone)).toHaveText('With Eva');
+
+  // The answer cannot leave until the page has been loaded again.
+  await phone.route('**/mine', (route) => route.abort());
+  await phone.getByRole('radio').nth(1).check();
+  wifi.turnOff();
+  await expect(pill(phone)).toHaveText('On my own');
+  await expect(notice(phone)).toContainText('Your answer is sent later.');
+  await leadTo(eva, 4);
+  wifi.turnOn();
+  await expect(phone).toHaveURL(/step=4/u);
+  await expect(pill(phone)).toHaveText('With Eva');
+  await phone.reload();
+  await phone.unroute('**/mine');
+  await expect.poll(() => callAs(phone, 'GET', `/questions/${id}`)).toMatchObject({ answered: 1, mine: 1 });
+  wifi.close();
+});
+
+test('a phone follows from a lesson through a run of three versions ago', async ({ eva, newPhone }) => {
+  await leadTo(eva, 1);
+  const phone = await joinClass(await newPhone(), eva);
+  await callAs(eva, 'POST', '/examples/composition/install', {});
+  const { invocation } = await callAs<{ invocation: string }>(eva, 'POST', '/dags/composition/invocations', { arguments: { increment: { x: 4 } } });
+  await eva.goto(`/d/composition/r/${invocation}?t=0`);
+  await expect(eva.getByTestId('step-code')).toBeVisible();
+  await eva.keyboard.press('Shift+P');
+  await expect(eva.getByText('The class cannot follow this run.')).toBeVisible();
+  await expect(phone).toHaveURL(/learn/u);
+  await button(eva, 'Run a copy in the class space').click();
+  await button(eva, 'Copy and run').click();
+  await expect(phone).toHaveURL(/\/s\/class\/d\/composition\/r\//u);
+
+  for (const power of [3, 4, 5]) {
+    await callAs(eva, 'PUT', '/spaces/class/functions/square', { source: `export default (x) => x ** ${power}` });
+    await callAs(eva, 'PUT', '/spaces/class/dags/composition', { nodes: [{ id: `power${power}`, function: 'square' }], edges: [] });
+  }
+  await Promise.all([eva.reload(), phone.reload()]);
+  await expect(eva.getByText('1 of 1 with you')).toBeVisible();
+  await eva.getByTestId('step-node-square').click();
+  await expect(eva.getByTestId('step-code')).toContainText('square v1');
+  const expectSameView = async () => {
+    for (const part of ['step-number', 'step-sentence', 'step-code', 'step-node-square'])
+      await expect(phone.getByTestId(part)).toHaveText((await eva.getByTestId(part).textContent())!);
+  };
+  await expectSameView();
+  await expect(phone.getByTestId('step-node-increment')).toBeInViewport();
+  await expect(phone.getByTestId('step-code')).toBeInViewport();
+  await phone.keyboard.press('Home');
+  await expect(pill(phone)).toHaveText('Back to Eva');
+  await eva.keyboard.press('ArrowRight');
+  await expect(eva.getByText('0 of 1 with you')).toBeVisible();
+  await expect(phone.getByTestId('step-number')).toContainText('Step 1 of');
+  await phone.keyboard.press('g');
+  await expectSameView();
+
+  await eva.keyboard.press('q');
+  await eva.keyboard.type('Is it 25?\n');
+  await phone.getByRole('radio', { name: 'No' }).check();
+  await expect(eva.getByText('1 of 1. R reveals.')).toBeVisible();
+  await expectAccessible(phone, 'a question in a run');
+  const asked = await eva.getByTestId('step-number').innerText();
+  await eva.keyboard.press('ArrowLeft');
+  await eva.keyboard.press('r');
+  await expect(phone.getByRole('radio', { name: 'B No 1' })).toBeChecked();
+  await expect(eva.getByTestId('step-number')).toHaveText(asked);
+  for (const [key, name] of [['b', 'Blank'], ['i', 'Invitation']] as const) {
+    await eva.keyboard.press(key);
+    await expect(eva.getByRole('dialog', { name })).toBeVisible();
+    await eva.keyboard.press(key);
+    await expect(eva.getByRole('dialog')).toBeHidden();
+  }
+  await eva.keyboard.press('ArrowRight');
+  await expect(phone.getByRole('radiogroup')).toBeHidden();
+
+  await eva.goto('/learn/a-cache-hit?step=2&present=1');
+  await expect(phone).toHaveURL(/\/learn\/a-cache-hit\?step=2/u);
+  await expect(pill(phone)).toHaveText('With Eva');
+});
