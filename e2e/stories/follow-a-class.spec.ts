@@ -13,7 +13,8 @@ const CAMERA_PX = 150;
 const button = (page: Page, name: string) => page.getByRole('button', { name }).last();
 const pill = (page: Page) => page.getByTestId('class-pill');
 const notice = (page: Page) => page.getByRole('region', { name: 'Class', exact: true });
-const leadTo = (eva: Page, step: number) => callAs(eva, 'PUT', '/lead', { lesson: { id: 'a-causal-cut', step } });
+const leadTo = (eva: Page, step: number) =>
+  callAs(eva, 'PUT', '/lead', { lesson: { id: 'a-causal-cut', step } });
 
 /** Reads the QR code from a small picture of the screen. */
 async function scan(page: Page): Promise<string> {
@@ -27,7 +28,8 @@ async function scan(page: Page): Promise<string> {
     },
     [png.toString('base64'), CAMERA_PX] as const,
   );
-  return jsQR.default(Uint8ClampedArray.from(pixels.split(','), Number), CAMERA_PX, CAMERA_PX)!.data;
+  return jsQR.default(Uint8ClampedArray.from(pixels.split(','), Number), CAMERA_PX, CAMERA_PX)!
+    .data;
 }
 
 test('a class comes in from the wall, is managed, and is closed', async ({ eva, newPhone }) => {
@@ -38,7 +40,12 @@ test('a class comes in from the wall, is managed, and is closed', async ({ eva, 
   await tern.goto(link);
   await expect(tern.getByRole('main')).toContainText('Eva invites you toDistributed systems');
   const bytes = await tern.evaluate(() =>
-    performance.getEntries().reduce((sum, entry) => sum + (entry instanceof PerformanceResourceTiming ? entry.transferSize : 0), 0),
+    performance
+      .getEntries()
+      .reduce(
+        (sum, entry) => sum + (entry instanceof PerformanceResourceTiming ? entry.transferSize : 0),
+        0,
+      ),
   );
   expect(bytes).toBeGreaterThan(JOIN_PAGE_BYTES_MAX / 4);
   expect(bytes).toBeLessThanOrEqual(JOIN_PAGE_BYTES_MAX);
@@ -101,14 +108,21 @@ test('a class comes in from the wall, is managed, and is closed', async ({ eva, 
   await expect(notice(tern)).toContainText('The class is over. Keep this lesson?Save as a file');
 });
 
-test('a phone comes late, goes aside, and loses the network', async ({ eva, newPhone, ownServer }) => {
+test('a phone comes late, goes aside, and loses the network', async ({
+  eva,
+  newPhone,
+  ownServer,
+}) => {
   const wifi = await startBadWifi(ownServer.port);
   await leadTo(eva, 5);
   const phone = await joinClass(await newPhone(), eva, `http://classroom.test:${wifi.port}`);
   await expect(notice(phone)).toContainText('You are at step 5.');
   await button(phone, 'Steps 1 to 4 in two minutes').click();
   await expect(pill(phone)).toHaveText('Back to Eva');
-  const { id } = await callAs<{ id: string }>(eva, 'POST', '/questions', { lesson: 'a-causal-cut', step: 5 });
+  const { id } = await callAs<{ id: string }>(eva, 'POST', '/questions', {
+    lesson: 'a-causal-cut',
+    step: 5,
+  });
   await expect(phone.locator('[aria-live]')).toContainText('Eva asks something.');
   await phone.keyboard.press('Tab');
   await phone.keyboard.press('Enter');
@@ -126,15 +140,25 @@ test('a phone comes late, goes aside, and loses the network', async ({ eva, newP
   await expect(pill(phone)).toHaveText('With Eva');
   await phone.reload();
   await phone.unroute('**/mine');
-  await expect.poll(() => callAs(phone, 'GET', `/questions/${id}`)).toMatchObject({ answered: 1, mine: 1 });
+  await expect
+    .poll(() => callAs(phone, 'GET', `/questions/${id}`))
+    .toMatchObject({ answered: 1, mine: 1 });
   wifi.close();
 });
 
-test('a phone follows from a lesson through a run of three versions ago', async ({ eva, newPhone }) => {
+test('a phone follows from a lesson through a run of three versions ago', async ({
+  eva,
+  newPhone,
+}) => {
   await leadTo(eva, 1);
   const phone = await joinClass(await newPhone(), eva);
   await callAs(eva, 'POST', '/examples/composition/install', {});
-  const { invocation } = await callAs<{ invocation: string }>(eva, 'POST', '/dags/composition/invocations', { arguments: { increment: { x: 4 } } });
+  const { invocation } = await callAs<{ invocation: string }>(
+    eva,
+    'POST',
+    '/dags/composition/invocations',
+    { arguments: { increment: { x: 4 } } },
+  );
   await eva.goto(`/d/composition/r/${invocation}?t=0`);
   await expect(eva.getByTestId('step-code')).toBeVisible();
   await eva.keyboard.press('Shift+P');
@@ -145,8 +169,13 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   await expect(phone).toHaveURL(/\/s\/class\/d\/composition\/r\//u);
 
   for (const power of [3, 4, 5]) {
-    await callAs(eva, 'PUT', '/spaces/class/functions/square', { source: `export default (x) => x ** ${power}` });
-    await callAs(eva, 'PUT', '/spaces/class/dags/composition', { nodes: [{ id: `power${power}`, function: 'square' }], edges: [] });
+    await callAs(eva, 'PUT', '/spaces/class/functions/square', {
+      source: `export default (x) => x ** ${power}`,
+    });
+    await callAs(eva, 'PUT', '/spaces/class/dags/composition', {
+      nodes: [{ id: `power${power}`, function: 'square' }],
+      edges: [],
+    });
   }
   await Promise.all([eva.reload(), phone.reload()]);
   await expect(eva.getByText('1 of 1 with you')).toBeVisible();
@@ -154,7 +183,9 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   await expect(eva.getByTestId('step-code')).toContainText('square v1');
   const expectSameView = async () => {
     for (const part of ['step-number', 'step-sentence', 'step-code', 'step-node-square'])
-      await expect(phone.getByTestId(part)).toHaveText((await eva.getByTestId(part).textContent())!);
+      await expect(phone.getByTestId(part)).toHaveText(
+        (await eva.getByTestId(part).textContent())!,
+      );
   };
   await expectSameView();
   await expect(phone.getByTestId('step-node-increment')).toBeInViewport();
@@ -177,7 +208,10 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   await eva.keyboard.press('r');
   await expect(phone.getByRole('radio', { name: 'B No 1' })).toBeChecked();
   await expect(eva.getByTestId('step-number')).toHaveText(asked);
-  for (const [key, name] of [['b', 'Blank'], ['i', 'Invitation']] as const) {
+  for (const [key, name] of [
+    ['b', 'Blank'],
+    ['i', 'Invitation'],
+  ] as const) {
     await eva.keyboard.press(key);
     await expect(eva.getByRole('dialog', { name })).toBeVisible();
     await eva.keyboard.press(key);

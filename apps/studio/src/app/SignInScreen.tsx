@@ -4,13 +4,13 @@ import { useEffect } from 'react';
 import { refreshAuth } from '../backend/auth.ts';
 import { useBackend } from '../backend/backend.ts';
 import { useClass } from '../class/class-store.ts';
-import { ClassNotice } from '../class/ClassNotice.tsx';
 import { ComeIn } from '../join/ComeIn.tsx';
 import { goToPresenter } from '../join/sign-in.ts';
+import styles from '../ui/Message.module.css';
 
 export function SignInScreen() {
   const backend = useBackend();
-  const isOver = useClass(({ status }) => status === 'over');
+  const isOver = useClass(({ lead }) => lead?.status === 'over');
   useEffect(() => {
     // Another tab may have signed in meanwhile.
     const onFocus = () => void refreshAuth(backend);
@@ -19,10 +19,18 @@ export function SignInScreen() {
   }, [backend]);
   const enter = ({ role }: PersonDetail) =>
     role !== 'owner' && location.pathname === '/' ? goToPresenter() : refreshAuth(backend);
+  if (!isOver) return <ComeIn onSignedIn={enter} />;
   return (
-    <>
-      <ComeIn onSignedIn={enter} />
-      {isOver && <ClassNotice />}
-    </>
+    <main className={styles['message']}>
+      <h1 className={styles['title']}>The class is over.</h1>
+      <span className={styles['actions']}>
+        <a href="/learn" className={styles['link']}>
+          Go on with the lessons
+        </a>
+        <a href="/join" className={styles['link']}>
+          Come in again
+        </a>
+      </span>
+    </main>
   );
 }

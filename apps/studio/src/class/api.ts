@@ -1,6 +1,5 @@
 /** Requests of the light pages, which have no room for the client and its schemas. */
 import type { ApiResult } from '@stormglass/client';
-import type { SignInOptions } from '@stormglass/contract';
 
 const TIMEOUT_MS = 10_000;
 
@@ -40,7 +39,10 @@ export async function call<T = unknown>(
   }
 }
 
-export async function hasInvitations(): Promise<boolean> {
-  const options = await call<SignInOptions>('GET', '/sign-in');
-  return options.ok && options.value.hasInvitations;
+/** For the owner. A class whose invitations have ended still has its people. */
+export async function serverHasClass(): Promise<boolean> {
+  const lists = await Promise.all(
+    ['/invitations', '/people'].map((path) => call<unknown[]>('GET', path)),
+  );
+  return lists.some((list) => list.ok && list.value.length > 0);
 }

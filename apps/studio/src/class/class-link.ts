@@ -2,7 +2,7 @@
 import type { Down, LeadPlace, PersonDetail, Problem } from '@stormglass/contract';
 import { throttle } from '../backend/throttle.ts';
 import { tabStorage } from '../storage/safe-storage.ts';
-import { call, hasInvitations } from './api.ts';
+import { call, serverHasClass } from './api.ts';
 import { recallAside } from './aside-memory.ts';
 import { ClassSocket } from './class-socket.ts';
 import { type ClassState, classStore, mayPresent } from './class-store.ts';
@@ -73,7 +73,7 @@ async function identify(): Promise<void> {
   }
   const me = response.value;
   setState({ me });
-  if (me.until === null && !(await hasInvitations())) return setState({ status: 'none' });
+  if (me.until === null && !(await serverHasClass())) return setState({ status: 'none' });
   // People who may present have work of their own, so they follow only when they ask to.
   setState({ status: 'connecting', isAside: recallAside() ?? mayPresent(getState()) });
   outbox = new Outbox(me.person, onRefusal);

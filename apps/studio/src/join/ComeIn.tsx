@@ -65,12 +65,13 @@ interface WhoIsThereProps {
 function WhoIsThere({ secret, problem, onType, onSubmit }: WhoIsThereProps) {
   usePageTitle('Who is there?');
   const refusal = useRefusal(problem);
+  const [isFromLink] = useState(secret !== '');
   const [takesCodes, setTakesCodes] = useState<boolean>();
   useEffect(() => {
     void call<SignInOptions>('GET', '/sign-in').then((options) =>
-      setTakesCodes(!options.ok || options.value.hasInvitations),
+      setTakesCodes(isFromLink || !options.ok || options.value.hasInvitations),
     );
-  }, []);
+  }, [isFromLink]);
   if (takesCodes === undefined) return <main aria-busy />;
   return (
     <main>

@@ -2,7 +2,7 @@
 import { lazy, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../backend/backend.ts';
-import { hasInvitations } from '../class/api.ts';
+import { serverHasClass } from '../class/api.ts';
 import { classStore, useClass } from '../class/class-store.ts';
 import { SignOutButton } from './SignOutButton.tsx';
 
@@ -17,7 +17,7 @@ export function Account() {
   const hasClass = isKnownToClass || person?.role !== 'owner';
   useEffect(() => {
     if (hasClass) return;
-    void hasInvitations().then((isInviting) => isInviting && classStore.setState({ me: person }));
+    void serverHasClass().then((isFound) => isFound && classStore.setState({ me: person }));
   }, [hasClass, person]);
   return hasClass ? <StudioPill /> : <SignOutButton />;
 }

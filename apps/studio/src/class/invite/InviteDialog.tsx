@@ -12,6 +12,7 @@ import {
   chooseWallRole,
   ensureInvitation,
   invitationFor,
+  inviteFirstPeople,
   linkOf,
   useInvitations,
   wallInvitation,
@@ -34,7 +35,7 @@ export function InviteDialog({ onShowBig, onClose }: InviteDialogProps) {
   const state = useInvitations();
   const isOwner = useIsOwner();
   const [chosenRole, setChosenRole] = useState<InvitedRole>();
-  useEffect(() => ensureInvitation(chosenRole), [chosenRole]);
+  useEffect(() => void inviteFirstPeople(), []);
   const { detail, refusal } = state;
   if (detail === undefined && refusal === undefined) return null;
   if (detail === undefined || (!detail.isOpenToNetwork && state.invitations.length === 0)) {
@@ -49,6 +50,7 @@ export function InviteDialog({ onShowBig, onClose }: InviteDialogProps) {
   const link = invitation && linkOf(state, invitation);
   const choose = (next: InvitedRole) => {
     setChosenRole(next);
+    ensureInvitation(next);
     if (next !== 'present') chooseWallRole(next);
   };
   return (
@@ -59,7 +61,13 @@ export function InviteDialog({ onShowBig, onClose }: InviteDialogProps) {
           <RoleChoice chosen={role} onChoose={choose} />
           {invitation && <Limits key={invitation.id} invitation={invitation} />}
           {invitation && <OneMorePlace invitation={invitation} />}
-          {detail.isOpenToNetwork ? <Reach isReached={detail.isReached || state.people.some(({ status }) => status !== 'away')} /> : <OnlyThisMachine />}
+          {detail.isOpenToNetwork ? (
+            <Reach
+              isReached={detail.isReached || state.people.some(({ status }) => status !== 'away')}
+            />
+          ) : (
+            <OnlyThisMachine />
+          )}
           <People people={state.people} />
           {refusal !== undefined && <p role="alert">{refusal}</p>}
           <footer>

@@ -86,6 +86,12 @@ export async function change(
   return response;
 }
 
+/** Leaves a class alone that has people, since its teacher may have ended the invitation on purpose. */
+export async function inviteFirstPeople(): Promise<void> {
+  await refresh();
+  if (store.getState().people.length === 0) ensureInvitation();
+}
+
 let inviting = Promise.resolve();
 
 /** Makes an invitation unless there is one: for `role`, or without a role any one for the wall. */

@@ -29,7 +29,11 @@ export function NodeCode({
         <code>{ran.name}</code> v{ran.version}, as it ran
       </h2>
       <pre key={name} tabIndex={0}>
-        {ran.source}
+        {ran.source.split(/^/mu).map((line, index) => (
+          <span key={index} data-comment={line.trimStart().startsWith('//') || undefined}>
+            {line}
+          </span>
+        ))}
       </pre>
     </section>
   );
