@@ -68,6 +68,7 @@ test.each([
   ['warm A:k; late A; a@A put k=1; b@A get k', 'nothing'],
   ['a@A count k 1; crash A; a@A get l; b@B get k', '1'],
   ['a@A count k 1; a@A flush; crash A; a@A get l; b@B get k', '2'],
+  ['a@A count k 1; warm B:k; erase k; b@B count k 1; b@B get k', 'refused'],
   ['a@A fail; a@A get k', 'refused'],
 ])('"%s" gives %s', async (text, value) => {
   expect((await play(text)).gives.at(-1)).toBe(value);

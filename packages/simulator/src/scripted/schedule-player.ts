@@ -52,6 +52,11 @@ export interface Unsteered {
 const SETTLE_MS = 20;
 /** A step that takes more virtual time than this fails as stuck. */
 const STEP_TIMEOUT_MS = 120_000;
+/**
+ * A merge into a deleted key is retried until its cache hears of the delete, which a schedule may prevent.
+ * After this many attempts the run waits for its deadline instead.
+ */
+const ATTEMPTS_MAX = 20;
 /** These ranges are about as long as a run, so that unsteered runs often overlap. */
 const RUN_START_US = { min: 0, max: 4_000 };
 const OPTIONAL_STEP_US = { min: 0, max: 6_000 };
@@ -75,11 +80,13 @@ export class SchedulePlayer implements StepGate {
     this.#options = options;
   }
 
-  readonly place: PlaceAttempt = (invocation) =>
-    placeAsPlanned(
-      must(this.#plans.get(invocation), invocation),
-      this.#stage.cluster.liveWorkers(),
-    );
+  readonly place: PlaceAttempt = (invocation, attempt) =>
+    attempt > ATTEMPTS_MAX
+      ? undefined
+      : placeAsPlanned(
+          must(this.#plans.get(invocation), invocation),
+          this.#stage.cluster.liveWorkers(),
+        );
 
   onTurn(step: RunLine, resume: () => void): void {
     const waiting = this.#upcoming.get(step);
