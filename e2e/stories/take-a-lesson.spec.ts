@@ -32,7 +32,8 @@ const cutOffTexts = (page: Page) =>
           (node.scrollWidth > node.clientWidth + 1 &&
             getComputedStyle(node).overflowX !== 'visible'),
       )
-      .map((node) => node.textContent.slice(0, 40)),
+      .map((node) => node.textContent.slice(0, 40))
+      .slice(-3),
   );
 
 test.describe('on a phone', () => {

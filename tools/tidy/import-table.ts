@@ -423,7 +423,7 @@ const studioZones: readonly Zone[] = [
   ...Object.entries(studioFolders).map(([folder, imports]) =>
     studioZone(folder, [...studioBase, ...imports]),
   ),
-  studioZone('learn', [...studioBase, 'class', 'run/marks', 'canvas', 'step', 'lab']),
+  studioZone('learn', [...studioBase, 'class', 'run/marks']),
   studioZone('backend/server', ['backend']),
   {
     ...studioZone('backend/simulator/frame', ['backend/simulator']),

@@ -1,8 +1,9 @@
 /** Chooses between the list, the player, the presenter's view and the hand-out. */
 import { useEffect, useState } from 'react';
-import { useClass } from '../class/class-store.ts';
+import { mayPresent, useClass } from '../class/class-store.ts';
 import { useFollowing } from '../class/use-following.ts';
 import { TouchButton } from '../ui/TouchButton.tsx';
+import { engineSource } from './file/page-parts.ts';
 import { Frame, RouteLink } from './Frame.tsx';
 import { LessonList } from './list/LessonList.tsx';
 import { Player } from './player/Player.tsx';
@@ -19,6 +20,13 @@ export function LearnApp() {
   useEffect(() => {
     if (isSignedIn) void refreshList();
   }, [isSignedIn, isList]);
+  const isPresenter = useClass((state) => mayPresent(state) || state.status === 'none');
+  // The other views load behind the engine, so that they are there when the network is not.
+  useEffect(() => {
+    void engineSource.then(() =>
+      Promise.allSettled(isPresenter ? [loadPaper(), loadPresenter()] : [loadPaper()]),
+    );
+  }, [isPresenter]);
   useFollowing(({ lesson }) => {
     if (routeStore.getState().view === 'present') return true;
     if (lesson !== undefined) navigate({ id: lesson.id }, placeOf(lesson));

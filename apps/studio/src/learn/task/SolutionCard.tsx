@@ -49,19 +49,20 @@ export function SolutionCard({
   }, [isOpen, look, block]);
   return (
     <div ref={card} className={cards['card']} data-look={look}>
-      <button
-        type="button"
-        className={cards['head']}
-        aria-expanded={isOpen}
-        aria-label={
-          search &&
-          `${title.replaceAll(/[*`]/gu, '')}, ${look === 'chosen' ? 'searching' : `tried, ${searchWords(search).toLowerCase()}`}`
-        }
-        onClick={onPress}
-      >
+      <button type="button" className={cards['head']} aria-expanded={isOpen} onClick={onPress}>
         <span className={cards['title']}>
           <Phrase prose={title} />
-          {search && <small>{searchWords(search)}</small>}
+          {search && (
+            <>
+              <small aria-hidden>{searchWords(search)}</small>
+              <span className="visually-hidden">
+                ,{' '}
+                {search.status === 'running'
+                  ? 'searching'
+                  : `tried, ${searchWords(search).toLowerCase()}`}
+              </span>
+            </>
+          )}
         </span>
         {look === 'right' && <Check size={22} strokeWidth={2.6} />}
         {look === 'broken' && <OctagonAlert size={22} />}

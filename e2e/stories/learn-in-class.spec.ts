@@ -1,0 +1,67 @@
+/** A follower's lesson: its cost in bytes, two votes on a question, and a solution that is handed in. */
+import { expectAccessible } from '../accessibility.ts';
+import { startBadWifi } from '../bad-wifi.ts';
+import { callAs, joinClass, test } from '../room-fixture.ts';
+import { expect } from '../studio-fixture.ts';
+
+const FOLLOWER_BYTES_MAX = 250_000;
+
+test('a phone loads at most 250 KB, votes twice and hands in', async ({
+  eva,
+  newPhone,
+  ownServer,
+}) => {
+  const wifi = await startBadWifi(ownServer.port);
+  await eva.goto('/learn/a-causal-cut?step=5&present=1');
+  const phone = await joinClass(await newPhone(), eva, `http://classroom.test:${wifi.port}`);
+  const main = phone.getByRole('main');
+  const answers = phone.getByRole('radio');
+  await expect(main).toContainText('You can answer when Eva opens the question.');
+  await expect(phone.locator('[aria-live]')).toContainText(
+    'Eva goes to step 5. Question: What does Cleo see? Three answers.',
+  );
+
+  await eva.keyboard.press('q');
+  await expect(main).toContainText('0 of 1 answers');
+  await expect(phone.locator(':focus')).toHaveCount(0);
+  for (const key of ['Tab', 'ArrowDown', 'Space', 'PageDown']) await phone.keyboard.press(key);
+  await expect(main).toContainText('1 of 1 answers');
+  await expect(main).toContainText(
+    'Your answer is B. You may change it until Eva closes the question.',
+  );
+  await expect(phone.getByRole('img', { name: 'not revealed yet' })).toBeVisible();
+  await phone.screenshot({ path: '/tmp/shots/player-vote.png' });
+
+  await eva.keyboard.press('t');
+  await expect(main).toContainText('Talk to your neighbour');
+  await expect(answers.nth(1)).not.toBeChecked();
+  await answers.nth(2).click();
+  await expect(main).toContainText('1 of 1 answers');
+  await eva.keyboard.press('r');
+  await expect(answers.nth(1)).toContainText('before: 1');
+  await expect(answers.nth(2)).toHaveAccessibleName(/your answer, right 1 chose it/u);
+  await expectAccessible(phone, 'reveal');
+  await phone.screenshot({ path: '/tmp/shots/player-reveal.png' });
+
+  for (const name of [
+    'Look around by myself',
+    'Next',
+    'Next',
+    'On to your turn',
+    'Use the level Causal',
+  ]) {
+    await phone.getByRole('button', { name, exact: true }).click();
+  }
+  await expect
+    .poll(() => callAs(eva, 'GET', '/lessons/a-causal-cut/solutions'))
+    .toMatchObject([{ solution: 'level causal', verdict: 'broken', ways: 5 }]);
+  console.log(wifi.downloadedBytes());
+  expect(wifi.downloadedBytes()).toBeGreaterThan(FOLLOWER_BYTES_MAX / 2);
+  expect(wifi.downloadedBytes()).toBeLessThanOrEqual(FOLLOWER_BYTES_MAX);
+
+  wifi.close();
+  await phone.getByRole('link', { name: 'Lessons' }).click();
+  await phone.getByRole('link', { name: 'A cache hit' }).click();
+  await phone.getByRole('link', { name: 'Hand-out' }).click();
+  await expect(phone.getByRole('button', { name: 'Print' })).toBeVisible();
+});
