@@ -4,19 +4,22 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
 export async function startBadWifi(serverPort: number) {
   const sockets = new Set<Socket>();
+  const browsers: Socket[] = [];
   let isOn = true;
   const keep = (socket: Socket) => {
     sockets.add(socket);
     return socket.on('error', () => socket.destroy());
   };
   const proxy = createServer((browser) => {
-    keep(browser);
+    browsers.push(keep(browser));
     if (isOn) browser.pipe(keep(connect(serverPort, '127.0.0.1'))).pipe(browser);
     else browser.resume();
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   return {
     port: (proxy.address() as AddressInfo).port,
+    /** All bytes that browsers have got, including headers and frames. */
+    downloadedBytes: () => browsers.reduce((sum, { bytesWritten }) => sum + bytesWritten, 0),
     turnOff() {
       isOn = false;
       for (const socket of sockets) socket.unpipe().resume();

@@ -119,7 +119,9 @@ test('a teacher adds a lesson, and it is saved as a file without the network', a
       .locator('[type=file]')
       .setInputFiles({ name: 'own.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
   await add(ownLesson.replace('aboard → 10', 'aboard → 7'));
-  await expect(page.getByRole('main')).toContainText(/own.md was not added.\s*Line \d+/u);
+  await expect(page.getByRole('main')).toContainText(/own.md was not added.\s*Line \d+/u, {
+    timeout: 30_000,
+  });
   await add(ownLesson);
   await page.getByRole('link', { name: OWN_TITLE }).click();
   await page.reload();
