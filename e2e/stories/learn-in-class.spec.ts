@@ -12,10 +12,12 @@ test('a phone loads at most 250 KB, votes twice and hands in', async ({
   ownServer,
 }) => {
   const wifi = await startBadWifi(ownServer.port);
-  await eva.goto('/learn/a-causal-cut?step=5&present=1');
+  await eva.goto('/learn/a-causal-cut?step=4&present=1');
   const phone = await joinClass(await newPhone(), eva, `http://classroom.test:${wifi.port}`);
   const main = phone.getByRole('main');
   const answers = phone.getByRole('radio');
+  await expect(phone.getByTestId('class-pill')).toHaveText('With Eva');
+  await eva.goto('/learn/a-causal-cut?step=5&present=1');
   await expect(main).toContainText('You can answer when Eva opens the question.');
   await expect(phone.locator('[aria-live]')).toContainText(
     'Eva goes to step 5. Question: What does Cleo see? Three answers.',

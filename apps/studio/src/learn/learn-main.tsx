@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client';
 import '../design/tokens.css';
 import '../design/base.css';
 import { setAside } from '../class/class-actions.ts';
-import { startClassLink } from '../class/class-link.ts';
+import { endClassLink, startClassLink } from '../class/class-link.ts';
 import { applyTheme } from '../design/theme.ts';
 import { isPacked } from './file/page-parts.ts';
 import { LearnApp } from './LearnApp.tsx';
@@ -18,7 +18,8 @@ startRouting();
 // A link to a solution or a hand-out wins over the presenter's place.
 const { solution, view } = routeStore.getState();
 if (solution !== undefined || view === 'paper') setAside(true);
-if (!isPacked) startClassLink();
+if (isPacked) endClassLink('none');
+else startClassLink();
 
 const root = document.getElementById('root');
 if (root !== null) createRoot(root).render(<LearnApp />);

@@ -14,6 +14,8 @@ const vote = (status: 'open' | 'closed' | 'shown') => ({
 });
 
 test.each<[string, Partial<ClassState>, string, string]>([
+  ['just after a reload', { status: 'unknown' }, 'alone', 'alone'],
+  ['while connecting', { status: 'connecting' }, 'ready', 'ready'],
   ['before the vote', {}, 'ready', 'ready'],
   ['ahead of the presenter', { lead: lead(3), isAside: true }, 'ready', 'revealed'],
   ['aside during the vote', { question: vote('open'), isAside: true }, 'open', 'open'],

@@ -24,6 +24,9 @@ export function questionView(
   const isAnswered = mine !== undefined || kept.isShown === true;
   const alone: QuestionView = { ...kept, mine, status: isAnswered ? 'revealed' : 'alone' };
   const { lead } = state;
+  // A reload during a vote must not show the answer while the page is still finding its class.
+  if (state.status === 'unknown') return { status: 'alone' };
+  if (state.status === 'connecting') return { status: 'ready' };
   if (state.status !== 'connected' || lead?.status === 'over') return alone;
   if (lead?.status === 'away' && state.isAside) return alone;
   if (vote?.status === 'open') return { status: 'open', mine: state.mine };
