@@ -32,7 +32,6 @@ test('a phone loads at most 250 KB, votes twice and hands in', async ({
     'Your answer is B. You may change it until Eva closes the question.',
   );
   await expect(phone.getByRole('img', { name: 'not revealed yet' })).toBeVisible();
-  await phone.screenshot({ path: '/tmp/shots/player-vote.png' });
 
   await eva.keyboard.press('t');
   await expect(main).toContainText('Talk to your neighbour');
@@ -43,7 +42,6 @@ test('a phone loads at most 250 KB, votes twice and hands in', async ({
   await expect(answers.nth(1)).toContainText('before: 1');
   await expect(answers.nth(2)).toHaveAccessibleName(/your answer, right 1 chose it/u);
   await expectAccessible(phone, 'reveal');
-  await phone.screenshot({ path: '/tmp/shots/player-reveal.png' });
 
   for (const name of [
     'Look around by myself',
@@ -57,7 +55,6 @@ test('a phone loads at most 250 KB, votes twice and hands in', async ({
   await expect
     .poll(() => callAs(eva, 'GET', '/lessons/a-causal-cut/solutions'))
     .toMatchObject([{ solution: 'level causal', verdict: 'broken', ways: 5 }]);
-  console.log(wifi.downloadedBytes());
   expect(wifi.downloadedBytes()).toBeGreaterThan(FOLLOWER_BYTES_MAX / 2);
   expect(wifi.downloadedBytes()).toBeLessThanOrEqual(FOLLOWER_BYTES_MAX);
 

@@ -60,6 +60,7 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
   const lock = isAnswerHidden ? question.note : taskLock;
 
   const heading = useRef<HTMLHeadingElement>(null);
+  const stageBox = useRef<HTMLDivElement>(null);
   const move = (to: Place) => {
     goAside();
     navigate({ id }, to);
@@ -91,6 +92,7 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
   });
   useNarration(lesson, number, question);
   useLayoutEffect(() => {
+    stageBox.current?.scrollTo(0, 0);
     for (let box = heading.current?.parentElement; box; box = box.parentElement) box.scrollTo(0, 0);
   }, [number]);
   useEffect(() => {
@@ -174,7 +176,13 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
           </div>
         </footer>
         {!isNarrow && (
-          <div className={styles['stage']} tabIndex={0} role="region" aria-label="Stage">
+          <div
+            ref={stageBox}
+            className={styles['stage']}
+            tabIndex={0}
+            role="region"
+            aria-label="Stage"
+          >
             {stage}
           </div>
         )}
