@@ -59,7 +59,7 @@ test('a lesson and its solutions survive a crash, and the command regrades them'
   await ownServer.killEverything();
   await ownServer.start();
 
-  const lesson = test.info().outputPath('own.md');
+  const lesson = test.info().outputPath('own.markdown');
   const solutions = test.info().outputPath('class.txt');
   writeFileSync(lesson, await sdk.unwrap(sdk.getLesson(client, 'own')));
   writeFileSync(solutions, await sdk.unwrap(sdk.exportSolutions(client, 'own')));

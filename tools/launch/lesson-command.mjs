@@ -4,15 +4,12 @@ import { exitCode, startProcess } from './child-process.mjs';
 import { NODE_BINARY } from './toolchain.mjs';
 
 /**
- * @param {() => Promise<string>} prepare installs what is missing, and returns the project's root
+ * @param {string} root a project that is installed
  * @param {readonly string[]} args
  * @param {NodeJS.ProcessEnv} env
  * @returns {Promise<number>} the exit code
  */
-export async function runLessonCommand(prepare, args, env) {
-  // Progress goes to stderr, because programs read what `grade` prints.
-  globalThis.console = new console.Console(process.stderr);
-  const root = await prepare();
+export function runLessonCommand(root, args, env) {
   const main = join(root, 'packages/lessons/src/commands/lesson-main.ts');
   return exitCode(
     startProcess(join(root, NODE_BINARY), [main, ...args], { env, stdio: 'inherit' }),

@@ -6,12 +6,10 @@ import { ensureInstalled, ensureStudioBuilt } from './workspace.mjs';
 
 const args = process.argv.slice(2);
 
-async function prepare() {
-  await ensureToolchain();
-  await ensureInstalled();
-  if (args.includes('pack')) await ensureStudioBuilt();
-  return projectRoot;
-}
-
+// Progress goes to stderr, because programs read what `grade` prints.
+globalThis.console = new console.Console(process.stderr);
 endTogether();
-process.exit(await runLessonCommand(prepare, args, process.env));
+await ensureToolchain();
+await ensureInstalled();
+if (args.includes('pack')) await ensureStudioBuilt();
+process.exit(await runLessonCommand(projectRoot, args, process.env));

@@ -3,26 +3,21 @@
  */
 export { type Claim, isTrue } from './format/claim.ts';
 export type {
-  Again,
   Anomaly,
   Answer,
   Inline,
   Lesson,
   LessonProblem,
-  LevelVerdict,
   Prose,
-  ProseBlock,
   Rule,
   Step,
   StoryLine,
-  StoryPart,
   Task,
-  Try,
 } from './format/lesson.ts';
 export { installationOf } from './format/installation.ts';
 export { LESSON_LENGTH_MAX, parseLesson } from './format/parse-lesson.ts';
 export { parseInline, parseProse, plainText } from './format/prose.ts';
-export { storiesOf, type Story } from './format/stories.ts';
+export { storiesOf } from './format/stories.ts';
 export { digestOf } from './format/text.ts';
 export {
   applySolution,
@@ -31,13 +26,7 @@ export {
   SOLUTION_LENGTH_MAX,
 } from './solution/apply-solution.ts';
 export { formatSolutionList } from './solution/solution-list.ts';
-export type {
-  PlayedStory,
-  ReadEvent,
-  StoryEvent,
-  StoryRun,
-  StoryVersion,
-} from './story/played-story.ts';
-export type { SearchProgress, SearchResult } from './story/search-result.ts';
+export type { PlayedStory, ReadEvent, StoryEvent, StoryVersion } from './story/played-story.ts';
+export type { SearchProgress } from './story/search-result.ts';
 export type { Grade } from './solution/grade.ts';
 export { packLesson } from './pack/pack-lesson.ts';

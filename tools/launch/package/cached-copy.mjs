@@ -31,15 +31,16 @@ function isComplete(copy) {
 /**
  * @param {ReadonlyMap<string, Buffer>} files
  * @param {string} folder
+ * @param {NodeJS.WriteStream} progress
  */
-async function build(files, folder) {
+async function build(files, folder, progress) {
   for (const [path, contents] of files) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), contents);
   }
   const builder = startProcess(process.execPath, ['tools/launch/package/build-copy.mjs'], {
     cwd: folder,
-    stdio: ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', progress, 'inherit'],
   });
   const code = await exitCode(builder);
   if (endingSignal() !== undefined) process.exit(code);
@@ -53,15 +54,16 @@ async function build(files, folder) {
 /**
  * @param {ReadonlyMap<string, Buffer>} files
  * @param {string} copy
+ * @param {NodeJS.WriteStream} progress
  */
-async function install(files, copy) {
+async function install(files, copy, progress) {
   const cache = dirname(copy);
   mkdirSync(cache, { recursive: true });
   removeUnused(cache);
   const unfinished = mkdtempSync(join(cache, UNFINISHED_PREFIX));
   process.once('exit', () => discard(unfinished));
-  console.log(`  The first start installs into ${copy}`);
-  await build(files, unfinished);
+  progress.write(`  The first start installs into ${copy}\n`);
+  await build(files, unfinished, progress);
   if (existsSync(copy) && !isComplete(copy)) discard(copy);
   try {
     renameSync(unfinished, copy);
@@ -72,14 +74,18 @@ async function install(files, copy) {
   }
 }
 
-/** The folder of a copy that is ready to run. */
-export async function ensureCopy() {
+/**
+ * The folder of a copy that is ready to run.
+ *
+ * @param {NodeJS.WriteStream} progress takes the output of a first start
+ */
+export async function ensureCopy(progress = process.stdout) {
   const files = packageFiles();
   // The version alone is not unique: commits share it, and different machines may share a home folder.
   const contents = digest([...files.keys()], (path) => files.get(path) ?? '').slice(0, 12);
   const name = [manifest.version, process.platform, process.arch, contents].join('-');
   const copy = join(cacheFolder(), name);
-  if (!isComplete(copy)) await install(files, copy);
+  if (!isComplete(copy)) await install(files, copy, progress);
   keepInUse(copy);
   return copy;
 }

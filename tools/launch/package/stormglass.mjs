@@ -11,11 +11,11 @@ import { readCommandLine, USAGE } from './command-line.mjs';
 import { manifest } from './package-files.mjs';
 
 /** @param {readonly string[]} args */
-function lesson(args) {
+async function lesson(args) {
   requirePlatform();
   endTogether({ withParent: false });
   const env = { ...process.env, INIT_CWD: process.cwd(), STORMGLASS_STARTED_BY: 'command' };
-  return runLessonCommand(() => ensureCopy().catch(endIfUnwritable), args, env);
+  return runLessonCommand(await ensureCopy(process.stderr).catch(endIfUnwritable), args, env);
 }
 
 async function main() {

@@ -29,7 +29,8 @@ export async function checkAnomaly(anomaly: Anomaly, findings: Findings): Promis
     if (verdict === stated) continue;
     findings.add(
       rowLineNumber,
-      `At ${level}, the anomaly of line ${lineNumber} is not "${cellOf(stated)}". Write "${cellOf(verdict)}".`,
+      `At ${level}, the anomaly of line ${lineNumber} is not "${cellOf(stated)}". ` +
+        `Write "${cellOf(verdict)}".`,
     );
   }
 }

@@ -32,13 +32,13 @@ const utf16 = (text: string) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n
 test('check names the file and the line of a lie', () => {
   const truth = lessonNumbered(4).text;
   const { text, line } = edited(truth, '→ 12', '→ 13');
-  const { status, stdout } = run('check --ordinary 3 .', {
-    'true.md': utf16(truth),
-    'lie.md': text,
+  const { status, stdout } = run('check --ordinary 3 lie.markdown true.markdown', {
+    'true.markdown': utf16(truth),
+    'lie.markdown': text,
   });
   expect(status).toBe(1);
   expect(stdout).toContain(
-    `lie.md, line ${line}: At lww, "cleo.total@C all aboard" gives 12, not 13.`,
+    `lie.markdown, line ${line}: At lww, "cleo.total@C all aboard" gives 12, not 13.`,
   );
   expect(stdout).toMatch(/3 of 3 ordinary runs\n1 problem\.\n$/u);
 });
@@ -64,8 +64,8 @@ test('grade prints the counterexample and ends with 1', () => {
 test('grade reads an exported list, and ends with 0 if all hold', () => {
   const solutions = ['Tern', 'Auk'].map((name) => ({ name, solution: 'level causal' }));
   const { lesson, text } = lessonNumbered(6);
-  const { status, stdout } = run('grade own.md all', {
-    'own.md': text,
+  const { status, stdout } = run('grade own.markdown all', {
+    'own.markdown': text,
     all: utf16(formatSolutionList(lesson.id, solutions)),
   });
   expect(jsonLines(stdout)).toMatchObject([{ solution: 'all#Tern' }, { solution: 'all#Auk' }]);
