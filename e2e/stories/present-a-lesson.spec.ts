@@ -64,7 +64,9 @@ inRoom(
 
     await press(eva, 'q');
     await tern.getByRole('radio', { name: 'for family' }).click();
-    await press(eva, 'ArrowRight 6 l');
+    await eva.reload();
+    await expect(footer(eva)).toContainText('1 of 2');
+    await press(eva, 'ArrowRight 6 l w');
     await expect(footer(eva)).toContainText('1 of 2. R reveals.');
     await expect(eva.getByRole('img', { name: 'Cleo reads photo: ?' })).toBeVisible();
     await expect(eva.getByRole('img', { name: 'QR code' })).toBeVisible();
@@ -139,7 +141,11 @@ test('hands are counted with no phones and no network', async ({ page, context }
   await expectReadable(page);
   await press(page, '6 ArrowLeft PageUp');
   await expect(footer(page)).toContainText('Next: Ben writes aboard');
-  await press(page, 'w');
+  await press(page, 'w ArrowDown ArrowDown ArrowRight');
+  await expect(page.getByLabel('Solutions').getByRole('button').nth(3)).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
   await page.getByRole('button', { name: 'A counter for both' }).click();
   await expect(page.getByLabel('The selected solution')).toContainText(/^Holds in/u);
 });

@@ -26,7 +26,13 @@ function Small({ children }: { readonly children: ReactNode }) {
         {children}
         {link && (
           <p>
-            Late? Scan, or open <code>{link.host}/join</code> <code>{invitation.code}</code>
+            Late? Scan, or open{' '}
+            <code>
+              {link.host}
+              <wbr />
+              /join
+            </code>{' '}
+            <code>{invitation.code}</code>
           </p>
         )}
       </div>

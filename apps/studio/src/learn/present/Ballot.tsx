@@ -1,4 +1,4 @@
-/** The answers beside the picture. Votes by phone stay hidden until the reveal, so that nobody copies them. */
+/** The answers beside the picture. Their counts stay hidden until the reveal, so that nobody copies them. */
 import type { Answer } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
 import { isInClass, useClass } from '../../class/class-store.ts';

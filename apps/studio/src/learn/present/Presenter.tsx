@@ -89,7 +89,7 @@ export function Presenter({ lesson, onLeave }: PresenterProps) {
           </div>
         </main>
       ) : mode === 'wall' ? (
-        <Wall lesson={lesson} notes={notes} isBlank={isBlank} />
+        <Wall lesson={lesson} presentation={presentation} />
       ) : hasStory(lesson, step) ? (
         <Slide
           lesson={lesson}

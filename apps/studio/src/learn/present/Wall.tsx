@@ -1,7 +1,7 @@
 /** The wall of solutions. Each text is searched again here, because a phone may report any verdict. */
 import type { SolutionDetail } from '@stormglass/contract';
 import type { Lesson } from '@stormglass/lessons';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useClass } from '../../class/class-store.ts';
 import { StateMark } from '../../run/marks/StateMark.tsx';
 import { grade } from '../engine/engine-client.ts';
@@ -10,8 +10,7 @@ import type { Search } from '../task/search.ts';
 import { shuffledTries } from '../task/shuffled-tries.ts';
 import { searchWords } from '../task/task-words.ts';
 import { Footer } from './Footer.tsx';
-import { BACK_KEYS, NEXT_KEYS } from './presentation.ts';
-import { useKeys } from './use-keys.ts';
+import type { Presentation } from './presentation.ts';
 import { usePolled } from './use-polled.ts';
 import { hintWords, type WallRow, wallRowsOf } from './wall-rows.ts';
 import { WallStory } from './WallStory.tsx';
@@ -46,11 +45,10 @@ function promptOf(row: WallRow | undefined): string {
 
 interface WallProps {
   readonly lesson: Lesson;
-  readonly notes: Window | undefined;
-  readonly isBlank: boolean;
+  readonly presentation: Presentation;
 }
 
-export function Wall({ lesson, notes, isBlank }: WallProps) {
+export function Wall({ lesson, presentation }: WallProps) {
   const handedIn = usePolled<SolutionDetail>(`/lessons/${lesson.id}/solutions`) ?? [];
   const here = useClass(({ people }) => people?.here ?? 0);
   const [chosen, choose] = useState<string>();
@@ -68,12 +66,9 @@ export function Wall({ lesson, notes, isBlank }: WallProps) {
     lesson,
     [selected, ...rows].flatMap((row) => row?.solution ?? []),
   );
-  useKeys(notes, (key) => {
-    const offset =
-      Number([...NEXT_KEYS, 'ArrowDown'].includes(key)) -
-      Number([...BACK_KEYS, 'ArrowUp'].includes(key));
-    if (!isBlank) choose((rows[index + offset] ?? selected)?.solution);
-  });
+  useLayoutEffect(() =>
+    presentation.onWallMove((offset) => choose((rows[index + offset] ?? selected)?.solution)),
+  );
   const thinking = Math.max(0, here - handedIn.length);
   const hints = hintWords(handedIn);
   return (

@@ -14,8 +14,8 @@ interface Screen {
   readonly isBlank: boolean;
 }
 
-export const NEXT_KEYS = ['ArrowRight', 'PageDown', ' ', '.'];
-export const BACK_KEYS = ['ArrowLeft', 'PageUp'];
+const NEXT_KEYS = ['ArrowRight', 'PageDown', ' ', '.'];
+const BACK_KEYS = ['ArrowLeft', 'PageUp'];
 
 /** The slide after the last step has the things to remember. */
 export const stepOf = (lesson: Lesson, { step }: Place): number =>
@@ -38,6 +38,8 @@ function stopsOf({ rows, script }: Scene): number[] {
 
 export class Presentation {
   readonly screen = createStore<Screen>(() => ({ mode: 'slide', isBlank: false }));
+  /** Set while the wall is shown: selects the row at this distance. */
+  #moveOnWall: ((offset: number) => void) | undefined;
   readonly #lesson: Lesson;
   readonly #leave: () => void;
   #lastPress = Promise.resolve();
@@ -50,6 +52,10 @@ export class Presentation {
   /** Letters are in lower case. Keys take effect in order, also while a story is still being played. */
   press(key: string): void {
     this.#lastPress = this.#lastPress.then(() => this.#handle(key));
+  }
+
+  onWallMove(move: (offset: number) => void): void {
+    this.#moveOnWall = move;
   }
 
   get #subject(): Subject {
@@ -72,7 +78,10 @@ export class Presentation {
     if (key === 'b') return this.screen.setState({ isBlank: true });
     if (key === 'i') return this.#toggle('invitation');
     if (key === '?') return this.#toggle('keys');
-    if (key === 'w') return this.#toggle('wall');
+    // The wall's stories could answer an open question.
+    if (key === 'w' && voteAt(this.#subject).status !== 'open') return this.#toggle('wall');
+    if (mode === 'wall' && [...NEXT_KEYS, 'ArrowDown'].includes(key)) this.#moveOnWall?.(1);
+    if (mode === 'wall' && [...BACK_KEYS, 'ArrowUp'].includes(key)) this.#moveOnWall?.(-1);
     if (mode !== 'slide' && mode !== 'hands') return;
     if (NEXT_KEYS.includes(key)) return this.#next();
     if (BACK_KEYS.includes(key)) return this.#back();

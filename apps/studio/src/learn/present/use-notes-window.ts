@@ -25,7 +25,7 @@ export function useNotesWindow(): readonly [notes: Window | undefined, open: () 
   }, [notes]);
   const open = () => {
     const opened =
-      notes?.closed === false ? notes : window.open('', '', 'popup,width=960,height=760');
+      notes?.closed === false ? notes : window.open('', '', 'popup,width=1100,height=760');
     if (opened === null) return false;
     if (opened !== notes) furnish(opened);
     opened.focus();

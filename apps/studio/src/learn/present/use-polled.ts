@@ -5,6 +5,7 @@ import { useClass } from '../../class/class-store.ts';
 const INTERVAL_MS = 1_000;
 
 /** The latest answer to a GET that is repeated while the class is connected. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the light pages have no schemas
 export function usePolled<T>(path: string): readonly T[] | undefined {
   const isConnected = useClass(({ status }) => status === 'connected');
   const [list, setList] = useState<readonly T[]>();

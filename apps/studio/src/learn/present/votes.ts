@@ -50,7 +50,6 @@ async function send(subject: Subject, status: QuestionStatus): Promise<boolean> 
 async function synchronise(): Promise<void> {
   if (isSending || classStore.getState().status !== 'connected') return;
   isSending = true;
-  // oxlint-disable-next-line no-await-in-loop -- the changes must arrive in their order
   while (unsent[0] !== undefined && (await send(unsent[0].subject, unsent[0].status)))
     unsent.shift();
   isSending = false;

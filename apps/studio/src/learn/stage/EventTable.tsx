@@ -40,7 +40,11 @@ export function EventTable({
 }: EventTableProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (box.current !== null) scrollToCurrent(box.current);
+    const element = box.current;
+    if (element === null) return undefined;
+    const observer = new ResizeObserver(() => scrollToCurrent(element));
+    observer.observe(element);
+    return () => observer.disconnect();
   }, [scene.event, scene.rows]);
   return (
     <div

@@ -75,7 +75,7 @@ function maskedCell(story: PlayedStory, event: StoryEvent): Cell {
   const deed = `${personOf(story, event.run)} ${isRead ? 'reads' : 'writes'} ${event.key}`;
   return {
     ...place,
-    text: condition === undefined ? deed : `${deed}, if ${condition.replace('=', ' is ')}`,
+    text: condition === undefined ? deed : `If ${condition.replace('=', ' is ')}, ${deed}`,
     value: / put [^\s=]+=([^\s+]+)(?: if |$)/u.exec(line)?.[1] ?? MASKED_VALUE,
     mark: isRead ? undefined : 'write',
   };
