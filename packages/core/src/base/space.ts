@@ -11,7 +11,7 @@ export type SpaceId = string;
 /** The space without limits. Messages and events that name no space mean this one. */
 export const MAIN_SPACE: SpaceId = 'main';
 const SPACE_LENGTH_MAX = 64;
-export const SPACE_PATTERN = /^[A-Za-z0-9_][A-Za-z0-9_-]{0,63}$/u;
+const SPACE_PATTERN = /^[A-Za-z0-9_][A-Za-z0-9_-]{0,63}$/u;
 export const isSpaceId = (text: string): boolean => SPACE_PATTERN.test(text);
 
 /** A Unicode noncharacter. It stands before and after the space in a qualified name. */

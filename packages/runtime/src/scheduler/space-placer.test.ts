@@ -97,7 +97,7 @@ test('[SPACE5] parallel loops get a slice, then one worker that nobody else is p
   const { invoke, cutOff } = start(2);
   expect(invoke('a')).toMatchObject([{ sliceMs: 75, workers: ['w1', 'w2'] }]);
   expect(cutOff('a')).toMatchObject([{ sliceMs: undefined, workers: ['w2'] }]);
-  expect(invoke('b')).toMatchObject([{ sliceMs: 50, workers: ['w1'] }]);
+  expect(invoke('b')).toMatchObject([{ sliceMs: 67, workers: ['w1'] }]);
   expect(cutOff('b')).toEqual([]);
 });
 

@@ -6,11 +6,11 @@ import type { ExecutorId, Key, NodeId, SpaceId } from '@stormglass/core';
 import { SLICE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Fleet, WorkerState } from './fleet.ts';
-import { executorsOf, type Invocation } from './invocation.ts';
+import { executorsOf, type Invocation, workersOf } from './invocation.ts';
 import { placeByLocality, type Placed } from './placer.ts';
 import type { Plan } from './plan.ts';
 
-/** Slices shrink with the load, so that those of all placed nodes add up to about this. */
+/** Slices shrink with the load, so that those of all placed work add up to about this. */
 const ROUND_MS = 200;
 const SLICE_MS_MIN = 25;
 /** Workers that spaces cannot reserve: one for short calls, one for a long call of `main`. */
@@ -70,7 +70,7 @@ export class SpacePlacer {
     );
     if (schedule === undefined) return undefined;
     this.#starting.set(invocation, new Set(executorsOf(schedule)));
-    const shareMs = Math.round(ROUND_MS / (this.#fleet.load + nodes.length));
+    const shareMs = Math.round(ROUND_MS / (this.#fleet.load + workersOf(schedule).length));
     return { schedule, sliceMs: Math.max(SLICE_MS_MIN, Math.min(SLICE_MS, shareMs)) };
   }
 
