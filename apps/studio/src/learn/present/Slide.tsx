@@ -40,9 +40,9 @@ export function Slide({ lesson, place, script, vote, isCounting }: SlideProps) {
   const answers =
     isCompared && (showsCut || script.against === undefined) ? undefined : step.answers;
   const coming = scene?.rows[scene.event]?.head;
+  const lastLetter = letterOf((step.answers?.length ?? 1) - 1);
   const footerWords = () => {
-    if (isCounting)
-      return `A to ${letterOf((step.answers?.length ?? 1) - 1)} add a hand, Backspace takes one back. Esc ends.`;
+    if (isCounting) return `A to ${lastLetter} add a hand, Backspace takes one back. Esc ends.`;
     if (isMasked && (coming === undefined || vote.status !== 'ready')) return voteWords(vote, here);
     return coming === undefined ? nextStepWords(lesson, place.step) : `Next: ${coming.text}`;
   };
