@@ -30,7 +30,7 @@ export function Pill(actions: LessonActions) {
   return (
     <>
       {me !== undefined && (
-        <div className={styles['bar']}>
+        <div className={styles['bar']} data-class-tools>
           {(hasPresenter(state) || status === 'cut') && <FollowButton state={state} />}
           <Suspense>{mayPresent(state) && !isLeading && <InviteButton />}</Suspense>
           {isInClass(state) && me.until !== null && <NameMenu me={me} />}
