@@ -18,7 +18,7 @@ export const titleOf = (text: string): string => first(/^title: (.+)/mu, text);
 
 export async function pressByKeyboard(target: Locator): Promise<void> {
   const { keyboard } = target.page();
-  const element = (await target.elementHandle())!;
+  const element = await target.elementHandle();
   for (let tabs = 0; tabs < TABS_MAX; tabs += 1) {
     const key = await element.evaluate((node) => {
       const focused = node.ownerDocument.activeElement!;

@@ -58,7 +58,12 @@ test('a phone loads at most 250 KB, votes twice and hands in', async ({
   expect(wifi.downloadedBytes()).toBeGreaterThan(FOLLOWER_BYTES_MAX / 2);
   expect(wifi.downloadedBytes()).toBeLessThanOrEqual(FOLLOWER_BYTES_MAX);
 
+  await phone.keyboard.press('g');
+  await eva.keyboard.press('t');
+  await answers.first().click();
   wifi.close();
+  await phone.getByRole('button', { name: 'Show the answer' }).click();
+  await expect(answers.first()).toContainText('your answer, wrong');
   await phone.getByRole('link', { name: 'Lessons' }).click();
   await phone.getByRole('link', { name: 'A cache hit' }).click();
   await phone.getByRole('link', { name: 'Hand-out' }).click();

@@ -17,8 +17,9 @@ import { NameMenu } from './NameMenu.tsx';
 import styles from './Pill.module.css';
 
 const InviteButton = lazy(async () => {
-  const { InviteButton: component } = await import('./invite/InviteButton.tsx');
-  return { default: component };
+  // Without the server nobody can be invited, and the page must go on.
+  const loaded = await import('./invite/InviteButton.tsx').catch(() => undefined);
+  return { default: () => loaded && <loaded.InviteButton /> };
 });
 
 export function Pill(actions: LessonActions) {

@@ -57,7 +57,8 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
   const isBeforeReveal = number === steps.length && !isRevealOpen;
   const isGivingUp = isBeforeReveal && tries.length >= TRIES_BEFORE_SHOW_ME;
   const taskLock = isBeforeReveal && !isGivingUp ? 'First find a change that holds.' : undefined;
-  const lock = isAnswerHidden ? question.note : taskLock;
+  const reveal = question?.reveal;
+  const lock = isAnswerHidden && reveal === undefined ? question.note : taskLock;
 
   const heading = useRef<HTMLHeadingElement>(null);
   const stageBox = useRef<HTMLDivElement>(null);
@@ -73,6 +74,7 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
   };
   const back = () => number > 1 && turnTo(number - 1);
   const next = () => {
+    if (reveal !== undefined) return reveal();
     if (lock === undefined) return turnTo(number + 1);
     announce(lock, 'question');
     document.querySelector('[role="radiogroup"]')?.scrollIntoView({ block: 'nearest' });
@@ -171,7 +173,11 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
               onClick={pressNext}
             >
               {isLed && <Eye size={18} />}
-              {isLed ? 'Look around by myself' : nextLabel(lesson, number, isGivingUp)}
+              {isLed
+                ? 'Look around by myself'
+                : reveal
+                  ? 'Show the answer'
+                  : nextLabel(lesson, number, isGivingUp)}
             </TouchButton>
           </div>
         </footer>

@@ -23,7 +23,8 @@ test.each<[string, Partial<ClassState>, string, string]>([
   ['after the reveal', { question: vote('shown') }, 'revealed', 'revealed'],
   ['behind the presenter', { question: vote('closed'), lead: lead(6) }, 'alone', 'revealed'],
   ['in another lesson', { lead: lead(1, 'other') }, 'alone', 'revealed'],
-  ['without a connection', { question: vote('open'), status: 'cut' }, 'alone', 'revealed'],
+  ['without a connection', { status: 'cut' }, 'alone', 'revealed'],
+  ['cut off after voting', { question: vote('open'), status: 'cut', mine: 0 }, 'open', 'open'],
   [
     'aside while the presenter is away',
     { lead: { ...lead(5), status: 'away' }, isAside: true },

@@ -27,6 +27,10 @@ export function questionView(
   // A reload during a vote must not show the answer while the page is still finding its class.
   if (state.status === 'unknown') return { status: 'alone' };
   if (state.status === 'connecting') return { status: 'ready' };
+  // Nor must a short outage: the answer then waits for a press.
+  if (state.status === 'cut' && vote !== undefined && kept.isShown !== true) {
+    return state.mine === undefined ? { status: 'alone' } : { status: vote.status, mine };
+  }
   if (state.status !== 'connected' || lead?.status === 'over') return alone;
   if (lead?.status === 'away' && state.isAside) return alone;
   if (vote?.status === 'open') return { status: 'open', mine: state.mine };

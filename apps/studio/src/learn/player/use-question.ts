@@ -63,8 +63,11 @@ export function useQuestion(lesson: Lesson, step: number) {
     tally: isVoting
       ? `${vote.answered} of ${Math.max(state.people?.here ?? 0, vote.answered)} answers`
       : undefined,
+    /** Set while the presenter's reveal cannot arrive. */
+    reveal:
+      isVoting && state.status === 'cut' ? () => keep(lesson, step, { isShown: true }) : undefined,
     choose: (index: number) => {
-      keep(lesson, step, { mine: index });
+      keep(lesson, step, { mine: index, isShown: view.status === 'alone' && vote !== undefined });
       if (vote !== undefined) answer(index);
       else if (state.status === 'cut') unsent.current.set(step, index);
     },

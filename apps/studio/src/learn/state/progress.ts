@@ -6,7 +6,7 @@ import { digestOfLesson } from './library.ts';
 
 export interface AnsweredQuestion {
   readonly mine?: number | undefined;
-  /** Whether a presenter has revealed the right answer. */
+  /** Whether the right answer to a vote has been revealed. */
   readonly isShown?: boolean;
   readonly counts?: readonly number[] | undefined;
   /** The counts of the vote before the last one. */
