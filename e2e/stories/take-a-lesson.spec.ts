@@ -117,9 +117,9 @@ test('a teacher adds a lesson, and it is saved as a file without the network', a
   const add = (text: string) =>
     page
       .locator('[type=file]')
-      .setInputFiles({ name: 'own.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
+      .setInputFiles({ name: 'own.txt', mimeType: 'text/markdown', buffer: Buffer.from(text) });
   await add(ownLesson.replace('aboard → 10', 'aboard → 7'));
-  await expect(page.getByRole('main')).toContainText(/own.md was not added.\s*Line \d+/u, {
+  await expect(page.getByRole('main')).toContainText(/own.txt was not added.\s*Line \d+/u, {
     timeout: 30_000,
   });
   await add(ownLesson);
@@ -147,8 +147,8 @@ test('a teacher adds a lesson, and it is saved as a file without the network', a
 });
 
 test('a packed lesson plays from a disk, with its hand-out', async ({ page, context }, info) => {
-  writeFileSync(info.outputPath('own.md'), ownLesson);
-  const args = [COMMAND, 'pack', info.outputPath('own.md'), '--out', info.outputDir];
+  writeFileSync(info.outputPath('own.txt'), ownLesson);
+  const args = [COMMAND, 'pack', info.outputPath('own.txt'), '--out', info.outputDir];
   const path = execFileSync(process.execPath, args, { encoding: 'utf8' }).trim();
   await context.setOffline(true);
   await page.goto(pathToFileURL(path).href);

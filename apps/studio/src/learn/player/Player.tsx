@@ -20,6 +20,7 @@ import { TaskStage, TaskText } from '../task/TaskStep.tsx';
 import { useTask } from '../task/use-task.ts';
 import { Answers } from './Answers.tsx';
 import { Conclusion, Remember } from './Conclusion.tsx';
+import { EarlierQuestion } from './EarlierQuestion.tsx';
 import { useIsNarrow } from './use-is-narrow.ts';
 import { useNarration } from './use-narration.ts';
 import { useQuestion } from './use-question.ts';
@@ -143,6 +144,9 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
             </p>
           )}
           {isNarrow && stage}
+          {!isNarrow && !question && number < lesson.task.step && (
+            <EarlierQuestion lesson={lesson} step={number} />
+          )}
           {number === 1 && <About lesson={lesson} />}
           {isNarrow && (number === 1 || step === undefined) && (
             <div className={styles['row']}>
