@@ -51,6 +51,8 @@ test.each([
   ['ben.count@B get aboard\n', 'ben.count@B read aboard\n', 'cannot be read'],
   ['ann.count@A count aboard 1\n```', 'ann.count@A count aboard\n```', 'count KEY NUMBER'],
   ['always stored', 'never anne aboard=3\nalways stored', 'no run "anne"'],
+  ['always stored', 'never ann aboard=ten\nalways stored', 'the value "ten"'],
+  ['```\n\n| Last', 'cleo.total@C all aboard → 9\n```\n\n| Last', 'states no values'],
   ['always stored', 'never ann abord=3\nalways stored', 'the key "abord"'],
   ['for Ann only\n', 'for Ann only\nben after ann\n', 'changes order'],
   ['level, ann, ben\n', 'level, ann, ben\nben after ann\n', 'Leave something to repair'],

@@ -18,7 +18,11 @@ export async function checkStory(story: Story, findings: Findings): Promise<void
     const soFar = texts.slice(0, again.lineCount);
     for (const level of again.levels) {
       const other = await findings.play(soFar, story.lineNumber, (all) => playStory(all, level));
-      if (other !== undefined) checkAgain(again, played, other, findings);
+      if (other === undefined) continue;
+      checkClaims(again.claims, other, findings);
+      // The player shows a part of the whole story, in which unfinished runs have not committed yet.
+      const whole = await findings.play(texts, story.lineNumber, (all) => playStory(all, level));
+      if (whole !== undefined) checkAgain(again, played, whole, findings);
     }
   }
 }
@@ -61,9 +65,9 @@ function checkAgain(
   other: PlayedStory,
   findings: Findings,
 ): void {
-  checkClaims(again.claims, other, findings);
+  const soFar = other.lines.slice(0, again.lineCount);
   const unmatched = new Set(again.differs);
-  for (const [index, line] of other.lines.entries()) {
+  for (const [index, line] of soFar.entries()) {
     const value = other.gives[index];
     if (value === first.gives[index]) continue;
     const stated = [...unmatched].find((each) => each.line === line);
@@ -78,7 +82,7 @@ function checkAgain(
     }
   }
   for (const { line, lineNumber } of unmatched) {
-    const value = other.gives[other.lines.lastIndexOf(line)];
+    const value = other.gives[soFar.lastIndexOf(line)];
     findings.add(
       lineNumber,
       value === undefined

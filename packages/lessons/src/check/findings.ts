@@ -36,7 +36,7 @@ export class Findings {
     }
   }
 
-  /** A claim about a misspelt run or key is never true, so a `never` or a "no" would pass unnoticed. */
+  /** A claim about a misspelt run, key or value is never true, so a `never` would pass unnoticed. */
   checkNames(claim: Claim, lineNumber: number, lines: readonly string[]): void {
     const runs = runsOf(lines.map((line) => line.replace(/^maybe /u, '')));
     const words = new Set(
@@ -54,6 +54,12 @@ export class Findings {
           lineNumber,
           `No line uses the key ${quoted(condition.key)}. Correct its spelling.`,
         );
+      }
+      const values = 'value' in condition ? condition.value.split(/[,|]/u) : [];
+      for (const value of values) {
+        // Numbers can be computed, so they need not stand in any line.
+        if (words.has(value) || /^(?:\*|nothing|-?[\d.]+)$/u.test(value)) continue;
+        this.add(lineNumber, `No line writes the value ${quoted(value)}. Correct its spelling.`);
       }
     }
   }

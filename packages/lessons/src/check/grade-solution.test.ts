@@ -41,6 +41,9 @@ test.each([
 
 test.each([
   [12, '', 'broken'],
+  [10, 'cleo.reserve@A count taken 1; cleo.reserve@A flush', 'broken'],
+  [10, 'cleo.reserve@A put seat-7=cleo; cleo.reserve@A flush', 'holds'],
+  [10, 'cleo.ask@A get price; cleo.reserve@C count taken 1; cleo.reserve@C flush', 'unreadable'],
   [1, 'dan.read@B get other; cleo.read@C get other', 'never-happens'],
   [2, 'reload.read@B fail', 'never-happens'],
   [2, 'reload.read@b get Ferry', 'broken'],

@@ -68,7 +68,7 @@ function isMet(condition: Condition, { runs, keys }: StoryFacts): boolean {
 
 /** One value is compared with the last of `found`, a list of values with all of them. */
 function compare(found: readonly string[], { value, isEqual }: Comparison): boolean {
-  const wanted = value.split(',');
+  const wanted = value.split(',').map((each) => each.split('|').toSorted().join('|'));
   const compared = wanted.length > 1 ? found : found.slice(-1);
   const isSame =
     compared.length === wanted.length &&

@@ -5,7 +5,7 @@ import { consistencyLevels } from '@stormglass/core';
 import type { Anomaly, LevelVerdict } from './lesson.ts';
 import { blocksOf, joined, type Section } from './outline.ts';
 import { parseProse } from './prose.ts';
-import { readClaim, readLevel, readStoryBlock } from './read-notation.ts';
+import { readClaim, readLevel, readPlainBlock } from './read-notation.ts';
 import { type Line, quoted, type Report, singleSpaced } from './text.ts';
 
 const verdicts: readonly LevelVerdict[] = ['yes', 'no', 'both kept', 'starts again', 'refused'];
@@ -40,7 +40,8 @@ export function readAnomalies(
   if (stray)
     report(stray.lineNumber, 'Nothing checks this table. Put an "anomaly" block above it.');
   return blocks.map((block, index) => {
-    const { lines, lineNumber } = readStoryBlock(block, report);
+    const { lineNumber } = block;
+    const lines = readPlainBlock(block, report);
     return {
       before: proseBefore(index),
       after: index === blocks.length - 1 ? proseBefore(index + 1) : [],

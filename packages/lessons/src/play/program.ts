@@ -42,6 +42,7 @@ export const isRead = ({ operation: { kind } }: RunLine): boolean =>
   kind === 'get' || kind === 'all' || kind === 'argument';
 export const isWrite = ({ operation: { kind } }: RunLine): boolean =>
   kind === 'put' || kind === 'count' || kind === 'delete';
+const isFlush = ({ operation }: RunLine): boolean => operation.kind === 'flush';
 
 /** Throws a `ScheduleError` if a line cannot be read or played. */
 export function parseProgram(texts: readonly string[]): Program {
@@ -57,6 +58,7 @@ export function parseProgram(texts: readonly string[]): Program {
       optional.push(parseOptional(source, optional.length));
     else lines.push(parseLine(source));
   }
+  if (optional.some(({ kind }) => kind === 'crash')) lines.push(...finalFlushes(lines));
   const schedule = scheduleOf(lines);
   const all = [...lines, ...optional];
   const whole = scheduleOf(all);
@@ -72,6 +74,16 @@ export function parseProgram(texts: readonly string[]): Program {
     after: closureOf([...orders, ...lines.filter((line) => line.kind === 'continues')], schedule),
   };
 }
+
+/**
+ * A run is answered with its last step, so no crash could come between a final flush and the answer.
+ * Repeating that flush changes nothing and opens the gap.
+ */
+const finalFlushes = (lines: readonly Line[]): readonly RunLine[] =>
+  [...scheduleOf(lines).runs.values()].flatMap(({ steps }) => {
+    const last = steps.at(-1);
+    return last !== undefined && isFlush(last) ? { ...last } : [];
+  });
 
 function parseOptional(source: SourceLine, index: number): Step {
   demand(index < OPTIONAL_MAX, source, `is one "maybe" too many. Use at most ${OPTIONAL_MAX}.`);
@@ -93,7 +105,9 @@ function checkOptional(optional: readonly Step[], { runs, steps }: ScriptedSched
   const mortal = optional.flatMap((step) =>
     step.kind === 'crash' && isWorkerName(step.worker) ? step.worker : [],
   );
-  const calls = steps.filter((step) => step.kind === 'run');
+  const allCalls = steps.filter((step) => step.kind === 'run');
+  // Only a crash after a flush can repeat its writes.
+  const calls = allCalls.slice(Math.max(0, allCalls.findLastIndex(isFlush)));
   const [first] = calls;
   if (first === undefined || mortal.length === 0) return;
   demand(
