@@ -121,7 +121,7 @@ const drawnProgram = fc
   .filter((text) => {
     if (!text.includes('@A') || text.split(/@|maybe/u).length > 8) return false;
     // A program may not avoid the machine that dies after its last flush.
-    if (text.includes('crash') && /@[BC] flush(?!.*@A)/u.test(text)) return false;
+    if (text.includes('crash') && /@[BC] flush/u.test(text)) return false;
     const program = programOf(text);
     const orders = allOrders(program).length;
     return orders <= 150 && listWays(program).ways.length < orders;

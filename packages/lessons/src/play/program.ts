@@ -92,7 +92,7 @@ function parseOptional(source: SourceLine, index: number): Step {
   throw new ScheduleError(source, 'holds for the whole program or not at all. Leave out "maybe".');
 }
 
-function checkOptional(optional: readonly Step[], { runs, steps }: ScriptedSchedule): void {
+function checkOptional(optional: readonly Step[], { runs }: ScriptedSchedule): void {
   for (const step of optional) {
     if (step.kind === 'run')
       demand(
@@ -105,9 +105,10 @@ function checkOptional(optional: readonly Step[], { runs, steps }: ScriptedSched
   const mortal = optional.flatMap((step) =>
     step.kind === 'crash' && isWorkerName(step.worker) ? step.worker : [],
   );
-  const allCalls = steps.filter((step) => step.kind === 'run');
   // Only a crash after a flush can repeat its writes.
-  const calls = allCalls.slice(Math.max(0, allCalls.findLastIndex(isFlush)));
+  const calls = [...runs.values()].flatMap(({ steps }) =>
+    steps.slice(Math.max(0, steps.findLastIndex(isFlush))),
+  );
   const [first] = calls;
   if (first === undefined || mortal.length === 0) return;
   demand(
