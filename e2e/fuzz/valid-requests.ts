@@ -1,6 +1,7 @@
 /**
  * The fuzzer's corpus: a valid request for each operation, and the resources that it needs.
  */
+import { readFileSync } from 'node:fs';
 import type { DagBody } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
 import type { Operation } from '../published-api.ts';
@@ -23,6 +24,8 @@ const dag = {
   layout: { a: { x: 0, y: 0 } },
 } satisfies DagBody;
 
+const LESSON_FILE = new URL('../../lessons/04-the-lost-passenger.md', import.meta.url);
+
 const CLASS_BODIES: Readonly<Record<string, object>> = {
   'POST /sign-in/preview': { secret: 'secret' },
   'PATCH /me': { name: 'Eva' },
@@ -30,7 +33,7 @@ const CLASS_BODIES: Readonly<Record<string, object>> = {
   'PATCH /invitations/{id}': { title: 'Systems', peopleMax: 20 },
   'PATCH /people/{id}': { role: 'edit', name: 'Tern' },
   'PUT /lead': { lesson: { id: 'a-cache-hit', step: 1 } },
-  // The parser refuses this text at once. Playing a whole lesson would take most of the fuzzer's time.
+  // The parser refuses this text at once. Playing a lesson is slow, so only the first upload is a whole one.
   'PUT /lessons/{id}': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
   'PUT /lessons/{id}/mine': { solution: 'level causal', verdict: 'broken', ways: 1, hints: 0 },
   'POST /questions': { text: 'Which?', answers: ['a', 'b'] },
@@ -47,6 +50,7 @@ export class ValidRequests {
   readonly #api: ApiDriver;
   #count = 0;
   #session = '';
+  #hasSentLesson = false;
 
   constructor(api: ApiDriver) {
     this.#api = api;
@@ -73,6 +77,10 @@ export class ValidRequests {
     this.#count += 1;
     const params = await this.#paramsOf(operation, isFailing);
     if (operation.requestBody === undefined) return { params };
+    if (operation.path.endsWith('/lessons/{id}') && !this.#hasSentLesson) {
+      this.#hasSentLesson = true;
+      return { params, body: { text: readFileSync(LESSON_FILE, 'utf8') } };
+    }
     const body =
       this.#bodies(isFailing)[`${operation.method} ${operation.path.replace('/api/v1', '')}`];
     if (body === undefined)

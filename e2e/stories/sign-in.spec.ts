@@ -73,7 +73,7 @@ test('a deep link leads through sign-in to its target', async ({ page, studio, a
   await Promise.all(
     Array.from({ length: 200 }, () => api.http.send('POST', '/api/v1/sign-in', { secret: '' })),
   );
-  await signIn(page, 'wrong');
+  await signIn(page);
   const refusal = page.getByText(/Too many wrong codes just now. Try again in \d+ seconds/u);
   await expect(refusal).not.toHaveText(await refusal.innerText());
 });

@@ -220,7 +220,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   const app = makeFastify(dependencies);
   const { context, close } = makeContext(dependencies);
   app.addHook('onClose', async () => {
-    await context.spaces.close();
+    await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
     close();
   });
   const methodsByPath = new Map<string, Set<string>>();

@@ -27,6 +27,7 @@ export {
 export { leadPlace, type LeadPlace, leadState, type LeadState } from './class/lead.ts';
 export {
   lessonBody,
+  lessonDetail,
   lessonList,
   type LessonSummary,
   lessonSummary,
@@ -52,6 +53,7 @@ export {
   type QuestionBody,
   questionPatch,
   answerBody,
+  ANSWERS_MAX,
   type AnswerBody,
   questionDetail,
   type QuestionDetail,

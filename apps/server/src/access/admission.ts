@@ -9,6 +9,7 @@ import { problemFor } from '../http/problem-document.ts';
 import { type Invitation, type Invitations, untilOf } from './invitations.ts';
 import { BirdNames, cleanName } from './person-names.ts';
 import { isCode, isLinkSecret, isSameSecret, newId, readSecret } from './secrets.ts';
+import { readCookie } from './sign-in-cookie.ts';
 import { OWNER, SIGN_IN_LIFETIME_MS, type SignIn, type SignIns } from './sign-ins.ts';
 import { WrongTries } from './wrong-tries.ts';
 
@@ -17,7 +18,12 @@ const OWNER_LINK_LIFETIME_MS = 10 * 60 * 1_000;
 type Grant =
   | { readonly kind: 'token' | 'owner-link' }
   /** The cookie of the request already allows what the invitation offers. */
-  | { readonly kind: 'signed-in'; readonly invitation: Invitation; readonly person: SignIn }
+  | {
+      readonly kind: 'signed-in';
+      readonly invitation: Invitation;
+      readonly person: SignIn;
+      readonly cookie: string | undefined;
+    }
   /** `known` is the person who comes back with another invitation, and keeps answers and space. */
   | {
       readonly kind: 'invited';
@@ -53,16 +59,16 @@ export class Admission {
   /** Counts a wrong secret, and changes nothing else. */
   decide(typed: string, headers: IncomingHttpHeaders): Decision {
     const { signIns, invitations, ownerSecret } = this.#deps;
-    if (!signIns.hasToken || signIns.isToken(typed)) return { kind: 'token' };
+    // A right guess must wait too, or the limit would not slow guessing. Links are too long to guess.
+    const retryAfterSeconds = this.#wrongTries.waitSeconds(performance.now());
+    if (!signIns.hasToken || (retryAfterSeconds === 0 && signIns.isToken(typed)))
+      return { kind: 'token' };
     const secret = readSecret(typed);
     if (ownerSecret !== undefined && isSameSecret(secret, ownerSecret))
       return this.#decideOwnerLink();
-    // Only codes are short enough to guess, so only they wait. Wrong tries cannot lock out the teacher.
-    const retryAfterSeconds = this.#wrongTries.waitSeconds(performance.now());
     const invitation =
       retryAfterSeconds === 0 || isLinkSecret(secret) ? invitations.withSecret(secret) : undefined;
-    if (invitation !== undefined)
-      return this.#decideInvitation(invitation, signIns.cookieHolder(headers));
+    if (invitation !== undefined) return this.#decideInvitation(invitation, headers);
     if (retryAfterSeconds > 0) {
       const wait = `${retryAfterSeconds} second${retryAfterSeconds === 1 ? '' : 's'}`;
       return refused('too-many-tries', `Too many wrong codes just now. Try again in ${wait}.`, {
@@ -93,11 +99,15 @@ export class Admission {
   async admit(
     grant: Grant,
     typedName: string | undefined,
-  ): Promise<{ person: SignIn; cookie?: string }> {
+  ): Promise<{ person: SignIn; cookie?: string | undefined }> {
     const { signIns, nowMs } = this.#deps;
     const name = cleanName(typedName);
     if (!signIns.hasToken) return { person: signIns.find(OWNER.person) ?? OWNER };
-    if (grant.kind === 'signed-in') return { person: grant.person };
+    if (grant.kind === 'signed-in') {
+      const person = { ...grant.person, name: name ?? grant.person.name };
+      if (person.name !== grant.person.name) await signIns.update([person]);
+      return { person, cookie: grant.cookie };
+    }
     if (grant.kind === 'invited') {
       const { invitation, known } = grant;
       return signIns.signIn({
@@ -121,23 +131,27 @@ export class Admission {
     return refused('invitation-over', detail, { until: untilOf(link), role: 'owner' });
   }
 
-  #decideInvitation(invitation: Invitation, holder: SignIn | undefined): Decision {
+  #decideInvitation(invitation: Invitation, headers: IncomingHttpHeaders): Decision {
     const { signIns, invitations } = this.#deps;
     if (!invitations.isOpen(invitation)) {
       const time = new Date(invitation.untilMs).toLocaleTimeString('en-GB', { timeStyle: 'short' });
       const detail = `This invitation ended at ${time}. Ask for a new code.`;
       return refused('invitation-over', detail, { until: untilOf(invitation) });
     }
+    const holder = signIns.cookieHolder(headers);
     if (holder !== undefined && signIns.isValid(holder) && gainsNothing(holder, invitation))
-      return { kind: 'signed-in', invitation, person: holder };
+      return { kind: 'signed-in', invitation, person: holder, cookie: readCookie(headers) };
     const known = holder?.role === 'owner' ? undefined : holder;
     const { peopleMax } = invitation;
     const by = this.#inviterOf(invitation);
-    if (invitations.peopleOf(invitation).length >= peopleMax) {
+    if (invitations.placesTaken(invitation) >= peopleMax) {
       const places = peopleMax === 1 ? 'The only place is' : `All ${peopleMax} places are`;
       return refused('class-full', `${places} taken. Ask ${by} for one more.`, { peopleMax, by });
     }
-    if (known === undefined && signIns.invited().length >= PEOPLE_MAX) {
+    if (
+      known === undefined &&
+      signIns.invited().filter(signIns.matchesToken).length >= PEOPLE_MAX
+    ) {
       const detail = `This server keeps ${PEOPLE_MAX} people at most. Ask ${by} to close the earlier class.`;
       return refused('class-full', detail, { peopleMax: PEOPLE_MAX, by });
     }

@@ -6,6 +6,7 @@ import type { InvitationBody, InvitationPatch, PersonDetail } from '@stormglass/
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import * as z from 'zod';
 import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+import { mayManage } from './role-needed.ts';
 import { codeOf, isSameSecret, linkSecretOf, newId } from './secrets.ts';
 import { SIGN_IN_LIFETIME_MS, type SignIn, type SignIns } from './sign-ins.ts';
 
@@ -51,6 +52,10 @@ export class Invitations {
     return this.#records.load(({ createdAtMs }) => createdAtMs);
   }
 
+  close(): Promise<void> {
+    return this.#records.close();
+  }
+
   get(id: string): Invitation | undefined {
     return this.#records.get(id);
   }
@@ -83,14 +88,19 @@ export class Invitations {
     return this.#signIns.invited().filter(({ invitation }) => invitation === id);
   }
 
+  placesTaken(invitation: Invitation): number {
+    return this.peopleOf(invitation).filter(this.#signIns.matchesToken).length;
+  }
+
   async create(body: InvitationBody, by: PersonDetail): Promise<Result<Invitation>> {
     const { role, title, until, peopleMax = PLACES_DEFAULT } = body;
-    const failure = this.#untilFailure(until) ?? this.#makeRoom();
+    const failure = this.#makeRoom();
     if (failure !== undefined) return fail(failure);
     let id = newId();
     while (this.withSecret(this.secretOf({ id, role })) !== undefined) id = newId();
     const createdAtMs = this.#nowMs();
-    const untilMs = until === undefined ? createdAtMs + LIFETIME_MS_DEFAULT : Date.parse(until);
+    const untilMs =
+      until === undefined ? createdAtMs + LIFETIME_MS_DEFAULT : this.#clampedMs(until);
     const invitation = {
       id,
       role,
@@ -105,19 +115,22 @@ export class Invitations {
     return succeed(invitation);
   }
 
-  /** A new `until` also applies to the people who have joined. */
-  async change(before: Invitation, patch: InvitationPatch): Promise<Result<Invitation>> {
+  /** A new `until` also applies to the people who have joined, if `by` may manage them. */
+  async change(
+    before: Invitation,
+    patch: InvitationPatch,
+    by: PersonDetail,
+  ): Promise<Result<Invitation>> {
     if (before.isEnded)
       return fail({
         type: 'invitation-over',
         detail: 'This invitation was ended. Make a new one.',
       });
     const { title = before.title, until, peopleMax = before.peopleMax } = patch;
-    const failure = this.#untilFailure(until);
-    if (failure !== undefined) return fail(failure);
-    const untilMs = until === undefined ? before.untilMs : Date.parse(until);
+    const untilMs = until === undefined ? before.untilMs : this.#clampedMs(until);
     const invitation = { ...before, title: title || undefined, untilMs, peopleMax };
-    const people = until === undefined ? [] : this.peopleOf(before);
+    const people =
+      until === undefined ? [] : this.peopleOf(before).filter(({ role }) => mayManage(by, role));
     await Promise.all([
       this.#records.set(before.id, invitation),
       this.#signIns.update(people.map((person) => ({ ...person, until: untilOf(invitation) }))),
@@ -138,13 +151,8 @@ export class Invitations {
     );
   }
 
-  #untilFailure(until: string | undefined): Failure | undefined {
-    if (until === undefined) return undefined;
-    const aheadMs = Date.parse(until) - this.#nowMs();
-    if (aheadMs > 0 && aheadMs <= SIGN_IN_LIFETIME_MS) return undefined;
-    const now = new Date(this.#nowMs()).toISOString();
-    const detail = `until: expected a time within the next 30 days, got ${until}. On the server it is ${now}.`;
-    return { type: 'invalid-request', detail };
+  #clampedMs(until: string): number {
+    return Math.min(Date.parse(until), this.#nowMs() + SIGN_IN_LIFETIME_MS);
   }
 
   #makeRoom(): Failure | undefined {

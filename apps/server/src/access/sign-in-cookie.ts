@@ -23,7 +23,7 @@ export const cookieHeader = (request: IncomingHttpHeaders, value: string, lifeti
   'set-cookie': stringifySetCookie({
     name: cookieName(request),
     value,
-    maxAge: lifetimeMs / 1_000,
+    maxAge: Math.ceil(lifetimeMs / 1_000),
     path: '/',
     httpOnly: true,
     sameSite: 'strict',

@@ -13,6 +13,7 @@ import { readCookie } from './sign-in-cookie.ts';
 export const SIGN_IN_LIFETIME_MS = 30 * 24 * 60 * 60 * 1_000;
 const OWNER_SIGN_INS_MAX = 10_000;
 const COOKIE_BYTES = 32;
+const TOKEN_TAG_BYTES = 4;
 /** Timers stand still while a laptop sleeps, so the wall clock is read at least this often. */
 const EXPIRY_CHECK_MS_MAX = 60_000;
 
@@ -34,6 +35,8 @@ const signInRecord = z.object({
   until: z.string().nullable(),
   invitation: z.string().optional(),
   joinedAtMs: z.number().optional(),
+  /** Identifies the token under which an invited person joined. */
+  tokenTag: z.string().optional(),
 });
 export type SignIn = z.infer<typeof signInRecord>;
 
@@ -65,6 +68,7 @@ export class SignIns {
   readonly hasToken: boolean;
   readonly #nowMs: () => number;
   readonly #tokenDigest: Buffer;
+  readonly #tokenTag: string;
   /** By the hash of the cookie, oldest first. */
   readonly #records: DurableMap<SignIn>;
   readonly #keysByPerson = new Map([[OWNER.person, OWNER.person]]);
@@ -78,6 +82,7 @@ export class SignIns {
     this.#notifiedAtMs = deps.nowMs();
     this.hasToken = deps.token !== undefined;
     this.#tokenDigest = digestOf(deps.token ?? '');
+    this.#tokenTag = this.keyedHash('token tag').toString('hex', 0, TOKEN_TAG_BYTES);
     this.#records = new DurableMap(deps, 'sign-in/', signInRecord);
   }
 
@@ -89,7 +94,7 @@ export class SignIns {
 
   close(): Promise<void> {
     clearTimeout(this.#expiryTimer);
-    return this.#records.whenWritten();
+    return this.#records.close();
   }
 
   /** Compares digests in constant time, which also hides the token's length. */
@@ -126,7 +131,22 @@ export class SignIns {
     return this.#records.get(this.#keyOf(readCookie(headers)));
   }
 
-  readonly isValid = (person: SignIn): boolean => expiryMs(person) > this.#nowMs();
+  /** False for somebody who joined under another token. Such a record is kept only for the export. */
+  readonly matchesToken = ({ tokenTag }: SignIn): boolean =>
+    !this.hasToken || tokenTag === undefined || tokenTag === this.#tokenTag;
+
+  readonly isValid = (person: SignIn): boolean =>
+    expiryMs(person) > this.#nowMs() && this.matchesToken(person);
+
+  /**
+   * How long the browser keeps the cookie. Beyond `until` a cookie opens nothing, but together with a new
+   * invitation it leads back to the person's space. Followers have no space.
+   */
+  cookieLifetimeMs(person: SignIn): number {
+    return person.role === 'follow'
+      ? Math.max(0, expiryMs(person) - this.#nowMs())
+      : SIGN_IN_LIFETIME_MS;
+  }
 
   find(id: string): SignIn | undefined {
     const record = this.#records.get(this.#keysByPerson.get(id) ?? '');
@@ -152,11 +172,15 @@ export class SignIns {
       ...fields,
       space: spaceOf(fields.person, fields.role),
       joinedAtMs: this.#nowMs(),
+      ...(fields.role !== 'owner' && { tokenTag: this.#tokenTag }),
     };
     const key = this.#keyOf(cookie);
-    this.#forget(person);
+    const oldKey = this.#keysByPerson.get(person.person);
     this.#keysByPerson.set(person.person, key);
-    const written = this.#records.set(key, person);
+    const written =
+      oldKey === undefined
+        ? this.#records.set(key, person)
+        : this.#records.move(oldKey, key, person);
     if (person.role === 'owner') this.#forgetOldOwners();
     this.#notify();
     await written;

@@ -51,6 +51,10 @@ export class ClassConnection {
     socket.on('pong', this.#noteAlive);
   }
 
+  get person(): string {
+    return this.#caller.person;
+  }
+
   /** Returns the reason if the frame is refused. */
   receive(frame: ClassUp): Problem | undefined {
     const { lead, presence } = this.#states;
@@ -154,6 +158,10 @@ export class ClassStream {
     this.#connections.add(connection);
     this.#pinging ??= setInterval(this.#pingPresenter, PRESENTER_PING_INTERVAL_MS).unref();
     return connection;
+  }
+
+  has(person: string): boolean {
+    return this.#connections.values().some((connection) => connection.person === person);
   }
 
   sendSoon(): void {

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { questionDetail } from '@stormglass/contract';
 import { StoreRefusal } from '@stormglass/runtime';
 import { afterEach, expect, test, vi } from 'vitest';
+import { WRITE_RETRY_MS } from '../data/durable-map.ts';
 import { STREAMS_PER_PERSON_MAX } from '../live/stream-limits.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
-import { startTestCluster } from '../testkit/test-cluster.ts';
 import { AWAY_AFTER_MS } from './lead-register.ts';
 import { QUESTIONS_MAX } from './questions.ts';
 
@@ -17,6 +17,11 @@ const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 5_000 });
 async function ask({ owner }: Room, body: object = { text: 'Which?', answers: ['a', 'b', 'c'] }) {
   return `/questions/${questionDetail.parse(await owner.json('POST', '/questions', body)).id}`;
 }
+
+const fillDisk = ({ cluster }: Room) =>
+  vi
+    .spyOn(cluster.ownStore, 'save')
+    .mockRejectedValue(new StoreRefusal({ type: 'storage-full', detail: 'Full.' }));
 
 afterEach(() => vi.useRealTimers());
 
@@ -39,7 +44,7 @@ test('followers get the newest place, at most ten times a second, and latecomers
   expect(early.all('events')).toEqual([]);
   expect(await room.owner.json('PUT', '/lead', { leson: {} })).toMatchObject({ status: 400 });
   expect(
-    await room.owner.json('PUT', '/lead', { run: 'r', note: 'x'.repeat(5_000) }),
+    await room.owner.json('PUT', '/lead', { run: 'r', note: 'x'.repeat(9_000) }),
   ).toMatchObject({ status: 413 });
 });
 
@@ -77,6 +82,33 @@ test('a silent presenter is away after ten seconds, and back with the next sign 
   expect(await status()).toBe('over');
   await room.invite('follow');
   expect(await status()).toBe('none');
+});
+
+test('a presenter who leads over HTTP is away only after having had a stream', async () => {
+  await using room = await makeTestClass();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  for (const status of ['leading', 'away']) {
+    await room.owner.send('PUT', '/lead', atStep(1));
+    await using restarted = await makeTestClass(room.cluster);
+    vi.advanceTimersByTime(AWAY_AFTER_MS);
+    for (const { owner } of [room, restarted])
+      expect(await owner.json('GET', '/lead')).toMatchObject({ status });
+    await room.owner.follow({ autoPong: false });
+  }
+});
+
+test("a place takes null as absent, and the values of Step's address", async () => {
+  await using room = await makeTestClass();
+  const place = async () => (await room.owner.json('GET', '/lead'))['at'];
+  const at = { run: 'r', t: 1.5, a: '7', selected: 3, key: '\u0001'.repeat(1_024) };
+  await room.owner.send('PUT', '/lead', { ...at, lesson: null, b: null, caption: null });
+  expect(await place()).toEqual(at);
+  const eva = await room.owner.follow();
+  await eva.send({
+    type: 'lead',
+    at: { lesson: { ...atStep(2).lesson, against: null }, dag: null },
+  });
+  expect(await place()).toEqual(atStep(2));
 });
 
 test('people count once however many tabs they have, and too many tabs end the oldest', async () => {
@@ -157,9 +189,13 @@ test('a second vote keeps the first, and counts neither late answers nor people 
     before: [2, 0, 0],
     counts: [0, 0, 1],
   });
+  expect(await room.owner.json('PATCH', path, { status: 'open' })).toMatchObject({
+    round: 3,
+    before: [2, 0, 0],
+  });
 });
 
-test("a lesson's question has the lesson's answers", async () => {
+test("a lesson's question has the lesson's answers, or ten if the server knows none", async () => {
   await using room = await makeTestClass();
   const lesson = 'a-causal-cut';
   const path = await ask(room, { lesson, step: 5 });
@@ -171,8 +207,20 @@ test("a lesson's question has the lesson's answers", async () => {
   for (const body of [
     { lesson, step: 1 },
     { lesson: 'none', step: 5 },
-  ])
-    expect(await room.owner.json('POST', '/questions', body)).toMatchObject({ status: 404 });
+  ]) {
+    const mine = `${await ask(room, body)}/mine`;
+    expect(await room.owner.json('PUT', mine, { answer: 9 })).toMatchObject({ mine: 9 });
+    expect(await room.owner.json('PUT', mine, { answer: 10 })).toMatchObject({ status: 400 });
+  }
+});
+
+test('several questions can be open until the class is over', async () => {
+  await using room = await makeTestClass();
+  const paths = [await ask(room), await ask(room)];
+  const states = () => Promise.all(paths.map((path) => room.owner.json('GET', path)));
+  expect(await states()).toMatchObject([{ status: 'open' }, { status: 'open' }]);
+  await room.owner.send('DELETE', '/lead');
+  expect(await states()).toMatchObject([{ status: 'closed' }, { status: 'closed' }]);
 });
 
 test('the oldest questions are forgotten', async () => {
@@ -199,17 +247,37 @@ test('a class goes on after a restart, with higher numbers', async () => {
   expect((await second.signIn(link)).role).toBe('follow');
 });
 
-test('a class goes on while the disk is full, and is stored once there is room', async () => {
-  const cluster = await startTestCluster();
-  await using first = await makeTestClass(cluster);
-  const full = vi
-    .spyOn(cluster.ownStore, 'save')
-    .mockRejectedValue(new StoreRefusal({ type: 'storage-full', detail: 'Full.' }));
-  await first.join('follow');
-  full.mockRestore();
-  await first.join('follow');
-  await using second = await makeTestClass(cluster);
-  expect(await second.owner.json('GET', '/people')).toHaveLength(2);
+test.each(['a retry', 'the shutdown'])(
+  'a class goes on while the disk is full, and %s stores it',
+  async (by) => {
+    await using first = await makeTestClass();
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const full = fillDisk(first);
+    const tern = await first.join('follow');
+    const path = await ask(first);
+    await tern.send('PUT', '/lessons/a-cache-hit/mine', { solution: '', verdict: 'broken' });
+    await first.owner.send('PUT', '/lead', atStep(2));
+    full.mockRestore();
+    await (by === 'a retry' ? vi.advanceTimersByTimeAsync(WRITE_RETRY_MS) : first.app.close());
+    await using second = await makeTestClass(first.cluster);
+    for (const list of ['/people', '/invitations', '/lessons/a-cache-hit/solutions'])
+      expect(await second.owner.json('GET', list)).toHaveLength(1);
+    expect(await second.owner.json('GET', path)).toMatchObject({ status: 'open' });
+    expect(await second.owner.json('GET', '/lead')).toMatchObject({ at: atStep(2) });
+  },
+);
+
+test('a full disk keeps a replaced sign-in, but not a revoked one', async () => {
+  await using first = await makeTestClass();
+  let tern = await first.join('follow');
+  fillDisk(first);
+  for (const role of ['edit', 'present'] as const)
+    tern = await first.signIn((await first.invite(role)).link, undefined, tern);
+  await using second = await makeTestClass(first.cluster);
+  expect(await second.owner.json('GET', '/people')).toMatchObject([{ id: tern.person }]);
+  await tern.send('DELETE', '/me');
+  await using third = await makeTestClass(first.cluster);
+  expect(await third.owner.json('GET', '/people')).toEqual([]);
 });
 
 test('closing says that the class is over, and deletes what the export held', async () => {

@@ -52,7 +52,11 @@ export class Classroom {
     this.invitations = new Invitations(deps);
     this.admission = new Admission({ ...deps, invitations: this.invitations });
     this.reachability = new Reachability(deps.server);
-    this.lead = new LeadRegister({ ...deps, publish: publishLead });
+    this.lead = new LeadRegister({
+      ...deps,
+      publish: publishLead,
+      hasStream: (person) => this.stream.has(person),
+    });
     this.questions = new Questions({ ...deps, publish });
     this.presence = new Presence({ signIns, lead: this.lead, publish });
     this.stream = new ClassStream(this);
@@ -108,7 +112,9 @@ export class Classroom {
     this.stream.close();
     this.presence.close();
     await Promise.all(
-      [this.lead, this.questions, this.#numbers, this.signIns].map((part) => part.close()),
+      [this.lead, this.questions, this.#numbers, this.invitations, this.signIns].map((part) =>
+        part.close(),
+      ),
     );
   }
 }

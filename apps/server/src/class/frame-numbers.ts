@@ -33,6 +33,6 @@ export class FrameNumbers {
   }
 
   close(): Promise<void> {
-    return this.#stored.whenWritten();
+    return this.#stored.close();
   }
 }

@@ -14,7 +14,7 @@ import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 import { orUndefined } from '../data/files.ts';
 
 export const AWAY_AFTER_MS = 10_000;
-const PLACE_LENGTH_MAX = 4_096;
+const PLACE_LENGTH_MAX = 8_192;
 const KEY = 'newest';
 
 const leadRecord = z.object({
@@ -23,21 +23,25 @@ const leadRecord = z.object({
   person: z.string().optional(),
   /** JSON text. */
   at: z.string().optional(),
+  hadStream: z.boolean().optional(),
 });
 
 interface LeadDependencies extends DurableDependencies {
   /** Numbers a new state, and has it sent to the followers. */
   readonly publish: () => number;
+  readonly hasStream: (person: string) => boolean;
 }
 
 export class LeadRegister {
-  readonly #publish: () => number;
+  readonly #deps: LeadDependencies;
   readonly #stored: DurableMap<z.infer<typeof leadRecord>>;
   #state: LeadState = { number: 0, status: 'none' };
+  /** Silence means nothing for a presenter who leads over HTTP alone. */
+  #hadStream = false;
   #awayTimer: NodeJS.Timeout | undefined;
 
   constructor(deps: LeadDependencies) {
-    this.#publish = deps.publish;
+    this.#deps = deps;
     this.#stored = new DurableMap(deps, 'class/lead/', leadRecord);
   }
 
@@ -50,7 +54,9 @@ export class LeadRegister {
     const record = this.#stored.get(KEY);
     if (record === undefined) return;
     const at = leadPlace.safeParse(JSON.parse(record.at ?? 'null')).data;
-    this.#state = { ...record, at, number: this.#publish() };
+    const { hadStream = false, ...state } = record;
+    this.#hadStream = hadStream;
+    this.#state = { ...state, at, number: this.#deps.publish() };
     this.#restartAwayTimer();
   }
 
@@ -65,6 +71,7 @@ export class LeadRegister {
       const detail = `A place may have ${PLACE_LENGTH_MAX} characters as JSON, because every follower gets it.`;
       return fail({ type: 'body-too-large', detail });
     }
+    this.#hadStream = this.#deps.hasStream(person);
     this.#set({ status: 'leading', by: name, person, at });
     return succeed(this.#state);
   }
@@ -74,9 +81,13 @@ export class LeadRegister {
     return caller.person === person && status !== 'over' && hasRole(caller, 'present');
   }
 
-  /** Takes a sign of life, which matters if it is the presenter's. */
+  /** Takes a sign of life from a stream, which matters if it is the presenter's. */
   noteAlive(caller: PersonDetail): void {
     if (!this.isPresenter(caller)) return;
+    if (!this.#hadStream) {
+      this.#hadStream = true;
+      this.#save();
+    }
     if (this.#state.status === 'leading' && this.#state.by === caller.name)
       this.#restartAwayTimer();
     else this.#set({ ...this.#state, status: 'leading', by: caller.name });
@@ -97,18 +108,29 @@ export class LeadRegister {
 
   close(): Promise<void> {
     clearTimeout(this.#awayTimer);
-    return this.whenWritten();
+    return this.#stored.close();
   }
 
   #set({ status, by, person, at }: Omit<LeadState, 'number'>): void {
-    this.#state = { number: this.#publish(), status, by, person, at };
-    void this.#stored.set(KEY, { status, by, person, at: JSON.stringify(at) });
+    this.#state = { number: this.#deps.publish(), status, by, person, at };
+    this.#save();
     this.#restartAwayTimer();
+  }
+
+  #save(): void {
+    const { status, by, person, at } = this.#state;
+    void this.#stored.set(KEY, {
+      status,
+      by,
+      person,
+      at: JSON.stringify(at),
+      hadStream: this.#hadStream,
+    });
   }
 
   #restartAwayTimer(): void {
     clearTimeout(this.#awayTimer);
-    if (this.#state.status !== 'leading') return;
+    if (this.#state.status !== 'leading' || !this.#hadStream) return;
     this.#awayTimer = setTimeout(
       () => this.#set({ ...this.#state, status: 'away' }),
       AWAY_AFTER_MS,

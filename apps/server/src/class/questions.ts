@@ -2,7 +2,12 @@
  * The questions of a class: opening, answering, closing and showing them.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { AnswerBody, QuestionBody, QuestionStatus } from '@stormglass/contract';
+import {
+  type AnswerBody,
+  ANSWERS_MAX,
+  type QuestionBody,
+  type QuestionStatus,
+} from '@stormglass/contract';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { newId } from '../access/secrets.ts';
 import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
@@ -18,11 +23,11 @@ export interface QuestionDependencies extends DurableDependencies {
   readonly lessons: LessonStore;
 }
 
-/** A round in which nobody voted does not replace the round before it. */
+/** The first round in which somebody voted stays the vote before talking. */
 const roundAfter = ({ round, votes, votesBefore }: Question) => ({
   round: round + 1,
   votes: new Map<string, number>(),
-  votesBefore: votes.size > 0 ? votes : votesBefore,
+  votesBefore: votesBefore.size > 0 ? votesBefore : votes,
 });
 
 export class Questions {
@@ -54,20 +59,19 @@ export class Questions {
   }
 
   /** Asking a lesson's question again right after its vote makes a second vote, too. */
-  async open(subject: QuestionBody): Promise<Result<Question>> {
-    const count = this.#answerCountOf(subject);
-    if (!count.ok) return count;
+  open(subject: QuestionBody): Promise<Result<Question>> {
+    const answerCount = this.#answerCountOf(subject);
     const last = this.#current?.question;
     const isRepeat =
       'lesson' in subject &&
-      last?.answerCount === count.value &&
+      last?.answerCount === answerCount &&
       last.status !== 'open' &&
       isDeepStrictEqual(last.subject, subject);
     for (const { id } of this.all().slice(0, 1 - QUESTIONS_MAX)) void this.#records.delete(id);
     return this.#save({
       id: newId(),
       subject,
-      answerCount: count.value,
+      answerCount,
       status: 'open',
       rank: this.#topRank() + 1,
       ...(isRepeat ? roundAfter(last) : { round: 1, votes: new Map(), votesBefore: new Map() }),
@@ -79,6 +83,11 @@ export class Questions {
     const isReopened = status === 'open' && question.status !== 'open';
     const rank = status === 'closed' ? question.rank : this.#topRank() + 1;
     return this.#save({ ...question, status, rank, ...(isReopened && roundAfter(question)) });
+  }
+
+  async closeOpenVotes(): Promise<void> {
+    const open = this.all().filter(({ status }) => status === 'open');
+    await Promise.all(open.map((question) => this.setStatus(question, 'closed')));
   }
 
   async answer(question: Question, person: string, body: AnswerBody): Promise<Result<Question>> {
@@ -115,19 +124,14 @@ export class Questions {
   }
 
   close(): Promise<void> {
-    return this.#records.whenWritten();
+    return this.#records.close();
   }
 
-  #answerCountOf(subject: QuestionBody): Result<number> {
-    if ('answers' in subject) return succeed(subject.answers.length);
-    const found = this.#deps.lessons.find(subject.lesson);
-    if (!found.ok) return found;
-    const { steps } = found.value.lesson;
-    const answers = steps[subject.step - 1]?.answers;
-    if (answers !== undefined) return succeed(answers.length);
-    const asking = steps.flatMap((step, index) => (step.answers === undefined ? [] : index + 1));
-    const detail = `Step ${subject.step} of ${subject.lesson} asks nothing. Steps with a question: ${asking.join(', ') || 'none'}.`;
-    return fail({ type: 'question-not-found', detail });
+  /** The presenter may teach from a file that the server lacks, or ask aloud at any step. */
+  #answerCountOf(subject: QuestionBody): number {
+    if ('answers' in subject) return subject.answers.length;
+    const step = this.#deps.lessons.get(subject.lesson)?.lesson.steps[subject.step - 1];
+    return step?.answers?.length ?? ANSWERS_MAX;
   }
 
   #topRank(): number {

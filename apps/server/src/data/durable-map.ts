@@ -1,13 +1,16 @@
 /**
- * A small table in memory whose changes are written to a store. A change is visible at once, and durable when
- * its promise resolves. Changes made during a write share the next one.
+ * A small table in memory whose changes are written to a store. A change is visible at once, and its promise
+ * resolves after the first attempt to write it. Changes made during a write share the next one.
  *
- * A failed write is logged and repeated with the next change: a full disk must neither lock out the operator
- * nor stop a class.
+ * A failed write is logged, and repeated on a timer and at shutdown: a full disk must neither lock out the
+ * operator nor stop a class. Callers that would rather refuse a change reserve room first.
  */
+import type { Failure } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import type { Codec, Store } from '@stormglass/runtime';
 import type * as z from 'zod';
+
+export const WRITE_RETRY_MS = 1_000;
 
 export interface DurableDependencies {
   readonly store: Store;
@@ -20,6 +23,10 @@ export class DurableMap<T> {
   readonly #codec: Codec<T>;
   readonly #records = new Map<string, T>();
   readonly #dirty = new Set<string>();
+  /** The new key of each moved record by its old key, until the move is written. */
+  readonly #moves = new Map<string, string>();
+  #retryTimer: NodeJS.Timeout | undefined;
+  #isClosed = false;
   #lastWrite = Promise.resolve();
   #isWritePlanned = false;
   #isFailing = false;
@@ -58,9 +65,22 @@ export class DurableMap<T> {
     return [...this.#records.values()];
   }
 
+  /** Returns the reason if the store has no room for the record. */
+  reserve(record: T): Failure | undefined {
+    return this.#deps.store.reserve?.(this.#codec.encode(record).length);
+  }
+
   set(key: string, record: T): Promise<void> {
     this.#records.set(key, record);
     return this.#planWrite(key);
+  }
+
+  /** Gives a record a new key. The store keeps the old record until it has the new one. */
+  move(from: string, to: string, record: T): Promise<void> {
+    for (const [old, key] of this.#moves) if (key === from) this.#moves.set(old, to);
+    this.#moves.set(from, to);
+    void this.delete(from);
+    return this.set(to, record);
   }
 
   delete(key: string): Promise<void> {
@@ -71,8 +91,15 @@ export class DurableMap<T> {
     return this.#lastWrite;
   }
 
-  #planWrite(key: string): Promise<void> {
-    this.#dirty.add(key);
+  /** Makes a last attempt to write the changes that have failed. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#lastWrite;
+    if (this.#dirty.size > 0) await this.#planWrite();
+  }
+
+  #planWrite(key?: string): Promise<void> {
+    if (key !== undefined) this.#dirty.add(key);
     if (!this.#isWritePlanned) this.#lastWrite = this.#lastWrite.then(() => this.#write());
     this.#isWritePlanned = true;
     return this.#lastWrite;
@@ -81,17 +108,20 @@ export class DurableMap<T> {
   async #write(): Promise<void> {
     const { store, warn } = this.#deps;
     const keys = [...this.#dirty];
+    clearTimeout(this.#retryTimer);
     this.#dirty.clear();
     this.#isWritePlanned = false;
-    const removed = keys.filter((key) => !this.#records.has(key)).map((key) => this.#prefix + key);
+    const removed = keys.filter((key) => !this.#records.has(key));
+    const prefixed = (key: string): string => this.#prefix + key;
     try {
       const entries = keys.flatMap((key) => {
         const record = this.#records.get(key);
         return record === undefined
           ? []
-          : { key: this.#prefix + key, bytes: this.#codec.encode(record) };
+          : { key: prefixed(key), bytes: this.#codec.encode(record) };
       });
-      await store.save(entries, removed);
+      await store.save(entries, removed.map(prefixed));
+      for (const key of removed) this.#moves.delete(key);
       this.#isFailing = false;
     } catch (error) {
       if (!this.#isFailing)
@@ -99,7 +129,10 @@ export class DurableMap<T> {
       this.#isFailing = true;
       for (const key of keys) this.#dirty.add(key);
       // Removals need no room, and a revoked cookie must not return with a restart.
-      if (removed.length > 0) await store.remove(removed).catch(() => undefined);
+      const revoked = removed.filter((key) => !this.#records.has(this.#moves.get(key) ?? key));
+      if (revoked.length > 0) await store.remove(revoked.map(prefixed)).catch(() => undefined);
+      if (!this.#isClosed)
+        this.#retryTimer = setTimeout(() => void this.#planWrite(), WRITE_RETRY_MS).unref();
     }
   }
 }

@@ -39,3 +39,9 @@ export function prefersMsgpack(accept: string | undefined): boolean {
   const [json = 0] = JSON_RANGES.flatMap((range) => qualities.get(range) ?? []);
   return msgpack > 0 && msgpack >= json;
 }
+
+/** JSON is named, and no type of text is acceptable. */
+export function wantsJsonOnly(accept = ''): boolean {
+  const names = membersOf(accept).flatMap(({ name, quality }) => (quality > 0 ? name : []));
+  return names.includes('application/json') && !names.some((name) => /^(?:text|\*)\//u.test(name));
+}

@@ -38,6 +38,10 @@ export class LessonStore {
     for (const [id, record] of this.#records.entries()) this.#add(id, record);
   }
 
+  close(): Promise<void> {
+    return this.#records.close();
+  }
+
   get(id: string): Entry | undefined {
     return this.#uploaded.get(id) ?? this.#readBuiltIn().get(id);
   }
@@ -57,7 +61,7 @@ export class LessonStore {
         (a.lesson.number ?? 0) - (b.lesson.number ?? 0) || idA.localeCompare(idB),
     );
     const entries = new Map([...this.#readBuiltIn(), ...uploaded]);
-    return Promise.all(entries.values().map((entry) => this.#summaryOf(entry)));
+    return Promise.all(entries.values().map((entry) => this.summaryOf(entry)));
   }
 
   /** Stores a lesson that has passed its check. Fails if there is no room. */
@@ -66,12 +70,12 @@ export class LessonStore {
       const detail = `This server has ${UPLOADED_MAX} uploaded lessons. Delete one first.`;
       return fail({ type: 'space-full', limit: 'lessons', detail });
     }
-    const refusal = this.#deps.store.reserve?.(0);
+    const refusal = this.#records.reserve(record);
     if (refusal !== undefined) return fail(refusal);
     this.#add(id, record);
     const entry = must(this.#uploaded.get(id), 'a checked lesson parses');
     await this.#records.set(id, record);
-    return succeed(await this.#summaryOf(entry));
+    return succeed(await this.summaryOf(entry));
   }
 
   delete(id: string): Promise<void> {
@@ -102,7 +106,7 @@ export class LessonStore {
     return this.#builtIn;
   }
 
-  async #summaryOf(entry: Entry): Promise<LessonSummary> {
+  async summaryOf(entry: Entry): Promise<LessonSummary> {
     const { lesson, digest, isBuiltIn } = entry;
     const { id, title, minutes, number, task } = lesson;
     entry.ways ??= this.checker.countWays(task);

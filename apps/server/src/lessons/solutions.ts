@@ -1,6 +1,6 @@
 /**
  * The newest solution of each person to each lesson. A solution stays when its author leaves, because the
- * course grades it later, and is deleted when the class closes.
+ * course grades it later. It is deleted when the class closes, or when somebody else needs its room.
  */
 import { type SolutionDetail, solutionDetail } from '@stormglass/contract';
 import { fail, type Result, succeed } from '@stormglass/core';
@@ -9,7 +9,7 @@ import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
 import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 
-const SOLUTIONS_MAX = 12_000;
+export const SOLUTIONS_MAX = 12_000;
 const storedSolution = z.object({ lesson: z.string(), detail: solutionDetail });
 
 export class Solutions {
@@ -25,6 +25,10 @@ export class Solutions {
     return this.#records.load();
   }
 
+  close(): Promise<void> {
+    return this.#records.close();
+  }
+
   async put(lesson: string, detail: SolutionDetail): Promise<Result<SolutionDetail>> {
     if (detail.solution.length > SOLUTION_LENGTH_MAX) {
       return fail({
@@ -32,8 +36,10 @@ export class Solutions {
         detail: `A solution has at most ${SOLUTION_LENGTH_MAX} characters. Send only the changed lines.`,
       });
     }
+    const refusal = this.#records.reserve({ lesson, detail });
+    if (refusal !== undefined) return fail(refusal);
     const key = `${lesson}/${detail.person}`;
-    if (this.#records.get(key) === undefined && this.#records.values().length >= SOLUTIONS_MAX) {
+    if (this.#records.get(key) === undefined && !this.#makeRoom()) {
       return fail({
         type: 'class-full',
         detail: `The class holds ${SOLUTIONS_MAX} solutions. Its owner has to export and close it.`,
@@ -47,7 +53,7 @@ export class Solutions {
     return this.#records
       .values()
       .filter((record) => record.lesson === lesson)
-      .map(({ detail }) => this.#withCurrentName(detail));
+      .map(({ detail }) => this.#withAuthor(detail));
   }
 
   /** Deletes the solutions to one lesson, or all. */
@@ -63,10 +69,24 @@ export class Solutions {
   readonly exportFields = async () => ({
     solutions: this.#records
       .values()
-      .map(({ lesson, detail }) => ({ lesson, ...this.#withCurrentName(detail) })),
+      .map(({ lesson, detail }) => ({ lesson, ...this.#withAuthor(detail) })),
   });
 
-  #withCurrentName(detail: SolutionDetail): SolutionDetail {
-    return { ...detail, name: this.#signIns.find(detail.person)?.name ?? detail.name };
+  #makeRoom(): boolean {
+    const entries = this.#records.entries();
+    if (entries.length < SOLUTIONS_MAX) return true;
+    const [key] = entries.find(([, { detail }]) => this.#hasLeft(detail.person)) ?? [];
+    if (key !== undefined) void this.#records.delete(key);
+    return key !== undefined;
+  }
+
+  #hasLeft(id: string): boolean {
+    const person = this.#signIns.find(id);
+    return person === undefined || !this.#signIns.matchesToken(person);
+  }
+
+  #withAuthor(detail: SolutionDetail): SolutionDetail {
+    const name = this.#signIns.find(detail.person)?.name ?? detail.name;
+    return { ...detail, name, ...(this.#hasLeft(detail.person) && { hasLeft: true }) };
   }
 }

@@ -98,7 +98,7 @@ test('a sign-in ends with its invitation, and a new code brings the same person 
   expect(await tern.json('GET', '/me')).toMatchObject({ status: 401 });
 });
 
-test('too many wrong tries stop codes for the rest of a minute, and nothing else', async () => {
+test('too many wrong tries stop codes for the rest of a minute, but neither links nor cookies', async () => {
   await using room = await makeTestClass();
   const { link: secret } = await room.invite('follow');
   const inside = await room.signIn(secret);
@@ -113,7 +113,10 @@ test('too many wrong tries stop codes for the rest of a minute, and nothing else
   expect(refused.json()).toMatchObject({ type: 'too-many-tries', status: 429 });
   expect(refused.headers['retry-after']).toBe('20');
   expect(await inside.json('GET', '/me')).toMatchObject({ role: 'follow' });
-  await Promise.all([room.signIn(TOKEN), room.signIn(OWNER_SECRET), room.join('present')]);
+  expect(await room.stranger.json('POST', '/sign-in/preview', { secret: TOKEN })).toMatchObject({
+    status: 429,
+  });
+  await Promise.all([room.signIn(OWNER_SECRET), room.join('present')]);
   vi.advanceTimersByTime(20_000);
   expect((await room.signIn(secret)).role).toBe('follow');
 });
@@ -133,8 +136,13 @@ test('invitations are limited in time and number', async () => {
   await using room = await makeTestClass();
   const invite = (until?: string) =>
     room.owner.json('POST', '/invitations', { role: 'follow', until });
-  for (const until of [inHours(-1), inHours(31 * 24), 'noon'])
-    expect(await invite(until)).toMatchObject({ status: 400 });
+  expect(await invite('noon')).toMatchObject({ status: 400 });
+  vi.setSystemTime(Date.now());
+  const { link: secret } = await room.invite('follow', { until: inHours(-1) });
+  expect(await room.stranger.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
+  const far = await room.invite('follow', { until: inHours(31 * 24) });
+  expect(far.until).toBe(inHours(30 * 24));
+  await room.owner.send('PATCH', `/invitations/${far.id}`, { until: inHours(-1) });
   const [first] = await Promise.all(
     Array.from({ length: INVITATIONS_MAX }, () => room.invite('edit')),
   );
@@ -154,4 +162,52 @@ test('a sign-in that was stored before there were roles still opens', async () =
   ]);
   await using room = await makeTestClass(cluster);
   expect(await room.visitor({ cookie: 'stormglass-4600=old' }).json('GET', '/me')).toEqual(record);
+});
+
+test("only the owner moves the end of a presenter's sign-in", async () => {
+  await using room = await makeTestClass();
+  const { id, link } = await room.invite('follow');
+  const [eva, tern] = [await room.signIn(link), await room.signIn(link)];
+  await room.owner.send('PATCH', `/people/${eva.person}`, { role: 'present' });
+  const until = inHours(100);
+  await eva.send('PATCH', `/invitations/${id}`, { until });
+  expect(await tern.json('GET', '/me')).toMatchObject({ until });
+  expect(await eva.json('GET', '/me')).toMatchObject({ until: eva.until });
+  await room.owner.send('PATCH', `/invitations/${id}`, { until });
+  expect(await eva.json('GET', '/me')).toMatchObject({ until });
+});
+
+test('a new token frees the places, and keeps their people in the export', async () => {
+  await using first = await makeTestClass();
+  const { id, link } = await first.invite('follow', { peopleMax: 1 });
+  await first.signIn(link, 'Tern');
+  await using second = await makeTestClass(first.cluster, 'another token');
+  const invitation = await second.owner.json('PATCH', `/invitations/${id}`, {});
+  expect(invitation).toMatchObject({ people: 0 });
+  await second.signIn(String(invitation['link']), 'Gull');
+  expect(await second.owner.json('GET', '/people')).toMatchObject([{ name: 'Gull' }]);
+  expect(await second.owner.json('GET', '/class/export')).toHaveProperty('people.length', 2);
+});
+
+test("a follower's cookie ends with the invitation, and is renewed for more time or a space", async () => {
+  await using room = await makeTestClass();
+  vi.setSystemTime(Date.now());
+  const { id, link: secret } = await room.invite('follow', { until: inHours(1) });
+  const { headers } = await room.stranger.send('POST', '/sign-in', { secret });
+  expect(headers['set-cookie']).toContain('Max-Age=3600;');
+  const tern = await room.signIn(secret);
+  const renewed = async () => (await tern.send('GET', '/me')).headers['set-cookie'];
+  await room.owner.send('PATCH', `/invitations/${id}`, { until: inHours(2) });
+  expect(await renewed()).toContain('Max-Age=7200;');
+  await room.owner.send('PATCH', `/people/${tern.person}`, { role: 'edit' });
+  expect(await renewed()).toContain('Max-Age=2592000;');
+});
+
+test('a second sign-in takes the name, and sends the cookie again', async () => {
+  await using room = await makeTestClass();
+  const { link } = await room.invite('follow');
+  const tern = await room.signIn(link, 'Tern');
+  const again = await room.signIn(link, 'Gull', tern);
+  expect(again).toMatchObject({ person: tern.person, name: 'Gull', headers: tern.headers });
+  expect((await room.signIn(link, undefined, again)).name).toBe('Gull');
 });

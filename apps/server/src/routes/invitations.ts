@@ -42,7 +42,7 @@ function detailOf(
     peopleMax,
     role,
     title,
-    people: invitations.peopleOf(invitation).length,
+    people: invitations.placesTaken(invitation),
   };
 }
 
@@ -70,7 +70,7 @@ function itemRoutes(classroom: Classroom): readonly Endpoint[] {
       problems: ['invitation-not-found', 'invitation-over'],
       handle: (input, patch) =>
         withInvitation(input, async (found) =>
-          answerResult(await invitations.change(found, patch), (changed) =>
+          answerResult(await invitations.change(found, patch, input.caller), (changed) =>
             privateJson(200, detailOf(classroom, input, changed)),
           ),
         ),

@@ -9,7 +9,7 @@ import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 const common = { path: '/api/v1/lead', tag: 'Class', problems: [] } as const;
 const leading = { ...common, needs: 'present', action: 'Leading the class' } as const;
 
-export function leadRoutes({ lead }: Classroom): readonly Endpoint[] {
+export function leadRoutes({ lead, questions }: Classroom): readonly Endpoint[] {
   return [
     endpoint({
       ...common,
@@ -38,11 +38,12 @@ export function leadRoutes({ lead }: Classroom): readonly Endpoint[] {
       ...leading,
       method: 'DELETE',
       summary: 'Tell the followers that the class is over',
-      description: 'Deletes nothing, and everybody stays signed in.',
+      description: 'Closes the open questions. Deletes nothing, and everybody stays signed in.',
       answers: { 204: { description: 'Nobody leads.' } },
       handle: async () => {
+        const closed = questions.closeOpenVotes();
         lead.end();
-        await lead.whenWritten();
+        await Promise.all([closed, lead.whenWritten()]);
         return NO_CONTENT;
       },
     }),

@@ -1,7 +1,9 @@
 /** Lessons and solutions, over HTTP. */
 import { digestOf } from '@stormglass/lessons';
 import { builtInLessons } from '@stormglass/lessons/built-in';
+import { storedCodec } from '@stormglass/node';
 import { expect, test } from 'vitest';
+import { SOLUTIONS_MAX } from '../lessons/solutions.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 
 const ID = 'the-lost-passenger';
@@ -57,7 +59,6 @@ test('a refused lesson names the cause and is not stored', async () => {
   const line = own.split('\n').findIndex((each) => each.endsWith('→ 12')) + 1;
   for (const [text, problem] of [
     [own.replace('→ 12', '→ 13'), { status: 400, type: 'lesson-untrue', problems: [{ line }] }],
-    [original, { problems: [{ line: 3, detail: expect.stringContaining('the address "own"') }] }],
     ['', { problems: [{ line: 1 }] }],
     [own.repeat(20), { status: 413 }],
     [Buffer.from('Köln', 'latin1'), { detail: expect.stringContaining('Save it as UTF-8') }],
@@ -90,7 +91,7 @@ test('the newest solution of each person is kept until the class closes', async 
   expect((await tern.send('PUT', '/lessons/none/mine', work)).statusCode).toBe(404);
   expect(await room.owner.json('GET', `${path}/solutions`)).toEqual([
     { person: tern.person, name: 'Gull', ...work },
-    { person: auk.person, name: 'Auk', ...work },
+    { person: auk.person, name: 'Auk', ...work, hasLeft: true },
   ]);
   expect(await room.owner.json('GET', '/class/export')).toHaveProperty('solutions.length', 3);
 
@@ -98,4 +99,60 @@ test('the newest solution of each person is kept until the class closes', async 
   await using restarted = await makeTestClass(room.cluster);
   for (const { owner } of [room, restarted])
     expect(await owner.json('GET', `${path}/solutions`)).toEqual([]);
+});
+
+test("the address replaces the id in the file's head", async () => {
+  await using room = await makeTestClass();
+  expect((await upload(room, 'own', original)).json()).toMatchObject({
+    id: 'own',
+    digest: digestOf(own),
+  });
+  expect((await room.owner.send('GET', '/lessons/own')).body).toBe(own);
+  for (const id of ['No_Id', 'own%0Aauthor:x'])
+    expect((await upload(room, id, original)).json()).toMatchObject({
+      status: 400,
+      detail: expect.stringContaining('small letters'),
+    });
+});
+
+test('a client that accepts only JSON gets the summary with the text', async () => {
+  await using room = await makeTestClass();
+  const read = (accept: string) => room.owner.send('GET', `/lessons/${ID}`, undefined, { accept });
+  expect((await read('application/json')).json()).toMatchObject({
+    id: ID,
+    ways: 4,
+    text: original,
+  });
+  expect((await read('application/json, */*')).body).toBe(original);
+});
+
+test('a full disk refuses solutions and lessons', async () => {
+  await using room = await makeTestClass();
+  const full = { type: 'storage-full', detail: 'Full.' };
+  Object.assign(room.cluster.ownStore, {
+    reserve: (bytes: number) => (bytes > 0 ? full : undefined),
+  });
+  expect(await room.owner.json('PUT', `/lessons/${ID}/mine`, work)).toMatchObject(full);
+  expect(await room.owner.json('GET', `/lessons/${ID}/solutions`)).toEqual([]);
+  expect((await upload(room, 'own', own)).json()).toMatchObject(full);
+});
+
+test('at the limit, only the solutions of people who left make room', async () => {
+  await using first = await makeTestClass();
+  const detail = { person: 'owner', name: 'Owner', ...work };
+  const bytes = storedCodec((value) => value).encode({ lesson: 'other', detail });
+  await first.cluster.ownStore.save(
+    Array.from({ length: SOLUTIONS_MAX - 1 }, (_, index) => ({
+      key: `solutions/${index}/owner`,
+      bytes,
+    })),
+  );
+  await using room = await makeTestClass(first.cluster);
+  const [tern, auk] = [await room.join('follow'), await room.join('follow')];
+  const path = `/lessons/${ID}`;
+  await tern.send('PUT', `${path}/mine`, work);
+  expect(await auk.json('PUT', `${path}/mine`, work)).toMatchObject({ type: 'class-full' });
+  await tern.send('DELETE', '/me');
+  await auk.send('PUT', `${path}/mine`, work);
+  expect(await room.owner.json('GET', `${path}/solutions`)).toMatchObject([{ person: auk.person }]);
 });

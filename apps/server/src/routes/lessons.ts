@@ -3,6 +3,7 @@
  */
 import {
   lessonBody,
+  lessonDetail,
   lessonList,
   lessonSummary,
   solutionBody,
@@ -10,7 +11,12 @@ import {
   solutionList,
   solutionsQuery,
 } from '@stormglass/contract';
-import { formatSolutionList, LESSON_LENGTH_MAX, type LessonProblem } from '@stormglass/lessons';
+import {
+  formatSolutionList,
+  LESSON_LENGTH_MAX,
+  type LessonProblem,
+  parseLesson,
+} from '@stormglass/lessons';
 import {
   answerResult,
   type HttpAnswer,
@@ -20,12 +26,14 @@ import {
   refuseFailure,
 } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
+import { wantsJsonOnly } from '../http/header-list.ts';
 import { problemFor, shown } from '../http/problem-document.ts';
 import type { LessonStore } from '../lessons/lesson-store.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Lessons';
 const path = '/api/v1/lessons/{id}';
+const ID_LINE = /^[^\S\r\n]*id\s*:.*/imu;
 
 const textAnswer = (type: string, text: string): HttpAnswer => ({
   kind: 'text',
@@ -51,13 +59,16 @@ async function upload(lessons: LessonStore, id: string, text: string): Promise<H
   if (!result.ok) return refuseFailure(result.failure);
   const checked = result.value;
   if (!checked.ok) return refuseUntrue(checked.problems);
-  if (checked.id !== id) {
-    const line = text.split(/\r\n?|\n/u).findIndex((each) => /^id\s*:/iu.test(each.trim())) + 1;
-    const detail = `The file has the id "${checked.id}", the address ${shown(id)}. Make them the same.`;
-    return refuseUntrue([{ line, detail }]);
+  // The player and `lesson grade` take the id from the file, so the address is written into it.
+  const stored = checked.id === id ? text : text.replace(ID_LINE, () => `id: ${id}`);
+  const parsed = parseLesson(stored);
+  if (!parsed.ok) return refuseUntrue(parsed.problems);
+  if (parsed.lesson.id !== id) {
+    const detail = `A lesson cannot be called ${shown(id)}. Use small letters, digits and hyphens.`;
+    return refuse(problemFor('invalid-request', detail));
   }
   const status = lessons.get(id) === undefined ? 201 : 200;
-  return answerResult(await lessons.put(id, { text, ways: checked.ways }), (summary) =>
+  return answerResult(await lessons.put(id, { text: stored, ways: checked.ways }), (summary) =>
     json(status, summary),
   );
 }
@@ -81,10 +92,20 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     needs: 'follow',
     tag,
     summary: 'Read a lesson',
-    answers: { 200: { description: 'Its file.' } },
+    answers: {
+      200: {
+        description: 'Its file; with its summary if only JSON is accepted.',
+        schema: lessonDetail,
+      },
+    },
     problems: ['lesson-not-found'],
-    handle: ({ param }) =>
-      answerResult(lessons.find(param('id')), ({ text }) => textAnswer('text/markdown', text)),
+    handle: async ({ param, header }) => {
+      const found = lessons.find(param('id'));
+      if (!found.ok) return refuseFailure(found.failure);
+      const { text } = found.value;
+      if (!wantsJsonOnly(header('accept'))) return textAnswer('text/markdown', text);
+      return json(200, { ...(await lessons.summaryOf(found.value)), text });
+    },
   }),
   bodyEndpoint({
     method: 'PUT',
@@ -139,7 +160,7 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     summary: 'Hand in your solution',
     body: solutionBody,
     answers: { 200: { description: 'It replaces your earlier one.', schema: solutionDetail } },
-    problems: ['lesson-not-found', 'body-too-large', 'class-full'],
+    problems: ['lesson-not-found', 'body-too-large', 'class-full', 'storage-full'],
     handle: async ({ param, caller: { person, name } }, body) => {
       const found = lessons.find(param('id'));
       if (!found.ok) return refuseFailure(found.failure);

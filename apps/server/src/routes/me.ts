@@ -3,7 +3,7 @@
  */
 import { mePatch, personDetail } from '@stormglass/contract';
 import { cleanName } from '../access/person-names.ts';
-import { cookieHeader } from '../access/sign-in-cookie.ts';
+import { cookieHeader, readCookie } from '../access/sign-in-cookie.ts';
 import { detailOf } from '../access/sign-ins.ts';
 import type { Classroom } from '../class/classroom.ts';
 import { privateJson } from '../http/answer.ts';
@@ -24,8 +24,16 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
       ...common,
       method: 'GET',
       summary: 'Who is asking',
+      description: "Renews an invited person's cookie, whose `until` or role may have changed.",
       answers,
-      handle: ({ caller }) => privateJson(200, detailOf(caller)),
+      handle: ({ caller, headers }) => {
+        const cookie = caller.role === 'owner' ? undefined : readCookie(headers);
+        const renewal =
+          cookie === undefined
+            ? {}
+            : cookieHeader(headers, cookie, signIns.cookieLifetimeMs(caller));
+        return privateJson(200, detailOf(caller), renewal);
+      },
     }),
     bodyEndpoint({
       ...common,

@@ -55,7 +55,7 @@ export function questionRoutes(classroom: Classroom): readonly Endpoint[] {
       summary: "Open a lesson's question, or one of your own",
       body: questionBody,
       answers: { 201: detailAnswer },
-      problems: ['lesson-not-found', 'question-not-found'],
+      problems: [],
       handle: async ({ caller }, body) =>
         answerResult(await questions.open(body), (question) =>
           privateJson(201, questionFor(caller, question)),
@@ -66,7 +66,7 @@ export function questionRoutes(classroom: Classroom): readonly Endpoint[] {
       method: 'PATCH',
       summary: 'Close a question, show its counts, or vote again',
       description:
-        'Opening a closed or shown question starts a new vote. The last one is kept as `before`.',
+        'Opening a closed or shown question starts a new vote. The first one is kept as `before`.',
       body: questionPatch,
       handle: (input, { status }) =>
         withQuestion(classroom, input, (found) => questions.setStatus(found, status)),

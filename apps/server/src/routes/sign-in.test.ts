@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { SIGN_IN_LIFETIME_MS } from '../access/sign-ins.ts';
+import { WRONG_TRIES_MAX } from '../access/wrong-tries.ts';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 
 const token = 'correct horse battery';
@@ -80,6 +81,21 @@ test('the stream takes the cookie of the own page, until it signs out', async ()
   expect(answer.headers['set-cookie']).toContain('stormglass-4600=; Max-Age=0');
   expect((await closed)[0]).toBe(1008);
   await expect(once(connect(), 'open')).rejects.toThrow('401');
+});
+
+test('too many wrong tries stop sign-ins for the rest of a minute, and nothing else', async () => {
+  await using server = await makeTestApp({ security });
+  const inside = await signIn(server);
+  vi.useFakeTimers({ toFake: ['performance'] });
+  for (let tries = 0; tries < WRONG_TRIES_MAX; tries += 1)
+    expect((await trySecret(server, 'wrong')).statusCode).toBe(401);
+  vi.advanceTimersByTime(40_000);
+  const refused = await trySecret(server, token);
+  expect(refused.json()).toMatchObject({ type: 'too-many-tries', status: 429 });
+  expect(refused.headers['retry-after']).toBe('20');
+  expect(await statusOfMe(server, inside)).toBe(200);
+  vi.advanceTimersByTime(20_000);
+  expect((await trySecret(server, token)).statusCode).toBe(201);
 });
 
 test('without a token whoever asks is the owner', async () => {

@@ -9,7 +9,7 @@ import {
   signInPreviewBody,
 } from '@stormglass/contract';
 import { cookieHeader } from '../access/sign-in-cookie.ts';
-import { detailOf, SIGN_IN_LIFETIME_MS } from '../access/sign-ins.ts';
+import { detailOf } from '../access/sign-ins.ts';
 import type { Classroom } from '../class/classroom.ts';
 import { privateJson, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
@@ -22,6 +22,7 @@ export function signInRoutes({
   admission,
   invitations,
   reachability,
+  signIns,
 }: Classroom): readonly Endpoint[] {
   return [
     bodyEndpoint({
@@ -38,9 +39,10 @@ export function signInRoutes({
         const decision = admission.decide(secret, headers);
         if (decision.kind === 'refused') return refuse(decision.problem);
         const { person, cookie } = await admission.admit(decision, name);
-        // The browser keeps the cookie beyond `until`, because an invitation can be extended.
         const setCookie =
-          cookie === undefined ? {} : cookieHeader(headers, cookie, SIGN_IN_LIFETIME_MS);
+          cookie === undefined
+            ? {}
+            : cookieHeader(headers, cookie, signIns.cookieLifetimeMs(person));
         return privateJson(201, detailOf(person), setCookie);
       },
     }),

@@ -42,11 +42,11 @@ async function openStream(url: string, headers: Record<string, string>, autoPong
 }
 
 /** @param cluster that of an earlier app, for a restart */
-export async function makeTestClass(cluster?: TestCluster) {
+export async function makeTestClass(cluster?: TestCluster, token = TOKEN) {
   const security = {
     allowedHosts: undefined,
     allowedOrigins: [],
-    token: TOKEN,
+    token,
     ownerSecret: OWNER_SECRET,
   };
   const server = await makeTestApp({ security, ...(cluster && { cluster }) });
@@ -64,7 +64,7 @@ export async function makeTestClass(cluster?: TestCluster) {
     };
   };
   const stranger = visitor({});
-  const owner = visitor({ authorization: `Bearer ${TOKEN}` });
+  const owner = visitor({ authorization: `Bearer ${token}` });
   const invite = async (role: InvitedRole, fields = {}) =>
     invitationDetail.parse(await owner.json('POST', '/invitations', { role, ...fields }));
   const signIn = async (secret: string, name?: string, from = stranger) => {

@@ -152,6 +152,8 @@ function onFrame(frame: Down): void {
       break;
     case 'me':
       setState({ me: frame });
+      // The response renews the cookie, which would otherwise end at the old `until`.
+      void call('GET', '/me');
       break;
     case 'problem':
       setState({ refusal: frame.problem.detail });

@@ -1,6 +1,7 @@
 /** `/api/v1/lessons`: lesson files, and the solutions that people hand in. */
 import {
   lessonBody,
+  lessonDetail,
   lessonList,
   type LessonSummary,
   lessonSummary,
@@ -25,7 +26,10 @@ export const getLesson = (
   id: string,
   options?: RequestOptions,
 ): Promise<ApiResult<string>> =>
-  client.request('GET', pathOf(id), { ...options, schema: lessonBody.shape.text });
+  client.request('GET', pathOf(id), {
+    ...options,
+    schema: lessonDetail.transform(({ text }) => text),
+  });
 
 /** Fails with `lesson-untrue`, whose `problems` name the lines. */
 export const putLesson = (

@@ -3,35 +3,39 @@
  */
 import * as z from 'zod';
 
-const name = z.string().max(200);
-const text = z.string().max(1_024);
-const index = z.number().int();
-/** An event's sequence number, or a word such as `live`, as in the address of Step. */
-const moment = z.union([index, name]);
+/** Reads null as absent. */
+const optional = <Schema extends z.ZodType>(schema: Schema) =>
+  z.preprocess((value) => value ?? undefined, schema.optional()).optional();
 
-/** A place in a lesson, or in a run. The server passes on fields that it does not know. */
+const text = optional(z.string());
+const index = z.number().int();
+/** A field of Step's address, such as an event's sequence number or the word `live`. */
+const addressField = optional(z.union([z.number(), z.string()]));
+const definition = optional(z.object({ name: z.string(), version: optional(index) }));
+
+/** A place in a lesson, or in a run. The server limits its length, and passes on unknown fields. */
 export const leadPlace = z.looseObject({
-  lesson: z
-    .looseObject({
-      id: name,
-      digest: name.optional(),
-      step: index.min(0).optional(),
-      event: index.optional(),
-      level: name.optional(),
-      against: name.optional(),
-      show: name.optional(),
-    })
-    .optional(),
-  space: name.optional(),
-  dag: z.object({ name, version: index.optional() }).optional(),
-  function: z.object({ name, version: index.optional() }).optional(),
-  run: name.optional(),
-  t: moment.optional(),
-  key: text.optional(),
-  a: moment.optional(),
-  b: moment.optional(),
-  selected: text.optional(),
-  caption: text.optional(),
+  lesson: optional(
+    z.looseObject({
+      id: z.string(),
+      digest: text,
+      step: optional(index.min(0)),
+      event: optional(index),
+      level: text,
+      against: text,
+      show: text,
+    }),
+  ),
+  space: text,
+  dag: definition,
+  function: definition,
+  run: text,
+  t: addressField,
+  key: text,
+  a: addressField,
+  b: addressField,
+  selected: addressField,
+  caption: text,
 });
 export type LeadPlace = z.infer<typeof leadPlace>;
 

@@ -18,6 +18,7 @@ export const lessonSummary = z.object({
   isBuiltIn: z.boolean(),
 });
 export type LessonSummary = z.infer<typeof lessonSummary>;
+export const lessonDetail = lessonSummary.extend(lessonBody.shape);
 export const lessonList = z.array(lessonSummary);
 
 /** `verdict` and `ways` are what the person's browser reports. The server does not check them. */
@@ -34,6 +35,8 @@ export const solutionDetail = z.object({
   person: z.string(),
   name: z.string(),
   ...solutionBody.shape,
+  /** True if the author has signed out for good, and may be back as another person. */
+  hasLeft: z.boolean().optional(),
 });
 export type SolutionDetail = z.infer<typeof solutionDetail>;
 export const solutionList = z.array(solutionDetail);

@@ -18,7 +18,7 @@ export const questionState = z.object({
   answered: z.number(),
   /** Votes by answer: once shown, and for Present once closed. */
   counts: z.array(z.number()).optional(),
-  /** The counts of the round before: once shown, and always for Present. */
+  /** The counts of the first vote, in later rounds: once shown, and always for Present. */
   before: z.array(z.number()).optional(),
   /** The index of the own answer in this round. */
   mine: z.number().optional(),

@@ -4,12 +4,14 @@
 import * as z from 'zod';
 import { questionState, questionStatus } from './question-state.ts';
 
+export const ANSWERS_MAX = 10;
+
 export const questionBody = z.union(
   [
     z.strictObject({ lesson: z.string().min(1).max(200), step: z.number().int().min(1) }),
     z.strictObject({
       text: z.string().min(1).max(1_000),
-      answers: z.array(z.string().min(1).max(300)).min(2).max(10),
+      answers: z.array(z.string().min(1).max(300)).min(2).max(ANSWERS_MAX),
     }),
   ],
   'expected {"lesson", "step"} or {"text", "answers"}',

@@ -49,7 +49,8 @@ interface WallProps {
 }
 
 export function Wall({ lesson, presentation }: WallProps) {
-  const handedIn = usePolled<SolutionDetail>(`/lessons/${lesson.id}/solutions`) ?? [];
+  const solutions = usePolled<SolutionDetail>(`/lessons/${lesson.id}/solutions`) ?? [];
+  const handedIn = solutions.filter(({ hasLeft }) => hasLeft !== true);
   const here = useClass(({ people }) => people?.here ?? 0);
   const [chosen, choose] = useState<string>();
   const [showsNames, setShowsNames] = useState(false);
