@@ -224,3 +224,48 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   await expect(phone).toHaveURL(/\/learn\/a-cache-hit\?step=2/u);
   await expect(pill(phone)).toHaveText('With Eva');
 });
+
+test('pages renew the cookie, close a replaced question, and drop leavers from the wall', async ({
+  eva,
+  newPhone,
+}) => {
+  const tern = await joinClass(await newPhone(), eva);
+  const { id } = await callAs<{ id: string }>(eva, 'POST', '/questions', {
+    lesson: 'a-cache-hit',
+    step: 5,
+  });
+  await eva.goto('/learn/a-causal-cut?step=5&present=1');
+  await expect(pill(tern)).toContainText('With Eva');
+
+  const [invitation] = await callAs<{ id: string; until: string }[]>(eva, 'GET', '/invitations');
+  const untilMs = Date.parse(invitation!.until) + 3_600_000;
+  await callAs(eva, 'PATCH', `/invitations/${invitation!.id}`, { until: new Date(untilMs) });
+  await expect
+    .poll(async () => (await tern.context().cookies())[0]?.expires)
+    .toBeCloseTo(untilMs / 1_000, -2);
+
+  await eva.keyboard.press('q');
+  await expect
+    .poll(() => callAs(eva, 'GET', `/questions/${id}`))
+    .toMatchObject({ status: 'closed' });
+
+  await callAs(tern, 'PUT', '/lessons/a-causal-cut/mine', {
+    solution: 'level lww',
+    verdict: 'broken',
+  });
+  for (const key of ['r', 'w']) await eva.keyboard.press(key);
+  const prompt = eva.getByText('Who can say why 1 of you chose it?').first();
+  await expect(prompt).toBeVisible();
+  await tern.evaluate(() => fetch('/api/v1/me', { method: 'DELETE' }));
+  await expect(eva.getByRole('heading', { name: 'What you could try' })).toBeVisible();
+});
+
+test('a lesson that was uploaded under another id opens', async ({ eva }) => {
+  const text = await readFile(
+    new URL('../../lessons/04-the-lost-passenger.md', import.meta.url),
+    'utf8',
+  );
+  await callAs(eva, 'PUT', '/lessons/own', { text: text.replace('Two gangways', 'Two doors') });
+  await eva.goto('/learn/own');
+  await expect(eva.getByRole('main')).toContainText('Two doors');
+});

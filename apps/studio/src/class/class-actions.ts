@@ -47,6 +47,9 @@ function changeQuestion(method: Method, path: () => string, body: unknown) {
     const response = await call<QuestionState>(method, path(), body);
     if (!response.ok) setState({ refusal: response.problem.detail });
     else if (getState().question === before) setState({ question: response.value });
+    // Followers no longer see the question that a new one replaces.
+    if (response.ok && before?.status === 'open' && before.id !== response.value.id)
+      await call('PATCH', `/questions/${before.id}`, { status: 'closed' });
     return response;
   });
   lastChange = change;

@@ -68,7 +68,7 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
   const mayLead = useClass(mayPresent) && hasClass;
   const ledPlace = useLedPlace(run.trace.invocation);
   const isLed = ledPlace !== undefined;
-  const selected = hasClass ? (ledPlace?.selected ?? currentNode(scene)) : undefined;
+  const selected = hasClass ? (ledPlace?.selected?.toString() ?? currentNode(scene)) : undefined;
   const pause = useStable(player.pause);
   useEffect(() => {
     if (isLed) pause();

@@ -14,7 +14,7 @@ export interface Subject {
 
 export interface Vote {
   readonly status: QuestionStatus | 'ready';
-  /** The answer of each hand, in this round and in the one before. */
+  /** The answer of each hand, in this round and in the first. */
   readonly hands: readonly number[];
   readonly handsBefore: readonly number[];
   readonly isRepeat: boolean;
@@ -66,14 +66,18 @@ export function watchVotes(): () => void {
   return classStore.subscribe(() => void synchronise());
 }
 
+const hasVoteBefore = ({ handsBefore, phones }: Vote): boolean =>
+  handsBefore.length > 0 || phones?.before?.some((count) => count > 0) === true;
+
 /** Opening a closed or shown question starts its next round. */
 export function setVoteStatus(subject: Subject, status: QuestionStatus): void {
-  const { status: before, hands, handsBefore } = voteAt(subject);
+  const vote = voteAt(subject);
+  const { status: before, hands, handsBefore } = vote;
   if (status === before) return;
   const nextRound = {
     isRepeat: true,
     hands: [],
-    handsBefore: hands.length > 0 ? hands : handsBefore,
+    handsBefore: hasVoteBefore(vote) ? handsBefore : hands,
     phones: undefined,
   };
   change(subject, { status, ...(status === 'open' && before !== 'ready' && nextRound) });
@@ -92,8 +96,9 @@ export const handsFor = (hands: readonly number[], answer: number): number =>
   hands.filter((hand) => hand === answer).length;
 
 /** The votes for one answer. `before` is absent without an earlier round. */
-export function tallyOf({ phones, hands, handsBefore }: Vote, answer: number) {
-  const hasBefore = handsBefore.length > 0 || phones?.before?.some((count) => count > 0) === true;
+export function tallyOf(vote: Vote, answer: number) {
+  const { phones, hands, handsBefore } = vote;
+  const hasBefore = hasVoteBefore(vote);
   return {
     count: (phones?.counts?.[answer] ?? 0) + handsFor(hands, answer),
     before: hasBefore ? (phones?.before?.[answer] ?? 0) + handsFor(handsBefore, answer) : undefined,
