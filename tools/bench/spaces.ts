@@ -15,6 +15,12 @@ const CASES = [
   { name: 'no loop', spaces: 0, nodes: 1, source: LOOP },
   { name: 'a loop in one space', spaces: 1, nodes: 1, source: LOOP },
   { name: '20 parallel loops', spaces: 1, nodes: 20, source: LOOP },
+  {
+    name: '200 parallel calls of 20 ms',
+    spaces: 1,
+    nodes: 200,
+    source: 'export default () => { for (const end = Date.now() + 20; Date.now() < end; ); }',
+  },
   { name: 'a loop in ten spaces', spaces: 10, nodes: 1, source: LOOP },
   { name: '20 parallel loops in ten', spaces: 10, nodes: 20, source: LOOP },
   {

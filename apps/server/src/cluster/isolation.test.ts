@@ -210,3 +210,12 @@ test('[SPACE4] clearing a space ends its runs and leaves nothing, and the others
   expect(usageOf('a')).toEqual({ functions: 0, dags: 0, keys: 0, bytes: 0 });
   expect(usageOf('ab')).toEqual({ functions: 1, dags: 0, keys: 1, bytes: 3 });
 });
+
+test('[SPACE4] a cleared space leaves neither its registry nor its isolates behind', async () => {
+  const { client, scheduler } = await startTestCluster();
+  const space = client.in('a');
+  await run(space, `return 'old' + ++calls;`);
+  await space.clear();
+  expect((await run(space, `return 'new' + ++calls;`)).result).toBe('new1');
+  expect(scheduler.registryOf('a').function('f')?.version).toBe(1);
+});

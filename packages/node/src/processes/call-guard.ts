@@ -37,6 +37,7 @@ export class CallGuard {
   wrap(host: FunctionHost): FunctionHost {
     return {
       cancel: (id) => host.cancel(id),
+      evict: (versionId) => host.evict?.(versionId),
       pinnedFunctions: () => host.pinnedFunctions(),
       close: () => host.close(),
       start: (call, listener) => {

@@ -69,6 +69,8 @@ export interface InboxOptions {
 /** Lower ranks are delivered first. */
 const rankOf = ({ message }: LinkFrameOf<'message'>): number => {
   if (message.type === 'executor.cancel') return 0;
+  // An eviction must not overtake the start that brings the definition.
+  if (message.type === 'executor.evict') return 2;
   return message.type === 'executor.start' && message.isUntried === true ? 2 : 1;
 };
 

@@ -29,6 +29,7 @@ import {
   unreadableToken,
   type WorkerId,
 } from '@stormglass/core';
+import type { CpuBudget } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PutPipeline } from './put-pipeline.ts';
@@ -102,11 +103,26 @@ const FOREIGN_TOKEN: Failure = {
 const isTokenOf = (space: SpaceId, { causalContext, seen }: SessionToken): boolean =>
   [...causalContext.keys(), ...seen.keys()].every((key) => spaceOf(key) === space);
 
+/** CPU time for all calls of a limited space's attempt on one shared worker. */
+const ATTEMPT_CPU_MS = 100;
+
+/** The executors of a worker share its thread, so each gets a part of the time, by its number of nodes. */
+function cpuBudgetOf(
+  { space, sliceMs, schedule }: MessageOf<'executor.start'>,
+  worker: WorkerId,
+  nodesHere: number,
+): CpuBudget | undefined {
+  if (space === undefined || sliceMs === undefined) return undefined;
+  const onWorker = [...schedule.values()].filter((place) => place.worker === worker);
+  return { leftMs: (ATTEMPT_CPU_MS * nodesHere) / onWorker.length };
+}
+
 export class LocalAttempt {
   readonly start: MessageOf<'executor.start'>;
   /** `undefined` for `main`, which has no write budget either. */
   readonly space: SpaceId | undefined;
   readonly writeBudget: WriteBudget | undefined;
+  readonly cpuBudget: CpuBudget | undefined;
   readonly inbox: TriggerInbox;
   readonly calls = new Map<NodeId, Call>();
   /** Nodes placed on this executor that have not finished. */
@@ -130,11 +146,17 @@ export class LocalAttempt {
     {
       strategies,
       deadlineUs,
-    }: { readonly strategies: ProtocolStrategies; readonly deadlineUs: number },
+      worker,
+    }: {
+      readonly worker: WorkerId;
+      readonly strategies: ProtocolStrategies;
+      readonly deadlineUs: number;
+    },
   ) {
     this.start = start;
     this.space = start.space;
     this.writeBudget = start.space === undefined ? undefined : new WriteBudget();
+    this.cpuBudget = cpuBudgetOf(start, worker, definitions.size);
     this.deadlineUs = deadlineUs;
     this.#definitions = definitions;
     this.nodesLeft = definitions.size;

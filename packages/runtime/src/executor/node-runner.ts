@@ -217,15 +217,26 @@ export class NodeRunner {
         arguments: values,
         leftMs,
         sliceMs: local.start.sliceMs,
+        cpuBudget: local.cpuBudget,
       },
       {
-        request: (request, reply) => this.#cloud.onRequest(call, request, reply),
+        request: (request, reply) => {
+          if (request.type === 'flush' && local.cpuBudget !== undefined) this.#moveToFlush(call);
+          else this.#cloud.onRequest(call, request, reply);
+        },
         log: (level, text) => {
           if (local.trace) ports.events.emit({ kind: 'log', ...originOf(call), level, text });
         },
         finished: (outcome) => this.#onFinished(call, outcome),
       },
     );
+  }
+
+  /** A cut-off after a flush would repeat its writes, so the attempt first gives up its time slice. */
+  #moveToFlush({ local, node, session, definition }: Call): void {
+    const cause = `${definition.name} flushes: it gets a worker of its own.`;
+    this.restart(local, node, session, lostReason(cause), true);
+    this.cancelAll(local);
   }
 
   #onFinished(call: Call, outcome: Outcome): void {

@@ -27,34 +27,43 @@ export function qualifyRequest(space: SpaceId | undefined, request: CloudRequest
 /** An attempt may delete every key of a full space and then fill it anew. */
 const WRITTEN_KEYS_MAX = 2 * SPACE_LIMITS.keys;
 
+/** The size of an attempt's writes to one key, in characters. */
+interface Written {
+  readonly length: number;
+  /** Map field or set element → its share of `length`. Merging it again replaces that share. */
+  readonly parts: Map<string, number>;
+}
+
 /**
  * Stops an attempt whose writes alone could not fit into a space, before they fill the worker's memory.
  * Storage enforces the exact limits at the commit.
  */
 export class WriteBudget {
-  /** Key → characters of its last put, or of all its merges. */
-  readonly #lengths = new Map<Key, number>();
+  readonly #written = new Map<Key, Written>();
   #length = 0;
 
   /** Charges a request to the budget. A refused request is not charged. */
   take(request: CloudRequest): Failure | undefined {
     if (!('key' in request) || request.type === 'siblings') return undefined;
-    const known = this.#lengths.get(request.key);
-    if (known === undefined && this.#lengths.size >= WRITTEN_KEYS_MAX) return spaceFull('keys');
-    const before = known ?? 0;
-    const after = lengthAfter(request, before);
-    if (this.#length - before + after > SPACE_LIMITS.bytes) return spaceFull('bytes');
-    this.#lengths.set(request.key, after);
-    this.#length += after - before;
+    const known = this.#written.get(request.key);
+    if (known === undefined && this.#written.size >= WRITTEN_KEYS_MAX) return spaceFull('keys');
+    const kept = request.type === 'merge' ? known : undefined;
+    const parts = kept?.parts ?? new Map<string, number>();
+    const merged = partsOf(request);
+    let length = request.type === 'put' ? request.value.length : (kept?.length ?? 0);
+    for (const [part, partLength] of merged) length += partLength - (parts.get(part) ?? 0);
+    const total = this.#length - (known?.length ?? 0) + length;
+    if (total > SPACE_LIMITS.bytes) return spaceFull('bytes');
+    for (const [part, partLength] of merged) parts.set(part, partLength);
+    this.#written.set(request.key, { length, parts });
+    this.#length = total;
     return undefined;
   }
 }
 
-function lengthAfter(request: CloudRequest, before: number): number {
-  if (request.type === 'put') return request.value.length;
-  if (request.type !== 'merge') return 0;
-  const { operand } = request;
-  if (operand.kind !== 'set' && operand.kind !== 'map') return before;
-  const texts = operand.kind === 'set' ? operand.elements : operand.fields.flat();
-  return texts.reduce((sum, text) => sum + text.length, before);
+function partsOf(request: CloudRequest): Written['parts'] {
+  const operand = request.type === 'merge' ? request.operand : undefined;
+  if (operand?.kind === 'set') return new Map(operand.elements.map((one) => [one, one.length]));
+  if (operand?.kind !== 'map') return new Map();
+  return new Map(operand.fields.map(([name, value]) => [name, name.length + value.length]));
 }

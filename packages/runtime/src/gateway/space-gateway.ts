@@ -188,16 +188,22 @@ export class SpaceGateway {
   async clear(): Promise<Result<void>> {
     const space = this.#space;
     assert(space !== undefined, 'main is never cleared');
+    await this.#cancel(space);
+    for (const keyspace of ['dags', 'functions', 'user'] as const) {
+      const cleared = await this.#deleteAll(keyspace);
+      if (!cleared.ok) return cleared;
+    }
+    // The registry is empty now, so this time the scheduler drops it.
+    await this.#cancel(space);
+    return succeed(undefined);
+  }
+
+  async #cancel(space: SpaceId): Promise<void> {
     await this.#calls.request('space-idle', SCHEDULER, {
       type: 'scheduler.cancel-space',
       ...this.#calls.envelope(),
       space,
     });
-    for (const keyspace of ['dags', 'functions', 'user'] as const) {
-      const cleared = await this.#deleteAll(keyspace);
-      if (!cleared.ok) return cleared;
-    }
-    return succeed(undefined);
   }
 
   async #deleteAll(keyspace: Keyspace): Promise<Result<void>> {

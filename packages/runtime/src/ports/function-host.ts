@@ -49,6 +49,11 @@ export type Outcome =
    */
   | { readonly status: 'cut-off'; readonly isStarved?: true | undefined };
 
+/** CPU time that several time-sliced calls share. The host subtracts from it. */
+export interface CpuBudget {
+  leftMs: number;
+}
+
 export interface FunctionCall {
   /** The call's address, as `cloud.id` returns it; unique in the host. */
   readonly id: string;
@@ -59,6 +64,8 @@ export interface FunctionCall {
   readonly leftMs?: number | undefined;
   /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */
   readonly sliceMs?: number | undefined;
+  /** Once this is used up, the call is cut off instead of being started or resumed. */
+  readonly cpuBudget?: CpuBudget | undefined;
 }
 
 export interface CallListener {
@@ -75,6 +82,8 @@ export interface FunctionHost {
   readonly start: (call: FunctionCall, listener: CallListener) => void;
   /** Ends an unfinished call. Its listener is not called again. */
   readonly cancel: (id: string) => void;
+  /** Frees the idle instances of a function version, if the host keeps any. */
+  readonly evict?: (versionId: string) => void;
   /** Names of the functions of `main` that are compiled and warm. */
   readonly pinnedFunctions: () => readonly string[];
   readonly close: () => void;

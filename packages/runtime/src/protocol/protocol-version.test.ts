@@ -10,7 +10,7 @@ import { threadReport } from './thread-report.ts';
  */
 const fingerprints: Readonly<Record<number, string>> = {
   10: 'e3711063',
-  11: 'f07f03e0',
+  11: 'c41cb806',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

@@ -156,6 +156,12 @@ const executorProbe = z.object({
   attempt: z.number(),
 });
 
+/** These function versions of a limited space are replaced or deleted, and no attempt uses them. */
+const executorEvict = z.object({
+  type: z.literal('executor.evict'),
+  versionIds: z.array(z.string()),
+});
+
 /** Answers `cache.prefetch` if the cached value is not a register. */
 const cacheOtherKind = z.object({ type: z.literal('cache.other-kind'), key: z.string() });
 
@@ -171,4 +177,5 @@ export const toExecutor = [
   executorReceipt,
   executorFlushed,
   executorProbe,
+  executorEvict,
 ] as const;

@@ -172,7 +172,10 @@ const schedulerCancel = z.object({
   invocation: z.string(),
 });
 
-/** Cancels every invocation of a space but `main`; answered with `space-idle` when all have ended. */
+/**
+ * Cancels every invocation of a space but `main`; answered with `space-idle` when all have ended. The
+ * scheduler then drops its state for the space, including the registry if that is empty.
+ */
 const schedulerCancelSpace = z.object({
   type: z.literal('scheduler.cancel-space'),
   request: z.number(),

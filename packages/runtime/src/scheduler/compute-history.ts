@@ -36,6 +36,10 @@ export class ComputeHistory {
     for (const definition of definitions.values()) this.#long.delete(functionVersionId(definition));
   }
 
+  forget(versionId: string): void {
+    this.#long.delete(versionId);
+  }
+
   /** Whether one of the plan's functions has not succeeded since the scheduler started. */
   isUntried({ definitions }: Plan): boolean {
     for (const definition of definitions.values()) {

@@ -66,6 +66,8 @@ import {
   workersOf,
 } from './invocation.ts';
 import { type PlaceAttempt, type Placed, Placer } from './placer.ts';
+import type { Registries } from './registry.ts';
+import { SpaceDefinitions } from './space-definitions.ts';
 import { SpacePlacer } from './space-placer.ts';
 import { SpaceTurns } from './space-turns.ts';
 
@@ -81,6 +83,7 @@ const transientFailures: ReadonlySet<ProblemType> = new Set([
 export interface InvocationsOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
+  readonly registries: Registries;
   readonly ring: Ownership;
   readonly requests: Requests<StorageReply>;
   readonly strategies: ProtocolStrategies;
@@ -106,6 +109,7 @@ export class Invocations {
   readonly #placer: Placer;
   /** Absent if the pool cannot have a second worker; spaces are then placed like `main`. */
   readonly #spacePlacer: SpacePlacer | undefined;
+  readonly #spaceDefinitions: SpaceDefinitions;
   readonly #turns = new SpaceTurns();
   readonly #place: PlaceAttempt | undefined;
   readonly #pieces: Pieces;
@@ -133,6 +137,7 @@ export class Invocations {
     this.#placer = new Placer(fleet, ports.clock, workersMax);
     this.#spacePlacer =
       workersMax > 1 ? new SpacePlacer(fleet, ports.clock, workersMax) : undefined;
+    this.#spaceDefinitions = new SpaceDefinitions(options);
     this.#place = options.place;
     this.#computeHistory = computeHistory;
     this.#onIdle = options.onIdle;
@@ -204,12 +209,16 @@ export class Invocations {
     return this.#turns.isFull(space);
   }
 
-  /** Cancels the space's invocations, the waiting ones first. `then` runs when all have ended. */
+  /** Cancels the space's invocations, the waiting ones first. Forgets the space before `then` runs. */
   cancelSpace(space: SpaceId, then: () => void): void {
     for (const { id } of this.#turns.invocationsOf(space).toReversed()) {
       this.onCancel({ type: 'scheduler.cancel', invocation: id });
     }
-    this.#turns.whenEmpty(space, then);
+    this.#turns.whenEmpty(space, () => {
+      this.#spacePlacer?.forget(space);
+      this.#spaceDefinitions.forget(space);
+      then();
+    });
   }
 
   /** The function of a node; `undefined` once the invocation has ended. */
@@ -240,8 +249,12 @@ export class Invocations {
     this.#inFlight.set(invocation.id, invocation);
     this.#watch.begin(invocation);
     const { space } = request;
-    if (space === undefined || this.#turns.enter(space, invocation))
-      this.#begin(invocation, undefined);
+    if (space === undefined || this.#turns.enter(space, invocation)) this.#beginTurn(invocation);
+  }
+
+  #beginTurn(invocation: Invocation): void {
+    this.#spaceDefinitions.onTurn(invocation.plan);
+    this.#begin(invocation, undefined);
   }
 
   #placementOf(
@@ -401,6 +414,7 @@ export class Invocations {
     committed: ReadonlyMap<Key, Capsule> = session.writes,
     answer?: InvocationAnswer,
   ): void {
+    this.#spacePlacer?.onOutcome(invocation, undefined);
     // From here on, neither a cancel nor the deadline applies.
     invocation.status = 'committing';
     const notice = {
@@ -460,6 +474,7 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
+    this.#spacePlacer?.onOutcome(invocation, failure);
     this.#stop(invocation, []);
     this.#endFailed(invocation, failure);
   }
@@ -476,16 +491,17 @@ export class Invocations {
     }
     invocation.stoppedBy = message.node;
     this.#restart(invocation, message.reason, message.participants);
-    if (message.isCutOff === true) this.#moveLong(message.reason);
+    if (message.isCutOff === true) this.#moveLong(invocation.plan.space, message.reason);
   }
 
   /** Restarts the other time-sliced attempts that are now expected to be cut off too. */
-  #moveLong(reason: RestartReason): void {
+  #moveLong(space: SpaceId | undefined, reason: RestartReason): void {
+    const unnamed = lostReason('A function computes for long: it gets a worker of its own.');
     for (const invocation of [...this.#inFlight.values()]) {
       if (invocation.sliceMs === undefined || !isUnderWay(invocation)) continue;
       if (!this.#computeHistory.isLong(invocation.plan)) continue;
       invocation.moves += 1;
-      this.#restart(invocation, reason, []);
+      this.#restart(invocation, invocation.plan.space === space ? reason : unnamed, []);
     }
   }
 
@@ -553,18 +569,11 @@ export class Invocations {
     this.#ended.add(invocation.id);
     this.#completed += 1;
     this.#unload(invocation);
-    const next = this.#endTurn(invocation, answer);
+    const { space } = invocation.plan;
+    const next = space === undefined ? undefined : this.#turns.leave(space, invocation);
     reply(invocation, answer, this.#ports);
     if (this.#waiting.size > 0) this.beginWaiting();
-    if (next?.status === 'waiting') this.#begin(next, undefined);
-  }
-
-  /** @returns the next invocation of the same limited space, if its turn has come */
-  #endTurn(invocation: Invocation, { failure }: InvocationAnswer): Invocation | undefined {
-    const { space } = invocation.plan;
-    if (space === undefined) return undefined;
-    this.#spacePlacer?.onEnded(space, failure?.type === 'timeout');
-    return this.#turns.leave(space, invocation);
+    if (next?.status === 'waiting') this.#beginTurn(next);
   }
 
   onFlush(message: MessageOf<'scheduler.flush'>): void {

@@ -20,6 +20,12 @@ export class Registries {
     this.#bySpace.set(space, registry);
     return registry;
   }
+
+  /** The space's versions then start anew, so executors must have evicted the old ones. */
+  dropIfEmpty(space: SpaceId): void {
+    const registry = this.of(space);
+    if (registry.functions().length + registry.dags().length === 0) this.#bySpace.delete(space);
+  }
 }
 
 /** The functions and DAGs of one space, under their local names. */

@@ -1,12 +1,14 @@
 // The scheduler with limited spaces, on a clock that the test advances.
-import { must } from '@stormglass/core';
+import { must, qualify } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { HashRing } from '../storage/hash-ring.ts';
 import { lostReason } from '../protocol/values/restart-reason.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Scheduler } from './scheduler.ts';
 
-function start(workers: number) {
+const FLUSH = 'cloud.flush()';
+
+function start(workers: number, workersMax = 6) {
   const stage = new RoleStage();
   const added: unknown[] = [];
   const scheduler = new Scheduler({
@@ -15,7 +17,7 @@ function start(workers: number) {
     incarnation: 1,
     attemptTimeoutMs: 60_000,
     pool: {
-      workersMax: 6,
+      workersMax,
       cores: 2,
       add: (over) => added.push(over),
       drain: () => {},
@@ -56,12 +58,12 @@ function start(workers: number) {
     ).values(),
   ];
   /** Invokes a DAG of two parallel nodes. */
-  function invoke(space: string, invocation = space, source = '') {
+  function invoke(space: string, invocation = space, source = '', timeoutMs?: number) {
     const registry = scheduler.registryOf(space);
     const limits = { timeoutMs: 2_000, memoryMb: 32 };
     registry.putFunction({
       name: 'f',
-      version: 1,
+      version: registry.nextFunctionVersion('f'),
       language: 'javascript',
       source,
       javascript: '',
@@ -81,16 +83,24 @@ function start(workers: number) {
       invocation,
       target: { dag: 'd' },
       arguments: new Map(),
-      trace: false,
+      timeoutMs,
+      trace: true,
     });
     return started();
   }
   function cutOff(invocation: string) {
     const restart = { type: 'scheduler.restart', attempt: 1, node: 'a', isCutOff: true } as const;
-    scheduler.receive({ ...restart, invocation, reason: lostReason(''), participants: [] });
+    scheduler.receive({
+      ...restart,
+      invocation,
+      reason: lostReason('secret is long'),
+      participants: [],
+    });
     return started();
   }
-  return { scheduler, stage, added, join, started, invoke, cutOff };
+  const cancel = (invocation: string) =>
+    scheduler.receive({ type: 'scheduler.cancel', invocation });
+  return { scheduler, stage, added, cancel, join, started, invoke, cutOff };
 }
 
 test('[SPACE5] parallel loops get a slice, then one worker that nobody else is placed on', () => {
@@ -104,7 +114,7 @@ test('[SPACE5] parallel loops get a slice, then one worker that nobody else is p
 test('[SPACE5] a function that may flush waits for an idle worker, and the pool adds one', () => {
   const { invoke, added, join, started } = start(2);
   invoke('a');
-  expect(invoke('b', 'b', 'cloud.flush()')).toEqual([]);
+  expect(invoke('b', 'b', FLUSH)).toEqual([]);
   expect(added).toHaveLength(1);
   join('w3');
   expect(started()).toEqual([{ invocation: 'b', sliceMs: undefined, workers: ['w3'] }]);
@@ -113,12 +123,12 @@ test('[SPACE5] a function that may flush waits for an idle worker, and the pool 
 test('[SPACE5] spaces leave two workers free, and those that have timed out share two', () => {
   const { stage, invoke, started } = start(6);
   const spaces = ['a', 'b', 'c', 'd', 'e'];
-  expect(spaces.flatMap((space) => invoke(space, space, 'flush'))).toHaveLength(4);
+  expect(spaces.flatMap((space) => invoke(space, space, FLUSH))).toHaveLength(4);
   stage.advance(2_000);
   expect(started()).toMatchObject([{ invocation: 'e' }]);
   stage.advance(2_000);
-  expect(spaces.flatMap((space) => invoke(space, `${space}2`, 'flush'))).toHaveLength(2);
-  expect(invoke('new', 'new', 'flush')).toHaveLength(1);
+  expect(spaces.flatMap((space) => invoke(space, `${space}2`, FLUSH))).toHaveLength(2);
+  expect(invoke('new', 'new', FLUSH)).toHaveLength(1);
 });
 
 test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
@@ -143,4 +153,66 @@ test('[SPACE5] a crowd waits in the scheduler until the workers have got to the 
   }
   expect(started()).toMatchObject([{ invocation: 'e' }]);
   expect(added).toEqual([]);
+});
+
+test('[SPACE5] a flush in a comment needs no worker', () => {
+  const source = `// ${FLUSH}\n/*\n${FLUSH} */ return 'royal flush';`;
+  expect(start(2).invoke('a', 'a', source)).toMatchObject([{ sliceMs: 75 }]);
+});
+
+/** A pool with two reservations. The spaces a and b have timed out, and a loops again. */
+function startWithRunaways() {
+  const pool = start(4, 4);
+  for (const space of ['a', 'b']) pool.invoke(space, space, FLUSH);
+  pool.stage.advance(2_000);
+  expect(pool.invoke('a', 'a2', FLUSH)).toHaveLength(1);
+  return pool;
+}
+
+test('[SPACE5] a space that has timed out leaves the last reservation, also after a cancel', () => {
+  const { invoke, cancel } = startWithRunaways();
+  expect(invoke('b', 'short')).toHaveLength(1);
+  cancel('short');
+  expect(invoke('b', 'b2', FLUSH)).toEqual([]);
+  expect(invoke('c', 'c', FLUSH)).toHaveLength(1);
+});
+
+test('[SPACE5] a time-out while waiting does not count against a space', () => {
+  const { stage, invoke, cancel } = startWithRunaways();
+  invoke('c', 'c', FLUSH);
+  expect(invoke('d', 'd', FLUSH, 100)).toEqual([]);
+  stage.advance(100);
+  cancel('c');
+  expect(invoke('d', 'd2', FLUSH)).toHaveLength(1);
+});
+
+test('[SPACE4] a cleared space no longer counts as having timed out', () => {
+  const { scheduler, invoke } = startWithRunaways();
+  scheduler.receive({ type: 'scheduler.cancel-space', request: 1, from: 'client', space: 'b' });
+  expect(invoke('b', 'b2', FLUSH)).toHaveLength(1);
+});
+
+test('[SPACE3] executors evict a replaced version once its run has ended', () => {
+  const { stage, invoke, cancel } = start(2);
+  invoke('a', 'first');
+  invoke('a', 'second');
+  expect(stage.take('executor.evict')).toEqual([]);
+  cancel('first');
+  const evict = { versionIds: [qualify('a', 'f@1')] };
+  expect(stage.take('executor.evict')).toMatchObject([evict, evict]);
+});
+
+test('[SPACE2] the cause of a cut-off stays in its space', () => {
+  const { scheduler, stage, invoke, cutOff } = start(6);
+  invoke('a');
+  invoke('b');
+  const computing = { invocation: 'b', attempt: 1, node: 'a', function: '', forMs: 200 };
+  scheduler.receive({ type: 'scheduler.busy', worker: 'w3', computing });
+  cutOff('a');
+  expect(
+    stage.emitted.filter((one) => one.kind === 'invocation.started' && one.attempt === 2),
+  ).toMatchObject([
+    { invocation: 'a', cause: 'secret is long' },
+    { invocation: 'b', cause: 'A function computes for long: it gets a worker of its own.' },
+  ]);
 });

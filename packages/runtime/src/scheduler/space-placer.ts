@@ -1,8 +1,8 @@
 /**
  * Places the attempts of limited spaces, whose code may be anything. Such an attempt either shares workers
- * under a time slice, or has one worker to itself. So it never blocks anybody for longer than a slice.
+ * under a time slice, or has one worker to itself. So it blocks others only briefly.
  */
-import type { ExecutorId, Key, NodeId, SpaceId } from '@stormglass/core';
+import type { ExecutorId, Failure, Key, NodeId, SpaceId } from '@stormglass/core';
 import { SLICE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Fleet, WorkerState } from './fleet.ts';
@@ -26,11 +26,18 @@ const STARTING_MAX = 4;
 
 const flushingPlans = new WeakMap<Plan, boolean>();
 
-/** A flush must not be repeated after a cut-off. Mail may be: in a space it stays within the attempt. */
+const COMMENTS = /\/\/.*|\/\*[^]*?(?:\*\/|$)/gu;
+
+/**
+ * A flush must not be repeated after a cut-off. Mail may be: in a space it stays within the attempt. This
+ * guess only saves an attempt, since executors stop a time-sliced one before it flushes.
+ */
 function mayFlush(plan: Plan): boolean {
   const known =
     flushingPlans.get(plan) ??
-    [...plan.definitions.values()].some(({ source }) => /\bflush\b/u.test(source));
+    [...plan.definitions.values()].some(({ source }) =>
+      /\bflush\(/u.test(source.replaceAll(COMMENTS, '')),
+    );
   flushingPlans.set(plan, known);
   return known;
 }
@@ -87,8 +94,11 @@ export class SpacePlacer {
 
   /** Whether the spaces' share of the pool has room for the invocation. */
   #mayReserve(invocation: Invocation): boolean {
-    if (this.#reservations.size >= Math.max(1, this.#workersMax - UNRESERVED_WORKERS)) return false;
-    if (!this.#isRunaway(invocation)) return true;
+    const isRunaway = this.#isRunaway(invocation);
+    // A runaway never takes the last of several reservations.
+    const reservationsMax = this.#workersMax - UNRESERVED_WORKERS - (isRunaway ? 1 : 0);
+    if (this.#reservations.size >= Math.max(1, reservationsMax)) return false;
+    if (!isRunaway) return true;
     return (
       [...this.#reservations.keys()].filter((one) => this.#isRunaway(one)).length <
       RUNAWAY_WORKERS_MAX
@@ -110,9 +120,15 @@ export class SpacePlacer {
     this.#reservations.delete(invocation);
   }
 
-  onEnded(space: SpaceId, isTimedOut: boolean): void {
-    if (isTimedOut) this.#runaways.add(space);
+  /** An invocation that is cancelled, or that ends while it waits, shows nothing about the space's code. */
+  onOutcome({ plan: { space }, status }: Invocation, failure: Failure | undefined): void {
+    if (space === undefined || status === 'waiting' || failure?.type === 'cancelled') return;
+    if (failure?.type === 'timeout') this.#runaways.add(space);
     else this.#runaways.delete(space);
+  }
+
+  forget(space: SpaceId): void {
+    this.#runaways.delete(space);
   }
 
   #isRunaway({ plan }: Invocation): boolean {

@@ -10,15 +10,17 @@ import {
   startSession,
 } from '@stormglass/core';
 import { Executor } from '../executor/executor.ts';
-import type { CallListener, FunctionHost } from '../ports/function-host.ts';
+import type { CallListener, CpuBudget, FunctionHost } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { RoleStage } from './role-stage.ts';
 
 /** Runs its part of the DAG f → g, with f on w1 and g on w2. */
 export class ExecutorStage extends RoleStage {
   readonly calls: CallListener[] = [];
+  readonly cpuBudgets: (CpuBudget | undefined)[] = [];
   readonly #host: FunctionHost = {
-    start: (_call, listener) => {
+    start: (call, listener) => {
+      this.cpuBudgets.push(call.cpuBudget);
       this.calls.push(listener);
     },
     cancel: () => undefined,
@@ -43,8 +45,9 @@ export class ExecutorStage extends RoleStage {
     this.session = startSession({ invocation: 'i1', attempt: 1, level });
   }
 
-  start({ trace = false } = {}): void {
+  start(more: Partial<MessageOf<'executor.start'>> = {}): void {
     const definition = (name: string) => ({
+      space: more.space,
       name,
       version: 1,
       source: '',
@@ -75,7 +78,8 @@ export class ExecutorStage extends RoleStage {
       ]),
       session: this.session,
       timeoutMs: 10_000,
-      trace,
+      trace: false,
+      ...more,
     });
   }
 

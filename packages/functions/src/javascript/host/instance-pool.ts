@@ -155,6 +155,11 @@ export class InstancePool<Call> {
     }, IDLE_MS).unref();
   }
 
+  evict(versionId: string): void {
+    const instances = this.#functions.get(versionId);
+    if (instances !== undefined) this.#disposeIdle(instances);
+  }
+
   forgetEmpty(instances: FunctionInstances<Call>): void {
     if (instances.sandboxes.size > 0 || instances.waiting.size > 0) return;
     this.#functions.delete(functionVersionId(instances.definition));

@@ -202,3 +202,23 @@ test.each([
   expect(status).toBe('cut-off');
   host.close();
 });
+
+test('[SPACE5] short calls are cut off once they have used up their shared CPU budget', () => {
+  const host = createIsolateHost({ executor: 'w1/e1' });
+  const source = 'export default () => { for (let n = 0; n < 2e5; n++) Math.random(); }';
+  const definition = { ...defineFunction(source), space: 'a' };
+  const cpuBudget = { leftMs: 30 };
+  const statuses: string[] = [];
+  while (statuses.length < 200 && !statuses.includes('cut-off')) {
+    host.start(
+      { id: 'short', definition, arguments: [], sliceMs: 1_000, cpuBudget },
+      {
+        request: () => undefined,
+        log: () => undefined,
+        finished: ({ status }) => void statuses.push(status),
+      },
+    );
+  }
+  expect([...new Set(statuses)]).toEqual(['returned', 'cut-off']);
+  host.close();
+});

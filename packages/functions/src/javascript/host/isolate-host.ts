@@ -191,6 +191,12 @@ class ActiveCall {
     return ticket;
   }
 
+  charge(cpuMs: number): void {
+    this.cpuMs += cpuMs;
+    const { cpuBudget } = this.call;
+    if (cpuBudget !== undefined) cpuBudget.leftMs -= cpuMs;
+  }
+
   noteEntered(nowMs: number): void {
     this.#enteredMs = nowMs;
     this.#requests = 0;
@@ -288,6 +294,8 @@ class IsolateHost implements FunctionHost {
     });
   };
 
+  readonly evict = (versionId: string): void => gate.run(() => this.#pool.evict(versionId));
+
   readonly pinnedFunctions = (): readonly string[] => this.#pool.functionNames();
 
   readonly close = (): void => {
@@ -375,8 +383,7 @@ class IsolateHost implements FunctionHost {
     const sandbox = room === 'new' ? this.#makeSandbox(call.definition) : room;
     const instance = sandbox.open();
     active.instance = instance;
-    const isSliced = call.definition.space !== undefined;
-    this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isSliced });
+    this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isLoad: true });
     if (active.isOver) {
       if (room === 'new') sandbox.dispose();
       else instance.release();
@@ -405,8 +412,8 @@ class IsolateHost implements FunctionHost {
   }
 
   /** Runs one entry under the call's time limit, then reports the calls that have finished. */
-  #enter(active: ActiveCall, action: (timeoutMs: number) => void, { isSliced = true } = {}): void {
-    const { definition, id, sliceMs = Number.POSITIVE_INFINITY } = active.call;
+  #enter(active: ActiveCall, action: (timeoutMs: number) => void, { isLoad = false } = {}): void {
+    const { definition, id, cpuBudget, sliceMs = Number.POSITIVE_INFINITY } = active.call;
     const enteredMs = performance.now();
     active.noteEntered(enteredMs);
     const leftMs = Math.ceil(Math.min(active.deadlineMs - enteredMs, definition.timeoutMs));
@@ -415,10 +422,12 @@ class IsolateHost implements FunctionHost {
       return;
     }
     // In a limited space, a loop that yields now and then uses up its slice too.
-    if (active.cpuMs > sliceMs) {
+    const isUsedUp = active.cpuMs > sliceMs || (cpuBudget !== undefined && cpuBudget.leftMs <= 0);
+    if (isUsedUp && !isLoad) {
       this.#interrupt(active, { status: 'cut-off' });
       return;
     }
+    const isSliced = !isLoad || definition.space !== undefined;
     const isCutOff = isSliced && sliceMs < leftMs;
     const cpuBeforeMs = isCutOff && definition.space !== undefined ? threadCpuMs() : undefined;
     const timeoutMs = isCutOff ? sliceMs : leftMs;
@@ -427,7 +436,7 @@ class IsolateHost implements FunctionHost {
     this.#watch?.enter(id, leftMs, definition.space === undefined ? definition.name : UNNAMED);
     try {
       action(timeoutMs);
-      if (cpuBeforeMs !== undefined) active.cpuMs += threadCpuMs() - cpuBeforeMs;
+      if (cpuBeforeMs !== undefined) active.charge(threadCpuMs() - cpuBeforeMs);
     } catch (error) {
       const isStarved =
         cpuBeforeMs !== undefined && threadCpuMs() - cpuBeforeMs < STARVED_CPU_MS_MAX;
