@@ -50,7 +50,8 @@ import { peopleRoutes } from './routes/people.ts';
 import { questionRoutes } from './routes/questions.ts';
 import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
-import { exportSpaces, spaceRoutes } from './routes/spaces.ts';
+import { exportSpaces } from './routes/spaces-export.ts';
+import { spaceRoutes } from './routes/spaces.ts';
 import { addStudio } from './routes/studio.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
 import fastify, {

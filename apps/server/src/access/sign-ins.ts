@@ -51,9 +51,11 @@ export const detailOf = ({ person, name, role, space, until }: SignIn): PersonDe
 
 const expiryMs = ({ until }: SignIn): number => (until === null ? Infinity : Date.parse(until));
 
+export const PERSONAL_SPACE_PREFIX = 'p-';
+
 function spaceOf(person: string, role: AccessRole): string {
   if (role === 'owner') return OWNER.space;
-  return role === 'follow' ? 'class' : `p-${person}`;
+  return role === 'follow' ? 'class' : PERSONAL_SPACE_PREFIX + person;
 }
 
 export const bearerOf = ({ authorization = '' }: IncomingHttpHeaders): string | undefined =>

@@ -176,7 +176,8 @@ export class Catalog {
         return fail({ type: 'name-taken', detail, [kind]: to });
       }
       const intent = { kind, from, to };
-      const refused = this.#cluster.folder?.reserve(this.#bytesOf(intent));
+      const { folder, disk = folder } = this.#cluster;
+      const refused = disk?.reserve(this.#bytesOf(intent));
       if (refused !== undefined) return fail(refused);
       await this.#cluster.ownStore.save([{ key: RENAME_KEY, bytes: renameCodec.encode(intent) }]);
       await this.#finish(intent);

@@ -8,7 +8,7 @@ interface ClassPart {
   readonly onPersonLeft?: (person: PersonDetail) => Promise<unknown>;
   /** Deletes the class's data. Everybody but the owner is signed out by then. */
   readonly onClosed?: () => Promise<unknown>;
-  /** The fields that this part adds to the export. */
+  /** The fields that this part adds to the export. A long array can be an async iterable. */
   readonly exportFields?: () => Promise<Readonly<Record<string, unknown>>>;
 }
 

@@ -42,6 +42,8 @@ export interface Cluster extends Pick<
   readonly ownStore: Store;
   /** Absent if the stores are in memory. */
   readonly folder?: DataFolder;
+  /** Takes the place of `folder` in a space other than `main`. */
+  readonly disk?: Pick<DataFolder, 'reserve'> | undefined;
   readonly conditions: Conditions;
   /** The events of all processes, in causal order. */
   readonly log: EventLog;

@@ -16,12 +16,13 @@ export const storeOfSpace = (main: Cluster, space: SpaceId): Store =>
 /** The space's log receives events until it is removed from the router. */
 export function clusterOfSpace(main: Cluster, space: SpaceId, logger: Logger): Cluster {
   // The data folder reports on the records of all spaces, so only `main` has it.
-  const { folder: _folder, ...shared } = main;
+  const { folder, ...shared } = main;
   const { log, images } = createLogWithImages(SPACE_BOUNDS.logEvents, SPACE_BOUNDS.logLength);
   main.router.add(space, log);
   return {
     ...shared,
     space,
+    disk: folder,
     gateway: main.client.in(space),
     ownStore: storeOfSpace(main, space),
     conditions: new Conditions(logger),

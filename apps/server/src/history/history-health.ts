@@ -34,6 +34,7 @@ export class HistoryHealth {
   onOpened(): void {
     const identity = identityOf(this.#path);
     this.onWritten();
+    clearInterval(this.#timer);
     this.#timer = setInterval(() => {
       const wasMissing = this.#isMissing;
       this.#isMissing = identityOf(this.#path) !== identity;

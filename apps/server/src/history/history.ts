@@ -40,6 +40,7 @@ export interface HistoryDependencies {
 const DRIFT_MS_MIN = 250;
 
 const REOPEN_MS = 5_000;
+const REOPEN_AFTER_CRASH_MS = 1_000;
 
 export class RunHistory {
   readonly #deps: HistoryDependencies;
@@ -59,6 +60,8 @@ export class RunHistory {
   #isFailing = false;
   #health: HistoryHealth | undefined;
   #reopen: NodeJS.Timeout | undefined;
+  #reopened: Promise<void> | undefined;
+  #isClosed = false;
   readonly #pastValues = new PastValueBatch((values) => {
     // The blocks with the same merges report a failing disk, and its recovery.
     this.#file?.service.addPastValues(values).catch(() => undefined);
@@ -78,8 +81,16 @@ export class RunHistory {
     } catch (error) {
       health.onError(error);
       if (health.failureOf(error)?.type !== 'storage-full') return;
-      this.#reopen = setTimeout(() => void this.open(settings), REOPEN_MS);
+      this.#reopenLater(settings, REOPEN_MS);
     }
+  }
+
+  #reopenLater(settings: HistorySettings, delayMs: number): void {
+    clearTimeout(this.#reopen);
+    if (this.#isClosed) return;
+    this.#reopen = setTimeout(() => {
+      this.#reopened = this.open(settings);
+    }, delayMs);
   }
 
   /** The largest ordinal so far, earlier starts of the server included. */
@@ -93,6 +104,8 @@ export class RunHistory {
       this.#file = undefined;
       health.onError(error);
       service.$close(new Error(error instanceof Error ? error.message : String(error)));
+      // In a shared thread, the cause is most likely another history.
+      if (this.#deps.thread !== undefined) this.#reopenLater(settings, REOPEN_AFTER_CRASH_MS);
     });
     const service = createBirpc<HistoryService>(
       {},
@@ -111,6 +124,7 @@ export class RunHistory {
       await this.#thread.disconnect(port);
       throw error;
     });
+    this.#lost += this.#block.ended.length;
     this.#block = new OpenBlock(newest.block + 1);
     this.#lastOrdinal = Math.max(this.#lastOrdinal, newest.ordinal);
     this.#bytesMax = settings.bytesMax;
@@ -174,7 +188,9 @@ export class RunHistory {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     clearTimeout(this.#reopen);
+    await this.#reopened;
     this.#health?.close();
     this.#pastValues.flush();
     this.#write();

@@ -21,6 +21,12 @@ export type HttpAnswer =
       /** The text is a problem document, which is JSON whatever the client accepts. */
       readonly isProblem?: boolean;
     }
+  | {
+      /** A JSON file that may not fit into memory. A failure half way breaks the connection. */
+      readonly kind: 'download';
+      readonly fileName: string;
+      readonly chunks: AsyncIterable<string>;
+    }
   | { readonly kind: 'text'; readonly status: number; readonly text: string; readonly type: string }
   | { readonly kind: 'problem'; readonly problem: Problem }
   | { readonly kind: 'empty'; readonly headers?: Readonly<Record<string, string>> };
@@ -105,6 +111,16 @@ export function sendAnswer(
         .code(204)
         .headers(answer.headers ?? {})
         .send();
+      return undefined;
+    case 'download':
+      reply
+        .headers({
+          'content-type': 'application/json; charset=utf-8',
+          'content-disposition': `attachment; filename="${answer.fileName}"`,
+          'cache-control': 'no-store',
+          'x-content-type-options': 'nosniff',
+        })
+        .send(Readable.from(answer.chunks, { objectMode: false }));
       return undefined;
     case 'text':
       reply.code(answer.status).header('content-type', answer.type).send(answer.text);

@@ -11,6 +11,7 @@ import { matchesRecord, newestFirst, type RunFilter } from '../history/run-filte
 import { listed, type RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { EventLog } from '../live/event-log.ts';
+import { oneAtATime } from '../http/one-at-a-time.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, type InvocationRecord } from './invocation-record.ts';
 
@@ -86,12 +87,25 @@ export class RunDirectory {
     return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : recorded.reached };
   }
 
-  async hasRoomForPin(): Promise<boolean> {
+  /** Returns false if the space has too many pins. */
+  async pinIfRoom(id: InvocationId): Promise<boolean> {
     const { pinsMax } = this.#deps;
-    if (pinsMax === undefined) return true;
-    const { runs } = await this.list({ targets: [], pinned: true }, pinsMax);
-    return runs.length < pinsMax;
+    if (pinsMax !== undefined) return this.#countAndPin({ id, pinsMax });
+    await this.pin(id, true);
+    return true;
   }
+
+  readonly #countAndPin = oneAtATime(
+    async ({ id, pinsMax }: { id: InvocationId; pinsMax: number }) => {
+      // A run that has just ended may not be pinned in the history yet.
+      const pinned = new Set(this.#pinnedEarly);
+      const { runs } = await this.list({ targets: [], pinned: true }, pinsMax);
+      for (const run of runs) pinned.add(run.id);
+      if (pinned.add(id).size > pinsMax) return false;
+      await this.pin(id, true);
+      return true;
+    },
+  );
 
   async pin(id: InvocationId, pinned: boolean): Promise<void> {
     const { invocations, history, store } = this.#deps;

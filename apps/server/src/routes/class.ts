@@ -5,9 +5,9 @@ import { classDetail, classExport } from '@stormglass/contract';
 import type { Classroom } from '../class/classroom.ts';
 import { NO_CONTENT, privateJson } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
+import { jsonChunks } from '../http/json-chunks.ts';
 
 const common = { path: '/api/v1/class', tag: 'Class', problems: [] } as const;
-const AS_DOWNLOAD = { 'content-disposition': 'attachment; filename="stormglass-class.json"' };
 
 export function classRoutes(classroom: Classroom): readonly Endpoint[] {
   const { invitations, reachability } = classroom;
@@ -28,7 +28,11 @@ export function classRoutes(classroom: Classroom): readonly Endpoint[] {
       action: 'Exporting the class',
       summary: 'Export people, answers, solutions and spaces',
       answers: { 200: { description: 'One file.', schema: classExport } },
-      handle: async () => privateJson(200, await classroom.export(), AS_DOWNLOAD),
+      handle: async () => ({
+        kind: 'download',
+        fileName: 'stormglass-class.json',
+        chunks: jsonChunks(await classroom.export()),
+      }),
     }),
     endpoint({
       ...common,

@@ -5,6 +5,7 @@
 import type { Problem } from '@stormglass/contract';
 import { MAIN_SPACE, must } from '@stormglass/core';
 import type { FastifyRequest } from 'fastify';
+import { roleNeeded } from '../access/role-needed.ts';
 import { boundReached, SPACE_BOUNDS } from '../cluster/space-bounds.ts';
 import { type HttpAnswer, refuse } from '../http/answer.ts';
 import { type Endpoint, paramOf } from '../http/endpoint.ts';
@@ -14,6 +15,11 @@ import type { SpaceServices } from '../spaces/space-services.ts';
 import type { ServerContext } from './server-context.ts';
 
 const ROOT = '/api/v1';
+
+const NO_OWN_SPACE: Admission = {
+  ok: false,
+  problem: roleNeeded('edit', 'Saving or running in a space of your own'),
+};
 
 const pathIn = (space: string, path: string): string =>
   `${ROOT}/spaces/${space}${path.slice(ROOT.length)}`;
@@ -43,6 +49,7 @@ function inSpace(
     !hasPrefix && caller?.role === 'owner' && caller.space === MAIN_SPACE;
   const admit = (request: FastifyRequest): Admission => {
     const caller = must(request.caller, 'an endpoint that needs a role has a caller');
+    if (!hasPrefix && action === 'change' && caller.role === 'follow') return NO_OWN_SPACE;
     const admitted = spaces.admit(
       caller,
       hasPrefix ? paramOf(request, 'space') : caller.space,

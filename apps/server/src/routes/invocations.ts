@@ -175,9 +175,8 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       handle: (input, { pinned }) =>
         withRun(context, input, async (run) => {
           if (!history.isRecording) return refuse(problemFor('invalid-request', NO_HISTORY));
-          if (pinned && run.isPinned !== true && !(await runs.hasRoomForPin()))
-            return refuseFailure(boundReached('pins'));
-          await runs.pin(run.id, pinned);
+          if (!pinned) await runs.pin(run.id, false);
+          else if (!(await runs.pinIfRoom(run.id))) return refuseFailure(boundReached('pins'));
           return jsonText(200, statusText(catalog, { ...run, isPinned: pinned }));
         }),
     }),

@@ -13,13 +13,12 @@ import {
 } from '@stormglass/contract';
 import { isSpaceId } from '@stormglass/core';
 import { roleNeeded } from '../access/role-needed.ts';
+import { PERSONAL_SPACE_PREFIX } from '../access/sign-ins.ts';
 import { type HttpAnswer, json, NO_CONTENT, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import { problemFor, shown } from '../http/problem-document.ts';
 import { refusalOf } from '../spaces/space-rights.ts';
 import type { Space } from '../spaces/space.ts';
-import { dagDetailOf } from './dags.ts';
-import { functionDetailOf } from './functions.ts';
 import type { ServerContext } from './server-context.ts';
 
 const common = { tag: 'Spaces', path: '/api/v1/spaces/{space}', needs: 'follow' } as const;
@@ -68,6 +67,10 @@ function checkNewSpace(caller: PersonDetail, name: string): HttpAnswer | undefin
     return refuse(
       roleNeeded('present', 'Creating a space', 'Add people to your own space instead.'),
     );
+  if (name.startsWith(PERSONAL_SPACE_PREFIX)) {
+    const reserved = `Names that start with ${PERSONAL_SPACE_PREFIX} are personal. Choose another.`;
+    return refuse(problemFor('invalid-name', reserved));
+  }
   if (isSpaceId(name)) return undefined;
   const detail =
     'The name of a space has 1 to 64 letters, digits, _ and -, and does not start with -; ' +
@@ -180,23 +183,4 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
       },
     }),
   ];
-}
-
-/** The spaces' part of the class's export: the sources and DAGs of every space that closing deletes. */
-export function exportSpaces({
-  spaces,
-  cluster,
-}: ServerContext): Promise<{ spaces: readonly object[] }> {
-  const exported = spaces.all().flatMap(({ record }) => {
-    const registry = cluster.scheduler.registryOf(record.id);
-    if (record.kind === 'main' || registry.functions().length === 0) return [];
-    return {
-      space: record.name,
-      title: record.title,
-      people: spaces.peopleOf(record),
-      functions: registry.functions().map(functionDetailOf),
-      dags: registry.dags().map(dagDetailOf),
-    };
-  });
-  return Promise.resolve({ spaces: exported });
 }

@@ -2,7 +2,7 @@
  * Copies of DAGs and lessons, over HTTP.
  */
 import { StoreRefusal } from '@stormglass/runtime';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { makeTestClass } from '../testkit/test-class.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 
@@ -95,6 +95,7 @@ test.each(['a full disk', 'a crash'])(
   'a copy that ends at its last step by %s is undone',
   async (fault) => {
     await using before = await startWithHotel();
+    await before.owner.send('POST', '/spaces/class/dags/hotel/invocations', inputs);
     const { nodeStore } = before.cluster;
     const save = nodeStore.save.bind(nodeStore);
     const crashed = Promise.withResolvers<void>();
@@ -112,6 +113,10 @@ test.each(['a full disk', 'a crash'])(
       fault === 'a crash'
         ? await makeTestClass(await startTestCluster({ restarts: before.cluster }))
         : before;
+    expect(await room.owner.json('GET', `/spaces/${before.space}`)).toMatchObject({
+      functions: 0,
+      keys: 0,
+    });
     for (const kind of ['functions', 'dags', 'keys'])
       expect((await room.owner.send('GET', `/spaces/${before.space}/${kind}`)).json()).toEqual({
         [kind]: [],
@@ -130,3 +135,48 @@ test('every lesson can be copied into one space, and runs there', async () => {
     expect(ran.statusCode, `${id}: ${ran.body}`).toBe(200);
   }
 });
+
+test('without a trace, a copy from main takes only the keys that its sources and inputs name', async () => {
+  await using room = await makeTestClass();
+  const { send } = room.owner;
+  await send('PUT', '/functions/visit', { source: VISIT });
+  await send('PUT', '/dags/hotel', { nodes: [{ id: 'desk', function: 'visit' }] });
+  for (const key of ['room/ann', 'who', 'private'])
+    await send('PUT', `/keys/${key}`, { value: 'ann' });
+  await send('POST', '/dags/hotel/invocations', {
+    arguments: { desk: { who: { $ref: 'who' } } },
+    trace: 'off',
+  });
+  await send('POST', '/spaces/class/copies', { from: { ...from, space: 'main' }, data: true });
+  expect((await send('GET', '/spaces/class/keys')).json().keys).toMatchObject(
+    ['guests', 'room/ann', 'visits', 'who'].map((key) => ({ key })),
+  );
+});
+
+test.each(['a restart', 'the next copy'])(
+  'a refused undo is finished by %s, and spares later writes',
+  async (trigger) => {
+    await using before = await startWithHotel();
+    const { nodeStore } = before.cluster;
+    const { save } = nodeStore;
+    let isFull = false;
+    const disk = vi.spyOn(nodeStore, 'save').mockImplementation((entries, removed) => {
+      isFull ||= entries.some(({ key }) => key.startsWith('dags/'));
+      return isFull
+        ? Promise.reject(new StoreRefusal({ type: 'storage-full', detail: 'No room.' }))
+        : save(entries, removed);
+    });
+    expect((await before.copy({ from, data: true })).json().type).toBe('storage-full');
+    disk.mockRestore();
+    await before.send('PUT', '/keys/ann', { value: 'Ann' });
+    await before.send('PUT', '/functions/visit', { source: 'export default () => 1' });
+    if (trigger === 'the next copy') await before.copy({ from });
+    await using room =
+      trigger === 'a restart'
+        ? await makeTestClass(await startTestCluster({ restarts: before.cluster }))
+        : before;
+    const get = (path: string) => room.owner.json('GET', `/spaces/${before.space}/${path}`);
+    expect(await get('keys')).toMatchObject({ keys: [{ key: 'ann' }] });
+    expect(await get('functions/visit')).toMatchObject({ source: 'export default () => 1' });
+  },
+);

@@ -18,13 +18,13 @@ import {
   succeed,
   valueOf,
 } from '@stormglass/core';
-import { storedCodec } from '@stormglass/node';
-import { failureOfRefusal, ignoreRefusal } from '@stormglass/runtime';
-import * as z from 'zod';
+import { failureOfRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
+import { etagOfDefinition } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { oneAtATime } from './one-at-a-time.ts';
+import { type Additions, CopyIntent, digestOf } from './copy-intent.ts';
+import { oneAtATime } from '../http/one-at-a-time.ts';
 
 export interface CopiedKey {
   readonly key: Key;
@@ -44,15 +44,6 @@ export interface Original {
 interface Plan extends Original {
   readonly answer: CopyMade;
 }
-
-const INTENT_KEY = 'copy';
-const additions = z.object({
-  dag: z.string(),
-  functions: z.array(z.string()),
-  keys: z.array(z.string()),
-});
-type Additions = z.infer<typeof additions>;
-const codec = storedCodec((stored) => additions.parse(stored));
 
 const IF_ABSENT = { ifNoneMatch: '*' } as const;
 const NAME_LENGTH_MAX = 64;
@@ -76,10 +67,12 @@ function freeName(wanted: string, isTaken: (name: string) => boolean): string {
 export class Copies {
   readonly #cluster: Cluster;
   readonly #catalog: Catalog;
+  readonly #intent: CopyIntent;
 
   constructor(cluster: Cluster, catalog: Catalog) {
     this.#cluster = cluster;
     this.#catalog = catalog;
+    this.#intent = new CopyIntent(cluster, catalog);
   }
 
   /** The answer that {@link take} would give if the space has room. */
@@ -88,28 +81,26 @@ export class Copies {
   }
 
   readonly take = oneAtATime(async (original: Original): Promise<Result<CopyMade>> => {
-    const { ownStore } = this.#cluster;
+    const notUndone = await this.#intent.retryUndo();
+    if (notUndone !== undefined) return fail(notUndone);
     const plan = await this.#plan(original);
     const noRoom = this.#checkRoom(plan);
     if (noRoom !== undefined) return fail(noRoom);
-    const { dag, functions } = plan.answer;
-    const intent = { dag, functions, keys: plan.keys.map(({ key }) => key) };
-    await ownStore.save([{ key: INTENT_KEY, bytes: codec.encode(intent) }]);
+    const { dag } = plan.answer;
+    await this.#intent.save({
+      dag,
+      functions: plan.functions.map(({ name, source }) => ({ name, digest: digestOf(source) })),
+      keys: plan.keys.map(({ key, value }) => ({ name: key, digest: digestOf(value) })),
+    });
     const added: Additions = { dag, functions: [], keys: [] };
     const failure = await this.#add(plan, added).catch(failureOfRefusal);
-    if (failure !== undefined) await this.#undo(added);
-    await ownStore.remove([INTENT_KEY]);
+    await (failure === undefined ? this.#intent.remove() : this.#intent.undo(added));
     return failure === undefined ? succeed(plan.answer) : fail(failure);
   });
 
   /** Call before the space takes requests. */
-  async undoInterrupted(): Promise<void> {
-    const { ownStore } = this.#cluster;
-    const bytes = await ownStore.load(INTENT_KEY).catch(ignoreRefusal);
-    if (bytes === undefined) return;
-    const intent = codec.decode(bytes);
-    if (this.#catalog.dags.named(intent.dag) === undefined) await this.#undo(intent);
-    await ownStore.remove([INTENT_KEY]).catch(ignoreRefusal);
+  undoInterrupted(): Promise<void> {
+    return this.#intent.recover();
   }
 
   async #plan(original: Original): Promise<Plan> {
@@ -168,21 +159,16 @@ export class Copies {
     for (const draft of functions) {
       const saved = await this.#catalog.putFunction(draft, IF_ABSENT);
       if (!saved.ok) return saved.failure;
-      added.functions.push(draft.name);
+      added.functions.push({ name: draft.name, etag: etagOfDefinition(saved.value.definition) });
     }
     const writes = await Promise.all(
       keys.map(async (copied) => {
         const written = await this.#cluster.gateway.write({ ...copied, precondition: IF_ABSENT });
-        if (written.ok) added.keys.push(copied.key);
+        if (written.ok) added.keys.push({ name: copied.key, etag: written.value.etag });
         return written;
       }),
     );
     const last = writes.find(({ ok }) => !ok) ?? (await this.#catalog.putDag(dag, IF_ABSENT));
     return last.ok ? undefined : last.failure;
-  }
-
-  async #undo({ functions, keys }: Additions): Promise<void> {
-    await Promise.all(keys.map((key) => this.#cluster.gateway.delete(key)));
-    for (const name of functions) await this.#catalog.remove('function', name).catch(ignoreRefusal);
   }
 }

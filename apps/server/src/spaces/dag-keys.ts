@@ -1,6 +1,7 @@
 /**
- * Finds the data of a DAG: the keys that its recent runs read or wrote, and those that its sources name.
- * Without a traced run nothing is known about computed keys, so all keys of the space count.
+ * Finds the data of a DAG: the keys that its recent runs read or wrote, and those that its sources and inputs
+ * name. Without a traced run nothing is known about computed keys, so all keys of the space count, except in
+ * `main`, whose other keys are private.
  */
 import type { EventRecord } from '@stormglass/contract';
 import {
@@ -8,6 +9,7 @@ import {
   fail,
   isKey,
   type Key,
+  MAIN_SPACE,
   type MergeOperand,
   type Result,
   SPACE_LIMITS,
@@ -17,13 +19,14 @@ import {
 } from '@stormglass/core';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { RunRecord } from '../history/run-record.ts';
-import { bytesOfKey, type CopiedKey } from './copies.ts';
+import { isReference } from '../http/read-body.ts';
+import { bytesOfKey, type CopiedKey, type Original } from './copies.ts';
+import { scanKeys } from './scan-keys.ts';
 import type { SpaceServices } from './space-services.ts';
 
 /** No further trace is read after this many characters. */
 const TRACES_LENGTH_MAX = 4 * 1024 * 1024;
 const LITERALS_MAX = 500;
-const PAGE_SIZE = 50;
 
 /** A string literal on one line. `more` is set if it only begins a name: `'a/' + b`, or a template. */
 const LITERAL =
@@ -34,10 +37,15 @@ interface Selection {
   readonly prefixes: Set<string>;
 }
 
+interface DagUsage {
+  readonly recent: readonly RunRecord[];
+  readonly sources: readonly string[];
+  readonly inputs: Original['arguments'];
+}
+
 async function select(
-  { runs }: SpaceServices,
-  recent: readonly RunRecord[],
-  sources: readonly string[],
+  { runs, cluster }: SpaceServices,
+  { recent, sources, inputs = {} }: DagUsage,
 ): Promise<Selection> {
   const selection: Selection = { keys: new Set(), prefixes: new Set() };
   let length = 0;
@@ -48,10 +56,14 @@ async function select(
     const records: readonly EventRecord[] = JSON.parse(events);
     for (const record of records) if ('key' in record) selection.keys.add(record.key);
   }
-  if (length === 0) return { keys: new Set(), prefixes: new Set(['']) };
+  if (length === 0 && cluster.space !== MAIN_SPACE)
+    return { keys: new Set(), prefixes: new Set(['']) };
   for (const { groups } of sources.join('\n').matchAll(LITERAL).take(LITERALS_MAX)) {
     const { text = '', more } = groups ?? {};
     if (isKey(text)) selection[more === undefined ? 'keys' : 'prefixes'].add(text);
+  }
+  for (const input of Object.values(inputs).flatMap((node) => Object.values(node))) {
+    if (isReference(input) && typeof input.$ref === 'string') selection.keys.add(input.$ref);
   }
   return selection;
 }
@@ -64,14 +76,7 @@ async function* entriesOf(
     const capsule = await gateway.get(key);
     if (capsule !== undefined) yield [key, capsule];
   }
-  for (const prefix of prefixes) {
-    let after: Key | undefined;
-    do {
-      const { entries, complete } = await gateway.scan({ prefix, after, limit: PAGE_SIZE });
-      yield* entries;
-      after = complete ? undefined : entries.at(-1)?.[0];
-    } while (after !== undefined);
-  }
+  for (const prefix of prefixes) yield* scanKeys(gateway, prefix);
 }
 
 function operandOf(capsule: Capsule, value: string): MergeOperand | undefined {
@@ -95,11 +100,10 @@ function operandOf(capsule: Capsule, value: string): MergeOperand | undefined {
 /** Fails as soon as the keys are more than any space holds. */
 export async function keysOfDag(
   services: SpaceServices,
-  recent: readonly RunRecord[],
-  sources: readonly string[],
+  usage: DagUsage,
 ): Promise<Result<readonly CopiedKey[]>> {
   const found = new Map<Key, CopiedKey>();
-  const selection = await select(services, recent, sources);
+  const selection = await select(services, usage);
   let bytes = 0;
   for await (const [key, capsule] of entriesOf(services.cluster, selection)) {
     const value = found.has(key) ? undefined : valueOf(capsule);

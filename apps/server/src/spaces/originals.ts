@@ -28,14 +28,14 @@ export async function originalOfDag(
   const targets = [{ kind: 'dag', name, id: idOf(dag) }] as const;
   const { runs: recent } = await runs.list({ targets }, withData ? RECENT_RUNS : 1);
   const sources = functions.map(({ source }) => source);
-  const keys = withData ? await keysOfDag(services, recent, sources) : succeed([]);
-  if (!keys.ok) return keys;
   // A listed run has only the beginning of long arguments.
   const text = (recent[0] && (await runs.find(recent[0].id)))?.arguments ?? '';
   const inputs: Original['arguments'] =
     text === '' || text.length > SPACE_BOUNDS.bodyBytes
       ? examples.list.find((example) => example.dag === dag.name)?.arguments
       : JSON.parse(text);
+  const keys = withData ? await keysOfDag(services, { recent, sources, inputs }) : succeed([]);
+  if (!keys.ok) return keys;
   return succeed({ dag, functions, keys: keys.value, arguments: inputs });
 }
 

@@ -8,6 +8,7 @@ import { ignoreRefusal, StoreRefusal } from '@stormglass/runtime';
 import type { SignIns } from '../access/sign-ins.ts';
 import { HistoryThread } from '../history/history-thread.ts';
 import { problemOf } from '../http/problem-document.ts';
+import { SpaceEraser } from './space-eraser.ts';
 import {
   CLASS_SPACE,
   newRecord,
@@ -30,6 +31,7 @@ export class SpaceDirectory {
   readonly main: Space;
   readonly #deps: SpaceDependencies;
   readonly #signIns: SignIns;
+  readonly #eraser: SpaceEraser;
   readonly #byName = new Map<string, Space>();
   readonly #listeners = new Set<() => void>();
 
@@ -39,22 +41,21 @@ export class SpaceDirectory {
     // The history of `main` keeps a thread to itself.
     this.#deps = { ...deps, historyThread: new HistoryThread() };
     this.#signIns = signIns;
+    this.#eraser = new SpaceEraser(deps.logger);
   }
 
-  /** Starts `main`, loads the other records, and finishes the deletes that a restart interrupted. */
+  /** Starts `main` and loads the other records. Interrupted deletes go on in the background. */
   async load(): Promise<void> {
     await this.main.resume();
     const range = { prefix: RECORD_PREFIX, limit: Number.MAX_SAFE_INTEGER };
     const stored = await this.#deps.cluster.ownStore.scan(range);
-    await Promise.all(
-      stored.map(({ bytes }) => {
-        const record = recordCodec.decode(bytes);
-        const space = new Space(this.#deps, record, true);
-        if (record.isDeleted === true) return space.erase().catch(ignoreRefusal);
-        this.#byName.set(record.name, space);
-        return space.resume().catch(ignoreRefusal);
-      }),
+    const spaces = stored.map(
+      ({ bytes }) => new Space(this.#deps, recordCodec.decode(bytes), true),
     );
+    const live = spaces.filter(({ record }) => record.isDeleted !== true);
+    for (const space of live) this.#byName.set(space.record.name, space);
+    await Promise.all(live.map((space) => space.resume().catch(ignoreRefusal)));
+    for (const space of spaces) if (space.record.isDeleted === true) void this.#eraser.erase(space);
   }
 
   find(name: string): Space | undefined {
@@ -101,7 +102,7 @@ export class SpaceDirectory {
     this.#notify();
   }
 
-  /** The spaces are gone once that is durable. If removing their data fails, the next start finishes it. */
+  /** The spaces are gone once that is durable. If removing their data fails, it is retried later. */
   async delete(spaces: readonly Space[]): Promise<void> {
     const marked: Space[] = [];
     const outcomes = await Promise.allSettled(
@@ -112,7 +113,7 @@ export class SpaceDirectory {
       }),
     );
     this.#notify();
-    await Promise.all(marked.map((space) => space.erase().catch(ignoreRefusal)));
+    await Promise.all(marked.map((space) => this.#eraser.erase(space)));
     // A space that another request has deleted meanwhile is no failure.
     const failed = outcomes[spaces.findIndex(({ record }) => record.isDeleted !== true)];
     if (failed?.status === 'rejected') throw failed.reason;
@@ -150,6 +151,7 @@ export class SpaceDirectory {
   };
 
   async close(): Promise<void> {
+    this.#eraser.close();
     await Promise.all(Array.from(this.#byName.values(), (space) => space.close()));
   }
 

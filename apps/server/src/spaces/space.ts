@@ -13,7 +13,8 @@ import { SPACE_BOUNDS } from '../cluster/space-bounds.ts';
 import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
-import { oneAtATime } from './one-at-a-time.ts';
+import { CopyIntent } from './copy-intent.ts';
+import { oneAtATime } from '../http/one-at-a-time.ts';
 import { RECORD_PREFIX, recordCodec, type SpaceRecord } from './space-record.ts';
 import {
   type ManagedServices,
@@ -118,22 +119,30 @@ export class Space {
     }
   }
 
-  /** After a restart, starts the services if they have accepted invocations to run. `main` always starts. */
+  /** After a restart, starts the services of `main`, and of a space with interrupted runs or a copy. */
   async resume(): Promise<void> {
-    if (this.#record.kind === 'main' || (await DurableQueue.hasRecords(this.#store())))
+    if (
+      this.#record.kind === 'main' ||
+      (await DurableQueue.hasRecords(this.#store())) ||
+      (await CopyIntent.isIn(this.#store()))
+    )
       await this.use(() => undefined);
   }
 
-  /** Removes all data of a space that is marked as deleted, and its record last. Can be repeated. */
-  async erase(): Promise<void> {
-    const { cluster } = this.#deps;
-    const { id } = this.#record;
+  /** Ends the runs and the services of a space that is marked as deleted. Can be repeated. */
+  async stop(): Promise<void> {
     const cancelRuns = () => this.#managed?.services.invocations.cancelAll();
     await cancelRuns();
     await Promise.allSettled(this.#uses);
     // A request that was under way may have started another run.
     await cancelRuns();
     await this.close();
+  }
+
+  /** Removes all data of a stopped space, and its record last. Can be repeated. */
+  async erase(): Promise<void> {
+    const { cluster } = this.#deps;
+    const { id } = this.#record;
     const cleared = await cluster.client.in(id).clear();
     if (!cleared.ok) throw new StoreRefusal(cleared.failure);
     await removeAll(this.#store());

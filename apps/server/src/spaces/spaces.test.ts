@@ -1,11 +1,15 @@
 /**
  * Rights, limits and the life of spaces, over HTTP.
  */
-import { expect, test } from 'vitest';
+import { StoreRefusal } from '@stormglass/runtime';
+import { pino } from 'pino';
+import { expect, test, vi } from 'vitest';
+import { makeTestApp } from '../testkit/test-app.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 
 const ONE = { source: 'export default () => 1' };
+const NO_ROOM = { type: 'storage-full', detail: 'No room.' } as const;
 const ASYNC = { prefer: 'respond-async' };
 
 test('each role reads and changes only its spaces', async () => {
@@ -32,6 +36,11 @@ test('each role reads and changes only its spaces', async () => {
   for (const { send, space } of [fay, ed, { ...owner, space: 'main' }])
     expect((await send('GET', '/keys/k')).json().value).toBe(space);
   expect((await fay.send('POST', '/functions/f/invocations')).json()).toMatchObject({
+    needs: 'edit',
+    detail: 'Saving or running in a space of your own needs Edit. Ask the person who invited you.',
+  });
+  expect((await pia.send('PUT', `/spaces/p-${fay.person}`)).json().type).toBe('invalid-name');
+  expect((await ed.send('POST', '/spaces/class/functions/f/invocations')).json()).toMatchObject({
     needs: 'present',
     detail: 'Changing the class space needs Present. Take a copy to your own space.',
   });
@@ -157,11 +166,12 @@ test('a delete ends the runs and leaves nothing for a new space of the same name
     expect((await owner.send('GET', '/spaces/team/keys')).json().type).toBe('space-not-found');
     expect(cluster.scheduler.statistics().running).toBe(0);
     expect(await cluster.ownStore.count('space')).toBe(0);
+    expect(await cluster.nodeStore.count('!answer/')).toBe(0);
     expect(await cluster.nodeStore.count('user@')).toBe(0);
   }
 });
 
-test('a restart finishes a delete', async () => {
+test('a restart finishes a delete, and does not wait for it', async () => {
   await using before = await makeTestClass();
   await before.owner.send('PUT', '/spaces/class/keys/k', { value: 1 });
   // Without its roles the cluster never answers, so the delete stops after its first step.
@@ -171,7 +181,78 @@ test('a restart finishes a delete', async () => {
     .poll(async () => (await before.owner.send('GET', '/spaces/class')).json().keys)
     .toBe(0);
   expect(await before.cluster.nodeStore.count('user@')).toBe(1);
-  await using room = await makeTestClass(await startTestCluster({ restarts: before.cluster }));
-  const { cluster } = room;
-  expect(await cluster.nodeStore.count('user@')).toBe(0);
+  const cluster = await startTestCluster({ restarts: before.cluster });
+  const { save } = cluster.nodeStore;
+  const started = Promise.withResolvers<void>();
+  vi.spyOn(cluster.nodeStore, 'save').mockImplementation((...write) =>
+    started.promise.then(() => save(...write)),
+  );
+  await using room = await makeTestClass(cluster);
+  started.resolve();
+  await expect.poll(() => room.cluster.nodeStore.count('user@')).toBe(0);
+});
+
+test('a refused delete is logged and retried', async () => {
+  const lines: string[] = [];
+  const logger = pino({ level: 'warn' }, { write: (line) => void lines.push(line) });
+  await using server = await makeTestApp({ logger });
+  const { ownStore } = server.cluster;
+  await server.send('PUT', '/api/v1/spaces/team');
+  vi.spyOn(ownStore, 'remove').mockRejectedValueOnce(new StoreRefusal(NO_ROOM));
+  expect((await server.send('DELETE', '/api/v1/spaces/team')).statusCode).toBe(204);
+  expect(lines.join('')).toContain('could not be removed');
+  await expect.poll(() => ownStore.count('space'), { timeout: 10_000 }).toBe(0);
+});
+
+test('a save in main waits for only a few deletes while the class closes', async () => {
+  await using room = await makeTestClass();
+  const { owner, cluster } = room;
+  for (let space = 0; space < 8; space += 1) {
+    await owner.send('PUT', `/spaces/s${space}`);
+    for (const name of 'abcd') await owner.send('PUT', `/spaces/s${space}/functions/${name}`, ONE);
+  }
+  await owner.send('PUT', '/functions/one', ONE);
+  const { save } = cluster.nodeStore;
+  const disk = Promise.withResolvers<void>();
+  const saves = vi
+    .spyOn(cluster.nodeStore, 'save')
+    .mockImplementation((...write) => disk.promise.then(() => save(...write)));
+  const closed = owner.send('DELETE', '/class').then(({ statusCode }) => statusCode);
+  await expect.poll(() => saves.mock.calls).toHaveLength(1);
+  const changed = cluster.gateway.register({ type: 'delete-function', name: 'one' });
+  disk.resolve();
+  await changed;
+  expect(await closed).toBe(204);
+  const keys = saves.mock.calls.flatMap(([entries]) => entries.map(({ key }) => key));
+  expect(keys.slice(0, 5)).toContain('functions/one');
+  expect(await cluster.ownStore.count('space')).toBe(0);
+});
+
+test('the export has the keys of every space but main', async () => {
+  await using room = await makeTestClass();
+  const { owner } = room;
+  const keys = Array.from({ length: 60 }, (_none, at) => ({
+    key: `k${100 + at}`,
+    kind: 'register',
+    value: { text: `"é${at}` },
+  }));
+  for (const { key, value } of keys)
+    await owner.send('PUT', `/spaces/class/keys/${key}`, { value });
+  await owner.send('PUT', '/keys/private', { value: 1 });
+  await owner.send('PUT', '/spaces/team');
+  await owner.send('PUT', '/spaces/team/functions/one', ONE);
+  expect(await owner.json('GET', '/class/export')).toMatchObject({
+    spaces: [
+      { space: 'class', keys },
+      { space: 'team', keys: [] },
+    ],
+  });
+});
+
+test('a rename in a space does not begin on a full disk', async () => {
+  await using room = await makeTestClass();
+  Object.assign(room.cluster, { folder: { reserve: () => NO_ROOM } });
+  const { send } = await room.join('edit', 'Ann');
+  await send('PUT', '/functions/one', ONE);
+  expect((await send('PATCH', '/functions/one', { name: 'two' })).json().type).toBe('storage-full');
 });

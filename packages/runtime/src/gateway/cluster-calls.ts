@@ -1,7 +1,15 @@
 /**
  * The gateway's requests to the other roles, shared by all spaces. Every key here is qualified.
  */
-import type { Capsule, InvocationId, Key, WorkerId, WriterId } from '@stormglass/core';
+import {
+  type Capsule,
+  type InvocationId,
+  type Key,
+  qualify,
+  type SpaceId,
+  type WorkerId,
+  type WriterId,
+} from '@stormglass/core';
 import { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
@@ -135,6 +143,14 @@ export class ClusterCalls {
         }),
       ),
     );
+  }
+
+  clearAnswers(space: SpaceId): Promise<MessageOf<'storage.write-result'>> {
+    return this.#requestWithRetry('storage.write-result', this.#ownerOf(qualify(space, '')), {
+      type: 'storage.clear-answers',
+      ...this.envelope(),
+      space,
+    });
   }
 
   #ownerOf(key: Key): string {

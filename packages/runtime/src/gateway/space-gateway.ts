@@ -46,7 +46,7 @@ export interface InvocationRequest {
   readonly trace: boolean;
 }
 
-/** Names that `clear` deletes together. */
+/** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
 const CLEARED_AT_ONCE_MAX = 250;
 
 export class SpaceGateway {
@@ -182,8 +182,8 @@ export class SpaceGateway {
   }
 
   /**
-   * Deletes the space's DAGs, functions and keys, and cancels its invocations. The caller must send nothing
-   * more to the space. After a failure or a crash, a second call finishes the work.
+   * Deletes the space's DAGs, functions, keys and answers, and cancels its invocations. The caller must send
+   * nothing more to the space. After a failure or a crash, a second call finishes the work.
    */
   async clear(): Promise<Result<void>> {
     const space = this.#space;
@@ -195,7 +195,8 @@ export class SpaceGateway {
     }
     // The registry is empty now, so this time the scheduler drops it.
     await this.#cancel(space);
-    return succeed(undefined);
+    const { failure } = await this.#calls.clearAnswers(space);
+    return failure === undefined ? succeed(undefined) : fail(failure);
   }
 
   async #cancel(space: SpaceId): Promise<void> {
@@ -208,14 +209,17 @@ export class SpaceGateway {
 
   async #deleteAll(keyspace: Keyspace): Promise<Result<void>> {
     const range = { prefix: this.#qualify(''), limit: CLEARED_AT_ONCE_MAX };
+    const atOnce = keyspace === 'user' ? CLEARED_AT_ONCE_MAX : 1;
     for (;;) {
       const found = (await this.#calls.scan(keyspace, range)).flatMap(({ entries }) => entries);
       if (found.length === 0) return succeed(undefined);
-      const results = await Promise.all(
-        found.map(([key]) => this.#deleteOne(keyspace, localName(key))),
-      );
-      const failed = results.find((result) => !result.ok);
-      if (failed !== undefined) return failed;
+      while (found.length > 0) {
+        const results = await Promise.all(
+          found.splice(0, atOnce).map(([key]) => this.#deleteOne(keyspace, localName(key))),
+        );
+        const failed = results.find((result) => !result.ok);
+        if (failed !== undefined) return failed;
+      }
     }
   }
 

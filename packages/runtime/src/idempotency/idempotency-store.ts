@@ -2,18 +2,14 @@
  * A storage node's recorded answers, by idempotency key. The records are on disk, and only their index is
  * in memory. They are limited by age, number and size; the oldest are evicted first.
  */
-import type { Failure } from '@stormglass/core';
-import { ANSWER_BYTES_MAX, ANSWER_LIFE_MS, ANSWERS_MAX } from '../limits.ts';
+import type { Failure, SpaceId } from '@stormglass/core';
+import { ANSWER_LIFE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
 import { type Store, type StoreEntry, StoreRefusal } from '../ports/store.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import type { IdempotencyRecord } from '../storage/records/idempotency-record.ts';
-
-interface IndexEntry {
-  readonly keptAtMs: number;
-  readonly bytes: number;
-}
+import { AnswerIndex, type IndexEntry } from './answer-index.ts';
 
 /** An encoded record that is not durable yet. */
 export interface PendingRecord {
@@ -33,9 +29,7 @@ export interface IdempotencyStoreOptions {
 
 export class IdempotencyStore {
   readonly #options: IdempotencyStoreOptions;
-  /** By idempotency key, oldest first. */
-  readonly #index = new Map<string, IndexEntry>();
-  #bytes = 0;
+  readonly #index = new AnswerIndex();
 
   constructor(options: IdempotencyStoreOptions) {
     this.#options = options;
@@ -54,10 +48,10 @@ export class IdempotencyStore {
       keptAtMs: codec.decode(bytes).keptAtMs,
     }));
     for (const { key, ...indexed } of entries.toSorted((a, b) => a.keptAtMs - b.keptAtMs)) {
-      this.#add(key, indexed);
+      this.#index.add(key, indexed);
     }
     // Damaged records stay indexed: their requests have taken effect and must not run again.
-    for (const key of damaged) this.#add(key, { keptAtMs: clock.wallMs(), bytes: 0 });
+    for (const key of damaged) this.#index.add(key, { keptAtMs: clock.wallMs(), bytes: 0 });
   }
 
   /** `then` may run before this returns. */
@@ -95,30 +89,29 @@ export class IdempotencyStore {
 
   /** Indexes a saved record, and evicts records that are expired or over the limits. */
   onDurable({ key, entry, keptAtMs }: PendingRecord): void {
-    const before = this.#index.get(key);
-    if (before !== undefined) this.#remove(key, before);
-    this.#add(key, { keptAtMs, bytes: entry.bytes.length });
-    const evicted: string[] = [];
-    for (const [oldest, indexed] of this.#index) {
-      const isOverLimit = this.#index.size > ANSWERS_MAX || this.#bytes > ANSWER_BYTES_MAX;
-      if (oldest === key || (!isOverLimit && !this.#isExpired(indexed))) break;
-      this.#remove(oldest, indexed);
-      evicted.push(`${this.#options.prefix}${oldest}`);
-    }
-    if (evicted.length > 0) this.#options.store.remove(evicted).catch(this.#options.failed);
+    this.#index.add(key, { keptAtMs, bytes: entry.bytes.length });
+    const evicted = this.#index.evict(key, this.#isExpired);
+    if (evicted.length > 0) this.#removeRecords(evicted).catch(this.#options.failed);
   }
 
-  #isExpired({ keptAtMs }: IndexEntry): boolean {
-    return this.#options.clock.wallMs() - keptAtMs > ANSWER_LIFE_MS;
+  /** Removes the records of a space other than `main`. */
+  clear(space: SpaceId, then: (refusal?: Failure) => void): void {
+    const keys = this.#index.keysOf(space);
+    this.#removeRecords(keys).then(
+      () => {
+        for (const key of keys) this.#index.remove(key);
+        then();
+      },
+      (cause: unknown) =>
+        cause instanceof StoreRefusal ? then(cause.failure) : this.#options.failed(cause),
+    );
   }
 
-  #add(key: string, indexed: IndexEntry): void {
-    this.#index.set(key, indexed);
-    this.#bytes += indexed.bytes;
+  #removeRecords(keys: readonly string[]): Promise<void> {
+    const { store, prefix } = this.#options;
+    return store.remove(keys.map((key) => prefix + key));
   }
 
-  #remove(key: string, indexed: IndexEntry): void {
-    this.#index.delete(key);
-    this.#bytes -= indexed.bytes;
-  }
+  readonly #isExpired = ({ keptAtMs }: IndexEntry): boolean =>
+    this.#options.clock.wallMs() - keptAtMs > ANSWER_LIFE_MS;
 }

@@ -167,6 +167,14 @@ const storageScan = z.object({
   limit: z.number(),
 });
 
+/** Removes the idempotency records of a space. Answered with `storage.write-result`. */
+const storageClearAnswers = z.object({
+  type: z.literal('storage.clear-answers'),
+  request: z.number(),
+  from: z.string(),
+  space: z.string(),
+});
+
 /** Drops the registration of a lost cache. */
 const storageForget = z.object({ type: z.literal('storage.forget'), cache: z.string() });
 
@@ -202,6 +210,7 @@ export const toStorage = [
   storageCommit,
   storageRecall,
   storageScan,
+  storageClearAnswers,
   storageForget,
   storageStability,
   storageStable,

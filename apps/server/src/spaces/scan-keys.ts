@@ -1,0 +1,21 @@
+/**
+ * Reads all keys of a space that have a prefix, one page per event-loop turn.
+ */
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { Capsule, Key } from '@stormglass/core';
+import type { SpaceGateway } from '@stormglass/runtime';
+
+const PAGE_SIZE = 50;
+
+export async function* scanKeys(
+  gateway: SpaceGateway,
+  prefix: string,
+): AsyncGenerator<readonly [Key, Capsule]> {
+  let after: Key | undefined;
+  do {
+    await nextTurn();
+    const { entries, complete } = await gateway.scan({ prefix, after, limit: PAGE_SIZE });
+    yield* entries;
+    after = complete ? undefined : entries.at(-1)?.[0];
+  } while (after !== undefined);
+}

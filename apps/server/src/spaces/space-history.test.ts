@@ -1,0 +1,52 @@
+/**
+ * The history of spaces, in real files and threads.
+ */
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Worker } from 'node:worker_threads';
+import { expect, onTestFinished, test } from 'vitest';
+import { makeTestApp } from '../testkit/test-app.ts';
+
+const SPACE = '/api/v1/spaces/class';
+
+async function startWithHistory() {
+  const folder = await mkdtemp(join(tmpdir(), 'space-history-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const server = await makeTestApp({
+    history: { path: join(folder, 'history', 'runs.db'), bytesMax: 8 * 1024 * 1024 },
+  });
+  const { send } = server;
+  const nextThread = new Promise<Worker>((resolve) => process.once('worker', resolve));
+  await send('GET', `${SPACE}/keys`);
+  await send('PUT', `${SPACE}/functions/one`, { source: 'export default () => 1' });
+  const run = async () =>
+    (await send('POST', `${SPACE}/functions/one/invocations`, {})).json<{ invocation: string }>()
+      .invocation;
+  const pin = async (id: string) =>
+    (await send('PATCH', `${SPACE}/invocations/${id}`, { pinned: true })).statusCode;
+  return { ...server, run, pin, thread: await nextThread };
+}
+
+test('parallel pins stop at the limit', { timeout: 60_000 }, async () => {
+  await using server = await startWithHistory();
+  const ids: string[] = [];
+  while (ids.length < 23) ids.push(await server.run());
+  const statuses = await Promise.all(ids.map(server.pin));
+  expect(statuses.filter((status) => status !== 200)).toEqual([429, 429, 429]);
+  expect(await Promise.all(ids.map(server.pin))).toEqual(statuses);
+});
+
+test('a history is reopened after its shared thread has crashed', { timeout: 60_000 }, async () => {
+  await using server = await startWithHistory();
+  const { run, pin, thread } = server;
+  const earlier = await run();
+  await pin(earlier);
+  // The thread throws on a message without settings.
+  thread.postMessage(null, []);
+  await once(thread, 'error');
+  expect(await pin(earlier)).toBe(404);
+  await expect.poll(() => pin(earlier), { timeout: 20_000 }).toBe(200);
+  expect(await pin(await run())).toBe(200);
+});
