@@ -9,6 +9,7 @@ import {
   type InvitedRole,
   personDetail,
 } from '@stormglass/contract';
+import type { LightMyRequestResponse } from 'fastify';
 import { WebSocket } from 'ws';
 import type { Method } from '../http/endpoint.ts';
 import { makeTestApp } from './test-app.ts';
@@ -53,7 +54,12 @@ export async function makeTestClass(cluster?: TestCluster, token = TOKEN) {
   const url = await server.listen();
   const visitor = (credentials: Record<string, string>) => {
     const headers = { host: 'class.test:4600', ...credentials };
-    const send = (method: Method, path: string, body?: unknown, more?: Record<string, string>) =>
+    const send = (
+      method: Method,
+      path: string,
+      body?: unknown,
+      more?: Record<string, string>,
+    ): Promise<LightMyRequestResponse> =>
       server.send(method, `/api/v1${path}`, body, { ...headers, ...more });
     return {
       headers,
