@@ -6,7 +6,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeTestApp } from '../testkit/test-app.ts';
 
 const SPACE = '/api/v1/spaces/class';
@@ -18,6 +18,7 @@ async function startWithHistory() {
     history: { path: join(folder, 'history', 'runs.db'), bytesMax: 8 * 1024 * 1024 },
   });
   const { send } = server;
+  const whenLogged = vi.spyOn(server.cluster, 'whenLogged');
   const nextThread = new Promise<Worker>((resolve) => process.once('worker', resolve));
   await send('GET', `${SPACE}/keys`);
   await send('PUT', `${SPACE}/functions/one`, { source: 'export default () => 1' });
@@ -26,14 +27,19 @@ async function startWithHistory() {
       .invocation;
   const pin = async (id: string) =>
     (await send('PATCH', `${SPACE}/invocations/${id}`, { pinned: true })).statusCode;
-  return { ...server, run, pin, thread: await nextThread };
+  return { ...server, run, pin, whenLogged, thread: await nextThread };
 }
 
 test('parallel pins stop at the limit', { timeout: 60_000 }, async () => {
   await using server = await startWithHistory();
   const ids: string[] = [];
   while (ids.length < 23) ids.push(await server.run());
+  // A pin waits for the workers' events, which here arrive after the history's pending searches.
+  server.whenLogged.mockImplementation(async () => {
+    await server.send('GET', `${SPACE}/invocations`);
+  });
   const statuses = await Promise.all(ids.map(server.pin));
+  server.whenLogged.mockReset();
   expect(statuses.filter((status) => status !== 200)).toEqual([429, 429, 429]);
   expect(await Promise.all(ids.map(server.pin))).toEqual(statuses);
 });
