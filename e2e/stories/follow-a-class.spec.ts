@@ -190,6 +190,24 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   await expectSameView();
   await expect(phone.getByTestId('step-node-increment')).toBeInViewport();
   await expect(phone.getByTestId('step-code')).toBeInViewport();
+  await eva.setViewportSize({ width: 1280, height: 720 });
+  for (const text of [
+    eva.getByTestId('step-code').locator('pre'),
+    eva.getByTestId('step-node-square').locator('small').first(),
+  ])
+    await expect
+      .poll(() =>
+        text.evaluate(
+          (node) =>
+            Number.parseFloat(node.ownerDocument.defaultView!.getComputedStyle(node).fontSize) *
+            node.currentCSSZoom,
+        ),
+      )
+      .toBeGreaterThanOrEqual(20);
+  for (const move of await phone.getByRole('group', { name: 'Moves' }).getByRole('button').all()) {
+    const { width, height } = (await move.boundingBox())!;
+    expect(Math.min(width, height)).toBeGreaterThanOrEqual(44);
+  }
   await phone.keyboard.press('Home');
   await expect(pill(phone)).toHaveText('Back to Eva');
   await eva.keyboard.press('ArrowRight');
@@ -207,6 +225,7 @@ test('a phone follows from a lesson through a run of three versions ago', async 
   await eva.keyboard.press('ArrowLeft');
   await eva.keyboard.press('r');
   await expect(phone.getByRole('radio', { name: 'B No 1' })).toBeChecked();
+  await expect(phone.getByRole('radio', { name: 'B No 1' })).toBeFocused();
   await expect(eva.getByTestId('step-number')).toHaveText(asked);
   for (const [key, name] of [
     ['b', 'Blank'],

@@ -69,3 +69,78 @@ test('a phone loads at most 250 KB, votes twice and hands in', async ({
   await phone.getByRole('link', { name: 'Hand-out' }).click();
   await expect(phone.getByRole('button', { name: 'Print' })).toBeVisible();
 });
+
+test('Esc releases the class, and the tab that led never pulls it back', async ({
+  eva,
+  newPhone,
+  ownServer,
+}) => {
+  const wifi = await startBadWifi(ownServer.port);
+  const { link } = await callAs<{ link: string }>(eva, 'POST', '/invitations', { role: 'present' });
+  const phone = await joinClass(await newPhone(), eva);
+  await eva.goto(`http://classroom.test:${wifi.port}/join`);
+  await callAs(eva, 'POST', '/sign-in', { secret: link.split('#')[1], name: 'Ada' });
+  await eva.goto(`http://classroom.test:${wifi.port}/learn/a-cache-hit?step=5&present=1`);
+  await expect(eva.getByRole('img', { name: 'Cleo reads ferry: ?' })).toBeVisible();
+  await expect(phone.getByRole('main')).toContainText('You can answer when Ada opens');
+  await eva.keyboard.press('Escape');
+  await phone.getByRole('radio').first().click();
+  await phone.getByRole('button', { name: /^(?:Next|On to your turn)$/u }).click();
+  await expect(phone).toHaveURL(/step=6/u);
+  await expect(phone.getByText('The class is over')).toBeHidden();
+
+  const at = { lesson: { id: 'a-cache-hit', step: 2 } };
+  await callAs(eva, 'PUT', '/lead', at);
+  await expect(phone).toHaveURL(/step=2/u);
+  wifi.turnOff();
+  await expect(eva.getByTestId('class-pill')).toHaveText('On my own');
+  wifi.turnOn();
+  await expect(eva.getByTestId('class-pill')).toBeHidden();
+  expect(await callAs(phone, 'GET', '/lead')).toHaveProperty('at', at);
+  wifi.close();
+});
+
+test('work done before the class is found arrives, also after a reload', async ({
+  eva,
+  newPhone,
+}) => {
+  const phone = await joinClass(await newPhone(), eva);
+  await expect(phone).toHaveURL(/learn/u);
+  await phone.route('**/me', (route) => route.abort());
+  await phone.goto('/learn/a-causal-cut?step=5');
+  const { id } = await callAs<{ id: string }>(eva, 'POST', '/questions', {
+    lesson: 'a-causal-cut',
+    step: 5,
+  });
+  await phone.getByRole('radio').nth(1).click();
+  for (const name of [
+    'Next',
+    'Next',
+    'On to your turn',
+    'Use the level Causal',
+    'Use the level Causal cut',
+  ])
+    await phone.getByRole('button', { name, exact: true }).click();
+  await expect(phone.getByRole('button', { name: 'tried, holds' })).toBeVisible();
+  await phone.getByRole('button', { name: 'tried, broken' }).click();
+  await expect(phone.getByRole('table', { name: 'Events' })).toBeVisible();
+  await phone.reload();
+  await phone.unroute('**/me');
+  await expect.poll(() => callAs(phone, 'GET', `/questions/${id}`)).toMatchObject({ mine: 1 });
+  await expect
+    .poll(() => callAs(eva, 'GET', '/lessons/a-causal-cut/solutions'))
+    .toMatchObject([{ solution: 'level causal-cut' }]);
+});
+
+test('a presenter whose first requests fail still finds the class, and opens the vote', async ({
+  eva,
+  newPhone,
+}) => {
+  const phone = await joinClass(await newPhone(), eva);
+  await eva.route(/\/(?:invitations|people)$/u, (route) => route.abort());
+  await eva.goto('/learn/a-cache-hit?step=5&present=1');
+  await expect(eva.getByRole('img', { name: 'Cleo reads ferry: ?' })).toBeVisible();
+  await eva.keyboard.press('q');
+  await eva.unrouteAll();
+  await expect(phone.getByRole('main')).toContainText('0 of 1 answers');
+});

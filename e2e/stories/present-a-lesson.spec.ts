@@ -74,7 +74,7 @@ inRoom(
     await expectReadable(eva);
     await gull.getByRole('radio', { name: 'for family' }).click();
     await expect(footer(eva)).toContainText('2 of 2');
-    const [notes] = await Promise.all([eva.waitForEvent('popup'), press(eva, 'q n')]);
+    const [notes] = await Promise.all([eva.waitForEvent('popup'), press(eva, 'q w n')]);
     await expect(answers(notes)).toHaveText([/^0 A/u, /^2 B/u, /^0 C/u]);
     await expect(answers(eva).nth(1)).not.toContainText('2');
 
@@ -122,6 +122,17 @@ inRoom(
     await expect(notes.getByText(`${name} (step 8)`)).toBeVisible();
     await eva.getByRole('button', { name: 'Show names' }).click();
     await expect(rows).toContainText(name);
+    await expect(eva.getByText('still thinking')).toBeHidden();
+    for (const phone of [tern, eva])
+      await callAs(phone, 'PUT', '/lessons/a-causal-cut/mine', {
+        solution: 'level causal-cut',
+        verdict: 'holds',
+        ways: 30,
+      });
+    await expect(rows.nth(1), 'an overtaken row stays selected').toHaveAttribute(
+      'aria-pressed',
+      'true',
+    );
     await Promise.all([notes.waitForEvent('close'), press(eva, 'Escape Escape')]);
     await expect(eva).not.toHaveURL(/present/u);
   },

@@ -2,13 +2,12 @@
 import type { QuestionState } from '@stormglass/contract';
 import { type ReactNode, useEffect } from 'react';
 import { announce } from './announce.ts';
+import { AnswerGroup, AnswerRadio, letterOf } from './AnswerGroup.tsx';
 import { answer } from './class-actions.ts';
 import { useClass } from './class-store.ts';
 import { Dock } from './Dock.tsx';
 import { useNextTab } from './use-next-tab.ts';
 import styles from './FreeQuestion.module.css';
-
-export const letterOf = (index: number): string => String.fromCodePoint(65 + index);
 
 interface FreeQuestionProps {
   readonly question: QuestionState;
@@ -22,8 +21,9 @@ export function FreeQuestion({ question, controls }: FreeQuestionProps) {
   const by = useClass((state) => state.lead?.by ?? 'the presenter');
   const isOnWall = controls !== undefined;
   const isOpen = status === 'open';
+  const mayChoose = isOpen && !isOnWall;
   const counts = status === 'shown' ? question.counts : undefined;
-  const ref = useNextTab<HTMLDivElement>(isOpen && !isOnWall ? `${id} ${round}` : undefined);
+  const ref = useNextTab<HTMLDivElement>(mayChoose ? `${id} ${round}` : undefined);
   const result = counts?.map((count, index) => `${answers[index]}: ${count}.`).join(' ');
   const spoken = isOpen
     ? `Question: ${text} ${answers.length} answers.`
@@ -33,27 +33,24 @@ export function FreeQuestion({ question, controls }: FreeQuestionProps) {
     <Dock label="Question">
       <div className={styles['question']} data-wall={isOnWall || undefined}>
         <h2>{text}</h2>
-        <div ref={ref} role="radiogroup" aria-label={text}>
+        <AnswerGroup groupRef={ref} label={text} mayChoose={mayChoose}>
           {answers.map((option, index) => (
-            <label
+            <AnswerRadio
               key={letterOf(index)}
+              index={index}
+              mine={mine}
+              mayChoose={mayChoose}
+              onChoose={answer}
               style={{
                 backgroundSize: `${(100 * (counts?.[index] ?? 0)) / (question.answered || 1)}% 6px`,
               }}
             >
-              <input
-                type="radio"
-                name="free-question"
-                checked={mine === index}
-                disabled={!isOpen || isOnWall}
-                onChange={() => answer(index)}
-              />
               <b>{letterOf(index)}</b> <span>{option}</span>{' '}
               {counts && before && <small>before {before[index]}, now </small>}
               {counts && <strong>{counts[index]}</strong>}
-            </label>
+            </AnswerRadio>
           ))}
-        </div>
+        </AnswerGroup>
         <footer>
           {controls ?? (
             <p>

@@ -1,7 +1,9 @@
 /** Requests of the light pages, which have no room for the client and its schemas. */
 import type { ApiResult } from '@stormglass/client';
+import type { Problem } from '@stormglass/contract';
 
 const TIMEOUT_MS = 10_000;
+const RETRY_MS = 1_000;
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
@@ -39,10 +41,23 @@ export async function call<T = unknown>(
   }
 }
 
+export const isTransient = ({ status }: Problem): boolean =>
+  status === 0 || status === 429 || status >= 500;
+
+/** Asks until the server answers or refuses for good. */
+export async function getWithRetries<T>(path: string, onRetry?: () => void): Promise<ApiResult<T>> {
+  for (;;) {
+    const response = await call<T>('GET', path);
+    if (response.ok || !isTransient(response.problem)) return response;
+    onRetry?.();
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  }
+}
+
 /** For the owner. A class whose invitations have ended still has its people. */
 export async function serverHasClass(): Promise<boolean> {
   const lists = await Promise.all(
-    ['/invitations', '/people'].map((path) => call<unknown[]>('GET', path)),
+    ['/invitations', '/people'].map((path) => getWithRetries<unknown[]>(path)),
   );
   return lists.some((list) => list.ok && list.value.length > 0);
 }

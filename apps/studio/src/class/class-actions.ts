@@ -1,6 +1,5 @@
 /** The actions of presenters and followers. Outside a class they send nothing. */
 import type {
-  LeadPlace,
   QuestionBody,
   QuestionState,
   QuestionStatus,
@@ -8,8 +7,10 @@ import type {
 } from '@stormglass/contract';
 import { call, type Method } from './api.ts';
 import { rememberAside } from './aside-memory.ts';
-import { answerPath, sendReliably, setOwnPlace } from './class-link.ts';
+import { sendReliably } from './class-link.ts';
 import { classStore, freeQuestionOf, hasPresenter } from './class-store.ts';
+
+export { answer, holdAnswer, lead } from './class-link.ts';
 
 const { getState, setState } = classStore;
 
@@ -30,12 +31,7 @@ export const goBack = (): void => setAside(false);
 
 export const reportStep = (step: number | undefined): void => setState({ step });
 
-export function lead(at: LeadPlace): void {
-  setOwnPlace(at);
-  if (!getState().isLeading) setState({ isLeading: true });
-}
-
-/** The followers stay at the last place. */
+/** The followers stay at the last place, and are free to go on alone. */
 export const stopLeading = (): void => setState({ isLeading: false });
 
 let lastChange: Promise<unknown> = Promise.resolve();
@@ -69,14 +65,6 @@ export function revealFreeQuestion(): boolean {
   if (question === undefined || question.status === 'shown') return false;
   void setQuestionStatus('shown');
   return true;
-}
-
-/** Answers the current question. `index` counts from 0. */
-export function answer(index: number): void {
-  const { question } = getState();
-  if (question?.status !== 'open') return;
-  setState({ mine: index });
-  sendReliably(answerPath(question.id), { answer: index, round: question.round });
 }
 
 export function handIn(lesson: string, work: SolutionBody): void {

@@ -2,15 +2,16 @@
 import type { Down, LeadPlace, PersonDetail, Problem } from '@stormglass/contract';
 import { throttle } from '../backend/throttle.ts';
 import { tabStorage } from '../storage/safe-storage.ts';
-import { call, serverHasClass } from './api.ts';
+import { call, getWithRetries, serverHasClass } from './api.ts';
 import { recallAside } from './aside-memory.ts';
-import { ClassSocket } from './class-socket.ts';
+import { ClassSocket, CUT_AFTER_MS } from './class-socket.ts';
 import { type ClassState, classStore, mayPresent } from './class-store.ts';
 import { Outbox } from './outbox.ts';
+import { OwnLead } from './own-lead.ts';
 
 const LEAD_INTERVAL_MS = 100;
 const HERE_INTERVAL_MS = 2_000;
-const RETRY_MS = 1_000;
+const TOO_LATE = 'The question was closed before your answer arrived.';
 const LED_STORED_AS = 'stormglass.was-led';
 
 const { getState, setState } = classStore;
@@ -18,14 +19,14 @@ const { getState, setState } = classStore;
 let isStarted = false;
 let socket: ClassSocket | undefined;
 let outbox: Outbox | undefined;
-/** The place that this tab leads to. It is sent again on each new connection. */
-let ownPlace: LeadPlace | undefined;
+let ownLead: OwnLead | undefined;
 /** The highest number of each type of frame on the current connection. */
 const numbers = new Map<string, number>();
 
 export const sendLead = throttle(LEAD_INTERVAL_MS, () => {
-  if (ownPlace !== undefined && mayPresent(getState()))
-    socket?.send({ type: 'lead', at: ownPlace });
+  const place = ownLead?.place;
+  if (place !== undefined && getState().isLeading && mayPresent(getState()))
+    socket?.send({ type: 'lead', at: place });
 });
 
 const sendHere = throttle(HERE_INTERVAL_MS, () => {
@@ -35,17 +36,49 @@ const sendHere = throttle(HERE_INTERVAL_MS, () => {
 
 function reportMove(now: ClassState, before: ClassState): void {
   if (now.isAside !== before.isAside || now.step !== before.step) sendHere();
+  // The pong releases the followers.
+  if (before.isLeading && !now.isLeading) socket?.send({ type: 'ping' });
 }
 
-export function setOwnPlace(at: LeadPlace): void {
-  if (JSON.stringify(at) === JSON.stringify(ownPlace) && getState().isLeading) return;
-  ownPlace = at;
+export function lead(at: LeadPlace): void {
+  if (JSON.stringify(at) === JSON.stringify(ownLead?.place) && getState().isLeading) return;
+  (ownLead ??= new OwnLead()).moveTo(at);
+  if (!getState().isLeading) setState({ isLeading: true });
   sendLead();
+}
+
+/** Pauses a lead that this tab has given up. Each pong repeats it until the server confirms. */
+function releaseFollowers(): void {
+  if (getState().isLeading || !mayPresent(getState())) return;
+  if (ownLead?.isCurrent === true)
+    socket?.send({ type: 'lead', at: { ...ownLead.place, isPaused: true } });
 }
 
 export const sendReliably: Outbox['put'] = (path, body) => outbox?.put(path, body);
 
-export const answerPath = (question: string): string => `/questions/${question}/mine`;
+const answerPath = (question: string): string => `/questions/${question}/mine`;
+const stepPath = (lesson?: string, step?: number): string => `/lessons/${lesson}/${step}`;
+
+/** Answers the current question. `index` counts from 0. */
+export function answer(index: number): void {
+  const { question } = getState();
+  if (question?.status !== 'open') return;
+  setState({ mine: index });
+  sendReliably(answerPath(question.id), { answer: index, round: question.round });
+}
+
+/** Keeps an answer for a vote that may have opened while this tab had no connection. */
+export function holdAnswer(lesson: string, step: number, index: number): void {
+  outbox?.hold(stepPath(lesson, step), { answer: index });
+}
+
+function sendHeldAnswer(): void {
+  const { question, mine } = getState();
+  const held = question && outbox?.take(stepPath(question.lesson, question.step));
+  if (held === undefined || mine !== undefined) return;
+  if (question?.status === 'open') answer(Number(held['answer']));
+  else setState({ refusal: TOO_LATE });
+}
 
 /** Finds out who is signed in, and follows the class if there is one. Further calls do nothing. */
 export function startClassLink(): void {
@@ -63,21 +96,30 @@ export function endClassLink(status: 'none' | 'over'): void {
   isStarted = false;
 }
 
-async function identify(): Promise<void> {
-  const response = await call<PersonDetail>('GET', '/me');
-  if (!response.ok) {
-    setState({ status: 'none' });
-    const { status } = response.problem;
-    if (status === 0 || status >= 500) setTimeout(() => void identify(), RETRY_MS);
-    return;
-  }
-  const me = response.value;
+/** Resolves to the own person if there is a class. A silent server keeps nobody from learning alone. */
+async function findMember(): Promise<PersonDetail | undefined> {
+  const timer = setTimeout(noteUnreachable, CUT_AFTER_MS);
+  const response = await getWithRetries<PersonDetail>('/me', noteUnreachable);
+  const me = response.ok ? response.value : undefined;
   setState({ me });
-  if (me.until === null && !(await serverHasClass())) return setState({ status: 'none' });
+  const hasClass = me !== undefined && (me.until !== null || (await serverHasClass()));
+  clearTimeout(timer);
+  return hasClass ? me : undefined;
+}
+
+const noteUnreachable = (): void => setState({ status: 'unreachable' });
+
+async function identify(): Promise<void> {
+  outbox = new Outbox(onRefusal);
+  const me = await findMember();
+  if (me === undefined) {
+    outbox.clear();
+    outbox = undefined;
+    return setState({ status: 'none' });
+  }
   // People who may present have work of their own, so they follow only when they ask to.
   setState({ status: 'connecting', isAside: recallAside() ?? mayPresent(getState()) });
-  outbox = new Outbox(me.person, onRefusal);
-  void outbox.restore().then(showOwnAnswer);
+  void outbox.restore(me.person).then(showOwnAnswer).then(sendHeldAnswer);
   socket = new ClassSocket({ probe, onFrame, onCut: () => setState({ status: 'cut' }) });
 }
 
@@ -90,8 +132,7 @@ async function probe(timeoutMs: number): Promise<boolean> {
 }
 
 function onRefusal({ type, detail }: Problem): void {
-  const refusal =
-    type === 'question-closed' ? 'The question was closed before your answer arrived.' : detail;
+  const refusal = type === 'question-closed' ? TOO_LATE : detail;
   setState(({ question }) => ({ refusal, mine: question?.mine }));
 }
 
@@ -123,16 +164,18 @@ function onFrame(frame: Down): void {
       numbers.clear();
       socket?.send({ type: 'follow' });
       socket?.send({ type: 'ping' });
-      sendLead();
+      if (ownLead?.isCurrent === true) sendLead();
       sendHere();
       break;
     case 'pong':
       // The first pong comes after the newest frame of each type, so no stale place is shown.
       if (status !== 'connected') setState({ status: 'connected' });
       outbox?.flush();
+      releaseFollowers();
       break;
     case 'lead':
-      if (status === 'connected' && frame.person !== me?.person) ownPlace = undefined;
+      ownLead?.compareWith(frame, me?.person);
+      if (!getState().isLeading && ownLead?.isCurrent === false) ownLead = undefined;
       setState({
         lead: frame,
         lateStep: lateStepAt(frame.at),
@@ -145,6 +188,7 @@ function onFrame(frame: Down): void {
       const isOwnChoiceNewer = isSameVote && frame.status === 'open';
       setState({ question: frame, mine: isOwnChoiceNewer ? (mine ?? frame.mine) : frame.mine });
       showOwnAnswer();
+      sendHeldAnswer();
       break;
     }
     case 'people':

@@ -7,7 +7,7 @@
 import type { Down, Up } from '@stormglass/contract';
 
 const TICK_MS = 600;
-const CUT_AFTER_MS = 2_000;
+export const CUT_AFTER_MS = 2_000;
 /** Keeps the probes that hang below the six connections that a browser opens to one server. */
 const PROBE_TIMEOUT_MS = 4 * TICK_MS;
 /** An attempt may last this many round trips before another one replaces it. */

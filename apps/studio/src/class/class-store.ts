@@ -5,9 +5,9 @@ import { createStore, useStore } from 'zustand';
 export interface ClassState {
   /**
    * `none`: nobody is signed in, or the server has no class. `cut`: the server has been silent for 2 s.
-   * `over`: the sign-in has ended.
+   * `over`: the sign-in has ended. `unreachable`: the server has yet to say whether there is a class.
    */
-  readonly status: 'unknown' | 'none' | 'connecting' | 'connected' | 'cut' | 'over';
+  readonly status: 'unknown' | 'unreachable' | 'none' | 'connecting' | 'connected' | 'cut' | 'over';
   readonly me?: PersonDetail | undefined;
   readonly lead?: LeadState | undefined;
   readonly question?: (QuestionState & { readonly number?: number }) | undefined;
@@ -36,6 +36,11 @@ export const useClass = <T>(select: (state: ClassState) => T): T => useStore(cla
 export const isInClass = ({ status }: ClassState): boolean =>
   status === 'connecting' || status === 'connected' || status === 'cut';
 
+export const isSeekingClass = ({ status }: ClassState): boolean =>
+  status === 'unknown' || status === 'unreachable';
+
+export const isPaused = ({ lead }: ClassState): boolean => lead?.at?.isPaused === true;
+
 export const mayPresent = ({ me }: ClassState): boolean =>
   me?.role === 'present' || me?.role === 'owner';
 
@@ -43,7 +48,7 @@ export const mayPresent = ({ me }: ClassState): boolean =>
 export function hasPresenter(state: ClassState): boolean {
   const { lead, me, isLeading } = state;
   const isLed = lead?.status === 'leading' || lead?.status === 'away';
-  return isLed && isInClass(state) && !isLeading && lead.person !== me?.person;
+  return isLed && !isPaused(state) && isInClass(state) && !isLeading && lead.person !== me?.person;
 }
 
 /** Whether the presenter decides what this tab shows. */
@@ -54,6 +59,7 @@ export const isWithPresenter = (state: ClassState): boolean =>
 export function freeQuestionOf({ question, lead }: ClassState): QuestionState | undefined {
   if (question?.text === undefined || question.lesson !== undefined) return undefined;
   const isPassed = (lead?.number ?? 0) > (question.number ?? Infinity);
-  const isDone = question.status === 'shown' || lead?.at?.lesson !== undefined;
+  const isDone =
+    question.status === 'shown' || lead?.at?.lesson !== undefined || lead?.at?.isPaused === true;
   return isDone && isPassed ? undefined : question;
 }

@@ -1,7 +1,7 @@
 /** Answers and solutions that the server has not confirmed yet. IndexedDB keeps them across a reload. */
 import type { Problem } from '@stormglass/contract';
 import { createStore, del, set, type UseStore, values } from 'idb-keyval';
-import { call } from './api.ts';
+import { call, isTransient } from './api.ts';
 
 const TIMEOUT_MS = 4_000;
 
@@ -9,29 +9,33 @@ type Body = Readonly<Record<string, unknown>>;
 
 /** A PUT, which may be repeated. A newer one to the same path replaces it. */
 interface Entry {
-  readonly person: string;
+  /** Absent if the entry was made before the server said who is signed in. */
+  readonly person: string | undefined;
   readonly path: string;
   readonly body: Body;
+  /** A held entry is never sent: it waits for `take`. */
+  readonly isHeld: boolean;
 }
 
 export class Outbox {
-  readonly #person: string;
+  #person: string | undefined;
   readonly #onRefusal: (problem: Problem) => void;
   readonly #entries = new Map<string, Entry>();
   readonly #sending = new Set<string>();
   #store: UseStore | undefined;
 
-  constructor(person: string, onRefusal: (problem: Problem) => void) {
-    this.#person = person;
+  constructor(onRefusal: (problem: Problem) => void) {
     this.#onRefusal = onRefusal;
   }
 
-  /** Takes over the entries of earlier pages, and deletes those of other people. */
-  async restore(): Promise<void> {
+  /** Starts sending as this person. Takes over the entries of earlier pages, and deletes other people's. */
+  async restore(person: string): Promise<void> {
+    this.#person = person;
+    for (const entry of this.#entries.values()) this.#keep(entry);
     await this.#withStore(async (store) => {
       for (const entry of await values<Entry>(store)) {
         if (this.#entries.has(entry.path)) continue;
-        if (entry.person === this.#person) this.#entries.set(entry.path, entry);
+        if ((entry.person ?? person) === person) this.#keep(entry);
         else await del(entry.path, store);
       }
     });
@@ -42,16 +46,36 @@ export class Outbox {
   }
 
   put(path: string, body: Body): void {
-    const entry = { person: this.#person, path, body };
-    this.#entries.set(path, entry);
-    void this.#withStore((store) => set(path, entry, store));
+    this.#keep({ path, body, isHeld: false });
     this.flush();
+  }
+
+  hold(path: string, body: Body): void {
+    this.#keep({ path, body, isHeld: true });
+  }
+
+  /** Removes an entry, and returns its body. */
+  take(path: string): Body | undefined {
+    const body = this.pending(path);
+    if (this.#entries.delete(path)) void this.#withStore((store) => del(path, store));
+    return body;
+  }
+
+  clear(): void {
+    for (const path of this.#entries.keys()) this.take(path);
   }
 
   /** Tries each entry once. A path has one request at a time, so that the newest body arrives last. */
   flush(): void {
+    if (this.#person === undefined) return;
     for (const entry of this.#entries.values())
-      if (!this.#sending.has(entry.path)) void this.#send(entry);
+      if (!entry.isHeld && !this.#sending.has(entry.path)) void this.#send(entry);
+  }
+
+  #keep(content: Omit<Entry, 'person'>): void {
+    const entry = { ...content, person: this.#person };
+    this.#entries.set(entry.path, entry);
+    void this.#withStore((store) => set(entry.path, entry, store));
   }
 
   async #send(entry: Entry): Promise<void> {
@@ -61,8 +85,7 @@ export class Outbox {
     this.#sending.delete(path);
     if (this.#entries.get(path) !== entry) return this.flush();
     if (!response.ok && isTransient(response.problem)) return;
-    this.#entries.delete(path);
-    void this.#withStore((store) => del(path, store));
+    this.take(path);
     if (!response.ok) this.#onRefusal(response.problem);
   }
 
@@ -74,6 +97,3 @@ export class Outbox {
     }
   }
 }
-
-const isTransient = ({ status }: Problem): boolean =>
-  status === 0 || status === 429 || status >= 500;

@@ -20,7 +20,9 @@ export function LearnApp() {
   useEffect(() => {
     if (isSignedIn) void refreshList();
   }, [isSignedIn, isList]);
-  const isPresenter = useClass((state) => mayPresent(state) || state.status === 'none');
+  const isPresenter = useClass(
+    (state) => mayPresent(state) || ['none', 'unreachable'].includes(state.status),
+  );
   // The other views load behind the engine, so that they are there when the network is not.
   useEffect(() => {
     void engineSource.then(() =>

@@ -43,7 +43,7 @@ function StepScreenView({ name, invocation }: StepScreenProps) {
   return (
     <div
       className={styles['screen']}
-      data-presenting={(position.isPresenting && head !== undefined) || undefined}
+      data-presenting={position.isPresenting && head !== undefined ? 'run' : undefined}
     >
       <StepBar labHref={labHref} title={title} link={link} record={run?.status} />
       {run !== undefined && timeline !== undefined && head !== undefined ? (

@@ -110,7 +110,7 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
       />
       <div className={styles['stage']}>
         <TraceNotices run={run} />
-        <StepGraph graph={run.graph} scene={scene} moves={moves} />
+        <StepGraph graph={run.graph} scene={scene} moves={moves} isPresenting={isPresenting} />
         <MovesBar
           landmarks={landmarks}
           isPlaying={player.isPlaying}

@@ -36,6 +36,8 @@ export const leadPlace = z.looseObject({
   b: addressField,
   selected: addressField,
   caption: text,
+  /** The presenter has stopped presenting here. Followers move freely until the next place. */
+  isPaused: z.boolean().optional(),
 });
 export type LeadPlace = z.infer<typeof leadPlace>;
 

@@ -1,11 +1,11 @@
 /** The answers of a question as a radio group, and after the reveal their counts and explanations. */
 import type { Answer } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
-import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
+import { useEffect, useId, useRef } from 'react';
+import { AnswerGroup, AnswerRadio, letterOf } from '../../class/AnswerGroup.tsx';
 import { useNextTab } from '../../class/use-next-tab.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import type { QuestionView } from './question-view.ts';
-import { letterOf } from './use-question.ts';
 import styles from './Cards.module.css';
 
 interface AnswersProps {
@@ -13,22 +13,6 @@ interface AnswersProps {
   readonly answers: readonly Answer[];
   readonly view: QuestionView;
   readonly onChoose: (index: number) => void;
-}
-
-const MOVES = new Map([
-  ['ArrowDown', 1],
-  ['ArrowRight', 1],
-  ['ArrowUp', -1],
-  ['ArrowLeft', -1],
-]);
-
-/** Arrows only move the focus, because choosing may reveal the answer. Space and Enter choose. */
-function moveFocus(event: KeyboardEvent<HTMLElement>): void {
-  const move = MOVES.get(event.key);
-  if (move === undefined || event.altKey || event.metaKey) return;
-  event.preventDefault();
-  const radios = [...event.currentTarget.querySelectorAll('button')];
-  radios.at((radios.findIndex((radio) => radio === event.target) + move) % radios.length)?.focus();
 }
 
 export function Answers({ label, answers, view, onChoose }: AnswersProps) {
@@ -47,13 +31,7 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
   }, [isRevealed, group]);
   const mayChoose = status === 'alone' || status === 'open';
   return (
-    <div
-      ref={group}
-      role="radiogroup"
-      aria-label={label}
-      className={styles['cards']}
-      onKeyDown={mayChoose ? moveFocus : undefined}
-    >
+    <AnswerGroup groupRef={group} label={label} mayChoose={mayChoose} className={styles['cards']}>
       {answers.map(({ text, isRight, why }, index) => {
         const isMine = index === mine;
         const look = !isRevealed ? isMine && 'chosen' : isRight ? 'right' : isMine && 'mistaken';
@@ -67,15 +45,13 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
             data-look={look}
             data-waiting={!mayChoose && !isRevealed}
           >
-            <button
-              type="button"
-              role="radio"
+            <AnswerRadio
+              index={index}
+              mine={mine}
+              mayChoose={mayChoose}
+              onChoose={onChoose}
               className={styles['head']}
-              aria-checked={isMine}
-              aria-disabled={!mayChoose}
               aria-describedby={isRevealed ? `${id}-${index}` : undefined}
-              tabIndex={index === (mine ?? 0) ? 0 : -1}
-              onClick={() => mayChoose && onChoose(index)}
             >
               <span className={styles['letter']}>
                 {look === 'right' ? <Check size={20} strokeWidth={3} /> : letterOf(index)}
@@ -91,7 +67,7 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
                   {before && <small>before: {before[index]}</small>}
                 </span>
               )}
-            </button>
+            </AnswerRadio>
             {isRevealed && (
               <p id={`${id}-${index}`} className={styles['why']}>
                 <Phrase prose={why} />
@@ -100,6 +76,6 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
           </div>
         );
       })}
-    </div>
+    </AnswerGroup>
   );
 }

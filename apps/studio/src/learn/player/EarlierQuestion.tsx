@@ -1,9 +1,10 @@
 /** Keeps the right answer and one's own in sight while the story of their question goes on. */
 import type { Lesson } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
+import { letterOf } from '../../class/AnswerGroup.tsx';
 import { Phrase } from '../prose/Prose.tsx';
 import { questionOf } from '../prose/question-of.ts';
-import { letterOf, useQuestion } from './use-question.ts';
+import { useQuestion } from './use-question.ts';
 import cards from './Cards.module.css';
 import styles from './Player.module.css';
 

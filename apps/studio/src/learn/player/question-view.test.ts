@@ -21,7 +21,22 @@ test.each<[string, Partial<ClassState>, string, string]>([
   ['aside during the vote', { question: vote('open'), isAside: true }, 'open', 'open'],
   ['after the vote', { question: vote('closed') }, 'closed', 'closed'],
   ['after the reveal', { question: vote('shown') }, 'revealed', 'revealed'],
-  ['behind the presenter', { question: vote('closed'), lead: lead(6) }, 'alone', 'revealed'],
+  ['behind the presenter', { question: vote('closed'), lead: lead(6) }, 'alone', 'closed'],
+  [
+    'closed, after a change of subject',
+    { question: vote('closed'), lead: lead(1, 'other') },
+    'alone',
+    'closed',
+  ],
+  ['cut off before voting', { question: vote('open'), status: 'cut' }, 'open', 'open'],
+  ['cut off after the vote', { question: vote('closed'), status: 'cut' }, 'alone', 'closed'],
+  ['with a server that never answered', { status: 'unreachable' }, 'alone', 'revealed'],
+  [
+    'in a pause',
+    { lead: { ...lead(5), at: { ...lead(5).at, isPaused: true } } },
+    'alone',
+    'revealed',
+  ],
   ['in another lesson', { lead: lead(1, 'other') }, 'alone', 'revealed'],
   ['without a connection', { status: 'cut' }, 'alone', 'revealed'],
   ['cut off after voting', { question: vote('open'), status: 'cut', mine: 0 }, 'open', 'open'],
@@ -41,4 +56,20 @@ test.each<[string, Partial<ClassState>, string, string]>([
   };
   expect(questionView(state, 'ferry', 5).status).toBe(unanswered);
   expect(questionView(state, 'ferry', 5, { mine: 0 }).status).toBe(answered);
+});
+
+test('the answer to a vote that another has replaced waits until the student asks for it', () => {
+  const state: ClassState = {
+    status: 'connected',
+    isAside: true,
+    isLeading: false,
+    lead: lead(1, 'other'),
+  };
+  const kept = { mine: 0, isVote: true };
+  expect(questionView(state, 'ferry', 5, kept)).toEqual({
+    status: 'closed',
+    mine: 0,
+    mayReveal: true,
+  });
+  expect(questionView(state, 'ferry', 5, { ...kept, isShown: true }).status).toBe('revealed');
 });

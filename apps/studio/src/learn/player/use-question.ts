@@ -1,12 +1,10 @@
 import type { Lesson } from '@stormglass/lessons';
-import { useEffect, useRef } from 'react';
-import { answer } from '../../class/class-actions.ts';
+import { useEffect } from 'react';
+import { letterOf } from '../../class/AnswerGroup.tsx';
+import { answer, holdAnswer } from '../../class/class-actions.ts';
 import { useClass } from '../../class/class-store.ts';
 import { type AnsweredQuestion, changeProgress, useProgress } from '../state/progress.ts';
 import { questionView, type QuestionView, voteAt } from './question-view.ts';
-
-const LETTER_A = 65;
-export const letterOf = (index: number): string => String.fromCodePoint(LETTER_A + index);
 
 const keep = (lesson: Lesson, step: number, question: AnsweredQuestion): void =>
   changeProgress(lesson, ({ questions }) => ({
@@ -46,14 +44,6 @@ export function useQuestion(lesson: Lesson, step: number) {
       ...(vote && { counts: vote.counts, before: vote.before }),
     });
   }, [lesson, step, isShown, mine, vote]);
-  // The vote may have opened while this tab had no connection.
-  const unsent = useRef(new Map<number, number>());
-  useEffect(() => {
-    const index = unsent.current.get(step);
-    if (vote === undefined || index === undefined) return;
-    unsent.current.delete(step);
-    answer(index);
-  }, [vote, step]);
   if (answers === undefined) return undefined;
   const isVoting = vote !== undefined && (view.status === 'open' || view.status === 'closed');
   return {
@@ -63,13 +53,11 @@ export function useQuestion(lesson: Lesson, step: number) {
     tally: isVoting
       ? `${vote.answered} of ${Math.max(state.people?.here ?? 0, vote.answered)} answers`
       : undefined,
-    /** Set while the presenter's reveal cannot arrive. */
-    reveal:
-      isVoting && state.status === 'cut' ? () => keep(lesson, step, { isShown: true }) : undefined,
+    reveal: view.mayReveal === true ? () => keep(lesson, step, { isShown: true }) : undefined,
     choose: (index: number) => {
-      keep(lesson, step, { mine: index, isShown: view.status === 'alone' && vote !== undefined });
+      keep(lesson, step, { mine: index, isVote: vote !== undefined, isShown: false });
       if (vote !== undefined) answer(index);
-      else if (state.status === 'cut') unsent.current.set(step, index);
+      else if (state.status !== 'connected') holdAnswer(lesson.id, step, index);
     },
   };
 }

@@ -1,9 +1,9 @@
 /** The answers beside the picture. Their counts stay hidden until the reveal, so that nobody copies them. */
 import type { Answer } from '@stormglass/lessons';
 import { Check } from 'lucide-react';
+import { letterOf } from '../../class/AnswerGroup.tsx';
 import { isInClass, useClass } from '../../class/class-store.ts';
 import { Invitation } from '../../class/invite/Invitation.tsx';
-import { letterOf } from '../player/use-question.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import { handsFor, tallyOf, turnoutOf, type Vote } from './votes.ts';
 import styles from './Ballot.module.css';

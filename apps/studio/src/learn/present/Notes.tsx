@@ -1,7 +1,7 @@
 /** The presenter's own window: this step, the counts, the next step, who is aside, and the lesson's advice. */
 import type { PersonSummary } from '@stormglass/contract';
 import type { Lesson } from '@stormglass/lessons';
-import { letterOf } from '../player/use-question.ts';
+import { letterOf } from '../../class/AnswerGroup.tsx';
 import { Phrase, Prose } from '../prose/Prose.tsx';
 import { KeyList } from './KeyList.tsx';
 import { usePolled } from './use-polled.ts';

@@ -1,8 +1,8 @@
 /** One step on the wall, with its question and its footer. */
 import type { Lesson } from '@stormglass/lessons';
+import { letterOf } from '../../class/AnswerGroup.tsx';
 import { useClass } from '../../class/class-store.ts';
 import { levelWords } from '../../text/levels.ts';
-import { letterOf } from '../player/use-question.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import { questionOf } from '../prose/question-of.ts';
 import type { Script } from '../stage/script.ts';
@@ -54,6 +54,7 @@ export function Slide({ lesson, place, script, vote, isCounting }: SlideProps) {
             <Phrase prose={question.length > HEADING_LENGTH_MAX ? step.title : question} />
           </h1>
           {failure !== undefined && <p role="alert">This story cannot be played. {failure}</p>}
+          {scene === undefined && failure === undefined && <p>Starting the simulator…</p>}
           {scene && (
             <StorySlide
               step={step}

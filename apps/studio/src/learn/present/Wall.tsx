@@ -12,7 +12,7 @@ import { searchWords } from '../task/task-words.ts';
 import { Footer } from './Footer.tsx';
 import type { Presentation } from './presentation.ts';
 import { usePolled } from './use-polled.ts';
-import { hintWords, type WallRow, wallRowsOf } from './wall-rows.ts';
+import { hintWords, markOf, type WallRow, wallRowsOf } from './wall-rows.ts';
 import { WallStory } from './WallStory.tsx';
 import frame from './Presenter.module.css';
 import styles from './Wall.module.css';
@@ -63,6 +63,8 @@ export function Wall({ lesson, presentation }: WallProps) {
     rows.findIndex(({ solution }) => solution === chosen),
   );
   const selected = rows[index];
+  // The first row stays selected when another one overtakes it.
+  if (hasPhones && selected?.solution !== chosen) choose(selected?.solution);
   const searchOf = useSearches(
     lesson,
     [selected, ...rows].flatMap((row) => row?.solution ?? []),
@@ -91,7 +93,8 @@ export function Wall({ lesson, presentation }: WallProps) {
                   />
                 ))}
               </ul>
-              {(thinking > 0 || hints !== '') && (
+              {thinking === 0 && hints !== '' && <p>{hints}</p>}
+              {thinking > 0 && (
                 <p className={styles['row']}>
                   <b>{thinking}</b>{' '}
                   <span>
@@ -141,8 +144,7 @@ function Solution({
   useEffect(() => {
     if (isSelected) item.current?.scrollIntoView({ block: 'nearest' });
   }, [isSelected]);
-  const holds = search.status === 'done' && search.grade.verdict === 'holds';
-  const status = search.status === 'running' ? 'running' : holds ? 'succeeded' : 'failed';
+  const status = markOf(search);
   return (
     <li ref={item}>
       <button

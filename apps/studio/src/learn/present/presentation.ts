@@ -78,8 +78,9 @@ export class Presentation {
     if (key === 'b') return this.screen.setState({ isBlank: true });
     if (key === 'i') return this.#toggle('invitation');
     if (key === '?') return this.#toggle('keys');
-    // The wall's stories could answer an open question.
-    if (key === 'w' && voteAt(this.#subject).status !== 'open') return this.#toggle('wall');
+    // The wall's stories could give away the answer to a vote.
+    const isVoting = ['open', 'closed'].includes(voteAt(this.#subject).status);
+    if (key === 'w' && !isVoting) return this.#toggle('wall');
     if (mode === 'wall' && [...NEXT_KEYS, 'ArrowDown'].includes(key)) this.#moveOnWall?.(1);
     if (mode === 'wall' && [...BACK_KEYS, 'ArrowUp'].includes(key)) this.#moveOnWall?.(-1);
     if (mode !== 'slide' && mode !== 'hands') return;

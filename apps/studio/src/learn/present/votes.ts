@@ -5,7 +5,7 @@
 import type { QuestionState, QuestionStatus } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
 import { openQuestion, setQuestionStatus } from '../../class/class-actions.ts';
-import { classStore, mayPresent } from '../../class/class-store.ts';
+import { classStore, isSeekingClass, mayPresent } from '../../class/class-store.ts';
 
 export interface Subject {
   readonly lesson: string;
@@ -48,7 +48,8 @@ async function send(subject: Subject, status: QuestionStatus): Promise<boolean> 
 }
 
 async function synchronise(): Promise<void> {
-  if (isSending || classStore.getState().status !== 'connected') return;
+  const state = classStore.getState();
+  if (isSending || state.status !== 'connected' || !mayPresent(state)) return;
   isSending = true;
   while (unsent[0] !== undefined && (await send(unsent[0].subject, unsent[0].status)))
     unsent.shift();
@@ -81,7 +82,8 @@ export function setVoteStatus(subject: Subject, status: QuestionStatus): void {
     phones: undefined,
   };
   change(subject, { status, ...(status === 'open' && before !== 'ready' && nextRound) });
-  if (!mayPresent(classStore.getState()) || classStore.getState().status === 'none') return;
+  const state = classStore.getState();
+  if (!isSeekingClass(state) && (!mayPresent(state) || state.status === 'none')) return;
   unsent.push({ subject, status });
   void synchronise();
 }

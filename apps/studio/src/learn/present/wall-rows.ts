@@ -1,6 +1,7 @@
 /** Groups the solutions that were handed in. Pure. */
-import type { SolutionDetail } from '@stormglass/contract';
+import type { NodeStatus, SolutionDetail } from '@stormglass/contract';
 import { canonicalSolution, type Lesson } from '@stormglass/lessons';
+import type { Search } from '../task/search.ts';
 import { shuffledTries } from '../task/shuffled-tries.ts';
 
 export interface WallRow {
@@ -31,4 +32,11 @@ export function hintWords(handedIn: readonly SolutionDetail[]): string {
   return furthest === 0
     ? ''
     : `hint ${furthest} was opened ${length === 1 ? 'once' : `${length} times`}`;
+}
+
+/** A search without a result, such as one that ran out of time, does not make a solution wrong. */
+export function markOf(search: Search): NodeStatus {
+  if (search.status === 'running') return 'running';
+  if (search.status === 'failed' || search.grade.verdict === 'unreadable') return 'skipped';
+  return search.grade.verdict === 'holds' ? 'succeeded' : 'failed';
 }

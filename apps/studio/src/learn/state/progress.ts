@@ -6,6 +6,8 @@ import { digestOfLesson } from './library.ts';
 
 export interface AnsweredQuestion {
   readonly mine?: number | undefined;
+  /** Whether `mine` was given in a vote, so that it reveals nothing by itself. */
+  readonly isVote?: boolean;
   /** Whether the right answer to a vote has been revealed. */
   readonly isShown?: boolean;
   readonly counts?: readonly number[] | undefined;

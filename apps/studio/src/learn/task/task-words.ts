@@ -38,7 +38,7 @@ export function ruleWords({ kind, claim, caption }: Rule): string {
 }
 
 export function searchWords(search: Search): string {
-  if (search.status === 'failed') return 'The search failed';
+  if (search.status === 'failed') return 'The search did not finish';
   if (search.status === 'running') {
     const { progress } = search;
     return progress === undefined

@@ -53,6 +53,9 @@ export function useTask(lesson: Lesson) {
     select({ isWriting, solution });
     const known = searchOf(solution);
     if (known?.status === 'running') return;
+    // Reading a card again must not replace a solution that holds.
+    const isRereading = !isWriting && known?.status === 'done' && known.grade.verdict !== 'holds';
+    if (isRereading && tries.at(-1)?.grade.verdict === 'holds') return;
     const show = (search?: Search) => setUnsaved((all) => new Map(all).set(solution, search));
     show({ status: 'running' });
     try {

@@ -4,7 +4,7 @@ import { type MouseEvent, useMemo, useState } from 'react';
 import type { Moves } from '../moves.ts';
 import { lettersOf, type Scene } from '../scene.ts';
 import { useBox } from '../use-box.ts';
-import { fitGraph } from './fit-graph.ts';
+import { fitEnlarged, fitGraph } from './fit-graph.ts';
 import type { Graph } from './load-graph.ts';
 import { lastAccessesOf, nodeStateOf, versionSentBy } from './node-states.ts';
 import { StepNode } from './StepNode.tsx';
@@ -17,14 +17,16 @@ interface StepGraphProps {
   /** The event whose node is highlighted; by default the one at the line. */
   readonly lead?: Moment | undefined;
   readonly moves: Moves;
+  readonly isPresenting?: boolean;
 }
 
 const nodeOf = ({ isOwn, record }: Moment) => (isOwn && 'node' in record ? record.node : undefined);
 
-export function StepGraph({ graph, scene, lead, moves }: StepGraphProps) {
+export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: StepGraphProps) {
   const { timeline, head, followed } = scene;
   const [room, ref] = useBox();
-  const fitted = useMemo(() => fitGraph(graph.nodes, graph.edges, room), [graph, room]);
+  const fit = isPresenting ? fitEnlarged : fitGraph;
+  const fitted = useMemo(() => fit(graph.nodes, graph.edges, room), [fit, graph, room]);
   const [cursor] = useState(() => new RunCursor());
   // Stepping back refolds from the start, so leave out key events, which do not affect a node's status.
   const progress = useMemo(
@@ -60,7 +62,7 @@ export function StepGraph({ graph, scene, lead, moves }: StepGraphProps) {
     if (moments !== undefined)
       moves.select(moments.findLast(({ key }) => key === followed) ?? moments[0], shiftKey);
   };
-  const { width, height, size, isCompact } = fitted;
+  const { width, height, size, isCompact, zoom } = fitted;
   return (
     <section
       ref={ref}
@@ -68,7 +70,7 @@ export function StepGraph({ graph, scene, lead, moves }: StepGraphProps) {
       aria-label="The nodes at this step"
       tabIndex={width > room.width || height > room.height ? 0 : undefined}
     >
-      <ul data-compact={isCompact || undefined} onClick={goToNode}>
+      <ul style={{ zoom }} data-compact={isCompact || undefined} onClick={goToNode}>
         {fitted.nodes.map((node) => (
           <StepNode
             key={node.id}
@@ -91,7 +93,7 @@ export function StepGraph({ graph, scene, lead, moves }: StepGraphProps) {
           />
         ))}
       </ul>
-      <svg width={width} height={height} className={styles['wires']} aria-hidden>
+      <svg style={{ zoom }} width={width} height={height} className={styles['wires']} aria-hidden>
         {fitted.wires.map((wire) => {
           const trigger = triggers.get(`${wire.from} ${wire.to}`);
           const isSent = trigger !== undefined && trigger.step <= head.step;

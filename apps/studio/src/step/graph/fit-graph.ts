@@ -14,6 +14,8 @@ const TINY_NODE: Box = { ...COMPACT_NODE, width: 110 };
 const MARGIN = 16;
 const GAP_MIN: Box = { width: 28, height: 8 };
 const PORT_DISTANCE = 22;
+/** The first one brings a node's smallest text to 20 px. */
+const PROJECTOR_ZOOMS = [1.67, 1.5, 1.35, 1.2];
 
 export type PlacedNode = DagNode & NodePlace;
 
@@ -100,7 +102,18 @@ export function fitGraph(
     inputs,
     size,
     isCompact,
+    zoom: 1,
     width: across.length,
     height: down.length,
   };
+}
+
+/** Enlarges the graph as far as whole nodes fit. All lengths are those before the zoom. */
+export function fitEnlarged(placed: readonly PlacedNode[], edges: readonly DagEdge[], room: Box) {
+  for (const zoom of PROJECTOR_ZOOMS) {
+    const [width, height] = [Math.floor(room.width / zoom), Math.floor(room.height / zoom)];
+    const fitted = fitGraph(placed, edges, { width, height }, [FULL_NODE, NARROW_NODE]);
+    if (fitted.width <= width && fitted.height <= height) return { ...fitted, zoom };
+  }
+  return fitGraph(placed, edges, room);
 }

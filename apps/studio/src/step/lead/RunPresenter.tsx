@@ -1,12 +1,13 @@
 /** Leads the class through the run that Step presents, with questions, the invitation and a blank wall. */
 import type { LeadPlace, QuestionState } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
+import { letterOf } from '../../class/AnswerGroup.tsx';
 import { useBackend } from '../../backend/backend.ts';
 import { lead, openQuestion, setQuestionStatus, stopLeading } from '../../class/class-actions.ts';
 import { classStore, freeQuestionOf, useClass } from '../../class/class-store.ts';
 import { Dock } from '../../class/Dock.tsx';
 import { FormModal } from '../../class/FormModal.tsx';
-import { FreeQuestion, letterOf } from '../../class/FreeQuestion.tsx';
+import { FreeQuestion } from '../../class/FreeQuestion.tsx';
 import { Invitation } from '../../class/invite/Invitation.tsx';
 import { Modal } from '../../class/Modal.tsx';
 import { useCommandKeys } from '../../ui/commands.ts';
