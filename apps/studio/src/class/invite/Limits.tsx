@@ -5,6 +5,8 @@ import { change } from './invite-store.ts';
 import styles from './InviteDialog.module.css';
 
 const HOUR_MS = 3_600_000;
+/** An invitation's end signs its people out, so no end nearer than this is offered. */
+const REMAINING_MIN_MS = 600_000;
 const HOURS = [1, 2, 3, 4, 8, 24];
 const PLACES = [1, 10, 30, 60, 100, 200, 500, 1_000];
 
@@ -20,7 +22,7 @@ export function Limits({ invitation }: { readonly invitation: InvitationDetail }
   const { id, title = '', until, peopleMax } = invitation;
   const [now] = useState(() => new Date());
   const [typedTitle, setTypedTitle] = useState(title);
-  const fullHourMs = new Date(now).setMinutes(0, 0, 0);
+  const fullHourMs = new Date(now.getTime() + REMAINING_MIN_MS).setMinutes(0, 0, 0);
   const endsMs = ascending([
     Date.parse(until),
     ...HOURS.map((hours) => fullHourMs + hours * HOUR_MS),
