@@ -288,3 +288,17 @@ test('a lesson that was uploaded under another id opens', async ({ eva }) => {
   await eva.goto('/learn/own');
   await expect(eva.getByRole('main')).toContainText('Two doors');
 });
+
+test('a follower types a code for Edit, and stays the same person', async ({ eva, newPhone }) => {
+  const phone = await joinClass(await newPhone(), eva);
+  await phone.waitForURL('/learn');
+  const { person, name } = await callAs<{ person: string; name: string }>(phone, 'GET', '/me');
+  const { code } = await callAs<{ code: string }>(eva, 'POST', '/invitations', { role: 'edit' });
+  await button(phone, name).click();
+  await button(phone, 'Type a new code').click();
+  await phone.getByLabel('The code on the wall').fill(code.toLowerCase().replace('-', ' '));
+  await phone.keyboard.press('Enter');
+  await button(phone, 'Join').click();
+  await phone.waitForURL('/learn');
+  expect(await callAs(phone, 'GET', '/me')).toMatchObject({ person, name, role: 'edit' });
+});

@@ -14,6 +14,13 @@ async function rename(name: string) {
   return response;
 }
 
+/** Opens the link of the code's invitation: without a code, the join page sends a signed-in person on. */
+async function openInvitation(code: string) {
+  const response = await call('POST', '/sign-in/preview', { secret: code });
+  if (response.ok) location.assign(`/join#${code.replaceAll(/\W+/gu, '-')}`);
+  return response;
+}
+
 async function leave() {
   const response = await call('DELETE', '/me');
   if (response.ok) {
@@ -25,7 +32,7 @@ async function leave() {
 
 export function NameMenu({ me }: { readonly me: PersonDetail }) {
   const id = useId();
-  const [dialog, setDialog] = useState<'rename' | 'leave'>();
+  const [dialog, setDialog] = useState<'rename' | 'code' | 'leave'>();
   const close = () => setDialog(undefined);
   const open = (next: typeof dialog) => {
     document.getElementById(id)?.hidePopover();
@@ -44,6 +51,11 @@ export function NameMenu({ me }: { readonly me: PersonDetail }) {
         <button type="button" onClick={() => open('rename')}>
           Change my name
         </button>
+        {me.role === 'follow' && (
+          <button type="button" onClick={() => open('code')}>
+            Type a new code
+          </button>
+        )}
         <button type="button" onClick={() => open('leave')}>
           Leave the class
         </button>
@@ -58,6 +70,19 @@ export function NameMenu({ me }: { readonly me: PersonDetail }) {
           <label>
             What shall we call you?
             <input name="name" defaultValue={me.name} required maxLength={100} />
+          </label>
+        </FormModal>
+      )}
+      {dialog === 'code' && (
+        <FormModal
+          title="Type a new code"
+          action="Come in"
+          onSubmit={(field) => openInvitation(field('code'))}
+          onClose={close}
+        >
+          <label>
+            The code on the wall
+            <input name="code" required autoComplete="off" />
           </label>
         </FormModal>
       )}
