@@ -97,6 +97,10 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   await studio.open();
   await page.getByTestId(`dag-${WATCHED_DAG}`).waitFor();
   await take(page, 'start', scheme);
+
+  await page.goto('/learn/a-causal-cut?step=7');
+  await page.getByText('first difference').first().waitFor();
+  await take(page, 'lesson', scheme);
 }
 
 async function main(): Promise<void> {
