@@ -2,7 +2,7 @@
  * Plays a story and compares it with its values, claims and `again` blocks.
  */
 import { isTrue } from '../format/claim.ts';
-import type { Again, StatedClaim, StoryLine } from '../format/lesson.ts';
+import type { StatedClaim, StoryLine } from '../format/lesson.ts';
 import type { Story } from '../format/stories.ts';
 import { playStory } from '../play/play-story.ts';
 import type { PlayedStory } from '../story/played-story.ts';
@@ -60,7 +60,7 @@ function checkClaims(
 }
 
 function checkAgain(
-  again: Again,
+  again: Story['again'][number],
   first: PlayedStory,
   other: PlayedStory,
   findings: Findings,
