@@ -137,7 +137,7 @@ test('a presenter whose first requests fail still finds the class, and opens the
   newPhone,
 }) => {
   const phone = await joinClass(await newPhone(), eva);
-  await eva.route(/\/(?:invitations|people)$/u, (route) => route.abort());
+  await eva.route('**/me', (route) => route.abort());
   await eva.goto('/learn/a-cache-hit?step=5&present=1');
   await expect(eva.getByRole('img', { name: 'Cleo reads ferry: ?' })).toBeVisible();
   await eva.keyboard.press('q');
