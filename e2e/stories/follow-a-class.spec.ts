@@ -100,12 +100,18 @@ test('a class comes in from the wall, is managed, and is closed', async ({ eva, 
   await leadTo(eva, 2);
   await tern.goto(link);
   await expect(pill(tern)).toHaveText('With Eva');
+  await eva.goto('/s/class');
+  await button(eva, 'Invite').click();
   await button(eva, 'Close the class').click();
   const download = eva.waitForEvent('download');
   await button(eva, 'Save the export first').click();
   expect(await readFile(await (await download).path(), 'utf8')).toContain('Skua');
   await button(eva, 'Delete and close').click();
   await expect(notice(tern)).toContainText('The class is over. Keep this lesson?Save as a file');
+  await expect(eva.getByRole('dialog', { name: 'The class is closed' })).toBeVisible();
+  await expect(eva).toHaveURL('/learn');
+  await gull.goto('/join');
+  await expect(gull.getByRole('main')).toContainText('No invitation is open now.');
 });
 
 test('a phone comes late, goes aside, and loses the network', async ({
@@ -293,12 +299,19 @@ test('a follower types a code for Edit, and stays the same person', async ({ eva
   const phone = await joinClass(await newPhone(), eva);
   await phone.waitForURL('/learn');
   const { person, name } = await callAs<{ person: string; name: string }>(phone, 'GET', '/me');
-  const { code } = await callAs<{ code: string }>(eva, 'POST', '/invitations', { role: 'edit' });
+  await expect(notice(phone)).toContainText('You are in.');
+  await button(eva, 'Invite').click();
+  await eva.getByRole('radio', { name: 'Edit' }).check();
+  await button(eva, 'Show it big').click();
+  await expect(eva.getByRole('dialog')).toContainText('This code gives Edit');
+  const code = await eva.getByText(/^[A-Z]{4}-\d{4}$/u).innerText();
   await button(phone, name).click();
   await button(phone, 'Type a new code').click();
   await phone.getByLabel('The code on the wall').fill(code.toLowerCase().replace('-', ' '));
   await phone.keyboard.press('Enter');
+  await expect(phone.getByText('Your class sees this name.')).toBeVisible();
   await button(phone, 'Join').click();
   await phone.waitForURL('/learn');
   expect(await callAs(phone, 'GET', '/me')).toMatchObject({ person, name, role: 'edit' });
+  await expect(notice(phone)).toContainText('You are in.');
 });

@@ -2,6 +2,7 @@
  * A teacher shares a DAG with the class. Students read it, take a copy, and work together.
  */
 import type { Page } from '@playwright/test';
+import type { Method } from '@stormglass/client';
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { ServerProcess } from '../server-process.ts';
@@ -25,7 +26,7 @@ const test = coldTest.extend<{ readonly refused: string[] }>({
   },
 });
 
-async function asOwner(api: ApiDriver, method: string, path: string, body: object) {
+async function asOwner(api: ApiDriver, method: Method, path: string, body: object) {
   const response = await api.http.send<{ code: string }>(method, `/api/v1/${path}`, body, {
     authorization: `Bearer ${TOKEN}`,
   });
@@ -35,7 +36,7 @@ async function asOwner(api: ApiDriver, method: string, path: string, body: objec
 
 /** Saves the DAG `trip` with a key, and runs it once. */
 async function prepare(api: ApiDriver, space: string): Promise<void> {
-  const send = (method: string, path: string, body: object) =>
+  const send = (method: Method, path: string, body: object) =>
     asOwner(api, method, `spaces/${space}/${path}`, body);
   await send('PUT', 'keys/price', { value: 12 });
   await send('PUT', 'functions/quote', {
@@ -164,4 +165,39 @@ test('a follower reads the class space, and is offered no change', async ({
   await expect(page.getByRole('heading', { name: 'This space is not open to you' })).toBeVisible();
   await page.goto('/s/class/learn');
   await expect(page).toHaveURL('/learn');
+});
+
+test('the studio says why data is not copied, and why a run did not fit', async ({
+  page,
+  api,
+  studio,
+}) => {
+  await prepare(api, 'class');
+  await signIn(page, TOKEN, 'Eva');
+  await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'edit' })).code, 'Sam');
+  await page.request.put('/api/v1/keys/price', { data: { value: 13 } });
+  await page.goto('/s/class/d/trip');
+  await page.getByRole('button', { name: 'Take a copy' }).click();
+  await expect(page.getByRole('dialog')).toContainText('that space has its 1 key already');
+  await expect(page.getByLabel('with its data')).toBeHidden();
+
+  const source = `export default (cloud, from = 900) =>
+    Promise.all(Array.from({ length: 100 }, (_, index) => cloud.put('k' + (from + index), 0)));`;
+  await page.request.put('/api/v1/functions/fill', { data: { source } });
+  await page.request.put('/api/v1/dags/fill', {
+    data: { nodes: [{ id: 'fill', function: 'fill' }] },
+  });
+  for (let from = 0; from < 900; from += 100)
+    await page.request.post('/api/v1/functions/fill/invocations', {
+      data: { arguments: { from }, trace: 'off' },
+    });
+  await studio.openDag('fill');
+  await studio.run();
+  await expect(page.getByTestId('problem')).toContainText(
+    "1,000 keys. Delete some, or ask Eva.This run's writes did not fit",
+  );
+  await page.getByRole('link', { name: 'Open the keys' }).click();
+  await expect(page).toHaveURL('/keys');
+  await page.getByRole('button', { name: 'Space: Your space' }).click();
+  await expect(page.getByRole('dialog')).toContainText('901 of 1,000');
 });

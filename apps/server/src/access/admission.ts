@@ -92,6 +92,7 @@ export class Admission {
       by: this.#inviterOf(grant.invitation),
       people: people.filter(({ person }) => person !== by).length,
       name: known?.name ?? this.#birds.next(people),
+      ...(known !== undefined && { isOwnName: true }),
     };
   }
 

@@ -32,6 +32,8 @@ export class Classroom {
   readonly questions: Questions;
   readonly presence: Presence;
   readonly stream: ClassStream;
+  /** Whether `npm run class` started the server. */
+  readonly isStartedForClass: boolean;
   readonly #deps: ClassroomDependencies;
   readonly #numbers: FrameNumbers;
 
@@ -48,6 +50,7 @@ export class Classroom {
     };
     this.#deps = deps;
     this.#numbers = new FrameNumbers(deps);
+    this.isStartedForClass = deps.ownerSecret !== undefined;
     this.signIns = signIns;
     this.invitations = new Invitations(deps);
     this.admission = new Admission({ ...deps, invitations: this.invitations });

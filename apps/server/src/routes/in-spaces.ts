@@ -2,7 +2,6 @@
  * Serves a set of endpoints in every space: under `/api/v1/spaces/{space}`, and without that prefix in the
  * caller's own. Each space has its own instance of the endpoints, made from its own services.
  */
-import type { Problem } from '@stormglass/contract';
 import { MAIN_SPACE, must } from '@stormglass/core';
 import type { FastifyRequest } from 'fastify';
 import { roleNeeded } from '../access/role-needed.ts';
@@ -10,6 +9,7 @@ import { boundReached, SPACE_BOUNDS } from '../cluster/space-bounds.ts';
 import { type HttpAnswer, refuse } from '../http/answer.ts';
 import { type Endpoint, paramOf } from '../http/endpoint.ts';
 import { problemOf } from '../http/problem-document.ts';
+import { withContact } from '../spaces/contact.ts';
 import type { Admission } from '../spaces/space-directory.ts';
 import type { SpaceServices } from '../spaces/space-services.ts';
 import type { ServerContext } from './server-context.ts';
@@ -23,12 +23,6 @@ const NO_OWN_SPACE: Admission = {
 
 const pathIn = (space: string, path: string): string =>
   `${ROOT}/spaces/${space}${path.slice(ROOT.length)}`;
-
-/** Ends the sentence about a full space with the person to ask. */
-const withContact = (problem: Problem, name: string): Problem => ({
-  ...problem,
-  detail: problem.detail.replace(/(?<=Delete some(?: keys)?)\.$/u, () => `, or ask ${name}.`),
-});
 
 function withLocationIn(space: string, answer: HttpAnswer): HttpAnswer {
   if (answer.kind !== 'json' || answer.headers?.['location'] === undefined) return answer;

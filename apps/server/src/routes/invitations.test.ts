@@ -30,11 +30,17 @@ test.each([
 
 test('a code shows the class before joining, and admits with a name or a bird', async () => {
   await using room = await makeTestClass();
-  expect(await room.stranger.json('GET', '/sign-in')).toEqual({ hasInvitations: false });
+  expect(await room.stranger.json('GET', '/sign-in')).toEqual({
+    hasInvitations: false,
+    isStartedForClass: true,
+  });
   await room.owner.send('PATCH', '/me', { name: 'Eva' });
   const { code = '', link, until } = await room.invite('follow', { title: 'Systems' });
   expect(link).toBe(`http://class.test:4600/join#${code}`);
-  expect(await room.stranger.json('GET', '/sign-in')).toEqual({ hasInvitations: true });
+  expect(await room.stranger.json('GET', '/sign-in')).toEqual({
+    hasInvitations: true,
+    isStartedForClass: true,
+  });
   expect(await room.signIn(code.toLowerCase(), '\u202E Curlew\n')).toMatchObject({
     name: 'Curlew',
     role: 'follow',

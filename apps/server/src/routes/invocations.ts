@@ -24,6 +24,7 @@ import {
 } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { headOf, missingOfTrace, statusText } from '../invocations/run-text.ts';
+import { runWithContact } from '../spaces/contact.ts';
 import { dagDetailOf } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import { invocationListRoute } from './invocation-list.ts';
@@ -64,7 +65,7 @@ async function withRun(
 ): Promise<HttpAnswer> {
   const id = param('id');
   const run = await context.runs.find(id);
-  if (run !== undefined) return then(run);
+  if (run !== undefined) return then(runWithContact(run, () => context.signIns.ownerName()));
   const detail = `No invocation ${id} is known here. ${await whyUnknown(context)}`;
   return refuse(problemFor('invocation-not-found', detail, { invocation: id }));
 }

@@ -21,6 +21,7 @@ const problems = ['wrong-secret', 'class-full', 'invitation-over', 'too-many-tri
 export function signInRoutes({
   admission,
   invitations,
+  isStartedForClass,
   reachability,
   signIns,
 }: Classroom): readonly Endpoint[] {
@@ -52,7 +53,11 @@ export function signInRoutes({
       summary: 'Whether to ask for a code',
       answers: { 200: { description: 'Whether an invitation is open.', schema: signInOptions } },
       problems: [],
-      handle: () => privateJson(200, { hasInvitations: invitations.open().length > 0 }),
+      handle: () =>
+        privateJson(200, {
+          hasInvitations: invitations.open().length > 0,
+          ...(isStartedForClass && { isStartedForClass }),
+        }),
     }),
     bodyEndpoint({
       ...common,

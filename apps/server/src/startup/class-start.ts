@@ -18,7 +18,7 @@ export function prepareClass(config: Config) {
     return [
       `Stormglass is ready at ${local}`,
       ...networkAddresses(config.host, port).map(
-        (other) => `Your class reaches it at ${other.url}  ${other.network}`,
+        (other) => `Your class reaches it at ${other.url}/join  ${other.network}`,
       ),
       '',
       `Open this once to be the owner: ${joinLink(local, ownerSecret)}`,

@@ -4,7 +4,14 @@ import { tabStorage } from '../storage/safe-storage.ts';
 import { TouchButton } from '../ui/TouchButton.tsx';
 import { announce } from './announce.ts';
 import { goBack } from './class-actions.ts';
-import { type ClassState, classStore, hasPresenter, mayPresent, useClass } from './class-store.ts';
+import {
+  type ClassState,
+  classStore,
+  hasPresenter,
+  isInClass,
+  mayPresent,
+  useClass,
+} from './class-store.ts';
 import { Dock } from './Dock.tsx';
 import { useNextTab } from './use-next-tab.ts';
 
@@ -35,18 +42,20 @@ function cutText(state: ClassState, { onSave }: LessonActions): string {
   return `No connection.${advice} Your answer is sent later.`;
 }
 
+/** Joining leads to the list of lessons, which says so at once, also to those with Edit. */
+function isWaiting(state: ClassState, { onSave }: LessonActions): boolean {
+  if (state.lead?.at !== undefined || mayPresent(state) || onSave) return false;
+  if (location.pathname === '/learn') return isInClass(state);
+  return state.status === 'connected' && state.me?.role === 'follow';
+}
+
 function noticeOf(state: ClassState, actions: LessonActions): Notice | undefined {
   const { status, lead, question, isAside, refusal, lateStep } = state;
   if (status === 'over' || (lead?.status === 'over' && !mayPresent(state)))
     return endNotice(state, actions);
   if (status === 'cut') return { text: cutText(state, actions) };
   if (refusal !== undefined) return { text: refusal };
-  if (
-    lead?.at === undefined &&
-    status === 'connected' &&
-    state.me?.role === 'follow' &&
-    !actions.onSave
-  )
+  if (isWaiting(state, actions))
     return { text: 'You are in. This page follows as soon as the class begins.' };
   if (!hasPresenter(state)) return undefined;
   if (isAside) {

@@ -7,6 +7,12 @@ const RETRY_MS = 1_000;
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
+/** A download stays a blob, since it may be too large to parse. */
+function formatOf({ headers }: Response): 'text' | 'blob' | 'json' {
+  if (headers.get('content-type')?.startsWith('text/')) return 'text';
+  return headers.has('content-disposition') ? 'blob' : 'json';
+}
+
 /** `path` follows `/api/v1`. Never rejects: without a response the problem has the status 0. */
 export async function call<T = unknown>(
   method: Method,
@@ -27,10 +33,9 @@ export async function call<T = unknown>(
       }),
     });
     if (!response.ok) return { ok: false, problem: await response.json() };
-    const isText = response.headers.get('content-type')?.startsWith('text/') === true;
     return {
       ok: true,
-      value: response.status === 204 ? undefined : await response[isText ? 'text' : 'json'](),
+      value: response.status === 204 ? undefined : await response[formatOf(response)](),
     };
   } catch {
     const detail = 'The server does not answer. Check your Wi-Fi, then try again.';

@@ -66,13 +66,14 @@ function WhoIsThere({ secret, problem, onType, onSubmit }: WhoIsThereProps) {
   usePageTitle('Who is there?');
   const refusal = useRefusal(problem);
   const [isFromLink] = useState(secret !== '');
-  const [takesCodes, setTakesCodes] = useState<boolean>();
+  const [options, setOptions] = useState<SignInOptions>();
   useEffect(() => {
-    void call<SignInOptions>('GET', '/sign-in').then((options) =>
-      setTakesCodes(isFromLink || !options.ok || options.value.hasInvitations),
+    void call<SignInOptions>('GET', '/sign-in').then((response) =>
+      setOptions(response.ok ? response.value : { hasInvitations: true }),
     );
-  }, [isFromLink]);
-  if (takesCodes === undefined) return <main aria-busy />;
+  }, []);
+  if (options === undefined) return <main aria-busy />;
+  const takesCodes = isFromLink || options.hasInvitations;
   return (
     <main>
       <h1>Who is there?</h1>
@@ -81,6 +82,11 @@ function WhoIsThere({ secret, problem, onType, onSubmit }: WhoIsThereProps) {
           This Stormglass is open to a network, so it asks. Type the code of your class, or the
           token of this server.
         </p>
+      ) : options.isStartedForClass ? (
+        <>
+          <p>No invitation is open now. To join a class, ask your teacher for one.</p>
+          <p>Are you the teacher? Type the token of this server. Your terminal says where it is.</p>
+        </>
       ) : (
         <p>
           Type the token of this server. Whoever started it set it as <code>STORMGLASS_TOKEN</code>.

@@ -45,7 +45,9 @@ export function Welcome({ secret, preview, onSignedIn }: WelcomeProps) {
       <EntryForm
         label="What shall we call you?"
         hint={
-          isOwner ? 'Your class sees this name.' : 'A made-up name is fine. We have picked a bird.'
+          isOwner || preview.isOwnName
+            ? 'Your class sees this name.'
+            : 'A made-up name is fine. We have picked a bird.'
         }
         action={isIn ? 'One moment…' : isOwner ? 'Open the class' : 'Join'}
         // A phone's keyboard would cover the button.

@@ -80,15 +80,23 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
           onChange={setTarget}
         />
       )}
-      <label className={styles['option']}>
-        <input
-          type="checkbox"
-          checked={hasData}
-          onChange={(event) => setHasData(event.target.checked)}
-        />
-        with its data{preview && ` (${countText(preview.keys, 'key')}, ${sizeText(preview.bytes)})`}
-      </label>
-      {hasData && staying > 0 && (
+      {preview?.keys === 0 && staying > 0 ? (
+        <Notice tone="info">
+          Its data is not copied: that space has its {countText(staying, 'key')} already, and
+          nothing is overwritten.
+        </Notice>
+      ) : (
+        <label className={styles['option']}>
+          <input
+            type="checkbox"
+            checked={hasData}
+            onChange={(event) => setHasData(event.target.checked)}
+          />
+          with its data
+          {preview && ` (${countText(preview.keys, 'key')}, ${sizeText(preview.bytes)})`}
+        </label>
+      )}
+      {hasData && staying > 0 && preview?.keys !== 0 && (
         <Notice tone="info">
           Nothing is overwritten: that space has {countText(staying, 'key')} with another value
           already.

@@ -37,7 +37,11 @@ export type InvitationDetail = z.infer<typeof invitationDetail>;
 
 export const invitationList = z.array(invitationDetail);
 
-export const signInOptions = z.object({ hasInvitations: z.boolean() });
+export const signInOptions = z.object({
+  hasInvitations: z.boolean(),
+  /** True if `npm run class` started the server, else absent. */
+  isStartedForClass: z.boolean().optional(),
+});
 export type SignInOptions = z.infer<typeof signInOptions>;
 
 export const signInPreviewBody = z.strictObject({ secret: z.string() });
@@ -51,5 +55,7 @@ export const signInPreview = z.object({
   people: z.number(),
   /** A bird's name that nobody in the class has. Absent for the owner's secrets. */
   name: z.string().optional(),
+  /** True if the cookie belongs to somebody in the class: `name` is then that person's. */
+  isOwnName: z.boolean().optional(),
 });
 export type SignInPreview = z.infer<typeof signInPreview>;

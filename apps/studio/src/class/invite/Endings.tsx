@@ -7,7 +7,8 @@ import { call } from '../api.ts';
 import { FormModal } from '../FormModal.tsx';
 import { change } from './invite-store.ts';
 
-const EXPORT_TIMEOUT_MS = 120_000;
+/** Exporting or deleting 200 spaces can take a minute. */
+const WHOLE_CLASS_TIMEOUT_MS = 600_000;
 
 interface EndInvitationProps {
   readonly invitation: InvitationDetail;
@@ -49,16 +50,18 @@ export function EndInvitation({ invitation: { id, people }, onEnding }: EndInvit
 
 export function CloseClass({ onClosed }: { readonly onClosed: () => void }) {
   const [isAsking, setAsking] = useState(false);
-  const [exportNote, setExportNote] = useState('');
+  const [note, setNote] = useState('');
   async function saveExport() {
-    const response = await call('GET', '/class/export', undefined, EXPORT_TIMEOUT_MS);
+    setNote('Preparing the export…');
+    const response = await call<Blob>('GET', '/class/export', undefined, WHOLE_CLASS_TIMEOUT_MS);
     const name = `class-${new Date().toISOString().slice(0, 10)}.json`;
-    if (response.ok)
-      saveFile(name, JSON.stringify(response.value, undefined, 2), 'application/json');
-    setExportNote(response.ok ? `Look for ${name} in your downloads.` : response.problem.detail);
+    if (response.ok) saveFile(name, response.value, 'application/json');
+    setNote(response.ok ? `Look for ${name} in your downloads.` : response.problem.detail);
   }
   async function close() {
-    const response = await change('DELETE', '/class');
+    setNote('Closing the class. With many spaces this takes a minute.');
+    const response = await call('DELETE', '/class', undefined, WHOLE_CLASS_TIMEOUT_MS);
+    setNote('');
     if (response.ok) onClosed();
     return response;
   }
@@ -79,7 +82,7 @@ export function CloseClass({ onClosed }: { readonly onClosed: () => void }) {
             class space. It cannot be undone. The space <code>main</code> stays.
           </p>
           <TouchButton onClick={() => void saveExport()}>Save the export first</TouchButton>
-          <p role="status">{exportNote}</p>
+          <p role="status">{note}</p>
         </FormModal>
       )}
     </>

@@ -33,6 +33,7 @@ function Small({ children }: { readonly children: ReactNode }) {
               /join
             </code>{' '}
             <code>{invitation.code}</code>
+            {invitation.role === 'edit' && 'This code gives Edit.'}
           </p>
         )}
       </div>
@@ -60,6 +61,11 @@ function Full({ onClose }: { readonly onClose: () => void }) {
               <p>
                 Scan, or open <b>{link.host}/join</b> and type <code>{invitation.code}</code>
               </p>
+              {invitation.role === 'edit' && (
+                <p>
+                  This code gives <em>Edit</em>: your own space.
+                </p>
+              )}
               <p>Use the same Wi-Fi as this screen.</p>
               <footer>
                 {here > 0 || detail?.isReached ? (

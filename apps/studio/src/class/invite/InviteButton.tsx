@@ -1,19 +1,30 @@
 /** Invite in the top bar, its key, and the first steps of a teacher whose class has not begun. */
 import { QrCode } from 'lucide-react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { tabStorage } from '../../storage/safe-storage.ts';
 import { useCommandKeys } from '../../ui/commands.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { useClass } from '../class-store.ts';
 import { Dock } from '../Dock.tsx';
+import { Modal } from '../Modal.tsx';
 import { Invitation } from './Invitation.tsx';
 import { InviteDialog } from './InviteDialog.tsx';
 import styles from '../Pill.module.css';
 
 const GUIDE_HIDDEN_AS = 'stormglass.guide-hidden';
+const CLOSED_STORED_AS = 'stormglass.class-closed';
+
+/** Loads the list of lessons, since this page may show something that has been deleted. */
+function leaveClosedClass(): void {
+  tabStorage.setItem(CLOSED_STORED_AS, 'true');
+  location.replace('/learn');
+}
 
 export function InviteButton() {
-  const [shown, setShown] = useState<'dialog' | 'wall'>();
+  const [shown, setShown] = useState<'dialog' | 'wall' | 'closed' | undefined>(() =>
+    tabStorage.getItem(CLOSED_STORED_AS) === null ? undefined : 'closed',
+  );
+  useEffect(() => tabStorage.removeItem(CLOSED_STORED_AS), []);
   const here = useClass(({ people }) => people?.here ?? 0);
   const isBeforeClass = useClass(
     ({ status, lead }) => status === 'connected' && lead?.status !== 'leading',
@@ -28,8 +39,18 @@ export function InviteButton() {
         Invite {here > 0 && <span data-optional>· {here} here</span>}
       </button>
       {isBeforeClass && location.pathname.startsWith('/learn') && <Guide onShowBig={showBig} />}
-      {shown === 'dialog' && <InviteDialog onShowBig={showBig} onClose={close} />}
+      {shown === 'dialog' && (
+        <InviteDialog onShowBig={showBig} onClassClosed={leaveClosedClass} onClose={close} />
+      )}
       {shown === 'wall' && <Invitation size="full" onClose={close} />}
+      {shown === 'closed' && (
+        <Modal title="The class is closed" onClose={close}>
+          <p>
+            Its people, answers, solutions and spaces are deleted. To begin a new class, press
+            Invite.
+          </p>
+        </Modal>
+      )}
     </>
   );
 }

@@ -28,10 +28,11 @@ const TITLE = 'Invite your class';
 
 interface InviteDialogProps {
   readonly onShowBig: () => void;
+  readonly onClassClosed: () => void;
   readonly onClose: () => void;
 }
 
-export function InviteDialog({ onShowBig, onClose }: InviteDialogProps) {
+export function InviteDialog({ onShowBig, onClassClosed, onClose }: InviteDialogProps) {
   const state = useInvitations();
   const isOwner = useIsOwner();
   const [chosenRole, setChosenRole] = useState<InvitedRole>();
@@ -75,7 +76,7 @@ export function InviteDialog({ onShowBig, onClose }: InviteDialogProps) {
             {invitation && (
               <EndInvitation invitation={invitation} onEnding={() => setChosenRole(role)} />
             )}
-            {isOwner && <CloseClass onClosed={onClose} />}
+            {isOwner && <CloseClass onClosed={onClassClosed} />}
             {invitation?.code !== undefined && (
               <TouchButton variant="primary" onClick={onShowBig}>
                 Show it big

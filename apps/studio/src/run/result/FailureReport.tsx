@@ -1,6 +1,7 @@
 /** Why a run failed: the problem in words, the line of the user's source, and the way to the code. */
 import { getProgram } from '@stormglass/client';
 import stripAnsi from 'strip-ansi';
+import { Link } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
 import { Button } from '../../ui/Button.tsx';
 import { selectNode } from '../../document/selection-store.ts';
@@ -25,6 +26,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
         </p>
       )}
       <p>{placeWords(failure)}</p>
+      {failure.type === 'space-full' && <RefusedWrites />}
       {name !== undefined && line !== undefined && <SourceLines name={name} line={line} />}
       {thrown?.stack !== undefined && (
         <details className={styles['stack']}>
@@ -44,6 +46,20 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
         </Button>
       )}
     </div>
+  );
+}
+
+/** Explains why a space that shows free room is called full. */
+function RefusedWrites() {
+  const limit = useRun((run) => run.outcome?.error?.['limit']);
+  if (limit !== 'keys' && limit !== 'bytes') return null;
+  return (
+    <>
+      <p>
+        This run's writes did not fit, so none was stored, except any that it had flushed before.
+      </p>
+      <Link href="/keys">Open the keys</Link>
+    </>
   );
 }
 

@@ -1,0 +1,16 @@
+/** Ends the sentence about a full space with the person to ask. */
+import type { Problem } from '@stormglass/contract';
+import type { RunRecord } from '../history/run-record.ts';
+
+export const withContact = (problem: Problem, name: string): Problem => ({
+  ...problem,
+  detail: problem.detail.replace(/(?<=Delete some(?: keys)?)\.$/u, () => `, or ask ${name}.`),
+});
+
+/** The history keeps no name, since the owner may change it. */
+export function runWithContact(run: RunRecord, nameOf: () => string): RunRecord {
+  if (run.outputField !== 'error' || !run.output.includes('"space-full"')) return run;
+  const problem: Problem = JSON.parse(run.output);
+  if (problem.type !== 'space-full') return run;
+  return { ...run, output: JSON.stringify(withContact(problem, nameOf())) };
+}
