@@ -70,6 +70,43 @@ test('a phone loads at most 250 KB, votes twice and hands in', async ({
   await expect(phone.getByRole('button', { name: 'Print' })).toBeVisible();
 });
 
+test('working on the task is not leaving, and the wall keeps the first try', async ({
+  eva,
+  newPhone,
+}) => {
+  const phone = await joinClass(await newPhone(), eva);
+  await eva.goto('/learn/the-lost-passenger?step=6&present=1');
+  await phone.getByRole('button', { name: 'Look again' }).click();
+  const expectCounterexample = async (page: typeof eva) => {
+    await expect(page.getByRole('main')).toContainText('Here: the store ends with aboard=1.');
+    await expect(page.getByRole('row', { name: 'Ben reads' }).getByText('hit')).toBeVisible();
+  };
+  await expectCounterexample(phone);
+  await phone.getByRole('button', { name: 'A counter for both' }).click();
+  await phone.getByRole('button', { name: 'Write it yourself' }).click();
+  const field = phone.getByLabel('Your solution may change');
+  await expect(field).toBeFocused();
+  await field.fill('level cau');
+
+  await eva.keyboard.press('w');
+  const rows = eva.getByLabel('Solutions').getByRole('button');
+  await expect(rows).toContainText(['0 first 1 now A counter', '1 first 0 now Look again']);
+  await rows.last().click();
+  await expect(eva.getByText('Who can say why 1 of you chose it first?')).toBeVisible();
+  await expectCounterexample(eva);
+
+  await eva.goto('/learn/the-lost-passenger?step=7&present=1');
+  await expect(phone.getByRole('heading', { name: 'Why it holds' })).toBeVisible();
+  await eva.goto('/learn/the-lost-passenger?step=6&present=1');
+  await expect(field).toHaveValue('level cau');
+  await expect(field).not.toBeFocused();
+
+  await eva.goto('/learn/the-lost-passenger?step=7&present=1');
+  await expect(field).toBeHidden();
+  await eva.keyboard.press('Escape');
+  await expect(eva.getByRole('main')).toContainText(/a key of its own:\s*gangway-countSafely/u);
+});
+
 test('Esc releases the class, and the tab that led never pulls it back', async ({
   eva,
   newPhone,
@@ -129,7 +166,7 @@ test('work done before the class is found arrives, also after a reload', async (
   await expect.poll(() => callAs(phone, 'GET', `/questions/${id}`)).toMatchObject({ mine: 1 });
   await expect
     .poll(() => callAs(eva, 'GET', '/lessons/a-causal-cut/solutions'))
-    .toMatchObject([{ solution: 'level causal-cut' }]);
+    .toMatchObject([{ solution: 'level causal-cut', firstSolution: 'level causal' }]);
 });
 
 test('a presenter whose first requests fail still finds the class, and opens the vote', async ({

@@ -119,6 +119,7 @@ inRoom(
     await expectReadable(eva);
     await expectAccessible(eva, 'the wall');
     const { name } = await callAs<{ name: string }>(tern, 'GET', '/me');
+    await tern.getByRole('button', { name: 'Look around by myself' }).click();
     await expect(notes.getByText(`${name} (step 8)`)).toBeVisible();
     await eva.getByRole('button', { name: 'Show names' }).click();
     await expect(rows).toContainText(name);

@@ -102,6 +102,7 @@ test('a learner writes solutions, takes a hint, shares, gives up and goes to the
   await expect(main).not.toContainText('Show me');
   await search('level repeatable-read', 'Show me');
   await press(page, 'Show me');
+  await expect(main).toContainText('page-publish');
   await press(page, 'Try it on the cluster');
   await expect(page.locator('.react-flow__node').filter({ hasText: 'show' })).toBeVisible();
   await page.goto(link);

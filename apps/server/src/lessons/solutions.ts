@@ -1,6 +1,7 @@
 /**
- * The newest solution of each person to each lesson. A solution stays when its author leaves, because the
- * course grades it later. It is deleted when the class closes, or when somebody else needs its room.
+ * The newest solution of each person to each lesson, with their first try. A solution stays when its author
+ * leaves, because the course grades it later. It is deleted when the class closes, or when somebody else
+ * needs its room.
  */
 import { type SolutionDetail, solutionDetail } from '@stormglass/contract';
 import { fail, type Result, succeed } from '@stormglass/core';
@@ -29,16 +30,20 @@ export class Solutions {
     return this.#records.close();
   }
 
-  async put(lesson: string, detail: SolutionDetail): Promise<Result<SolutionDetail>> {
-    if (detail.solution.length > SOLUTION_LENGTH_MAX) {
+  async put(lesson: string, handedIn: SolutionDetail): Promise<Result<SolutionDetail>> {
+    const { firstSolution: reported = '', ...newest } = handedIn;
+    if (Math.max(newest.solution.length, reported.length) > SOLUTION_LENGTH_MAX) {
       return fail({
         type: 'body-too-large',
         detail: `A solution has at most ${SOLUTION_LENGTH_MAX} characters. Send only the changed lines.`,
       });
     }
+    const key = `${lesson}/${newest.person}`;
+    const earliest = this.#records.get(key)?.detail ?? handedIn;
+    const firstSolution = earliest.firstSolution ?? earliest.solution;
+    const detail = firstSolution === newest.solution ? newest : { ...newest, firstSolution };
     const refusal = this.#records.reserve({ lesson, detail });
     if (refusal !== undefined) return fail(refusal);
-    const key = `${lesson}/${detail.person}`;
     if (this.#records.get(key) === undefined && !this.#makeRoom()) {
       return fail({
         type: 'class-full',

@@ -90,7 +90,7 @@ test('the newest solution of each person is kept until the class closes', async 
   ).toBe(413);
   expect((await tern.send('PUT', '/lessons/none/mine', work)).statusCode).toBe(404);
   expect(await room.owner.json('GET', `${path}/solutions`)).toEqual([
-    { person: tern.person, name: 'Gull', ...work },
+    { person: tern.person, name: 'Gull', ...work, firstSolution: 'level lww' },
     { person: auk.person, name: 'Auk', ...work, hasLeft: true },
   ]);
   expect(await room.owner.json('GET', '/class/export')).toHaveProperty('solutions.length', 3);
@@ -99,6 +99,25 @@ test('the newest solution of each person is kept until the class closes', async 
   await using restarted = await makeTestClass(room.cluster);
   for (const { owner } of [room, restarted])
     expect(await owner.json('GET', `${path}/solutions`)).toEqual([]);
+});
+
+test('the first try stays beside the newest solution, but not in the text for grading', async () => {
+  await using room = await makeTestClass();
+  const [tern, auk] = [await room.join('follow'), await room.join('follow')];
+  const path = `/lessons/${ID}`;
+  for (const solution of ['# first', '# second'])
+    await tern.send('PUT', `${path}/mine`, { ...work, solution });
+  for (const person of [tern, auk])
+    await person.send('PUT', `${path}/mine`, { ...work, firstSolution: '# offline' });
+  expect(await room.owner.json('GET', `${path}/solutions`)).toMatchObject([
+    { ...work, firstSolution: '# first' },
+    { ...work, firstSolution: '# offline' },
+  ]);
+  expect((await room.owner.send('GET', `${path}/solutions?format=text`)).body).not.toContain(
+    '# first',
+  );
+  const long = { ...work, firstSolution: 'x'.repeat(8_001) };
+  expect((await auk.send('PUT', `${path}/mine`, long)).statusCode).toBe(413);
 });
 
 test("the address replaces the id in the file's head", async () => {

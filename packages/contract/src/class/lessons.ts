@@ -28,6 +28,8 @@ export const solutionBody = z.strictObject({
   ways: z.number().int().min(0).default(0),
   /** How many hints the person has opened. */
   hints: z.number().int().min(0).optional(),
+  /** The person's first try. It is fixed by the first hand-in, and absent while it equals `solution`. */
+  firstSolution: z.string().optional(),
 });
 export type SolutionBody = z.input<typeof solutionBody>;
 

@@ -151,6 +151,8 @@ export interface Lesson {
   /** Absent if the lesson has nothing to try on the cluster. */
   readonly dag?: LessonDag;
   readonly functions: readonly LessonFunction[];
+  /** The section "Functions" as prose, with each function's installed name in place of its block. */
+  readonly functionsProse: Prose;
   readonly where: readonly Anomaly[];
 }
 

@@ -5,13 +5,14 @@ import { NAME_PATTERN } from '@stormglass/core';
 import { installedName } from './installation.ts';
 import type { Lesson, LessonDag } from './lesson.ts';
 import { type Block, blocksOf, joined, type Section } from './outline.ts';
+import { parseProse } from './prose.ts';
 import { commentIn } from './read-notation.ts';
 import { quoted, type Report, singleSpaced } from './text.ts';
 
 export function readFunctions(
   section: Section | undefined,
   report: Report,
-): Pick<Lesson, 'dag' | 'functions'> {
+): Pick<Lesson, 'dag' | 'functions' | 'functionsProse'> {
   const [dag, second] = blocksOf(section, 'dag');
   if (second) report(second.lineNumber, 'A lesson has one "dag". Remove this one.');
   for (const { kind, info, lineNumber } of blocksOf(section, 'dag', 'js')) {
@@ -28,7 +29,18 @@ export function readFunctions(
     }
     return { name, source: `${joined(lines)}\n`, lineNumber };
   });
-  return { functions, ...(dag && { dag: readDag(dag, names, report) }) };
+  const items = functions.map(({ name, lineNumber }) => ({
+    text: `\n- \`${installedName(dag?.info ?? '', name)}\`\n`,
+    lineNumber,
+  }));
+  const inOrder = [...(section?.lines ?? []), ...items].toSorted(
+    (a, b) => a.lineNumber - b.lineNumber,
+  );
+  return {
+    functions,
+    functionsProse: parseProse(joined(inOrder)),
+    ...(dag && { dag: readDag(dag, names, report) }),
+  };
 }
 
 function readDag(block: Block, functions: ReadonlySet<string>, report: Report): LessonDag {

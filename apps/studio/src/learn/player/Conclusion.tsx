@@ -99,7 +99,7 @@ function Verdicts({ anomaly: { before, verdicts, after } }: { readonly anomaly: 
   );
 }
 
-function OnTheCluster({ lesson: { id, dag } }: LessonProps) {
+function OnTheCluster({ lesson: { id, dag, functionsProse, language } }: LessonProps) {
   const me = useClass((state) => state.me);
   const [isCopying, setCopying] = useState(false);
   if (dag === undefined || me === undefined) return null;
@@ -120,9 +120,20 @@ function OnTheCluster({ lesson: { id, dag } }: LessonProps) {
       <h2>The same with real functions</h2>
       <p className={styles['small']}>
         {mayRun
-          ? `Copies the DAG "${dag.name}" with its functions and data to your space, and opens it.`
+          ? `Copies the DAG "${dag.name}" with its data to your space, and opens it. These functions are installed:`
           : 'Running functions needs Edit. Ask your teacher for it.'}
       </p>
+      {mayRun && (
+        <>
+          <div className={`${styles['stack']} ${styles['small']}`} lang={language}>
+            <Prose prose={functionsProse} />
+          </div>
+          <p className={styles['small']}>
+            A run on its own rarely goes wrong. To let runs race, open the DAG's <b>Lab</b> tab, add
+            another run, and choose the order of events.
+          </p>
+        </>
+      )}
       <div>
         <TouchButton aria-disabled={isDisabled} onClick={() => isDisabled || void copy()}>
           <Play size={16} />

@@ -38,6 +38,8 @@ function useSearches(lesson: Lesson, solutions: readonly string[]): (solution: s
 function promptOf(row: WallRow | undefined): string {
   if (row === undefined) return 'Nobody has tried a change yet.';
   const { length } = row.names;
+  if (row.triedFirstBy.length > length)
+    return `Who can say why ${row.triedFirstBy.length} of you chose it first?`;
   return length === 0
     ? 'Who chose this one, and why?'
     : `Who can say why ${length} of you chose it?`;
@@ -57,7 +59,7 @@ export function Wall({ lesson, presentation }: WallProps) {
   const hasPhones = here > 0 || handedIn.length > 0;
   const rows = hasPhones
     ? wallRowsOf(lesson, handedIn)
-    : shuffledTries(lesson).map((each): WallRow => ({ ...each, names: [] }));
+    : shuffledTries(lesson).map((each): WallRow => ({ ...each, names: [], triedFirstBy: [] }));
   const index = Math.max(
     0,
     rows.findIndex(({ solution }) => solution === chosen),
@@ -73,6 +75,7 @@ export function Wall({ lesson, presentation }: WallProps) {
     presentation.onWallMove((offset) => choose((rows[index + offset] ?? selected)?.solution)),
   );
   const thinking = Math.max(0, here - handedIn.length);
+  const showsFirst = handedIn.some(({ firstSolution }) => firstSolution !== undefined);
   const hints = hintWords(handedIn);
   return (
     <>
@@ -89,6 +92,7 @@ export function Wall({ lesson, presentation }: WallProps) {
                     search={searchOf(row.solution)}
                     isSelected={row === selected}
                     showsNames={showsNames}
+                    showsFirst={showsFirst}
                     onSelect={() => choose(row.solution)}
                   />
                 ))}
@@ -130,20 +134,25 @@ interface SolutionProps {
   readonly search: Search;
   readonly isSelected: boolean;
   readonly showsNames: boolean;
+  readonly showsFirst: boolean;
   readonly onSelect: () => void;
 }
 
 function Solution({
-  row: { title, solution, names },
+  row: { title, solution, names, triedFirstBy },
   search,
   isSelected,
   showsNames,
+  showsFirst,
   onSelect,
 }: SolutionProps) {
   const item = useRef<HTMLLIElement>(null);
   useEffect(() => {
     if (isSelected) item.current?.scrollIntoView({ block: 'nearest' });
   }, [isSelected]);
+  const movedOn = triedFirstBy
+    .filter((name) => !names.includes(name))
+    .map((name) => `${name} (first)`);
   const status = markOf(search);
   return (
     <li ref={item}>
@@ -154,7 +163,18 @@ function Solution({
         aria-pressed={isSelected}
         onClick={onSelect}
       >
-        {names.length > 0 && <b>{names.length}</b>}{' '}
+        {showsFirst ? (
+          <>
+            <b>
+              {triedFirstBy.length} <small>first</small>
+            </b>{' '}
+            <b>
+              {names.length} <small>now</small>
+            </b>
+          </>
+        ) : (
+          names.length > 0 && <b>{names.length}</b>
+        )}{' '}
         <span>
           {title === undefined ? (
             <code>
@@ -166,7 +186,7 @@ function Solution({
             <Phrase prose={title} />
           )}{' '}
           <small>{searchWords(search).toLowerCase()}</small>{' '}
-          {showsNames && <small>{names.join(', ')}</small>}
+          {showsNames && <small>{[...names, ...movedOn].join(', ')}</small>}
         </span>
         <StateMark status={status} />
       </button>

@@ -5,6 +5,7 @@ import { Phrase } from '../prose/Prose.tsx';
 import { EventTable } from '../stage/EventTable.tsx';
 import { type StoryProps, useWholeScript } from '../stage/Story.tsx';
 import { useScene } from '../stage/use-scene.ts';
+import { RuleResult } from '../task/RuleResult.tsx';
 import type { Search } from '../task/search.ts';
 import { ruleWords, searchWords } from '../task/task-words.ts';
 import { mainRows } from '../stage/main-rows.ts';
@@ -32,6 +33,8 @@ export function WallStory({ lesson: { task }, row, search }: WallStoryProps) {
           {rule && (
             <p data-broken>
               <Phrase prose={ruleWords(rule)} />
+              <br />
+              <RuleResult rule={rule} lines={result.schedule} level={result.level} />
             </p>
           )}
         </>

@@ -12,6 +12,8 @@ const LEFT = 122;
 const GAP = 22;
 /** A card begins at least this far to the right of the one before it on another lane. */
 const ADVANCE_MIN = 30;
+/** Where it can, an arrow passes other cards at this distance, which clears the heads of their arrows. */
+const CLEARANCE = 16;
 
 interface Card {
   readonly row: Row;
@@ -113,12 +115,12 @@ export function layOutLanes(
   };
 }
 
-function touches(points: readonly Point[], card: PlacedCard): boolean {
+function touches(points: readonly Point[], card: PlacedCard, margin = 0): boolean {
   return points.some(([x, y], index) => {
     const [fromX, fromY] = points[index - 1] ?? [x, y];
     return (
-      Math.max(x, fromX) > card.x &&
-      Math.min(x, fromX) < card.x + card.width &&
+      Math.max(x, fromX) > card.x - margin &&
+      Math.min(x, fromX) < card.x + card.width + margin &&
       Math.max(y, fromY) > card.y - CARD_HEIGHT / 2 &&
       Math.min(y, fromY) < card.y + CARD_HEIGHT / 2
     );
@@ -138,5 +140,8 @@ export function routesBetween(from: PlacedCard, to: PlacedCard, cards: readonly 
           [[early, from.y + edge], [early, to.y], left],
           [right, [late, from.y], [late, to.y - edge]],
         ];
-  return routes.filter((points) => !cards.some((card) => touches(points, card)));
+  const free = routes.filter((points) => !cards.some((card) => touches(points, card)));
+  const others = cards.filter((card) => card !== from && card !== to);
+  const clear = free.filter((points) => !others.some((card) => touches(points, card, CLEARANCE)));
+  return clear.length > 0 ? clear : free;
 }

@@ -7,22 +7,31 @@ import { shuffledTries } from '../task/shuffled-tries.ts';
 export interface WallRow {
   /** In its canonical form. */
   readonly solution: string;
+  /** The people who handed it in last. */
   readonly names: readonly string[];
+  /** The people who tried it first. */
+  readonly triedFirstBy: readonly string[];
   /** The lesson's own words, in Markdown, if the solution is one of its tries. */
   readonly title?: string | undefined;
   readonly why?: string | undefined;
 }
 
+const peakOf = (row: WallRow): number => Math.max(row.names.length, row.triedFirstBy.length);
+
 /** Equal solutions share a row, and the most frequent one comes first. */
 export function wallRowsOf(lesson: Lesson, handedIn: readonly SolutionDetail[]): WallRow[] {
   const tries = shuffledTries(lesson);
-  return [...Map.groupBy(handedIn, ({ solution }) => canonicalSolution(lesson.task, solution))]
-    .map(([solution, people]) => ({
+  const groupBy = (field: 'solution' | 'firstSolution') =>
+    Map.groupBy(handedIn, (each) => canonicalSolution(lesson.task, each[field] ?? each.solution));
+  const [newest, first] = [groupBy('solution'), groupBy('firstSolution')];
+  return [...new Set([...newest.keys(), ...first.keys()])]
+    .map((solution) => ({
       ...tries.find((each) => each.solution === solution),
       solution,
-      names: people.map(({ name }) => name),
+      names: newest.get(solution)?.map(({ name }) => name) ?? [],
+      triedFirstBy: first.get(solution)?.map(({ name }) => name) ?? [],
     }))
-    .toSorted((a, b) => b.names.length - a.names.length);
+    .toSorted((a, b) => peakOf(b) - peakOf(a) || b.names.length - a.names.length);
 }
 
 /** Names the furthest hint that anybody needed; empty if nobody opened one. */

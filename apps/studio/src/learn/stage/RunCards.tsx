@@ -90,7 +90,7 @@ export function RunCards({ scene: { rows, event, stories }, story, side }: RunCa
           key={name}
           className={styles['run']}
           data-spare={isCrowded && !latest.includes(name)}
-          style={{ flexGrow: nodes.length }}
+          style={{ flexGrow: nodes.length, maxWidth: `${nodes.length * 30}rem` }}
         >
           <p className="ellipsis">
             <b>{person}</b> {continues !== undefined && 'same session'}

@@ -1,17 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { parseLesson } from '@stormglass/lessons';
 import { playStory } from '@stormglass/lessons/engine';
 import { assert, describe, expect, it } from 'vitest';
+import { lessonText } from '../testkit/lesson-text.ts';
 import { cutOf } from './cut.ts';
 import { eventsOf, isDifferent, rowsOf } from './rows.ts';
 import { scriptOf } from './script.ts';
 
-const FOLDER = new URL('../../../../../lessons/', import.meta.url);
-
 async function sceneAt(id: string, step: number, isHidden: boolean, level?: ConsistencyLevel) {
-  const file = readdirSync(FOLDER).find((name) => name.endsWith(`${id}.md`)) ?? id;
-  const parsed = parseLesson(readFileSync(new URL(file, FOLDER), 'utf8'));
+  const parsed = parseLesson(lessonText(id));
   assert(parsed.ok);
   const script = scriptOf(parsed.lesson, step, isHidden);
   const story = await playStory(script.lines, level ?? script.level);

@@ -22,6 +22,8 @@ export interface Progress {
   /** By the number of the step. */
   readonly questions: Readonly<Record<number, AnsweredQuestion>>;
   readonly tries: readonly { readonly solution: string; readonly grade: Grade }[];
+  /** Kept apart from `tries`, which are in the order of their last use. */
+  readonly firstSolution?: string;
   readonly hintsShown: number;
   /** The text in Write it yourself. */
   readonly draft?: string;

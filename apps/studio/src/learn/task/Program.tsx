@@ -1,7 +1,6 @@
 /** A task's program, to read or to change. The lines that are fixed are grey. */
 import { applySolution, type Lesson, mayChangeLine, type Task } from '@stormglass/lessons';
-import { useEffect, useRef, useState } from 'react';
-import { classStore, isWithPresenter } from '../../class/class-store.ts';
+import { type Ref, useState } from 'react';
 import { levels } from '../../text/levels.ts';
 import { useCommandKeys } from '../../ui/commands.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
@@ -89,10 +88,11 @@ interface ProgramEditorProps {
   readonly lesson: Lesson;
   /** A solution from a link. It replaces the own draft only once it is edited. */
   readonly shared: string | undefined;
+  readonly field: Ref<HTMLTextAreaElement>;
   readonly onSearch: (text: string) => void;
 }
 
-export function ProgramEditor({ lesson, shared, onSearch }: ProgramEditorProps) {
+export function ProgramEditor({ lesson, shared, field, onSearch }: ProgramEditorProps) {
   const { task } = lesson;
   const { draft } = useProgress(lesson);
   const textOf = (solution: string) => openLines(task, solution).join('\n');
@@ -103,10 +103,6 @@ export function ProgramEditor({ lesson, shared, onSearch }: ProgramEditorProps) 
     setText(value);
     changeProgress(lesson, () => ({ draft: value }));
   };
-  const field = useRef<HTMLTextAreaElement>(null);
-  useEffect(() => {
-    if (!isWithPresenter(classStore.getState())) field.current?.focus();
-  }, []);
   useCommandKeys({ run: () => onSearch(text) });
   return (
     <section className={layout['panel']}>

@@ -9,6 +9,7 @@ import { useIsNarrow } from '../player/use-is-narrow.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import { StoryStage, StoryTable } from '../stage/Story.tsx';
 import { addressOf } from '../state/route.ts';
+import { RuleResult } from './RuleResult.tsx';
 import type { Search } from './search.ts';
 import { ruleWords, searchWords } from './task-words.ts';
 import cards from '../player/Cards.module.css';
@@ -109,6 +110,11 @@ function Evidence({ lesson, grade }: { readonly lesson: Lesson; readonly grade: 
             ? 'It breaks this rule.'
             : 'Nothing goes wrong, because nothing happens.'}{' '}
           <Phrase prose={ruleWords(rule)} />
+        </p>
+      )}
+      {rule && grade.verdict === 'broken' && (
+        <p>
+          <RuleResult rule={rule} lines={grade.schedule} level={grade.level} />
         </p>
       )}
     </>

@@ -3,7 +3,6 @@ import type { Lesson } from '@stormglass/lessons';
 import { Lightbulb, Pencil } from 'lucide-react';
 import { useMemo } from 'react';
 import { announce } from '../../class/announce.ts';
-import { goAside, handIn } from '../../class/class-actions.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { useIsNarrow } from '../player/use-is-narrow.ts';
 import { Phrase } from '../prose/Prose.tsx';
@@ -13,7 +12,7 @@ import { ProgramEditor, ProgramListing } from './Program.tsx';
 import { shuffledTries } from './shuffled-tries.ts';
 import { SolutionCard } from './SolutionCard.tsx';
 import { ruleWords } from './task-words.ts';
-import type { TaskWork } from './use-task.ts';
+import { handInLastTry, type TaskWork } from './use-task.ts';
 import cards from '../player/Cards.module.css';
 import layout from '../player/Player.module.css';
 import styles from './Task.module.css';
@@ -30,17 +29,10 @@ export function TaskText({ lesson, task }: TaskProps) {
   const showHint = () => {
     if (nextHint === undefined) return;
     changeProgress(lesson, () => ({ hintsShown: hintsShown + 1 }));
-    const last = tries.at(-1);
-    if (last !== undefined && 'ways' in last.grade) {
-      const { verdict, ways } = last.grade;
-      handIn(lesson.id, { solution: last.solution, verdict, ways, hints: hintsShown + 1 });
-    }
+    handInLastTry(lesson);
     announce(nextHint.replaceAll(/[*`]/gu, ''));
   };
-  const toggleWriting = () => {
-    goAside();
-    task.select({ isWriting: !task.isWriting });
-  };
+  const toggleWriting = () => task.select({ isWriting: !task.isWriting });
   return (
     <>
       <p className={layout['soft']}>
@@ -92,7 +84,7 @@ export function TaskText({ lesson, task }: TaskProps) {
 }
 
 export function TaskStage({ lesson, task }: TaskProps) {
-  const { isWriting, solution, shared } = task;
+  const { isWriting, solution, shared, editor } = task;
   const isNarrow = useIsNarrow();
   const search = task.searchOf(solution);
   const grade = search?.status === 'done' ? search.grade : undefined;
@@ -119,6 +111,7 @@ export function TaskStage({ lesson, task }: TaskProps) {
           key={shared}
           lesson={lesson}
           shared={shared}
+          field={editor}
           onSearch={(text) => void task.attempt(text, true)}
         />
       ) : (

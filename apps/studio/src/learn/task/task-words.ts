@@ -1,5 +1,5 @@
 /** Rules and the results of searches as sentences. */
-import type { Claim, Rule } from '@stormglass/lessons';
+import type { Claim, PlayedStory, Rule } from '@stormglass/lessons';
 import type { Search } from './search.ts';
 
 type Condition = Claim['alternatives'][number][number];
@@ -28,13 +28,41 @@ function conditionWords(condition: Condition): string {
   return `${subject} ${isEqual ? '' : 'anything but '}${values}`;
 }
 
+const claimWords = ({ alternatives }: Claim): string =>
+  alternatives.map((all) => all.map(conditionWords).join(' and ')).join(', or ');
+
+function factWords(condition: Condition, { keys, runs }: PlayedStory['facts']): string {
+  if (!('run' in condition)) {
+    const { stored = 'nothing', trips = 0 } = keys.find(({ key }) => key === condition.key) ?? {};
+    const value = condition.kind === 'stored' ? stored : String(trips);
+    return conditionWords({ ...condition, isEqual: true, value });
+  }
+  const { run } = condition;
+  const person = capitalized(run);
+  const { attempts = 0, failure, reads = [] } = runs.find(({ name }) => name === run) ?? {};
+  if (condition.kind === 'restarted')
+    return `${person} ${attempts > 1 ? 'starts' : 'does not start'} again`;
+  if (failure !== undefined) return `${person} is refused`;
+  if (!('key' in condition)) return `${person} is not refused`;
+  const { key } = condition;
+  const values = reads.filter((read) => read.key === key).map(({ value }) => value);
+  if (values.length === 0) return `${person} does not read \`${key}\``;
+  return conditionWords({ kind: 'read', run, key, isEqual: true, value: values.join(',') });
+}
+
+/** The values that a claim is about, as they came out in one story. Returns Markdown. */
+export function resultWords(claim: Claim, facts: PlayedStory['facts']): string {
+  const found = new Set(claim.alternatives.flat().map((each) => factWords(each, facts)));
+  const words = [...found].join(' and ');
+  return words === claimWords(claim) ? '**Here** it happens.' : `**Here:** ${words}.`;
+}
+
 const RULE_KINDS = { never: 'Never', always: 'Always', sometimes: 'In some order' };
 
 /** Returns Markdown. */
 export function ruleWords({ kind, claim, caption }: Rule): string {
   if (caption !== undefined) return caption;
-  const alternatives = claim.alternatives.map((all) => all.map(conditionWords).join(' and '));
-  return `**${RULE_KINDS[kind]}:** ${alternatives.join(', or ')}.`;
+  return `**${RULE_KINDS[kind]}:** ${claimWords(claim)}.`;
 }
 
 export function searchWords(search: Search): string {

@@ -1,10 +1,11 @@
 /** The work on a lesson's task: the selected solution and the searches. */
 import { canonicalSolution, type Grade, type Lesson } from '@stormglass/lessons';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { announce } from '../../class/announce.ts';
-import { goAside, handIn } from '../../class/class-actions.ts';
+import { handIn } from '../../class/class-actions.ts';
 import { grade as gradeSolution } from '../engine/engine-client.ts';
-import { changeProgress, useProgress } from '../state/progress.ts';
+import { digestOfLesson } from '../state/library.ts';
+import { changeProgress, progressOf, useProgress } from '../state/progress.ts';
 import { useRoute } from '../state/route.ts';
 import type { Search } from './search.ts';
 import { searchWords } from './task-words.ts';
@@ -18,7 +19,8 @@ interface Selection {
 }
 
 function keepTry(lesson: Lesson, solution: string, grade: Grade): void {
-  changeProgress(lesson, ({ tries, isDone }) => ({
+  changeProgress(lesson, ({ tries, isDone, firstSolution = solution }) => ({
+    firstSolution,
     tries: [...tries.filter((each) => each.solution !== solution), { solution, grade }].slice(
       -TRIES_KEPT,
     ),
@@ -26,11 +28,20 @@ function keepTry(lesson: Lesson, solution: string, grade: Grade): void {
   }));
 }
 
+/** The first try goes along, because only the last hand-in is sent after a time without a network. */
+export function handInLastTry(lesson: Lesson): void {
+  const { tries, hintsShown, firstSolution } = progressOf(lesson.id, digestOfLesson(lesson));
+  const last = tries.at(-1);
+  if (last === undefined || 'reason' in last.grade) return;
+  const { verdict, ways } = last.grade;
+  handIn(lesson.id, { solution: last.solution, verdict, ways, hints: hintsShown, firstSolution });
+}
+
 export type TaskWork = ReturnType<typeof useTask>;
 
 export function useTask(lesson: Lesson) {
   const shared = useRoute().solution;
-  const { tries, hintsShown } = useProgress(lesson);
+  const { tries } = useProgress(lesson);
   const [selection, select] = useState<Selection>({ isWriting: false });
   /** Searches that are no part of the progress: running or failed ones, and refused solutions. */
   const [unsaved, setUnsaved] = useState<ReadonlyMap<string, Search | undefined>>(new Map());
@@ -39,6 +50,12 @@ export function useTask(lesson: Lesson) {
     setOpenedLink(shared);
     if (shared !== undefined) select({ isWriting: true });
   }
+
+  const editor = useRef<HTMLTextAreaElement>(null);
+  // Opening the editor moves the focus. Being led back to an open editor does not.
+  useEffect(() => {
+    if (selection.isWriting) editor.current?.focus();
+  }, [selection.isWriting]);
 
   const searchOf = (solution: string | undefined): Search | undefined => {
     if (solution === undefined) return undefined;
@@ -49,7 +66,6 @@ export function useTask(lesson: Lesson) {
   /** Selects the solution, searches it unless that has been done, and hands it in. */
   const attempt = async (text: string, isWriting: boolean) => {
     const solution = canonicalSolution(lesson.task, text);
-    goAside();
     select({ isWriting, solution });
     const known = searchOf(solution);
     if (known?.status === 'running') return;
@@ -70,12 +86,12 @@ export function useTask(lesson: Lesson) {
       if ('reason' in grade) return show(done);
       keepTry(lesson, solution, grade);
       show();
-      handIn(lesson.id, { solution, verdict: grade.verdict, ways: grade.ways, hints: hintsShown });
+      handInLastTry(lesson);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       announce(reason, 'search');
       show({ status: 'failed', reason });
     }
   };
-  return { ...selection, shared, select, searchOf, attempt };
+  return { ...selection, shared, editor, select, searchOf, attempt };
 }
