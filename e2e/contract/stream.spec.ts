@@ -123,7 +123,7 @@ test('a second subscription replaces the first', async ({ api, unique, server })
 
 for (const [what, text] of [
   ['an unknown kind', '{"type":"subscribe","kinds":["cache.read","cache.exploded"]}'],
-  ['an unknown type', '{"type":"follow"}'],
+  ['an unknown type', '{"type":"juggle"}'],
   ['an unknown field', '{"type":"subscribe","invocations":["a"]}'],
   ['a negative sequence number', '{"type":"subscribe","since":-1}'],
   ['no JSON', 'hello?'],

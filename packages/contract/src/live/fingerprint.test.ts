@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   8: 'e13ad04b',
   9: '8d8b5bbf',
   10: 'ca3a2dbc',
-  11: 'eb6dffab',
+  11: '196744a9',
 };
 
 /** FNV-1a over UTF-16 code units. */
