@@ -110,7 +110,7 @@ export interface IsolateHostOptions {
  * A function whose requests are all answered synchronously never leaves its isolate. Once an entry has
  * passed both of these limits, replies are deferred to the next turn so that other work can run.
  */
-const ENTRY_MS_MAX = 10;
+const ENTRY_MS_MAX = 2;
 const ENTRY_REQUESTS_MIN = 100;
 
 /** A call that has used less CPU time when its slice ends was only kept waiting by a busy machine. */
