@@ -179,3 +179,21 @@ test('accepted runs keep their places and pins over kill -9', async ({ ownServer
   expect(await findRuns(api, { limit: '1' })).toEqual(before);
   expect(await findRuns(api, { pinned: 'true' })).toEqual([ids[0]]);
 });
+
+test('a run with large values is listed at once, and opens whole after kill -9', async ({
+  ownServer,
+}) => {
+  const api = new ApiDriver(ownServer.url);
+  await api.putFunction('echo', 'export default (x) => x');
+  // Characters of two code units, so that some slice ends inside one.
+  const x = '🌧🌧a'.repeat(900_000);
+  const large = (await api.invokeFunction('echo', { x })).invocation;
+  const small = (await api.invokeFunction('echo', { x: 1 })).invocation;
+  expect(await findRuns(api, { function: 'echo' })).toEqual([small, large]);
+
+  await ownServer.killEverything();
+  await ownServer.start();
+  const { result } = await read(api, `invocations/${large}`);
+  expect(result === x).toBe(true);
+  expect(await read(api, `invocations/${small}`)).toMatchObject({ result: 1 });
+});

@@ -25,6 +25,7 @@ const readers = () => import('./readers.ts');
 export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistorySettings) {
   const database = new Database(path, bytesMax);
   const store = new BlockStore(database, cachedLengthMax);
+  let runsAhead = '';
   let lastSearch: Promise<unknown> = Promise.resolve();
   /** Runs one search per event-loop turn, so that appends and short queries can interleave. */
   const search = <T>(work: (loaded: Awaited<ReturnType<typeof readers>>) => T): Promise<T> => {
@@ -45,7 +46,15 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
       });
       await readers();
     },
-    append: (block: Block) => store.append(block),
+    /** A slice of the next block's runs that goes before their `tail`. */
+    sendAhead: (slice: string) => {
+      runsAhead += slice;
+    },
+    append: (block: Block) => {
+      const runs = { ...block.runs, tail: runsAhead + block.runs.tail };
+      runsAhead = '';
+      store.append({ ...block, runs });
+    },
     addPastValues: (values: readonly PastValue[]) =>
       database.transaction(false, () => {
         addPastValues(database, values);

@@ -9,6 +9,7 @@ import type { HistoryStatus, LogEntry } from '@stormglass/contract';
 import type { Capsule, InvocationId, Key } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
+import { BlockSender } from './block-sender.ts';
 import { OpenBlock } from './block.ts';
 import { HistoryHealth } from './history-health.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
@@ -42,11 +43,17 @@ const DRIFT_MS_MIN = 250;
 const REOPEN_MS = 5_000;
 const REOPEN_AFTER_CRASH_MS = 1_000;
 
+interface OpenFile {
+  readonly port: MessagePort;
+  readonly service: BirpcReturn<HistoryService>;
+  readonly blocks: BlockSender;
+}
+
 export class RunHistory {
   readonly #deps: HistoryDependencies;
   readonly #thread: HistoryThread;
   /** `undefined` where nothing is recorded. */
-  #file: { readonly port: MessagePort; readonly service: BirpcReturn<HistoryService> } | undefined;
+  #file: OpenFile | undefined;
   #bytesMax = 0;
   #block = new OpenBlock(1);
   #timer: NodeJS.Timeout | undefined;
@@ -107,19 +114,22 @@ export class RunHistory {
       // In a shared thread, the cause is most likely another history.
       if (this.#deps.thread !== undefined) this.#reopenLater(settings, REOPEN_AFTER_CRASH_MS);
     });
-    const service = createBirpc<HistoryService>(
+    const service: BirpcReturn<HistoryService> = createBirpc<HistoryService>(
       {},
       {
         post: (message) => port.postMessage(message),
         on: (receive) => port.on('message', receive),
         timeout: -1,
         onRequest: (request, send) =>
-          send(request).catch((error: unknown) => {
-            const failure = health.failureOf(error);
-            throw failure === undefined ? error : new StoreRefusal(failure);
-          }),
+          blocks
+            .inOrder(request.m, () => send(request))
+            .catch((error: unknown) => {
+              const failure = health.failureOf(error);
+              throw failure === undefined ? error : new StoreRefusal(failure);
+            }),
       },
     );
+    const blocks = new BlockSender(service);
     const newest = await service.newest().catch(async (error: unknown) => {
       await this.#thread.disconnect(port);
       throw error;
@@ -128,7 +138,7 @@ export class RunHistory {
     this.#block = new OpenBlock(newest.block + 1);
     this.#lastOrdinal = Math.max(this.#lastOrdinal, newest.ordinal);
     this.#bytesMax = settings.bytesMax;
-    this.#file = { port, service };
+    this.#file = { port, service, blocks };
     service.prepare().catch((error: unknown) => health.onError(error));
   }
 
@@ -233,7 +243,7 @@ export class RunHistory {
       closedMs: Date.now(),
       lastOrdinal: this.#lastOrdinal,
     };
-    void this.#file.service
+    void this.#file.blocks
       .append(block.close(clocks))
       .then(
         () => this.#onRecorded(ended),
