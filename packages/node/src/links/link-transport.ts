@@ -28,16 +28,19 @@ export function workerOfAddress(address: Address): WorkerId | undefined {
 
 export interface LinkTransportOptions {
   readonly sendOut: SendOut;
+  readonly backlogBytes?: (to: Address) => number;
 }
 
 export class LinkTransport implements Transport {
+  readonly backlogBytes: (to: Address) => number;
   readonly #sendOut: SendOut;
   readonly #roles = new Map<Address, Role>();
   #depth = 0;
   #waiting: { readonly role: Role; readonly message: RoleMessage }[] = [];
   #dropped = 0;
 
-  constructor({ sendOut }: LinkTransportOptions) {
+  constructor({ sendOut, backlogBytes = () => 0 }: LinkTransportOptions) {
+    this.backlogBytes = backlogBytes;
     this.#sendOut = sendOut;
   }
 

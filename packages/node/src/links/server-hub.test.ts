@@ -101,3 +101,13 @@ test('[EXEC5] the server acknowledges the events that it has logged', async () =
   expect(acked.toSorted((a, b) => a - b)).toEqual(acked);
   expect(length - acked.at(-1)!).toBeLessThan(BACKLOG_LENGTH_MAX / 8);
 });
+
+test('the backlog of a worker counts what it has not read, and is nothing for other addresses', async () => {
+  const { hub, frames } = await newHub();
+  const { send, backlogBytes } = hub.transport;
+  send('cache/w1', { type: 'storage.forget', cache: 'x'.repeat(8_000_000) });
+  expect(backlogBytes('cache/w1')).toBeGreaterThan(8_000_000);
+  expect([backlogBytes('cache/w2'), backlogBytes('gateway')]).toEqual([0, 0]);
+  await vi.waitFor(() => expect(frames).toHaveLength(1), { timeout: 10_000 });
+  await vi.waitFor(() => expect(backlogBytes('cache/w1')).toBe(0));
+});

@@ -82,7 +82,10 @@ export class ServerHub {
       overflowed: (events) => log.warn({ events }, 'events are logged without their causes'),
     });
     this.#merge.open(SERVER_SOURCE);
-    this.transport = new LinkTransport({ sendOut: (to, message) => this.#sendOut(to, message) });
+    this.transport = new LinkTransport({
+      sendOut: (to, message) => this.#sendOut(to, message),
+      backlogBytes: (to) => this.#linkTo(to)?.backlogBytes ?? 0,
+    });
     this.events = {
       emit: (event, at) => {
         const causes = this.#ownCauses.next();
@@ -215,9 +218,13 @@ export class ServerHub {
   };
 
   #sendOut(to: string, message: RoleMessage): boolean {
-    const worker = workerOfAddress(to);
-    const attachment = worker === undefined ? undefined : this.#links.get(worker);
-    attachment?.link.sendMessage(to, message);
-    return attachment !== undefined;
+    const link = this.#linkTo(to);
+    link?.sendMessage(to, message);
+    return link !== undefined;
+  }
+
+  #linkTo(address: string): SocketLink | undefined {
+    const worker = workerOfAddress(address);
+    return worker === undefined ? undefined : this.#links.get(worker)?.link;
   }
 }

@@ -144,6 +144,11 @@ export class SocketLink {
     return this.#outgoing.length > 0;
   }
 
+  /** Bytes that were sent and that the operating system has not taken yet. */
+  get backlogBytes(): number {
+    return this.#isOpen ? this.#outgoingBytes + this.#socket.writableLength : 0;
+  }
+
   /** Delivers all further frames to `receive` instead of the listener, for example after a handshake. */
   receiveWith(receive: LinkListener['received']): void {
     this.#receive = receive;

@@ -11,6 +11,8 @@ export type Address = string;
 
 export interface Transport {
   readonly send: (to: Address, message: RoleMessage) => void;
+  /** Bytes sent towards the recipient that its process has not read yet. Absent where nothing queues. */
+  readonly backlogBytes?: (to: Address) => number;
 }
 
 /** A synchronous state machine that receives the messages sent to its address. */

@@ -11,6 +11,7 @@ import { threadReport } from './thread-report.ts';
 const fingerprints: Readonly<Record<number, string>> = {
   10: 'e3711063',
   11: 'c572ba07',
+  12: '6cf65ca4',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

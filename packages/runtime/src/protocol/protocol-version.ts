@@ -5,11 +5,12 @@
  * 1 to 9: shared their number with the public contract.
  * 10: numbered separately; messages and fields use the terms of the glossary.
  * 11: spaces; the storage messages' `space` is now `keyspace`.
+ * 12: `cache.registered` may postpone keys.
  */
-export const PROTOCOL_VERSION = 11;
+export const PROTOCOL_VERSION = 12;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
-const PROTOCOL_VERSION_MIN = 11;
+const PROTOCOL_VERSION_MIN = 12;
 
 /** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
 export function protocolMismatch(version: number): string | undefined {

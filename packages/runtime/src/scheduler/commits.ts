@@ -19,7 +19,7 @@ import {
   type Session,
   writesToCommit,
 } from '@stormglass/core';
-import { ENDED_ATTEMPTS_MAX, REQUEST_RETRY_MS } from '../limits.ts';
+import { ENDED_ATTEMPTS_MAX, REQUEST_RETRY_MS, WRITES_PER_TURN_MAX } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
 import type { Requests } from '../messaging/requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
@@ -30,7 +30,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteCondition } from '../protocol/to-storage.ts';
 import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
 import type { Pieces } from '../turns/pieces.ts';
-import { partsOfWrites } from '../turns/write-parts.ts';
+import { needsParts, partsOfWrites } from '../turns/write-parts.ts';
 import type { Invocation } from './invocation.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
@@ -51,13 +51,17 @@ interface Dependent {
 
 type Waiting = Complete | Dependent;
 
-/** A commit that awaits its reply. */
-interface Sent {
-  readonly invocation: Invocation;
-  readonly commit: string;
+interface Pipelining {
   /** The commit's only key. Other commits of just this key may be pipelined behind it. */
   readonly key: Key | undefined;
+  /** The attempts behind whose commits this one is pipelined. */
   readonly follows: readonly AttemptId[];
+}
+
+/** A commit that awaits its reply. */
+interface Sent extends Pipelining {
+  readonly invocation: Invocation;
+  readonly commit: string;
   readonly request: number;
 }
 
@@ -158,25 +162,23 @@ export class Commits {
    * after the last part, synchronously unless the commit is large.
    */
   notifyCaches(invocation: Invocation, notice: CommitNotice, sent: () => void): void {
-    const parts = partsOfWrites(notice.committed, this.#options.writesPerPartMax);
-    if (parts.length <= 1) {
-      sendFinish(invocation, notice, this.#options.ports);
+    const { ports, pieces, writesPerPartMax } = this.#options;
+    if (!needsParts(notice.committed, writesPerPartMax)) {
+      sendFinish(invocation, notice, ports);
       sent();
       return;
     }
-    this.#options.pieces.eachAlone(
-      parts,
-      (committed) => {
-        const final = notice.final && committed === parts.at(-1);
+    function* sendParts(): Generator<undefined, void> {
+      let left = notice.committed.size;
+      for (const committed of partsOfWrites(notice.committed, writesPerPartMax)) {
+        left -= committed.length;
+        const final = notice.final && left === 0;
         // An earlier part may be lost, so the cache must not treat missing writes as aborted.
-        sendFinish(
-          invocation,
-          { ...notice, committed, final, isUncertain: true },
-          this.#options.ports,
-        );
-      },
-      sent,
-    );
+        sendFinish(invocation, { ...notice, committed, final, isUncertain: true }, ports);
+        if (left > 0) yield;
+      }
+    }
+    pieces.run(sendParts(), sent);
   }
 
   /**
@@ -247,18 +249,30 @@ export class Commits {
     return waiting;
   }
 
-  #commit(
-    { invocation, session }: Complete,
-    { key, follows }: { readonly key: Key | undefined; readonly follows: readonly AttemptId[] },
-  ): void {
+  #commit(complete: Complete, pipelining: Pipelining): void {
+    const { invocation, session } = complete;
     const { identity } = invocation.request;
     if (session.writes.size === 0 && identity === undefined) {
       this.#options.onCommitted(invocation, session, session.writes);
       return;
     }
     invocation.status = 'committing';
+    const { pieces, writesPerPartMax = WRITES_PER_TURN_MAX } = this.#options;
+    if (session.writes.size <= writesPerPartMax) {
+      this.#commitWrites(complete, writesToCommit(session), pipelining);
+      return;
+    }
+    pieces.run(writesToCommitSteps(session, writesPerPartMax), (writes) =>
+      this.#commitWrites(complete, writes, pipelining),
+    );
+  }
+
+  #commitWrites(
+    { invocation, session }: Complete,
+    writes: WritesByKey,
+    { key, follows }: Pipelining,
+  ): void {
     const answer = this.#options.answerFor(invocation, session);
-    const writes = writesToCommit(session);
     const plain = this.#nextCommit(invocation, writes, answer);
     const conditions = conditionsOf({ invocation, session });
     const commit = conditions === undefined ? plain : { ...plain, conditions };
@@ -338,6 +352,20 @@ export class Commits {
   #unanswered(attempts: readonly AttemptId[]): string[] {
     return attempts.flatMap((id) => this.#sent.get(id)?.commit ?? []);
   }
+}
+
+/** {@link writesToCommit} for a large session; yields after each part. */
+function* writesToCommitSteps(
+  session: Session,
+  perTurn: number,
+): Generator<undefined, WritesByKey> {
+  const all = new Map<Key, Capsule>();
+  for (const part of partsOfWrites(session.writes, perTurn)) {
+    const writes = writesToCommit({ ...session, writes: new Map(part) });
+    for (const [key, capsule] of writes) all.set(key, capsule);
+    yield;
+  }
+  return all;
 }
 
 /** After this many attempts a delete is unconditional; otherwise a busy key could never be deleted. */

@@ -446,18 +446,9 @@ export class Invocations {
       then(encodeSessionToken(session, this.#clusterStart));
       return;
     }
-    let token = '';
-    const start = this.#clusterStart;
-    const steps = function* steps(): Generator<undefined, void> {
-      // Yield first: this turn has already sent the session's writes.
-      yield;
-      token = yield* sessionTokenSteps(session, start);
-    };
-    this.#pieces.each(
-      steps(),
-      1,
-      () => undefined,
-      () => then(token),
+    // Begins later: this turn has already sent the session's writes.
+    this.#pieces.later(() =>
+      this.#pieces.run(sessionTokenSteps(session, this.#clusterStart), then),
     );
   }
 

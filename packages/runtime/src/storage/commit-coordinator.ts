@@ -17,17 +17,12 @@ import type { Ports } from '../ports/ports.ts';
 import type { Address } from '../ports/transport.ts';
 import { storageAddress } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
-import type { IdempotentResult, InvocationAnswer } from '../protocol/values/request-identity.ts';
+import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
 import type { Pieces } from '../turns/pieces.ts';
-import { partsOfWrites, type Writes } from '../turns/write-parts.ts';
 import type { CommitRecords } from './commit-records.ts';
+import { Commit, type CommitPart } from './commit.ts';
 import type { CommitRecord } from './records/commit-record.ts';
-import {
-  type Merge,
-  type MergeRequest,
-  type PrepareRequest,
-  prepareRequestOf,
-} from './storage-requests.ts';
+import { type Merge, type PrepareRequest, prepareRequestOf } from './storage-requests.ts';
 
 export interface CommitCoordinatorOptions {
   readonly address: Address;
@@ -56,77 +51,6 @@ type OnResult = (failure: Failure | undefined) => void;
 /** Enough to remember a refusal for as long as a duplicate of its request can be in transit. */
 const REFUSALS_MAX = 1_000;
 const COMMITTED_MAX = 1_000;
-
-interface CommitOptions {
-  readonly record: CommitRecord;
-  readonly trace: boolean;
-  readonly idempotentResult?: IdempotentResult | undefined;
-  readonly conditions?: MergeRequest['conditions'];
-  readonly ownerOf: (key: Key) => StorageId;
-  readonly writesPerPartMax: number | undefined;
-}
-
-/** Writes that one owner promises to take, and later merges, in one step. */
-interface CommitPart {
-  /** Identifies the promise at the owner. */
-  readonly id: string;
-  readonly owner: StorageId;
-  readonly writes: Writes;
-}
-
-/** One commit in progress at its coordinator. */
-class Commit {
-  readonly record: CommitRecord;
-  readonly id: string;
-  readonly idempotentResult: IdempotentResult | undefined;
-  readonly conditions: MergeRequest['conditions'];
-  /** One part per owner; a large commit may have several per owner. */
-  readonly parts: readonly CommitPart[];
-  /** The writes exceed one turn's limits, so the parts are processed sequentially. */
-  readonly isLarge: boolean;
-  /** Address → latest request number, for each role that awaits the result. */
-  readonly requesters = new Map<Address, number>();
-  readonly #trace: boolean;
-
-  constructor({
-    record,
-    trace,
-    idempotentResult,
-    conditions,
-    ownerOf,
-    writesPerPartMax,
-  }: CommitOptions) {
-    this.record = record;
-    this.id = commitIdOf(record);
-    this.idempotentResult = idempotentResult;
-    this.conditions = conditions;
-    this.isLarge =
-      record.writes.length > 1 && partsOfWrites(record.writes, writesPerPartMax).length > 1;
-    const parts: CommitPart[] = [];
-    for (const [owner, owned] of Map.groupBy(record.writes, ([key]) => ownerOf(key))) {
-      if (!this.isLarge) parts.push({ id: this.id, owner, writes: owned });
-      else {
-        for (const writes of partsOfWrites(owned, writesPerPartMax)) {
-          parts.push({ id: `${this.id}/${parts.length}`, owner, writes });
-        }
-      }
-    }
-    this.parts = parts;
-    this.#trace = trace;
-  }
-
-  /** @param part `undefined` to merge all writes at once, without a prepare */
-  mergeOf(part?: CommitPart): MergeRequest {
-    return {
-      keyspace: 'user',
-      writes: (part ?? this.record).writes,
-      invocation: this.record.invocation,
-      commit: part?.id,
-      conditions: part === undefined ? this.conditions : undefined,
-      trace: this.#trace,
-    };
-  }
-}
 
 export class CommitCoordinator {
   readonly #options: CommitCoordinatorOptions;
@@ -177,6 +101,8 @@ export class CommitCoordinator {
   resume(record: CommitRecord): void {
     const { id, ownerOf, prepareHere, writesPerPartMax } = this.#options;
     const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax });
+    // Cut at once: the promises must be back before the first request is served.
+    if (commit.isLarge) commit.cut().forEach(() => undefined);
     this.#inFlight.set(commit.id, commit);
     const finish = (): void => {
       // Restores the promises from before the crash. No request has been served since, so they hold.
@@ -264,11 +190,14 @@ export class CommitCoordinator {
         this.#abort(commit, failure);
       }
     };
-    this.#prepareAll(commit, () => {
-      const refused = reserveRecord(commit.record.writes);
-      if (refused !== undefined) this.#abort(commit, refused);
-      else records.save(commit, encoded === undefined ? [] : [encoded.entry], onRecorded);
-    });
+    const prepare = (): void =>
+      this.#prepareAll(commit, () => {
+        const refused = reserveRecord(commit.record.writes);
+        if (refused !== undefined) this.#abort(commit, refused);
+        else records.save(commit, encoded === undefined ? [] : [encoded.entry], onRecorded);
+      });
+    if (commit.isLarge) this.#options.pieces.run(commit.cut(), prepare);
+    else prepare();
   }
 
   #prepareAll(commit: Commit, then: () => void): void {

@@ -538,3 +538,23 @@ test('[STO14] dependencies of a sibling are stored once, however often other sib
   expect(siblingsOf(found as Capsule)).toHaveLength(2);
   expect(dependenciesOf(found as Capsule)).toEqual(dependingOn(21));
 });
+
+test('[STO20] a registration gets one large value, and the other outdated keys are postponed', async () => {
+  const stage = new RoleStage();
+  const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
+  const keys = ['a', 'b', 'c'];
+  for (const key of keys) {
+    node.receive(merge(1, [[key, write('v'.repeat(600_000), 20)]]));
+    await vi.waitFor(() => {
+      stage.advance(0);
+      expect(stage.take('storage.write-result')).toHaveLength(1);
+    });
+  }
+  const message = { type: 'storage.register', from: 'cache/w1', round: 1 } as const;
+  node.receive({ ...message, registration: undefined, entries: [] });
+  const { registration } = await taken(stage, 'cache.registered');
+  const entries = keys.map((key) => ({ key, version: EMPTY_CLOCK }));
+  node.receive({ ...message, registration, entries });
+  const { newer, postponedKeys } = await taken(stage, 'cache.registered');
+  expect([newer.map(([key]) => key), postponedKeys]).toEqual([['a'], ['b', 'c']]);
+});

@@ -30,6 +30,13 @@ export class Pieces {
     this.later(() => this.each(items, perTurn, visit, done));
   }
 
+  /** Runs a generator, which yields after each turn's work, and passes its result to `done`. */
+  run<Result>(steps: Iterator<undefined, Result>, done: (result: Result) => void): void {
+    const next = steps.next();
+    if (next.done === true) done(next.value);
+    else this.later(() => this.run(steps, done));
+  }
+
   /** Visits the first item now and each further one in its own turn. Calls `done` right after the last. */
   eachAlone<Item>(items: readonly Item[], visit: (item: Item) => void, done?: () => void): void {
     const [first, ...others] = items;

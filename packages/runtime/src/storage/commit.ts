@@ -1,0 +1,89 @@
+/**
+ * One commit in progress at its coordinator, and the parts in which it goes to the owners of its keys.
+ */
+import { commitIdOf, type Key, type StorageId } from '@stormglass/core';
+import { KEYS_PER_TURN_MAX } from '../limits.ts';
+import type { Address } from '../ports/transport.ts';
+import type { IdempotentResult } from '../protocol/values/request-identity.ts';
+import { needsParts, partsOfWrites, type Writes } from '../turns/write-parts.ts';
+import type { CommitRecord } from './records/commit-record.ts';
+import type { MergeRequest } from './storage-requests.ts';
+
+interface CommitOptions {
+  readonly record: CommitRecord;
+  readonly trace: boolean;
+  readonly idempotentResult?: IdempotentResult | undefined;
+  readonly conditions?: MergeRequest['conditions'];
+  readonly ownerOf: (key: Key) => StorageId;
+  readonly writesPerPartMax: number | undefined;
+}
+
+/** Writes that one owner promises to take, and later merges, in one step. */
+export interface CommitPart {
+  /** Identifies the promise at the owner. */
+  readonly id: string;
+  readonly owner: StorageId;
+  readonly writes: Writes;
+}
+
+export class Commit {
+  readonly record: CommitRecord;
+  readonly id: string;
+  readonly idempotentResult: IdempotentResult | undefined;
+  readonly conditions: MergeRequest['conditions'];
+  /** One part per owner. A large commit may have several per owner, and has none before {@link cut}. */
+  readonly parts: CommitPart[] = [];
+  /** The writes exceed one turn's limits, so the parts are processed sequentially. */
+  readonly isLarge: boolean;
+  /** Address → latest request number, for each role that awaits the result. */
+  readonly requesters = new Map<Address, number>();
+  readonly #options: CommitOptions;
+
+  constructor(options: CommitOptions) {
+    const { record, ownerOf, writesPerPartMax } = options;
+    this.#options = options;
+    this.record = record;
+    this.id = commitIdOf(record);
+    this.idempotentResult = options.idempotentResult;
+    this.conditions = options.conditions;
+    this.isLarge = needsParts(record.writes, writesPerPartMax);
+    if (this.isLarge) return;
+    for (const [owner, writes] of Map.groupBy(record.writes, ([key]) => ownerOf(key))) {
+      this.parts.push({ id: this.id, owner, writes });
+    }
+  }
+
+  /**
+   * Makes the parts of a large commit, and yields after each turn's share of that work. A recovered record
+   * gets the same parts again, so their ids still match the promises at the other owners.
+   */
+  *cut(): Generator<undefined, void> {
+    const { ownerOf, writesPerPartMax } = this.#options;
+    const byOwner = new Map<StorageId, Writes>();
+    for (const [index, write] of this.record.writes.entries()) {
+      if (index % KEYS_PER_TURN_MAX === 0) yield;
+      const owner = ownerOf(write[0]);
+      const owned = byOwner.get(owner);
+      if (owned === undefined) byOwner.set(owner, [write]);
+      else owned.push(write);
+    }
+    for (const [owner, owned] of byOwner) {
+      for (const writes of partsOfWrites(owned, writesPerPartMax)) {
+        this.parts.push({ id: `${this.id}/${this.parts.length}`, owner, writes });
+        yield;
+      }
+    }
+  }
+
+  /** @param part `undefined` to merge all writes at once, without a prepare */
+  mergeOf(part?: CommitPart): MergeRequest {
+    return {
+      keyspace: 'user',
+      writes: (part ?? this.record).writes,
+      invocation: this.record.invocation,
+      commit: part?.id,
+      conditions: part === undefined ? this.conditions : undefined,
+      trace: this.#options.trace,
+    };
+  }
+}

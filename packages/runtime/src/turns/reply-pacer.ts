@@ -1,0 +1,76 @@
+/**
+ * Flow control for large replies. They are spread over turns, because encoding them keeps the thread, and
+ * held back while their recipient has not read the earlier ones, because every small message to it would
+ * queue behind them.
+ */
+import { BYTES_PER_TURN_MAX } from '../limits.ts';
+import type { Address, Transport } from '../ports/transport.ts';
+import type { Pieces } from './pieces.ts';
+
+/** Smaller replies never wait. */
+export const PACED_BYTES_MIN = 16 * 1024;
+/** Enough unread bytes to keep the recipient busy until the next turn. */
+const BACKLOG_BYTES_MAX = 2 * BYTES_PER_TURN_MAX;
+
+interface Reply {
+  readonly bytes: number;
+  readonly send: () => void;
+}
+
+export class ReplyPacer {
+  readonly #pieces: Pieces;
+  readonly #transport: Transport;
+  /** Recipient → request number → reply. The recipient that was served longest ago comes first. */
+  readonly #waiting = new Map<Address, Map<number, Reply>>();
+  #bytesOfTurn = 0;
+  #isNextTurnSet = false;
+
+  constructor(pieces: Pieces, transport: Transport) {
+    this.#pieces = pieces;
+    this.#transport = transport;
+  }
+
+  /** Runs `send` now or later. A retry of a request whose reply still waits gets no second reply. */
+  reply(
+    { from, request }: { readonly from: Address; readonly request: number },
+    bytes: number,
+    send: () => void,
+  ): void {
+    if (bytes < PACED_BYTES_MIN) {
+      send();
+      return;
+    }
+    const replies = this.#waiting.get(from) ?? new Map<number, Reply>();
+    this.#waiting.set(from, replies.set(request, { bytes, send }));
+    this.#sendWaiting();
+  }
+
+  #sendWaiting(): void {
+    if (this.#waiting.size > 0 && !this.#isNextTurnSet) {
+      this.#isNextTurnSet = true;
+      this.#pieces.later(this.#onNextTurn);
+    }
+    // A recipient that is added again is visited again, which makes this a round robin.
+    for (const [to, replies] of this.#waiting) {
+      if (this.#bytesOfTurn >= BYTES_PER_TURN_MAX) return;
+      const [next] = replies;
+      if (next === undefined || this.#isBehind(to)) continue;
+      const [request, { bytes, send }] = next;
+      replies.delete(request);
+      this.#waiting.delete(to);
+      if (replies.size > 0) this.#waiting.set(to, replies);
+      this.#bytesOfTurn += bytes;
+      send();
+    }
+  }
+
+  #isBehind(recipient: Address): boolean {
+    return (this.#transport.backlogBytes?.(recipient) ?? 0) >= BACKLOG_BYTES_MAX;
+  }
+
+  readonly #onNextTurn = (): void => {
+    this.#isNextTurnSet = false;
+    this.#bytesOfTurn = 0;
+    this.#sendWaiting();
+  };
+}
