@@ -13,7 +13,7 @@ import {
 } from '@stormglass/contract';
 import { isSpaceId } from '@stormglass/core';
 import { roleNeeded } from '../access/role-needed.ts';
-import { PERSONAL_SPACE_PREFIX } from '../access/sign-ins.ts';
+import { PERSONAL_SPACE_PREFIX, type SignIn } from '../access/sign-ins.ts';
 import { type HttpAnswer, json, NO_CONTENT, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import { problemFor, shown } from '../http/problem-document.ts';
@@ -144,10 +144,12 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
         const found = spaces.admit(caller, param('space'), 'manage');
         if (!found.ok) return refuse(found.problem);
         const { holder, people } = found.space.record;
-        const candidates = context.signIns
+        const { signIns } = context;
+        const mayBeAdded = (one: SignIn): boolean => hasRole(one, 'edit') && signIns.isValid(one);
+        const candidates = signIns
           .invited()
           .filter(
-            (one) => one.person !== holder && (hasRole(one, 'edit') || people.includes(one.person)),
+            (one) => one.person !== holder && (mayBeAdded(one) || people.includes(one.person)),
           );
         return json(
           200,

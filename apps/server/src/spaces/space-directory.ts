@@ -87,7 +87,8 @@ export class SpaceDirectory {
       const detail = `This server has ${SHARED_SPACES_MAX.toLocaleString('en')} shared spaces. Delete some.`;
       throw new StoreRefusal({ type: 'space-full', limit: 'spaces', detail });
     }
-    const space = this.#add(newRecord({ name, kind: 'shared' }));
+    // Requests find the space before it is stored, and its creator must not be a stranger to it then.
+    const space = this.#add(newRecord({ name, kind: 'shared', holder: fields.holder }));
     try {
       await space.update(fields);
     } catch (error) {
@@ -124,19 +125,24 @@ export class SpaceDirectory {
     this.delete([...this.#byName.values()].filter((space) => space !== this.main));
 
   /**
-   * The work of a person who leaves stays for the owner until the class closes. Their space goes at once if
-   * it is empty, or if joining and leaving has piled up too many.
+   * A personal space is abandoned when the last invited person in it has left. Its work stays for the owner
+   * until the class closes. It goes at once if it is empty, or if joining and leaving has piled up too many.
    */
-  readonly onPersonLeft = async ({ person }: PersonDetail): Promise<void> => {
-    const abandoned = [...this.#byName.values()].filter(
-      ({ record }) =>
-        record.kind === 'personal' && this.peopleOf(record).every((id) => id === person),
+  readonly onPersonLeft = async ({ person, name }: PersonDetail): Promise<void> => {
+    const personal = [...this.#byName.values()].filter(({ record }) => record.kind === 'personal');
+    const abandoned = personal.filter(({ record }) =>
+      this.peopleOf(record).every((id) => this.#signIns.find(id)?.role === 'owner'),
     );
-    const space = abandoned.find(({ record }) => record.holder === person);
-    if (space === undefined) return;
-    const { functions, keys } = this.#deps.cluster.usageOf(space.record.id);
-    if (functions + keys === 0 || abandoned.length > ABANDONED_SPACES_MAX)
-      await this.delete([space]);
+    const unwanted = abandoned.filter(({ record: { id, holder, people } }) => {
+      if (holder !== person && !people.includes(person)) return false;
+      const { functions, keys } = this.#deps.cluster.usageOf(id);
+      return functions + keys === 0 || abandoned.length > ABANDONED_SPACES_MAX;
+    });
+    if (unwanted.length > 0) await this.delete(unwanted);
+    // The holder's name went with the sign-in, and nothing else tells the owner whose work this is.
+    const own = personal.find(({ record }) => record.holder === person);
+    if (own !== undefined && own.record.title === undefined && !unwanted.includes(own))
+      await own.update({ title: name }).catch(ignoreRefusal);
   };
 
   /** The ids of a space's people who are still in the class, its holder first. */

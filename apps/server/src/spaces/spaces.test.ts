@@ -94,6 +94,58 @@ test('the work of a person who leaves stays, and an empty space goes', async () 
   });
 });
 
+test('the work of a person who has left keeps their name, unless it has a title', async () => {
+  await using room = await makeTestClass();
+  const { owner, join } = room;
+  const [ann, ben] = [await join('edit', 'Ann'), await join('edit', 'Ben')];
+  await ben.send('PUT', `/spaces/${ben.space}`, { title: 'Shop' });
+  for (const { send } of [ann, ben]) {
+    await send('PUT', '/functions/one', ONE);
+    await send('DELETE', '/me');
+  }
+  expect(await owner.json('GET', `/spaces/${ann.space}`)).toMatchObject({ title: 'Ann' });
+  expect(await owner.json('GET', '/class/export')).toMatchObject({
+    spaces: expect.arrayContaining([
+      expect.objectContaining({ space: ann.space, title: 'Ann' }),
+      expect.objectContaining({ space: ben.space, title: 'Shop' }),
+    ]),
+  });
+});
+
+test('an empty space goes with the last invited person in it, also if its holder left first', async () => {
+  await using room = await makeTestClass();
+  const { owner, join } = room;
+  const [ann, ben] = [await join('edit', 'Ann'), await join('edit', 'Ben')];
+  const path = `/spaces/${ann.space}`;
+  await ann.send('PUT', path, { people: [ben.person, 'owner'] });
+  await ann.send('DELETE', '/me');
+  expect((await ben.send('GET', path)).statusCode).toBe(200);
+  await ben.send('DELETE', '/me');
+  expect((await owner.send('GET', path)).statusCode).toBe(404);
+});
+
+test('the candidates for a space are signed in, or were added before', async () => {
+  await using room = await makeTestClass();
+  const { owner, join, invite, signIn } = room;
+  const [ann, ben] = [await join('edit', 'Ann'), await join('edit', 'Ben')];
+  const { id, link } = await invite('edit');
+  const cleo = await signIn(link, 'Cleo');
+  await signIn(link, 'Dan');
+  await ann.send('PUT', `/spaces/${ann.space}`, { people: [cleo.person] });
+  await owner.send('PATCH', `/invitations/${id}`, { until: new Date(0).toISOString() });
+  expect(await ann.json('GET', `/spaces/${ann.space}/candidates`)).toEqual([
+    { id: ben.person, name: 'Ben' },
+    { id: cleo.person, name: 'Cleo' },
+  ]);
+});
+
+test('a creator who sends the request twice at once is not refused', async () => {
+  await using room = await makeTestClass();
+  const { send } = await room.join('present', 'Pia');
+  const answers = await Promise.all([send('PUT', '/spaces/team'), send('PUT', '/spaces/team')]);
+  expect(answers.map(({ statusCode }) => statusCode)).toEqual([201, 200]);
+});
+
 test('functions and bodies past the limit are refused, and the oldest versions are dropped', async () => {
   await using room = await makeTestClass();
   const { owner, join } = room;
