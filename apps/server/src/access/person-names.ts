@@ -15,9 +15,14 @@ Stork Swan Swift Tanager Teal Toucan Turnstone Wagtail Warbler Waxwing Whimbrel 
   .trim()
   .split(/\s+/u);
 
-/** Removes line breaks and the controls that reverse the text around a name. `undefined` if nothing is left. */
-export const cleanName = (typed = ''): string | undefined =>
-  typed.replaceAll(/[\p{Cc}\p{Bidi_Control}\s]+/gu, ' ').trim() || undefined;
+/**
+ * Removes line breaks, the controls that reverse the text around a name, and halves of characters, which the
+ * store cannot keep. `undefined` if nothing visible is left.
+ */
+export function cleanName(typed = ''): string | undefined {
+  const name = typed.replaceAll(/[\p{Cc}\p{Cs}\p{Bidi_Control}\s]+/gu, ' ').trim();
+  return /[^\p{Default_Ignorable_Code_Point} ]/u.test(name) ? name : undefined;
+}
 
 /** Offers the birds in turn, so that people who look at the join page together get different ones. */
 export class BirdNames {

@@ -58,6 +58,16 @@ test('a code shows the class before joining, and admits with a name or a bird', 
   expect(await room.invite('present')).not.toHaveProperty('code');
 });
 
+test('a name is visible, and has no half characters', async () => {
+  await using room = await makeTestClass();
+  const { link } = await room.invite('follow');
+  const nameFor = async (typed: string) => (await room.signIn(link, typed)).name;
+  expect(await nameFor('\u200B \u3164')).toBe('Curlew');
+  expect(await nameFor('Ann\uD83D')).toBe('Ann');
+  // The joiner is invisible, but part of the picture.
+  expect(await nameFor('\u{1F469}\u200D\u{1F4BB}')).toBe('\u{1F469}\u200D\u{1F4BB}');
+});
+
 test('a crowd gets exactly the places there are, and scanning twice takes one', async () => {
   await using room = await makeTestClass();
   const { id, link: secret } = await room.invite('follow', { peopleMax: 3 });
