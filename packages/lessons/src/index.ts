@@ -17,6 +17,7 @@ export type {
 export { installationOf } from './format/installation.ts';
 export { LESSON_LENGTH_MAX, parseLesson } from './format/parse-lesson.ts';
 export { parseInline, parseProse, plainText } from './format/prose.ts';
+export { isLessonId } from './format/read-head.ts';
 export { storiesOf } from './format/stories.ts';
 export { digestOf } from './format/text.ts';
 export {

@@ -127,11 +127,16 @@ test("the address replaces the id in the file's head", async () => {
     digest: digestOf(own),
   });
   expect((await room.owner.send('GET', '/lessons/own')).body).toBe(own);
-  for (const id of ['No_Id', 'own%0Aauthor:x'])
-    expect((await upload(room, id, original)).json()).toMatchObject({
-      status: 400,
-      detail: expect.stringContaining('small letters'),
+});
+
+test('an address that is no id is refused without blaming the file', async () => {
+  await using room = await makeTestClass();
+  for (const id of ['No_Id', 'own%0Aauthor:x', 'a'.repeat(65)]) {
+    expect((await upload(room, id, own)).json()).toMatchObject({
+      type: 'invalid-request',
+      detail: expect.stringMatching(/^A lesson cannot be called/u),
     });
+  }
 });
 
 test('a client that accepts only JSON gets the summary with the text', async () => {

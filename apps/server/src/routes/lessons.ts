@@ -13,6 +13,7 @@ import {
 } from '@stormglass/contract';
 import {
   formatSolutionList,
+  isLessonId,
   LESSON_LENGTH_MAX,
   type LessonProblem,
   parseLesson,
@@ -51,6 +52,10 @@ function refuseUntrue(problems: readonly LessonProblem[]): HttpAnswer {
 }
 
 async function upload(lessons: LessonStore, id: string, text: string): Promise<HttpAnswer> {
+  if (!isLessonId(id)) {
+    const detail = `A lesson cannot be called ${shown(id)}. Use up to 64 small letters, digits and hyphens.`;
+    return refuse(problemFor('invalid-request', detail));
+  }
   if (text.length > LESSON_LENGTH_MAX) {
     const detail = `A lesson has at most ${LESSON_LENGTH_MAX} characters. Split this one.`;
     return refuse(problemFor('body-too-large', detail));
@@ -64,7 +69,7 @@ async function upload(lessons: LessonStore, id: string, text: string): Promise<H
   const parsed = parseLesson(stored);
   if (!parsed.ok) return refuseUntrue(parsed.problems);
   if (parsed.lesson.id !== id) {
-    const detail = `A lesson cannot be called ${shown(id)}. Use small letters, digits and hyphens.`;
+    const detail = `The head names the lesson ${shown(parsed.lesson.id)}. Write "id: ${id}".`;
     return refuse(problemFor('invalid-request', detail));
   }
   const status = lessons.get(id) === undefined ? 201 : 200;

@@ -6,8 +6,11 @@ import { type Line, quoted, type Report, singleSpaced } from './text.ts';
 
 type Head = Pick<Lesson, 'id' | 'number' | 'title' | 'minutes' | 'goal' | 'people' | 'language'>;
 
+const ID_PATTERN = /^[a-z\d][a-z\d-]{0,63}$/u;
+export const isLessonId = (text: string): boolean => ID_PATTERN.test(text);
+
 const forms = new Map<string, readonly [RegExp, string]>([
-  ['id', [/^[a-z\d][a-z\d-]{0,63}$/u, 'up to 64 small letters, digits and hyphens']],
+  ['id', [ID_PATTERN, 'up to 64 small letters, digits and hyphens']],
   ['lesson', [/^\d{1,4}$/u, 'a whole number, such as 3']],
   ['minutes', [/^[1-9]\d{0,2}$/u, 'a whole number, such as 8']],
   ['title', [/^.{1,200}$/u, 'up to 200 characters']],
