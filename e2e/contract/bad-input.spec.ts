@@ -196,6 +196,17 @@ for (const [what, source] of [
   });
 }
 
+test('an infinite loop that logs ends with the time limit, and keeps its worker', async ({
+  api,
+  unique,
+}) => {
+  const name = unique('chatty');
+  const source = 'export default () => { for (;;) console.log("x".repeat(1000)) }';
+  await api.putFunction(name, source, { timeoutMs: 2_000 });
+  const { detail } = expectProblem(await api.http.invokeFunction(name), 504, 'timeout');
+  expect(detail).toContain('ran longer than 2000 ms');
+});
+
 test('the time limit of a call ends it too', async ({ api, unique }) => {
   const name = unique('patient');
   await api.putFunction(name, 'export default (cloud) => cloud.recv({ timeoutMs: 30000 })', {

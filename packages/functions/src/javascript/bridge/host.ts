@@ -26,7 +26,8 @@ export interface HostCalls {
     operation: string,
     ...texts: readonly (number | string | undefined)[]
   ) => DirectReply;
-  readonly log: (slot: number, level: string, text: string) => void;
+  /** Returns whether the call may log further lines. */
+  readonly log: (slot: number, level: string, text: string) => boolean;
   /** Ends a call: `returned` with the result's JSON, or `threw` with the error's JSON and problem type. */
   readonly settle: (slot: number, tag: string, ...texts: readonly (string | undefined)[]) => void;
 }
@@ -177,11 +178,18 @@ export function enterSlot(slot: number): void {
 
 export const currentSlot = (): number => slotNow;
 
+/**
+ * The call that has reached the host's limit of log lines. An isolate's time limit stands still while the
+ * host is called, so an endless loop that logs would outlast it and cost the worker.
+ */
+let silencedSlot = -1;
+
 /** Adds a line to the call's trace. The host limits the number of lines. */
 export function writeText(slot: number, level: string, text: string): void {
+  if (slot === silencedSlot) return;
   const line = shorten(text, TEXT_LENGTH_MAX);
   try {
-    call('log')(slot, level, line);
+    if (!call('log')(slot, level, line)) silencedSlot = slot;
   } catch {
     // A lost log line must not fail the call.
   }

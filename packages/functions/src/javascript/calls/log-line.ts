@@ -6,6 +6,8 @@ import type { CallListener } from '@stormglass/runtime';
 /** Log lines per call. Further lines are dropped after one warning. */
 const LOG_LINES_MAX = 1_000;
 
+export const takesLogLines = (linesSoFar: number): boolean => linesSoFar <= LOG_LINES_MAX;
+
 const levels = ['debug', 'info', 'warn', 'error'] as const;
 
 /** Returns the number of lines that the call has written, including this one. */

@@ -31,7 +31,7 @@ import type {
 } from '@stormglass/runtime';
 import type { DirectReply, HostCalls } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
-import { logLine } from '../calls/log-line.ts';
+import { logLine, takesLogLines } from '../calls/log-line.ts';
 import {
   busyFailure,
   entryFailure,
@@ -202,8 +202,9 @@ class ActiveCall {
     this.#requests = 0;
   }
 
-  log(level: unknown, text: unknown): void {
+  log(level: unknown, text: unknown): boolean {
     if (!this.isOver) this.#logLines = logLine(this.listener, this.#logLines, level, text);
+    return takesLogLines(this.#logLines);
   }
 
   /** Sets the time-out of a waiting call, replacing any earlier one. */
@@ -263,7 +264,7 @@ class IsolateHost implements FunctionHost {
     this.#watch = watch;
     this.#hostCalls = {
       request: (slot, operation, ...values) => this.#request(slot, operation, values),
-      log: (slot, level, text) => this.#calls.get(slot)?.log(level, text),
+      log: (slot, level, text) => this.#calls.get(slot)?.log(level, text) ?? true,
       settle: (slot, tag, ...texts) => this.#settle(slot, tag, texts),
     };
   }

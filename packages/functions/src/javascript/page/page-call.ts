@@ -16,7 +16,7 @@ import { refusalType } from '../bridge/refusal.ts';
 import { thrownText } from '../bridge/thrown.ts';
 import { newTimersState, resumeTimers, type TimersState } from '../bridge/timers.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
-import { logLine } from '../calls/log-line.ts';
+import { logLine, takesLogLines } from '../calls/log-line.ts';
 import { settledOutcome } from '../calls/outcomes.ts';
 import type { UserFunction } from './compile-module.ts';
 import { announce } from './watch-user-code.ts';
@@ -30,7 +30,7 @@ const hostCalls: HostCalls = {
     bySlot.has(slot)
       ? bySlot.get(slot)?.request(operation, values)
       : ['refused', 'cancelled', 'This call has ended.'],
-  log: (slot, level, text) => bySlot.get(slot)?.log(level, text),
+  log: (slot, level, text) => bySlot.get(slot)?.log(level, text) ?? true,
   settle: (slot, tag, ...texts) => bySlot.get(slot)?.settle(tag, texts),
 };
 
@@ -117,8 +117,9 @@ export class PageCall {
     return ticket;
   }
 
-  log(level: string, text: string): void {
+  log(level: string, text: string): boolean {
     this.#logLines = logLine(this.#listener, this.#logLines, level, text);
+    return takesLogLines(this.#logLines);
   }
 
   settle(tag: string, texts: readonly (string | undefined)[]): void {
