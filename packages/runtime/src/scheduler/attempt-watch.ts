@@ -35,8 +35,12 @@ export class AttemptWatch {
   begin(invocation: Invocation): void {
     const { ports, timeoutMs } = this.#options;
     const leftMs = Math.max(0, (invocation.deadlineUs - ports.clock.nowUs()) / 1_000);
-    const delayMs = Math.min(leftMs, timeoutMs / PROBES_PER_TIMEOUT);
-    invocation.cancelTimer = ports.timers.after(delayMs, () => this.#onTimer(invocation));
+    const probeMs = timeoutMs / PROBES_PER_TIMEOUT;
+    // A timer for the deadline may fire a little early. Probing then would leave no time for the answer.
+    const isProbe = probeMs < leftMs;
+    invocation.cancelTimer = ports.timers.after(Math.min(leftMs, probeMs), () =>
+      this.#onTimer(invocation, isProbe),
+    );
   }
 
   /** @param invocation its current attempt must be the one in the message */
@@ -60,7 +64,7 @@ export class AttemptWatch {
     for (const cancel of this.#suspicions.values()) cancel();
   }
 
-  #onTimer(invocation: Invocation): void {
+  #onTimer(invocation: Invocation, isProbe: boolean): void {
     // A commit in progress may take effect, so its result decides the answer even after the deadline.
     if (invocation.status === 'committing') return;
     if (this.#options.ports.clock.nowUs() >= invocation.deadlineUs) {
@@ -68,7 +72,7 @@ export class AttemptWatch {
       return;
     }
     this.begin(invocation);
-    if (isUnderWay(invocation)) this.#probe(invocation);
+    if (isProbe && isUnderWay(invocation)) this.#probe(invocation);
   }
 
   #probe(invocation: Invocation): void {

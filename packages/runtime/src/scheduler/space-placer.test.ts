@@ -1,6 +1,6 @@
 // The scheduler with limited spaces, on a clock that the test advances.
 import { must, qualify } from '@stormglass/core';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { HashRing } from '../storage/hash-ring.ts';
 import { lostReason } from '../protocol/values/restart-reason.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
@@ -142,6 +142,17 @@ test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
   expect(started()).toMatchObject([{ invocation: 'second' }]);
   stage.advance(1_999);
   expect(stage.take('invoked')).toEqual([]);
+});
+
+test('[SPACE3] a deadline whose timer fires early does not give the attempt another 2 s', () => {
+  const { stage, invoke, started } = start(2);
+  const { timers } = stage.ports;
+  const { after } = timers;
+  vi.spyOn(timers, 'after').mockImplementation((delayMs, wake) => after(delayMs * 0.99, wake));
+  invoke('a');
+  for (const ms of [1_990, 9.95, 1]) stage.advance(ms);
+  expect(started()).toEqual([]);
+  expect(stage.take('invoked')).toMatchObject([{ attempts: 1, failure: { type: 'timeout' } }]);
 });
 
 test('[SPACE5] a crowd waits in the scheduler until the workers have got to the attempts before', () => {
