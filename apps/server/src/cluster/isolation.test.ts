@@ -179,6 +179,30 @@ test('[SPACE3] 16 MB count in UTF-8, and a smaller value frees room', async () =
   expect((await space.put('b', value)).ok).toBe(true);
 });
 
+test('[SPACE3] deleted keys are bounded too, and their names stay usable', async () => {
+  const first = await startTestCluster();
+  const space = first.client.in('a');
+  const keyOf = (number: number) => `${number}${'€'.repeat(1_000)}`;
+  await space.put('kept', '1');
+  let deleted = 0;
+  let failure: Failure | undefined;
+  for (; failure === undefined && deleted < 6_000; deleted += 100) {
+    const keys = Array.from({ length: 100 }, (_, index) => keyOf(deleted + index));
+    const puts = await Promise.all(keys.map((key) => space.put(key, '1')));
+    failure = puts.map(failureOf).find((one) => one !== undefined);
+    await Promise.all(keys.map((key) => space.delete(key)));
+  }
+  expect(failure).toMatchObject({ type: 'space-full', limit: 'deleted' });
+  expect(deleted).toBeGreaterThan(5_000);
+  expect((await run(space, `await cloud.delete('absent');`)).failure?.limit).toBe('deleted');
+  expect((await space.put(keyOf(0), '2')).ok).toBe(true);
+  expect((await space.delete('kept')).ok).toBe(true);
+  expect((await first.client.in('b').put('new', '1')).ok).toBe(true);
+
+  const { client } = await startTestCluster({ restarts: first });
+  expect((await client.in('a').put('new', '1')).ok).toBe(true);
+}, 60_000);
+
 test('[SPACE3] a space has 50 functions, with capped time and memory', async () => {
   const { client, scheduler } = await startTestCluster();
   const space = client.in('a');

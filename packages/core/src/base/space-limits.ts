@@ -11,6 +11,8 @@ export const SPACE_LIMITS = {
   keys: 1_000,
   /** UTF-8 bytes of all keys and their values. */
   bytes: 16 * MEGABYTE,
+  /** What the tombstones since the server's start take. Beyond it, no key with a new name is written. */
+  deletedBytes: 16 * MEGABYTE,
   /** Invocations that wait while the space's one invocation runs. */
   waitingRuns: 16,
   /** Running time of one attempt. Waiting for a turn or a worker does not count. */
@@ -23,6 +25,8 @@ const DETAILS = {
   dags: '200 DAGs. Delete some.',
   keys: '1,000 keys. Delete some.',
   bytes: '16 MB. Delete some keys.',
+  deleted:
+    'too many deleted keys are remembered. Use their names again, or ask for a restart of the server.',
   runs: 'one run at a time, and too many wait already. Try again in a moment.',
 } as const;
 

@@ -4,6 +4,7 @@
  */
 import {
   type Capsule,
+  type CapsuleOrAbsent,
   copyOfText,
   type Failure,
   isDeleted,
@@ -34,9 +35,14 @@ type Sizes = Map<Key, number>;
 interface Account {
   readonly durable: Sizes;
   durableBytes: number;
+  /** What the tombstones of this cluster start take on disk. Earlier ones are being removed. */
+  deletedBytes: number;
   /** The writes of a merge or commit → the sizes of their keys afterwards. */
   readonly reserved: Map<MergeRequest['writes'], Sizes>;
 }
+
+/** About what a tombstone takes on disk, without its key. */
+const TOMBSTONE_BYTES = 200;
 
 /** Limits for one page of the scan. */
 const STEP = { limit: 500, bytesMax: 4 * 1024 * 1024 };
@@ -74,6 +80,11 @@ export class SpaceQuotas {
     const space = spaceOfWrites(writes);
     if (space === MAIN_SPACE) return undefined;
     const account = this.#accountOf(space);
+    const isNew = ([key]: (typeof writes)[number]): boolean =>
+      !account.durable.has(key) && this.#heldOf(key) === undefined;
+    if (account.deletedBytes >= SPACE_LIMITS.deletedBytes && writes.some(isNew)) {
+      return spaceFull('deleted');
+    }
     const sizes: Sizes = new Map(
       writes.map(([key, capsule]) => [key, this.#sizeAfter(account, key, capsule)]),
     );
@@ -92,11 +103,14 @@ export class SpaceQuotas {
     const account = this.#accounts.get(space);
     if (account === undefined) return;
     account.reserved.delete(writes);
-    if (account.durable.size + account.reserved.size === 0) this.#accounts.delete(space);
+    if (account.durable.size + account.reserved.size + account.deletedBytes === 0)
+      this.#accounts.delete(space);
   }
 
-  onDurable(key: Key, capsule: Capsule): void {
+  /** @param before the durable state that the capsule replaces */
+  onDurable(key: Key, capsule: Capsule, before: CapsuleOrAbsent = 'absent'): void {
     const account = this.#accountOf(spaceOf(key));
+    account.deletedBytes += tombstoneBytesOf(key, capsule) - tombstoneBytesOf(key, before);
     const size = sizeOf(key, capsule);
     account.durableBytes += size - (account.durable.get(key) ?? 0);
     if (size === 0) account.durable.delete(key);
@@ -114,6 +128,7 @@ export class SpaceQuotas {
     const account = this.#accounts.get(space) ?? {
       durable: new Map(),
       durableBytes: 0,
+      deletedBytes: 0,
       reserved: new Map(),
     };
     this.#accounts.set(space, account);
@@ -146,6 +161,9 @@ function sizeOf(key: Key, capsule: Capsule): number {
     capsule.kind === 'register' ? capsule.writes.map(({ value }) => value) : [valueOf(capsule)];
   return values.reduce((sum, value) => sum + utf8BytesOf(value ?? ''), utf8BytesOf(localName(key)));
 }
+
+const tombstoneBytesOf = (key: Key, state: CapsuleOrAbsent): number =>
+  state !== 'absent' && isDeleted(state) ? TOMBSTONE_BYTES + utf8BytesOf(key) : 0;
 
 function utf8BytesOf(text: string): number {
   let bytes = text.length;
