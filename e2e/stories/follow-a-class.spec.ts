@@ -315,3 +315,23 @@ test('a follower types a code for Edit, and stays the same person', async ({ eva
   expect(await callAs(phone, 'GET', '/me')).toMatchObject({ person, name, role: 'edit' });
   await expect(notice(phone)).toContainText('You are in.');
 });
+
+test('a code that ends while the name is typed leads back to the field for a code', async ({
+  eva,
+  newPhone,
+}) => {
+  type Invitation = { id: string; code: string };
+  const invite = () => callAs<Invitation>(eva, 'POST', '/invitations', { role: 'edit' });
+  const first = await invite();
+  const phone = await newPhone();
+  await phone.goto(`/join#${first.code}`);
+  await expect(phone.getByLabel('What shall we call you?')).toBeVisible();
+  await callAs(eva, 'PATCH', `/invitations/${first.id}`, { until: new Date(0).toISOString() });
+  await button(phone, 'Join').click();
+  const field = phone.getByLabel('Code or token');
+  await expect(field).toHaveAccessibleDescription(/Ask for a new code/u);
+  await field.fill((await invite()).code);
+  await field.press('Enter');
+  await button(phone, 'Join').click();
+  await expect(phone).not.toHaveURL(/join/u);
+});

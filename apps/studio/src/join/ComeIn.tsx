@@ -39,7 +39,12 @@ export function ComeIn({ link, onSignedIn }: ComeInProps) {
         Stormglass
       </header>
       {preview?.ok ? (
-        <Welcome secret={secret.trim()} preview={preview.value} onSignedIn={onSignedIn} />
+        <Welcome
+          secret={secret.trim()}
+          preview={preview.value}
+          onSignedIn={onSignedIn}
+          onSecretEnded={(problem) => setPreview({ ok: false, problem })}
+        />
       ) : (
         <WhoIsThere
           secret={secret}

@@ -17,9 +17,11 @@ interface WelcomeProps {
   readonly secret: string;
   readonly preview: SignInPreview;
   readonly onSignedIn: (me: PersonDetail) => Promise<unknown>;
+  /** Called if the secret has stopped working since the preview, so that only another one helps. */
+  readonly onSecretEnded: (problem: Problem) => void;
 }
 
-export function Welcome({ secret, preview, onSignedIn }: WelcomeProps) {
+export function Welcome({ secret, preview, onSignedIn, onSecretEnded }: WelcomeProps) {
   const isOwner = preview.role === 'owner';
   const heading = isOwner ? 'Open your class' : preview.title || 'the class';
   const [name, setName] = useState(preview.name ?? '');
@@ -32,6 +34,8 @@ export function Welcome({ secret, preview, onSignedIn }: WelcomeProps) {
     // A second press while the next page loads would take a second place.
     if (isIn) return;
     const me = await signIn(secret, name.trim());
+    if (!me.ok && ['invitation-over', 'wrong-secret'].includes(me.problem.type))
+      return onSecretEnded(me.problem);
     setProblem(me.ok ? undefined : me.problem);
     if (!me.ok) return;
     setIn(true);
