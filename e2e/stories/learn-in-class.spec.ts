@@ -107,6 +107,27 @@ test('working on the task is not leaving, and the wall keeps the first try', asy
   await expect(eva.getByRole('main')).toContainText(/a key of its own:\s*gangway-countSafely/u);
 });
 
+test('a solution that writes the expected total is questioned, also on the wall', async ({
+  eva,
+  newPhone,
+}) => {
+  const phone = await joinClass(await newPhone(), eva);
+  await eva.goto('/learn/the-lost-passenger?step=6&present=1');
+  const doubt = 'does it still do the job?';
+  await phone.getByRole('button', { name: 'A counter for both' }).click();
+  await expect(phone.getByRole('button', { name: 'tried, holds' })).toBeVisible();
+  await expect(phone.getByRole('main')).not.toContainText(doubt);
+  await phone.getByRole('button', { name: 'Write it yourself' }).click();
+  await phone
+    .getByLabel('Your solution may change')
+    .fill('ann.count@A put aboard=2\nben.count@B put aboard=2');
+  await phone.getByRole('button', { name: 'Search all ways' }).click();
+  await expect(phone.getByRole('main')).toContainText(`${doubt} ann has "put aboard=2"`);
+  await eva.keyboard.press('w');
+  await eva.getByRole('button', { name: 'put aboard=2' }).click();
+  await expect(eva.getByLabel('The selected solution')).toContainText(doubt);
+});
+
 test('Esc releases the class, and the tab that led never pulls it back', async ({
   eva,
   newPhone,

@@ -5,6 +5,7 @@ import { Phrase } from '../prose/Prose.tsx';
 import { EventTable } from '../stage/EventTable.tsx';
 import { type StoryProps, useWholeScript } from '../stage/Story.tsx';
 import { useScene } from '../stage/use-scene.ts';
+import { Remarks } from '../task/Remarks.tsx';
 import { RuleResult } from '../task/RuleResult.tsx';
 import type { Search } from '../task/search.ts';
 import { ruleWords, searchWords } from '../task/task-words.ts';
@@ -42,6 +43,7 @@ export function WallStory({ lesson: { task }, row, search }: WallStoryProps) {
         <>
           <h2>{searchWords(search)}</h2>
           {'reason' in result && <p>{result.reason}</p>}
+          {search.status === 'done' && <Remarks grade={search.grade} />}
           {rule && (
             <p>
               Nothing goes wrong, because nothing happens. <Phrase prose={ruleWords(rule)} />

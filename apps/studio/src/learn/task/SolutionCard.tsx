@@ -9,6 +9,7 @@ import { useIsNarrow } from '../player/use-is-narrow.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import { StoryStage, StoryTable } from '../stage/Story.tsx';
 import { addressOf } from '../state/route.ts';
+import { Remarks } from './Remarks.tsx';
 import { RuleResult } from './RuleResult.tsx';
 import type { Search } from './search.ts';
 import { ruleWords, searchWords } from './task-words.ts';
@@ -92,7 +93,7 @@ function Evidence({ lesson, grade }: { readonly lesson: Lesson; readonly grade: 
   const [isPlaying, setPlaying] = useState(false);
   const Story = isPlaying ? StoryStage : StoryTable;
   if ('reason' in grade) return <p>{grade.reason}</p>;
-  if (grade.verdict === 'holds') return null;
+  if (grade.verdict === 'holds') return <Remarks grade={grade} />;
   const rule = lesson.task.rules.find(({ text }) => text === grade.rule);
   return (
     <>
