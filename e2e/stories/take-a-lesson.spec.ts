@@ -109,6 +109,18 @@ test('a learner writes solutions, takes a hint, shares, gives up and goes to the
   await expect(field).toHaveValue(/^level causal\n/u);
 });
 
+test('kept siblings get no tick, unlike a level that repairs the story', async ({ page }) => {
+  await page.goto('/learn/the-lost-passenger?step=3');
+  await page.getByRole('radio').first().click();
+  await expect(page.getByRole('radio', { name: 'B 11 right' })).toBeVisible();
+  await press(page, 'Next');
+  const causal = page.getByRole('group', { name: 'At Causal', exact: true });
+  await expect(causal).toContainText('Cleo has read aboard: 11 | 11');
+  await expect(causal).not.toContainText('Goes well');
+  await page.goto('/learn/a-causal-cut?step=7');
+  await expect(page.getByRole('group', { name: 'At Causal cut' })).toContainText('Goes well');
+});
+
 test('a teacher adds a lesson, and it is saved as a file without the network', async ({
   page,
   context,

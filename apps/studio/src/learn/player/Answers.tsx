@@ -54,7 +54,11 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
               aria-describedby={isRevealed ? `${id}-${index}` : undefined}
             >
               <span className={styles['letter']}>
-                {look === 'right' ? <Check size={20} strokeWidth={3} /> : letterOf(index)}
+                {look === 'right' ? (
+                  <Check size={20} strokeWidth={3} role="img" aria-label={letterOf(index)} />
+                ) : (
+                  letterOf(index)
+                )}
               </span>
               <span className={styles['title']}>
                 <Phrase prose={text} />

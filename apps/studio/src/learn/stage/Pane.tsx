@@ -7,7 +7,7 @@ import { Copies } from './Copies.tsx';
 import { cutOf } from './cut.ts';
 import { CutPicture } from './CutPicture.tsx';
 import { latestTwo } from './main-rows.ts';
-import { outcomeText, showsAnomaly } from './outcome.ts';
+import { lastReadsOf, outcomeText, showsAnomaly } from './outcome.ts';
 import { eventsOf } from './rows.ts';
 import { RunCards } from './RunCards.tsx';
 import type { Scene } from './use-scene.ts';
@@ -61,7 +61,10 @@ function Outcome({ scene, story, side, anomalies }: PaneProps) {
   const past = scene.rows.slice(0, scene.event);
   const wrong = scene.stories.map((each, at) => showsAnomaly(each, eventsOf(past, at), anomalies));
   const isWrong = wrong[side] === true;
-  const isJudged = isWrong || (wrong.includes(true) && past.length === scene.rows.length);
+  // Siblings lose no write but settle nothing either, so a tick would pass them off as the repair.
+  const hasSiblings = lastReadsOf(eventsOf(past, side)).some(({ value }) => value?.includes('|'));
+  const isJudged =
+    isWrong || (wrong.includes(true) && past.length === scene.rows.length && !hasSiblings);
   return (
     <p data-wrong={isWrong}>
       {isJudged && (
