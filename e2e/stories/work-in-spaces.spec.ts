@@ -201,3 +201,12 @@ test('the studio says why data is not copied, and why a run did not fit', async 
   await page.getByRole('button', { name: 'Space: Your space' }).click();
   await expect(page.getByRole('dialog')).toContainText('901 of 1,000');
 });
+
+test('a DAG without keys offers no data to copy', async ({ page, api }) => {
+  await asOwner(api, 'POST', 'spaces/class/examples/composition/install', {});
+  await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'edit' })).code, 'Sam');
+  await page.goto('/s/class/d/composition');
+  await page.getByRole('button', { name: 'Take a copy' }).click();
+  await expect(page.getByRole('dialog')).toContainText('There are no keys to copy.');
+  await expect(page.getByLabel('with its data')).toBeHidden();
+});

@@ -85,6 +85,8 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
           Its data is not copied: that space has its {countText(staying, 'key')} already, and
           nothing is overwritten.
         </Notice>
+      ) : preview?.keys === 0 ? (
+        <p>There are no keys to copy.</p>
       ) : (
         <label className={styles['option']}>
           <input
