@@ -121,6 +121,30 @@ test('kept siblings get no tick, unlike a level that repairs the story', async (
   await expect(page.getByRole('group', { name: 'At Causal cut' })).toContainText('Goes well');
 });
 
+test('a slow device has more time for a try than for a written solution', async ({ page }) => {
+  await page.clock.install();
+  // The first search waits for `release`, and the second one never ends.
+  await page.addInitScript(`
+    const post = Worker.prototype.postMessage;
+    window.searches = 0;
+    Worker.prototype.postMessage = function (request) {
+      if (request.type !== 'grade') return post.call(this, request);
+      window.searches += 1;
+      window.release = () => post.call(this, request);
+    };`);
+  await page.goto('/learn/the-lost-passenger?step=6');
+  await press(page, 'A counter for both');
+  await expect.poll(() => page.evaluate('searches')).toBe(1);
+  await page.clock.fastForward(30_000);
+  await page.evaluate('release()');
+  await expect(page.getByRole('button', { name: 'tried, holds' })).toBeVisible();
+  await press(page, 'Write it yourself');
+  await press(page, 'Search all ways');
+  await expect.poll(() => page.evaluate('searches')).toBe(2);
+  await page.clock.fastForward(30_000);
+  await expect(page.getByRole('main')).toContainText('Stopped after 20 seconds.');
+});
+
 test('a teacher adds a lesson, and it is saved as a file without the network', async ({
   page,
   context,

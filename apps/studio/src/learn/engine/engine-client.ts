@@ -6,12 +6,16 @@ import { enginePath, engineSource } from '../file/page-parts.ts';
 import type { EngineReply, EngineRequest } from './messages.ts';
 
 const BUDGET_SECONDS = 20;
+/** A slow phone needs more than the usual budget for a right try, which its user cannot shorten. */
+const TRY_BUDGET_SECONDS = 120;
 const STORIES_KEPT = 200;
 
 interface JobOptions {
   readonly onProgress?: (progress: SearchProgress) => void;
   /** Drops the job if it is still waiting for its turn. */
   readonly signal?: AbortSignal;
+  /** Whether the solution is one of the lesson's tries. */
+  readonly isTry?: boolean;
 }
 
 /** A worker from a blob can be started again without the network. */
@@ -54,9 +58,13 @@ class JobQueue<Result> {
       worker.addEventListener('error', ({ message }) => fail(`The simulator failed: ${message}`), {
         signal,
       });
+      const seconds = options.isTry ? TRY_BUDGET_SECONDS : BUDGET_SECONDS;
+      const advice = options.isTry
+        ? 'This device is too busy or too slow.'
+        : 'Try it with fewer lines.';
       timer = setTimeout(
-        () => fail(`Stopped after ${BUDGET_SECONDS} seconds. Try it with fewer lines.`),
-        BUDGET_SECONDS * 1_000,
+        () => fail(`Stopped after ${seconds} seconds. ${advice}`),
+        seconds * 1_000,
       );
       worker.postMessage(request);
     }).finally(() => {

@@ -9,6 +9,8 @@ async function answer(request: EngineRequest): Promise<void> {
     request.type === 'play'
       ? await playStory(request.lines, request.level)
       : await gradeSolution(request.task, request.solution, {
+          // The page keeps the time, and ends this worker when the budget is spent.
+          nowMs: () => 0,
           onProgress: (progress) => reply({ type: 'progress', progress }),
         });
   reply({ type: 'result', result });

@@ -79,6 +79,7 @@ export function useTask(lesson: Lesson) {
         known?.status === 'done'
           ? known.grade
           : await gradeSolution(lesson, text, {
+              isTry: !isWriting,
               onProgress: (progress) => show({ status: 'running', progress }),
             });
       const done = { status: 'done', grade } as const;
