@@ -9,7 +9,11 @@ import type { HistoryService } from './history-service.ts';
 
 const SLICE_LENGTH = 1024 * 1024;
 
-const OWN_METHODS: ReadonlySet<string> = new Set<keyof HistoryService>(['append', 'sendAhead']);
+/** The calls that hand blocks over, and so must not wait for that. */
+const UNORDERED_METHODS: ReadonlySet<string> = new Set<keyof HistoryService>([
+  'append',
+  'sendAhead',
+]);
 
 export class BlockSender {
   readonly #service: BirpcReturn<HistoryService>;
@@ -40,7 +44,7 @@ export class BlockSender {
 
   /** Makes a call of the service once the blocks so far have been handed over. */
   inOrder<Result>(method: string, call: () => Promise<Result>): Promise<Result> {
-    const before = OWN_METHODS.has(method) ? undefined : this.#handedOver;
+    const before = UNORDERED_METHODS.has(method) ? undefined : this.#handedOver;
     if (before === undefined) return call();
     // A call that is sent to a thread that has crashed meanwhile would never be answered.
     return before.then(() =>

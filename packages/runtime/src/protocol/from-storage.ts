@@ -33,7 +33,7 @@ const cacheRegistered = z.object({
   isRenewed: z.boolean(),
   /** Values newer than the cache's reported versions, because a push was missed (T16). */
   newer: z.array(keyedCapsule),
-  /** Reported keys whose newer value did not fit into this reply. They stay unconfirmed. */
+  /** Reported keys whose newer value did not fit into this reply. This round does not confirm them. */
   postponedKeys: z.array(z.string()).optional(),
   /** Stable clocks of the queried keys, and of the cache's keys whose stable clock has advanced. */
   stable: dependencies,

@@ -102,7 +102,7 @@ export class CommitCoordinator {
     const { id, ownerOf, prepareHere, writesPerPartMax } = this.#options;
     const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax });
     // Cut at once: the promises must be back before the first request is served.
-    if (commit.isLarge) commit.cut().forEach(() => undefined);
+    if (commit.isLarge) commit.cutAtOnce();
     this.#inFlight.set(commit.id, commit);
     const finish = (): void => {
       // Restores the promises from before the crash. No request has been served since, so they hold.

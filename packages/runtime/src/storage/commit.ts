@@ -54,7 +54,7 @@ export class Commit {
   }
 
   /**
-   * Makes the parts of a large commit, and yields after each turn's share of that work. A recovered record
+   * Makes the parts of a large commit, once, and yields after each turn's share of that work. A recovered record
    * gets the same parts again, so their ids still match the promises at the other owners.
    */
   *cut(): Generator<undefined, void> {
@@ -73,6 +73,11 @@ export class Commit {
         yield;
       }
     }
+  }
+
+  cutAtOnce(): void {
+    const steps = this.cut();
+    while (steps.next().done !== true);
   }
 
   /** @param part `undefined` to merge all writes at once, without a prepare */

@@ -58,6 +58,8 @@ export class SpaceQuotas {
 
   /** Measures the stored values. No write may be in progress meanwhile. */
   async load(store: Store, codec: Pick<Codec<Capsule>, 'decode'>): Promise<void> {
+    // Recovered commits were counted against tombstones of the start before.
+    this.#accounts.clear();
     let after: string | undefined;
     do {
       const found = await store.scan({ prefix: SPACES_PREFIX, after, ...STEP });
@@ -73,8 +75,8 @@ export class SpaceQuotas {
   }
 
   /**
-   * Reserves room for writes to one space until {@link release} gets the same list. Writes that do not add
-   * to the usage always fit.
+   * Reserves room for writes to one space until {@link release} gets the same list. Writes to existing keys
+   * that do not add to the usage always fit.
    */
   reserve(writes: MergeRequest['writes']): Failure | undefined {
     const space = spaceOfWrites(writes);
@@ -103,7 +105,7 @@ export class SpaceQuotas {
     const account = this.#accounts.get(space);
     if (account === undefined) return;
     account.reserved.delete(writes);
-    if (account.durable.size + account.reserved.size + account.deletedBytes === 0)
+    if (account.durable.size + account.reserved.size === 0 && account.deletedBytes === 0)
       this.#accounts.delete(space);
   }
 

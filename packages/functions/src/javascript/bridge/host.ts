@@ -179,7 +179,7 @@ export function enterSlot(slot: number): void {
 export const currentSlot = (): number => slotNow;
 
 /**
- * The call that has reached the host's limit of log lines. An isolate's time limit stands still while the
+ * The call whose log lines the host takes no more. An isolate's time limit stands still while the
  * host is called, so an endless loop that logs would outlast it and cost the worker.
  */
 let silencedSlot = -1;

@@ -203,7 +203,8 @@ class ActiveCall {
   }
 
   log(level: unknown, text: unknown): boolean {
-    if (!this.isOver) this.#logLines = logLine(this.listener, this.#logLines, level, text);
+    if (this.isOver) return false;
+    this.#logLines = logLine(this.listener, this.#logLines, level, text);
     return takesLogLines(this.#logLines);
   }
 
@@ -264,7 +265,7 @@ class IsolateHost implements FunctionHost {
     this.#watch = watch;
     this.#hostCalls = {
       request: (slot, operation, ...values) => this.#request(slot, operation, values),
-      log: (slot, level, text) => this.#calls.get(slot)?.log(level, text) ?? true,
+      log: (slot, level, text) => this.#calls.get(slot)?.log(level, text) ?? false,
       settle: (slot, tag, ...texts) => this.#settle(slot, tag, texts),
     };
   }

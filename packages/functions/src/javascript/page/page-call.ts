@@ -30,7 +30,7 @@ const hostCalls: HostCalls = {
     bySlot.has(slot)
       ? bySlot.get(slot)?.request(operation, values)
       : ['refused', 'cancelled', 'This call has ended.'],
-  log: (slot, level, text) => bySlot.get(slot)?.log(level, text) ?? true,
+  log: (slot, level, text) => bySlot.get(slot)?.log(level, text) ?? false,
   settle: (slot, tag, ...texts) => bySlot.get(slot)?.settle(tag, texts),
 };
 
