@@ -10,7 +10,7 @@ import { ServerProcess } from '../server-process.ts';
 import { findRuns, read } from './history-requests.ts';
 
 async function withFolder(
-  format: number,
+  format: number | `${number}-${string}`,
   use: (api: ApiDriver, server: ServerProcess) => Promise<void>,
 ) {
   const server = await ServerProcess.start({
@@ -101,4 +101,21 @@ test('format 5: a space has its own data, and older keys of any spelling stay in
     ]);
     const { body } = await api.http.send('POST', '/api/v1/spaces/tern/dags/trip/invocations', {});
     expect(body).toMatchObject({ result: 12 });
+  }));
+
+// The invitation has ended since the recording.
+test('format 5: a class keeps its people, votes, solutions, lesson and place', () =>
+  withFolder('5-class', async (api) => {
+    const person = '7af6ecb2e176';
+    expect(await read(api, 'class/export')).toMatchObject({
+      title: 'Verteilte Systeme',
+      people: [{ id: person, name: 'Möwe', role: 'edit' }],
+      questions: [{ text: 'How many?', status: 'shown', votes: [{ person, answer: 1 }] }],
+      spaces: [{ people: [person], keys: [{ key: 'price', value: 12 }] }],
+      solutions: [{ lesson: 'own-ferry', person, solution: 'level causal', verdict: 'broken' }],
+    });
+    expect(await read(api, 'lessons')).toContainEqual(
+      expect.objectContaining({ id: 'own-ferry', title: 'Our own ferry' }),
+    );
+    expect((await read(api, 'lead')).at).toEqual({ lesson: { id: 'own-ferry', step: 3 } });
   }));
