@@ -192,3 +192,22 @@ test('[POOL8] a small call that was just placed beside a bulk call begins again 
   expect(moved).toEqual([['young', 'w2']]);
   scheduler.close();
 });
+
+test('[SCHED10] probes that are answered right after a very long session restart nothing', async () => {
+  const { stage, scheduler } = await started();
+  const call = { invocation: 'long', attempt: 1 };
+  invoke(scheduler, 'long', 1);
+  for (let probe = 0; probe < 3; probe += 1) {
+    scheduler.receive({ type: 'scheduler.busy', worker: 'w1' });
+    stage.advance(1_000);
+  }
+  const session = sessionOf('long', KEYS_PER_TURN_MAX + 1);
+  scheduler.receive({ type: 'scheduler.sink', ...call, node: 'f', session });
+  const idle = { executor: 'w1/e1', isBusy: false, finished: 0 };
+  for (const _ of stage.take('executor.probe')) {
+    scheduler.receive({ type: 'scheduler.progress', ...call, ...idle });
+  }
+  for (let turns = 0; turns < 20; turns += 1) stage.advance(0);
+  expect(stage.take('invoked')).toMatchObject([{ attempts: 1, failure: undefined }]);
+  scheduler.close();
+});

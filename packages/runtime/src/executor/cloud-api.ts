@@ -3,6 +3,8 @@
  * through the scheduler, mail through the messenger. Each reply of the cache extends the call's session.
  */
 import {
+  type AttemptId,
+  attemptIdOf,
   type CapsuleOrAbsent,
   type EncodedValue,
   type ExecutorId,
@@ -66,6 +68,7 @@ export class CloudApi {
   /** Cancels the pending sleeps and flushes of each call. */
   readonly #cancels = new Map<Call, Set<Cancel>>();
   readonly #pieces: Pieces;
+  readonly #compacting = new Set<AttemptId>();
   /** The last prefetched key that holds no register. The cache reports it before `send` returns. */
   #lastOfOtherKind: Key | undefined;
 
@@ -164,7 +167,17 @@ export class CloudApi {
   compactSession(session: Session, then: (compacted: Session) => void): void {
     const request = this.#nextCacheRequest();
     const message = { type: 'cache.end', request, from: this.#options.address, session } as const;
-    this.#writes.send(this.#cache, message, (result) => then(result.session));
+    const attempt = attemptIdOf(session);
+    this.#compacting.add(attempt);
+    this.#writes.send(this.#cache, message, (result) => {
+      this.#compacting.delete(attempt);
+      then(result.session);
+    });
+  }
+
+  /** Whether the attempt's functions have ended, and its result waits for {@link compactSession}. */
+  isCompacting(attempt: AttemptId): boolean {
+    return this.#compacting.has(attempt);
   }
 
   onGetResult(message: GetResult): void {

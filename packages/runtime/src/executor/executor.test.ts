@@ -136,6 +136,9 @@ test('[EXEC7] at single-key-causal the cache compacts the final session', () => 
   stage.calls[0]!.finished({ status: 'returned', value: '1' });
   const [sent] = stage.take('cache.end');
   expect(stage.take('scheduler.sink')).toEqual([]);
+  const { invocation, attempt } = session;
+  stage.executor.receive({ type: 'executor.probe', invocation, attempt });
+  expect(stage.take('scheduler.progress')).toMatchObject([{ isBusy: true }]);
   const rest = {
     type: 'cache.write-result',
     request: sent!.request,

@@ -49,6 +49,8 @@ export class AttemptWatch {
     if (!executors.includes(message.executor)) return;
     this.#trust(message.executor);
     const progress = (invocation.progress ??= new Map());
+    // A worker that was blocked answers several probes at once. That is one observation, not two.
+    if (progress.has(message.executor)) return;
     progress.set(message.executor, message);
     const answers = executors.flatMap((executor) => progress.get(executor) ?? []);
     if (answers.length < executors.length) return;
