@@ -26,6 +26,8 @@ const functions = {
   putMany: `async (from, count, length, cloud) => {
     for (let n = from; n < from + count; n += 1) await cloud.put('key-' + n, 'v'.repeat(length));
   }`,
+  putAtOnce: `(count, cloud) =>
+    Promise.all(Array.from({ length: count }, (_, n) => cloud.put('key-' + n, n))).then(() => count)`,
   getMany: `async (count, together, cloud) => {
     for (let from = 0; from < count; from += together) {
       await cloud.get(Array.from({ length: together }, (_, n) => 'key-' + (from + n)));
@@ -79,6 +81,10 @@ const loads: readonly Load[] = [
       atOnce(4, () => api.invoke('poll', {}, { timeoutMs: 6_000 }).catch(expectTimeout)),
   },
   { name: 'a call puts 10,000 keys', run: (caller) => repeat(3, () => putKeys(caller, 0)) },
+  {
+    name: 'a call puts 10,000 keys at once',
+    run: ({ invoke }) => repeat(2, () => invoke('putAtOnce', { count: 10_000 })),
+  },
   {
     name: 'a call gets 10,000 keys',
     prepare: (caller) => putKeys(caller, 0),

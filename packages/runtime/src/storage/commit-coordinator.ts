@@ -23,6 +23,7 @@ import type { CommitRecords } from './commit-records.ts';
 import { Commit, type CommitPart } from './commit.ts';
 import type { CommitRecord } from './records/commit-record.ts';
 import { type Merge, type PrepareRequest, prepareRequestOf } from './storage-requests.ts';
+import { diskBytesOf } from './write-admission.ts';
 
 export interface CommitCoordinatorOptions {
   readonly address: Address;
@@ -39,8 +40,10 @@ export interface CommitCoordinatorOptions {
     request: PrepareRequest,
     done: (failure: Failure | undefined) => void,
   ) => void;
-  /** Reserves room on disk for the commit record, and room in their space for the writes. */
-  readonly reserveRecord: (writes: CommitRecord['writes']) => Failure | undefined;
+  /** Makes room on disk for a commit record of this size. */
+  readonly reserveRecord: (bytes: number) => Failure | undefined;
+  /** Reserves room in their space for the writes, until `onSettled`. */
+  readonly reserveQuota: (writes: CommitRecord['writes']) => Failure | undefined;
   /** The commit of these writes is durable or refused. */
   readonly onSettled: (writes: CommitRecord['writes']) => void;
   readonly releaseHere: (commit: string) => void;
@@ -180,7 +183,7 @@ export class CommitCoordinator {
       });
       return;
     }
-    const { idempotency, records, reserveRecord } = this.#options;
+    const { idempotency, records, reserveRecord, reserveQuota } = this.#options;
     const onRecorded = (failure?: Failure): void => {
       if (failure === undefined) {
         if (encoded !== undefined) idempotency.onDurable(encoded);
@@ -191,8 +194,8 @@ export class CommitCoordinator {
       }
     };
     const prepare = (): void =>
-      this.#prepareAll(commit, () => {
-        const refused = reserveRecord(commit.record.writes);
+      this.#prepareAll(commit, (recordBytes) => {
+        const refused = reserveRecord(recordBytes) ?? reserveQuota(commit.record.writes);
         if (refused !== undefined) this.#abort(commit, refused);
         else records.save(commit, encoded === undefined ? [] : [encoded.entry], onRecorded);
       });
@@ -200,9 +203,13 @@ export class CommitCoordinator {
     else prepare();
   }
 
-  #prepareAll(commit: Commit, then: () => void): void {
-    const { id, prepareHere } = this.#options;
+  #prepareAll(commit: Commit, then: (recordBytes: number) => void): void {
+    const { id, prepareHere, reserveRecord } = this.#options;
+    let recordBytes = 0;
     const prepare = (part: CommitPart, onResult: OnResult): void => {
+      recordBytes += diskBytesOf(part.writes);
+      // Growing the file blocks the thread, so it grows part by part. Only the last request for room decides.
+      if (commit.isLarge) reserveRecord(recordBytes);
       const request = prepareRequestOf(part, commit.conditions);
       if (part.owner === id) prepareHere(request, onResult);
       else {
@@ -215,7 +222,7 @@ export class CommitCoordinator {
       }
     };
     this.#forEachPart(commit, prepare, (refused) => {
-      if (refused === undefined) then();
+      if (refused === undefined) then(recordBytes);
       else this.#abort(commit, refused);
     });
   }
