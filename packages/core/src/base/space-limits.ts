@@ -11,7 +11,7 @@ export const SPACE_LIMITS = {
   keys: 1_000,
   /** UTF-8 bytes of all keys and their values. */
   bytes: 16 * MEGABYTE,
-  /** What the tombstones since the server's start take. Beyond it, no key with a new name is written. */
+  /** Disk space of the tombstones since the server's start. Beyond it, no key with a new name is written. */
   deletedBytes: 16 * MEGABYTE,
   /** Invocations that wait while the space's one invocation runs. */
   waitingRuns: 16,

@@ -54,8 +54,8 @@ export class Commit {
   }
 
   /**
-   * Makes the parts of a large commit, once, and yields after each turn's share of that work. A recovered record
-   * gets the same parts again, so their ids still match the promises at the other owners.
+   * Makes the parts of a large commit, once, and yields after each turn's share of that work. A recovered
+   * record gets the same parts again, so their ids still match the promises at the other owners.
    */
   *cut(): Generator<undefined, void> {
     const { ownerOf, writesPerPartMax } = this.#options;

@@ -35,13 +35,13 @@ type Sizes = Map<Key, number>;
 interface Account {
   readonly durable: Sizes;
   durableBytes: number;
-  /** What the tombstones of this cluster start take on disk. Earlier ones are being removed. */
+  /** Disk space of the tombstones of this cluster start. Earlier ones are being removed. */
   deletedBytes: number;
   /** The writes of a merge or commit → the sizes of their keys afterwards. */
   readonly reserved: Map<MergeRequest['writes'], Sizes>;
 }
 
-/** About what a tombstone takes on disk, without its key. */
+/** Estimated disk space of a tombstone, without its key. */
 const TOMBSTONE_BYTES = 200;
 
 /** Limits for one page of the scan. */
