@@ -2,6 +2,7 @@
  * Repeatable read: one version per key, absence included, along every path of an attempt's DAG, and
  * across the whole attempt if it committed. Attempts are judged separately.
  */
+import type { ReadOperation, Version } from './history.ts';
 import {
   isBefore,
   type IndexedAttempt,
@@ -25,7 +26,7 @@ export function checkRepeatableRead(
       continue;
     }
     const other = earlier.find(
-      (one) => versionText(one) !== versionText(read) && isBound(indexed, attempt, one, read),
+      (one) => !isSameVersion(one, read) && isBound(indexed, attempt, one, read),
     );
     if (other !== undefined) found.push(changed(indexed, other, read));
     earlier.push(read);
@@ -46,14 +47,18 @@ function changed(indexed: IndexedHistory, one: Op, other: Op): Violation {
   );
 }
 
-/** The version where it is recorded; else the values, which name their writes. */
-function versionText({ operation }: Op): string {
-  if (operation.kind === 'write') return '';
-  if (operation.version !== undefined) {
-    return [...operation.version]
-      .map(([writer, count]) => `${writer} ${count}`)
-      .toSorted()
-      .join();
-  }
-  return operation.values?.toSorted().join('\n') ?? `${operation.state}`;
+/** Compares the versions where both are recorded; else the values, which name their writes. */
+function isSameVersion({ operation: one }: Op, { operation: other }: Op): boolean {
+  if (one.kind === 'write' || other.kind === 'write') return true;
+  return one.version === undefined || other.version === undefined
+    ? valuesText(one) === valuesText(other)
+    : versionText(one.version) === versionText(other.version);
 }
+
+const versionText = (version: Version): string =>
+  Array.from(version, ([writer, count]) => `${writer} ${count}`)
+    .toSorted()
+    .join();
+
+const valuesText = ({ values, state }: ReadOperation): string =>
+  values?.toSorted().join('\n') ?? `${state}`;

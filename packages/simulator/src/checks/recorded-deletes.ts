@@ -165,7 +165,7 @@ const isMergedDelete = ({ write, epoch }: Noted): boolean =>
 const isOlder = (earlier: Noted, later: Noted): boolean =>
   later.epoch !== undefined && earlier.epoch !== undefined && earlier.epoch < later.epoch;
 
-const isIn = (version: Version, { write: { dot } }: Noted): boolean =>
+const isIn = (version: Version, { write: { dot } }: Pick<Noted, 'write'>): boolean =>
   dot !== undefined && countOf(version, dot.writer) >= dot.count;
 
 const placeOf = ({ invocation, attempt }: FunctionSession, { key }: Operation): string =>
@@ -228,33 +228,43 @@ const NOTHING_WRITTEN: OwnWrites = {
 
 /**
  * Removes absorbed merges and deletes, and their own attempts' reads of the merged state: no other
- * attempt can see or miss them. An absorbed delete still hides siblings from its own attempt.
+ * attempt can see or miss them. An absorbed delete still hides siblings from its own attempt. A read whose
+ * version has such a write's dot is left with its values alone, since the record no longer explains the dot.
  */
 export function withoutAbsorbed<Session extends FunctionSession>(
   sessions: readonly Session[],
   absorbed: ReadonlySet<string>,
 ): readonly Session[] {
   if (absorbed.size === 0) return sessions;
-  const merged = new Set<string>();
+  const merged = new Map<string, WriteOperation[]>();
   const authors = new Map<string, string>();
   for (const session of sessions) {
     for (const one of session.operations) {
       if (one.kind !== 'write' || !absorbed.has(one.value)) continue;
-      merged.add(placeOf(session, one));
-      authors.set(one.value, placeOf(session, one));
+      const place = placeOf(session, one);
+      merged.set(place, [...(merged.get(place) ?? []), one]);
+      authors.set(one.value, place);
     }
   }
   return sessions.map((session) => ({
     ...session,
     operations: session.operations.flatMap((one): readonly Operation[] => {
       if (one.kind === 'write') return absorbed.has(one.value) ? [] : [one];
-      if (one.values === undefined) return merged.has(placeOf(session, one)) ? [] : [one];
-      const values = one.values.filter((value) => !absorbed.has(value));
-      if (values.length === one.values.length) return [one];
       const place = placeOf(session, one);
+      if (one.values === undefined) return merged.has(place) ? [] : [one];
+      const values = one.values.filter((value) => !absorbed.has(value));
+      const read = hasDotOfAny(one.version, merged.get(place))
+        ? { ...one, version: undefined }
+        : one;
+      if (values.length === one.values.length) return [read];
       const isBeside = one.values.some((value) => authors.get(value) === place);
       const isBesideOwnDelete = one.isBesideOwnDelete ?? (isBeside ? true : undefined);
-      return [{ ...one, values, isBesideOwnDelete }];
+      return [{ ...read, values, isBesideOwnDelete }];
     }),
   }));
 }
+
+const hasDotOfAny = (
+  version: Version | undefined,
+  writes: readonly WriteOperation[] = [],
+): boolean => version !== undefined && writes.some((write) => isIn(version, { write }));
