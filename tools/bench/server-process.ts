@@ -3,10 +3,12 @@
  */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { V8_FLAGS } from '../launch/v8-flags.mjs';
 
 const projectRoot = join(import.meta.dirname, '../..');
@@ -57,12 +59,24 @@ async function start(
   }
 }
 
+/**
+ * The module that `npm start` runs in the checkout, built if need be. The sources would not do: stripping
+ * their types keeps both cores busy for seconds in every process that starts.
+ */
+async function serverModuleOf(checkout: string): Promise<string> {
+  const path = join(checkout, 'tools/launch/workspace.mjs');
+  const launcher: { readonly ensureServerBuilt?: () => Promise<string> } = existsSync(path)
+    ? await import(pathToFileURL(path).href)
+    : {};
+  return join(checkout, (await launcher.ensureServerBuilt?.()) ?? 'apps/server/src/main.ts');
+}
+
 /** @param checkout whose server to start, default this one */
-export const startStormglass = (
+export const startStormglass = async (
   checkout = projectRoot,
   env: NodeJS.ProcessEnv = {},
 ): Promise<ServerProcess> =>
-  start(process.execPath, [...V8_FLAGS, join(checkout, 'apps/server/src/main.ts')], env);
+  start(process.execPath, [...V8_FLAGS, await serverModuleOf(checkout)], env);
 
 /** The baselines, named after their files in `contestants/`. */
 export const contestants = {
