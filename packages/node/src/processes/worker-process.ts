@@ -17,11 +17,8 @@ import { WATCHDOG_FD } from './worker-start.ts';
 const JAIL_INFO_FD = 4;
 const LINE_LENGTH_MAX = 64 * 1024;
 
-/**
- * isolated-vm is incompatible with Node's start-up snapshot. The last three flags make V8 optimise
- * after fewer calls, so that a new worker warms up sooner.
- */
 const NODE_FLAGS = [
+  // isolated-vm is incompatible with Node's start-up snapshot.
   '--no-node-snapshot',
   '--disable-warning=ExperimentalWarning',
   // By default the heap grows to four times its live size, which with a full cache exceeds the
@@ -29,9 +26,10 @@ const NODE_FLAGS = [
   '--heap-growing-percent=50',
   // `Uint8Array.toBase64`, for session tokens.
   '--js-base-64',
+  // The compilers are set as in the server (tools/launch/v8-flags.mjs).
   '--invocation-count-for-maglev=50',
-  '--invocation-count-for-turbofan=500',
-  '--minimum-invocations-after-ic-update=50',
+  '--concurrent-turbofan-max-threads=1',
+  '--concurrent-maglev-max-threads=1',
 ];
 
 /** The same time zone in and outside a jail, and no environment otherwise. */
