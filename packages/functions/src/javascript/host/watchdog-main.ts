@@ -5,9 +5,12 @@ import { readFileSync, writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ThreadReport } from '@stormglass/runtime';
 import type { WatchdogReport, WatchdogThreadData } from './start-watchdog.ts';
-import { entryNumber, readEntry, type WatchedEntry } from './watched-entry.ts';
+import { entryNumber, readEntry, waitForEntry, type WatchedEntry } from './watched-entry.ts';
 
 const POLL_MS = 10;
+/** After this long without an entry, polls are rare until the next one begins: each costs CPU time. */
+const IDLE_AFTER_MS = 1_000;
+const IDLE_POLL_MS = 125;
 /** An entry that has used this much wall time and CPU time is reported as computing, immediately. */
 const COMPUTING_MS = 20;
 /** Interval between reports while the main thread is busy. */
@@ -18,7 +21,6 @@ const IDLE_REPORT_MS = 1_000;
 const COMPUTING_IN_TURNS_MS = 2_000;
 /** A call with short entries has stopped computing when no poll has seen it for this long. */
 const UNSEEN_MS_MAX = 150;
-const PARENT_POLL_MS = 250;
 /**
  * A thread that sleeps this long inside an entry has been parked by V8 after a fatal out-of-memory
  * error.
@@ -30,9 +32,14 @@ function isThreadData(data: unknown): data is WatchdogThreadData {
   return typeof data === 'object' && data !== null && 'memory' in data && 'reportFd' in data;
 }
 
+const neverNotified = new Int32Array(new SharedArrayBuffer(4));
+
+function sleep(durationMs: number): void {
+  Atomics.wait(neverNotified, 0, 0, durationMs);
+}
+
 /** Writes the exit report. Gives up if the pipe stays full, so that the kill is not delayed. */
 function writeExitReport(fd: number, line: WatchdogReport): void {
-  const pause = new Int32Array(new SharedArrayBuffer(4));
   for (let attempt = 0; attempt < WRITE_ATTEMPTS; attempt += 1) {
     try {
       writeSync(fd, `${JSON.stringify(line)}\n`);
@@ -40,7 +47,7 @@ function writeExitReport(fd: number, line: WatchdogReport): void {
     } catch (error) {
       const isFull = error instanceof Error && 'code' in error && error.code === 'EAGAIN';
       if (!isFull) return;
-      Atomics.wait(pause, 0, 0, 1);
+      sleep(1);
     }
   }
 }
@@ -199,7 +206,7 @@ function isOverdue(seen: Seen, budgetMs: number, graceMs: number, nowMs: number)
   return lateMs > graceMs * 10 || cpuMs() - seen.cpuMsAtDeadline > graceMs / 2;
 }
 
-function watch(data: WatchdogThreadData): void {
+function watch(data: WatchdogThreadData): never {
   const { memory, reportFd, graceMs, rssBytesMax, parentPid } = data;
   let seen: Seen | undefined;
 
@@ -212,8 +219,7 @@ function watch(data: WatchdogThreadData): void {
     const { number, budgetMs } = entry;
     if (seen?.number !== number) {
       seen = { number, sinceMs: nowMs, awakeMs: nowMs, cpuMsAtDeadline: undefined };
-    }
-    if (mainThreadState() !== 'asleep') seen.awakeMs = nowMs;
+    } else if (mainThreadState() !== 'asleep') seen.awakeMs = nowMs;
     if (nowMs - seen.awakeMs > ASLEEP_MS) {
       end(entry, 'memory-limit', 'The function ran out of memory in a way that V8 cannot undo.');
     } else if (isOverdue(seen, budgetMs, graceMs, nowMs)) {
@@ -226,9 +232,8 @@ function watch(data: WatchdogThreadData): void {
   }
 
   const reporter = new ThreadReporter(memory, reportFd);
-  setInterval(() => {
+  function poll(nowMs: number): void {
     const entry = readEntry(memory);
-    const nowMs = performance.now();
     reporter.poll(entry, nowMs);
     const rssBytes = process.memoryUsage.rss();
     if (rssBytes > rssBytesMax) {
@@ -240,13 +245,20 @@ function watch(data: WatchdogThreadData): void {
           'Keep less in memory, or read and write fewer keys in one invocation.',
       );
     } else if (entry !== undefined) checkEntry(entry, nowMs);
-  }, POLL_MS);
-  setInterval(() => {
     if (process.ppid !== parentPid) die();
-  }, PARENT_POLL_MS);
+  }
+
+  let last = { number: entryNumber(memory), sinceMs: performance.now() };
+  for (;;) {
+    const [number, nowMs] = [entryNumber(memory), performance.now()];
+    poll(nowMs);
+    if (number !== last.number || number % 2 !== 0) last = { number, sinceMs: nowMs };
+    if (nowMs - last.sinceMs < IDLE_AFTER_MS) sleep(POLL_MS);
+    else waitForEntry(memory, number, IDLE_POLL_MS);
+  }
 }
 
 if (isThreadData(workerData)) {
-  watch(workerData);
   parentPort?.postMessage('started');
+  watch(workerData);
 }

@@ -7,7 +7,9 @@
 const NUMBER = 0;
 const BUDGET_MS = 1;
 const TEXT_BYTES = 2;
-const HEAD_BYTES = 12;
+/** Index of a flag: the watchdog waits for the next entry and has to be woken. */
+const IS_AWAITED = 3;
+const HEAD_BYTES = 16;
 /** Space for the call id and the function name. Longer text is truncated. */
 const TEXT_BYTES_MAX = 1_024;
 /** Separates the call id from the function name; neither contains a line break. */
@@ -43,6 +45,7 @@ export function createEntryWatch(memory: SharedArrayBuffer): EntryWatch {
       const text = callId + SEPARATOR + functionName;
       head[TEXT_BYTES] = encoder.encodeInto(text, textBytes).written;
       Atomics.add(head, NUMBER, 1);
+      if (Atomics.exchange(head, IS_AWAITED, 0) === 1) Atomics.notify(head, NUMBER);
     },
     leave: () => {
       Atomics.add(head, NUMBER, 1);
@@ -53,6 +56,13 @@ export function createEntryWatch(memory: SharedArrayBuffer): EntryWatch {
 /** Changes with every entry that begins or ends; odd while one is open. */
 export const entryNumber = (memory: SharedArrayBuffer): number =>
   Atomics.load(new Int32Array(memory, 0, HEAD_BYTES / 4), NUMBER);
+
+/** Blocks until an entry after `number` begins, but at most for `timeoutMs`. */
+export function waitForEntry(memory: SharedArrayBuffer, number: number, timeoutMs: number): void {
+  const head = new Int32Array(memory, 0, HEAD_BYTES / 4);
+  Atomics.store(head, IS_AWAITED, 1);
+  Atomics.wait(head, NUMBER, number, timeoutMs);
+}
 
 /** `undefined` when no entry is open, or when it changed while it was read. */
 export function readEntry(memory: SharedArrayBuffer): WatchedEntry | undefined {
