@@ -3,6 +3,7 @@
  * slices, one in each turn. Later blocks and queries wait behind it.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { totalLength } from '@stormglass/core';
 import type { BirpcReturn } from 'birpc';
 import type { Block } from './block.ts';
 import type { HistoryService } from './history-service.ts';
@@ -27,7 +28,7 @@ export class BlockSender {
   /** Resolves when the block is written. */
   async append(block: Block): Promise<void> {
     const before = this.#handedOver;
-    if (before === undefined && block.runs.tail.length <= SLICE_LENGTH) {
+    if (before === undefined && totalLength(block.runs.tail) <= SLICE_LENGTH) {
       return this.#service.append(block);
     }
     const own = Promise.withResolvers<void>();
@@ -52,14 +53,15 @@ export class BlockSender {
     );
   }
 
-  /** @returns the block with the last slice of its runs */
+  /** @returns the block without what was sent */
   async #sendAhead(block: Block): Promise<Block> {
-    let { tail } = block.runs;
-    while (tail.length > SLICE_LENGTH) {
-      await nextTurn();
-      await this.#service.sendAhead(tail.slice(0, SLICE_LENGTH));
-      tail = tail.slice(SLICE_LENGTH);
+    if (totalLength(block.runs.tail) <= SLICE_LENGTH) return block;
+    for (const piece of block.runs.tail) {
+      for (let start = 0; start < piece.length; start += SLICE_LENGTH) {
+        await nextTurn();
+        await this.#service.sendAhead(piece.slice(start, start + SLICE_LENGTH));
+      }
     }
-    return { ...block, runs: { ...block.runs, tail } };
+    return { ...block, runs: { ...block.runs, tail: [] } };
   }
 }

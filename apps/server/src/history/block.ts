@@ -3,8 +3,8 @@
  * that ended in them. Blocks are indexed instead of runs, so that a run costs little more than its text.
  */
 import type { LogEntry } from '@stormglass/contract';
-import type { InvocationId } from '@stormglass/core';
-import { RECORD_SEPARATOR, runText, type RunRecord } from './run-record.ts';
+import { type InvocationId, totalLength } from '@stormglass/core';
+import { RECORD_SEPARATOR, runPieces, type RunRecord } from './run-record.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
 
 /** Value ranges over a block's runs, which let a search skip the block unread. */
@@ -83,6 +83,9 @@ function isWorthKeeping(entry: LogEntry): boolean {
   return event.kind === 'cluster.changed' && event.change === 'worker-crashed';
 }
 
+/** A longer run is handed to the history's thread in pieces. */
+const JOINED_LENGTH_MAX = 256 * 1024;
+
 export class OpenBlock {
   readonly id: number;
   /** The runs that ended in this block. */
@@ -122,9 +125,11 @@ export class OpenBlock {
 
   addRun(run: RunRecord): void {
     const { id, program } = run;
-    const text = runText(run);
-    this.#runs.add(text);
-    this.length += text.length;
+    const pieces = runPieces(run);
+    const length = totalLength(pieces);
+    if (length > JOINED_LENGTH_MAX) this.#runs.addPieces(pieces);
+    else this.#runs.add(pieces.join(''));
+    this.length += length;
     this.ended.push(id);
     this.#programs.set(program.text, (this.#programs.get(program.text) ?? 0) + 1);
     this.#terms.add(program.id).add(run.status).add(run.consistency);

@@ -51,7 +51,7 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
       runsAhead += slice;
     },
     append: (block: Block) => {
-      const runs = { ...block.runs, tail: runsAhead + block.runs.tail };
+      const runs = { ...block.runs, tail: [runsAhead, ...block.runs.tail] };
       runsAhead = '';
       store.append({ ...block, runs });
     },

@@ -36,11 +36,22 @@ export interface RunRecord {
 export const RECORD_SEPARATOR = '\u001E';
 const UNIT = '\u001F';
 
-export const runText = (run: RunRecord): string =>
+const headText = (run: RunRecord): string =>
   `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
   `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ${run.outputField} ` +
-  `${Number(run.isAccepted)}${UNIT}${run.program.text}${UNIT}` +
-  `${run.arguments}${UNIT}${run.output}${UNIT}${run.session}`;
+  `${Number(run.isAccepted)}${UNIT}${run.program.text}${UNIT}`;
+
+/** The stored form, with each field that may be large as a piece of its own. */
+export const runPieces = (run: RunRecord): readonly string[] => [
+  headText(run),
+  run.arguments,
+  UNIT,
+  run.output,
+  UNIT,
+  run.session,
+];
+
+export const runText = (run: RunRecord): string => runPieces(run).join('');
 
 export function parseRuns(text: string): readonly RunRecord[] {
   if (text === '') return [];

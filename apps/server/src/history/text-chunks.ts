@@ -10,16 +10,18 @@ const BYTES_PER_UNIT_MAX = 3;
 
 const spareBuffers: Buffer[] = [];
 
-/** `head` is encoded; `tail` did not fit or was too short to be worth encoding. No text spans both. */
+/** `head` is encoded; the pieces of `tail` did not fit or were too short to be worth encoding. */
 export interface Chunks {
   readonly head: Uint8Array | undefined;
-  readonly tail: string;
+  readonly tail: readonly string[];
 }
 
 export class TextChunks {
   readonly #separator: string;
   #buffer: Buffer | undefined;
   #bytes = 0;
+  /** Unencoded pieces that go before `#tail`. */
+  readonly #pieces: string[] = [];
   #tail = '';
   #isEmpty = true;
 
@@ -33,9 +35,16 @@ export class TextChunks {
     if (this.#tail.length >= CHUNK_LENGTH) this.#encode();
   }
 
+  /** Adds one long text. Its pieces are kept apart, because joining them would copy all in one step. */
+  addPieces(pieces: readonly string[]): void {
+    this.add('');
+    this.#pieces.push(this.#tail, ...pieces);
+    this.#tail = '';
+  }
+
   end(): Chunks {
     if (this.#buffer !== undefined) this.#encode();
-    return { head: this.#buffer?.subarray(0, this.#bytes), tail: this.#tail };
+    return { head: this.#buffer?.subarray(0, this.#bytes), tail: [...this.#pieces, this.#tail] };
   }
 
   /** Returns the buffer to the pool. The chunks must not be read afterwards. */
@@ -46,6 +55,7 @@ export class TextChunks {
   }
 
   #encode(): void {
+    if (this.#pieces.length > 0) return;
     if (this.#bytes + this.#tail.length * BYTES_PER_UNIT_MAX > BUFFER_BYTES) return;
     this.#buffer ??= spareBuffers.pop() ?? Buffer.from(new SharedArrayBuffer(BUFFER_BYTES));
     this.#bytes += this.#buffer.write(this.#tail, this.#bytes);
@@ -53,7 +63,8 @@ export class TextChunks {
   }
 }
 
-export function bytesOf({ head, tail }: Chunks): Buffer {
+export function bytesOf({ head, tail: pieces }: Chunks): Buffer {
+  const tail = pieces.join('');
   if (head === undefined) return Buffer.from(tail);
   return tail === ''
     ? Buffer.from(head.buffer, 0, head.length)

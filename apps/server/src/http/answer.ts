@@ -2,7 +2,7 @@
  * A route's answer as a value, and the one place that sends it as JSON or MessagePack.
  */
 import type { Problem } from '@stormglass/contract';
-import type { Failure, Result } from '@stormglass/core';
+import { type Failure, type Result, totalLength } from '@stormglass/core';
 import { Readable } from 'node:stream';
 import { setTimeout as laterTurn } from 'node:timers/promises';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -11,12 +11,15 @@ import { prefersMsgpack } from './header-list.ts';
 import { mapInSlices } from './map-in-slices.ts';
 import { problemOf } from './problem-document.ts';
 
+/** Text, or its pieces in order. Large values stay pieces of their own, because joining copies them. */
+type AnswerText = string | readonly string[];
+
 export type HttpAnswer =
   | {
       readonly kind: 'json';
       readonly status: number;
       /** JSON text: values of users are spliced in as they are, never parsed on the way. */
-      readonly text: string;
+      readonly text: AnswerText;
       readonly headers?: Readonly<Record<string, string>> | undefined;
       /** The text is a problem document, which is JSON whatever the client accepts. */
       readonly isProblem?: boolean;
@@ -35,7 +38,7 @@ export const NO_CONTENT: HttpAnswer = { kind: 'empty' };
 
 export const jsonText = (
   status: number,
-  text: string,
+  text: AnswerText,
   headers?: Readonly<Record<string, string>>,
 ): HttpAnswer => ({ kind: 'json', status, text, headers });
 
@@ -77,16 +80,26 @@ const SLICE_LENGTH = 256 * 1024;
 
 const isHighSurrogate = (code: number): boolean => code >= 0xd800 && code < 0xdc00;
 
-/** Encodes a long text as UTF-8 over several event-loop turns. */
-async function encodeInSlices(text: string): Promise<readonly Buffer[]> {
-  // Yield first: this turn has already received the text, and the first access flattens the whole string.
-  await laterTurn();
+const joined = (text: AnswerText): string => (typeof text === 'string' ? text : text.join(''));
+
+const lengthOf = (text: AnswerText): number =>
+  typeof text === 'string' ? text.length : totalLength(text);
+
+function slicesOf(text: string): readonly string[] {
   const starts: number[] = [];
   for (let start = 0; start < text.length; start += SLICE_LENGTH) {
     // Never split a surrogate pair.
     starts.push(isHighSurrogate(text.charCodeAt(start - 1)) ? start - 1 : start);
   }
-  return mapInSlices(starts, (start, index) => Buffer.from(text.slice(start, starts[index + 1])));
+  return starts.map((start, index) => text.slice(start, starts[index + 1]));
+}
+
+/** Encodes a long text as UTF-8 over several event-loop turns. */
+async function encodeInSlices(text: AnswerText): Promise<readonly Buffer[]> {
+  // Yield first: this turn has already received the text, and slicing flattens a concatenated string.
+  await laterTurn();
+  const slices = await mapInSlices([text].flat(), slicesOf);
+  return mapInSlices(slices.flat(), (slice) => Buffer.from(slice));
 }
 
 /** Adds request headers on which the answer depends to `Vary`. */
@@ -136,19 +149,16 @@ export function sendAnswer(
       addVary(reply, request.method === 'POST' ? 'Accept, Prefer' : 'Accept');
       if (answer.isProblem === true || !prefersMsgpack(request.headers.accept)) {
         const type = answer.isProblem === true ? PROBLEM_TYPE : 'application/json; charset=utf-8';
-        if (answer.text.length > AT_ONCE_LENGTH_MAX) {
+        if (lengthOf(answer.text) > AT_ONCE_LENGTH_MAX) {
           return encodeInSlices(answer.text).then((slices) => {
-            reply.header(
-              'content-length',
-              slices.reduce((sum, { length }) => sum + length, 0),
-            );
+            reply.header('content-length', totalLength(slices));
             send(type, Readable.from(slices));
           });
         }
-        send(type, answer.text);
+        send(type, joined(answer.text));
         return undefined;
       }
-      const packed = codec.pack(answer.text);
+      const packed = codec.pack(joined(answer.text));
       if (packed instanceof Promise) {
         return packed.then((bytes) => {
           send('application/msgpack', bytes);

@@ -47,13 +47,14 @@ function rawArguments(body: unknown): unknown {
     : undefined;
 }
 
-function resultText(answer: InvocationAnswer): string {
+function resultText(answer: InvocationAnswer): readonly string[] {
   const { outputField, output } = outputOf(answer);
-  return (
-    `{"invocation":"${answer.invocation}",${outputField === '' ? '' : `"${outputField}":${output},`}` +
-    `"consistency":"${answer.consistency}","durationMs":${answer.durationUs / 1_000},` +
-    `"attempts":${answer.attempts},"session":${JSON.stringify(answer.sessionToken)}}`
-  );
+  return [
+    `{"invocation":"${answer.invocation}"${outputField === '' ? '' : `,"${outputField}":`}`,
+    output,
+    `,"consistency":"${answer.consistency}","durationMs":${answer.durationUs / 1_000},` +
+      `"attempts":${answer.attempts},"session":${JSON.stringify(answer.sessionToken)}}`,
+  ];
 }
 
 function httpAnswerOf(submitted: Result<Submission>): HttpAnswer {

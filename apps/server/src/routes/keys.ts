@@ -92,18 +92,21 @@ const listQuery = z.object({
 });
 
 /** Values are spliced in as the text they are stored as. */
-function detailText(key: Key, capsule: Capsule, value: string): string {
-  const siblings = siblingsOf(capsule).map(
-    (write) =>
-      `{"value":${write.value ?? 'null'},"writer":${JSON.stringify(write.writer)},` +
-      `"timestamp":${write.timestamp}}`,
-  );
-  return (
-    `{"key":${JSON.stringify(key)},"value":${value},"siblings":[${siblings.join(',')}],` +
-    `"version":${JSON.stringify(toVersionVector(versionOf(capsule)))},` +
-    `"dependencies":${JSON.stringify(toVersionVectors(dependenciesOf(capsule)))},` +
-    `"etag":"${etagOf(capsule)}","kind":"${capsule.kind}"}`
-  );
+function detailText(key: Key, capsule: Capsule, value: string): readonly string[] {
+  const siblings = siblingsOf(capsule).flatMap((write, index) => [
+    `${index === 0 ? '' : ','}{"value":`,
+    write.value ?? 'null',
+    `,"writer":${JSON.stringify(write.writer)},"timestamp":${write.timestamp}}`,
+  ]);
+  return [
+    `{"key":${JSON.stringify(key)},"value":`,
+    value,
+    ',"siblings":[',
+    ...siblings,
+    `],"version":${JSON.stringify(toVersionVector(versionOf(capsule)))},` +
+      `"dependencies":${JSON.stringify(toVersionVectors(dependenciesOf(capsule)))},` +
+      `"etag":"${etagOf(capsule)}","kind":"${capsule.kind}"}`,
+  ];
 }
 
 const missing = (key: Key): HttpAnswer =>

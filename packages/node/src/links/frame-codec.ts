@@ -5,7 +5,7 @@
  * Objects travel as records, whose field names are sent once per connection. Maps and Sets keep their
  * type, so use a Map wherever keys come from users. `undefined` fields are preserved.
  */
-import { assert } from '@stormglass/core';
+import { assert, totalLength } from '@stormglass/core';
 import { type Options, Packr, Unpackr } from 'msgpackr';
 import { packAfter } from '../pack-after.ts';
 
@@ -68,7 +68,7 @@ export class FrameEncoder {
   /** Encodes all frames or none, within the size limit of one frame. Throws like {@link encode}. */
   encodeTogether(frames: readonly unknown[]): readonly Buffer[] {
     const encoded = frames.map((frame) => this.encode(frame));
-    const bytes = encoded.reduce((sum, { length }) => sum + length, 0);
+    const bytes = totalLength(encoded);
     if (bytes <= this.#bytesMax) return encoded;
     this.#resetDictionary();
     throw new FrameTooLarge(bytes, this.#bytesMax);
