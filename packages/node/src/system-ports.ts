@@ -3,6 +3,7 @@
  */
 import { randomFillSync } from 'node:crypto';
 import type { Clock, Random, Timers } from '@stormglass/runtime';
+import { inLaterTurn } from './later-turns.ts';
 
 /** Reads the machine's monotonic clock, in nanoseconds. */
 export const monotonicNs = (): bigint => process.hrtime.bigint();
@@ -30,6 +31,7 @@ const DELAY_MS_MAX = 2 ** 31 - 1;
 
 export const nodeTimers: Timers = {
   after: (delayMs, wake) => {
+    if (delayMs === 0) return inLaterTurn(wake);
     const timer = setTimeout(wake, Math.min(delayMs, DELAY_MS_MAX));
     return () => clearTimeout(timer);
   },

@@ -75,6 +75,34 @@ describe('CausalMerge', () => {
     expect(admitted).toEqual(['a', 'b', 'c', 'd']);
   });
 
+  test('thousands of events that one cause releases are admitted over several turns', () => {
+    const admitted: string[] = [];
+    const turns: (() => void)[] = [];
+    const merge = new CausalMerge({
+      admit: (event) => admitted.push(idOf(event)),
+      later: (step) => turns.push(step),
+    });
+    for (const source of ['w1.1', 'w2.1']) merge.open(source);
+    const effects = Array.from({ length: 3_000 }, (_, index) => `effect ${index}`);
+    merge.offer('w2.1', 0, effects.slice(0, 2_000).map(timed), new Map([['w1.1', 1]]));
+    merge.offer('w1.1', 0, [timed('cause')]);
+    const afterCause = admitted.length;
+    expect(afterCause).toBeLessThan(500);
+    // Later offers keep the backlog from growing, without emptying it in their turn.
+    effects.slice(2_000).forEach((id, index) => merge.offer('w2.1', 2_000 + index, [timed(id)]));
+    expect(admitted).toHaveLength(afterCause + 1_000);
+    let isDrained = false;
+    merge.lose('w2.1', () => (isDrained = true));
+    expect(isDrained).toBe(false);
+    for (const turn of turns) {
+      const before = admitted.length;
+      turn();
+      expect(admitted.length - before).toBeLessThan(500);
+    }
+    expect(admitted).toEqual(['cause', ...effects]);
+    expect(isDrained).toBe(true);
+  });
+
   test('an event emitted while another is admitted comes after it', () => {
     const admitted: string[] = [];
     const merge: CausalMerge = new CausalMerge({

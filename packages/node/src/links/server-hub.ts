@@ -16,6 +16,7 @@ import {
   SERVER_SOURCE,
   type Source,
 } from '@stormglass/runtime';
+import { inLaterTurn } from '../later-turns.ts';
 import type { Log } from '../log.ts';
 import { BACKLOG_LENGTH_MAX, readEventLines } from './event-outbox.ts';
 import { LinkTransport, workerOfAddress } from './link-transport.ts';
@@ -80,6 +81,7 @@ export class ServerHub {
         if (entry.worker === undefined) this.#onOwnLogged();
       },
       overflowed: (events) => log.warn({ events }, 'events are logged without their causes'),
+      later: inLaterTurn,
     });
     this.#merge.open(SERVER_SOURCE);
     this.transport = new LinkTransport({

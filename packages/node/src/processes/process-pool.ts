@@ -7,6 +7,7 @@ import { rm } from 'node:fs/promises';
 import type { FailedStarts, SpareStatus } from '@stormglass/contract';
 import { SERVER_SOCKET, type SocketDirectory } from '../links/socket-directory.ts';
 import type { SocketLink } from '../links/socket-link.ts';
+import { inLaterTurn } from '../later-turns.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
 import type { Jail } from './jail.ts';
@@ -189,7 +190,9 @@ export class ProcessPool {
   #fill(): void {
     if (this.#isClosed || this.#cancelRetry !== undefined) return;
     const wanted = this.#waiters.length > 0 ? this.#waiters.length : this.#spares;
-    for (let missing = wanted - this.#standbys.size; missing > 0; missing -= 1) this.#start();
+    if (wanted > this.#standbys.size) this.#start();
+    // Spawning blocks the thread for as long as it takes to copy the server's page tables.
+    if (wanted > this.#standbys.size) inLaterTurn(() => this.#fill());
     if (!this.#isUrgent) return;
     for (const { process } of this.#standbys) process.prioritise('full');
   }

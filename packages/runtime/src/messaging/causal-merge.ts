@@ -10,11 +10,15 @@ import type { Causes, Source } from './causal-knowledge.ts';
 
 /** Limit on buffered events. Above it, all are admitted regardless of order, to bound memory. */
 const BUFFERED_EVENTS_MAX = 50_000;
+/** Events admitted in one go. One cause can release the thousands of events of a large commit. */
+const EVENTS_PER_TURN_MAX = 300;
 
 export interface CausalMergeOptions {
   readonly admit: (entry: LogEntry) => void;
   /** Called when events were admitted out of order because the buffer was full. */
   readonly overflowed?: ((events: number) => void) | undefined;
+  /** Runs the step in a later turn. Without it, all events that are ready are admitted at once. */
+  readonly later?: ((step: () => void) => void) | undefined;
   /** Default {@link BUFFERED_EVENTS_MAX}. */
   readonly bufferedMax?: number | undefined;
 }
@@ -24,6 +28,8 @@ interface Segment {
   readonly events: readonly LogEntry[];
   /** The causes that the source has learnt since its previous segment. */
   readonly causes: Causes | undefined;
+  /** How many of the events have been admitted. */
+  admitted: number;
 }
 
 interface SourceState {
@@ -40,12 +46,14 @@ export class CausalMerge {
   readonly #sources = new Map<Source, SourceState>();
   #buffered = 0;
   #isAdmitting = false;
+  /** Events are ready, and wait for a later turn. */
+  #isPaused = false;
 
   constructor(options: CausalMergeOptions) {
     this.#options = options;
   }
 
-  /** How many events wait for a cause. */
+  /** How many events wait for a cause or for their turn. */
   get buffered(): number {
     return this.#buffered;
   }
@@ -73,12 +81,13 @@ export class CausalMerge {
     const state = must(this.#sources.get(source), `${source} is not open`);
     assert(first === state.offered, `${source} goes on at ${first} instead of ${state.offered}`);
     state.offered += events.length;
-    this.#enqueue(state, { events, causes });
+    this.#enqueue(state, { events, causes, admitted: 0 });
   }
 
   /** Makes all later events of the source wait for these causes. */
   require(source: Source, causes: Causes): void {
-    this.#enqueue(must(this.#sources.get(source), `${source} is not open`), { events: [], causes });
+    const state = must(this.#sources.get(source), `${source} is not open`);
+    this.#enqueue(state, { events: [], causes, admitted: 0 });
   }
 
   /** Ends a source. `drained` is called, possibly synchronously, once its last event is admitted. */
@@ -86,39 +95,58 @@ export class CausalMerge {
     const state = must(this.#sources.get(source), `${source} is not open`);
     state.isLost = true;
     state.drained = drained;
-    this.#advance();
+    this.#advance(EVENTS_PER_TURN_MAX);
   }
 
   #enqueue(state: SourceState, segment: Segment): void {
     state.queue.push(segment);
-    this.#buffered += segment.events.length;
-    this.#advance();
-    if (this.#buffered > (this.#options.bufferedMax ?? BUFFERED_EVENTS_MAX)) this.#admitAll();
+    const { length } = segment.events;
+    this.#buffered += length;
+    // During a pause each offer admits as many events as it brings, so that the backlog does not grow.
+    this.#advance(this.#isPaused ? Math.min(length, EVENTS_PER_TURN_MAX) : EVENTS_PER_TURN_MAX);
+    const { bufferedMax = BUFFERED_EVENTS_MAX } = this.#options;
+    if (this.#buffered > bufferedMax) this.#advance(Number.POSITIVE_INFINITY);
+    if (this.#buffered > bufferedMax) this.#admitAll();
   }
 
-  /** Admits segments until none is ready. Events offered from within `admit` are queued. */
-  #advance(): void {
+  /** Admits events that are ready, the rest in later turns. Events offered within `admit` are queued. */
+  #advance(eventsMax: number): void {
     if (this.#isAdmitting) return;
+    const { later } = this.#options;
     this.#isAdmitting = true;
     try {
-      let hasMoved = true;
-      while (hasMoved) {
-        hasMoved = false;
-        for (const state of this.#sources.values()) {
-          while (state.queue[0] !== undefined && this.#isReady(state, state.queue[0])) {
-            this.#admitHead(state);
-            hasMoved = true;
-          }
-          if (state.isLost && state.queue.length === 0) {
-            this.#sources.delete(state.source);
-            state.drained?.();
-            hasMoved = true;
-          }
-        }
-      }
+      const isDone = this.#admitReady(later === undefined ? Number.POSITIVE_INFINITY : eventsMax);
+      if (isDone || this.#isPaused) return;
     } finally {
       this.#isAdmitting = false;
     }
+    this.#isPaused = true;
+    later?.(() => {
+      this.#isPaused = false;
+      this.#advance(EVENTS_PER_TURN_MAX);
+    });
+  }
+
+  /** @returns false if more than `eventsMax` events were ready */
+  #admitReady(eventsMax: number): boolean {
+    let left = eventsMax;
+    let hasMoved = true;
+    while (hasMoved) {
+      hasMoved = false;
+      for (const state of this.#sources.values()) {
+        while (state.queue[0] !== undefined && this.#isReady(state, state.queue[0])) {
+          if (left === 0) return false;
+          left -= this.#admitHead(state, left);
+          hasMoved = true;
+        }
+        if (state.isLost && state.queue.length === 0) {
+          this.#sources.delete(state.source);
+          state.drained?.();
+          hasMoved = true;
+        }
+      }
+    }
+    return true;
   }
 
   /** A source's own events are in order anyway, so it never waits for itself. */
@@ -132,13 +160,21 @@ export class CausalMerge {
     return true;
   }
 
-  #admitHead(state: SourceState): void {
-    const segment = must(state.queue.shift(), 'a head to admit');
-    this.#buffered -= segment.events.length;
-    for (const entry of segment.events) {
+  /** @returns how many events of the source's first segment were admitted */
+  #admitHead(state: SourceState, eventsMax: number): number {
+    const segment = must(state.queue[0], 'a head to admit');
+    const { events, admitted } = segment;
+    const count = Math.min(events.length - admitted, eventsMax);
+    segment.admitted += count;
+    if (segment.admitted === events.length) state.queue.shift();
+    this.#buffered -= count;
+    for (const entry of count === events.length
+      ? events
+      : events.slice(admitted, admitted + count)) {
       state.admitted += 1;
       this.#options.admit(entry);
     }
+    return count;
   }
 
   #admitAll(): void {
@@ -147,12 +183,12 @@ export class CausalMerge {
     this.#isAdmitting = true;
     try {
       for (const state of this.#sources.values()) {
-        while (state.queue.length > 0) this.#admitHead(state);
+        while (state.queue.length > 0) this.#admitHead(state, Number.POSITIVE_INFINITY);
       }
     } finally {
       this.#isAdmitting = false;
     }
     this.#options.overflowed?.(waiting);
-    this.#advance();
+    this.#advance(EVENTS_PER_TURN_MAX);
   }
 }

@@ -37,12 +37,10 @@ export class Pieces {
     else this.later(() => this.run(steps, done));
   }
 
-  /** Visits the first item now and each further one in its own turn. Calls `done` right after the last. */
-  eachAlone<Item>(items: readonly Item[], visit: (item: Item) => void, done?: () => void): void {
-    const [first, ...others] = items;
+  /** Visits the first item now and each further one in its own turn. */
+  eachAlone<Item>([first, ...others]: readonly Item[], visit: (item: Item) => void): void {
     if (first !== undefined) visit(first);
-    if (others.length === 0) done?.();
-    else this.later(() => this.eachAlone(others, visit, done));
+    if (others.length > 0) this.later(() => this.eachAlone(others, visit));
   }
 
   /** Runs `step` in a later turn, unless the role has closed by then. */
