@@ -42,6 +42,8 @@ async function start(
     env: { ...process.env, ...env, PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: 'error' },
     // With the channel a server notices when the bench is gone, however it ended.
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    // A session of its own, as under `npm start`: Linux shares the cores among sessions first.
+    detached: true,
   });
   const end = async (): Promise<void> => {
     if (child.exitCode === null && child.kill('SIGTERM')) await once(child, 'exit');
