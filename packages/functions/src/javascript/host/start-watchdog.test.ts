@@ -73,6 +73,14 @@ describe('the watchdog', LIMITS, () => {
     expect(reported[0]!.forMs).toBeLessThan(reported.at(-1)!.forMs);
   });
 
+  test('a call that computes for a second in short entries is named too', async () => {
+    const polls = `export default async (cloud) => {
+      for (const end = (await cloud.get('cpuMs')) + 1000; (await cloud.get('cpuMs')) < end; );
+    }`;
+    const { thread } = await runWatched(polls, { timeoutMs: 50_000 });
+    expect(thread.flatMap(({ computing }) => computing?.call ?? [])).toContain('invocation-7/f');
+  });
+
   test('a built-in that V8 does not interrupt ends the process, and the call is named', async () => {
     expect(await runWatched('export default () => { 7n ** 40000000n }')).toMatchObject({
       signal: 'SIGKILL',

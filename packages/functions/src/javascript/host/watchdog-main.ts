@@ -19,6 +19,8 @@ const BUSY_REPORT_MS = 250;
 const IDLE_REPORT_MS = 1_000;
 /** A call that computes in many short entries lets others run, so it is reported only after this long. */
 const COMPUTING_IN_TURNS_MS = 2_000;
+/** It is reported sooner if it has had the thread for this long, in CPU time, as polls estimate it. */
+const COMPUTING_IN_TURNS_CPU_MS = 200;
 /** A call with short entries has stopped computing when no poll has seen it for this long. */
 const UNSEEN_MS_MAX = 150;
 /**
@@ -66,6 +68,8 @@ interface Sighting {
   readonly functionName: string;
   readonly sinceMs: number;
   readonly lastMs: number;
+  /** The main thread's CPU time between each poll that found the call and the poll before it. */
+  readonly cpuMs: number;
 }
 
 /**
@@ -82,6 +86,8 @@ class ThreadReporter {
   #hasKeptThread = false;
   /** Calls that polls have found lately, by id, oldest first. */
   readonly #sightings = new Map<string, Sighting>();
+  /** The main thread's CPU time at the previous poll, if that poll found a call. */
+  #polledCpuMs: number | undefined;
   #lastNumber: number;
   #isComputing = false;
   #reportedAtMs = -Infinity;
@@ -98,8 +104,14 @@ class ThreadReporter {
       this.#open = { callId, functionName, sinceMs: nowMs };
       this.#hasKeptThread = false;
     }
-    this.#hasKeptThread ||= entry !== undefined && this.#keepsThread(entry, nowMs);
-    const inTurns = this.#computingInTurns(entry, nowMs);
+    this.#forgetUnseen(nowMs);
+    const threadCpuMs = entry === undefined ? undefined : mainThreadCpuMs();
+    if (entry !== undefined && threadCpuMs !== undefined) {
+      this.#hasKeptThread ||= this.#keepsThread(entry, nowMs, threadCpuMs);
+      this.#noteSighting(entry, nowMs, threadCpuMs - (this.#polledCpuMs ?? threadCpuMs));
+    }
+    this.#polledCpuMs = threadCpuMs;
+    const inTurns = this.#computingInTurns();
     const call = this.#hasKeptThread ? this.#open : inTurns;
     const isComputing = call !== undefined;
     const number = entryNumber(this.#memory);
@@ -120,27 +132,36 @@ class ThreadReporter {
     writeThreadReport(this.#fd, { type: 'thread', isBusy, computing });
   }
 
-  #computingInTurns(entry: WatchedEntry | undefined, nowMs: number): Sighting | undefined {
+  #forgetUnseen(nowMs: number): void {
     for (const { callId, lastMs } of this.#sightings.values()) {
       if (nowMs - lastMs > UNSEEN_MS_MAX) this.#sightings.delete(callId);
     }
-    if (entry !== undefined) {
-      const { callId, functionName } = entry;
-      const sinceMs = this.#sightings.get(callId)?.sinceMs ?? nowMs;
-      this.#sightings.set(callId, { callId, functionName, sinceMs, lastMs: nowMs });
-    }
-    const [oldest] = this.#sightings.values();
-    return oldest && oldest.lastMs - oldest.sinceMs >= COMPUTING_IN_TURNS_MS ? oldest : undefined;
   }
 
-  #keepsThread({ number }: WatchedEntry, nowMs: number): boolean {
+  #noteSighting({ callId, functionName }: WatchedEntry, nowMs: number, spentMs: number): void {
+    const { sinceMs = nowMs, cpuMs: beforeMs = 0 } = this.#sightings.get(callId) ?? {};
+    const sighting = { callId, functionName, sinceMs, lastMs: nowMs, cpuMs: beforeMs + spentMs };
+    this.#sightings.set(callId, sighting);
+  }
+
+  #computingInTurns(): Sighting | undefined {
+    return this.#sightings
+      .values()
+      .find(
+        (one) =>
+          one.lastMs - one.sinceMs >= COMPUTING_IN_TURNS_MS ||
+          one.cpuMs >= COMPUTING_IN_TURNS_CPU_MS,
+      );
+  }
+
+  #keepsThread({ number }: WatchedEntry, nowMs: number, threadCpuMs: number): boolean {
     if (number !== this.#entry.number) {
-      this.#entry = { number, sinceMs: nowMs, sinceCpuMs: mainThreadCpuMs() };
+      this.#entry = { number, sinceMs: nowMs, sinceCpuMs: threadCpuMs };
     }
     const { sinceMs, sinceCpuMs } = this.#entry;
     // Require CPU time too: on an overloaded machine short calls also take long, and more workers would
     // not help.
-    return nowMs - sinceMs >= COMPUTING_MS && mainThreadCpuMs() - sinceCpuMs >= COMPUTING_MS;
+    return nowMs - sinceMs >= COMPUTING_MS && threadCpuMs - sinceCpuMs >= COMPUTING_MS;
   }
 }
 

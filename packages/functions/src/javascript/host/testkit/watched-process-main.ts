@@ -3,8 +3,9 @@
  * <source>` runs one call of the source and prints its outcome. Without a source it only stays
  * alive.
  *
- * The call's first request parks the thread, as V8 does after a fatal out-of-memory error. A real one
- * cannot be provoked reliably, because it depends on the timing of garbage collection.
+ * A get of the key `cpuMs` returns the thread's CPU time. Any other request parks the thread, as V8 does
+ * after a fatal out-of-memory error. A real one cannot be provoked reliably, because it depends on the
+ * timing of garbage collection.
  */
 import { writeSync } from 'node:fs';
 import { analyzeFunction } from '../analyze-function.ts';
@@ -29,8 +30,10 @@ else {
   host.start(
     { id: 'invocation-7/f', definition: analyzed.value, arguments: [] },
     {
-      request: () => {
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+      request: (request, reply) => {
+        if (request.type === 'get' && request.keys[0] === 'cpuMs') {
+          reply({ status: 'values', values: [String(process.threadCpuUsage().user / 1_000)] });
+        } else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
       },
       log: () => {},
       finished: (outcome) => {
