@@ -1,10 +1,11 @@
 // The flags that the server runs with, under `npm start` and in benches.
 
 export const V8_FLAGS = [
-  // The cheap optimising compiler begins early, so that a new server soon gets quick.
+  // Maglev, the cheap optimising compiler, begins early, so that a new server soon gets quick.
   '--invocation-count-for-maglev=50',
-  // The costly one needs more CPU time than the main thread in the first minute. With more threads, or with
-  // a lower threshold, requests wait twice as long for a core.
+  '--minimum-invocations-after-ic-update=50',
+  // Turbofan needs more CPU time than the main thread in the first minute. With more threads, or with a
+  // lower threshold, requests wait longer for a core.
   '--concurrent-turbofan-max-threads=1',
   '--concurrent-maglev-max-threads=1',
   // Without these limits half of the heap is garbage, and it grows for minutes before V8 collects.

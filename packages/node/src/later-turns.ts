@@ -10,7 +10,7 @@ import type { Cancel } from '@stormglass/runtime';
 /** No further step begins once steps have taken this long in one iteration. */
 const SLICE_MS = 2;
 
-/** Every waiting step has one timer, which runs the oldest. */
+/** Oldest first. A timer is set for each step, and runs whichever is the oldest then. */
 const waiting = new Set<() => void>();
 /** When the first step of this iteration began; `undefined` if none has. */
 let sliceBeganMs: number | undefined;

@@ -89,7 +89,8 @@ describe('CausalMerge', () => {
     const afterCause = admitted.length;
     expect(afterCause).toBeLessThan(500);
     // Later offers keep the backlog from growing, without emptying it in their turn.
-    effects.slice(2_000).forEach((id, index) => merge.offer('w2.1', 2_000 + index, [timed(id)]));
+    merge.offer('w2.1', 2_000, effects.slice(2_000, 2_001).map(timed));
+    merge.offer('w2.1', 2_001, effects.slice(2_001).map(timed));
     expect(admitted).toHaveLength(afterCause + 1_000);
     let isDrained = false;
     merge.lose('w2.1', () => (isDrained = true));

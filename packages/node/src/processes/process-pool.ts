@@ -191,7 +191,7 @@ export class ProcessPool {
     if (this.#isClosed || this.#cancelRetry !== undefined) return;
     const wanted = this.#waiters.length > 0 ? this.#waiters.length : this.#spares;
     if (wanted > this.#standbys.size) this.#start();
-    // Spawning blocks the thread for as long as it takes to copy the server's page tables.
+    // The next one starts in a later turn: spawning blocks while the server's page tables are copied.
     if (wanted > this.#standbys.size) inLaterTurn(() => this.#fill());
     if (!this.#isUrgent) return;
     for (const { process } of this.#standbys) process.prioritise('full');

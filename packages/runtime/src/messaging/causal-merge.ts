@@ -103,7 +103,7 @@ export class CausalMerge {
     const { length } = segment.events;
     this.#buffered += length;
     // During a pause each offer admits as many events as it brings, so that the backlog does not grow.
-    this.#advance(this.#isPaused ? Math.min(length, EVENTS_PER_TURN_MAX) : EVENTS_PER_TURN_MAX);
+    this.#advance(this.#isPaused ? length : EVENTS_PER_TURN_MAX);
     const { bufferedMax = BUFFERED_EVENTS_MAX } = this.#options;
     if (this.#buffered > bufferedMax) this.#advance(Number.POSITIVE_INFINITY);
     if (this.#buffered > bufferedMax) this.#admitAll();

@@ -19,7 +19,7 @@ const BUSY_REPORT_MS = 250;
 const IDLE_REPORT_MS = 1_000;
 /** A call that computes in many short entries lets others run, so it is reported only after this long. */
 const COMPUTING_IN_TURNS_MS = 2_000;
-/** It is reported sooner if it has had the thread for this long, in CPU time, as polls estimate it. */
+/** Such a call is reported sooner once its short entries have used this much CPU time, as polls estimate. */
 const COMPUTING_IN_TURNS_CPU_MS = 200;
 /** A call with short entries has stopped computing when no poll has seen it for this long. */
 const UNSEEN_MS_MAX = 150;
@@ -68,7 +68,7 @@ interface Sighting {
   readonly functionName: string;
   readonly sinceMs: number;
   readonly lastMs: number;
-  /** The main thread's CPU time between each poll that found the call and the poll before it. */
+  /** The main thread's CPU time before each poll that found the call in a new entry. */
   readonly cpuMs: number;
 }
 
@@ -89,7 +89,7 @@ class ThreadReporter {
   /** The main thread's CPU time at the previous poll, if that poll found a call. */
   #polledCpuMs: number | undefined;
   #lastNumber: number;
-  #isComputing = false;
+  #reportedCallId: string | undefined;
   #reportedAtMs = -Infinity;
 
   constructor(memory: SharedArrayBuffer, fd: number) {
@@ -107,21 +107,28 @@ class ThreadReporter {
     this.#forgetUnseen(nowMs);
     const threadCpuMs = entry === undefined ? undefined : mainThreadCpuMs();
     if (entry !== undefined && threadCpuMs !== undefined) {
-      this.#hasKeptThread ||= this.#keepsThread(entry, nowMs, threadCpuMs);
-      this.#noteSighting(entry, nowMs, threadCpuMs - (this.#polledCpuMs ?? threadCpuMs));
+      const isNew = entry.number !== this.#entry.number;
+      if (isNew) this.#entry = { number: entry.number, sinceMs: nowMs, sinceCpuMs: threadCpuMs };
+      this.#hasKeptThread ||= this.#keepsThread(nowMs, threadCpuMs);
+      this.#noteSighting(
+        entry,
+        nowMs,
+        isNew ? threadCpuMs - (this.#polledCpuMs ?? threadCpuMs) : 0,
+      );
     }
     this.#polledCpuMs = threadCpuMs;
     const inTurns = this.#computingInTurns();
     const call = this.#hasKeptThread ? this.#open : inTurns;
-    const isComputing = call !== undefined;
+    // A call that this poll has not found may have ended. It is named again only when a poll finds it.
+    if (call !== undefined && call.callId !== entry?.callId) return;
     const number = entryNumber(this.#memory);
     const hasEntered = number !== this.#lastNumber || entry !== undefined;
     const isDue = nowMs - this.#reportedAtMs >= BUSY_REPORT_MS;
     const isBusy = hasEntered || (isDue && mainThreadState() === 'awake');
     const periodMs = isBusy ? BUSY_REPORT_MS : IDLE_REPORT_MS;
-    const hasChanged = isComputing !== this.#isComputing;
+    const hasChanged = call?.callId !== this.#reportedCallId;
     if (!hasChanged && nowMs - this.#reportedAtMs < periodMs) return;
-    this.#isComputing = isComputing;
+    this.#reportedCallId = call?.callId;
     this.#reportedAtMs = nowMs;
     this.#lastNumber = number;
     const computing = call && {
@@ -154,10 +161,7 @@ class ThreadReporter {
       );
   }
 
-  #keepsThread({ number }: WatchedEntry, nowMs: number, threadCpuMs: number): boolean {
-    if (number !== this.#entry.number) {
-      this.#entry = { number, sinceMs: nowMs, sinceCpuMs: threadCpuMs };
-    }
+  #keepsThread(nowMs: number, threadCpuMs: number): boolean {
     const { sinceMs, sinceCpuMs } = this.#entry;
     // Require CPU time too: on an overloaded machine short calls also take long, and more workers would
     // not help.
