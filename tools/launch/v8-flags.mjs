@@ -1,8 +1,9 @@
 // The flags that the server runs with, under `npm start` and in benches.
 
 export const V8_FLAGS = [
-  // Maglev, the cheap optimising compiler, begins early, so that a new server soon gets quick.
+  // V8 optimises after fewer calls than by default, so that a new server soon gets quick.
   '--invocation-count-for-maglev=50',
+  '--invocation-count-for-turbofan=1500',
   '--minimum-invocations-after-ic-update=50',
   // Turbofan needs more CPU time than the main thread in the first minute. With more threads, or with a
   // lower threshold, requests wait longer for a core.

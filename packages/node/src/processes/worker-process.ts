@@ -28,6 +28,7 @@ const NODE_FLAGS = [
   '--js-base-64',
   // The compilers are set as in the server (tools/launch/v8-flags.mjs).
   '--invocation-count-for-maglev=50',
+  '--invocation-count-for-turbofan=1500',
   '--minimum-invocations-after-ic-update=50',
   '--concurrent-turbofan-max-threads=1',
   '--concurrent-maglev-max-threads=1',
