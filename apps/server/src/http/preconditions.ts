@@ -41,6 +41,6 @@ export const tagged = (
 export function conflictAnswer(failure: Failure, current: HttpAnswer): HttpAnswer {
   const problem = problemOf(failure);
   const { text, headers } = current.kind === 'json' ? current : { text: 'null', headers: {} };
-  const spliced = `${JSON.stringify(problem).slice(0, -1)},"current":${text}}`;
+  const spliced = [`${JSON.stringify(problem).slice(0, -1)},"current":`, text, '}'].flat();
   return { kind: 'json', status: problem.status, text: spliced, headers, isProblem: true };
 }
