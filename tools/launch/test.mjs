@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { endingSignal, endTogether, exitCode, startProcess } from './child-process.mjs';
 import { ensureChromium } from './chromium.mjs';
+import { failureLines, playwrightFailures, vitestFailures } from './failures.mjs';
 import { secondsSince } from './progress.mjs';
 import { playwrightTimings, slowestLines, vitestTimings } from './slowest.mjs';
 import { playwrightCounts, readCounts, vitestCounts } from './test-counts.mjs';
@@ -13,6 +14,7 @@ import { ensureInstalled, ensureServerBuilt } from './workspace.mjs';
 /** @typedef {import('./test-counts.mjs').Counts} Counts */
 /** @typedef {{ name: string, heading: string, run: () => Promise<Counts> }} Stage */
 /** @typedef {import('./slowest.mjs').Timing} Timing */
+/** @typedef {import('./failures.mjs').Failure} Failure */
 
 const reports = join(projectRoot, '.cache/test');
 const passed = { passed: 0, failed: 0, skipped: 0 };
@@ -21,14 +23,20 @@ const failed = { passed: 0, failed: 1, skipped: 0 };
 const stageTimings = [];
 /** @type {Timing[]} */
 const fileTimings = [];
+/** @type {Failure[]} */
+const failures = [];
 
 /**
  * @template Report
  * @param {string} path
  * @param {(report: Report) => Timing[]} timingsOf
+ * @param {(report: Report) => Failure[]} failuresOf
  */
-function recordFileTimings(path, timingsOf) {
-  if (existsSync(path)) fileTimings.push(...timingsOf(JSON.parse(readFileSync(path, 'utf8'))));
+function recordReport(path, timingsOf, failuresOf) {
+  if (!existsSync(path)) return;
+  const report = JSON.parse(readFileSync(path, 'utf8'));
+  fileTimings.push(...timingsOf(report));
+  failures.push(...failuresOf(report));
 }
 
 /**
@@ -71,7 +79,7 @@ async function runVitest(name, projects, env) {
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
   const where = env === undefined ? {} : { env };
   const code = await run(tool('vitest'), ['run', ...selected, ...reporters], where);
-  recordFileTimings(report, vitestTimings);
+  recordReport(report, vitestTimings, vitestFailures);
   return readCounts(report, vitestCounts, code);
 }
 
@@ -121,7 +129,7 @@ const stories = inChromium('e2e', 'Stories in a browser', async (env) => {
       env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: report, STORMGLASS_E2E_SERVER: server },
     },
   );
-  recordFileTimings(report, playwrightTimings);
+  recordReport(report, playwrightTimings, playwrightFailures);
   return readCounts(report, playwrightCounts, code);
 });
 
@@ -191,7 +199,7 @@ const slowest = [
   ...slowestLines('Slowest stages', stageTimings, 3),
   ...slowestLines('Slowest test files', fileTimings, 10),
 ];
-console.log(`${slowest.join('\n')}\n`);
+console.log(`${[...slowest, ...failureLines(failures)].join('\n')}\n`);
 if (total.skipped > 0) console.log(`${total.skipped} tests were skipped`);
 process.exitCode = total.failed === 0 ? 0 : 1;
 console.log(`tests: ${total.passed} passed, ${total.failed} failed`);
