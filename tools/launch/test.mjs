@@ -27,10 +27,10 @@ const fileTimings = [];
 const failures = [];
 
 /**
- * @template Report
+ * @template Timed, Judged
  * @param {string} path
- * @param {(report: Report) => Timing[]} timingsOf
- * @param {(report: Report) => Failure[]} failuresOf
+ * @param {(report: Timed) => Timing[]} timingsOf
+ * @param {(report: Judged) => Failure[]} failuresOf
  */
 function recordReport(path, timingsOf, failuresOf) {
   if (!existsSync(path)) return;

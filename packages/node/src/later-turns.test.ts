@@ -26,7 +26,7 @@ test('two pieces of long work take turns', async () => {
   const seen: string[] = [];
   const work = async (name) => {
     for (let step = 0; step < 3; step += 1) {
-      await new Promise<void>((resolve) => void inLaterTurn(resolve));
+      await new Promise<void>((resolve) => inLaterTurn(resolve));
       compute(5);
       seen.push(name);
     }
@@ -35,12 +35,11 @@ test('two pieces of long work take turns', async () => {
   expect(seen.join('')).toBe('ababab');
 });
 
-test('cancelling removes one of two equal steps', async () => {
+test('a step that is queued twice runs twice', async () => {
   let runs = 0;
   const count = () => void (runs += 1);
-  const cancel = inLaterTurn(count);
   inLaterTurn(count);
-  cancel();
-  await new Promise<void>((resolve) => void inLaterTurn(resolve));
-  expect(runs).toBe(1);
+  inLaterTurn(count);
+  await new Promise<void>((resolve) => inLaterTurn(resolve));
+  expect(runs).toBe(2);
 });

@@ -5,7 +5,6 @@
  * piece of long work. Here they share one time slice per iteration of the event loop, first come first
  * served.
  */
-import type { Cancel } from '@stormglass/runtime';
 
 /** No further step begins once steps have taken this long in one iteration. */
 const SLICE_MS = 2;
@@ -34,10 +33,8 @@ function runOldest(): void {
 }
 
 /** Runs `step` in a turn of its own, after the steps that were queued before it. */
-export function inLaterTurn(step: () => void): Cancel {
+export function inLaterTurn(step: () => void): void {
   // The same function may be queued twice.
-  const entry = (): void => step();
-  waiting.add(entry);
+  waiting.add(() => step());
   setTimeout(runOldest);
-  return () => void waiting.delete(entry);
 }

@@ -34,7 +34,7 @@ test('a wake runs as a turn of its own, unless it was cancelled', async () => {
   nodeTimers.after(0, () => woken.push('first'));
   const cancel = nodeTimers.after(0, () => woken.push('cancelled'));
   nodeTimers.after(2 ** 40, () => woken.push('in a thousand years'))();
-  nodeTimers.after(0, () => last.resolve(undefined));
+  nodeTimers.after(1, () => last.resolve(undefined));
   cancel();
   expect(woken).toEqual([]);
   await last.promise;

@@ -31,10 +31,10 @@ const DELAY_MS_MAX = 2 ** 31 - 1;
 
 export const nodeTimers: Timers = {
   after: (delayMs, wake) => {
-    if (delayMs === 0) return inLaterTurn(wake);
     const timer = setTimeout(wake, Math.min(delayMs, DELAY_MS_MAX));
     return () => clearTimeout(timer);
   },
+  inLaterTurn,
 };
 
 const DRAWS_AT_A_TIME = 512;

@@ -2,6 +2,7 @@ import { logEntry, type LogEntry, type RuntimeEvent } from '@stormglass/contract
 import { CausalKnowledge, CausalMerge, type Causes, SentCauses } from '@stormglass/runtime';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { inLaterTurn } from '../later-turns.ts';
 import { EventOutbox, readEventLines } from './event-outbox.ts';
 
 const named = (id: string): RuntimeEvent => ({
@@ -16,7 +17,11 @@ const idOf = (entry: LogEntry): string => {
 };
 
 function mergeInto(admitted: string[], bufferedMax?: number): CausalMerge {
-  return new CausalMerge({ admit: (event) => admitted.push(idOf(event)), bufferedMax });
+  return new CausalMerge({
+    admit: (event) => admitted.push(idOf(event)),
+    later: inLaterTurn,
+    bufferedMax,
+  });
 }
 
 describe('CausalMerge', () => {
@@ -111,6 +116,7 @@ describe('CausalMerge', () => {
         admitted.push(idOf(event));
         if (idOf(event) === 'a') merge.offer('server', 0, [timed('reaction')]);
       },
+      later: inLaterTurn,
     });
     for (const source of ['server', 'w1.1']) merge.open(source);
     merge.offer('w1.1', 0, [timed('a'), timed('b')]);

@@ -2,7 +2,7 @@
  * The Store port without a disk: for tests, and for clusters that may forget everything when they
  * stop.
  */
-import { assert, compareTexts } from '@stormglass/core';
+import { assert, compareTexts, totalLength } from '@stormglass/core';
 import type { Store, StoreEntry } from '../ports/store.ts';
 
 export function memoryStore(): Store {
@@ -45,7 +45,7 @@ export function memoryStore(): Store {
         .filter((key) => key.startsWith(prefix))
         .reduce((count) => count + 1, 0);
     },
-    bytes: () => entries.values().reduce((sum, { length }) => sum + length, 0),
+    bytes: () => totalLength(entries.values()),
     close: async () => {
       isOpen = false;
     },

@@ -17,8 +17,8 @@ export interface CausalMergeOptions {
   readonly admit: (entry: LogEntry) => void;
   /** Called when events were admitted out of order because the buffer was full. */
   readonly overflowed?: ((events: number) => void) | undefined;
-  /** Runs the step in a later turn. Without it, all events that are ready are admitted at once. */
-  readonly later?: ((step: () => void) => void) | undefined;
+  /** Runs the step in a later turn. */
+  readonly later: (step: () => void) => void;
   /** Default {@link BUFFERED_EVENTS_MAX}. */
   readonly bufferedMax?: number | undefined;
 }
@@ -112,16 +112,15 @@ export class CausalMerge {
   /** Admits events that are ready, the rest in later turns. Events offered within `admit` are queued. */
   #advance(eventsMax: number): void {
     if (this.#isAdmitting) return;
-    const { later } = this.#options;
     this.#isAdmitting = true;
     try {
-      const isDone = this.#admitReady(later === undefined ? Number.POSITIVE_INFINITY : eventsMax);
+      const isDone = this.#admitReady(eventsMax);
       if (isDone || this.#isPaused) return;
     } finally {
       this.#isAdmitting = false;
     }
     this.#isPaused = true;
-    later?.(() => {
+    this.#options.later(() => {
       this.#isPaused = false;
       this.#advance(EVENTS_PER_TURN_MAX);
     });

@@ -1,9 +1,10 @@
 /**
- * One-shot timers. `wake` runs in a turn of its own, never inside `after`. A delay of 0 continues long
- * work: such wakes keep their order, but may come after timers that are due later.
+ * One-shot timers. `wake` runs in a turn of its own, never inside the call that sets it.
  */
 export type Cancel = () => void;
 
 export interface Timers {
   readonly after: (delayMs: number, wake: () => void) => Cancel;
+  /** Continues long work. Such steps keep their order, but requests and timers may come in between. */
+  readonly inLaterTurn: (step: () => void) => void;
 }

@@ -29,7 +29,7 @@ export class LongSteps {
   }
 
   #nextTurn(invocation: InvocationId): void {
-    this.#timers.after(0, () => {
+    this.#timers.inLaterTurn(() => {
       const steps = this.#waiting.get(invocation);
       const step = steps?.shift();
       if (this.#isClosed || step === undefined) return;

@@ -27,6 +27,7 @@ export class RoleStage {
         this.#wakes.add(entry);
         return () => this.#wakes.delete(entry);
       },
+      inLaterTurn: (step) => void this.ports.timers.after(0, step),
     },
     random: fixedRandom,
     transport: { send: (to, message) => this.sent.push({ to, message }) },

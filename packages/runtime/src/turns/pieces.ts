@@ -45,7 +45,7 @@ export class Pieces {
 
   /** Runs `step` in a later turn, unless the role has closed by then. */
   later(step: () => void): void {
-    this.#timers.after(0, () => {
+    this.#timers.inLaterTurn(() => {
       if (!this.#isClosed) step();
     });
   }

@@ -35,6 +35,7 @@ export class LabTime {
     return {
       after: (delayMs, wake) =>
         delayMs <= 0 ? immediate.after(0, wake) : delayed.after(delayMs, () => this.#fire(wake)),
+      inLaterTurn: immediate.inLaterTurn,
     };
   }
 

@@ -46,18 +46,17 @@ export const simClock = (queue: EventQueue, wall: WallClock): Clock => ({
 });
 
 export function simTimers(queue: EventQueue, lifetime: SimLifetime): Timers {
-  return {
-    after: (delayMs, wake) => {
-      // A timer that falls due during a pause can still be cancelled by an earlier turn.
-      let isCancelled = false;
-      const due = (): void => {
-        if (!isCancelled) wake();
-      };
-      const cancel = queue.after(delayMs * 1000, () => lifetime.run(queue, due));
-      return () => {
-        isCancelled = true;
-        cancel();
-      };
-    },
+  const after: Timers['after'] = (delayMs, wake) => {
+    // A timer that falls due during a pause can still be cancelled by an earlier turn.
+    let isCancelled = false;
+    const due = (): void => {
+      if (!isCancelled) wake();
+    };
+    const cancel = queue.after(delayMs * 1000, () => lifetime.run(queue, due));
+    return () => {
+      isCancelled = true;
+      cancel();
+    };
   };
+  return { after, inLaterTurn: (step) => void after(0, step) };
 }

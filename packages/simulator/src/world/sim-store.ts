@@ -3,6 +3,7 @@
  * in between leaves the disk as before or as after that save, never in the middle, and later saves
  * never overtake earlier ones.
  */
+import { totalLength } from '@stormglass/core';
 import type { Random, Store, StoreEntry, StoreRange } from '@stormglass/runtime';
 import { drawChance, drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
@@ -62,7 +63,7 @@ export class SimStore implements Store {
   }
 
   bytes(): number {
-    return this.#options.disk.entries.values().reduce((sum, { length }) => sum + length, 0);
+    return totalLength(this.#options.disk.entries.values());
   }
 
   save(entries: readonly StoreEntry[], removed: readonly string[] = []): Promise<void> {
