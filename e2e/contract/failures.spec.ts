@@ -1,8 +1,7 @@
 /**
  * Processes that die: a worker in the middle of a DAG, the server, everything at once.
  */
-import { once } from 'node:events';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { ApiDriver } from '../api-driver.ts';
 import type { StreamEvent } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
@@ -15,6 +14,14 @@ const SLOW = `export default async (key, ms, before = 0, cloud) => {
 }`;
 
 const BUSY_MS = 3_500;
+
+/** The cluster once no process is starting any more. */
+async function withReadySpare(api: ApiDriver) {
+  await waitUntil('the spare is ready', 30_000, async () =>
+    (await api.cluster()).spares.some(({ state }) => state === 'ready'),
+  );
+  return api.cluster();
+}
 
 test('a function that computes for seconds, or reads in a tight loop, runs once', async ({
   ownServer,
@@ -103,12 +110,25 @@ test('where no worker can be started, the cluster says why and tries again', asy
   try {
     const api = new ApiDriver(server.url);
     await api.putFunction('id', 'export default (x) => x');
-    const { workers, spares } = await api.cluster();
-    const idle = Array.from({ length: 100 }, () =>
-      connect(server.port, '127.0.0.1').on('error', () => undefined),
-    );
-    await Promise.all(idle.map((socket) => once(socket, 'connect')));
-    for (const { pid } of [...workers, ...spares]) process.kill(pid, 'SIGKILL');
+    const { workers, spares } = await withReadySpare(api);
+    const idle: Socket[] = [];
+    // Each process that ends frees descriptors, and those of all three would do for a new one.
+    for (const { pid } of [...spares, ...workers]) {
+      const sockets = Array.from({ length: 100 }, () =>
+        connect(server.port, '127.0.0.1').on('error', () => undefined),
+      );
+      idle.push(...sockets);
+      // The server closes the connections for which it has no descriptor.
+      await new Promise((resolve) => {
+        for (const socket of sockets) socket.resume().on('close', resolve);
+      });
+      process.kill(pid, 'SIGKILL');
+      await waitUntil('the server has noticed', 15_000, async () => {
+        const now = await api.cluster();
+        const running = now.workers.filter(({ state }) => state === 'running');
+        return [...running, ...now.spares].every((one) => one.pid !== pid);
+      });
+    }
     const failedStarts = async () => (await api.cluster()).failedStarts;
     await expect
       .poll(failedStarts, { timeout: 15_000 })
@@ -191,6 +211,7 @@ test('what was acknowledged survives the death of every process', async ({ ownSe
 test('no worker outlives the server', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('busy', 'export default () => { for (;;) {} }', { timeoutMs: 60_000 });
+  await withReadySpare(api);
   await api.startFunction('busy', {}, { timeoutMs: 60_000 });
   const reported = (await api.cluster()).workers.map(({ pid }) => pid);
   expect(reported).toHaveLength(2);

@@ -5,10 +5,6 @@ import type { InvocationResult, InvocationStatus } from '@stormglass/client';
 import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from '../contract-fixture.ts';
 
-/** Waits `ms` milliseconds for a message that never comes. */
-const WAITING =
-  'export default async (ms, cloud) => { await cloud.recv({ timeoutMs: ms }); return ms }';
-
 const BUMP = `export default async (key, cloud) => {
   const next = ((await cloud.get(key)) ?? 0) + 1
   await cloud.put(key, next)
@@ -90,14 +86,20 @@ test('store writes the value of the sink to a key as well', async ({ api, unique
 });
 
 test('respond-async answers at once, and the end can be waited for', async ({ api, unique }) => {
-  const name = unique('slow');
-  await api.putFunction(name, WAITING);
+  const [name, gate] = [unique('gated'), unique('gate')];
+  await api.putFunction(
+    name,
+    `export default async (gate, cloud) => {
+      while ((await cloud.get(gate)) === undefined) await cloud.sleep(10)
+      return cloud.get(gate)
+    }`,
+  );
   const path = `/api/v1/functions/${name}/invocations`;
   const prefer = { prefer: 'respond-async' };
   const accepted = await api.http.send<InvocationResult>(
     'POST',
     path,
-    { arguments: { ms: 400 } },
+    { arguments: { gate } },
     prefer,
   );
   expect(accepted.status).toBe(202);
@@ -106,8 +108,9 @@ test('respond-async answers at once, and the end can be waited for', async ({ ap
 
   const now = await api.http.get<InvocationStatus>(`/api/v1/invocations/${invocation}`);
   expect(now.body).toMatchObject({ invocation, status: 'running' });
+  await api.putKey(gate, 'open');
   const end = await api.awaitInvocation(invocation);
-  expect(end).toMatchObject({ invocation, status: 'succeeded', result: 400 });
+  expect(end).toMatchObject({ invocation, status: 'succeeded', result: 'open' });
 });
 
 test('invocations are listed newest first, in pages', async ({ api, unique }) => {

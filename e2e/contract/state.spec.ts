@@ -4,6 +4,7 @@
  */
 import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
+import { waitUntil } from '../server-process.ts';
 
 const WRITE = 'export default async (key, value, cloud) => { await cloud.put(key, value) }';
 const READ = 'export default async (key, cloud) => cloud.get(key)';
@@ -44,7 +45,8 @@ test('with its token a session sees its write on every worker', async ({ api, un
       }
     }
   }
-  expect(workers.size, 'both workers took part').toBe(2);
+  // The pool may have added a worker meanwhile.
+  expect(workers.size, 'several workers took part').toBeGreaterThan(1);
 });
 
 for (const consistency of ['lww', 'causal'] as const) {
@@ -157,18 +159,25 @@ for (const [consistency, siblings] of [
       `export default async (key, mine, cloud) => {
         const before = await cloud.get(key)
         await cloud.put(key, mine)
-        await cloud.recv({ timeoutMs: 400 })
+        while ((await cloud.get(key + ':gate')) === undefined) await cloud.sleep(10)
         return before ?? 'nothing'
       }`,
     );
     await api.putFunction(all, 'export default async (key, cloud) => cloud.siblings(key)');
-    const [a, b] = await Promise.all(
-      ['a', 'b'].map((mine) => api.http.invokeFunction(name, { key, mine }, { consistency })),
+    const started = await Promise.all(
+      ['a', 'b'].map((mine) => api.startFunction(name, { key, mine }, { consistency })),
     );
-    expect([a?.body.result, b?.body.result]).toEqual(['nothing', 'nothing']);
+    for (const id of started) {
+      await waitUntil('it has written', 10_000, async () =>
+        (await api.trace(id)).some(({ kind }) => kind === 'cache.write'),
+      );
+    }
+    await api.putKey(`${key}:gate`, true);
+    const [a, b] = await Promise.all(started.map((id) => api.awaitInvocation(id)));
+    expect([a?.result, b?.result]).toEqual(['nothing', 'nothing']);
     const stored = await api.key(key);
     expect(stored.siblings).toHaveLength(siblings);
-    const seen = await api.invokeFunction(all, { key }, { consistency, session: a!.body.session });
+    const seen = await api.invokeFunction(all, { key }, { consistency, session: a!.session });
     expect(seen.result).toHaveLength(siblings);
 
     const write = unique('write');

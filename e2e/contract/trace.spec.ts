@@ -171,13 +171,16 @@ test('a read says what the cache held when it was asked', async ({ api, unique }
   const [read, key] = [unique('read'), unique('found')];
   await api.putFunction(read, READ);
   const { version } = await api.putKey(key, 1);
-  for (const expected of [
-    { outcome: 'miss', found: undefined },
-    { outcome: 'hit', found: version },
-  ]) {
+  // Calls may change workers, so go on until one is served by a worker for the second time.
+  const workers = new Set<string | undefined>();
+  for (let isRepeated = false; !isRepeated;) {
     const { invocation } = await api.invokeFunction(read, { key });
     const event = (await api.http.trace(invocation)).find(({ kind }) => kind === 'cache.read');
-    expect({ outcome: event?.outcome, found: event?.['found'] }).toEqual(expected);
+    isRepeated = workers.has(event?.worker);
+    workers.add(event?.worker);
+    expect({ outcome: event?.outcome, found: event?.['found'] }).toEqual(
+      isRepeated ? { outcome: 'hit', found: version } : { outcome: 'miss', found: undefined },
+    );
   }
 });
 

@@ -16,6 +16,8 @@ import { drawRequest, validRequest, type DrawnRequest } from './draw-request.ts'
 import { ValidRequests } from './valid-requests.ts';
 
 const STALL_MS = 200;
+/** A busy machine stalls the server too, so a stall counts only if it recurs in each of these replays. */
+const STALL_REPLAYS = 2;
 const ANSWER_TIMEOUT_MS = 70_000;
 /** A longer `detail` means that the server echoes the input without truncating it. */
 const DETAIL_LENGTH_MAX = 20_000;
@@ -32,6 +34,12 @@ export interface FuzzReport {
   /** Operations that never answered with success. */
   readonly unreached: Set<string>;
   longestWaitMs: number;
+}
+
+interface SentRequest {
+  readonly description: string;
+  readonly operation: Operation;
+  readonly request: DrawnRequest;
 }
 
 interface FuzzResponse {
@@ -92,7 +100,10 @@ class FuzzRun {
   readonly #valid: ValidRequests;
   readonly #onFinding: FuzzOptions['onFinding'];
   /** The last two requests: a stall caused by one may only show during the next. */
-  #recent: readonly string[] = [];
+  #recent: readonly SentRequest[] = [];
+  /** The second client's longest wait since {@link #takeWaitMs}. */
+  #waitMs = 0;
+  #onProbed: (() => void) | undefined;
   #explainedCrashes = 0;
 
   constructor(server: ServerProcess, onFinding: FuzzOptions['onFinding']) {
@@ -104,8 +115,8 @@ class FuzzRun {
 
   onWait(waitMs: number): void {
     this.report.longestWaitMs = Math.max(this.report.longestWaitMs, waitMs);
-    if (waitMs > STALL_MS)
-      this.#onFinding(`a stall of ${waitMs.toFixed(0)} ms at ${this.#recent.join(', or ')}`);
+    this.#waitMs = Math.max(this.#waitMs, waitMs);
+    this.#onProbed?.();
   }
 
   async run({ seed, requests }: FuzzOptions): Promise<void> {
@@ -130,7 +141,33 @@ class FuzzRun {
 
   async #try(label: string, operation: Operation, request: DrawnRequest): Promise<void> {
     const description = `${label}: ${operation.method} ${request.path.slice(0, 100)} (${request.what})`;
-    this.#recent = [description, ...this.#recent.slice(0, 1)];
+    const sent = { description, operation, request };
+    this.#recent = [...this.#recent.slice(-1), sent];
+    await this.#send(sent);
+    if (this.#takeWaitMs() > STALL_MS) await this.#confirmStall(this.#recent);
+  }
+
+  #takeWaitMs(): number {
+    const waitMs = this.#waitMs;
+    this.#waitMs = 0;
+    return waitMs;
+  }
+
+  async #confirmStall(suspects: readonly SentRequest[]): Promise<void> {
+    let waitMs = 0;
+    for (let replay = 0; replay < STALL_REPLAYS; replay += 1) {
+      for (const suspect of suspects) await this.#send(suspect);
+      await new Promise<void>((resolve) => {
+        this.#onProbed = resolve;
+      });
+      waitMs = this.#takeWaitMs();
+      if (waitMs <= STALL_MS) return;
+    }
+    const requests = suspects.map(({ description }) => description).join(', or ');
+    this.#onFinding(`a stall of ${waitMs.toFixed(0)} ms at ${requests}`);
+  }
+
+  async #send({ description, operation, request }: SentRequest): Promise<void> {
     try {
       const answer = await send(this.#server.url, operation.method, request);
       const { status } = answer;
