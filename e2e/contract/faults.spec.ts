@@ -1,6 +1,7 @@
 /**
  * Checks the history that clients observe while processes are killed, with the independent checkers.
  */
+import { writeFile } from 'node:fs/promises';
 import { checkHistory, parseHistory } from '@stormglass/checker';
 import { consistencyLevels, type ConsistencyLevel } from '@stormglass/core';
 import { expect, test } from '../contract-fixture.ts';
@@ -32,7 +33,10 @@ test('every level keeps its promises while workers are killed and the server sta
       return fault ?? 'worker killed';
     },
   });
-  const history = parseHistory(JSON.stringify(historyOf(run)));
+  // No seed repeats a run of real processes, so a failed one leaves its history behind.
+  const text = JSON.stringify(historyOf(run));
+  await writeFile(test.info().outputPath('history.json'), text);
+  const history = parseHistory(text);
   expect(checkHistory(history).map(({ sentence }) => sentence)).toEqual([]);
   expect([...run.faults.keys()].toSorted()).toEqual([...FAULTS].toSorted());
   for (const level of consistencyLevels) {

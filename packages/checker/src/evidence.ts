@@ -93,18 +93,21 @@ export function leavesOut(
   return !tombstones.some((one) => replacement.mayReplace(one, write));
 }
 
-/** The writes that `shown` certainly replaced, transitively. */
+/** The writes that `shown` replaced, or that their sessions had seen before, transitively. */
 function replacedBy(
   { indexed, replacement }: Pick<Evidence, 'indexed' | 'replacement'>,
   shown: readonly Op[],
   key: string,
 ): readonly Op[] {
   const writes = (indexed.writesOfKey.get(key) ?? []).filter((write) => !write.isExcluded);
+  const isReplaced = (later: Op, earlier: Op): boolean =>
+    replacement.replaces(later, earlier) ||
+    (replacement.hasSeenBefore(later, earlier) && replacement.mayReplace(later, earlier));
   const replaced = new Set<Op>();
   const reached = [...shown];
   for (let later = reached.pop(); later !== undefined; later = reached.pop()) {
     for (const earlier of writes) {
-      if (replaced.has(earlier) || !replacement.replaces(later, earlier)) continue;
+      if (replaced.has(earlier) || !isReplaced(later, earlier)) continue;
       replaced.add(earlier);
       reached.push(earlier);
     }

@@ -41,6 +41,11 @@ export class Replacement {
     return this.#mayHaveSeen(later, earlier);
   }
 
+  /** Whether the session of `later` wrote or read `earlier` in an invocation that it continues. */
+  hasSeenBefore(later: Op, earlier: Op): boolean {
+    return this.#seenBefore(later).some((op) => op === earlier || op.sources.includes(earlier.id));
+  }
+
   /** Whether the put is blind. Puts in earlier invocations of the session do not count as seeing. */
   #hasSeenNothing(put: Op): boolean {
     const own = this.#indexed.attempts[put.attempt]?.operations ?? [];
@@ -69,9 +74,8 @@ export class Replacement {
    * sibling.
    */
   #mayHaveSeen(later: Op, earlier: Op): boolean {
-    const before = this.#seenBefore(later);
-    if (before.some((op) => op === earlier || op.sources.includes(earlier.id))) return true;
-    const picks = before.filter((op) => !op.isWrite && !op.isComplete);
+    if (this.hasSeenBefore(later, earlier)) return true;
+    const picks = this.#seenBefore(later).filter((op) => !op.isWrite && !op.isComplete);
     return [...this.#seenBy(later).picks, ...picks].some(
       (pick) =>
         !this.#past.includes(earlier.id, pick.id) &&
