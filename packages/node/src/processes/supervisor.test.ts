@@ -366,6 +366,17 @@ test('[POOL6] a lost worker counts as missing until replaced; a starting extra w
   expect(supervisor.missing()).toBe(0);
 });
 
+test('[POOL6] an extra worker takes the id of one that has left, and never that of another worker', async () => {
+  const { supervisor } = await startCluster(2);
+  const addExtra = () => supervisor.addWorker({ isExtra: true });
+  expect(await addExtra()).toBe('w3');
+  for (const id of ['w2', 'w3']) supervisor.stopWorker(id);
+  await eventually(() => expect(supervisor.workers()).toHaveLength(1));
+  const added = await Promise.all([supervisor.addWorker(), addExtra(), addExtra()]);
+  expect(added).toEqual(['w4', 'w3', 'w5']);
+  expect(supervisor.workers().find(({ id }) => id === 'w3')?.incarnation).toBe(2);
+});
+
 test('the processes of workers that are expected start before those are added', async () => {
   const { supervisor } = await startCluster(0, { expected: 2, spares: 1 });
   const begun = supervisor.spares().map(({ pid }) => pid);

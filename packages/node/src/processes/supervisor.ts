@@ -88,6 +88,8 @@ export class Supervisor {
   readonly #processes: ProcessPool;
   #listener: WorkerListener | undefined;
   #lastNumber = 0;
+  /** The ids that extra workers have had, lowest first. */
+  readonly #extraIds: WorkerId[] = [];
   #isClosed = false;
 
   private constructor(
@@ -134,9 +136,8 @@ export class Supervisor {
    */
   addWorker({ isExtra = false } = {}): Promise<WorkerId> {
     if (this.#isClosed) return Promise.reject(new Error('The server stops'));
-    this.#lastNumber += 1;
     const executors = this.#options.executorsPerWorker ?? EXECUTORS_PER_WORKER_DEFAULT;
-    const worker = newWorker(`w${this.#lastNumber}`, executors, isExtra);
+    const worker = newWorker(this.#takeId(isExtra), executors, isExtra);
     this.#workers.set(worker.id, worker);
     this.#launch(worker);
     return worker.joined.promise;
@@ -228,6 +229,19 @@ export class Supervisor {
     await Promise.all([this.#processes.close(), ...this.#lives]);
     this.#listener?.close();
     await this.#directory.remove();
+  }
+
+  /**
+   * Extra workers come and go with the load, and each id leaves an entry in the clocks of the keys that it
+   * writes, so their ids are reused.
+   */
+  #takeId(isExtra: boolean): WorkerId {
+    const free = isExtra ? this.#extraIds.find((id) => !this.#workers.has(id)) : undefined;
+    if (free !== undefined) return free;
+    this.#lastNumber += 1;
+    const id = `w${this.#lastNumber}`;
+    if (isExtra) this.#extraIds.push(id);
+    return id;
   }
 
   #launch(worker: SupervisedWorker): void {
@@ -375,7 +389,8 @@ export class Supervisor {
 
   #remove(worker: SupervisedWorker): void {
     worker.cancelTimer?.();
-    this.#workers.delete(worker.id);
+    // A worker that is stopped while it starts is removed twice, and its id may have been reused between.
+    if (this.#workers.get(worker.id) === worker) this.#workers.delete(worker.id);
     // Avoid an unhandled rejection if no caller is waiting.
     worker.joined.promise.catch(() => undefined);
     worker.joined.reject(new Error(`The worker ${worker.id} was stopped`));
