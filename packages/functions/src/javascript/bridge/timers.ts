@@ -1,5 +1,5 @@
 /**
- * `setTimeout` and related globals. One `sleep` request serves all timers of a call. Timers still
+ * `setTimeout` and related globals. One `sleep` request waits for the next timer of a call. Timers still
  * pending when the function returns are dropped, as are timers set at the module's top level.
  */
 import { currentSlot, readNothing, sendRequest } from './host.ts';
@@ -79,43 +79,54 @@ export function report(error: unknown): void {
   void Promise.reject(error);
 }
 
+function afterSleep(delayMs: number, action: () => void): void {
+  void subscribe(sendRequest(state.slot, 'sleep', [delayMs], readNothing), action, () => {});
+}
+
 function wakeAt(atMs: number): void {
   if (atMs >= state.wakeUp.atMs) return;
   const mine = { atMs };
   state.wakeUp = mine;
-  const sleeping = sendRequest(
-    state.slot,
-    'sleep',
-    [Math.max(0, atMs - state.nowMs())],
-    readNothing,
-  );
-  void subscribe(
-    sleeping,
-    () => {
-      if (state.wakeUp === mine) runDue();
-    },
-    () => {},
-  );
+  afterSleep(Math.max(0, atMs - state.nowMs()), () => {
+    if (state.wakeUp === mine) runDue();
+  });
 }
 
-function runDue(): void {
+function wakeForNext(): void {
   state.wakeUp = { atMs: Number.POSITIVE_INFINITY };
-  const nowMs = state.nowMs();
-  const due = [...state.timers].filter(([, { dueMs }]) => dueMs <= nowMs);
-  for (const [id, timer] of due.toSorted(([, a], [, b]) => a.dueMs - b.dueMs)) {
-    // An earlier callback may have cleared this timer.
-    if (state.timers.get(id) !== timer) continue;
-    if (timer.isRepeated) timer.dueMs = nowMs + timer.delayMs;
-    else state.timers.delete(id);
-    try {
-      timer.callback(...timer.values);
-    } catch (error) {
-      report(error);
-    }
-  }
   let nextMs = Number.POSITIVE_INFINITY;
   for (const { dueMs } of state.timers.values()) nextMs = Math.min(nextMs, dueMs);
   wakeAt(nextMs);
+}
+
+function fire(id: number, timer: Timer, nowMs: number): void {
+  // An earlier callback may have cleared or refreshed this timer.
+  if (state.timers.get(id) !== timer || timer.dueMs > nowMs) return;
+  if (timer.isRepeated) timer.dueMs = nowMs + timer.delayMs;
+  else state.timers.delete(id);
+  try {
+    timer.callback(...timer.values);
+  } catch (error) {
+    report(error);
+  }
+}
+
+/** Each timer after the first waits for a reply of its own, because microtasks run between replies. */
+function runDue(): void {
+  // Timers that are set meanwhile wait until these have run.
+  state.wakeUp = { atMs: Number.NEGATIVE_INFINITY };
+  const nowMs = state.nowMs();
+  const latestFirst = [...state.timers]
+    .filter(([, { dueMs }]) => dueMs <= nowMs)
+    .toSorted(([, a], [, b]) => a.dueMs - b.dueMs)
+    .toReversed();
+  const runNext = (): void => {
+    const next = latestFirst.pop();
+    if (next !== undefined) fire(...next, nowMs);
+    if (latestFirst.length === 0) wakeForNext();
+  };
+  for (let others = latestFirst.length - 1; others > 0; others -= 1) afterSleep(0, runNext);
+  runNext();
 }
 
 const DELAY_MS_MAX = 2 ** 31 - 1;
