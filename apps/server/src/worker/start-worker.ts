@@ -7,6 +7,9 @@ import { lineLog, readWorkerStart, runWorker, WATCHDOG_FD } from '@stormglass/no
 import { createWorkerRoles } from '@stormglass/runtime';
 import { warmUp } from './warm-up.ts';
 
+/** What idle functions may keep in a worker: with the cache, well below what the watchdog allows. */
+const WARM_MB_MAX = 384;
+
 /** Resolves when the process is ready to become a worker. */
 export async function startWorker(): Promise<void> {
   const watchdog = startWatchdog({ reportFd: WATCHDOG_FD });
@@ -16,9 +19,10 @@ export async function startWorker(): Promise<void> {
     log: lineLog,
     exit: (code) => process.exit(code),
     createRoles: (setup, guard) => {
+      const limits = { watch: watchdog.watch, warmMbMax: WARM_MB_MAX / setup.executors.length };
       const roles = createWorkerRoles({
         ...setup,
-        createHost: (executor) => guard(createIsolateHost({ executor, watch: watchdog.watch })),
+        createHost: (executor) => guard(createIsolateHost({ executor, ...limits })),
       });
       return {
         all: roles.all,

@@ -1,6 +1,6 @@
 /**
  * The instances of all functions of one executor. Idle isolates are disposed of when their version is
- * replaced, when the pool is full, or after a burst of concurrent calls.
+ * replaced, when the pool is full by number or by memory, or after a burst of concurrent calls.
  */
 import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
 import type { Instance, Sandbox } from './sandbox.ts';
@@ -23,6 +23,8 @@ export class FunctionInstances<Call> {
   readonly waiting = new Set<Call>();
   /** The pool's use counter at this function's last use, for LRU eviction. */
   lastUse = 0;
+  /** The memory of its heavy isolates when last measured; `undefined` if a call has ended since. */
+  heavyBytes: number | undefined;
   /** An attempt to open another instance is scheduled for the next turn. */
   isGrowing = false;
   readonly #sandboxes = new Set<Sandbox>();
@@ -89,6 +91,7 @@ export class FunctionInstances<Call> {
 
   dispose(sandbox: Sandbox): void {
     this.#sandboxes.delete(sandbox);
+    this.heavyBytes = undefined;
     const left = this.#instances.filter((instance) => instance.sandbox !== sandbox);
     this.#instances.splice(0, this.#instances.length, ...left);
     sandbox.dispose();
@@ -104,14 +107,29 @@ const IDLE_MS = 10_000;
 /** Busy isolates may exceed the pool's size by this factor; beyond that, calls wait. */
 const BUSY_FACTOR_MAX = 4;
 
+/** Smaller isolates are limited only by their number. */
+const HEAVY_BYTES_MIN = 4 * 1024 * 1024;
+/** The isolates' memory is measured at most this often. */
+const MEASURE_INTERVAL_MS = 20;
+
+function heavyBytesOf(sandboxes: Iterable<Sandbox>): number {
+  let bytes = 0;
+  for (const { memoryBytes } of sandboxes) if (memoryBytes >= HEAVY_BYTES_MIN) bytes += memoryBytes;
+  return bytes;
+}
+
 export class InstancePool<Call> {
   readonly #sandboxesMax: number;
+  readonly #warmBytesMax: number;
   readonly #functions = new Map<string, FunctionInstances<Call>>();
   #uses = 0;
   #sweep: NodeJS.Timeout | undefined;
+  #measuredMs = Number.NEGATIVE_INFINITY;
 
-  constructor(sandboxesMax: number) {
+  /** @param warmBytesMax the memory that functions other than the one called last may keep */
+  constructor(sandboxesMax: number, warmBytesMax: number) {
     this.#sandboxesMax = sandboxesMax;
+    this.#warmBytesMax = warmBytesMax;
   }
 
   of(definition: FunctionDefinition): FunctionInstances<Call> {
@@ -146,13 +164,14 @@ export class InstancePool<Call> {
     return size < this.#sandboxesMax * BUSY_FACTOR_MAX;
   }
 
-  /** Schedules the disposal of unused isolates. Call this whenever a call has ended. */
-  sweepLater(instances: FunctionInstances<Call>): void {
-    if (this.#sweep !== undefined || instances.sandboxes.size < 2) return;
-    this.#sweep = setTimeout(() => {
-      this.#sweep = undefined;
-      for (const each of this.#functions.values()) this.#disposeUnused(each);
-    }, IDLE_MS).unref();
+  /** Call this whenever a call has ended, and outside any entry. */
+  onCallEnded(instances: FunctionInstances<Call>): void {
+    instances.heavyBytes = undefined;
+    this.#sweepLater(instances);
+    const nowMs = performance.now();
+    if (nowMs - this.#measuredMs < MEASURE_INTERVAL_MS) return;
+    this.#measuredMs = nowMs;
+    this.#trimMemory(instances);
   }
 
   evict(versionId: string): void {
@@ -180,6 +199,26 @@ export class InstancePool<Call> {
     this.#functions.clear();
   }
 
+  #sweepLater(instances: FunctionInstances<Call>): void {
+    if (this.#sweep !== undefined || instances.sandboxes.size < 2) return;
+    this.#sweep = setTimeout(() => {
+      this.#sweep = undefined;
+      for (const each of this.#functions.values()) this.#disposeUnused(each);
+    }, IDLE_MS).unref();
+  }
+
+  /** Without this, idle isolates would fill the worker, and the watchdog would blame a running call. */
+  #trimMemory(spared: FunctionInstances<Call>): void {
+    const heavy = [...this.#functions.values()].filter(
+      (other) => other !== spared && (other.heavyBytes ??= heavyBytesOf(other.sandboxes)) > 0,
+    );
+    let bytes = 0;
+    for (const other of heavy.toSorted((a, b) => b.lastUse - a.lastUse)) {
+      bytes += other.heavyBytes ?? 0;
+      if (bytes > this.#warmBytesMax) this.#disposeIdle(other);
+    }
+  }
+
   /** @returns how many isolates were disposed of */
   #disposeIdle(instances: FunctionInstances<Call>): number {
     let disposed = 0;
@@ -198,6 +237,6 @@ export class InstancePool<Call> {
       if (!sandbox.isUsed && !instances.isBusy(sandbox)) instances.dispose(sandbox);
       sandbox.isUsed = false;
     }
-    this.sweepLater(instances);
+    this.#sweepLater(instances);
   }
 }

@@ -47,6 +47,22 @@ describe('instances', () => {
   const remembers = `let user
     export default async (name, cloud) => { user = name; await cloud.get('x'); return user }`;
 
+  test('[HOST8] functions that keep much memory make way, and small ones stay warm', async () => {
+    const stage = openStage({ warmMbMax: 50 });
+    const keeping = (name: string, megabytes: number) => ({
+      ...defineFunction(`const table = new Uint8Array(${megabytes} * 2 ** 20)
+        export default () => { for (const end = Date.now() + 25; Date.now() < end; ); return table[0] += 1 }`),
+      name,
+    });
+    const small = keeping('small', 1);
+    const large = ['a', 'b', 'c', 'd'].map((name) => keeping(name, 20));
+    for (const definition of [small, ...large]) expect(await stage.result(definition)).toBe(1);
+    const calls = [];
+    for (const definition of [...large.toReversed(), small])
+      calls.push(await stage.result(definition));
+    expect(calls).toEqual([2, 2, 2, 1, 2]);
+  });
+
   test('[HOST1] forty callers at once get their own names', async () => {
     const stage = openStage();
     const replies = new PendingReplies();

@@ -63,6 +63,13 @@ export class Sandbox {
     return used < limit * HEAP_SHARE_MAX;
   }
 
+  /** The memory that the isolate holds, garbage and array buffers included. */
+  get memoryBytes(): number {
+    if (this.#isolate.isDisposed) return 0;
+    const statistics = this.#isolate.getHeapStatisticsSync();
+    return statistics.used_heap_size + statistics.externally_allocated_size;
+  }
+
   /** Creates a realm with only the bridge. {@link Instance.load} adds the function. */
   open(): Instance {
     this.#instances += 1;
