@@ -20,9 +20,27 @@ interface Budget {
   /** By idempotency key, oldest first. */
   readonly entries: Map<string, IndexEntry>;
   bytes: number;
+  /** Entries that were the oldest when they were collected, oldest last. Some may have gone since. */
+  oldest: [string, IndexEntry][];
 }
 
-const emptyBudget = (max: Budget['max']): Budget => ({ max, entries: new Map(), bytes: 0 });
+const emptyBudget = (max: Budget['max']): Budget => ({
+  max,
+  entries: new Map(),
+  bytes: 0,
+  oldest: [],
+});
+
+/** Collected in batches, because iterating from the start walks over the holes that evictions leave. */
+const OLDEST_COUNT = 256;
+
+function oldestOf(budget: Budget): [string, IndexEntry] | undefined {
+  const { entries, oldest } = budget;
+  oldest.length = oldest.findLastIndex(([key, entry]) => entries.get(key) === entry) + 1;
+  if (oldest.length === 0)
+    budget.oldest = entries.entries().take(OLDEST_COUNT).toArray().toReversed();
+  return budget.oldest.at(-1);
+}
 
 /** Above 1 if the budget is exceeded. */
 const usedShareOf = ({ max, entries, bytes }: Budget): number =>
@@ -62,8 +80,9 @@ export class AnswerIndex {
   /** Removes the entries that are expired or over a budget, but never `newest`. Returns their keys. */
   evict(newest: string, isExpired: (entry: IndexEntry) => boolean): readonly string[] {
     const evicted: string[] = [];
-    const evictWhile = ({ entries }: Budget, mustGo: typeof isExpired): void => {
-      for (const [key, entry] of entries) {
+    const evictWhile = (budget: Budget, mustGo: typeof isExpired): void => {
+      for (let oldest = oldestOf(budget); oldest !== undefined; oldest = oldestOf(budget)) {
+        const [key, entry] = oldest;
         if (key === newest || !mustGo(entry)) return;
         this.remove(key);
         evicted.push(key);

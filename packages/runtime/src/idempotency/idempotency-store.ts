@@ -27,48 +27,49 @@ export interface IdempotencyStoreOptions {
   readonly failed: (cause: unknown) => void;
 }
 
+/** Limits for one page of the scan that rebuilds the index. */
+const STEP = { limit: 250, bytesMax: 1024 * 1024 };
+
 export class IdempotencyStore {
   readonly #options: IdempotencyStoreOptions;
   readonly #index = new AnswerIndex();
+  /** The records found or saved since the start, while the index is being rebuilt. */
+  #unindexed: Map<string, IndexEntry> | undefined;
+  readonly #afterIndexed: (() => void)[] = [];
+  #isClosed = false;
 
   constructor(options: IdempotencyStoreOptions) {
     this.#options = options;
   }
 
-  /** Rebuilds the index from the disk. */
-  async load(): Promise<void> {
-    const { store, codec, clock } = this.#options;
-    const damaged: string[] = [];
-    const onDamaged = (key: string): void =>
-      void damaged.push(key.slice(this.#options.prefix.length));
-    const range = { prefix: this.#options.prefix, limit: Number.MAX_SAFE_INTEGER, onDamaged };
-    const entries = (await store.scan(range)).map(({ key, bytes }) => ({
-      key: key.slice(this.#options.prefix.length),
-      bytes: bytes.length,
-      keptAtMs: codec.decode(bytes).keptAtMs,
-    }));
-    for (const { key, ...indexed } of entries.toSorted((a, b) => a.keptAtMs - b.keptAtMs)) {
-      this.#index.add(key, indexed);
-    }
-    // Damaged records stay indexed: their requests have taken effect and must not run again.
-    for (const key of damaged) this.#index.add(key, { keptAtMs: clock.wallMs(), bytes: 0 });
+  /**
+   * Rebuilds the index from the disk. That takes seconds for a day's records, so nothing waits for it but
+   * {@link clear}: meanwhile {@link find} asks the disk, and no record is evicted.
+   */
+  rebuildIndex(): void {
+    this.#unindexed = new Map();
+    this.#scanInto(this.#unindexed).catch((cause: unknown) => {
+      if (!this.#isClosed) this.#options.failed(cause);
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
   }
 
   /** `then` may run before this returns. */
   find(key: string, then: (found: IdempotentResult | undefined, damage?: Failure) => void): void {
     const indexed = this.#index.get(key);
-    if (indexed === undefined || this.#isExpired(indexed)) {
+    if (this.#unindexed === undefined && (indexed === undefined || this.#isExpired(indexed))) {
       then(undefined);
       return;
     }
     const { store, codec, failed } = this.#options;
     store.load(`${this.#options.prefix}${key}`).then(
       (bytes) => {
-        if (bytes === undefined) then(undefined);
-        else {
-          const { identity, answer } = codec.decode(bytes);
-          then({ identity, answer });
-        }
+        const record = bytes && codec.decode(bytes);
+        if (record === undefined || this.#isExpired(record)) then(undefined);
+        else then({ identity: record.identity, answer: record.answer });
       },
       (cause: unknown) =>
         cause instanceof StoreRefusal ? then(undefined, cause.failure) : failed(cause),
@@ -89,13 +90,22 @@ export class IdempotencyStore {
 
   /** Indexes a saved record, and evicts records that are expired or over the limits. */
   onDurable({ key, entry, keptAtMs }: PendingRecord): void {
-    this.#index.add(key, { keptAtMs, bytes: entry.bytes.length });
+    const indexed = { keptAtMs, bytes: entry.bytes.length };
+    if (this.#unindexed !== undefined) {
+      this.#unindexed.set(key, indexed);
+      return;
+    }
+    this.#index.add(key, indexed);
     const evicted = this.#index.evict(key, this.#isExpired);
     if (evicted.length > 0) this.#removeRecords(evicted).catch(this.#options.failed);
   }
 
   /** Removes the records of a space other than `main`. */
   clear(space: SpaceId, then: (refusal?: Failure) => void): void {
+    if (this.#unindexed !== undefined) {
+      this.#afterIndexed.push(() => this.clear(space, then));
+      return;
+    }
     const keys = this.#index.keysOf(space);
     this.#removeRecords(keys).then(
       () => {
@@ -107,11 +117,33 @@ export class IdempotencyStore {
     );
   }
 
+  async #scanInto(found: Map<string, IndexEntry>): Promise<void> {
+    const { store, codec, clock, prefix } = this.#options;
+    const note = (storeKey: string, entry: IndexEntry): void => {
+      const key = storeKey.slice(prefix.length);
+      if (!found.has(key)) found.set(key, entry);
+    };
+    // Damaged records stay indexed: their requests have taken effect and must not run again.
+    const onDamaged = (key: string): void => note(key, { keptAtMs: clock.wallMs(), bytes: 0 });
+    let after: string | undefined;
+    do {
+      const page = await store.scan({ prefix, after, ...STEP, onDamaged });
+      if (this.#isClosed) return;
+      for (const { key, bytes } of page)
+        note(key, { keptAtMs: codec.decode(bytes).keptAtMs, bytes: bytes.length });
+      after = page.at(-1)?.key;
+    } while (after !== undefined);
+    for (const [key, entry] of [...found].toSorted(([, a], [, b]) => a.keptAtMs - b.keptAtMs))
+      this.#index.add(key, entry);
+    this.#unindexed = undefined;
+    for (const waiting of this.#afterIndexed.splice(0)) waiting();
+  }
+
   #removeRecords(keys: readonly string[]): Promise<void> {
     const { store, prefix } = this.#options;
     return store.remove(keys.map((key) => prefix + key));
   }
 
-  readonly #isExpired = ({ keptAtMs }: IndexEntry): boolean =>
+  readonly #isExpired = ({ keptAtMs }: Pick<IndexEntry, 'keptAtMs'>): boolean =>
     this.#options.clock.wallMs() - keptAtMs > ANSWER_LIFE_MS;
 }
