@@ -179,13 +179,13 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
     problems: ['unavailable'],
     handle: async (_input, { prefix, contains, cursor, limit }) => {
       const keys: KeySummary[] = [];
-      const untilMs = contains === '' ? 0 : nowMs() + SEARCH_MS_MAX;
+      const untilMs = contains === '' ? Infinity : nowMs() + SEARCH_MS_MAX;
       let after = cursor === undefined ? undefined : keyOf(cursor);
       do {
         const { entries, complete } = await cluster.gateway.scan({
           prefix,
           after,
-          limit: contains === '' ? limit : PAGE_SIZE_MAX,
+          limit: contains === '' ? limit - keys.length : PAGE_SIZE_MAX,
         });
         const matching = entries.filter(([key]) => key.toLowerCase().includes(contains));
         const taken = matching.slice(0, limit - keys.length);

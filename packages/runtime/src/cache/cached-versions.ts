@@ -6,7 +6,6 @@ import {
   type CapsuleOrAbsent,
   type Dependencies,
   EMPTY_CLOCK,
-  encodedBytes,
   joinCopies,
   type Key,
   type ProtocolStrategies,
@@ -16,6 +15,7 @@ import {
   withDependencies,
   withoutEmptyMaps,
 } from '@stormglass/core';
+import { memoryBytesOf } from '../encoding/capsule-size.ts';
 import { DependencyIndex } from './dependency-index.ts';
 
 export interface CacheEntry {
@@ -30,7 +30,7 @@ export interface CacheEntry {
 }
 
 /** Estimated overhead of an entry beyond key and value: objects, clocks and slots in maps. */
-const ENTRY_BYTES = 1_000;
+const ENTRY_BYTES = 750;
 /** Estimated overhead of a non-empty clock beyond its entries. */
 const CLOCK_BYTES = 200;
 
@@ -44,7 +44,7 @@ function bytesOf(key: Key, capsule: CapsuleOrAbsent): number {
   if (capsule === 'absent') return bytes;
   const clocks =
     capsule.kind === 'register' ? capsule.writes.filter(({ context }) => context.size > 0) : [];
-  return bytes + encodedBytes(capsule) + CLOCK_BYTES * clocks.length;
+  return bytes + memoryBytesOf(capsule) + CLOCK_BYTES * clocks.length;
 }
 
 export class CachedVersions {

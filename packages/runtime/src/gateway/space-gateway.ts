@@ -163,7 +163,10 @@ export class SpaceGateway {
     );
   }
 
-  /** Keys in order, deleted ones left out, from all storage nodes. */
+  /**
+   * Keys in order, deleted ones left out, from all storage nodes. With large values an incomplete result
+   * has fewer than `limit` keys, but at least one.
+   */
   async scan({ prefix, after, limit }: KeyRange): Promise<{
     readonly entries: readonly (readonly [Key, Capsule])[];
     readonly complete: boolean;
@@ -173,8 +176,11 @@ export class SpaceGateway {
       after: after === undefined ? after : this.#qualify(after),
       limit,
     });
+    // Beyond the last key of an incomplete answer, that node's keys would be missing.
+    const ends = answers.flatMap((answer) => (answer.complete ? [] : answer.entries.slice(-1)));
     const entries = answers
       .flatMap((answer) => answer.entries)
+      .filter(([key]) => ends.every(([end]) => compareTexts(key, end) <= 0))
       .map(([key, capsule]) => [localName(key), capsule] as const)
       .toSorted(([a], [b]) => compareTexts(a, b));
     const complete = entries.length <= limit && answers.every((answer) => answer.complete);

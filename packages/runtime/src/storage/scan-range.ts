@@ -8,18 +8,22 @@ import {
   isDeleted,
   type Key,
 } from '@stormglass/core';
+import { memoryBytesOf } from '../encoding/capsule-size.ts';
 import type { Store, StoreEntry, StoreRange } from '../ports/store.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { parseStoreKey, storeKeyOf } from './records/store-key.ts';
 
 export interface ScannedRange {
   readonly entries: readonly [Key, Capsule][];
-  /** False if `limit` truncated the result. */
+  /** False if `limit` or the size of the values truncated the result, which is not empty then. */
   readonly complete: boolean;
 }
 
 /** Limits for one page of the scan. */
 const STEP = { limit: 100, bytesMax: 1024 * 1024 };
+
+/** A result ends with the value that reaches this size: all its values are in memory together. */
+const RESULT_BYTES_MAX = 8 * 1024 * 1024;
 
 export interface ScanRangeOptions {
   readonly store: Store;
@@ -54,6 +58,7 @@ export const scanRange = async (
   const { keyspace, limit } = range;
   const prefix = storeKeyOf(keyspace, range.prefix);
   const entries: [Key, Capsule][] = [];
+  let bytes = 0;
   let after = range.after === undefined ? undefined : storeKeyOf(keyspace, range.after);
   // Holds the values, which could be evicted before the page is processed.
   const inMemory = new Map<string, CapsuleOrAbsent>();
@@ -72,6 +77,8 @@ export const scanRange = async (
       if (capsule === 'absent' || isDeleted(capsule)) continue;
       if (entries.length === limit) return { entries, complete: false };
       entries.push([parseStoreKey(entry.key).key, capsule]);
+      bytes += memoryBytesOf(capsule);
+      if (bytes >= RESULT_BYTES_MAX) return { entries, complete: false };
     }
     after = found.at(-1)?.key;
     if (after === undefined) return { entries, complete: true };

@@ -352,6 +352,22 @@ test('[STO11] deleted keys are in no list and not counted, and are gone after th
   expect(await listed(second)).toEqual(['a', 'c']);
 });
 
+test('a list of large values ends early, so that they are not all in memory together', async () => {
+  const stage = new RoleStage();
+  const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
+  for (const [index, key] of ['a', 'b', 'c'].entries()) {
+    node.receive(merge(index, [[key, write('v'.repeat(5_000_000), 10)]]));
+    while (stage.take('storage.write-result').length === 0) {
+      await new Promise((resolve) => setImmediate(resolve));
+      stage.advance(1);
+    }
+  }
+  const scan = { type: 'storage.scan', request: 9, from: 'client', keyspace: 'user' } as const;
+  node.receive({ ...scan, prefix: '', limit: 10 });
+  const { entries, complete } = await taken(stage, 'storage.scan-result');
+  expect([entries.map(([key]) => key), complete]).toEqual([['a', 'b'], false]);
+});
+
 test('[STO2] a list shows only durable writes', async () => {
   const stage = new RoleStage();
   const disk = memoryStore();

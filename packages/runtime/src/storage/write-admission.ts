@@ -24,7 +24,7 @@ import { KEY_BYTES_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import type { WriteCondition } from '../protocol/to-storage.ts';
-import { partsOf } from './durable-values.ts';
+import { partCountOf } from '../encoding/capsule-size.ts';
 import type { MergeRequest, PrepareRequest } from './storage-requests.ts';
 
 const MEGABYTE = 1024 * 1024;
@@ -40,7 +40,7 @@ const CHARACTER_BYTES_MAX = 3;
 const MEASURED_BYTES_MIN = 64 * 1024;
 
 const estimatedBytes = (capsule: Capsule): number =>
-  RECORD_BYTES + encodedBytes(capsule) + PART_BYTES * partsOf(capsule);
+  RECORD_BYTES + encodedBytes(capsule) + PART_BYTES * partCountOf(capsule);
 
 /** Estimated disk space for the writes. Deletes count as zero, so that a full disk can be freed. */
 export function diskBytesOf(writes: readonly (readonly [string, Capsule])[]): number {

@@ -4,7 +4,7 @@
  * sent to caches on the way.
  */
 import type { Capsule, ConsistencyLevel } from '@stormglass/core';
-import type { MessageOf, RegistrationPace, RoleMessage } from '@stormglass/runtime';
+import type { MessageOf, RegistrationPace } from '@stormglass/runtime';
 import type { Planted } from '../../cluster/planted.ts';
 import { runSimulation } from '../../run/run-simulation.ts';
 import type { Scenario } from '../../schedule/scenario.ts';
@@ -78,7 +78,7 @@ function watchStorage(watch: {
   readonly onScanned: (scanned: MessageOf<'storage.scan-result'>) => void;
   readonly scans: (() => void)[];
 }): NonNullable<Planted['interceptStorage']> {
-  const scan: RoleMessage = {
+  const scan: MessageOf<'storage.scan'> = {
     type: 'storage.scan',
     request: 0,
     from: PROBE,
@@ -87,7 +87,7 @@ function watchStorage(watch: {
     limit: Number.MAX_SAFE_INTEGER - 1,
   };
   return (ports) => {
-    let isWatched = false;
+    let scanAfter: ((after?: string) => void) | undefined;
     return {
       ports: {
         ...ports,
@@ -95,6 +95,7 @@ function watchStorage(watch: {
           send: (to, message) => {
             if (message.type === 'storage.scan-result' && to === PROBE && message.request === 0) {
               watch.onScanned(message);
+              if (!message.complete) scanAfter?.(message.entries.at(-1)?.[0]);
               return;
             }
             if (message.type === 'cache.update') watch.onSent(message.capsule);
@@ -105,8 +106,10 @@ function watchStorage(watch: {
         },
       },
       receive: (message, pass) => {
-        if (!isWatched) watch.scans.push(() => pass(scan));
-        isWatched = true;
+        if (scanAfter === undefined) {
+          scanAfter = (after) => pass({ ...scan, after });
+          watch.scans.push(scanAfter);
+        }
         pass(message);
       },
     };

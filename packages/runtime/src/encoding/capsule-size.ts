@@ -1,0 +1,48 @@
+/**
+ * Estimates of the memory that a capsule takes, for the budgets of caches, storage nodes and scans.
+ */
+import { type Capsule, encodedBytes } from '@stormglass/core';
+
+/** Overhead of one register write, counter share or map field: its object, strings and slot. */
+const PART_BYTES = 250;
+/** Overhead of one set element: the header of its string and its slot. */
+const ELEMENT_BYTES = 64;
+
+/** V8 answers at once for a string of one byte a character. */
+const beyondLatin1 = /[\u0100-\uffff]/;
+
+/** What `encodedBytes` leaves out: one character beyond Latin-1 makes every character take two bytes. */
+const secondBytesOf = (text: string | null): number =>
+  text !== null && beyondLatin1.test(text) ? text.length : 0;
+
+/** The number of register writes, counter shares, set elements or map fields. */
+export function partCountOf(capsule: Capsule): number {
+  switch (capsule.kind) {
+    case 'register':
+      return capsule.writes.length;
+    case 'counter':
+      return capsule.shares.size;
+    case 'set':
+      return capsule.elements.size;
+    case 'map':
+      return capsule.fields.size;
+    case 'max':
+      return 1;
+  }
+}
+
+/** Dependencies are not counted, because many capsules share them. */
+export function memoryBytesOf(capsule: Capsule): number {
+  const partBytes = capsule.kind === 'set' ? ELEMENT_BYTES : PART_BYTES;
+  let bytes = encodedBytes(capsule) + partBytes * partCountOf(capsule);
+  if (capsule.kind === 'register') {
+    for (const { value } of capsule.writes) bytes += secondBytesOf(value);
+  } else if (capsule.kind === 'set') {
+    for (const element of capsule.elements) bytes += secondBytesOf(element);
+  } else if (capsule.kind === 'map') {
+    for (const [name, { value }] of capsule.fields) {
+      bytes += secondBytesOf(name) + secondBytesOf(value);
+    }
+  }
+  return bytes;
+}
