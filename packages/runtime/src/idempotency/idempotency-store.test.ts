@@ -31,6 +31,13 @@ async function restartWith(keys: readonly string[]) {
     codec: plainDataCodec((value) => idempotencyRecord.parse(value)),
     prefix: 'answer/',
     clock: stage.ports.clock,
+    timers: {
+      ...stage.ports.timers,
+      after: (_delayMs, action) => {
+        const next = setImmediate(action);
+        return () => clearImmediate(next);
+      },
+    },
     failed: (cause) => expect.unreachable(String(cause)),
   });
   await disk.save(keys.map((key) => answers.entryOf(resultOf(key)).entry));

@@ -7,6 +7,7 @@ import { ANSWER_LIFE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
 import { type Store, type StoreEntry, StoreRefusal } from '../ports/store.ts';
+import type { Timers } from '../ports/timers.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import type { IdempotencyRecord } from '../storage/records/idempotency-record.ts';
 import { AnswerIndex, type IndexEntry } from './answer-index.ts';
@@ -24,17 +25,21 @@ export interface IdempotencyStoreOptions {
   /** Begins the store key of every record. */
   readonly prefix: string;
   readonly clock: Clock;
+  readonly timers: Timers;
   readonly failed: (cause: unknown) => void;
 }
 
 /** Limits for one page of the scan that rebuilds the index. */
-const STEP = { limit: 250, bytesMax: 1024 * 1024 };
+const STEP = { limit: 200, bytesMax: 1024 * 1024 };
+const INDEXED_PER_TURN_MAX = 2_000;
+/** Between the steps of the rebuilding, which leaves the cores to starting workers and to requests. */
+const PAUSE_MS = 40;
 
 export class IdempotencyStore {
   readonly #options: IdempotencyStoreOptions;
   readonly #index = new AnswerIndex();
-  /** The records found or saved since the start, while the index is being rebuilt. */
-  #unindexed: Map<string, IndexEntry> | undefined;
+  /** Defined while the index is being rebuilt. */
+  #savedSinceStart: Map<string, IndexEntry> | undefined;
   readonly #afterIndexed: (() => void)[] = [];
   #isClosed = false;
 
@@ -47,8 +52,8 @@ export class IdempotencyStore {
    * {@link clear}: meanwhile {@link find} asks the disk, and no record is evicted.
    */
   rebuildIndex(): void {
-    this.#unindexed = new Map();
-    this.#scanInto(this.#unindexed).catch((cause: unknown) => {
+    this.#savedSinceStart = new Map();
+    this.#rebuild(this.#savedSinceStart).catch((cause: unknown) => {
       if (!this.#isClosed) this.#options.failed(cause);
     });
   }
@@ -60,7 +65,10 @@ export class IdempotencyStore {
   /** `then` may run before this returns. */
   find(key: string, then: (found: IdempotentResult | undefined, damage?: Failure) => void): void {
     const indexed = this.#index.get(key);
-    if (this.#unindexed === undefined && (indexed === undefined || this.#isExpired(indexed))) {
+    if (
+      this.#savedSinceStart === undefined &&
+      (indexed === undefined || this.#isExpired(indexed))
+    ) {
       then(undefined);
       return;
     }
@@ -91,8 +99,8 @@ export class IdempotencyStore {
   /** Indexes a saved record, and evicts records that are expired or over the limits. */
   onDurable({ key, entry, keptAtMs }: PendingRecord): void {
     const indexed = { keptAtMs, bytes: entry.bytes.length };
-    if (this.#unindexed !== undefined) {
-      this.#unindexed.set(key, indexed);
+    if (this.#savedSinceStart !== undefined) {
+      this.#savedSinceStart.set(key, indexed);
       return;
     }
     this.#index.add(key, indexed);
@@ -102,7 +110,7 @@ export class IdempotencyStore {
 
   /** Removes the records of a space other than `main`. */
   clear(space: SpaceId, then: (refusal?: Failure) => void): void {
-    if (this.#unindexed !== undefined) {
+    if (this.#savedSinceStart !== undefined) {
       this.#afterIndexed.push(() => this.clear(space, then));
       return;
     }
@@ -117,26 +125,36 @@ export class IdempotencyStore {
     );
   }
 
-  async #scanInto(found: Map<string, IndexEntry>): Promise<void> {
+  async #rebuild(savedSince: ReadonlyMap<string, IndexEntry>): Promise<void> {
+    const oldestFirst = (await this.#scan()).toSorted(([, a], [, b]) => a.keptAtMs - b.keptAtMs);
+    for (const [position, [key, entry]] of oldestFirst.entries()) {
+      this.#index.add(key, entry);
+      if ((position + 1) % INDEXED_PER_TURN_MAX === 0) await this.#pause();
+    }
+    for (const [key, entry] of savedSince) this.#index.add(key, entry);
+    this.#savedSinceStart = undefined;
+    for (const waiting of this.#afterIndexed.splice(0)) waiting();
+  }
+
+  async #scan(): Promise<readonly (readonly [string, IndexEntry])[]> {
     const { store, codec, clock, prefix } = this.#options;
-    const note = (storeKey: string, entry: IndexEntry): void => {
-      const key = storeKey.slice(prefix.length);
-      if (!found.has(key)) found.set(key, entry);
-    };
+    const found: [string, IndexEntry][] = [];
+    const note = (storeKey: string, keptAtMs: number, bytes: number): void =>
+      void found.push([storeKey.slice(prefix.length), { keptAtMs, bytes }]);
     // Damaged records stay indexed: their requests have taken effect and must not run again.
-    const onDamaged = (key: string): void => note(key, { keptAtMs: clock.wallMs(), bytes: 0 });
+    const onDamaged = (key: string): void => note(key, clock.wallMs(), 0);
     let after: string | undefined;
     do {
       const page = await store.scan({ prefix, after, ...STEP, onDamaged });
-      if (this.#isClosed) return;
-      for (const { key, bytes } of page)
-        note(key, { keptAtMs: codec.decode(bytes).keptAtMs, bytes: bytes.length });
+      for (const { key, bytes } of page) note(key, codec.decode(bytes).keptAtMs, bytes.length);
+      if (page.length === STEP.limit) await this.#pause();
       after = page.at(-1)?.key;
-    } while (after !== undefined);
-    for (const [key, entry] of [...found].toSorted(([, a], [, b]) => a.keptAtMs - b.keptAtMs))
-      this.#index.add(key, entry);
-    this.#unindexed = undefined;
-    for (const waiting of this.#afterIndexed.splice(0)) waiting();
+    } while (after !== undefined && !this.#isClosed);
+    return found;
+  }
+
+  #pause(): Promise<void> {
+    return new Promise((resolve) => this.#options.timers.after(PAUSE_MS, resolve));
   }
 
   #removeRecords(keys: readonly string[]): Promise<void> {
