@@ -144,6 +144,11 @@ export class SocketLink {
     return this.#outgoing.length > 0;
   }
 
+  /** Whether incoming frames may be waiting for the next time slice. */
+  get hasUnread(): boolean {
+    return this.#isOpen && this.#socket.isPaused();
+  }
+
   /** Bytes that were sent and that the operating system has not taken yet. */
   get backlogBytes(): number {
     return this.#isOpen ? this.#outgoingBytes + this.#socket.writableLength : 0;

@@ -28,13 +28,14 @@ const start = (invocation: string, isUntried?: true): Frame => {
 };
 
 /** A delivery takes as many milliseconds as its invocation id says; `log` lists the deliveries. */
-function newScene() {
+function newScene(hasUnread = () => false) {
   let nowMs = 0;
   const log: string[] = [];
   const readings: (() => void)[] = [];
   const inbox = new Inbox({
     nowMs: () => nowMs,
     afterReading: (callback) => readings.push(callback),
+    hasUnread,
     deliver: ({ message }) => {
       const name =
         message.type === 'executor.start'
@@ -56,6 +57,24 @@ test('[POOL5] a call that was cancelled while the thread was blocked does not be
   inbox.receive(cancel('c'));
   read();
   expect(log).toEqual(['a', '500', 'end c', 'b', 'c']);
+});
+
+test('[POOL5] a cancellation is heard also if the first read ends before it', () => {
+  let hasUnread = true;
+  const { inbox, log, read } = newScene(() => hasUnread);
+  for (const frame of [begin('500'), begin('a')]) inbox.receive(frame);
+  read();
+  inbox.receive(cancel('a'));
+  hasUnread = false;
+  read();
+  expect(log).toEqual(['500', 'end a', 'a']);
+});
+
+test('[POOL5] messages are delivered also while there is always more to read', () => {
+  const { inbox, log, read } = newScene(() => true);
+  for (const frame of [begin('500'), begin('a')]) inbox.receive(frame);
+  for (let reads = 0; reads < 10; reads += 1) read();
+  expect(log).toEqual(['500', 'a']);
 });
 
 test('[POOL5] sockets are read again after each long call, and other messages keep their order', () => {

@@ -58,11 +58,15 @@ const EXIT_CODES = { stopped: 0, linkLost: 1 } as const;
 
 /** A delivery that takes longer than this has blocked the thread. */
 const BLOCKED_MS = 25;
+/** Limit on the reads after such a delivery, because under load there is always more to read. */
+const READS_MAX = 10;
 
 export interface InboxOptions {
   readonly nowMs: () => number;
   /** Calls back when the sockets have been read once more. */
   readonly afterReading: (callback: () => void) => void;
+  /** Whether a read has left frames for a later turn. */
+  readonly hasUnread: () => boolean;
   readonly deliver: (frame: LinkFrameOf<'message'>) => void;
 }
 
@@ -94,15 +98,20 @@ export class Inbox {
   }
 
   #deliver(frame: LinkFrameOf<'message'>): void {
-    const { nowMs, deliver, afterReading } = this.#options;
+    const { nowMs, deliver } = this.#options;
     const beganMs = nowMs();
     deliver(frame);
     if (this.#isReading || nowMs() - beganMs <= BLOCKED_MS) return;
     this.#isReading = true;
-    afterReading(this.#resume);
+    this.#read(READS_MAX);
   }
 
-  readonly #resume = (): void => {
+  #read(readsLeft: number): void {
+    const { afterReading, hasUnread } = this.#options;
+    afterReading(() => (readsLeft > 1 && hasUnread() ? this.#read(readsLeft - 1) : this.#resume()));
+  }
+
+  #resume(): void {
     this.#isReading = false;
     const frames = this.#queued.toSorted((a, b) => rankOf(a) - rankOf(b));
     this.#queued = [];
@@ -112,7 +121,7 @@ export class Inbox {
     }
     // Messages that arrived during this loop go behind the remaining ones.
     this.#queued = [...frames, ...this.#queued];
-  };
+  }
 }
 
 /** The state that exists once the server has sent `welcome`. */
@@ -129,6 +138,7 @@ class WelcomedWorker {
   readonly #inbox = new Inbox({
     nowMs: () => performance.now(),
     afterReading: afterNextRead,
+    hasUnread: () => this.#server.hasUnread,
     deliver: (frame) => this.#onMessage(frame),
   });
 
