@@ -38,6 +38,8 @@ export interface Invocation {
   moves: number;
   /** The node that reported this attempt's failure or requested its restart. */
   stoppedBy: NodeId | undefined;
+  /** Why the attempt before this one ended, and the nodes that had reported by then. */
+  restart: { readonly cause: string; readonly heardFrom: string[] } | undefined;
   schedule: Schedule;
   /** When the attempt was placed; microseconds since the cluster started. */
   placedUs: number;

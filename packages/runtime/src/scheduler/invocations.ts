@@ -254,7 +254,7 @@ export class Invocations {
 
   #beginTurn(invocation: Invocation): void {
     this.#spaceDefinitions.onTurn(invocation.plan);
-    this.#begin(invocation, undefined);
+    this.#begin(invocation);
   }
 
   #placementOf(
@@ -279,7 +279,7 @@ export class Invocations {
   }
 
   /** Places the attempt and starts it; without a worker it waits for one to join. */
-  #begin(invocation: Invocation, cause: string | undefined, heardFrom?: string[]): void {
+  #begin(invocation: Invocation): void {
     const { plan, request } = invocation;
     const isLong = invocation.wasCutOff || this.#computeHistory.isLong(plan);
     const isBulk = this.#bulk.isExpected(invocation);
@@ -322,8 +322,8 @@ export class Invocations {
         dagVersion: plan.dag.version,
         consistency: invocation.level,
         schedule: Object.fromEntries(schedule),
-        cause,
-        heardFrom,
+        cause: invocation.restart?.cause,
+        heardFrom: invocation.restart?.heardFrom,
       });
     }
     const { id, attempt, level, minimumVersions } = invocation;
@@ -510,14 +510,14 @@ export class Invocations {
       });
       return;
     }
-    const heardFrom = reportingNodes(invocation);
+    invocation.restart = { cause, heardFrom: reportingNodes(invocation) };
     invocation.stoppedBy = undefined;
     invocation.attempt += 1;
     invocation.results.clear();
     invocation.sinkSessions = [];
     invocation.reportedBy = undefined;
     invocation.flushes = undefined;
-    this.#begin(invocation, cause, heardFrom);
+    this.#begin(invocation);
   }
 
   /** Ends the running attempt everywhere. */
@@ -575,6 +575,10 @@ export class Invocations {
     );
   }
 
+  isInFlight(invocation: InvocationId): boolean {
+    return this.#inFlight.has(invocation);
+  }
+
   /** Whether the attempt runs, or is being committed. */
   isAlive(invocation: InvocationId, attempt: number): boolean {
     return this.#inFlight.get(invocation)?.attempt === attempt;
@@ -630,7 +634,7 @@ export class Invocations {
     const rankOf = (one: Invocation): number => this.#spacePlacer?.rankOf(one) ?? 0;
     for (const invocation of [...this.#waiting].toSorted((a, b) => rankOf(a) - rankOf(b))) {
       if (this.#fleet.freeWorkers().length === 0) return;
-      if (this.#waiting.has(invocation)) this.#begin(invocation, undefined);
+      if (this.#waiting.has(invocation)) this.#begin(invocation);
     }
   }
 
@@ -752,6 +756,7 @@ const openInvocation = (
   attempt: 1,
   moves: 0,
   stoppedBy: undefined,
+  restart: undefined,
   schedule: NOT_PLACED,
   placedUs: startedUs,
   sliceMs: undefined,

@@ -1,110 +1,12 @@
 // The scheduler with limited spaces, on a clock that the test advances.
 import { must, qualify } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
-import { HashRing } from '../storage/hash-ring.ts';
-import { lostReason } from '../protocol/values/restart-reason.ts';
-import { RoleStage } from '../testkit/role-stage.ts';
-import { Scheduler } from './scheduler.ts';
+import { startScheduler } from '../testkit/scheduler-stage.ts';
 
 const FLUSH = 'cloud.flush()';
 
-function start(workers: number, workersMax = 6) {
-  const stage = new RoleStage();
-  const added: unknown[] = [];
-  const scheduler = new Scheduler({
-    ports: stage.ports,
-    ring: new HashRing(['s1']),
-    incarnation: 1,
-    attemptTimeoutMs: 60_000,
-    pool: {
-      workersMax,
-      cores: 2,
-      add: (over) => added.push(over),
-      drain: () => {},
-      missing: () => 0,
-    },
-  });
-  scheduler.start();
-  for (let keyspace = 0; keyspace < 2; keyspace += 1) {
-    for (const { request } of stage.take('storage.scan')) {
-      scheduler.receive({
-        type: 'storage.scan-result',
-        request,
-        from: 's1',
-        entries: [],
-        complete: true,
-      });
-    }
-  }
-  const join = (worker: string) =>
-    scheduler.receive({
-      type: 'scheduler.worker',
-      worker,
-      executors: [`${worker}/e1`],
-      status: 'joined',
-    });
-  for (let number = 1; number <= workers; number += 1) join(`w${number}`);
-  /** The attempts that were started since the last call. */
-  const started = () => [
-    ...new Map(
-      stage.take('executor.start').map(({ session: { invocation }, schedule, sliceMs }) => [
-        invocation,
-        {
-          invocation,
-          sliceMs,
-          workers: [...new Set(schedule.values().map(({ worker }) => worker))],
-        },
-      ]),
-    ).values(),
-  ];
-  /** Invokes a DAG of two parallel nodes. */
-  function invoke(space: string, invocation = space, source = '', timeoutMs?: number) {
-    const registry = scheduler.registryOf(space);
-    const limits = { timeoutMs: 2_000, memoryMb: 32 };
-    registry.putFunction({
-      name: 'f',
-      version: registry.nextFunctionVersion('f'),
-      language: 'javascript',
-      source,
-      javascript: '',
-      parameters: [],
-      ...limits,
-    });
-    registry.putDag({
-      name: 'd',
-      version: 1,
-      nodes: ['a', 'b'].map((id) => ({ id, function: 'f' })),
-      edges: [],
-    });
-    const envelope = { type: 'scheduler.invoke', request: 1, from: 'client' } as const;
-    scheduler.receive({
-      ...envelope,
-      space,
-      invocation,
-      target: { dag: 'd' },
-      arguments: new Map(),
-      timeoutMs,
-      trace: true,
-    });
-    return started();
-  }
-  function cutOff(invocation: string) {
-    const restart = { type: 'scheduler.restart', attempt: 1, node: 'a', isCutOff: true } as const;
-    scheduler.receive({
-      ...restart,
-      invocation,
-      reason: lostReason('secret is long'),
-      participants: [],
-    });
-    return started();
-  }
-  const cancel = (invocation: string) =>
-    scheduler.receive({ type: 'scheduler.cancel', invocation });
-  return { scheduler, stage, added, cancel, join, started, invoke, cutOff };
-}
-
 test('[SPACE5] parallel loops get a slice, then one worker that nobody else is placed on', () => {
-  const { invoke, cutOff } = start(2);
+  const { invoke, cutOff } = startScheduler(2);
   expect(invoke('a')).toMatchObject([{ sliceMs: 75, workers: ['w1', 'w2'] }]);
   expect(cutOff('a')).toMatchObject([{ sliceMs: undefined, workers: ['w2'] }]);
   expect(invoke('b')).toMatchObject([{ sliceMs: 67, workers: ['w1'] }]);
@@ -112,7 +14,7 @@ test('[SPACE5] parallel loops get a slice, then one worker that nobody else is p
 });
 
 test('[SPACE5] a function that may flush waits for an idle worker, and the pool adds one', () => {
-  const { invoke, added, join, started } = start(2);
+  const { invoke, added, join, started } = startScheduler(2);
   invoke('a');
   expect(invoke('b', 'b', FLUSH)).toEqual([]);
   expect(added).toHaveLength(1);
@@ -121,7 +23,7 @@ test('[SPACE5] a function that may flush waits for an idle worker, and the pool 
 });
 
 test('[SPACE5] spaces leave two workers free, and those that have timed out share two', () => {
-  const { stage, invoke, started } = start(6);
+  const { stage, invoke, started } = startScheduler(6);
   const spaces = ['a', 'b', 'c', 'd', 'e'];
   expect(spaces.flatMap((space) => invoke(space, space, FLUSH))).toHaveLength(4);
   stage.advance(2_000);
@@ -132,7 +34,7 @@ test('[SPACE5] spaces leave two workers free, and those that have timed out shar
 });
 
 test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
-  const { stage, invoke, started } = start(2);
+  const { stage, invoke, started } = startScheduler(2);
   invoke('a', 'first');
   expect(invoke('a', 'second')).toEqual([]);
   stage.advance(2_000);
@@ -145,7 +47,7 @@ test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
 });
 
 test('[SPACE3] a deadline whose timer fires early does not give the attempt another 2 s', () => {
-  const { stage, invoke, started } = start(2);
+  const { stage, invoke, started } = startScheduler(2);
   const { timers } = stage.ports;
   const { after } = timers;
   vi.spyOn(timers, 'after').mockImplementation((delayMs, wake) => after(delayMs * 0.99, wake));
@@ -156,7 +58,7 @@ test('[SPACE3] a deadline whose timer fires early does not give the attempt anot
 });
 
 test('[SPACE5] a crowd waits in the scheduler until the workers have got to the attempts before', () => {
-  const { scheduler, invoke, started, added } = start(2);
+  const { scheduler, invoke, started, added } = startScheduler(2);
   expect(['a', 'b', 'c', 'd', 'e', 'f'].flatMap((space) => invoke(space))).toHaveLength(4);
   for (const executor of ['w1/e1', 'w2/e1']) {
     expect(started()).toEqual([]);
@@ -168,12 +70,12 @@ test('[SPACE5] a crowd waits in the scheduler until the workers have got to the 
 
 test('[SPACE5] a flush in a comment needs no worker', () => {
   const source = `// ${FLUSH}\n/*\n${FLUSH} */ return 'royal flush';`;
-  expect(start(2).invoke('a', 'a', source)).toMatchObject([{ sliceMs: 75 }]);
+  expect(startScheduler(2).invoke('a', 'a', source)).toMatchObject([{ sliceMs: 75 }]);
 });
 
 /** A pool with two reservations. The spaces a and b have timed out, and a loops again. */
 function startWithRunaways() {
-  const pool = start(4, 4);
+  const pool = startScheduler(4, 4);
   for (const space of ['a', 'b']) pool.invoke(space, space, FLUSH);
   pool.stage.advance(2_000);
   expect(pool.invoke('a', 'a2', FLUSH)).toHaveLength(1);
@@ -204,7 +106,7 @@ test('[SPACE4] a cleared space no longer counts as having timed out', () => {
 });
 
 test('[SPACE3] executors evict a replaced version once its run has ended', () => {
-  const { stage, invoke, cancel } = start(2);
+  const { stage, invoke, cancel } = startScheduler(2);
   invoke('a', 'first');
   invoke('a', 'second');
   expect(stage.take('executor.evict')).toEqual([]);
@@ -214,7 +116,7 @@ test('[SPACE3] executors evict a replaced version once its run has ended', () =>
 });
 
 test('[SPACE2] the cause of a cut-off stays in its space', () => {
-  const { scheduler, stage, invoke, cutOff } = start(6);
+  const { scheduler, stage, invoke, cutOff } = startScheduler(6);
   invoke('a');
   invoke('b');
   const computing = { invocation: 'b', attempt: 1, node: 'a', function: '', forMs: 200 };

@@ -3,6 +3,7 @@ import { SCHEDULER } from '../protocol/address.ts';
 import { expect, test } from 'vitest';
 import { OVERTIME_MS } from '../limits.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
+import { startScheduler } from '../testkit/scheduler-stage.ts';
 import { Scheduler } from './scheduler.ts';
 
 type Computing = MessageOf<'scheduler.busy'>['computing'];
@@ -41,4 +42,40 @@ test('[POOL7] a worker is ended only if the same call outlives its attempt by a 
   say(loop('other'));
   expect(ended).toEqual(['w1 loop of other']);
   scheduler.close();
+});
+
+/** The first attempt of `moved` is replaced, and then computes on w1 for two seconds. */
+function computeAfterMove(before: (scene: ReturnType<typeof startScheduler>) => void) {
+  const scene = startScheduler(3);
+  scene.invoke('main', 'moved');
+  scene.cutOff('moved');
+  before(scene);
+  const computing = { invocation: 'moved', attempt: 1, node: 'b', function: 'f', forMs: 500 };
+  for (let report = 0; report < 3; report += 1) {
+    scene.scheduler.receive({ type: 'scheduler.busy', worker: 'w1', computing });
+    scene.stage.advance(OVERTIME_MS);
+  }
+  return new Set(scene.ended);
+}
+
+test('[POOL7] an attempt that has moved may finish, unless it is cancelled or no worker is free', () => {
+  expect(computeAfterMove(() => {})).toEqual(new Set());
+  expect(computeAfterMove(({ cancel }) => cancel('moved'))).toEqual(new Set(['w1']));
+  const alone = computeAfterMove(({ scheduler }) => {
+    for (const worker of ['w2', 'w3'])
+      scheduler.receive({ type: 'scheduler.worker', worker, executors: [], status: 'lost' });
+  });
+  expect(alone).toEqual(new Set(['w1']));
+});
+
+test('an attempt that had to wait for a worker still says why it was restarted', () => {
+  const { stage, invoke, cutOff, join } = startScheduler(1);
+  invoke('main', 'long');
+  expect(cutOff('long')).toEqual([]);
+  join('w2');
+  expect(stage.emitted.findLast(({ kind }) => kind === 'invocation.started')).toMatchObject({
+    attempt: 2,
+    cause: 'secret is long',
+    heardFrom: ['a'],
+  });
 });

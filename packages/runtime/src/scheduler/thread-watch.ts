@@ -1,6 +1,6 @@
 /**
  * Reacts when a call blocks the thread that all functions of a worker share: nothing new is placed there,
- * held-up attempts move, and the worker is ended if the call outlives its attempt by `OVERTIME_MS`.
+ * held-up attempts move, and the worker is ended if an unwanted call goes on for `OVERTIME_MS`.
  */
 import type { WorkerId } from '@stormglass/core';
 import { OVERTIME_MS, SLICE_MS } from '../limits.ts';
@@ -52,9 +52,14 @@ export class ThreadWatch {
     if (definition !== undefined) computeHistory.noteLong(definition, forMs);
     const before = state.computing;
     const isSame = before?.invocation === invocation && before.attempt === attempt;
-    const overSinceUs = invocations.isAlive(invocation, attempt)
-      ? undefined
-      : ((isSame ? before.overSinceUs : undefined) ?? nowUs);
+    // An attempt that has moved may have begun here all the same. Its caller has done nothing wrong, so
+    // it may finish while another worker is free.
+    const isTolerated =
+      invocations.isInFlight(invocation) && fleet.freeWorkers().some(({ id }) => id !== state.id);
+    const overSinceUs =
+      isTolerated || invocations.isAlive(invocation, attempt)
+        ? undefined
+        : ((isSame ? before.overSinceUs : undefined) ?? nowUs);
     const call = {
       invocation,
       attempt,

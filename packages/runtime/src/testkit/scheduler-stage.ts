@@ -1,0 +1,105 @@
+/**
+ * A scheduler with a pool of workers, on a clock that the test advances.
+ */
+import { lostReason } from '../protocol/values/restart-reason.ts';
+import { Scheduler } from '../scheduler/scheduler.ts';
+import { HashRing } from '../storage/hash-ring.ts';
+import { RoleStage } from './role-stage.ts';
+
+export function startScheduler(workers: number, workersMax = 6) {
+  const stage = new RoleStage();
+  const added: unknown[] = [];
+  /** The workers that the scheduler has asked to end. */
+  const ended: string[] = [];
+  const scheduler = new Scheduler({
+    ports: stage.ports,
+    ring: new HashRing(['s1']),
+    incarnation: 1,
+    attemptTimeoutMs: 60_000,
+    onOvertime: (worker) => ended.push(worker),
+    pool: {
+      workersMax,
+      cores: 2,
+      add: (over) => added.push(over),
+      drain: () => {},
+      missing: () => 0,
+    },
+  });
+  scheduler.start();
+  for (let keyspace = 0; keyspace < 2; keyspace += 1) {
+    for (const { request } of stage.take('storage.scan')) {
+      scheduler.receive({
+        type: 'storage.scan-result',
+        request,
+        from: 's1',
+        entries: [],
+        complete: true,
+      });
+    }
+  }
+  const join = (worker: string) =>
+    scheduler.receive({
+      type: 'scheduler.worker',
+      worker,
+      executors: [`${worker}/e1`],
+      status: 'joined',
+    });
+  for (let number = 1; number <= workers; number += 1) join(`w${number}`);
+  /** The attempts that were started since the last call. */
+  const started = () => [
+    ...new Map(
+      stage.take('executor.start').map(({ session: { invocation }, schedule, sliceMs }) => [
+        invocation,
+        {
+          invocation,
+          sliceMs,
+          workers: [...new Set(schedule.values().map(({ worker }) => worker))],
+        },
+      ]),
+    ).values(),
+  ];
+  /** Invokes a DAG of two parallel nodes. */
+  function invoke(space: string, invocation = space, source = '', timeoutMs?: number) {
+    const registry = scheduler.registryOf(space);
+    const limits = { timeoutMs: 2_000, memoryMb: 32 };
+    registry.putFunction({
+      name: 'f',
+      version: registry.nextFunctionVersion('f'),
+      language: 'javascript',
+      source,
+      javascript: '',
+      parameters: [],
+      ...limits,
+    });
+    registry.putDag({
+      name: 'd',
+      version: 1,
+      nodes: ['a', 'b'].map((id) => ({ id, function: 'f' })),
+      edges: [],
+    });
+    const envelope = { type: 'scheduler.invoke', request: 1, from: 'client' } as const;
+    scheduler.receive({
+      ...envelope,
+      space,
+      invocation,
+      target: { dag: 'd' },
+      arguments: new Map(),
+      timeoutMs,
+      trace: true,
+    });
+    return started();
+  }
+  function cutOff(invocation: string) {
+    const restart = { type: 'scheduler.restart', attempt: 1, node: 'a', isCutOff: true } as const;
+    scheduler.receive({
+      ...restart,
+      invocation,
+      reason: lostReason('secret is long'),
+      participants: [],
+    });
+    return started();
+  }
+  const cancel = (invocation: string) =>
+    scheduler.receive({ type: 'scheduler.cancel', invocation });
+  return { scheduler, stage, added, ended, cancel, join, started, invoke, cutOff };
+}
