@@ -10,6 +10,7 @@ const HTTP = 'A function takes its arguments and returns its result as plain val
 const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = 'cloud has get, siblings, put, merge, delete, flush, sleep, send, recv and log.';
 const LIMITS = 'It is switched off for functions, because it would reach past their limits.';
+const CRYPTO = 'crypto has randomUUID, getRandomValues and subtle.digest.';
 const RUNTIME = 'This is neither Deno nor Bun. What they have as web standards is here.';
 
 const insteadOf: ReadonlyMap<string, string> = new Map([
@@ -45,12 +46,19 @@ const insteadOf: ReadonlyMap<string, string> = new Map([
   ['cloud', 'Name it as a parameter of the function: (x, cloud) => …'],
 ]);
 
+/** By the error's name, the message that it has for a missing global. */
+const missingNamePatterns: ReadonlyMap<string, RegExp> = new Map([
+  ['ReferenceError', /^([\w$]+) is not defined$/u],
+  ['TypeError', /^globalThis\.([\w$]+) is not a (?:function|constructor)$/u],
+]);
+
 /** Appends advice to the message if the error is about a known missing name. */
 export function explainMissing(name: string, message: string): string {
   if (name === 'TypeError' && /^cloud\.\w+ is not a function$/u.test(message))
     return `${message}. ${CLOUD}`;
-  if (name !== 'ReferenceError') return message;
-  const missing = /^([\w$]+) is not defined$/u.exec(message)?.[1] ?? '';
+  if (name === 'TypeError' && /^crypto\.(?:subtle\.)?\w+ is not a function$/u.test(message))
+    return `${message}. ${CRYPTO}`;
+  const missing = missingNamePatterns.get(name)?.exec(message)?.[1] ?? '';
   const instead = insteadOf.get(missing);
   return instead === undefined ? message : `${message}. ${instead}`;
 }

@@ -161,6 +161,8 @@ test.each([
   ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],
   ['new Blob([])', 'Blob is not defined. Use Uint8Array'],
   ['((cloud) => cloud.set())({})', 'cloud.set is not a function. cloud has get, siblings, put'],
+  ['crypto.createHash("sha256")', 'crypto has randomUUID, getRandomValues and subtle.digest'],
+  ['globalThis.fetch("/")', 'cannot ask other servers'],
   ['nonsense', 'threw ReferenceError: nonsense is not defined.'],
 ])('[HOST7] %s says what to do instead', async (expression, words) => {
   const failure = await openStage().failure(defineFunction(`export default () => ${expression}`));
