@@ -108,6 +108,8 @@ export class SocketLink {
   #unread: unknown[] = [];
   /** Start of the current time slice for incoming frames, if one has begun. */
   #turnBeganMs: number | undefined;
+  /** Decoding alone took longer than a slice, so the other sockets are read before the delivery. */
+  #isOverrun = false;
   #isOpen = true;
   #reason = 'The other end closed the connection';
 
@@ -369,11 +371,17 @@ export class SocketLink {
       setImmediate(this.#onNextTurn);
     }
     if (!this.#isOpen || nowMs < untilMs) return;
+    this.#isOverrun = delivered === 0 && nowMs - beganMs > TURN_MS;
     this.#unread = frames.slice(delivered);
     this.#socket.pause();
   }
 
   readonly #onNextTurn = (): void => {
+    if (this.#isOverrun) {
+      this.#isOverrun = false;
+      setImmediate(this.#onNextTurn);
+      return;
+    }
     this.#turnBeganMs = undefined;
     if (!this.#isOpen || !this.#socket.isPaused()) return;
     const unread = this.#unread;
