@@ -28,6 +28,8 @@ const functions = {
   }`,
   putAtOnce: `(count, cloud) =>
     Promise.all(Array.from({ length: count }, (_, n) => cloud.put('key-' + n, n))).then(() => count)`,
+  addMany: `(from, count, cloud) =>
+    cloud.merge('set', cloud.lattice.set(Array.from({ length: count }, (_, n) => 'user-' + (from + n))))`,
   getMany: `async (count, together, cloud) => {
     for (let from = 0; from < count; from += together) {
       await cloud.get(Array.from({ length: together }, (_, n) => 'key-' + (from + n)));
@@ -116,6 +118,16 @@ const loads: readonly Load[] = [
         await api.send('PUT', 'keys/large', { value });
         await api.send('GET', 'keys/large');
         await invoke('echo', { value });
+      }),
+  },
+  {
+    name: 'a set of 250,000 grows and is read',
+    prepare: ({ invoke }) =>
+      repeat(5, (n) => invoke('addMany', { from: n * 50_000, count: 50_000 })),
+    run: ({ api, invoke }) =>
+      repeat(5, async (n) => {
+        await invoke('addMany', { from: 250_000 + n, count: 1 });
+        await api.send('GET', 'keys/set');
       }),
   },
   {
