@@ -7,8 +7,9 @@ import { lineLog, readWorkerStart, runWorker, WATCHDOG_FD } from '@stormglass/no
 import { createWorkerRoles } from '@stormglass/runtime';
 import { warmUp } from './warm-up.ts';
 
-/** What idle functions may keep in a worker: with the cache, well below what the watchdog allows. */
-const WARM_MB_MAX = 384;
+/** The memory that idle functions keep in a large worker. With the cache, less than the watchdog allows. */
+const WARM_BYTES_MAX = 384 * 2 ** 20;
+const LARGE_WORKER_BYTES = 512 * 2 ** 20;
 
 /** Resolves when the process is ready to become a worker. */
 export async function startWorker(): Promise<void> {
@@ -19,10 +20,14 @@ export async function startWorker(): Promise<void> {
     log: lineLog,
     exit: (code) => process.exit(code),
     createRoles: (setup, guard) => {
-      const limits = { watch: watchdog.watch, warmMbMax: WARM_MB_MAX / setup.executors.length };
+      const warmLimit = {
+        bytesMax: WARM_BYTES_MAX / setup.executors.length,
+        fromRssBytes: LARGE_WORKER_BYTES,
+      };
       const roles = createWorkerRoles({
         ...setup,
-        createHost: (executor) => guard(createIsolateHost({ executor, ...limits })),
+        createHost: (executor) =>
+          guard(createIsolateHost({ executor, watch: watchdog.watch, warmLimit })),
       });
       return {
         all: roles.all,

@@ -23,7 +23,7 @@ export class FunctionInstances<Call> {
   readonly waiting = new Set<Call>();
   /** The pool's use counter at this function's last use, for LRU eviction. */
   lastUse = 0;
-  /** The memory of its heavy isolates when last measured; `undefined` if a call has ended since. */
+  /** The memory of its idle, heavy isolates when last measured; `undefined` if a call has ended since. */
   heavyBytes: number | undefined;
   /** An attempt to open another instance is scheduled for the next turn. */
   isGrowing = false;
@@ -112,24 +112,33 @@ const HEAVY_BYTES_MIN = 4 * 1024 * 1024;
 /** The isolates' memory is measured at most this often. */
 const MEASURE_INTERVAL_MS = 20;
 
-function heavyBytesOf(sandboxes: Iterable<Sandbox>): number {
+function heavyBytesOf<Call>(instances: FunctionInstances<Call>): number {
   let bytes = 0;
-  for (const { memoryBytes } of sandboxes) if (memoryBytes >= HEAVY_BYTES_MIN) bytes += memoryBytes;
+  for (const sandbox of instances.sandboxes) {
+    const idleBytes = instances.isBusy(sandbox) ? 0 : sandbox.memoryBytes;
+    if (idleBytes >= HEAVY_BYTES_MIN) bytes += idleBytes;
+  }
   return bytes;
+}
+
+/** The limit on the memory of idle functions, other than the one called last. */
+export interface WarmLimit {
+  readonly bytesMax: number;
+  /** The limit applies only while the process has at least this much resident memory. */
+  readonly fromRssBytes: number;
 }
 
 export class InstancePool<Call> {
   readonly #sandboxesMax: number;
-  readonly #warmBytesMax: number;
+  readonly #warmLimit: WarmLimit | undefined;
   readonly #functions = new Map<string, FunctionInstances<Call>>();
   #uses = 0;
   #sweep: NodeJS.Timeout | undefined;
   #measuredMs = Number.NEGATIVE_INFINITY;
 
-  /** @param warmBytesMax the memory that functions other than the one called last may keep */
-  constructor(sandboxesMax: number, warmBytesMax: number) {
+  constructor(sandboxesMax: number, warmLimit: WarmLimit | undefined) {
     this.#sandboxesMax = sandboxesMax;
-    this.#warmBytesMax = warmBytesMax;
+    this.#warmLimit = warmLimit;
   }
 
   of(definition: FunctionDefinition): FunctionInstances<Call> {
@@ -171,7 +180,7 @@ export class InstancePool<Call> {
     const nowMs = performance.now();
     if (nowMs - this.#measuredMs < MEASURE_INTERVAL_MS) return;
     this.#measuredMs = nowMs;
-    this.#trimMemory(instances);
+    if (this.#warmLimit !== undefined) this.#trimMemory(instances, this.#warmLimit);
   }
 
   evict(versionId: string): void {
@@ -208,14 +217,14 @@ export class InstancePool<Call> {
   }
 
   /** Without this, idle isolates would fill the worker, and the watchdog would blame a running call. */
-  #trimMemory(spared: FunctionInstances<Call>): void {
+  #trimMemory(spared: FunctionInstances<Call>, { bytesMax, fromRssBytes }: WarmLimit): void {
     const heavy = [...this.#functions.values()].filter(
-      (other) => other !== spared && (other.heavyBytes ??= heavyBytesOf(other.sandboxes)) > 0,
+      (other) => other !== spared && (other.heavyBytes ??= heavyBytesOf(other)) > 0,
     );
     let bytes = 0;
     for (const other of heavy.toSorted((a, b) => b.lastUse - a.lastUse)) {
       bytes += other.heavyBytes ?? 0;
-      if (bytes > this.#warmBytesMax) this.#disposeIdle(other);
+      if (bytes > bytesMax && process.memoryUsage.rss() >= fromRssBytes) this.#disposeIdle(other);
     }
   }
 

@@ -47,11 +47,17 @@ describe('instances', () => {
   const remembers = `let user
     export default async (name, cloud) => { user = name; await cloud.get('x'); return user }`;
 
-  test('[HOST8] functions that keep much memory make way, and small ones stay warm', async () => {
-    const stage = openStage({ warmMbMax: 50 });
+  test.each([
+    ['make way in a large process', 0, 1],
+    ['stay warm in a small process', Infinity, 2],
+  ])('[HOST8] functions that keep much memory %s', async (_name, fromRssBytes, callsOfOldest) => {
+    const stage = openStage({ warmLimit: { bytesMax: 50 * 2 ** 20, fromRssBytes } });
     const keeping = (name: string, megabytes: number) => ({
       ...defineFunction(`const table = new Uint8Array(${megabytes} * 2 ** 20)
-        export default () => { for (const end = Date.now() + 25; Date.now() < end; ); return table[0] += 1 }`),
+        export default () => {
+          for (const end = Date.now() + 25; Date.now() < end; );
+          return table[0] += 1
+        }`),
       name,
     });
     const small = keeping('small', 1);
@@ -60,7 +66,7 @@ describe('instances', () => {
     const calls = [];
     for (const definition of [...large.toReversed(), small])
       calls.push(await stage.result(definition));
-    expect(calls).toEqual([2, 2, 2, 1, 2]);
+    expect(calls).toEqual([2, 2, 2, callsOfOldest, 2]);
   });
 
   test('[HOST1] forty callers at once get their own names', async () => {

@@ -40,7 +40,7 @@ import {
   timeoutFailure,
 } from '../calls/outcomes.ts';
 import { loadBridge } from './bridge-source.ts';
-import { type FunctionInstances, InstancePool } from './instance-pool.ts';
+import { type FunctionInstances, InstancePool, type WarmLimit } from './instance-pool.ts';
 import { type Instance, Sandbox } from './sandbox.ts';
 import type { EntryWatch } from './watched-entry.ts';
 
@@ -55,7 +55,6 @@ import type { EntryWatch } from './watched-entry.ts';
  */
 const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-base-64'];
 const ISOLATES_MAX_DEFAULT = 64;
-const WARM_MB_MAX_DEFAULT = 192;
 /** The watchdog's reports reach other spaces, so they name only the functions of `main`. */
 const UNNAMED = 'A function';
 /** Time limit of entries that run no user code. */
@@ -101,8 +100,8 @@ export interface IsolateHostOptions {
    * 64.
    */
   readonly maxIsolates?: number | undefined;
-  /** Megabytes that the isolates of functions other than the one called last may keep. Default 192. */
-  readonly warmMbMax?: number | undefined;
+  /** Without it, idle isolates are limited only by their number. */
+  readonly warmLimit?: WarmLimit | undefined;
   /** How long a call waits for a free instance before it fails as `overloaded`. Default 10,000. */
   readonly instanceWaitMs?: number | undefined;
   /** Connects the watchdog. Without it, an entry that V8 cannot interrupt blocks the thread indefinitely. */
@@ -258,13 +257,13 @@ class IsolateHost implements FunctionHost {
   constructor({
     executor,
     maxIsolates = ISOLATES_MAX_DEFAULT,
-    warmMbMax = WARM_MB_MAX_DEFAULT,
+    warmLimit,
     instanceWaitMs = INSTANCE_WAIT_MS_DEFAULT,
     watch,
   }: IsolateHostOptions) {
     assert(maxIsolates >= 1, `executor ${executor} needs at least one isolate`);
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
-    this.#pool = new InstancePool<ActiveCall>(maxIsolates, warmMbMax * 2 ** 20);
+    this.#pool = new InstancePool<ActiveCall>(maxIsolates, warmLimit);
     this.#instanceWaitMs = instanceWaitMs;
     this.#watch = watch;
     this.#hostCalls = {
