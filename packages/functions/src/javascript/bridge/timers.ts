@@ -111,21 +111,23 @@ function fire(id: number, timer: Timer, nowMs: number): void {
   }
 }
 
+/** Beyond this many timers that are due together, several share a reply. */
+const REPLIES_MAX = 100;
+
 /** Each timer after the first waits for a reply of its own, because microtasks run between replies. */
 function runDue(): void {
   // Timers that are set meanwhile wait until these have run.
   state.wakeUp = { atMs: Number.NEGATIVE_INFINITY };
   const nowMs = state.nowMs();
-  const latestFirst = [...state.timers]
+  const due = [...state.timers]
     .filter(([, { dueMs }]) => dueMs <= nowMs)
-    .toSorted(([, a], [, b]) => a.dueMs - b.dueMs)
-    .toReversed();
+    .toSorted(([, a], [, b]) => a.dueMs - b.dueMs);
+  const perReply = Math.ceil(due.length / REPLIES_MAX);
   const runNext = (): void => {
-    const next = latestFirst.pop();
-    if (next !== undefined) fire(...next, nowMs);
-    if (latestFirst.length === 0) wakeForNext();
+    for (const [id, timer] of due.splice(0, perReply)) fire(id, timer, nowMs);
+    if (due.length === 0) wakeForNext();
   };
-  for (let others = latestFirst.length - 1; others > 0; others -= 1) afterSleep(0, runNext);
+  for (let taken = perReply; taken < due.length; taken += perReply) afterSleep(0, runNext);
   runNext();
 }
 
