@@ -38,7 +38,8 @@ export interface Block {
   readonly needsSync: boolean;
 }
 
-export const CRASH_TERM = 'worker-crashed';
+/** The term of blocks in which a worker crashed or left. */
+export const WORKER_END_TERM = 'worker-crashed';
 
 /** @param keyText the key as JSON text */
 export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
@@ -76,11 +77,13 @@ export function keyTermsOf(events: Buffer): readonly string[] {
   ];
 }
 
-/** Plans and cluster changes are not recorded, except for worker crashes, which affect runs. */
+/** Plans and cluster changes are not recorded, except for the end of a worker and its cache. */
 function isWorthKeeping(entry: LogEntry): boolean {
   if (entry.kind !== 'cluster.changed') return entry.kind !== 'plan.made';
   const event = entry.event();
-  return event.kind === 'cluster.changed' && event.change === 'worker-crashed';
+  return (
+    event.kind === 'cluster.changed' && ['worker-crashed', 'worker-left'].includes(event.change)
+  );
 }
 
 /** A longer run is handed to the history's thread in pieces. */
@@ -117,7 +120,7 @@ export class OpenBlock {
       this.#lastInvocation = invocation;
       if (!this.#started.has(invocation)) this.#terms.add(invocation);
     }
-    if (kind === 'cluster.changed') this.#terms.add(CRASH_TERM);
+    if (kind === 'cluster.changed') this.#terms.add(WORKER_END_TERM);
     const line = `${seq} ${at} ${kind} ${invocation ?? '-'} ${entry.rawText()}`;
     this.#events.add(line);
     this.length += line.length;

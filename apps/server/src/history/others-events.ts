@@ -25,7 +25,7 @@ export interface Span {
   /** Microseconds since 1970; infinite until the run ends. */
   readonly endUs: number;
   /** When each worker last lost its cache before the run. */
-  readonly crashedUs: ReadonlyMap<WorkerId, number>;
+  readonly cacheLostUs: ReadonlyMap<WorkerId, number>;
 }
 
 /** The versions that the run read, by key. Each sibling is listed separately. */
@@ -98,7 +98,7 @@ function heldBefore(
   store: BlockStore,
   key: Key,
   changes: readonly StoredEvent[],
-  { first, crashedUs }: Span,
+  { first, cacheLostUs }: Span,
 ): readonly HeldBefore[] {
   const isEarlier = ({ timeUs }: StoredEvent): boolean => timeUs < first.timeUs;
   const reads = eventsOfKey(store, 'read', key, { last: first.block })
@@ -114,7 +114,7 @@ function heldBefore(
       held.set(place, { key, place, version: after, preview, invocation });
     }
     const cached = event.epochMs === first.epochMs ? cachedAfter(event) : undefined;
-    if (cached === undefined || event.timeUs < (crashedUs.get(cached.worker) ?? 0)) continue;
+    if (cached === undefined || event.timeUs < (cacheLostUs.get(cached.worker) ?? 0)) continue;
     held.set(cached.worker, { key, place: cached.worker, version: cached.version });
   }
   return [...held.values()].filter(({ version }) => Object.keys(version).length > 0);

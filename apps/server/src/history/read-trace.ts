@@ -4,7 +4,7 @@
 import type { EventKind, EventRecord, HeldBefore } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
-import { CRASH_TERM } from './block.ts';
+import { WORKER_END_TERM } from './block.ts';
 import { othersOf } from './others-events.ts';
 import type { RunRecord } from './run-record.ts';
 import { eventsOfRun, eventsWith, type StoredEvent } from './stored-events.ts';
@@ -34,27 +34,31 @@ export function textOfTrace(trace: Trace, withKeys: boolean): TraceText {
     : { epochMs: trace.epochMs, kinds, events: JSON.stringify(own) };
 }
 
-/** Blocks with crashes that are looked at, from the end of a run backwards. */
-const CRASH_BLOCKS_MAX = 100;
+/** Blocks with the end of a worker that are looked at, from the end of a run backwards. */
+const WORKER_END_BLOCKS_MAX = 100;
 
-interface Crash {
+/** A worker crashed or left. Its id may join again, with an empty cache. */
+interface WorkerEnd {
+  readonly isCrash: boolean;
   readonly event: StoredEvent;
   readonly worker: WorkerId;
 }
 
 /** Oldest first. */
-function crashesIn(store: BlockStore, first: number, last: number): readonly Crash[] {
-  return [...store.withTerm(CRASH_TERM, first, last).take(CRASH_BLOCKS_MAX)]
+function workerEndsIn(store: BlockStore, first: number, last: number): readonly WorkerEnd[] {
+  return [...store.withTerm(WORKER_END_TERM, first, last).take(WORKER_END_BLOCKS_MAX)]
     .toReversed()
     .flatMap((block) => eventsWith(store, block, ' cluster.changed - {'))
     .flatMap((event) => {
       const record = event.record();
-      return record.kind === 'cluster.changed' ? [{ event, worker: record.id }] : [];
+      return record.kind === 'cluster.changed'
+        ? [{ event, worker: record.id, isCrash: record.change === 'worker-crashed' }]
+        : [];
     });
 }
 
 /** Whether the attempt running at the time of the crash had a node on the crashed worker. */
-function hasHit({ event, worker }: Crash, own: readonly StoredEvent[]): boolean {
+function hasHit({ event, worker }: WorkerEnd, own: readonly StoredEvent[]): boolean {
   const last = own
     .findLast(({ kind, seq }) => seq < event.seq && kind.startsWith('invocation.'))
     ?.record();
@@ -76,24 +80,24 @@ export function readTrace(
   if (first === undefined) return { events: [] };
   const epochMs = first.epochMs + store.clocksOf(first.block).driftMs;
   const end = own.findLast(({ kind }) => kind === 'invocation.finished');
-  const crashes = crashesIn(
+  const workerEnds = workerEndsIn(
     store,
     withKeys ? store.oldest : first.block,
     end?.block ?? store.newest,
   ).filter(({ event }) => event.epochMs === first.epochMs);
   const events = [
     ...own.map(({ record }) => record()),
-    ...crashes
-      .filter((crash) => hasHit(crash, own))
+    ...workerEnds
+      .filter((ended) => ended.isCrash && hasHit(ended, own))
       .map(({ event }) => ({ ...event.record(), invocation: run.id })),
   ];
   if (!withKeys) return { epochMs, events: events.toSorted(inLogOrder) };
-  const crashedUs = new Map(
-    crashes
+  const cacheLostUs = new Map(
+    workerEnds
       .filter(({ event }) => event.seq < first.seq)
       .map(({ event, worker }) => [worker, event.timeUs]),
   );
-  const others = othersOf(store, own, { first, endUs: end?.timeUs ?? Infinity, crashedUs });
+  const others = othersOf(store, own, { first, endUs: end?.timeUs ?? Infinity, cacheLostUs });
   const foreign = others.events.map(({ record }) => ({ ...record(), of: 'others' as const }));
   return {
     epochMs,
