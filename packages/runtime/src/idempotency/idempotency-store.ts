@@ -2,7 +2,7 @@
  * A storage node's recorded answers, by idempotency key. The records are on disk, and only their index is
  * in memory. They are limited by age, number and size; the oldest are evicted first.
  */
-import type { Failure, SpaceId } from '@stormglass/core';
+import { type Failure, type SpaceId, totalLength } from '@stormglass/core';
 import { ANSWER_LIFE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
@@ -32,7 +32,7 @@ export interface IdempotencyStoreOptions {
 /** Limits for one page of the scan that rebuilds the index. */
 const STEP = { limit: 200, bytesMax: 1024 * 1024 };
 const INDEXED_PER_TURN_MAX = 2_000;
-/** Between the steps of the rebuilding, which leaves the cores to starting workers and to requests. */
+/** The pause between two steps of a rebuilding that nobody waits for. It leaves the cores to requests. */
 const PAUSE_MS = 40;
 
 export class IdempotencyStore {
@@ -147,14 +147,16 @@ export class IdempotencyStore {
     do {
       const page = await store.scan({ prefix, after, ...STEP, onDamaged });
       for (const { key, bytes } of page) note(key, codec.decode(bytes).keptAtMs, bytes.length);
-      if (page.length === STEP.limit) await this.#pause();
+      const pageBytes = totalLength(page.map(({ bytes }) => bytes));
+      if (page.length === STEP.limit || pageBytes >= STEP.bytesMax) await this.#pause();
       after = page.at(-1)?.key;
     } while (after !== undefined && !this.#isClosed);
     return found;
   }
 
   #pause(): Promise<void> {
-    return new Promise((resolve) => this.#options.timers.after(PAUSE_MS, resolve));
+    const pauseMs = this.#afterIndexed.length === 0 ? PAUSE_MS : 0;
+    return new Promise((resolve) => this.#options.timers.after(pauseMs, resolve));
   }
 
   #removeRecords(keys: readonly string[]): Promise<void> {
