@@ -81,7 +81,7 @@ const roleZones: readonly Zone[] = roles.map((role) => ({
     turns,
     messaging,
     ...(role === 'gateway' || role === 'storage' ? [idempotency] : []),
-    ...(role === 'storage' ? [encoding] : []),
+    ...(role === 'storage' || role === 'cache' ? [encoding] : []),
     ...(role === 'scheduler' ? [records] : []),
   ],
   outside: ['@stormglass/core', '@stormglass/contract', ...purePackages],

@@ -11,7 +11,7 @@ const ELEMENT_BYTES = 64;
 /** V8 answers at once for a string of one byte a character. */
 const beyondLatin1 = /[\u0100-\uffff]/;
 
-/** What `encodedBytes` leaves out: one character beyond Latin-1 makes every character take two bytes. */
+/** Bytes that `encodedBytes` leaves out: one character beyond Latin-1 makes every character take two. */
 const secondBytesOf = (text: string | null): number =>
   text !== null && beyondLatin1.test(text) ? text.length : 0;
 
