@@ -53,3 +53,30 @@ test('among many puts, one on a counter that the cache holds can be caught', asy
   const { invocation, session } = answer;
   expect((await api.http.get(`/api/v1/invocations/${invocation}`)).body).toMatchObject({ session });
 });
+
+for (const consistency of ['lww', 'causal'] as const) {
+  test(`at ${consistency} a large set keeps what many add at once, also after a delete`, async ({
+    api,
+    unique,
+  }) => {
+    const [name, key] = [unique('add'), unique('members')];
+    await api.putFunction(
+      name,
+      `export default (key, from, count, cloud) =>
+        cloud.merge(key, cloud.lattice.set(Array.from({ length: count }, (_, n) => from + n)))`,
+      LIMITS,
+    );
+    const add = (from: number, count: number) =>
+      api.invokeFunction(name, { key, from, count }, { consistency });
+    for (const first of [0, 10_000]) {
+      await add(first, 1_000);
+      for (let from = first + 1_000; from < first + 1_040; from += 8)
+        await Promise.all(Array.from({ length: 8 }, (_, n) => add(from + n, 1)));
+      const { value } = (await api.http.get<{ value: number[] }>(`/api/v1/keys/${key}`)).body;
+      expect(value.toSorted((a, b) => a - b)).toEqual(
+        Array.from({ length: 1_040 }, (_, n) => first + n),
+      );
+      await api.http.send('DELETE', `/api/v1/keys/${key}`);
+    }
+  });
+}

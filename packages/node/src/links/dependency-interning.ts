@@ -4,15 +4,9 @@
  *
  * The number travels inside the set, under the empty key, which is not a valid user key.
  */
-import {
-  type Capsule,
-  type CapsuleOrAbsent,
-  type Dependencies,
-  type Key,
-  must,
-  withDependencies,
-} from '@stormglass/core';
+import { type Dependencies, type Key, must, withDependencies } from '@stormglass/core';
 import type { RoleMessage } from '@stormglass/runtime';
+import { withEachCapsule } from './message-capsules.ts';
 
 const MARK: Key = '';
 const NUMBER = 'number';
@@ -121,28 +115,4 @@ export class DependencyDecoder {
     this.#known.add(number, set);
     return set;
   };
-}
-
-/** Maps the capsules in messages from storage or the scheduler to a cache. Other messages are unchanged. */
-function withEachCapsule(message: RoleMessage, change: (capsule: Capsule) => Capsule): RoleMessage {
-  const inPlace = (found: CapsuleOrAbsent): CapsuleOrAbsent =>
-    found === 'absent' ? found : change(found);
-  const ofKeys = (writes: readonly (readonly [Key, Capsule])[]): [Key, Capsule][] =>
-    writes.map(([key, capsule]) => [key, change(capsule)]);
-  switch (message.type) {
-    case 'storage.get-result':
-      return message.found === 'absent' ? message : { ...message, found: inPlace(message.found) };
-    case 'cache.update':
-      return { ...message, capsule: change(message.capsule) };
-    case 'cache.updates':
-      return { ...message, writes: ofKeys(message.writes) };
-    case 'cache.registered':
-      return message.newer.length === 0 ? message : { ...message, newer: ofKeys(message.newer) };
-    case 'cache.finish':
-      return message.committed.length === 0
-        ? message
-        : { ...message, committed: ofKeys(message.committed) };
-    default:
-      return message;
-  }
 }

@@ -21,6 +21,7 @@ import { DependencyDecoder, DependencyEncoder } from './dependency-interning.ts'
 import { FRAME_BYTES_MAX, FrameDecoder, FrameEncoder } from './frame-codec.ts';
 import { isShortStart, PlanDecoder, PlanEncoder, type ShortStart } from './plan-interning.ts';
 import { isLargeSession, SessionAssembly, splitSession } from './session-parts.ts';
+import { SetDeltaDecoder, SetDeltaEncoder } from './set-deltas.ts';
 
 /** The link is closed when more bytes than this wait for the peer to read them. */
 const LINK_BACKLOG_BYTES_MAX = 256 * 1024 * 1024;
@@ -72,6 +73,8 @@ const notifications: ReadonlySet<RoleMessage['type']> = new Set([
   'cache.updates',
 ]);
 
+const isHeartbeat = ({ type }: LinkFrame): boolean => type === 'ping' || type === 'pong';
+
 const messageOf = (cause: unknown): string =>
   cause instanceof Error ? cause.message : String(cause);
 
@@ -94,6 +97,10 @@ export class SocketLink {
   readonly #planDecoder = new PlanDecoder();
   readonly #dependencyEncoder = new DependencyEncoder();
   readonly #dependencyDecoder = new DependencyDecoder();
+  /** Absent between workers, where no heartbeats would let sets be forgotten. */
+  readonly #setDeltas:
+    | { readonly encoder: SetDeltaEncoder; readonly decoder: SetDeltaDecoder }
+    | undefined;
   /** The session that is arriving in parts, and the socket's byte count at its first part. */
   #incoming: { readonly assembly: SessionAssembly; readonly fromByte: number } | undefined;
   #receive: LinkListener['received'];
@@ -120,6 +127,7 @@ export class SocketLink {
     { side, spin = NO_SPIN, busyWait = new BusyWait() }: LinkOptions = {},
   ) {
     this.#side = side;
+    this.#setDeltas = side && { encoder: new SetDeltaEncoder(), decoder: new SetDeltaDecoder() };
     this.#socket = socket;
     this.#listener = listener;
     this.#receive = listener.received;
@@ -190,6 +198,7 @@ export class SocketLink {
         this.#planEncoder.forget(frame.message);
       }
       this.#dependencyEncoder.forget();
+      this.#setDeltas?.encoder.forget();
       if ('causes' in frame && frame.causes !== undefined)
         this.#sentCauses?.markUnsent(frame.causes);
       this.#listener.refused(frame, cause);
@@ -200,6 +209,7 @@ export class SocketLink {
       this.#outgoingBytes += bytes.length;
     }
     if (isRequest(frame)) this.#outgoingRequests += 1;
+    else if (isHeartbeat(frame)) this.#setDeltas?.encoder.noteHeartbeat();
     this.#schedule();
   }
 
@@ -310,7 +320,8 @@ export class SocketLink {
     return { type, to, message: this.#packedMessage(message), causes };
   }
 
-  #packedMessage(message: RoleMessage): object {
+  #packedMessage(whole: RoleMessage): object {
+    const message = this.#setDeltas?.encoder.convert(whole) ?? whole;
     if (this.#side !== 'server') return packedMessage(message);
     if (message.type === 'executor.start') return this.#planEncoder.encode(message);
     const shortened = this.#dependencyEncoder.encode(message);
@@ -333,6 +344,19 @@ export class SocketLink {
     if (parsed.success) return parsed.data;
     this.close(`Not a frame of this protocol: ${parsed.error.message}`);
     return undefined;
+  }
+
+  #withWholeSets(frame: LinkFrame): LinkFrame | undefined {
+    const decoder = this.#setDeltas?.decoder;
+    if (isHeartbeat(frame)) decoder?.noteHeartbeat();
+    if (decoder === undefined || frame.type !== 'message') return frame;
+    try {
+      const message = decoder.convert(frame.message);
+      return message === frame.message ? frame : { ...frame, message };
+    } catch (cause) {
+      this.close(`Not a frame of this protocol: ${messageOf(cause)}`);
+      return undefined;
+    }
   }
 
   #schedule(): void {
@@ -396,8 +420,9 @@ export class SocketLink {
     let messages = 0;
     let requests = 0;
     for (const received of frames) {
-      const frame =
+      const parsed =
         this.#side === 'worker' ? this.#trustedFrame(received) : this.#checkedFrame(received);
+      const frame = parsed && this.#withWholeSets(parsed);
       if (frame === undefined) return delivered;
       // Only messages affect spinning; heartbeats and events do not indicate a waiting caller.
       if (frame.type === 'message') {

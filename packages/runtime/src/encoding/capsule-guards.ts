@@ -20,6 +20,12 @@ export function isDependencies(value: unknown): value is Dependencies {
   return true;
 }
 
+export function isTextSet(value: unknown): value is ReadonlySet<string> {
+  if (!(value instanceof Set)) return false;
+  for (const element of value) if (typeof element !== 'string') return false;
+  return true;
+}
+
 function isRegisterWrite(written: unknown): written is RegisterWrite {
   if (typeof written !== 'object' || written === null) return false;
   const {

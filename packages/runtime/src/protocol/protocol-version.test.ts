@@ -12,6 +12,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   10: 'e3711063',
   11: 'c572ba07',
   12: '6cf65ca4',
+  13: 'efc7f2a9',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

@@ -6,11 +6,12 @@
  * 10: numbered separately; messages and fields use the terms of the glossary.
  * 11: spaces; the storage messages' `space` is now `keyspace`.
  * 12: `cache.registered` may postpone keys.
+ * 13: a large set may travel as a delta.
  */
-export const PROTOCOL_VERSION = 12;
+export const PROTOCOL_VERSION = 13;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
-const PROTOCOL_VERSION_MIN = 12;
+const PROTOCOL_VERSION_MIN = 13;
 
 /** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
 export function protocolMismatch(version: number): string | undefined {

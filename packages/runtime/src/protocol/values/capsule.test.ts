@@ -29,3 +29,9 @@ test.each([
   const right = { ...wrong, dependencies: NO_DEPENDENCIES };
   expect(capsule.safeParse({ kind: 'register', writes: [right] }).success).toBe(true);
 });
+
+test('[WIRE3] a set has only texts', () => {
+  const set = { kind: 'set', epoch: 0, clock: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
+  const isTaken = (elements: unknown) => capsule.safeParse({ ...set, elements }).success;
+  expect([new Set(['1']), new Set(['1', 2]), ['1']].map(isTaken)).toEqual([true, false, false]);
+});

@@ -4,7 +4,12 @@
 import * as z from 'zod';
 import { nested } from '@stormglass/contract';
 import type { Capsule, Dependencies, RegisterWrite, VectorClock } from '@stormglass/core';
-import { isDependencies, isPlainRegister, isVectorClock } from '../../encoding/capsule-guards.ts';
+import {
+  isDependencies,
+  isPlainRegister,
+  isTextSet,
+  isVectorClock,
+} from '../../encoding/capsule-guards.ts';
 
 /**
  * Validated in place, because `z.map` would copy. The writes of a session depend on each other, so
@@ -12,6 +17,7 @@ import { isDependencies, isPlainRegister, isVectorClock } from '../../encoding/c
  */
 export const vectorClock = z.custom<VectorClock>(isVectorClock, 'Expected a clock');
 export const dependencies = z.custom<Dependencies>(isDependencies, 'Expected dependencies');
+const elements = z.custom<ReadonlySet<string>>(isTextSet, 'Expected a set of texts');
 
 const registerWrite: z.ZodType<RegisterWrite> = z.object({
   writer: z.string(),
@@ -33,7 +39,7 @@ const anyCapsule: z.ZodType<Capsule> = z.discriminatedUnion('kind', [
     ...afterDelete,
     shares: z.map(z.string(), z.object({ up: z.number(), down: z.number() })),
   }),
-  z.object({ kind: z.literal('set'), ...metadata, ...afterDelete, elements: z.set(z.string()) }),
+  z.object({ kind: z.literal('set'), ...metadata, ...afterDelete, elements }),
   z.object({
     kind: z.literal('map'),
     ...metadata,

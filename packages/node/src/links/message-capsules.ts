@@ -1,0 +1,32 @@
+/**
+ * Finds the capsules in role messages, for the encodings that shorten them on a link.
+ */
+import type { Capsule, Key } from '@stormglass/core';
+import type { RoleMessage } from '@stormglass/runtime';
+
+/** Maps the capsules in messages from storage or the scheduler to a cache. Other messages are unchanged. */
+export function withEachCapsule(
+  message: RoleMessage,
+  change: (capsule: Capsule, key: Key) => Capsule,
+): RoleMessage {
+  const ofKeys = (writes: readonly (readonly [Key, Capsule])[]): [Key, Capsule][] =>
+    writes.map(([key, capsule]) => [key, change(capsule, key)]);
+  switch (message.type) {
+    case 'storage.get-result':
+      return message.found === 'absent'
+        ? message
+        : { ...message, found: change(message.found, message.key) };
+    case 'cache.update':
+      return { ...message, capsule: change(message.capsule, message.key) };
+    case 'cache.updates':
+      return { ...message, writes: ofKeys(message.writes) };
+    case 'cache.registered':
+      return message.newer.length === 0 ? message : { ...message, newer: ofKeys(message.newer) };
+    case 'cache.finish':
+      return message.committed.length === 0
+        ? message
+        : { ...message, committed: ofKeys(message.committed) };
+    default:
+      return message;
+  }
+}
