@@ -39,6 +39,7 @@ import {
   settledOutcome,
   timeoutFailure,
 } from '../calls/outcomes.ts';
+import { alignedTimeoutMs } from './aligned-timeout.ts';
 import { loadBridge } from './bridge-source.ts';
 import { type FunctionInstances, InstancePool, type WarmLimit } from './instance-pool.ts';
 import { type Instance, Sandbox } from './sandbox.ts';
@@ -435,10 +436,11 @@ class IsolateHost implements FunctionHost {
     const isSliced = !isLoad || definition.space !== undefined;
     const isCutOff = isSliced && sliceMs < leftMs;
     const cpuBeforeMs = isCutOff && definition.space !== undefined ? threadCpuMs() : undefined;
-    const timeoutMs = isCutOff ? sliceMs : leftMs;
+    const limitMs = alignedTimeoutMs(enteredMs, leftMs);
+    const timeoutMs = isCutOff ? sliceMs : limitMs;
     // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
     // disposing of an isolate with many pending requests is slow.
-    this.#watch?.enter(id, leftMs, definition.space === undefined ? definition.name : UNNAMED);
+    this.#watch?.enter(id, limitMs, definition.space === undefined ? definition.name : UNNAMED);
     try {
       action(timeoutMs);
       if (cpuBeforeMs !== undefined) active.charge(threadCpuMs() - cpuBeforeMs);
