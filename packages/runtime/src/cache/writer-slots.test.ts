@@ -9,6 +9,7 @@ import {
   siblingsOf,
   valueOf,
   versionOf,
+  writesToCommit,
 } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -252,3 +253,19 @@ test.each(['forPut', 'forMerge'] as const)(
     expect([slot.writer, writers.count(slot)]).toEqual(['w1.1', 7_000_001]);
   },
 );
+
+test('[CACHE36] a merge does not inherit what its writer depended on long ago', () => {
+  const cache = new CacheStage({ registration: 1, trace: false });
+  // Enough keys for the cache to forget the stable clocks of the evicted ones.
+  const sizes = Array.from({ length: 1_100 }, (_, n) => {
+    const put = cache.write(cache.session('causal', `i${n}`), `item${n}`, PUT);
+    const session = cache.write(put, 'top', { type: 'merge', operand: { kind: 'max', max: n } });
+    cache.finish(session.invocation, [...writesToCommit(session)]);
+    cache.advance(200);
+    cache.registered({ stable: session.causalContext });
+    cache.cache.evict(`item${n}`);
+    cache.sent.length = 0;
+    return session.causalContext.size;
+  });
+  expect(Math.max(...sizes)).toBe(2);
+});

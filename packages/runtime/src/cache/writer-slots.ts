@@ -9,16 +9,19 @@ import {
   type Capsule,
   type CounterShare,
   COUNTS_PER_INCARNATION,
-  encodedBytes,
+  dependenciesOf,
   type HybridTimestamp,
   InFlightMap,
   joinCopies,
   type Key,
+  NO_DEPENDENCIES,
   type NodeId,
   type VectorClock,
   versionOf,
+  withDependencies,
   type WriterId,
 } from '@stormglass/core';
+import { memoryBytesOf } from '../encoding/capsule-size.ts';
 import { PUBLISHED_BYTES_MAX } from '../limits.ts';
 
 /** The node of an attempt that holds a slot. */
@@ -54,7 +57,15 @@ export interface Dot {
   readonly counter: number;
 }
 
+/** The join of one writer's committed merges into a key, without dependencies. */
+interface Published {
+  readonly capsule: Capsule;
+  readonly bytes: number;
+}
+
 const ZERO_SHARE: CounterShare = { up: 0, down: 0 };
+/** Estimated overhead of a {@link Published} beyond key and value: its objects, clock and maps. */
+const PUBLISHED_ENTRY_BYTES = 1_000;
 
 export class WriterSlots {
   readonly #writerIds: WriterId[];
@@ -63,8 +74,8 @@ export class WriterSlots {
   #firstIndex = 0;
   /** Slots by key, indexed like `#writerIds`. */
   readonly #slots = new InFlightMap<Key, (WriterSlot | undefined)[]>();
-  /** By key and writer, the join of all committed merges into a set, a map or a maximum. */
-  readonly #published = new Map<Key, Map<WriterId, Capsule>>();
+  /** By key and writer, for sets, maps and maxima. */
+  readonly #published = new Map<Key, Map<WriterId, Published>>();
   #publishedBytes = 0;
 
   /** @param writer the first id, which an earlier process may have used */
@@ -132,12 +143,15 @@ export class WriterSlots {
     return (cached.epoch === epoch ? cached.shares.get(writer) : undefined) ?? ZERO_SHARE;
   }
 
-  /** A capsule that includes the writer's earlier merges into a set, a map or a maximum. */
+  /**
+   * A capsule that includes the writer's earlier merges into a set, a map or a maximum. Its dependencies
+   * are those of the cached version, which contains these merges and is pruned as they become stable.
+   */
   published({ key, writer }: WriterSlot, cached: Capsule | undefined): Capsule | undefined {
-    const published = this.#published.get(key)?.get(writer);
-    if (published !== undefined) return published;
+    const own = this.#published.get(key)?.get(writer)?.capsule;
     // Merges of an earlier process, or dropped for memory, are contained in the cached version.
-    return versionOf(cached).has(writer) ? cached : undefined;
+    if (own === undefined) return versionOf(cached).has(writer) ? cached : undefined;
+    return cached === undefined ? own : withDependencies(own, () => dependenciesOf(cached));
   }
 
   /** Records that the attempt's write of the key is durable. */
@@ -212,12 +226,16 @@ export class WriterSlots {
   }
 
   #remember({ key, writer }: WriterSlot, capsule: Capsule): void {
-    const byWriter = this.#published.get(key) ?? new Map<WriterId, Capsule>();
+    const byWriter = this.#published.get(key) ?? new Map<WriterId, Published>();
     this.#published.set(key, byWriter);
     const before = byWriter.get(writer);
-    const after = joinCopies(before, capsule);
-    byWriter.set(writer, after);
-    this.#publishedBytes += encodedBytes(after) - (before === undefined ? 0 : encodedBytes(before));
+    const after = joinCopies(
+      before?.capsule,
+      withDependencies(capsule, () => NO_DEPENDENCIES),
+    );
+    const bytes = PUBLISHED_ENTRY_BYTES + key.length + memoryBytesOf(after);
+    byWriter.set(writer, { capsule: after, bytes });
+    this.#publishedBytes += bytes - (before?.bytes ?? 0);
     if (this.#publishedBytes <= PUBLISHED_BYTES_MAX) return;
     this.#published.clear();
     this.#publishedBytes = 0;
