@@ -6,6 +6,7 @@ import {
   type DagEdge,
   type DagNode,
   decodeSessionToken,
+  type Dependencies,
   type EncodedValue,
   type ExecutorId,
   fail,
@@ -17,6 +18,7 @@ import {
   levelTraits,
   MAIN_SPACE,
   must,
+  NO_DEPENDENCIES,
   type NodeId,
   type ProtocolStrategies,
   type Result,
@@ -138,6 +140,7 @@ export class LocalAttempt {
   readonly #definitions: ReadonlyMap<NodeId, FunctionDefinition>;
   readonly #outgoing: Neighbours['outgoing'];
   readonly #incoming: Neighbours['incoming'];
+  #token: Result<SessionToken> | undefined;
   #continued: Session | undefined;
 
   constructor(
@@ -176,14 +179,33 @@ export class LocalAttempt {
 
   /** The session of the source nodes. Fails if the session token is unreadable or of another space. */
   firstSession(): Result<Session> {
-    const { session, sessionToken, clusterStart } = this.start;
-    if (sessionToken === undefined) return succeed(session);
-    if (this.#continued !== undefined) return succeed(this.#continued);
-    const token = decodeSessionToken(sessionToken, clusterStart);
-    if (token === undefined) return fail(unreadableToken(sessionToken));
-    if (!isTokenOf(this.space ?? MAIN_SPACE, token)) return fail(FOREIGN_TOKEN);
-    this.#continued = startSession({ ...session, token });
+    const { session } = this.start;
+    const token = this.#decodedToken();
+    if (token === undefined) return succeed(session);
+    if (!token.ok) return token;
+    this.#continued ??= startSession({ ...session, token: token.value });
     return succeed(this.#continued);
+  }
+
+  /** The causal context of the session token; empty without a valid one. */
+  tokenContext(): Dependencies {
+    const token = this.#decodedToken();
+    return token?.ok === true ? token.value.causalContext : NO_DEPENDENCIES;
+  }
+
+  /** Takes effect only before the first call of {@link firstSession}. */
+  replaceTokenContext(causalContext: Dependencies): void {
+    if (this.#token?.ok === true) this.#token = succeed({ ...this.#token.value, causalContext });
+  }
+
+  #decodedToken(): Result<SessionToken> | undefined {
+    const { sessionToken, clusterStart } = this.start;
+    if (sessionToken === undefined || this.#token !== undefined) return this.#token;
+    const token = decodeSessionToken(sessionToken, clusterStart);
+    if (token === undefined) this.#token = fail(unreadableToken(sessionToken));
+    else if (isTokenOf(this.space ?? MAIN_SPACE, token)) this.#token = succeed(token);
+    else this.#token = fail(FOREIGN_TOKEN);
+    return this.#token;
   }
 
   /** Whether the attempt makes progress here, or is about to. */

@@ -178,7 +178,7 @@ const storageClearAnswers = z.object({
 /** Drops the registration of a lost cache. */
 const storageForget = z.object({ type: z.literal('storage.forget'), cache: z.string() });
 
-/** Requests the stable clocks of keys on which the sender's values depend. Answered with `storage.stable`. */
+/** Requests the stable clocks of keys on which values or a session depend. Answered with `storage.stable`. */
 const storageStability = z.object({
   type: z.literal('storage.stability'),
   request: z.number(),

@@ -39,7 +39,7 @@ export class ExecutorStage extends RoleStage {
       worker,
       incarnation: 1,
       ports,
-      storages: ['s1', 's2'],
+      ring: { nodes: ['s1', 's2'], ownerOf: () => 's1' },
       host: this.#host,
     });
     this.session = startSession({ invocation: 'i1', attempt: 1, level });

@@ -114,7 +114,7 @@ export class SimWorker {
       incarnation: this.incarnation,
       worker: this.#worker.id,
       ports,
-      storages: scenario.storages,
+      ring: this.#deps.ring,
       host: planted?.host?.(host) ?? host,
       strategies: planted?.strategies,
     });

@@ -1,0 +1,71 @@
+import { clockOf, decodeSessionToken, encodeSessionToken, must } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { ExecutorStage } from '../testkit/executor-stage.ts';
+
+const VERSION = clockOf([['w1.1', 5]]);
+const KEYS = Array.from({ length: 1_200 }, (_, n) => `k${n}`);
+
+/** Starts an invocation that continues a session with these keys in its context. */
+function continueSession(stage: ExecutorStage, keys: readonly string[], invocation = 'i1'): void {
+  const session = { ...stage.session, invocation };
+  const causalContext = new Map(keys.map((key) => [key, VERSION]));
+  stage.start({ session, sessionToken: encodeSessionToken({ ...session, causalContext }) });
+}
+
+function replyStable(stage: ExecutorStage, isStable: (key: string) => boolean): void {
+  for (const { request, keys } of stage.take('storage.stability')) {
+    const clockFor = (key: string) => (isStable(key) ? VERSION : clockOf([['w1.1', 4]]));
+    const stable = new Map(keys.map((key) => [key, clockFor(key)]));
+    stage.executor.receive({ type: 'storage.stable', request, stable });
+  }
+}
+
+/** Lets the function return without touching a key, and returns the keys that its token would name. */
+function keysPassedOn(stage: ExecutorStage): string[] {
+  must(stage.calls.at(-1), 'it was called').finished({ status: 'returned', value: '1' });
+  const { session } = must(stage.take('executor.trigger')[0], 'it has triggered');
+  return [...(decodeSessionToken(encodeSessionToken(session))?.causalContext.keys() ?? [])];
+}
+
+test('[EXEC9] stable versions leave a session, also where no function touches a key', () => {
+  const stage = new ExecutorStage('w1', 'causal');
+  continueSession(stage, KEYS);
+  expect(stage.calls).toEqual([]);
+  replyStable(stage, (key) => key !== 'k700');
+  expect(keysPassedOn(stage)).toEqual(['k700']);
+});
+
+test('[EXEC9] a small session begins at once', () => {
+  const stage = new ExecutorStage('w1', 'causal');
+  continueSession(stage, KEYS.slice(0, 32));
+  expect(stage.take('storage.stability')).toEqual([]);
+  expect(keysPassedOn(stage)).toHaveLength(32);
+});
+
+test('[EXEC9] without a reply the session begins whole, and counts as busy until then', () => {
+  const stage = new ExecutorStage('w1', 'causal');
+  continueSession(stage, KEYS);
+  stage.executor.receive({ type: 'executor.probe', invocation: 'i1', attempt: 1 });
+  expect(stage.take('scheduler.progress')).toMatchObject([{ isBusy: true }]);
+  stage.advance(250);
+  expect(keysPassedOn(stage)).toHaveLength(KEYS.length);
+});
+
+test('[EXEC9] asking pauses after little was stable', () => {
+  const stage = new ExecutorStage('w1', 'causal');
+  continueSession(stage, KEYS);
+  replyStable(stage, () => false);
+  continueSession(stage, KEYS, 'i2');
+  expect(stage.calls).toHaveLength(2);
+  stage.advance(100);
+  continueSession(stage, KEYS, 'i3');
+  expect(stage.take('storage.stability')).not.toEqual([]);
+});
+
+test('[EXEC9] an attempt that is cancelled while storage is asked never begins', () => {
+  const stage = new ExecutorStage('w1', 'causal');
+  continueSession(stage, KEYS);
+  stage.executor.receive({ type: 'executor.cancel', invocation: 'i1', attempt: 1 });
+  replyStable(stage, () => true);
+  expect(stage.calls).toEqual([]);
+});

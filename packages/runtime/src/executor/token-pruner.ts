@@ -1,0 +1,84 @@
+/**
+ * Asks storage which versions of a continued session are stable, so that the session can begin without
+ * them. A cache prunes only keys that it holds, and only in branches that read or write: the other entries
+ * would stay in the token for ever.
+ */
+import { type Dependencies, type Key, type VectorClock, withoutStable } from '@stormglass/core';
+import { READS_PER_TURN_MAX } from '../limits.ts';
+import { Requests } from '../messaging/requests.ts';
+import type { Ownership } from '../ports/ownership.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { Address } from '../ports/transport.ts';
+import { storageAddress } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { chunksOf } from '../turns/pieces.ts';
+
+/** A context up to this size is not worth a round trip. */
+const SMALL_CONTEXT = 32;
+/** Keys that are asked about before one attempt. Later invocations of the session take the rest. */
+const KEYS_MAX = 10_000;
+/** The attempt begins with the replies that have come by then. */
+const TIMEOUT_MS = 250;
+/** Quick calls of one session have many versions that cannot be stable yet, so asking pauses. */
+const PAUSE_MS = 100;
+/** Asking pauses unless at least this share of the keys was stable. */
+const STABLE_SHARE_MIN = 1 / 2;
+
+interface TokenPrunerOptions {
+  readonly ports: Ports;
+  readonly from: Address;
+  readonly incarnation: number;
+  readonly ring: Ownership;
+}
+
+export class TokenPruner {
+  readonly #options: TokenPrunerOptions;
+  readonly #requests: Requests<Dependencies>;
+  #pausedUntilUs = 0;
+
+  constructor(options: TokenPrunerOptions) {
+    this.#options = options;
+    this.#requests = new Requests(options.ports, options.incarnation);
+  }
+
+  isDue(context: Dependencies): boolean {
+    return context.size > SMALL_CONTEXT && this.#options.ports.clock.nowUs() >= this.#pausedUntilUs;
+  }
+
+  /** Passes the context, which must not be empty, to `then` without its stable entries. */
+  prune(context: Dependencies, then: (unstable: Dependencies) => void): void {
+    const { ports, ring, from } = this.#options;
+    const asked = [...context.keys().take(KEYS_MAX)];
+    const queries = [...Map.groupBy(asked, (key) => ring.ownerOf('user', key))].flatMap(
+      ([owner, keys]) => chunksOf(keys, READS_PER_TURN_MAX).map((some) => [owner, some] as const),
+    );
+    const stable = new Map<Key, VectorClock>();
+    let waiting = queries.length;
+    const onEnded = (clocks?: Dependencies): void => {
+      for (const [key, clock] of clocks ?? []) stable.set(key, clock);
+      waiting -= 1;
+      if (waiting > 0) return;
+      const unstable = withoutStable(context, (key) => stable.get(key));
+      if (context.size - unstable.size < asked.length * STABLE_SHARE_MIN) {
+        this.#pausedUntilUs = ports.clock.nowUs() + PAUSE_MS * 1_000;
+      }
+      then(unstable);
+    };
+    for (const [owner, keys] of queries) {
+      const request = this.#requests.nextNumber();
+      const query = { type: 'storage.stability', request, from, keys } as const;
+      this.#requests.send(storageAddress(owner), query, onEnded, {
+        timeoutMs: TIMEOUT_MS,
+        onTimeout: onEnded,
+      });
+    }
+  }
+
+  onStable({ request, stable }: MessageOf<'storage.stable'>): void {
+    this.#requests.onReply(request, stable);
+  }
+
+  close(): void {
+    this.#requests.close();
+  }
+}
