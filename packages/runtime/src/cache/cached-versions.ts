@@ -6,6 +6,7 @@ import {
   type CapsuleOrAbsent,
   type Dependencies,
   EMPTY_CLOCK,
+  hasValue,
   joinCopies,
   type Key,
   type ProtocolStrategies,
@@ -16,6 +17,7 @@ import {
   withoutEmptyMaps,
 } from '@stormglass/core';
 import { memoryBytesOf } from '../encoding/capsule-size.ts';
+import { KEYS_WITHOUT_VALUE_MAX } from '../limits.ts';
 import { DependencyIndex } from './dependency-index.ts';
 
 export interface CacheEntry {
@@ -58,6 +60,8 @@ export class CachedVersions {
   readonly #newest = new Set<Key>();
   /** Eviction candidates. Collected in batches, because iterating from the start walks over the holes. */
   #oldest = new Set<Key>();
+  /** Absent and deleted keys, oldest first. */
+  readonly #withoutValue = new Set<Key>();
   readonly dependencies: DependencyIndex;
   #bytes = 0;
 
@@ -114,6 +118,8 @@ export class CachedVersions {
     if (entry !== undefined && latest === entry.latest) return false;
     const { causalCut, cutVersion = EMPTY_CLOCK } = entry ?? {};
     const version = versionOf(latest);
+    if (hasValue(latest)) this.#withoutValue.delete(key);
+    else this.#withoutValue.add(key);
     this.#set(key, { latest, causalCut, bytes: bytesOf(key, latest), version, cutVersion });
     return true;
   }
@@ -133,6 +139,7 @@ export class CachedVersions {
     if (entry === undefined) return undefined;
     this.#entries.delete(key);
     this.#oldest.delete(key);
+    this.#withoutValue.delete(key);
     this.#bytes -= entry.bytes;
     this.dependencies.remove(key);
     if (entry.causalCut !== undefined) this.#onLeft(key, entry.causalCut);
@@ -166,6 +173,11 @@ export class CachedVersions {
     if (known !== undefined) return known;
     this.#oldest = new Set(this.#entries.keys().filter(mayLeave).take(OLDEST_COUNT));
     return this.#oldest.values().next().value;
+  }
+
+  /** The oldest absent or deleted keys, as far as they exceed their limit. */
+  surplusWithoutValue(): readonly Key[] {
+    return [...this.#withoutValue].slice(0, -KEYS_WITHOUT_VALUE_MAX);
   }
 
   #joined(entry: CapsuleOrAbsent | undefined, incoming: CapsuleOrAbsent): CapsuleOrAbsent {

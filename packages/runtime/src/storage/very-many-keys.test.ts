@@ -1,6 +1,6 @@
 import { type Capsule, EMPTY_CLOCK, registerOf, versionOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { KEYS_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
+import { KEYS_PER_TURN_MAX, KEYS_WITHOUT_VALUE_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import type { Store } from '../ports/store.ts';
@@ -119,4 +119,18 @@ test('[STO13] the loss of a cache with very many keys reaches the others over se
   }
   expect(reported.size).toBe(KEYS.length);
   node.close();
+});
+
+test('[STO21] absent keys beyond their limit leave the memory, and values stay', async () => {
+  const stage = new RoleStage();
+  const node = nodeOn(stage, memoryStore());
+  node.receive(merge);
+  await untilWritten(stage);
+  const get = { type: 'storage.get', from: 'gateway', keyspace: 'user', subscribe: false } as const;
+  for (let request = 0; request < 2 * KEYS_WITHOUT_VALUE_MAX; request += 1) {
+    node.receive({ ...get, request, key: `absent${request}` });
+    if (request % 100 === 99) await new Promise((resolve) => setImmediate(resolve));
+  }
+  expect(stage.take('storage.get-result')).toHaveLength(2 * KEYS_WITHOUT_VALUE_MAX);
+  expect(node.releaseMemory()).toBe(KEYS.length + KEYS_WITHOUT_VALUE_MAX);
 });
