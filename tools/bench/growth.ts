@@ -4,7 +4,9 @@
  * and a read of ten keys out of a thousand. It keeps a session at each level.
  *
  *     npm run bench -- growth --clients 64 --minutes 10
+ *     npm run bench -- growth --new-keys    each round also reads, puts and deletes keys never used before
  */
+import { randomUUID } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { ApiClient } from './api-client.ts';
 import { cpuNs, descendantsOf, residentMb } from './process-usage.ts';
@@ -25,10 +27,17 @@ const functions = {
   put: 'async (key, cloud) => { await cloud.put(key, Date.now()) }',
   count: 'async (key, cloud) => { await cloud.merge(key, cloud.lattice.counter(1)) }',
   bump: 'async (key, cloud) => { await cloud.put(key, ((await cloud.get(key)) ?? 0) + 1) }',
+  scratch: `async (key, top, cloud) => {
+    await cloud.put(key, 1);
+    await cloud.merge(top, cloud.lattice.max(Date.now()));
+  }`,
+  remove: 'async (key, cloud) => { await cloud.delete(key) }',
   read: 'async (keys, cloud) => (await cloud.get(keys)).length',
 };
 
-function callsOf(client: number, level: string): readonly (readonly [string, object])[] {
+type Mix = (client: number, level: string) => readonly (readonly [string, object])[];
+
+const ordinaryMix: Mix = (client, level) => {
   const item = (): string => `${level}:item:${Math.floor(Math.random() * ITEMS)}`;
   return [
     ['put', { key: `${level}:shared` }],
@@ -37,7 +46,18 @@ function callsOf(client: number, level: string): readonly (readonly [string, obj
     ['bump', { key: `${level}:own:${client}` }],
     ['read', { keys: Array.from({ length: 10 }, item) }],
   ];
-}
+};
+
+/** Leaves no live data behind, so nothing should grow. */
+const mixWithNewKeys: Mix = (client, level) => {
+  const key = randomUUID();
+  return [
+    ...ordinaryMix(client, level),
+    ['scratch', { key, top: `${level}:top` }],
+    ['remove', { key }],
+    ['read', { keys: Array.from({ length: 10 }, () => randomUUID()) }],
+  ];
+};
 
 /**
  * @param sessions level → the token of this client
@@ -45,14 +65,14 @@ function callsOf(client: number, level: string): readonly (readonly [string, obj
  */
 async function callUntil(
   api: ApiClient,
-  client: number,
+  callsAt: (level: string) => ReturnType<Mix>,
   sessions: Map<string, string>,
   endMs: number,
 ): Promise<number> {
   let calls = 0;
   while (performance.now() < endMs) {
     for (const consistency of LEVELS) {
-      for (const [name, args] of callsOf(client, consistency)) {
+      for (const [name, args] of callsAt(consistency)) {
         const answer = await api.invoke(name, args, {
           consistency,
           session: sessions.get(consistency),
@@ -76,11 +96,13 @@ export async function measureGrowth(args: readonly string[]): Promise<void> {
     options: {
       clients: { type: 'string', default: '8' },
       minutes: { type: 'string', default: '10' },
+      'new-keys': { type: 'boolean', default: false },
     },
   });
   const [clients, minutes] = [Number(values.clients), Number(values.minutes)];
   if (!(clients >= 1 && minutes > 0))
     throw new Error('--clients and --minutes take numbers above 0.');
+  const mix = values['new-keys'] ? mixWithNewKeys : ordinaryMix;
   const server = await startStormglass();
   const api = new ApiClient(server.url);
   const pid = server.child.pid ?? 0;
@@ -101,7 +123,7 @@ export async function measureGrowth(args: readonly string[]): Promise<void> {
       const before = new Map([pid, ...descendantsOf(pid)].map((one) => [one, cpuNs(one)]));
       const endMs = performance.now() + (minutes * 60_000) / ROWS;
       const counts = await Promise.all(
-        sessions.map((own, client) => callUntil(api, client, own, endMs)),
+        sessions.map((own, client) => callUntil(api, (level) => mix(client, level), own, endMs)),
       );
       const calls = counts.reduce((sum, count) => sum + count);
       const workers = descendantsOf(pid);
