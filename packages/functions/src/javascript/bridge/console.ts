@@ -174,6 +174,7 @@ function group(...values: Values): void {
 }
 
 const log = writer('info');
+const ignore = freeze(() => {});
 
 /** Shared by all calls of an instance, hence frozen. */
 export const userConsole = freeze({
@@ -211,5 +212,9 @@ export const userConsole = freeze({
     elapsed(label, list());
     delete currentState().timers[labelOf(label)];
   }),
-  clear: freeze(() => {}),
+  clear: ignore,
+  profile: ignore,
+  profileEnd: ignore,
+  timeStamp: ignore,
+  createTask: freeze(() => ({ run: (task: () => unknown) => task() })),
 });

@@ -52,7 +52,7 @@ async function digest(algorithm: unknown, data: unknown): Promise<ArrayBuffer> {
 
 const missing = (name: string) => async (): Promise<never> => {
   throw new DOMException(
-    `There is no crypto.subtle.${name} here: of crypto.subtle, functions have digest.`,
+    `There is no crypto.subtle.${name}. Here crypto.subtle can digest.`,
     'NotSupportedError',
   );
 };

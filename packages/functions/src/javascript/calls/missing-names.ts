@@ -1,20 +1,20 @@
 /**
  * Advice for users whose function uses a global that exists only on other platforms.
  */
-const FILES = 'There are no files here. Keep what is in one in a key: cloud.get("template").';
+const FILES = "There are no files here. Keep it in a key: cloud.get('template').";
 const PAGE = 'This runs on a server, where there is no page. Return what the page should show.';
-const STORAGE = 'Use cloud.put and cloud.get: what they keep lasts, too.';
+const STORAGE = 'Use cloud.put and cloud.get: they last, too.';
 const MODULES = 'A function has no modules to load: put everything it needs into its own source.';
 const NETWORK = 'Functions cannot ask other servers yet.';
 const HTTP = 'A function takes its arguments and returns its result as plain values.';
 const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = 'cloud has get, siblings, put, merge, delete, flush, sleep, send, recv and log.';
-const LIMITS = 'It is switched off for functions, because it would reach past their limits.';
+const LIMITS = 'It is switched off for functions: it would reach past their limits.';
 const CRYPTO = 'crypto has randomUUID, getRandomValues and subtle.digest.';
 const RUNTIME = 'This is neither Deno nor Bun. What they have as web standards is here.';
 
 const insteadOf: ReadonlyMap<string, string> = new Map([
-  ['process', 'There is no process here. Keep settings in a key: cloud.get("settings").'],
+  ['process', 'There is no process here. A setting belongs into a key.'],
   ['fs', FILES],
   ['__dirname', FILES],
   ['__filename', FILES],
@@ -32,7 +32,7 @@ const insteadOf: ReadonlyMap<string, string> = new Map([
   ...['Blob', 'File', 'ReadableStream', 'WritableStream', 'TransformStream'].map(
     (name) => [name, BYTES] as const,
   ),
-  ['WebSocket', 'A function answers and ends. To follow the cluster live, connect to the server.'],
+  ['WebSocket', 'A function answers and ends. The live stream is at /api/v1/events.'],
   ['Buffer', BYTES],
   ['global', 'Use globalThis.'],
   ['WebAssembly', LIMITS],

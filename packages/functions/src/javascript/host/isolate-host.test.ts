@@ -122,6 +122,8 @@ describe('instances', () => {
         'Call it again later, or with fewer callers at once.',
       function: 'f',
     });
+    const hurried = await stage.failure(definition, { arguments: ['2'], leftMs: 100 });
+    expect(hurried.type).toBe('overloaded');
     const next = stage.result(definition, { arguments: ['3'] });
     replies.next({ status: 'none' });
     expect(await next).toBe(3);

@@ -62,6 +62,8 @@ const UNNAMED = 'A function';
 const HOUSEKEEPING_MS = 1_000;
 /** How long a call waits for a free instance. */
 const INSTANCE_WAIT_MS_DEFAULT = 10_000;
+/** A waiting call gives up before its invocation times out, so that its caller learns the cause. */
+const WAITING_SHARE_MAX = 0.9;
 
 /**
  * Serialises the entries into isolates on this thread. A role may react to a request from user code by
@@ -249,6 +251,8 @@ class IsolateHost implements FunctionHost {
   readonly #slots = new Map<string, number>();
   /** Calls whose outcome is known. Their listeners are notified after the entry has ended. */
   readonly #decided: ActiveCall[] = [];
+  /** The call for which a module is being evaluated. It gets the module's log lines. */
+  #loading: ActiveCall | undefined;
   #lastSlot = 0;
   #lastTicket = 0;
   /** An exception that a role threw while handling a request. It is rethrown outside the isolate. */
@@ -269,7 +273,8 @@ class IsolateHost implements FunctionHost {
     this.#watch = watch;
     this.#hostCalls = {
       request: (slot, operation, ...values) => this.#request(slot, operation, values),
-      log: (slot, level, text) => this.#calls.get(slot)?.log(level, text) ?? false,
+      log: (slot, level, text) =>
+        (this.#loading ?? this.#calls.get(slot))?.log(level, text) ?? false,
       settle: (slot, tag, ...texts) => this.#settle(slot, tag, texts),
     };
   }
@@ -338,14 +343,11 @@ class IsolateHost implements FunctionHost {
 
   #wait(active: ActiveCall, nowMs: number): void {
     const { instances, call } = active;
-    const leftMs = active.deadlineMs - nowMs;
+    const waitMs = (active.deadlineMs - nowMs) * WAITING_SHARE_MAX;
     instances.waiting.add(active);
-    active.wakeAfter(Math.min(leftMs, this.#instanceWaitMs), () =>
+    active.wakeAfter(Math.min(waitMs, this.#instanceWaitMs), () =>
       gate.run(() => {
-        const isOutOfTime = leftMs < this.#instanceWaitMs;
-        const failure = isOutOfTime
-          ? timeoutFailure(call.definition)
-          : busyFailure(call.definition, instances.size);
+        const failure = busyFailure(call.definition, instances.size);
         this.#decide(active, { status: 'failed', failure });
         this.#reportDecided();
       }),
@@ -389,7 +391,7 @@ class IsolateHost implements FunctionHost {
     const sandbox = room === 'new' ? this.#makeSandbox(call.definition) : room;
     const instance = sandbox.open();
     active.instance = instance;
-    this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isLoad: true });
+    this.#enter(active, (timeoutMs) => this.#load(active, instance, timeoutMs), { isLoad: true });
     if (active.isOver) {
       if (room === 'new') sandbox.dispose();
       else instance.release();
@@ -399,6 +401,15 @@ class IsolateHost implements FunctionHost {
     instance.isBusy = true;
     instances.keep(instance);
     return instance;
+  }
+
+  #load(active: ActiveCall, instance: Instance, timeoutMs: number): void {
+    this.#loading = active;
+    try {
+      instance.load(timeoutMs);
+    } finally {
+      this.#loading = undefined;
+    }
   }
 
   #makeSandbox(definition: FunctionDefinition): Sandbox {
@@ -435,7 +446,7 @@ class IsolateHost implements FunctionHost {
     }
     const isSliced = !isLoad || definition.space !== undefined;
     const isCutOff = isSliced && sliceMs < leftMs;
-    const cpuBeforeMs = isCutOff && definition.space !== undefined ? threadCpuMs() : undefined;
+    const cpuBeforeMs = isCutOff ? threadCpuMs() : undefined;
     const limitMs = alignedTimeoutMs(enteredMs, leftMs);
     const timeoutMs = isCutOff ? sliceMs : limitMs;
     // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
@@ -443,7 +454,9 @@ class IsolateHost implements FunctionHost {
     this.#watch?.enter(id, limitMs, definition.space === undefined ? definition.name : UNNAMED);
     try {
       action(timeoutMs);
-      if (cpuBeforeMs !== undefined) active.charge(threadCpuMs() - cpuBeforeMs);
+      if (cpuBeforeMs !== undefined && definition.space !== undefined) {
+        active.charge(threadCpuMs() - cpuBeforeMs);
+      }
     } catch (error) {
       const isStarved =
         cpuBeforeMs !== undefined && threadCpuMs() - cpuBeforeMs < STARVED_CPU_MS_MAX;

@@ -157,7 +157,10 @@ describe('the console shows what browsers show', () => {
 });
 
 test.each([
-  ['process.env.X', 'process is not defined. There is no process here. Keep settings in a key'],
+  [
+    'process.env.X',
+    'process is not defined. There is no process here. A setting belongs into a key',
+  ],
   ['fetch("http://x")', 'fetch is not defined. Functions cannot ask other servers yet'],
   ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],
   ['new Blob([])', 'Blob is not defined. Use Uint8Array'],
@@ -168,6 +171,17 @@ test.each([
 ])('[HOST7] %s says what to do instead', async (expression, words) => {
   const failure = await openStage().failure(defineFunction(`export default () => ${expression}`));
   expect(failure.detail).toContain(words);
+});
+
+test('the console works at the top of a module, and ignores what is meant for a debugger', async () => {
+  const stage = openStage();
+  const definition = defineFunction(`console.log('loaded');
+    export default () => {
+      console.profile(); console.timeStamp('a'); console.profileEnd();
+      return console.createTask('t').run(() => 7);
+    }`);
+  expect([await stage.result(definition), await stage.result(definition)]).toEqual([7, 7]);
+  expect(stage.logs).toEqual(['info: loaded']);
 });
 
 test('what was thrown keeps its cause, its errors and its code', async () => {
