@@ -3,11 +3,9 @@
  */
 import type { FunctionDefinition } from './dag.ts';
 import type { DagShape } from './dag-shape.ts';
+import { parameterOf } from './parameter-of.ts';
 
 type Signature = Pick<FunctionDefinition, 'name' | 'parameters'>;
-
-const parameterOf = ({ parameters }: Signature, name: string) =>
-  parameters.find((parameter) => parameter.name === name);
 
 /** True where an edge loses its parameter, or arguments that fitted before would be refused. */
 export function breaksDag(dag: DagShape, before: Signature, after: Signature): boolean {
@@ -21,12 +19,12 @@ export function breaksDag(dag: DagShape, before: Signature, after: Signature): b
     ({ name, required }) => required && parameterOf(before, name)?.required !== true,
   );
   return nodes.some(({ id }) => {
-    const connected = (edgesInto.get(id) ?? []).map((edge) => edge.parameter);
+    const connected = new Set(edgesInto.get(id)?.map((edge) => edge.parameter));
     const fits = (signature: Signature): boolean =>
-      connected.every((name) => parameterOf(signature, name) !== undefined);
+      connected.values().every((name) => parameterOf(signature, name) !== undefined);
     if (!fits(after)) return true;
     // The DAG was already broken, and this change repairs it.
     if (!fits(before)) return false;
-    return hasLostParameter || newlyRequired.some(({ name }) => !connected.includes(name));
+    return hasLostParameter || newlyRequired.some(({ name }) => !connected.has(name));
   });
 }

@@ -31,22 +31,19 @@ export function topologicalOrder(dag: DagShape): readonly NodeId[] {
  * Kahn's algorithm: repeatedly removes the nodes that have no incoming edge.
  * @returns the nodes in order of removal, and the blocked rest: those on a cycle or downstream of one
  */
-export function peel(dag: DagShape): {
+function peel(dag: DagShape): {
   readonly order: readonly NodeId[];
   readonly blocked: ReadonlySet<NodeId>;
 } {
   const blocked = new Set(dag.nodes.map((node) => node.id));
   const waitsFor = new Map<NodeId, number>();
-  const targets = new Map<NodeId, NodeId[]>();
-  for (const { from, to } of dag.edges) {
-    if (!blocked.has(from) || !blocked.has(to)) continue;
-    waitsFor.set(to, (waitsFor.get(to) ?? 0) + 1);
-    targets.set(from, [...(targets.get(from) ?? []), to]);
-  }
+  const edges = dag.edges.filter(({ from, to }) => blocked.has(from) && blocked.has(to));
+  for (const { to } of edges) waitsFor.set(to, (waitsFor.get(to) ?? 0) + 1);
+  const edgesFrom = Map.groupBy(edges, (edge) => edge.from);
   const order = [...blocked].filter((id) => !waitsFor.has(id));
   for (const id of order) {
     blocked.delete(id);
-    for (const target of targets.get(id) ?? []) {
+    for (const { to: target } of edgesFrom.get(id) ?? []) {
       const remaining = (waitsFor.get(target) ?? 0) - 1;
       waitsFor.set(target, remaining);
       if (remaining === 0) order.push(target);

@@ -3,61 +3,63 @@
  */
 import { must } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
-import { type DagShape, peel } from './dag-shape.ts';
+import type { DagShape } from './dag-shape.ts';
+import type { DagEdge } from './dag.ts';
 
 /**
  * Cycles without a common node, at least one when there is any. Each lists its nodes in the order
  * of the edges and begins with the one that comes first in the DAG; a self edge is a cycle of one.
  */
 export function findCycles(dag: DagShape): readonly (readonly NodeId[])[] {
+  const ids = [...new Set(dag.nodes.map(({ id }) => id))];
+  const positions = new Map(ids.map((id, position) => [id, position]));
+  const edgesInto = Map.groupBy(dag.edges, (edge) => edge.to);
+  // A depth-first search against the edges. It enters each node once and follows each edge once.
+  const unvisited = new Set(ids);
+  const path: { readonly id: NodeId; readonly edges: Iterator<DagEdge, undefined> }[] = [];
+  const depths = new Map<NodeId, number>();
+  const enter = (id: NodeId): void => {
+    if (!unvisited.delete(id)) return;
+    depths.set(id, path.length);
+    path.push({ id, edges: (edgesInto.get(id) ?? []).values() });
+  };
+  const leaveFrom = (depth: number): readonly NodeId[] => {
+    const left = path.splice(depth).map(({ id }) => id);
+    for (const id of left) depths.delete(id);
+    return left;
+  };
   const cycles: (readonly NodeId[])[] = [];
-  let rest = dag;
-  for (;;) {
-    const { blocked } = peel(rest);
-    if (blocked.size === 0) return cycles;
-    const cycle = cycleAmong(rest, blocked);
-    cycles.push(cycle);
-    rest = { nodes: rest.nodes.filter(({ id }) => !cycle.includes(id)), edges: rest.edges };
+  for (const start of ids) {
+    enter(start);
+    for (let last = path.at(-1); last !== undefined; last = path.at(-1)) {
+      const from = last.edges.next().value?.from;
+      const depth = from === undefined ? undefined : depths.get(from);
+      if (from === undefined) leaveFrom(path.length - 1);
+      else if (depth === undefined) enter(from);
+      else cycles.push(fromEarliest(leaveFrom(depth).toReversed(), positions));
+    }
   }
+  return cycles;
 }
 
-/** Walks backwards: a blocked node waits for a blocked node, so the walk must come back to where it was. */
-function cycleAmong(dag: DagShape, blocked: ReadonlySet<NodeId>): readonly NodeId[] {
-  const cause = new Map<NodeId, NodeId>();
-  for (const { from, to } of dag.edges) {
-    if (blocked.has(from) && blocked.has(to) && !cause.has(to)) cause.set(to, from);
-  }
-  const walk: NodeId[] = [];
-  const visited = new Set<NodeId>();
-  let at = must(
-    dag.nodes.find(({ id }) => blocked.has(id)),
-    'a blocked node',
-  ).id;
-  while (!visited.has(at)) {
-    visited.add(at);
-    walk.push(at);
-    at = must(cause.get(at), `what ${at} waits for`);
-  }
-  return fromEarliest(dag, walk.slice(walk.indexOf(at)).toReversed());
-}
-
-function fromEarliest(dag: DagShape, cycle: readonly NodeId[]): readonly NodeId[] {
-  const first = must(
-    dag.nodes.find(({ id }) => cycle.includes(id)),
-    'a node of the cycle',
-  ).id;
-  const at = cycle.indexOf(first);
+function fromEarliest(
+  cycle: readonly NodeId[],
+  positions: ReadonlyMap<NodeId, number>,
+): readonly NodeId[] {
+  const positionOf = (id: NodeId): number => must(positions.get(id), 'a node of the DAG');
+  const at = cycle.indexOf(cycle.reduce((a, b) => (positionOf(b) < positionOf(a) ? b : a)));
   return [...cycle.slice(at), ...cycle.slice(0, at)];
 }
 
 /** A shortest path along the edges, both ends included; `undefined` when there is none. */
 export function findPath(dag: DagShape, from: NodeId, to: NodeId): readonly NodeId[] | undefined {
+  const edgesFrom = Map.groupBy(dag.edges, (edge) => edge.from);
   const cameFrom = new Map<NodeId, NodeId | undefined>([[from, undefined]]);
   const queue = [from];
   for (const at of queue) {
     if (at === to) break;
-    for (const edge of dag.edges) {
-      if (edge.from !== at || cameFrom.has(edge.to)) continue;
+    for (const edge of edgesFrom.get(at) ?? []) {
+      if (cameFrom.has(edge.to)) continue;
       cameFrom.set(edge.to, at);
       queue.push(edge.to);
     }

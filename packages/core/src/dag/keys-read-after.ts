@@ -4,6 +4,7 @@
  */
 import type { Key, NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
+import type { DagEdge } from './dag.ts';
 
 export interface ReadingNodes {
   /** The keys that the node's arguments name; `undefined` where its function may read any key. */
@@ -34,16 +35,32 @@ export function keysReadAfter(
   return keys;
 }
 
+type EdgesByEnd = Readonly<Record<'from' | 'to', ReadonlyMap<NodeId, readonly DagEdge[]>>>;
+
+/** Memoized by edge list, because every trigger of an attempt asks about the same edges. */
+const indexes = new WeakMap<readonly DagEdge[], EdgesByEnd>();
+
+function edgesByEnd(edges: readonly DagEdge[]): EdgesByEnd {
+  const known = indexes.get(edges);
+  if (known !== undefined) return known;
+  const index = {
+    from: Map.groupBy(edges, (edge) => edge.from),
+    to: Map.groupBy(edges, (edge) => edge.to),
+  };
+  indexes.set(edges, index);
+  return index;
+}
+
 /** `nodes` and all their descendants (`to`) or ancestors (`from`). */
 function reachedFrom(
   nodes: Iterable<NodeId>,
   edges: DagShape['edges'],
   end: 'from' | 'to',
 ): Set<NodeId> {
-  const start = end === 'to' ? 'from' : 'to';
+  const edgesAt = edgesByEnd(edges)[end === 'to' ? 'from' : 'to'];
   const reached = new Set(nodes);
   for (const node of reached) {
-    for (const edge of edges) if (edge[start] === node) reached.add(edge[end]);
+    for (const edge of edgesAt.get(node) ?? []) reached.add(edge[end]);
   }
   return reached;
 }

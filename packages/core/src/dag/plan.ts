@@ -6,6 +6,7 @@ import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import { fail, type Result, succeed } from '../base/failure.ts';
 import type { FunctionName, NodeId } from '../base/ids.ts';
 import type { Dag, FunctionDefinition } from './dag.ts';
+import { parameterOf } from './parameter-of.ts';
 
 type FindFunction = (name: FunctionName) => FunctionDefinition | undefined;
 
@@ -30,15 +31,16 @@ function isCurrent(plan: DagPlan, findFunction: FindFunction): boolean {
 
 function makePlan(dag: Dag, findFunction: FindFunction): Result<DagPlan> {
   const nodes = new Map<NodeId, PlannedNode>();
+  const edgesInto = Map.groupBy(dag.edges, (edge) => edge.to);
   for (const { id, function: name } of dag.nodes) {
     const definition = findFunction(name);
     if (definition === undefined) {
       const detail = `Node ${id} names the function ${name}, which is not registered. Register it.`;
       return fail({ type: 'unknown-function', detail, node: id, function: name });
     }
-    const edges = dag.edges.filter((edge) => edge.to === id);
-    const dangling = edges.find(({ parameter }) =>
-      definition.parameters.every((known) => known.name !== parameter),
+    const edges = edgesInto.get(id) ?? [];
+    const dangling = edges.find(
+      ({ parameter }) => parameterOf(definition, parameter) === undefined,
     );
     if (dangling !== undefined) {
       const detail =

@@ -5,6 +5,7 @@ import type { FunctionName, NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
 import type { DagProblem, FunctionDefinition } from './dag.ts';
 import { findCycles } from './find-cycles.ts';
+import { parameterOf } from './parameter-of.ts';
 
 /** The parameters of a registered function, `undefined` when it is not registered. */
 export type FunctionOf = (name: FunctionName) => Pick<FunctionDefinition, 'parameters'> | undefined;
@@ -41,8 +42,8 @@ function edgeProblems(body: DagShape, functionOf: FunctionOf): readonly DagProbl
     problems.push(...missing.map((node): DagProblem => ({ type: 'unknown-node', node, edge })));
     const name = functions.get(to);
     if (name === undefined) continue;
-    const parameters = functionOf(name)?.parameters;
-    if (parameters !== undefined && !parameters.some((known) => known.name === parameter)) {
+    const signature = functionOf(name);
+    if (signature !== undefined && parameterOf(signature, parameter) === undefined) {
       problems.push({ type: 'unknown-parameter', node: to, parameter, edge });
     }
     const binding = JSON.stringify([to, parameter]);
