@@ -87,7 +87,9 @@ const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
   const upstream = new Map<NodeId, Set<NodeId>>();
   for (const edge of edges) {
     const targets = outgoing.get(edge.from) ?? new Map<NodeId, DagEdge[]>();
-    targets.set(edge.to, [...(targets.get(edge.to) ?? []), edge]);
+    const parallel = targets.get(edge.to) ?? [];
+    parallel.push(edge);
+    targets.set(edge.to, parallel);
     outgoing.set(edge.from, targets);
     incoming.set(edge.to, (incoming.get(edge.to) ?? new Map()).set(edge.parameter, edge.from));
     upstream.set(edge.to, (upstream.get(edge.to) ?? new Set()).add(edge.from));
@@ -142,6 +144,7 @@ export class LocalAttempt {
   readonly #incoming: Neighbours['incoming'];
   #token: Result<SessionToken> | undefined;
   #continued: Session | undefined;
+  #withoutCloud: ReadonlySet<NodeId> | undefined;
 
   constructor(
     start: MessageOf<'executor.start'>,
@@ -277,8 +280,9 @@ export class LocalAttempt {
 
   /** Nodes on `executor` that wait for one of `nodes`. */
   missingFrom(nodes: readonly NodeId[], executor: ExecutorId): readonly NodeId[] {
+    const origins = new Set(nodes);
     return this.start.edges.flatMap(({ from, to }) =>
-      nodes.includes(from) &&
+      origins.has(from) &&
       this.start.schedule.get(to)?.executor === executor &&
       !this.inbox.hasArrived(from, to)
         ? [to]
@@ -291,10 +295,11 @@ export class LocalAttempt {
    * result is stored.
    */
   keysReadAfter(from: NodeId, to: NodeId): ReadonlySet<Key> | undefined {
-    const { edges, arguments: args, withoutCloud, store, session } = this.start;
+    const { edges, arguments: args, store, session } = this.start;
     if (store !== undefined) return undefined;
+    const withoutCloud = (this.#withoutCloud ??= new Set(this.start.withoutCloud));
     const keysOf = (node: NodeId): readonly Key[] | undefined =>
-      withoutCloud.includes(node)
+      withoutCloud.has(node)
         ? [...(args.get(node)?.values() ?? [])].flatMap((one) => ('ref' in one ? [one.ref] : []))
         : undefined;
     // Where branches join, the reads of each are checked against the requirements of the others.
@@ -304,7 +309,7 @@ export class LocalAttempt {
 
   /** Whether the final session comes from a single node. */
   get hasOneSink(): boolean {
-    return this.isOneCall || this.start.nodes.filter(({ id }) => this.isSink(id)).length === 1;
+    return this.start.nodes.length - this.#outgoing.size === 1;
   }
 
   isSink(node: NodeId): boolean {

@@ -22,7 +22,7 @@ const needsItsPins = (level: ConsistencyLevel): boolean => levelTraits[level].re
 
 export interface Remainder {
   /** The attempt's nodes that were placed on the lost worker. */
-  readonly lost: readonly NodeId[];
+  readonly lost: ReadonlySet<NodeId>;
   readonly schedule: Schedule;
 }
 
@@ -32,10 +32,10 @@ export const remainderWithout = (
   worker: WorkerId,
 ): Remainder | undefined => {
   if (status !== 'running' || needsItsPins(level)) return undefined;
-  const lost = [...schedule].filter(([, place]) => place.worker === worker).map(([node]) => node);
-  const isUnfinished = lost.some((node) => plan.sinks.includes(node) && !results.has(node));
+  const lost = new Set(schedule.keys().filter((node) => schedule.get(node)?.worker === worker));
+  const isUnfinished = plan.sinks.some((sink) => lost.has(sink) && !results.has(sink));
   if (isUnfinished) return undefined;
-  return { lost, schedule: new Map([...schedule].filter(([node]) => !lost.includes(node))) };
+  return { lost, schedule: new Map([...schedule].filter(([node]) => !lost.has(node))) };
 };
 
 /** Notifies the executors downstream of the lost nodes. One that lacks an input sends `scheduler.restart`. */
@@ -45,7 +45,7 @@ export const sendLost = (
   { cause, ports }: { readonly cause: string; readonly ports: Ports },
 ): void => {
   const waiting = plan.dag.edges.flatMap(({ from, to }) => {
-    const place = lost.includes(from) ? schedule.get(to) : undefined;
+    const place = lost.has(from) ? schedule.get(to) : undefined;
     return place === undefined ? [] : [place.executor];
   });
   for (const executor of new Set(waiting)) {

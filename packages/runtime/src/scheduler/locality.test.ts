@@ -73,3 +73,22 @@ test('[SCHED2] a node is placed even if all executors are busy, but never on a d
   fleet.drain('w2');
   expect(placeByLocality(dag([], ['a']), fleet)).toBeUndefined();
 });
+
+test('placing a long chain reads each node and edge a few times', () => {
+  const ids = Array.from({ length: 300 }, (_, index) => `n${index}`);
+  const chain = dag(
+    ids.slice(1).map((id, index) => [`n${index}`, id]),
+    ids,
+  );
+  let reads = 0;
+  const counted = <T extends object>(item: T): T =>
+    new Proxy(item, {
+      get: (target, name) => {
+        reads += 1;
+        return Reflect.get(target, name);
+      },
+    });
+  const request = { ...chain, nodes: chain.nodes.map(counted), edges: chain.edges.map(counted) };
+  expect(new Set(executors(request, fleetOf('w1', 'w2'))).size).toBe(1);
+  expect(reads).toBeLessThan(10 * ids.length);
+});

@@ -188,18 +188,15 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
   /** Indexed like `candidates`. */
   const loads = candidates.map(({ load }) => load);
   const continued = new Set<NodeId>();
+  const edgesInto = Map.groupBy(request.edges, ({ to }) => to);
+  const functions = new Map(request.nodes.map((node) => [node.id, node.function]));
   let rank: number[] = [];
   let highest: number[] = [];
   for (const node of request.order) {
-    const upstream = request.edges.find(
-      ({ from, to }) => to === node && !continued.has(from),
-    )?.from;
+    const upstream = edgesInto.get(node)?.find(({ from }) => !continued.has(from))?.from;
     const placed = upstream === undefined ? undefined : schedule.get(upstream);
     const keys = request.keysOf(node);
-    const name = must(
-      request.nodes.find(({ id }) => id === node),
-      `${node} is a node of the DAG`,
-    ).function;
+    const name = must(functions.get(node), `${node} is a node of the DAG`);
     let chosenAt = 0;
     for (let at = 0; at < candidates.length; at += 1) {
       const candidate = must(candidates[at], 'a candidate');
