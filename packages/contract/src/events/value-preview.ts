@@ -2,7 +2,14 @@
  * Truncated previews of stored values, for events and listings.
  */
 import * as z from 'zod';
-import { clockOfWrite, copyOfText, isDeleted, siblingsOf, valueOf } from '@stormglass/core';
+import {
+  clockOfWrite,
+  compareTexts,
+  copyOfText,
+  isDeleted,
+  siblingsOf,
+  valueOf,
+} from '@stormglass/core';
 import type { Capsule } from '@stormglass/core';
 import { toVersionVector, versionVector } from '../values/version-vector.ts';
 
@@ -27,21 +34,41 @@ function truncate(text: string): string {
   return copyOfText(text.slice(0, VALUE_PREVIEW_LENGTH_MAX - Number(isInPair)));
 }
 
-/** Limits a large collection to its first members, so that a preview does not sort all of them. */
-function sampleOf(capsule: Capsule): Capsule {
-  const count = VALUE_PREVIEW_LENGTH_MAX;
-  if (capsule.kind === 'set' && capsule.elements.size > count) {
-    return { ...capsule, elements: new Set(capsule.elements.values().take(count)) };
-  }
-  if (capsule.kind === 'map' && capsule.fields.size > count) {
-    return { ...capsule, fields: new Map(capsule.fields.entries().take(count)) };
-  }
-  return capsule;
+/** The members of a collection that a preview considers, so that it does not sort all of them. */
+const SAMPLE_SIZE = 200;
+
+const headOf = (text: string): string => text.slice(0, VALUE_PREVIEW_LENGTH_MAX);
+
+/** The start of a set's text. The first long element fills the preview, so no long one is read whole. */
+function setTextStart(capsule: Extract<Capsule, { kind: 'set' }>): string | undefined {
+  const heads = [...capsule.elements.values().take(SAMPLE_SIZE).map(headOf)];
+  const [firstLong] = heads
+    .filter(({ length }) => length === VALUE_PREVIEW_LENGTH_MAX)
+    .toSorted(compareTexts);
+  if (firstLong === undefined) return valueOf({ ...capsule, elements: new Set(heads) });
+  // A cut element is not JSON, so `valueOf` must not get it.
+  const elements = new Set(heads.filter((head) => compareTexts(head, firstLong) < 0));
+  const before = elements.size === 0 ? undefined : valueOf({ ...capsule, elements });
+  return before === undefined ? `[${firstLong}` : `${before.slice(0, -1)},${firstLong}`;
 }
 
-/** `undefined` for a deleted key. */
+/** The start of a map's text. A name or value that is cut here reaches beyond the preview. */
+function mapTextStart(capsule: Extract<Capsule, { kind: 'map' }>): string | undefined {
+  const fields = capsule.fields
+    .entries()
+    .take(SAMPLE_SIZE)
+    .map(([name, field]) => [headOf(name), { ...field, value: headOf(field.value) }] as const);
+  return valueOf({ ...capsule, fields: new Map(fields) });
+}
+
+function textStartOf(capsule: Capsule): string | undefined {
+  if (capsule.kind === 'set') return setTextStart(capsule);
+  return capsule.kind === 'map' ? mapTextStart(capsule) : valueOf(capsule);
+}
+
+/** `undefined` for a deleted key. The cost does not depend on the size of the value. */
 export function valuePreviewOf(capsule: Capsule): string | undefined {
-  const text = valueOf(sampleOf(capsule));
+  const text = textStartOf(capsule);
   return text === undefined ? undefined : truncate(text);
 }
 
