@@ -45,6 +45,21 @@ export const jsonText = (
 export const json = (status: number, value: unknown): HttpAnswer =>
   jsonText(status, JSON.stringify(value));
 
+/** A JSON object that ends with a list of any length, whose items are serialized over several turns. */
+export async function jsonWithList(
+  status: number,
+  head: object,
+  name: string,
+  items: readonly unknown[],
+): Promise<HttpAnswer> {
+  const opening = JSON.stringify({ ...head, [name]: [] }).slice(0, -']}'.length);
+  const pieces = await mapInSlices(
+    items,
+    (item, index) => `${index === 0 ? '' : ','}${JSON.stringify(item)}`,
+  );
+  return jsonText(status, [opening, ...pieces, ']}']);
+}
+
 /** JSON for one person, which no cache may keep. */
 export const privateJson = (
   status: number,

@@ -1,5 +1,4 @@
-/** The longest time between two yields to the event loop. */
-const SLICE_MS = 5;
+import { TimeSlice } from './time-slice.ts';
 
 /** Maps a list, yielding to the event loop regularly so that other requests are served. */
 export async function mapInSlices<From, To>(
@@ -7,12 +6,10 @@ export async function mapInSlices<From, To>(
   map: (item: From, index: number) => To,
 ): Promise<readonly To[]> {
   const mapped: To[] = [];
-  let untilMs = performance.now() + SLICE_MS;
+  const slice = new TimeSlice();
   for (const [index, item] of items.entries()) {
     mapped.push(map(item, index));
-    if (performance.now() < untilMs) continue;
-    await new Promise((resolve) => setImmediate(resolve));
-    untilMs = performance.now() + SLICE_MS;
+    if (slice.isOver) await slice.renew();
   }
   return mapped;
 }

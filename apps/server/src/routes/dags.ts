@@ -13,8 +13,9 @@ import {
 } from '@stormglass/core';
 import { invalidName } from '../catalog/catalog.ts';
 import { etagOfDefinition } from '../catalog/definitions.ts';
-import { json, refuse, refuseFailure } from '../http/answer.ts';
+import { jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
+import { mapInSlices } from '../http/map-in-slices.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
@@ -37,12 +38,12 @@ export function dagDetailOf(dag: Dag): DagDetail {
   };
 }
 
-/**
- * The first problem decides the type; `problems` names them all, for an editor that marks each
- * place.
- */
+/** The most problems that a refusal lists. A DAG within the limits can have over 30,000. */
+const PROBLEMS_LISTED_MAX = 1_000;
+
+/** The first problem decides the type; `problems` lists them, for an editor that marks each place. */
 function refuseDag(problems: readonly DagProblem[]) {
-  const described = problems.map((problem) => ({
+  const described = problems.slice(0, PROBLEMS_LISTED_MAX).map((problem) => ({
     ...problem,
     detail: describeDagProblem(problem),
   }));
@@ -121,7 +122,8 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'List the DAGs',
       answers: { 200: { description: 'All of them, by name.', schema: dagList } },
       problems: [],
-      handle: () => json(200, { dags: catalog.dags.all().map(dagDetailOf) }),
+      handle: async () =>
+        jsonWithList(200, {}, 'dags', await mapInSlices(catalog.dags.all(), dagDetailOf)),
     }),
     ...definitionRoutes(context, resource),
   ];

@@ -14,7 +14,7 @@ import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
 import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
 import type { RunRecord } from '../history/run-record.ts';
-import { type HttpAnswer, json, jsonText, refuse, refuseFailure } from '../http/answer.ts';
+import { type HttpAnswer, jsonText, jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
 import {
   bodyEndpoint,
   endpoint,
@@ -23,6 +23,7 @@ import {
   queryEndpoint,
 } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { TimeSlice } from '../http/time-slice.ts';
 import { headOf, missingOfTrace, statusText } from '../invocations/run-text.ts';
 import { runWithContact } from '../spaces/contact.ts';
 import { dagDetailOf } from './dags.ts';
@@ -128,7 +129,9 @@ async function sourcesOf(
 ): Promise<InvocationProgram> {
   const dag = program.kind === 'dag' ? await dags.version(program) : undefined;
   const details: InvocationProgram['functions'] = [];
+  const slice = new TimeSlice();
   for (const reference of program.functions) {
+    if (slice.isOver) await slice.renew();
     const definition = await functions.version(reference);
     if (definition === undefined) continue;
     const newest = functions.newest(reference);
@@ -161,9 +164,10 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'As they were then.', schema: invocationProgram } },
       problems: ['invocation-not-found'],
       handle: (input) =>
-        withRun(context, input, async ({ program }) =>
-          json(200, await sourcesOf(catalog, program)),
-        ),
+        withRun(context, input, async ({ program }) => {
+          const { dag, functions } = await sourcesOf(catalog, program);
+          return jsonWithList(200, { dag }, 'functions', functions);
+        }),
     }),
     bodyEndpoint({
       method: 'PATCH',

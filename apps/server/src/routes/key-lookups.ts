@@ -8,6 +8,7 @@ import { keyStateText } from '../history/key-state-text.ts';
 import { jsonText, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { TimeSlice } from '../http/time-slice.ts';
 import type { ServerContext } from './server-context.ts';
 
 const ANSWER_MB_MAX = 8;
@@ -42,7 +43,9 @@ export const keyLookupRoute = (context: ServerContext): Endpoint =>
     handle: async (_input, { keys }) => {
       const states: string[] = [];
       let length = 0;
+      const slice = new TimeSlice();
       for (const lookup of keys) {
+        if (slice.isOver) await slice.renew();
         const found = await lookUp(context, lookup);
         if (!found.ok) return refuseFailure(found.failure);
         if (found.value === undefined) continue;

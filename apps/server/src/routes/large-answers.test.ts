@@ -1,0 +1,76 @@
+/**
+ * Requests whose work grows with what is stored leave the thread to others in between.
+ */
+import { dagList, invocationProgram, keyStates } from '@stormglass/contract';
+import { expect, test, vi } from 'vitest';
+import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
+
+const names = Array.from({ length: 30 }, (_, index) => `n${index + 10}`);
+
+/** Sends a request under a clock by which every step is slow, and counts the turns of the event loop. */
+async function sendSlowly({ send }: TestApp, ...request: Parameters<TestApp['send']>) {
+  let nowMs = performance.now();
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 10));
+  let turns = 0;
+  const count = (): void => {
+    turns += 1;
+    next = setImmediate(count);
+  };
+  let next = setImmediate(count);
+  try {
+    const body: unknown = (await send(...request)).json();
+    return { body, turns };
+  } finally {
+    clearImmediate(next);
+    clock.mockRestore();
+  }
+}
+
+test('a lookup of keys in memory yields between them', async () => {
+  await using server = await makeTestApp();
+  for (const key of names) await server.send('PUT', `/api/v1/keys/${key}`, { value: 1 });
+  const keys = names.map((key) => ({ key }));
+  const { body, turns } = await sendSlowly(server, 'POST', '/api/v1/key-lookups', { keys });
+  expect(keyStates.parse(body).states.map(({ key }) => key)).toEqual(names);
+  expect(turns).toBeGreaterThanOrEqual(names.length);
+});
+
+test('the list of DAGs yields between them', async () => {
+  await using server = await makeTestApp();
+  expect((await server.send('GET', '/api/v1/dags')).json()).toEqual({ dags: [] });
+  await server.send('PUT', '/api/v1/functions/f', { source: 'export default () => 1' });
+  const nodes = [{ id: 'a', function: 'f' }];
+  for (const name of names) await server.send('PUT', `/api/v1/dags/${name}`, { nodes });
+  const { body, turns } = await sendSlowly(server, 'GET', '/api/v1/dags');
+  expect(dagList.parse(body).dags.map(({ name }) => name)).toEqual(names);
+  expect(turns).toBeGreaterThanOrEqual(names.length);
+});
+
+test("an invocation's program yields between its functions", async () => {
+  await using server = await makeTestApp();
+  const source = 'export default () => 1';
+  for (const name of names) await server.send('PUT', `/api/v1/functions/${name}`, { source });
+  const nodes = names.map((name) => ({ id: name, function: name }));
+  await server.send('PUT', '/api/v1/dags/wide', { nodes });
+  const { invocation } = (await server.send('POST', '/api/v1/dags/wide/invocations', {})).json();
+  const { body, turns } = await sendSlowly(
+    server,
+    'GET',
+    `/api/v1/invocations/${invocation}/program`,
+  );
+  expect(invocationProgram.parse(body)).toMatchObject({
+    dag: { name: 'wide', nodes },
+    functions: names.map((name) => ({ name, source })),
+  });
+  expect(turns).toBeGreaterThanOrEqual(names.length);
+});
+
+test('the refusal of a DAG lists its first 1,000 problems', async () => {
+  await using server = await makeTestApp();
+  await server.send('PUT', '/api/v1/functions/f', { source: 'export default (x) => x' });
+  const nodes = Array.from({ length: 1_200 }, (_, index) => ({ id: `n${index}`, function: 'f' }));
+  const edges = nodes.map(({ id }) => ({ from: id, to: id, parameter: 'x' }));
+  const refusal = (await server.send('PUT', '/api/v1/dags/loops', { nodes, edges })).json();
+  expect(refusal).toMatchObject({ status: 400, cycle: ['n0'] });
+  expect(refusal.problems).toHaveLength(1_000);
+});
