@@ -9,6 +9,7 @@ import type { Block } from './block.ts';
 import { Database } from './database.ts';
 import type { KeyVersionsQuery } from './key-versions.ts';
 import { addPastValues, findPastValue, type PastValue, trimPastValues } from './past-values.ts';
+import type { Trace } from './read-trace.ts';
 import type { RunFilter } from './run-filter.ts';
 import type { RunRecord } from './run-record.ts';
 
@@ -21,6 +22,7 @@ export interface HistorySettings {
 
 /** Loaded lazily: readers need the event schemas, which would slow down start-up. */
 const readers = () => import('./readers.ts');
+type Readers = Awaited<ReturnType<typeof readers>>;
 
 export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistorySettings) {
   const database = new Database(path, bytesMax);
@@ -28,7 +30,7 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
   let runsAhead = '';
   let lastSearch: Promise<unknown> = Promise.resolve();
   /** Runs one search per event-loop turn, so that appends and short queries can interleave. */
-  const search = <T>(work: (loaded: Awaited<ReturnType<typeof readers>>) => T): Promise<T> => {
+  const search = <T>(work: (loaded: Readers) => T): Promise<T> => {
     const done = lastSearch
       .then(() => nextTurn())
       .then(readers)
@@ -36,6 +38,15 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
     lastSearch = done.catch(() => undefined);
     return done;
   };
+  const searchTrace = <T>(
+    run: Pick<RunRecord, 'id' | 'firstBlock'>,
+    withKeys: boolean,
+    then: (trace: Trace, loaded: Readers) => T,
+  ): Promise<T> =>
+    search((loaded) => {
+      const copy = run.firstBlock < store.oldest ? loaded.pinnedTrace(store, run.id) : undefined;
+      return then(copy ?? loaded.readTrace(store, run, withKeys), loaded);
+    });
   return {
     newest: () => ({ block: store.newest, ordinal: store.lastOrdinalAt(store.newest) }),
     /** Runs in the background after start-up. Makes room, because the budget may have been lowered. */
@@ -72,10 +83,9 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
     keyVersions: (query: KeyVersionsQuery) =>
       search(({ readKeyVersions }) => readKeyVersions(store, query)),
     trace: (run: Pick<RunRecord, 'id' | 'firstBlock'>, withKeys: boolean) =>
-      search(({ pinnedTrace, readTrace, textOfTrace }) => {
-        const copy = run.firstBlock < store.oldest ? pinnedTrace(store, run.id) : undefined;
-        return textOfTrace(copy ?? readTrace(store, run, withKeys), withKeys);
-      }),
+      searchTrace(run, withKeys, (trace, { textOfTrace }) => textOfTrace(trace, withKeys)),
+    tracedKeys: (run: Pick<RunRecord, 'id' | 'firstBlock'>) =>
+      searchTrace(run, false, (trace, { keysOfTrace }) => keysOfTrace(trace)),
     close: () => search(() => database.close()),
   };
 }

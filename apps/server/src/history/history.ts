@@ -183,7 +183,15 @@ export class RunHistory {
   reader():
     | Pick<
         BirpcReturn<HistoryService>,
-        'find' | 'keyVersions' | 'known' | 'list' | 'pin' | 'runCounts' | 'status' | 'trace'
+        | 'find'
+        | 'keyVersions'
+        | 'known'
+        | 'list'
+        | 'pin'
+        | 'runCounts'
+        | 'status'
+        | 'trace'
+        | 'tracedKeys'
       >
     | undefined {
     this.#write();

@@ -2,7 +2,7 @@
  * The trace of a run, put together from blocks.
  */
 import type { EventKind, EventRecord, HeldBefore } from '@stormglass/contract';
-import type { WorkerId } from '@stormglass/core';
+import type { Key, WorkerId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { WORKER_END_TERM } from './block.ts';
 import { othersOf } from './others-events.ts';
@@ -32,6 +32,19 @@ export function textOfTrace(trace: Trace, withKeys: boolean): TraceText {
   return withKeys
     ? { ...trace, kinds, events: JSON.stringify(trace.events) }
     : { epochMs: trace.epochMs, kinds, events: JSON.stringify(own) };
+}
+
+/** The keys that a run's own events name, for callers that need no more of a long trace. */
+export interface TracedKeys {
+  readonly keys: readonly Key[];
+  /** Characters of the trace's JSON text; 0 if the run has no events. */
+  readonly length: number;
+}
+
+export function keysOfTrace(trace: Trace): TracedKeys {
+  const own = trace.events.filter(({ of }) => of === undefined);
+  const keys = new Set(own.flatMap((record) => ('key' in record ? [record.key] : [])));
+  return { keys: [...keys], length: own.length === 0 ? 0 : JSON.stringify(own).length };
 }
 
 /** Blocks with the end of a worker that are looked at, from the end of a run backwards. */

@@ -4,4 +4,4 @@
 export { findRuns } from './find-runs.ts';
 export { readKeyVersions } from './key-versions.ts';
 export { pinnedRun, pinnedTrace, setPinned } from './pins.ts';
-export { readTrace, textOfTrace } from './read-trace.ts';
+export { keysOfTrace, readTrace, textOfTrace } from './read-trace.ts';

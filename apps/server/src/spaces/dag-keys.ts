@@ -18,8 +18,11 @@ import {
   valueOf,
 } from '@stormglass/core';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { TracedKeys } from '../history/read-trace.ts';
 import type { RunRecord } from '../history/run-record.ts';
+import { mapInSlices } from '../http/map-in-slices.ts';
 import { isReference } from '../http/read-body.ts';
+import { TimeSlice } from '../http/time-slice.ts';
 import { bytesOfKey, type CopiedKey, type Original } from './copies.ts';
 import { scanKeys } from './scan-keys.ts';
 import type { SpaceServices } from './space-services.ts';
@@ -43,20 +46,38 @@ interface DagUsage {
   readonly inputs: Original['arguments'];
 }
 
+/** The keys in a run's trace: from the history's thread, or else from the event log. */
+async function tracedKeysOf(
+  { cluster, history }: SpaceServices,
+  { id, firstBlock }: RunRecord,
+): Promise<TracedKeys> {
+  await cluster.whenLogged();
+  const recorded = await history.reader()?.tracedKeys({ id, firstBlock });
+  if (recorded !== undefined && recorded.length > 0) return recorded;
+  const keys = new Set<Key>();
+  let length = 0;
+  await mapInSlices(cluster.log.trace(id), (event) => {
+    const text = event.text();
+    const record: EventRecord = JSON.parse(text);
+    if ('key' in record) keys.add(record.key);
+    length += text.length;
+  });
+  return { keys: [...keys], length };
+}
+
 async function select(
-  { runs, cluster }: SpaceServices,
+  services: SpaceServices,
   { recent, sources, inputs = {} }: DagUsage,
 ): Promise<Selection> {
   const selection: Selection = { keys: new Set(), prefixes: new Set() };
   let length = 0;
   for (const run of recent) {
     if (!run.isTraced || run.status !== 'succeeded' || length > TRACES_LENGTH_MAX) continue;
-    const { events, kinds } = await runs.trace(run, false);
-    if (kinds.length > 0) length += events.length;
-    const records: readonly EventRecord[] = JSON.parse(events);
-    for (const record of records) if ('key' in record) selection.keys.add(record.key);
+    const traced = await tracedKeysOf(services, run);
+    length += traced.length;
+    await mapInSlices(traced.keys, (key) => selection.keys.add(key));
   }
-  if (length === 0 && cluster.space !== MAIN_SPACE)
+  if (length === 0 && services.cluster.space !== MAIN_SPACE)
     return { keys: new Set(), prefixes: new Set(['']) };
   for (const { groups } of sources.join('\n').matchAll(LITERAL).take(LITERALS_MAX)) {
     const { text = '', more } = groups ?? {};
@@ -72,7 +93,9 @@ async function* entriesOf(
   { gateway }: Cluster,
   { keys, prefixes }: Selection,
 ): AsyncGenerator<readonly [Key, Capsule]> {
+  const slice = new TimeSlice();
   for (const key of keys) {
+    if (slice.isOver) await slice.renew();
     const capsule = await gateway.get(key);
     if (capsule !== undefined) yield [key, capsule];
   }

@@ -56,3 +56,22 @@ test('a history is reopened after its shared thread has crashed', { timeout: 60_
   await expect.poll(() => pin(earlier), { timeout: 20_000 }).toBe(200);
   expect(await pin(await run())).toBe(200);
 });
+
+test(
+  'a copy finds the keys of a run without parsing its trace on the main thread',
+  { timeout: 60_000 },
+  async () => {
+    await using server = await startWithHistory();
+    const { send } = server;
+    const source =
+      'export default async (cloud) => { for (let n = 0; n < 100; n++) await cloud.put(String(n), n) }';
+    await send('PUT', '/api/v1/functions/fill', { source });
+    await send('PUT', '/api/v1/dags/fill', { nodes: [{ id: 'a', function: 'fill' }] });
+    await send('POST', '/api/v1/dags/fill/invocations', {});
+    const parse = vi.spyOn(JSON, 'parse');
+    onTestFinished(() => parse.mockRestore());
+    const body = { from: { space: 'main', dag: 'fill' }, data: true };
+    expect((await send('POST', `${SPACE}/copies?dryRun=true`, body)).json().keys).toBe(100);
+    expect(parse.mock.calls.filter(([text]) => text.includes('"cache.write"')).length).toBe(0);
+  },
+);
