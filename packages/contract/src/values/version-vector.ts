@@ -18,13 +18,33 @@ export function toVersionVector(clock: VectorClock): VersionVector {
   if (clock.size < 2) return vectorOf(clock, clock.keys());
   const known = vectors.get(clock);
   if (known !== undefined) return known;
-  const vector = vectorOf(clock, [...clock.keys()].toSorted());
+  const vector = vectorFromLast(clock) ?? vectorOf(clock, [...clock.keys()].toSorted());
   vectors.set(clock, vector);
+  last = { clock, vector };
   return vector;
 }
 
 /** Memoized, because many events report the same version. */
 const vectors = new WeakMap<VectorClock, VersionVector>();
+/** The clock of several writers that was converted last. */
+let last: { readonly clock: VectorClock; readonly vector: VersionVector } | undefined;
+
+/**
+ * The vector of a clock that has the same writers as the last one, as successive versions of a hot key do;
+ * otherwise `undefined`. Copying an object is several times as fast as sorting its names and building it.
+ */
+function vectorFromLast(clock: VectorClock): VersionVector | undefined {
+  if (last?.clock.size !== clock.size) return undefined;
+  const changed: WriterId[] = [];
+  for (const [writer, count] of clock) {
+    const before = last.clock.get(writer);
+    if (before === undefined) return undefined;
+    if (before !== count) changed.push(writer);
+  }
+  const vector = { ...last.vector };
+  for (const writer of changed) setOwn(vector, writer, countOf(clock, writer));
+  return vector;
+}
 
 /** @param writers the clock's writers, sorted */
 function vectorOf(clock: VectorClock, writers: Iterable<WriterId>): VersionVector {
