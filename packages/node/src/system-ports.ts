@@ -35,6 +35,7 @@ export const nodeTimers: Timers = {
     return () => clearTimeout(timer);
   },
   inLaterTurn,
+  atTurnEnd: (step) => void setImmediate(step),
 };
 
 const DRAWS_AT_A_TIME = 512;

@@ -574,3 +574,26 @@ test('[STO20] a registration gets one large value, and the other outdated keys a
   const { newer, postponedKeys } = await taken(stage, 'cache.registered');
   expect([newer.map(([key]) => key), postponedKeys]).toEqual([['a'], ['b', 'c']]);
 });
+
+test('a lone write is saved at once; writes that waited share a save with those of the same turn', async () => {
+  const stage = new RoleStage();
+  const turnEnds: (() => void)[] = [];
+  vi.spyOn(stage.ports.timers, 'atTurnEnd').mockImplementation((step) => void turnEnds.push(step));
+  const store = memoryStore();
+  const save = vi.fn<Store['save']>(store.save);
+  const node = nodeOn(stage, 'a', { ...store, save }, new HashRing(['a']));
+  node.receive(get(1, 'k'));
+  await taken(stage, 'storage.get-result');
+
+  node.receive(merge(2, [['k', write('alone', 1)]]));
+  expect(save).toHaveBeenCalledTimes(1);
+  node.receive(merge(3, [['k', write('during the save', 2)]]));
+  expect(await taken(stage, 'storage.write-result')).toMatchObject({ request: 2 });
+  node.receive(merge(4, [['k', write('just after the save', 3)]]));
+  for (const end of turnEnds.splice(0)) end();
+
+  await expect
+    .poll(() => stage.sent.filter(({ message }) => message.type === 'storage.write-result'))
+    .toHaveLength(2);
+  expect(save).toHaveBeenCalledTimes(2);
+});

@@ -28,6 +28,8 @@ export class RoleStage {
         return () => this.#wakes.delete(entry);
       },
       inLaterTurn: (step) => void this.ports.timers.after(0, step),
+      // A test's turn ends when it awaits something.
+      atTurnEnd: (step) => void Promise.resolve().then(step),
     },
     random: fixedRandom,
     transport: { send: (to, message) => this.sent.push({ to, message }) },

@@ -36,6 +36,7 @@ export class LabTime {
       after: (delayMs, wake) =>
         delayMs <= 0 ? immediate.after(0, wake) : delayed.after(delayMs, () => this.#fire(wake)),
       inLaterTurn: immediate.inLaterTurn,
+      atTurnEnd: immediate.atTurnEnd,
     };
   }
 

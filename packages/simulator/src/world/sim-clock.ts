@@ -58,5 +58,6 @@ export function simTimers(queue: EventQueue, lifetime: SimLifetime): Timers {
       cancel();
     };
   };
-  return { after, inLaterTurn: (step) => void after(0, step) };
+  const soon = (step: () => void): void => void after(0, step);
+  return { after, inLaterTurn: soon, atTurnEnd: soon };
 }
