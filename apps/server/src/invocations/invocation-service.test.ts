@@ -1,5 +1,5 @@
-// Which invocations the server retains without a history.
-import { expect, test } from 'vitest';
+// Which invocations the server retains without a history, and what a failure to record one does.
+import { expect, test, vi } from 'vitest';
 import { makeTestService, requestFor } from '../testkit/test-service.ts';
 
 const RETAINED = 10_000;
@@ -19,4 +19,20 @@ test('invocations are evicted in order of completion, not of start', async () =>
   await long;
   expect(service.find(ids[0]!)?.answer?.results).toEqual(new Map([['one', '1']]));
   expect(ids.filter((id) => service.find(id) === undefined)).toEqual(ids.slice(1, 3));
+});
+
+test('a bug while a run is recorded is reported, and changes no answer', async () => {
+  const bug = new RangeError('Invalid string length');
+  const onBug = vi.fn<(error: unknown) => void>();
+  const { cluster, service } = await makeTestService(undefined, {
+    onBug,
+    onSettled: () => {
+      throw bug;
+    },
+  });
+  await service.submit(requestFor('one'), undefined, true);
+  const settled = service.whenSettled(service.all()[0]!.id);
+  await cluster.supervisor.addWorker();
+  expect((await settled)?.results).toEqual(new Map([['one', '1']]));
+  expect(onBug.mock.calls).toEqual([[bug]]);
 });

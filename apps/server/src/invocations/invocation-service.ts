@@ -214,7 +214,9 @@ export class InvocationService {
     const recorded = new Set(await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal));
     await Promise.all(Array.from(recorded, (id) => this.#queue.forget(id)));
     for (const accepted of all) {
-      if (!recorded.has(accepted.id)) await this.#resume(accepted).catch(ignoreRefusal);
+      if (recorded.has(accepted.id)) continue;
+      // One record that cannot be resumed must not fail this start, and every later one.
+      await this.#resume(accepted).catch(ignoreRefusal).catch(this.#deps.onBug);
     }
   }
 
@@ -316,7 +318,13 @@ export class InvocationService {
     }
     const ended = this.#end(this.#tracked(id), answer);
     this.#pending.delete(id);
-    this.#deps.onSettled(ended, queue.has(id));
+    try {
+      this.#deps.onSettled(ended, queue.has(id));
+    } catch (error) {
+      // The invocation has taken effect, so its answer stands. Nobody awaits an accepted invocation, and
+      // an unhandled rejection would end the server.
+      this.#deps.onBug(error);
+    }
     return answer;
   }
 

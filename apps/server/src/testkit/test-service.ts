@@ -18,7 +18,12 @@ export const requestFor = (name: string, args: ArgumentMap = new Map()) =>
     trace: false,
   });
 
-export async function makeTestService(capacity?: number) {
+export async function makeTestService(
+  capacity?: number,
+  listeners: Partial<
+    Pick<ConstructorParameters<typeof InvocationService>[0], 'onBug' | 'onSettled'>
+  > = {},
+) {
   const cluster = await startTestCluster({ workers: 0 });
   const catalog = new Catalog(cluster, Date.now);
   const source = 'export default () => 1';
@@ -46,6 +51,7 @@ export async function makeTestService(capacity?: number) {
       throw error;
     },
     onSettled: () => undefined,
+    ...listeners,
   });
   return { cluster, queue, service };
 }
