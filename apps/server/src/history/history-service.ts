@@ -27,7 +27,7 @@ type Readers = Awaited<ReturnType<typeof readers>>;
 export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistorySettings) {
   const database = new Database(path, bytesMax);
   const store = new BlockStore(database, cachedLengthMax);
-  let runsAhead = '';
+  const runsAhead: string[] = [];
   let lastSearch: Promise<unknown> = Promise.resolve();
   /** Runs one search per event-loop turn, so that appends and short queries can interleave. */
   const search = <T>(work: (loaded: Readers) => T): Promise<T> => {
@@ -59,11 +59,10 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
     },
     /** A slice of the next block's runs that goes before their `tail`. */
     sendAhead: (slice: string) => {
-      runsAhead += slice;
+      runsAhead.push(slice);
     },
     append: (block: Block) => {
-      const runs = { ...block.runs, tail: [runsAhead, ...block.runs.tail] };
-      runsAhead = '';
+      const runs = { ...block.runs, tail: [...runsAhead.splice(0), ...block.runs.tail] };
       store.append({ ...block, runs });
     },
     addPastValues: (values: readonly PastValue[]) =>

@@ -37,8 +37,8 @@ const isOneOf = <T>(value: T, wanted: readonly T[] | undefined): boolean =>
   wanted?.includes(value) ?? true;
 const isWithin = (value: number, min = -Infinity, max = Infinity): boolean =>
   value >= min && value <= max;
-const contains = (text: string, part: string | undefined): boolean =>
-  part === undefined || text.toLowerCase().includes(part);
+const contains = (pieces: readonly string[], part: string | undefined): boolean =>
+  part === undefined || pieces.join('').toLowerCase().includes(part);
 
 function isOfTarget({ program }: RunRecord, { kind, id, name }: TargetFilter): boolean {
   return program.kind === kind && (id === undefined ? program.name === name : program.id === id);
@@ -64,7 +64,7 @@ export const matchesRecord = (run: RunRecord, filter: RunFilter): boolean =>
   isOneOf(run.consistency, filter.consistency) &&
   isOneOf(run.program.version, filter.version) &&
   (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&
-  contains(run.arguments, filter.argument) &&
-  contains(run.outputField === 'error' ? '' : run.output, filter.result);
+  contains([run.arguments], filter.argument) &&
+  contains(run.outputField === 'error' ? [] : run.output, filter.result);
 
 export const newestFirst = (a: RunRecord, b: RunRecord): number => b.ordinal - a.ordinal;

@@ -26,7 +26,8 @@ export interface RunRecord {
   readonly arguments: string;
   /** `result`, `results` or `error`; empty where there is none. */
   readonly outputField: string;
-  readonly output: string;
+  /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
+  readonly output: readonly string[];
   readonly session: string;
   /** Not stored in the record. */
   readonly isPinned?: boolean | undefined;
@@ -46,7 +47,7 @@ export const runPieces = (run: RunRecord): readonly string[] => [
   headText(run),
   run.arguments,
   UNIT,
-  run.output,
+  ...run.output,
   UNIT,
   run.session,
 ];
@@ -77,7 +78,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       isAccepted: word(11) === '1',
       program,
       arguments: args,
-      output,
+      output: [output],
       session,
     };
   });
@@ -91,8 +92,11 @@ const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
 export const listed = (run: RunRecord): RunRecord => ({
   ...run,
   session: run.session.length > LISTED_SESSION_LENGTH_MAX ? '' : run.session,
-  arguments: beginningOf(run.arguments),
-  output: run.outputField === 'error' ? run.output : beginningOf(run.output),
+  arguments: beginningOf([run.arguments], LISTED_LENGTH_MAX + 1),
+  output:
+    run.outputField === 'error' ? run.output : [beginningOf(run.output, LISTED_LENGTH_MAX + 1)],
 });
 
-const beginningOf = (text: string): string => text.slice(0, LISTED_LENGTH_MAX + 1);
+/** The first `length` characters of a text in pieces. */
+export const beginningOf = (pieces: readonly string[], length: number): string =>
+  pieces.reduce((text, piece) => text + piece.slice(0, length - text.length), '');

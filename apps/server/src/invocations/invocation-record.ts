@@ -36,20 +36,34 @@ export function statusOf({ answer }: InvocationRecord): InvocationStatusName {
 }
 
 type Output = Pick<RunRecord, 'outputField' | 'output'>;
-const NO_OUTPUT: Output = { outputField: '', output: '' };
+const NO_OUTPUT: Output = { outputField: '', output: [] };
+
+/** Small results are joined into pieces of up to this many characters. */
+const JOINED_RESULT_LENGTH_MAX = 64 * 1024;
 
 /** `error` for a failure, `result` for one sink, `results` for several. Undefined results are left out. */
 export function outputOf({ failure, results }: InvocationAnswer): Output {
   if (failure !== undefined)
-    return { outputField: 'error', output: JSON.stringify(problemOf(failure)) };
+    return { outputField: 'error', output: [JSON.stringify(problemOf(failure))] };
   if (results.size === 1) {
     const { value } = results.values().next();
-    return value === undefined ? NO_OUTPUT : { outputField: 'result', output: value };
+    return value === undefined ? NO_OUTPUT : { outputField: 'result', output: [value] };
   }
-  const fields: string[] = [];
-  for (const [sink, value] of results)
-    if (value !== undefined) fields.push(`${JSON.stringify(sink)}:${value}`);
-  return { outputField: 'results', output: `{${fields.join(',')}}` };
+  const output: string[] = [];
+  let text = '{';
+  let separator = '';
+  for (const [sink, value] of results) {
+    if (value === undefined) continue;
+    text += `${separator}${JSON.stringify(sink)}:`;
+    separator = ',';
+    if (text.length + value.length <= JOINED_RESULT_LENGTH_MAX) text += value;
+    else {
+      output.push(text, value);
+      text = '';
+    }
+  }
+  output.push(`${text}}`);
+  return { outputField: 'results', output };
 }
 
 function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): string {

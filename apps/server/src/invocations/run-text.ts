@@ -2,9 +2,10 @@
  * A run as the API shows it. Values are spliced in as the JSON text they came as.
  */
 import { type EventKind, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import { totalLength } from '@stormglass/core';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
-import type { RunRecord } from '../history/run-record.ts';
+import { beginningOf, type RunRecord } from '../history/run-record.ts';
 
 /** The field `dag` or `function`, with the current name. */
 export const targetField = (
@@ -37,8 +38,15 @@ function sinceThen(catalog: Catalog, program: Program): object {
   };
 }
 
-/** @param lengthMax arguments and results with more characters are shown as a preview */
-export function statusText(catalog: Catalog, run: RunRecord, lengthMax = Infinity): string {
+/**
+ * A run's status as JSON text in pieces.
+ * @param lengthMax arguments and results with more characters are shown as a preview
+ */
+export function statusText(
+  catalog: Catalog,
+  run: RunRecord,
+  lengthMax = Infinity,
+): readonly string[] {
   const hasEnded = run.status !== 'running';
   const head = JSON.stringify({
     ...headOf(catalog, run),
@@ -50,14 +58,16 @@ export function statusText(catalog: Catalog, run: RunRecord, lengthMax = Infinit
     pinned: run.isPinned === true,
     session: run.session === '' ? undefined : run.session,
   });
-  const field = (name: string, previewName: string, text: string): string => {
-    if (text === '') return '';
-    if (text.length <= lengthMax || name === 'error') return `,"${name}":${text}`;
-    return `,"${previewName}":${JSON.stringify(text.slice(0, VALUE_PREVIEW_LENGTH_MAX).toWellFormed())}`;
+  const field = (name: string, previewName: string, pieces: readonly string[]): string[] => {
+    const length = totalLength(pieces);
+    if (length === 0) return [];
+    if (length <= lengthMax || name === 'error') return [`,"${name}":`, ...pieces];
+    const preview = beginningOf(pieces, VALUE_PREVIEW_LENGTH_MAX).toWellFormed();
+    return [`,"${previewName}":${JSON.stringify(preview)}`];
   };
-  const input = field('arguments', 'argumentsPreview', run.arguments);
+  const input = field('arguments', 'argumentsPreview', [run.arguments]);
   const output = field(run.outputField, 'resultPreview', run.output);
-  return `${head.slice(0, -1)}${input}${output}}`;
+  return [head.slice(0, -1), ...input, ...output, '}'];
 }
 
 const UNTRACED = 'It ran with "trace": "off".';

@@ -105,7 +105,7 @@ export function invocationListRoute({ catalog, history, runs }: ServerContext): 
         history.status(),
       ]);
       const next = page.reached === 0 ? '' : `,"cursor":"${page.reached}"`;
-      const texts = page.runs.map((run) => statusText(catalog, run, LISTED_LENGTH_MAX));
+      const texts = page.runs.map((run) => statusText(catalog, run, LISTED_LENGTH_MAX).join(''));
       return jsonText(
         200,
         `{"invocations":[${texts.join(',')}]${next},"history":${JSON.stringify(status)}}`,

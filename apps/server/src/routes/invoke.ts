@@ -51,7 +51,7 @@ function resultText(answer: InvocationAnswer): readonly string[] {
   const { outputField, output } = outputOf(answer);
   return [
     `{"invocation":"${answer.invocation}"${outputField === '' ? '' : `,"${outputField}":`}`,
-    output,
+    ...output,
     `,"consistency":"${answer.consistency}","durationMs":${answer.durationUs / 1_000},` +
       `"attempts":${answer.attempts},"session":${JSON.stringify(answer.sessionToken)}}`,
   ];

@@ -9,8 +9,9 @@ export const withContact = (problem: Problem, name: string): Problem => ({
 
 /** The history keeps no name, since the owner may change it. */
 export function runWithContact(run: RunRecord, nameOf: () => string): RunRecord {
-  if (run.outputField !== 'error' || !run.output.includes('"space-full"')) return run;
-  const problem: Problem = JSON.parse(run.output);
+  const text = run.outputField === 'error' ? run.output.join('') : '';
+  if (!text.includes('"space-full"')) return run;
+  const problem: Problem = JSON.parse(text);
   if (problem.type !== 'space-full') return run;
-  return { ...run, output: JSON.stringify(withContact(problem, nameOf())) };
+  return { ...run, output: [JSON.stringify(withContact(problem, nameOf()))] };
 }

@@ -55,6 +55,8 @@ export interface Invocation {
   isUntried: boolean;
   /** Sink → JSON text of its result. */
   readonly results: Map<NodeId, string | undefined>;
+  /** Characters in `results`. */
+  resultsLength: number;
   sinkSessions: Session[];
   /** The session token, if the only sink has already encoded it. */
   sinkToken: string | undefined;

@@ -41,6 +41,7 @@ import {
   HELD_UP_MS,
   KEYS_PER_TURN_MAX,
   LONG_CALL_MS,
+  RESULTS_LENGTH_MAX,
 } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
 import type { Requests } from '../messaging/requests.ts';
@@ -368,6 +369,13 @@ export class Invocations {
     const invocation = this.#current(message);
     if (invocation === undefined || invocation.results.has(message.node)) return;
     invocation.results.set(message.node, message.value);
+    invocation.resultsLength += message.value?.length ?? 0;
+    if (invocation.resultsLength > RESULTS_LENGTH_MAX) {
+      // Otherwise the values would be saved with the answer.
+      for (const sink of invocation.results.keys()) invocation.results.set(sink, undefined);
+      this.#fail(invocation, resultsTooLarge(message.node));
+      return;
+    }
     invocation.sinkSessions.push(message.session);
     invocation.sinkToken = message.sessionToken;
     this.#endIfComplete(invocation);
@@ -514,6 +522,7 @@ export class Invocations {
     invocation.stoppedBy = undefined;
     invocation.attempt += 1;
     invocation.results.clear();
+    invocation.resultsLength = 0;
     invocation.sinkSessions = [];
     invocation.reportedBy = undefined;
     invocation.flushes = undefined;
@@ -718,6 +727,14 @@ function timeoutDetail(invocation: Invocation): string {
     : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
 }
 
+const resultsTooLarge = (node: NodeId): Failure => ({
+  type: 'value-too-large',
+  node,
+  detail:
+    `With the result of ${node}, the results of all sinks take more than ` +
+    `${RESULTS_LENGTH_MAX / 1024 / 1024} MB as JSON. Return less, or split the DAG.`,
+});
+
 const NO_REFS: ReadonlyMap<string, readonly string[]> = new Map();
 
 /** Node → the keys that its arguments name. */
@@ -765,6 +782,7 @@ const openInvocation = (
   isLong: false,
   isUntried: false,
   results: new Map(),
+  resultsLength: 0,
   sinkSessions: [],
   sinkToken: undefined,
   workers: NO_WORKERS,
