@@ -16,6 +16,7 @@ import type {
 import type { Cancel } from '../ports/timers.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Plan } from './plan.ts';
+import type { SessionMerger } from './session-merger.ts';
 
 export interface Invocation {
   readonly id: InvocationId;
@@ -29,10 +30,10 @@ export interface Invocation {
   /** Cancels the invocation's only timer, which drives probes and the deadline. */
   cancelTimer: Cancel;
   /**
-   * `waiting` for a worker, `pinning` conflicting keys, `running`, or `committing`, which neither a cancel
-   * nor the deadline interrupts.
+   * `waiting` for a worker, `pinning` conflicting keys, `running`, `merging` the large sessions of its
+   * sinks, or `committing`, which neither a cancel nor the deadline interrupts.
    */
-  status: 'waiting' | 'pinning' | 'running' | 'committing';
+  status: 'waiting' | 'pinning' | 'running' | 'merging' | 'committing';
   attempt: number;
   /** Restarts that do not count against the attempt limit, such as moves off a blocked worker. */
   moves: number;
@@ -58,6 +59,10 @@ export interface Invocation {
   /** Characters in `results`. */
   resultsLength: number;
   sinkSessions: Session[];
+  /** The work of merging the attempt's sessions so far, in turns. */
+  mergeTurns: number;
+  /** Present once that work exceeds a turn. It takes the keys of all further sessions. */
+  merger: SessionMerger | undefined;
   /** The session token, if the only sink has already encoded it. */
   sinkToken: string | undefined;
   /** The workers on which any attempt was placed. */
@@ -84,7 +89,7 @@ export type Flush =
   | { readonly status: 'pending' }
   | { readonly status: 'done'; readonly failure: Failure | undefined };
 
-/** Whether an attempt is placed and its final commit has not begun. */
+/** Whether an attempt is placed and has yet to report all its results. */
 export const isUnderWay = ({ status }: Invocation): boolean =>
   status === 'running' || status === 'pinning';
 

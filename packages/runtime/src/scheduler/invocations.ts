@@ -20,6 +20,7 @@ import {
   joinDependencies,
   type Key,
   localFailure,
+  type MergedSessions,
   must,
   NO_DEPENDENCIES,
   type NodeId,
@@ -68,6 +69,7 @@ import {
 } from './invocation.ts';
 import { type PlaceAttempt, type Placed, Placer } from './placer.ts';
 import type { Registries } from './registry.ts';
+import { SessionMerger, turnsToMerge, withoutKeys } from './session-merger.ts';
 import { SpaceDefinitions } from './space-definitions.ts';
 import { SpacePlacer } from './space-placer.ts';
 import { SpaceTurns } from './space-turns.ts';
@@ -376,7 +378,9 @@ export class Invocations {
       this.#fail(invocation, resultsTooLarge(message.node));
       return;
     }
-    invocation.sinkSessions.push(message.session);
+    const { session } = message;
+    const isAlone = invocation.plan.sinks.length === 1 && session.reportedBy === undefined;
+    invocation.sinkSessions.push(isAlone ? session : this.#mergeIfLarge(invocation, session));
     invocation.sinkToken = message.sessionToken;
     this.#endIfComplete(invocation);
   }
@@ -384,12 +388,26 @@ export class Invocations {
   onSession({ node, session, ...attempt }: MessageOf<'scheduler.session'>): void {
     const invocation = this.#current(attempt);
     if (invocation === undefined) return;
-    (invocation.reportedBy ??= new Map()).set(node, session);
+    (invocation.reportedBy ??= new Map()).set(node, this.#mergeIfLarge(invocation, session));
     this.#endIfComplete(invocation);
   }
 
+  /** Hands the session to the merger once the attempt's sessions are large. Returns what is left to merge. */
+  #mergeIfLarge(invocation: Invocation, session: Session): Session {
+    invocation.mergeTurns += turnsToMerge(session);
+    if (invocation.mergeTurns <= 1) return session;
+    const { id, attempt, level } = invocation;
+    invocation.merger ??= new SessionMerger(
+      emptySession(id, attempt, level),
+      this.#strategies.mergeSessions,
+      this.#pieces,
+    );
+    invocation.merger.add(session);
+    return withoutKeys(session);
+  }
+
   #endIfComplete(invocation: Invocation): void {
-    const { plan, results, schedule, sinkSessions, reportedBy } = invocation;
+    const { plan, results, schedule, sinkSessions, reportedBy, merger } = invocation;
     if (results.size < plan.sinks.length) return;
     const awaited = nodesAwaited(invocation);
     const lost = awaited.find((node) => !schedule.has(node));
@@ -397,10 +415,17 @@ export class Invocations {
       this.#restart(invocation, lostReason(`What ${lost} had seen was lost with its worker.`), []);
     }
     if (awaited.length > 0) return;
-    const merged = this.#strategies.mergeSessions([
-      ...sinkSessions,
-      ...(reportedBy?.values() ?? []),
-    ]);
+    const sessions = [...sinkSessions, ...(reportedBy?.values() ?? [])];
+    if (merger === undefined) {
+      this.#onMerged(invocation, this.#strategies.mergeSessions(sessions));
+      return;
+    }
+    invocation.status = 'merging';
+    for (const session of sessions) merger.add(session);
+    merger.end((merged) => this.#onMerged(invocation, merged));
+  }
+
+  #onMerged(invocation: Invocation, merged: MergedSessions): void {
     const { session, conflicts, mismatches } = merged;
     const [conflict] = conflicts;
     const [mismatched] = mismatches;
@@ -524,6 +549,8 @@ export class Invocations {
     invocation.results.clear();
     invocation.resultsLength = 0;
     invocation.sinkSessions = [];
+    invocation.mergeTurns = 0;
+    invocation.merger = undefined;
     invocation.reportedBy = undefined;
     invocation.flushes = undefined;
     this.#begin(invocation);
@@ -532,6 +559,7 @@ export class Invocations {
   /** Ends the running attempt everywhere. */
   #stop(invocation: Invocation, participants: readonly string[]): void {
     this.#waiting.delete(invocation);
+    invocation.merger?.cancel();
     sendCancel(invocation, this.#ports);
     const caches = cachesOf(invocation.schedule, participants);
     sendFinish(
@@ -721,7 +749,9 @@ const requestedDeadlineUs = ({ startedUs, timeoutMs }: Invocation): number =>
 function timeoutDetail(invocation: Invocation): string {
   const { status, timeoutMs, deadlineUs } = invocation;
   if (status === 'waiting') return `No worker was free for it within ${timeoutMs} ms.`;
-  const late = `${nodesAwaited(invocation).join(', ')} did not finish within`;
+  const awaited =
+    status === 'merging' ? 'Merging what its sinks had seen' : nodesAwaited(invocation).join(', ');
+  const late = `${awaited} did not finish within`;
   return deadlineUs < requestedDeadlineUs(invocation)
     ? `${late} ${SPACE_LIMITS.timeoutMs} ms, the limit in this space. Look for a loop that does not end.`
     : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
@@ -784,6 +814,8 @@ const openInvocation = (
   results: new Map(),
   resultsLength: 0,
   sinkSessions: [],
+  mergeTurns: 0,
+  merger: undefined,
   sinkToken: undefined,
   workers: NO_WORKERS,
   reportedBy: undefined,

@@ -1,8 +1,17 @@
 // What the scheduler sends to, and collects from, a DAG of parallel nodes.
-import { emptySession, registerOf, type Session } from '@stormglass/core';
+import {
+  clockOf,
+  type ConsistencyLevel,
+  emptySession,
+  encodeSessionToken,
+  mergeSessions,
+  registerOf,
+  type Session,
+} from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { RESULTS_LENGTH_MAX } from '../limits.ts';
+import { KEYS_PER_TURN_MAX, RESULTS_LENGTH_MAX } from '../limits.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import { entriesLookedUp } from '../testkit/entries-set.ts';
 import { startScheduler } from '../testkit/scheduler-stage.ts';
 
 const IDENTITY = { key: 'once', digests: new Map() };
@@ -33,7 +42,10 @@ function invoked(request: Partial<MessageOf<'scheduler.invoke'>> = {}) {
       session,
       value,
     });
-  return { scheduler, stage, sink, cancel };
+  /** Runs more turns than any test needs. Returns the most map lookups in one of them. */
+  const runTurns = (): number =>
+    Math.max(...Array.from({ length: 500 }, () => entriesLookedUp(() => stage.advance(0))));
+  return { scheduler, stage, sink, cancel, runTurns };
 }
 
 const write = registerOf({
@@ -57,4 +69,72 @@ test('[SCHED11] results over the limit fail the invocation, and only the failure
   };
   expect(commitFor(half)).toEqual([1, undefined, half.length]);
   expect(commitFor(`${half}1`)).toEqual([0, 'value-too-large', undefined]);
+});
+
+const KEYS = 20 * KEYS_PER_TURN_MAX;
+const LOOKUPS_PER_TURN_MAX = 20 * KEYS_PER_TURN_MAX;
+const version = (count: number) => clockOf([['w', count]]);
+
+/** A session that has read the keys from `k0` on, and the further keys in the given versions. */
+function reader(level: ConsistencyLevel, further: Record<string, number> = {}): Session {
+  const versions = [
+    ...Array.from({ length: KEYS }, (_, index) => [`k${index}`, 1] as const),
+    ...Object.entries(further),
+  ].map(([key, count]) => [key, version(count)] as const);
+  return {
+    ...emptySession('i', 1, level),
+    reads: new Map(versions.map(([key, read]) => [key, { version: read, holders: ['w1'] }])),
+    causalContext: new Map(level === 'single-key-causal' ? [] : versions),
+    participants: ['w1'],
+  };
+}
+
+test.each(['single-key-causal', 'causal', 'causal-cut'] as const)(
+  '[SCHED12] at %s large sessions are merged in turns, to the same token',
+  { timeout: 30_000 },
+  (consistency) => {
+    const { stage, sink, runTurns } = invoked({ consistency });
+    const [a, b] = [reader(consistency, { a: 1 }), reader(consistency, { b: 2 })];
+    const onArrival = entriesLookedUp(() => {
+      sink('a', a);
+      sink('b', b);
+    });
+    expect(Math.max(onArrival, runTurns())).toBeLessThan(LOOKUPS_PER_TURN_MAX);
+    const sessionToken = encodeSessionToken(mergeSessions([a, b]).session);
+    expect(stage.take('invoked')).toMatchObject([{ failure: undefined, sessionToken }]);
+  },
+);
+
+test.each(['ab', 'ba'])(
+  '[SCHED12] large sessions that form no cut restart, in order %s',
+  (order) => {
+    const { stage, sink, runTurns } = invoked({ consistency: 'causal-cut' });
+    const readRequirements = new Map([['old', { clock: version(2), holders: [] }]]);
+    const sessions = new Map([
+      ['a', reader('causal-cut', { twice: 1, old: 1 })],
+      ['b', { ...reader('causal-cut', { twice: 3 }), readRequirements }],
+    ]);
+    for (const node of order) sink(node, sessions.get(node)!);
+    runTurns();
+    const [pin] = stage.take('cache.pin');
+    expect(pin?.keys).toEqual(['old', 'twice']);
+    expect(Object.fromEntries(pin!.session.readRequirements)).toMatchObject({
+      old: { clock: version(2) },
+      twice: { clock: version(3) },
+    });
+  },
+);
+
+test('[SCHED12] the writes of a small and a large session commit together, unless cancelled', () => {
+  const committedKeys = (isCancelled: boolean) => {
+    const { stage, sink, cancel, runTurns } = invoked({ consistency: 'repeatable-read' });
+    sink('a', { ...emptySession('i', 1, 'repeatable-read'), writes: new Map([['x', write]]) });
+    sink('b', { ...reader('repeatable-read'), writes: new Map([['y', write]]) });
+    stage.advance(0);
+    if (isCancelled) cancel('i');
+    runTurns();
+    return stage.take('storage.commit').map(({ writes }) => writes.map(([key]) => key).toSorted());
+  };
+  expect(committedKeys(false)).toEqual([['x', 'y']]);
+  expect(committedKeys(true)).toEqual([]);
 });
