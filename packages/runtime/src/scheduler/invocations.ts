@@ -51,6 +51,7 @@ import type { Ports } from '../ports/ports.ts';
 import { cacheAddress, executorAddress, SCHEDULER } from '../protocol/address.ts';
 import type { StorageReply } from '../protocol/from-storage.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import type { ArgumentMap } from '../protocol/to-executor.ts';
 import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
 import { lostReason, reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { Pieces } from '../turns/pieces.ts';
@@ -868,7 +869,8 @@ const sendStart = (
   const { plan, request, schedule } = invocation;
   const { dag, nodes, edges, withoutCloud, versions } = plan.start;
   const timeoutMs = Math.max(0, (invocation.deadlineUs - ports.clock.nowUs()) / 1_000);
-  const messages = executorsOf(schedule).map((executor) => {
+  const executors = executorsOf(schedule);
+  const messages = executors.map((executor) => {
     const message: MessageOf<'executor.start'> = {
       type: 'executor.start',
       space: plan.space,
@@ -879,7 +881,7 @@ const sendStart = (
       versions,
       clusterStart,
       schedule,
-      arguments: request.arguments,
+      arguments: executors.length === 1 ? request.arguments : argumentsFor(invocation, executor),
       definitions: [...unsentDefinitions(invocation, executor, fleet)],
       session,
       sessionToken,
@@ -893,6 +895,22 @@ const sendStart = (
   });
   for (const [address, message] of messages) ports.transport.send(address, message);
 };
+
+/**
+ * The arguments that an executor needs: those of its own nodes, and of other nodes only the references,
+ * which decide what its triggers carry. Values may be large, and are encoded once for each executor.
+ */
+function argumentsFor({ request, schedule }: Invocation, executor: ExecutorId): ArgumentMap {
+  const needed: ArgumentMap = new Map();
+  for (const [node, parameters] of request.arguments) {
+    const own =
+      schedule.get(node)?.executor === executor
+        ? parameters
+        : new Map([...parameters].filter(([, argument]) => 'ref' in argument));
+    if (own.size > 0) needed.set(node, own);
+  }
+  return needed;
+}
 
 /**
  * After a conflict, pins one version of each conflicting key on one cache. All sources of the next attempt

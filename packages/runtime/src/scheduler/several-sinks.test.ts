@@ -138,3 +138,19 @@ test('[SCHED12] the writes of a small and a large session commit together, unles
   expect(committedKeys(false)).toEqual([['x', 'y']]);
   expect(committedKeys(true)).toEqual([]);
 });
+
+test('[SCHED13] an executor gets the values of its own nodes, and the references of all', () => {
+  const ofNode = (node: string) =>
+    new Map([
+      ['x', { value: `"${node}"` }],
+      ['y', { ref: node }],
+    ] as [string, { value: string } | { ref: string }][]);
+  const { stage } = invoked({ arguments: new Map(['a', 'b'].map((node) => [node, ofNode(node)])) });
+  const sent = stage
+    .take('executor.start')
+    .map((start) => ['a', 'b'].map((node) => [...start.arguments.get(node)!.keys()].join('')));
+  expect(sent).toEqual([
+    ['xy', 'y'],
+    ['y', 'xy'],
+  ]);
+});
