@@ -4,6 +4,7 @@ import {
   clockOf,
   type ConsistencyLevel,
   type Dependencies,
+  encodeSessionToken,
   NO_DEPENDENCIES,
   recordRead,
   recordWrite,
@@ -231,4 +232,32 @@ test.each([
   stage.start({ space, sliceMs: 75, edges: [], schedule });
   expect(stage.cpuBudgets).toEqual([budget, budget]);
   expect(stage.cpuBudgets[0]).toBe(stage.cpuBudgets[1]);
+});
+
+/** Starts a source with `k` pinned in the version of `writer`, and a token that requires that of `new`. */
+function startPinned(writer: string): ExecutorStage {
+  const stage = new ExecutorStage('w1');
+  const read = (capsule: Capsule, isAhead: boolean) =>
+    recordRead(stage.session, { key: 'k', capsule, self: 'w1', closure: NO_DEPENDENCIES, isAhead });
+  stage.start({
+    session: read(version(writer), true),
+    sessionToken: encodeSessionToken(read(version('new'), false)),
+  });
+  return stage;
+}
+
+test('[SCHED9] a source continues the token with the versions that were pinned without it', () => {
+  const stage = startPinned('new');
+  stage.calls[0]!.request({ type: 'get', keys: ['k'] }, () => undefined);
+  const { reads, inheritedContext } = stage.take('cache.get')[0]!.session;
+  expect(reads.get('k')).toMatchObject({ holders: ['w1'], isAhead: true });
+  expect(inheritedContext.get('k')).toEqual(clockOf([['new', 1]]));
+});
+
+test('[SCHED9] a pinned version that is older than the token requires restarts the attempt', () => {
+  const stage = startPinned('old');
+  expect(stage.calls).toEqual([]);
+  expect(stage.take('scheduler.restart')).toMatchObject([
+    { reason: { conflicts: ['k'], minimumVersions: new Map([['k', clockOf([['new', 1]])]]) } },
+  ]);
 });

@@ -180,7 +180,10 @@ export class LocalAttempt {
     return this.start.session.attempt;
   }
 
-  /** The session of the source nodes. Fails if the session token is unreadable or of another space. */
+  /**
+   * The session of the source nodes, or with a token the session that it continues. Fails if the token is
+   * unreadable or of another space.
+   */
   firstSession(): Result<Session> {
     const { session } = this.start;
     const token = this.#decodedToken();

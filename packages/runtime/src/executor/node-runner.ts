@@ -17,6 +17,7 @@ import {
   type ExecutorId,
   type Failure,
   isCausal,
+  isEmptySession,
   must,
   type NodeId,
   type ProtocolStrategies,
@@ -81,9 +82,7 @@ export class NodeRunner {
       return;
     }
     if (triggers.size === 0) {
-      const first = local.firstSession();
-      if (first.ok) this.#resolve(local, node, first.value, local.argumentSources(node, triggers));
-      else this.#fail(local, node, local.start.session, first.failure);
+      this.#startSource(local, node, triggers);
       return;
     }
     const merged = this.#options.strategies.mergeSessions(
@@ -138,6 +137,28 @@ export class NodeRunner {
       this.#options.host.cancel(call.id);
       this.#emitFinished(call, { status: 'cancelled' });
       this.#close(call);
+    }
+  }
+
+  #startSource(local: LocalAttempt, node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): void {
+    const { session, sessionToken } = local.start;
+    const first = local.firstSession();
+    if (!first.ok) {
+      this.#fail(local, node, session, first.failure);
+      return;
+    }
+    const sources = local.argumentSources(node, triggers);
+    if (sessionToken === undefined || isEmptySession(session)) {
+      this.#resolve(local, node, first.value, sources);
+      return;
+    }
+    // The scheduler has pinned keys without knowing what the token requires of them.
+    const merged = this.#options.strategies.mergeSessions([first.value, session]);
+    const [conflict] = merged.conflicts;
+    if (conflict === undefined) this.#resolve(local, node, merged.session, sources);
+    else {
+      const cause = `${conflict} was pinned in an older version than the session token requires.`;
+      this.restart(local, node, merged.session, reasonOf(merged, cause));
     }
   }
 

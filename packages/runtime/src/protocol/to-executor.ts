@@ -38,7 +38,7 @@ const executorStart = z.object({
   /** Function → version, for every node placed on the addressee. */
   versions: z.map(z.string(), z.number()),
   session,
-  /** The token of the session to continue; `session` is then empty. */
+  /** The token of the session to continue. `session` then has only what earlier attempts require. */
   sessionToken: z.string().optional(),
   /** Milliseconds that the attempt has left. */
   timeoutMs: z.number(),

@@ -81,8 +81,12 @@ export interface CommitsOptions {
   readonly writesPerPartMax: number | undefined;
   /** Whether the attempt runs, or is being committed. */
   readonly isAlive: (attempt: AttemptId) => boolean;
-  /** The answer for the idempotency record, if the request has an idempotency key. */
-  readonly answerFor: (invocation: Invocation, session: Session) => InvocationAnswer | undefined;
+  /** Makes the answer for the idempotency record. `then` runs in a later turn if the session is large. */
+  readonly makeAnswer: (
+    invocation: Invocation,
+    session: Session,
+    then: (answer: InvocationAnswer) => void,
+  ) => void;
   readonly onCommitted: (
     invocation: Invocation,
     session: Session,
@@ -267,12 +271,22 @@ export class Commits {
     );
   }
 
-  #commitWrites(
+  #commitWrites(complete: Complete, writes: WritesByKey, pipelining: Pipelining): void {
+    const { invocation, session } = complete;
+    if (invocation.request.identity === undefined) this.#sendCommit(complete, writes, pipelining);
+    else {
+      this.#options.makeAnswer(invocation, session, (answer) =>
+        this.#sendCommit(complete, writes, pipelining, answer),
+      );
+    }
+  }
+
+  #sendCommit(
     { invocation, session }: Complete,
     writes: WritesByKey,
     { key, follows }: Pipelining,
+    answer?: InvocationAnswer,
   ): void {
-    const answer = this.#options.answerFor(invocation, session);
     const plain = this.#nextCommit(invocation, writes, answer);
     const conditions = conditionsOf({ invocation, session });
     const commit = conditions === undefined ? plain : { ...plain, conditions };

@@ -43,6 +43,7 @@ import {
   KEYS_PER_TURN_MAX,
   LONG_CALL_MS,
   RESULTS_LENGTH_MAX,
+  TOKEN_LENGTH_PER_TURN_MAX,
 } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
 import type { Requests } from '../messaging/requests.ts';
@@ -153,13 +154,7 @@ export class Invocations {
       pieces: this.#pieces,
       writesPerPartMax: options.writesPerPartMax,
       isAlive: (attempt) => this.#isAttemptAlive(attempt),
-      answerFor: (invocation, session) =>
-        invocation.request.identity &&
-        answerOf(
-          invocation,
-          { sessionToken: invocation.sinkToken ?? encodeSessionToken(session, this.#clusterStart) },
-          ports,
-        ),
+      makeAnswer: (...made) => this.#makeAnswer(...made),
       onCommitted: (...committed) => this.#succeed(...committed),
       onFailed: (invocation, failure) => this.#fail(invocation, failure),
       onEarlier: (invocation, session, earlier) => {
@@ -337,7 +332,9 @@ export class Invocations {
       return;
     }
     const token =
-      sessionToken === undefined ? undefined : decodeSessionToken(sessionToken, this.#clusterStart);
+      sessionToken === undefined || longTokenOf(invocation) !== undefined
+        ? undefined
+        : decodeSessionToken(sessionToken, this.#clusterStart);
     const session = startSession({ invocation: id, attempt, level, token, minimumVersions });
     if (invocation.conflictKeys === undefined) this.#start(invocation, session);
     else {
@@ -346,7 +343,8 @@ export class Invocations {
     }
   }
 
-  #start(invocation: Invocation, session: Session, sessionToken?: string): void {
+  /** @param sessionToken the token to continue, unless `session` already includes it */
+  #start(invocation: Invocation, session: Session, sessionToken = longTokenOf(invocation)): void {
     invocation.status = 'running';
     sendStart(
       invocation,
@@ -463,15 +461,20 @@ export class Invocations {
         this.#ports.clock.nowUs() - invocation.placedUs,
       );
       if (this.#fleet.isTaken) this.#fleet.noteDone(invocation.id);
-      if (answer !== undefined) {
-        this.#close(invocation, answer);
-        return;
-      }
-      const close = (sessionToken: string): void =>
-        this.#close(invocation, answerOf(invocation, { sessionToken }, this.#ports));
-      if (invocation.sinkToken === undefined) this.#makeToken(session, close);
-      else close(invocation.sinkToken);
+      if (answer !== undefined) this.#close(invocation, answer);
+      else this.#makeAnswer(invocation, session, (made) => this.#close(invocation, made));
     });
+  }
+
+  #makeAnswer(
+    invocation: Invocation,
+    session: Session,
+    then: (answer: InvocationAnswer) => void,
+  ): void {
+    const withToken = (sessionToken: string): void =>
+      then(answerOf(invocation, { sessionToken }, this.#ports));
+    if (invocation.sinkToken === undefined) this.#makeToken(session, withToken);
+    else withToken(invocation.sinkToken);
   }
 
   /** Encodes the session token: synchronously, or over several turns for a very large session. */
@@ -480,7 +483,7 @@ export class Invocations {
       then(encodeSessionToken(session, this.#clusterStart));
       return;
     }
-    // Begins later: this turn has already sent the session's writes.
+    // Begins later: this turn has already handled the session's writes.
     this.#pieces.later(() =>
       this.#pieces.run(sessionTokenSteps(session, this.#clusterStart), then),
     );
@@ -757,6 +760,14 @@ function timeoutDetail(invocation: Invocation): string {
     ? `${late} ${SPACE_LIMITS.timeoutMs} ms, the limit in this space. Look for a loop that does not end.`
     : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
 }
+
+/**
+ * The request's token, if it is too long for the scheduler to decode. A restarted attempt then pins without
+ * it, and its sources merge the two sessions like branches. That takes one more attempt if a pinned version
+ * is older than the token requires.
+ */
+const longTokenOf = ({ request: { sessionToken } }: Invocation): string | undefined =>
+  (sessionToken?.length ?? 0) > TOKEN_LENGTH_PER_TURN_MAX ? sessionToken : undefined;
 
 const resultsTooLarge = (node: NodeId): Failure => ({
   type: 'value-too-large',

@@ -154,3 +154,31 @@ test('[SCHED13] an executor gets the values of its own nodes, and the references
     ['y', 'xy'],
   ]);
 });
+
+test('[SCHED9] a long token for an idempotency record is encoded in turns', () => {
+  const { stage, sink, runTurns } = invoked({ consistency: 'causal', identity: IDENTITY });
+  const session = reader('causal');
+  sink('a', session);
+  sink('b', emptySession('i', 1, 'causal'));
+  expect(runTurns()).toBeLessThan(LOOKUPS_PER_TURN_MAX);
+  const [commit] = stage.take('storage.commit');
+  expect(commit?.idempotentResult?.answer.sessionToken).toBe(encodeSessionToken(session));
+});
+
+test('[SCHED9] after a conflict a long token still goes to the executors undecoded', () => {
+  const sessionToken = encodeSessionToken(reader('causal-cut'));
+  const { scheduler, stage } = invoked({ consistency: 'causal-cut', sessionToken });
+  stage.take('executor.start');
+  scheduler.receive({
+    type: 'scheduler.restart',
+    invocation: 'i',
+    attempt: 1,
+    node: 'a',
+    reason: { cause: '', conflicts: ['k0'], minimumVersions: new Map([['k0', version(2)]]) },
+    participants: [],
+  });
+  const { session } = stage.take('cache.pin')[0]!;
+  expect(session.readRequirements.size).toBe(1);
+  scheduler.receive({ type: 'cache.get-result', request: 0, found: [], session });
+  expect(stage.take('executor.start')[0]).toMatchObject({ session, sessionToken });
+});
