@@ -4,6 +4,7 @@
 import { type MessagePort, parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { makeHistoryService, type HistorySettings } from './history-service.ts';
+import { buffersOf } from './portable-text.ts';
 
 /** A file that cannot be opened fails its first call, and leaves the thread's other files alone. */
 function serviceFor(settings: HistorySettings): object {
@@ -22,7 +23,8 @@ parentPort?.on(
   'message',
   ({ settings, port }: { settings: HistorySettings; port: MessagePort }) => {
     createBirpc(serviceFor(settings), {
-      post: (message) => port.postMessage(message),
+      // birpc has the result of a call in `r`.
+      post: (message: { readonly r?: unknown }) => port.postMessage(message, buffersOf(message.r)),
       on: (receive) => port.on('message', receive),
     });
   },

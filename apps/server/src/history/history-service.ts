@@ -9,6 +9,7 @@ import type { Block } from './block.ts';
 import { Database } from './database.ts';
 import type { KeyVersionsQuery } from './key-versions.ts';
 import { addPastValues, findPastValue, type PastValue, trimPastValues } from './past-values.ts';
+import { portableText } from './portable-text.ts';
 import type { Trace } from './read-trace.ts';
 import type { RunFilter } from './run-filter.ts';
 import type { RunRecord } from './run-record.ts';
@@ -74,7 +75,10 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
     status: () => store.status(),
     runCounts: (kind: DefinitionKind, id: string) => store.runCounts(kind, id),
     known: (ids: readonly InvocationId[]) => ids.filter((id) => store.find(id) !== undefined),
-    find: async (id: InvocationId) => (await readers()).pinnedRun(store, id) ?? store.find(id)?.run,
+    find: async (id: InvocationId) => {
+      const run = (await readers()).pinnedRun(store, id) ?? store.find(id)?.run;
+      return run && { ...run, output: portableText(run.output.join('')) };
+    },
     pin: async (id: InvocationId, pinned: boolean) =>
       (await readers()).setPinned(store, id, pinned),
     list: (filter: RunFilter, limit: number) =>
@@ -82,7 +86,10 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
     keyVersions: (query: KeyVersionsQuery) =>
       search(({ readKeyVersions }) => readKeyVersions(store, query)),
     trace: (run: Pick<RunRecord, 'id' | 'firstBlock'>, withKeys: boolean) =>
-      searchTrace(run, withKeys, (trace, { textOfTrace }) => textOfTrace(trace, withKeys)),
+      searchTrace(run, withKeys, (trace, { textOfTrace }) => {
+        const text = textOfTrace(trace, withKeys);
+        return { ...text, events: portableText(text.events) };
+      }),
     tracedKeys: (run: Pick<RunRecord, 'id' | 'firstBlock'>) =>
       searchTrace(run, false, (trace, { keysOfTrace }) => keysOfTrace(trace)),
     close: () => search(() => database.close()),

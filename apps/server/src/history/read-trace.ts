@@ -19,9 +19,9 @@ export interface Trace {
 }
 
 /** A trace serialized on the history's thread, so that a long one costs the main thread little. */
-export interface TraceText extends Omit<Trace, 'events'> {
+export interface TraceText<Text = string> extends Omit<Trace, 'events'> {
   /** JSON text of the array. */
-  readonly events: string;
+  readonly events: Text;
   /** The kinds of the run's own events. */
   readonly kinds: readonly EventKind[];
 }

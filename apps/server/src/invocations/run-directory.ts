@@ -6,6 +6,7 @@ import { ignoreRefusal } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { RunPage } from '../history/find-runs.ts';
 import type { RunHistory } from '../history/history.ts';
+import { piecesOf } from '../history/portable-text.ts';
 import type { TraceText } from '../history/read-trace.ts';
 import { matchesRecord, newestFirst, type RunFilter } from '../history/run-filter.ts';
 import { listed, type RunRecord } from '../history/run-record.ts';
@@ -62,8 +63,9 @@ export class RunDirectory {
   async find(id: InvocationId): Promise<RunRecord | undefined> {
     const { invocations, history } = this.#deps;
     const record = invocations.find(id);
-    const run = record === undefined ? await history.reader()?.find(id) : runOf(record);
-    return run && this.#withEarlyPin(run);
+    if (record !== undefined) return this.#withEarlyPin(runOf(record));
+    const run = await history.reader()?.find(id);
+    return run && this.#withEarlyPin({ ...run, output: await piecesOf(run.output) });
   }
 
   async list(filter: RunFilter, limit: number): Promise<RunPage> {
@@ -121,17 +123,22 @@ export class RunDirectory {
     if (this.#pinnedEarly.delete(id)) await store.remove([key]);
   }
 
-  async trace({ id, firstBlock }: RunRecord, withKeys: boolean): Promise<TraceText> {
+  /** The run's trace, with the JSON text of its events in pieces. */
+  async trace(
+    { id, firstBlock }: RunRecord,
+    withKeys: boolean,
+  ): Promise<TraceText<readonly string[]>> {
     const { history, log, epochMs } = this.#deps;
     await this.#deps.whenLogged();
     const recorded = await history.reader()?.trace({ id, firstBlock }, withKeys);
-    if (recorded !== undefined && recorded.kinds.length > 0) return recorded;
+    if (recorded !== undefined && recorded.kinds.length > 0)
+      return { ...recorded, events: await piecesOf(recorded.events) };
     const events = log.trace(id);
     const texts = await mapInSlices(events, ({ text }) => text());
     return {
       epochMs: events.length === 0 ? undefined : epochMs,
       kinds: events.map(({ kind }) => kind),
-      events: `[${texts.join(',')}]`,
+      events: ['[', texts.join(','), ']'],
     };
   }
 

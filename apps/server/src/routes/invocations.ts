@@ -118,7 +118,7 @@ function traceRoute(context: ServerContext): Endpoint {
           edges,
           ...ofKeys,
         });
-        return jsonText(200, `${head.slice(0, -1)},"events":${events}}`);
+        return jsonText(200, [`${head.slice(0, -1)},"events":`, ...events, '}']);
       }),
   });
 }
