@@ -91,7 +91,6 @@ function reader(level: ConsistencyLevel, further: Record<string, number> = {}): 
 
 test.each(['single-key-causal', 'causal', 'causal-cut'] as const)(
   '[SCHED12] at %s large sessions are merged in turns, to the same token',
-  { timeout: 30_000 },
   (consistency) => {
     const { stage, sink, runTurns } = invoked({ consistency });
     const [a, b] = [reader(consistency, { a: 1 }), reader(consistency, { b: 2 })];
