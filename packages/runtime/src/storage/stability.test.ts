@@ -229,3 +229,23 @@ test('[STO5] a push that was lost is repeated when the cache registers again (S1
   const newer = nodes.take('cache.registered').flatMap((registered) => registered.newer);
   expect(newer.map(([key]) => key)).toEqual(['a']);
 });
+
+test('[STO22] a counter that is never at rest loses its stable dependencies', async () => {
+  const cluster = new TwoNodes();
+  await cluster.round(KEPT_MS);
+  for (let count = 1; count <= 30; count += 1) {
+    await cluster.merge(`a${count}`, causal('h'));
+    const added: Capsule = {
+      kind: 'counter',
+      epoch: 0,
+      clock: clockOf([['c', count]]),
+      shares: new Map([['c', { up: count, down: 0 }]]),
+      dependencies: new Map([[`a${count}`, OLD]]),
+    };
+    // The merge lands between each query and its reply.
+    cluster.advance(PACE.intervalMs);
+    await cluster.merge('b', added);
+    await cluster.settle();
+  }
+  expect((await cluster.dependenciesOfB()).length).toBeLessThanOrEqual(3);
+});
