@@ -288,3 +288,26 @@ for (const consistency of ['lww', 'single-key-causal', 'causal'] as const) {
       .toBeLessThan(3_000);
   });
 }
+
+test('calls that fail after a flush and a further write do not lengthen the version', async ({
+  api,
+  unique,
+}) => {
+  const [name, key] = [unique('fails'), unique('counter')];
+  await api.putFunction(
+    name,
+    `export default async (key, cloud) => {
+      await cloud.merge(key, cloud.lattice.counter(1))
+      await cloud.flush()
+      await cloud.merge(key, cloud.lattice.counter(100))
+      throw new Error('late')
+    }`,
+  );
+  for (let call = 0; call < 20; call += 1) {
+    await expect(api.invokeFunction(name, { key })).rejects.toThrow('late');
+  }
+  const { value, version } = await api.key(key);
+  expect(value).toBe(20);
+  // One entry for each worker that took part.
+  expect(Object.keys(version).length).toBeLessThanOrEqual(6);
+});

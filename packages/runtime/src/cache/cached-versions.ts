@@ -175,6 +175,10 @@ export class CachedVersions {
     return this.#oldest.values().next().value;
   }
 
+  get hasSurplus(): boolean {
+    return this.#withoutValue.size > KEYS_WITHOUT_VALUE_MAX;
+  }
+
   /** The oldest absent or deleted keys, as far as they exceed their limit. */
   surplusWithoutValue(): readonly Key[] {
     return [...this.#withoutValue].slice(0, -KEYS_WITHOUT_VALUE_MAX);

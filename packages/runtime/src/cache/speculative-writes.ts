@@ -10,6 +10,7 @@ import {
   type AttemptId,
   attemptIdOf,
   type Capsule,
+  covers,
   dependenciesOf,
   isCausal,
   isMismatch,
@@ -18,6 +19,7 @@ import {
   type NodeId,
   type Session,
   type VectorClock,
+  versionOf,
   writesToCommit,
 } from '@stormglass/core';
 
@@ -38,7 +40,7 @@ interface SpeculativeEntry extends SpeculativeVersion {
 
 export class SpeculativeWrites {
   readonly #byKey = new Map<Key, SpeculativeEntry>();
-  readonly #keyOf = new Map<AttemptId, Key>();
+  readonly #writeOf = new Map<AttemptId, readonly [Key, Capsule]>();
 
   of(key: Key): SpeculativeVersion | undefined {
     return this.#byKey.get(key);
@@ -63,16 +65,23 @@ export class SpeculativeWrites {
       const others = before?.last.filter((one) => session.commitsAfter?.includes(one) !== true);
       const authors = before?.authors ?? new Set();
       authors.add(author);
-      this.#keyOf.set(author, key);
+      this.#writeOf.set(author, [key, capsule]);
       this.#byKey.set(key, { capsule: joined, node, last: [...(others ?? []), author], authors });
     }
   }
 
-  /** Removes an author. If it did not commit, the whole speculative version is withdrawn. */
-  end(author: AttemptId, isCommitted: boolean): void {
-    const key = this.#keyOf.get(author);
-    if (key === undefined) return;
-    this.#keyOf.delete(author);
+  /**
+   * Removes an author. If its write did not commit, the whole speculative version is withdrawn.
+   * @param committed the author's durable writes, which may be those of an earlier flush
+   */
+  end(author: AttemptId, committed: readonly (readonly [Key, Capsule])[]): void {
+    const write = this.#writeOf.get(author);
+    if (write === undefined) return;
+    this.#writeOf.delete(author);
+    const [key, exposed] = write;
+    const isCommitted = committed.some(
+      ([other, capsule]) => other === key && covers(versionOf(capsule), versionOf(exposed)),
+    );
     const speculative = this.#byKey.get(key);
     if (speculative?.authors.delete(author) !== true) return;
     if (isCommitted && speculative.authors.size > 0) {
@@ -80,7 +89,7 @@ export class SpeculativeWrites {
       this.#byKey.set(key, { ...speculative, last });
       return;
     }
-    for (const other of speculative.authors) this.#keyOf.delete(other);
+    for (const other of speculative.authors) this.#writeOf.delete(other);
     this.#byKey.delete(key);
   }
 }

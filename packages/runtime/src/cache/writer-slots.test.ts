@@ -211,6 +211,20 @@ test('[CACHE30] a speculative write is withdrawn when its attempt fails', () => 
   expect([result?.found, result?.session.commitsAfter]).toEqual([[cache.durable('k')], undefined]);
 });
 
+test('[CACHE30] a speculative write is withdrawn when only an earlier flush was committed', () => {
+  const cache = new Writers();
+  cache.commit(cache.invoke('k', PUT));
+  const flushed = cache.invoke('k', PUT, true);
+  const lost = cache.write(flushed, 'k', { type: 'put', value: '2' });
+  cache.returned(lost);
+  cache.read('k', 'n', true);
+  cache.returned(cache.writeAfter(must(cache.take('cache.get-result')[0], 'it was read'), 'k'));
+  cache.commit(flushed);
+  cache.read('k', 'n', true);
+  const [result] = cache.take('cache.get-result');
+  expect(result?.session.commitsAfter).toBeUndefined();
+});
+
 test('[CACHE29] a key admits twelve concurrent writers of multi-node invocations', () => {
   const cache = new Writers();
   cache.commit(cache.invoke('k', PUT));
@@ -268,4 +282,12 @@ test('[CACHE36] a merge does not inherit what its writer depended on long ago', 
     return session.causalContext.size;
   });
   expect(Math.max(...sizes)).toBe(2);
+});
+
+test('[CACHE4] a merge that is refused for its kind occupies no writer id', () => {
+  const cache = new Writers();
+  cache.commit(cache.invoke('k', ADD));
+  expect(() => cache.invoke('k', INSERT)).toThrow('counter');
+  cache.commit(cache.invoke('k', ADD));
+  expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
 });

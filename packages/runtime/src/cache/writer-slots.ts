@@ -177,6 +177,8 @@ export class WriterSlots {
       if (slot?.owner.attempt === attempt && slot.pending > 0) {
         if (isUncertain) {
           slot.uncertain = slot.pending;
+          // The slot may stay for long, and must not keep the attempt's pins alive.
+          slot.owner = { ...slot.owner, attempt: {} };
           this.#published.get(key)?.delete(slot.writer);
         }
         slot.pending = 0;
@@ -206,6 +208,7 @@ export class WriterSlots {
     if (known !== undefined) {
       // The previous owner's share, if committed, is in the cached version.
       if (known.pending === 0) known.counter = undefined;
+      if (known.uncertain <= (view.cached.get(writer) ?? 0)) known.uncertain = 0;
       known.owner = owner;
       return known;
     }

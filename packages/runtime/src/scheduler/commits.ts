@@ -186,6 +186,20 @@ export class Commits {
   }
 
   /**
+   * Tells caches that the attempt has ended without a commit. Its flushes are repeated, in case a notice was
+   * lost: a cache reuses a writer id only if it knows which of that id's writes are durable.
+   */
+  notifyStopped(invocation: Invocation, caches: readonly CacheId[]): void {
+    const { ports, writesPerPartMax } = this.#options;
+    const flushed = [...(invocation.flushed?.values() ?? [])].flatMap(({ writes }) => [...writes]);
+    const isUncertain =
+      invocation.flushes?.values().some(({ status }) => status === 'pending') === true ||
+      needsParts(flushed, writesPerPartMax);
+    const committed = isUncertain ? [] : flushed;
+    sendFinish(invocation, { caches, committed, final: true, isUncertain }, ports);
+  }
+
+  /**
    * `cloud.flush()`: commits the session's writes so far. A retried flush is committed once and answered
    * again.
    */
@@ -205,9 +219,14 @@ export class Commits {
     flushes.set(id, { status: 'pending' });
     const committed = writesToCommit(session);
     this.#send(this.#nextCommit(invocation, committed), ({ failure }) => {
-      const { attempt } = message;
+      const { attempt, node, flush: number } = message;
       const end = (): void => {
-        if (invocation.attempt === attempt) flushes.set(id, { status: 'done', failure });
+        if (invocation.attempt === attempt) {
+          flushes.set(id, { status: 'done', failure });
+          const flushed = (invocation.flushed ??= new Map());
+          const isLast = failure === undefined && number > (flushed.get(node)?.number ?? 0);
+          if (isLast) flushed.set(node, { number, writes: committed });
+        }
         this.#replyToFlush(message, failure);
       };
       const notice = { caches: session.participants, committed, final: false, attempt };
@@ -418,7 +437,7 @@ const onlyKeyOf = (one: Waiting): Key | undefined => {
 };
 
 /** Sends durable writes to caches. With `final`, the attempt is over. */
-export const sendFinish = (
+const sendFinish = (
   invocation: Invocation,
   finish: {
     readonly caches: readonly CacheId[];

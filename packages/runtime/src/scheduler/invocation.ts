@@ -2,6 +2,7 @@
  * The state of one invocation across its attempts. Messages are fenced by (invocation, attempt).
  */
 import type {
+  Capsule,
   ConsistencyLevel,
   Dependencies,
   ExecutorId,
@@ -77,12 +78,19 @@ export interface Invocation {
   commits: number;
   /** This attempt's flushes, by node and flush number. */
   flushes: Map<string, Flush> | undefined;
+  /** The last durable flush of each node in this attempt. It includes the node's earlier flushes. */
+  flushed: Map<NodeId, DurableFlush> | undefined;
   /** Replies to the latest probe. */
   progress: Map<ExecutorId, MessageOf<'scheduler.progress'>> | undefined;
   /** The attempt that the latest probe was about. */
   probedAttempt: number;
   /** Combined progress at the previous probe; `undefined` if a call was running. Unchanged means stuck. */
   previousProgress: string | undefined;
+}
+
+interface DurableFlush {
+  readonly number: number;
+  readonly writes: ReadonlyMap<Key, Capsule>;
 }
 
 export type Flush =

@@ -59,7 +59,7 @@ import { Pieces } from '../turns/pieces.ts';
 import { remainderWithout, sendLost } from './after-loss.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { BulkCalls } from './bulk-calls.ts';
-import { Commits, sendFinish } from './commits.ts';
+import { Commits } from './commits.ts';
 import type { ComputeHistory } from './compute-history.ts';
 import type { ComputingCall, Fleet, WorkerState } from './fleet.ts';
 import {
@@ -557,6 +557,7 @@ export class Invocations {
     invocation.merger = undefined;
     invocation.reportedBy = undefined;
     invocation.flushes = undefined;
+    invocation.flushed = undefined;
     this.#begin(invocation);
   }
 
@@ -565,12 +566,7 @@ export class Invocations {
     this.#waiting.delete(invocation);
     invocation.merger?.cancel();
     sendCancel(invocation, this.#ports);
-    const caches = cachesOf(invocation.schedule, participants);
-    sendFinish(
-      invocation,
-      { caches, committed: [], final: true, isUncertain: invocation.flushes !== undefined },
-      this.#ports,
-    );
+    this.#commits.notifyStopped(invocation, cachesOf(invocation.schedule, participants));
     this.#unload(invocation);
     this.#commits.onStopped(invocation);
   }
@@ -835,6 +831,7 @@ const openInvocation = (
   minimumVersions: NO_DEPENDENCIES,
   commits: 0,
   flushes: undefined,
+  flushed: undefined,
   progress: undefined,
   probedAttempt: 0,
   previousProgress: undefined,
