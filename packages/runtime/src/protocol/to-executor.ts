@@ -156,7 +156,7 @@ const executorProbe = z.object({
   attempt: z.number(),
 });
 
-/** These function versions of a limited space are replaced or deleted, and no attempt uses them. */
+/** These function versions are replaced or deleted, and no attempt uses them. */
 const executorEvict = z.object({
   type: z.literal('executor.evict'),
   versionIds: z.array(z.string()),

@@ -71,6 +71,7 @@ import {
 } from './invocation.ts';
 import { type PlaceAttempt, type Placed, Placer } from './placer.ts';
 import type { Registries } from './registry.ts';
+import { RetiredVersions } from './retired-versions.ts';
 import { SessionMerger, turnsToMerge, withoutKeys } from './session-merger.ts';
 import { SpaceDefinitions } from './space-definitions.ts';
 import { SpacePlacer } from './space-placer.ts';
@@ -115,6 +116,7 @@ export class Invocations {
   /** Absent if the pool cannot have a second worker; spaces are then placed like `main`. */
   readonly #spacePlacer: SpacePlacer | undefined;
   readonly #spaceDefinitions: SpaceDefinitions;
+  readonly #retired: RetiredVersions;
   readonly #turns = new SpaceTurns();
   readonly #place: PlaceAttempt | undefined;
   readonly #pieces: Pieces;
@@ -143,6 +145,7 @@ export class Invocations {
     this.#spacePlacer =
       workersMax > 1 ? new SpacePlacer(fleet, ports.clock, workersMax) : undefined;
     this.#spaceDefinitions = new SpaceDefinitions(options);
+    this.#retired = new RetiredVersions(options);
     this.#place = options.place;
     this.#computeHistory = computeHistory;
     this.#onIdle = options.onIdle;
@@ -218,6 +221,11 @@ export class Invocations {
       this.#spaceDefinitions.forget(space);
       then();
     });
+  }
+
+  /** Call when a function version of `main` has been replaced or deleted. */
+  onRetired(definition: FunctionDefinition): void {
+    this.#retired.onRetired(definition, this.#inFlight.values());
   }
 
   /** The function of a node; `undefined` once the invocation has ended. */
@@ -592,7 +600,7 @@ export class Invocations {
 
   #close(invocation: Invocation, answer: InvocationAnswer): void {
     invocation.cancelTimer();
-    this.#inFlight.delete(invocation.id);
+    if (this.#inFlight.delete(invocation.id)) this.#retired.onEnded(invocation.plan);
     this.#waiting.delete(invocation);
     this.#ended.add(invocation.id);
     this.#completed += 1;

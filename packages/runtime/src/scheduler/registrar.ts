@@ -8,6 +8,7 @@ import {
   EMPTY_CLOCK,
   fail,
   type Failure,
+  type FunctionDefinition,
   type HybridTimestamp,
   newestTimestamp,
   nextTimestamp,
@@ -45,6 +46,8 @@ interface Change {
   readonly version: number;
   readonly created: boolean;
   readonly apply: () => void;
+  /** The function version that the change replaces or deletes. */
+  readonly retired?: FunctionDefinition | undefined;
   readonly event: 'function-registered' | 'function-deleted' | 'dag-registered' | 'dag-deleted';
 }
 
@@ -53,6 +56,7 @@ export class Registrar {
   readonly #registries: Registries;
   readonly #storage: RegistryStore;
   readonly #isFirst: boolean;
+  readonly #onRetired: (definition: FunctionDefinition) => void;
   #lastTimestamp: HybridTimestamp = 0;
   /** Changes wait for each other, so a check never runs against a registry that is about to change. */
   readonly #queue: Register[] = [];
@@ -63,11 +67,14 @@ export class Registrar {
     readonly registries: Registries;
     readonly storage: RegistryStore;
     readonly incarnation: number;
+    /** A function version of `main` has been replaced or deleted. */
+    readonly onRetired: (definition: FunctionDefinition) => void;
   }) {
     this.#ports = options.ports;
     this.#registries = options.registries;
     this.#storage = options.storage;
     this.#isFirst = options.incarnation === 1;
+    this.#onRetired = options.onRetired;
   }
 
   /** Loads the stored definitions into the registry. Changes wait until then. */
@@ -140,6 +147,8 @@ export class Registrar {
         this.#isBusy = false;
         if (failure === undefined) {
           change.apply();
+          if (message.space === undefined && change.retired !== undefined)
+            this.#onRetired(change.retired);
           this.#ports.events.emit({
             kind: 'cluster.changed',
             space: message.space,
@@ -197,6 +206,7 @@ export class Registrar {
       version,
       created: registry.function(input.name) === undefined,
       apply: () => registry.putFunction(definition),
+      retired: registry.function(input.name),
       event: 'function-registered',
     };
   }
@@ -225,6 +235,7 @@ export class Registrar {
       version: definition.version,
       created: false,
       apply: () => registry.deleteFunction(name),
+      retired: definition,
       event: 'function-deleted',
     };
   }

@@ -8,28 +8,17 @@ import {
   qualify,
   type SpaceId,
 } from '@stormglass/core';
-import type { Ports } from '../ports/ports.ts';
-import { executorAddress } from '../protocol/address.ts';
-import type { ComputeHistory } from './compute-history.ts';
-import type { Fleet } from './fleet.ts';
+import { type EvictionOptions, evictVersions } from './evict-versions.ts';
 import type { Plan } from './plan.ts';
-import type { Registries } from './registry.ts';
 
 type Version = Pick<FunctionDefinition, 'name' | 'version'>;
 
-interface SpaceDefinitionsOptions {
-  readonly ports: Ports;
-  readonly fleet: Fleet;
-  readonly registries: Registries;
-  readonly computeHistory: ComputeHistory;
-}
-
 export class SpaceDefinitions {
-  readonly #options: SpaceDefinitionsOptions;
+  readonly #options: EvictionOptions;
   /** Space → its used versions, by id. */
   readonly #used = new Map<SpaceId, Map<string, Version>>();
 
-  constructor(options: SpaceDefinitionsOptions) {
+  constructor(options: EvictionOptions) {
     this.#options = options;
   }
 
@@ -57,18 +46,14 @@ export class SpaceDefinitions {
   }
 
   #evict(space: SpaceId, isOutdated: (version: Version) => boolean): void {
-    const { fleet, ports, computeHistory } = this.#options;
     const used = this.#used.get(space);
     const outdated = [...(used ?? [])].filter(([, version]) => isOutdated(version));
     if (outdated.length === 0) return;
     for (const [id, { name }] of outdated) {
       used?.delete(id);
-      computeHistory.forget(id);
-      fleet.evict(id, qualify(space, name));
+      this.#options.fleet.forgetWarm(qualify(space, name));
     }
     const versionIds = outdated.map(([id]) => id);
-    for (const { id } of fleet.workers().flatMap(({ executors }) => executors)) {
-      ports.transport.send(executorAddress(id), { type: 'executor.evict', versionIds });
-    }
+    evictVersions(versionIds, this.#options);
   }
 }
