@@ -1,9 +1,12 @@
 /**
  * Accepted invocations: recovery after a restart, and waiting for capacity.
  */
-import type { InvocationId } from '@stormglass/core';
-import type { ArgumentMap } from '@stormglass/runtime';
+import { type InvocationId, MAIN_SPACE, succeed } from '@stormglass/core';
+import { acceptedIdentity, type ArgumentMap, StoreRefusal } from '@stormglass/runtime';
+import { pino } from 'pino';
 import { assert, expect, test, vi } from 'vitest';
+import type { Cluster } from '../cluster/cluster.ts';
+import { clusterOfSpace } from '../cluster/space-cluster.ts';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 import { startTestCluster, type TestCluster } from '../testkit/test-cluster.ts';
 import { makeTestService, requestFor } from '../testkit/test-service.ts';
@@ -72,6 +75,68 @@ test('an invocation that cannot be stored is not accepted', async () => {
   expect(refused.json()).toMatchObject({ status: 500, type: 'internal' });
   // The refusal has released the idempotency key.
   expect((await server.send('POST', path, BODY, key)).json()).toMatchObject({ result: 2 });
+});
+
+/** Accepts an invocation without a key, and records an answer under its default identity. */
+async function endWithDefaultIdentity(cluster: Cluster) {
+  const queue = new DurableQueue(cluster);
+  const identity = acceptedIdentity('i1');
+  const target = { kind: 'function', name: 'one' } as const;
+  await queue.accept({ id: 'i1', target, startedAtMs: 0, consistency: 'lww' });
+  const { gateway } = cluster;
+  const code = { language: 'javascript', source, javascript: source } as const;
+  const limits = { timeoutMs: 60_000, memoryMb: 8 };
+  const definition = { name: 'one', version: 0, parameters: [], ...code, ...limits };
+  await gateway.register({ type: 'put-function', definition });
+  const request = { target: { function: 'one' }, arguments: new Map(), trace: false };
+  const ended = gateway.invoke({ ...request, invocation: 'i1', identity });
+  gateway.cancel('i1');
+  await ended;
+  const isRecorded = async (): Promise<boolean> => {
+    const found = await gateway.idempotency.runOnce(identity, 'i1', {
+      run: async () => succeed(false),
+      replay: () => true,
+    });
+    gateway.idempotency.release(identity.key);
+    return found.ok && found.value;
+  };
+  return { queue, isRecorded };
+}
+
+test.each([MAIN_SPACE, 'a'])(
+  'in %s, the answer under a default identity stays until the queue has durably forgotten it',
+  async (space) => {
+    const main = await startTestCluster({ workers: 0 });
+    const logger = pino({ level: 'silent' });
+    const cluster = space === MAIN_SPACE ? main : clusterOfSpace(main, space, logger);
+    const { queue, isRecorded } = await endWithDefaultIdentity(cluster);
+    const records = await main.nodeStore.count('');
+    const durable = Promise.withResolvers<void>();
+    vi.spyOn(main.ownStore, 'remove').mockReturnValueOnce(durable.promise);
+    const forgotten = queue.forget('i1');
+    expect(await isRecorded()).toBe(true);
+    durable.resolve();
+    await forgotten;
+    await expect.poll(isRecorded).toBe(false);
+    expect(await main.nodeStore.count('')).toBe(records - 1);
+  },
+);
+
+test('the answer under a default identity stays if the disk keeps the queued request', async () => {
+  const cluster = await startTestCluster({ workers: 0 });
+  const { queue, isRecorded } = await endWithDefaultIdentity(cluster);
+  const full = new StoreRefusal({ type: 'storage-full', detail: 'The disk is full.' });
+  vi.spyOn(cluster.ownStore, 'remove').mockRejectedValueOnce(full);
+  await queue.forget('i1');
+  expect(await isRecorded()).toBe(true);
+});
+
+test("a client's idempotency key outlives the queue's record", async () => {
+  const { queue, submit, accept, end } = await smallCluster();
+  const id = await accept('a');
+  await end('a');
+  await queue.forget(id);
+  expect(await submit('a', true)).toMatchObject({ value: { status: 'replayed' } });
 });
 
 /** A scheduler with room for four. Invocations are named by their idempotency keys. */

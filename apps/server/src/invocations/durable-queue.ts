@@ -5,10 +5,18 @@
  * takes effect once and can be looked up even if every process dies in between. It waits for capacity
  * instead of being refused. Its record stays until the history has the run, or the service evicts it.
  */
-import { consistencyLevels, type InvocationId, MAIN_SPACE } from '@stormglass/core';
+import {
+  consistencyLevels,
+  type InvocationId,
+  MAIN_SPACE,
+  qualify,
+  type SpaceId,
+} from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import {
+  acceptedIdentity,
   type ArgumentMap,
+  failureOfRefusal,
   ignoreRefusal,
   type InvocationAnswer,
   INVOCATIONS_MAX,
@@ -78,6 +86,8 @@ interface QueueEntry {
 export class DurableQueue {
   readonly #store: Store;
   readonly #scheduler: Cluster['scheduler'];
+  readonly #storages: Cluster['storages'];
+  readonly #space: SpaceId;
   readonly #capacity: number;
   readonly #runningMax: number;
   readonly #accepted = new Map<
@@ -91,9 +101,11 @@ export class DurableQueue {
   #retry: NodeJS.Timeout | undefined;
 
   /** @param capacity how many invocations the scheduler takes at a time */
-  constructor({ ownStore, scheduler, space }: Cluster, capacity = INVOCATIONS_MAX) {
+  constructor({ ownStore, scheduler, storages, space }: Cluster, capacity = INVOCATIONS_MAX) {
     this.#store = ownStore;
     this.#scheduler = scheduler;
+    this.#storages = storages;
+    this.#space = space;
     this.#capacity = capacity;
     this.#runningMax = space === MAIN_SPACE ? capacity / 2 : 1;
   }
@@ -185,8 +197,12 @@ export class DurableQueue {
 
   /** Removes the record once the history has the run, or the service has evicted it. */
   async forget(id: InvocationId): Promise<void> {
-    if (this.#accepted.delete(id))
-      await this.#store.remove([`${PREFIX}${id}`]).catch(ignoreRefusal);
+    if (!this.#accepted.delete(id)) return;
+    const refused = await this.#store.remove([`${PREFIX}${id}`]).catch(failureOfRefusal);
+    if (refused !== undefined) return;
+    // Only now can no restart run the invocation again, which is all that its default identity prevents.
+    const key = qualify(this.#space, acceptedIdentity(id).key);
+    for (const storage of this.#storages) storage.discardAnswer(key);
   }
 
   #dequeue(id: InvocationId, { characters }: QueueEntry): void {

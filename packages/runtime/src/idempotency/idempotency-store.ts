@@ -6,7 +6,7 @@ import { type Failure, type SpaceId, totalLength } from '@stormglass/core';
 import { ANSWER_LIFE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
-import { type Store, type StoreEntry, StoreRefusal } from '../ports/store.ts';
+import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '../ports/store.ts';
 import type { Timers } from '../ports/timers.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import type { IdempotencyRecord } from '../storage/records/idempotency-record.ts';
@@ -106,6 +106,17 @@ export class IdempotencyStore {
     this.#index.add(key, indexed);
     const evicted = this.#index.evict(key, this.#isExpired);
     if (evicted.length > 0) this.#removeRecords(evicted).catch(this.#options.failed);
+  }
+
+  /**
+   * Removes a record that nobody will ask for again. A record that is not indexed yet, or whose removal the
+   * disk refuses, stays and expires like any other.
+   */
+  discard(key: string): void {
+    if (this.#isClosed || this.#index.get(key) === undefined) return;
+    this.#removeRecords([key])
+      .then(() => this.#index.remove(key), ignoreRefusal)
+      .catch(this.#options.failed);
   }
 
   /** Removes the records of a space other than `main`. */
