@@ -43,7 +43,7 @@ test('the list of DAGs yields between them', async () => {
   for (const name of names) await server.send('PUT', `/api/v1/dags/${name}`, { nodes });
   const { body, turns } = await sendSlowly(server, 'GET', '/api/v1/dags');
   expect(dagList.parse(body).dags.map(({ name }) => name)).toEqual(names);
-  expect(turns).toBeGreaterThanOrEqual(names.length);
+  expect(turns).toBeGreaterThanOrEqual(2 * names.length);
 });
 
 test("an invocation's program yields between its functions", async () => {
@@ -62,7 +62,7 @@ test("an invocation's program yields between its functions", async () => {
     dag: { name: 'wide', nodes },
     functions: names.map((name) => ({ name, source })),
   });
-  expect(turns).toBeGreaterThanOrEqual(names.length);
+  expect(turns).toBeGreaterThanOrEqual(2 * names.length);
 });
 
 test('the refusal of a DAG lists its first 1,000 problems', async () => {

@@ -13,6 +13,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   11: 'c572ba07',
   12: '6cf65ca4',
   13: 'efc7f2a9',
+  14: 'efc7f2a9',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

@@ -7,11 +7,12 @@
  * 11: spaces; the storage messages' `space` is now `keyspace`.
  * 12: `cache.registered` may postpone keys.
  * 13: a large set may travel as a delta.
+ * 14: `executor.start` may have pins beside a token; a failed attempt's `cache.finish` repeats its flushes.
  */
-export const PROTOCOL_VERSION = 13;
+export const PROTOCOL_VERSION = 14;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
-const PROTOCOL_VERSION_MIN = 13;
+const PROTOCOL_VERSION_MIN = 14;
 
 /** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
 export function protocolMismatch(version: number): string | undefined {

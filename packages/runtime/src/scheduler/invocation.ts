@@ -74,6 +74,8 @@ export interface Invocation {
   conflictKeys: Set<Key> | undefined;
   /** Clocks that reads must cover, accumulated from earlier attempts. */
   minimumVersions: Dependencies;
+  /** The attempt has ended without a commit; its failure may still be on its way to the disk. */
+  isStopped: boolean;
   /** Commits so far, flushes included. */
   commits: number;
   /** This attempt's flushes, by node and flush number. */

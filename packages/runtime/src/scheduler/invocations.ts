@@ -558,6 +558,7 @@ export class Invocations {
     invocation.restart = { cause, heardFrom: reportingNodes(invocation) };
     invocation.stoppedBy = undefined;
     invocation.attempt += 1;
+    invocation.isStopped = false;
     invocation.results.clear();
     invocation.resultsLength = 0;
     invocation.sinkSessions = [];
@@ -571,6 +572,7 @@ export class Invocations {
 
   /** Ends the running attempt everywhere. */
   #stop(invocation: Invocation, participants: readonly string[]): void {
+    invocation.isStopped = true;
     this.#waiting.delete(invocation);
     invocation.merger?.cancel();
     sendCancel(invocation, this.#ports);
@@ -632,7 +634,7 @@ export class Invocations {
   #isAttemptAlive(attempt: AttemptId): boolean {
     const invocation = this.#inFlight.get(invocationOf(attempt));
     return (
-      invocation !== undefined &&
+      invocation?.isStopped === false &&
       attemptIdOf({ invocation: invocation.id, attempt: invocation.attempt }) === attempt
     );
   }
@@ -840,6 +842,7 @@ const openInvocation = (
   commits: 0,
   flushes: undefined,
   flushed: undefined,
+  isStopped: false,
   progress: undefined,
   probedAttempt: 0,
   previousProgress: undefined,

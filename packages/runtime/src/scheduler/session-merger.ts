@@ -32,6 +32,9 @@ type ValueOf<Entries> = Entries extends ReadonlyMap<Key, infer Value> ? Value : 
 type Maps = { readonly [Name in Field]: Map<Key, ValueOf<Session[Name]>> };
 type Steps<Result = void> = Generator<undefined, Result>;
 
+/** The work of merging a part, apart from its entries. */
+const PART_TURNS = 1 / 200;
+
 const perTurnOf = (field: Field): number =>
   field === 'writes' ? WRITES_PER_TURN_MAX : KEYS_PER_TURN_MAX;
 
@@ -63,6 +66,7 @@ export class SessionMerger {
   /** The merged session without its keys. */
   #rest: Session;
   #status: 'idle' | 'working' | 'ended' = 'idle';
+  #spentTurns = 0;
   #onMerged: ((merged: MergedSessions) => void) | undefined;
 
   /** @param empty the attempt's empty session */
@@ -120,18 +124,27 @@ export class SessionMerger {
 
   *#mergeIn(session: Session): Steps {
     // Applied at the end: reads and requirements are checked against those of the other sessions only.
-    const changes: (() => void)[] = [];
+    const changes: { readonly apply: () => void; readonly turns: number }[] = [];
     for (const field of FIELDS) {
       for (const part of partsOf<unknown>(session[field], perTurnOf(field))) {
-        changes.push(this.#mergePart(field, part));
-        yield;
+        const turns = part.size / perTurnOf(field);
+        changes.push({ apply: this.#mergePart(field, part), turns });
+        yield* this.#spend(turns + PART_TURNS);
       }
     }
-    for (const apply of changes) {
+    for (const { apply, turns } of changes) {
       apply();
-      yield;
+      yield* this.#spend(turns);
     }
     this.#rest = this.#merge([this.#rest, withoutKeys(session)]).session;
+  }
+
+  /** Yields once a turn's work is done, so that many small sessions share a turn. */
+  *#spend(turns: number): Steps {
+    this.#spentTurns += turns;
+    if (this.#spentTurns < 1) return;
+    this.#spentTurns = 0;
+    yield;
   }
 
   /** Notes the conflicts of some entries of one field. Returns a function that stores their merged values. */

@@ -12,7 +12,10 @@ import { expect, test } from 'vitest';
 import { KEYS_PER_TURN_MAX, RESULTS_LENGTH_MAX } from '../limits.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { entriesLookedUp } from '../testkit/entries-set.ts';
+import { RoleStage } from '../testkit/role-stage.ts';
 import { startScheduler } from '../testkit/scheduler-stage.ts';
+import { Pieces } from '../turns/pieces.ts';
+import { SessionMerger } from './session-merger.ts';
 
 const IDENTITY = { key: 'once', digests: new Map() };
 
@@ -180,4 +183,29 @@ test('[SCHED9] after a conflict a long token still goes to the executors undecod
   expect(session.readRequirements.size).toBe(1);
   scheduler.receive({ type: 'cache.get-result', request: 0, found: [], session });
   expect(stage.take('executor.start')[0]).toMatchObject({ session, sessionToken });
+});
+
+test('[SCHED12] many small sessions share their turns', () => {
+  const stage = new RoleStage();
+  const empty = emptySession('i', 1, 'causal');
+  const merger = new SessionMerger(empty, mergeSessions, new Pieces(stage.ports.timers));
+  for (let sink = 0; sink < 2_000; sink += 1)
+    merger.add({ ...empty, writes: new Map([[`k${sink}`, write]]) });
+  let writes = 0;
+  merger.end(({ session }) => (writes = session.writes.size));
+  for (let turn = 0; turn < 50; turn += 1) stage.advance(0);
+  expect(writes).toBe(2_000);
+});
+
+test('[SCHED8] a reader of a write whose attempt has stopped restarts at once', () => {
+  const { scheduler, stage, cancel } = invoked({ consistency: 'causal', identity: IDENTITY });
+  const request = { type: 'scheduler.invoke', request: 3, from: 'client', trace: false } as const;
+  scheduler.receive({ ...request, invocation: 'j', target: { dag: 'd' }, arguments: new Map() });
+  // The cancellation is still being recorded when the reader ends.
+  cancel('i');
+  stage.sent.length = 0;
+  const session = { ...emptySession('j', 1, 'causal'), commitsAfter: ['i#1'] };
+  for (const node of ['a', 'b'])
+    scheduler.receive({ type: 'scheduler.sink', invocation: 'j', attempt: 1, node, session });
+  expect(stage.take('executor.start')[0]?.session).toMatchObject({ invocation: 'j', attempt: 2 });
 });

@@ -123,7 +123,7 @@ describe('instances', () => {
       function: 'f',
     });
     const hurried = await stage.failure(definition, { arguments: ['2'], leftMs: 100 });
-    expect(hurried.type).toBe('overloaded');
+    expect(hurried).toMatchObject({ type: 'timeout', detail: expect.stringContaining('busy') });
     const next = stage.result(definition, { arguments: ['3'] });
     replies.next({ status: 'none' });
     expect(await next).toBe(3);

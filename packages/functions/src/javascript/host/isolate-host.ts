@@ -347,7 +347,10 @@ class IsolateHost implements FunctionHost {
     instances.waiting.add(active);
     active.wakeAfter(Math.min(waitMs, this.#instanceWaitMs), () =>
       gate.run(() => {
-        const failure = busyFailure(call.definition, instances.size);
+        const busy = busyFailure(call.definition, instances.size);
+        // A client repeats an `overloaded` call by itself, but not one whose time is up.
+        const failure: Failure =
+          waitMs < this.#instanceWaitMs ? { ...busy, type: 'timeout' } : busy;
         this.#decide(active, { status: 'failed', failure });
         this.#reportDecided();
       }),
