@@ -10,12 +10,13 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import { WRITER_ALONE_MS, WRITERS_WAIT_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
-import type { WriterSlots } from './writer-slots.ts';
+import type { Attempts } from './attempts.ts';
 
 type Access = MessageOf<'cache.get' | 'cache.write'>;
 
 interface QueuedAccess {
   readonly invocation: InvocationId;
+  readonly attempt: number;
   readonly isOnlyCall: boolean;
   readonly proceed: () => void;
 }
@@ -37,15 +38,15 @@ const SHARED_MS = 100;
 
 export class KeyQueues {
   readonly #ports: Pick<Ports, 'clock' | 'timers'>;
-  readonly #writers: WriterSlots;
+  readonly #attempts: Attempts;
   readonly #togetherMax: number;
   readonly #queues = new Map<Key, KeyQueue>();
   /** By key, until when its queue is bypassed. */
   readonly #bypassUntilUs = new Map<Key, number>();
 
-  constructor(ports: Pick<Ports, 'clock' | 'timers'>, writers: WriterSlots, togetherMax: number) {
+  constructor(ports: Pick<Ports, 'clock' | 'timers'>, attempts: Attempts, togetherMax: number) {
     this.#ports = ports;
-    this.#writers = writers;
+    this.#attempts = attempts;
     this.#togetherMax = togetherMax;
   }
 
@@ -57,7 +58,8 @@ export class KeyQueues {
       return;
     }
     const queue = this.#queueOf(key, node);
-    queue.waiting.push({ invocation: session.invocation, isOnlyCall, proceed });
+    const { invocation, attempt } = session;
+    queue.waiting.push({ invocation, attempt, isOnlyCall, proceed });
     this.#admit(key, queue);
   }
 
@@ -83,7 +85,7 @@ export class KeyQueues {
       const queue = this.#queues.get(key);
       if (queue !== undefined) return queue.node === node;
       const afterUs = this.#ports.clock.nowUs() - WRITERS_WAIT_MS * 1_000;
-      return this.#writers.pendingCount(key, node, afterUs) > 0 && !this.#isBypassed(key);
+      return this.#attempts.writers.pendingCount(key, node, afterUs) > 0 && !this.#isBypassed(key);
     });
   }
 
@@ -111,7 +113,9 @@ export class KeyQueues {
     while (waitUs === 0) {
       const next = queue.waiting.shift();
       if (next === undefined) break;
-      const { invocation, isOnlyCall, proceed } = next;
+      const { invocation, attempt, isOnlyCall, proceed } = next;
+      // An attempt that has ended while it waited would never leave.
+      if (this.#attempts.hasEnded(invocation, attempt)) continue;
       queue.admitted.set(invocation, { sinceUs: this.#ports.clock.nowUs(), isOnlyCall });
       proceed();
       waitUs = this.#waitUs(queue);

@@ -1,6 +1,8 @@
 // The number of writer ids of a key must stay small, because its clock keeps every one.
 import {
   type Capsule,
+  decodeSessionToken,
+  encodeSessionToken,
   isMismatch,
   joinCapsules,
   type Key,
@@ -290,4 +292,31 @@ test('[CACHE4] a merge that is refused for its kind occupies no writer id', () =
   expect(() => cache.invoke('k', INSERT)).toThrow('counter');
   cache.commit(cache.invoke('k', ADD));
   expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
+});
+
+test('[CACHE29] an attempt that ends while it waits takes no place in the queue', () => {
+  const cache = new Writers();
+  cache.commit(cache.invoke('k', PUT));
+  const first = cache.invoke('k', PUT, true);
+  for (const invocation of ['a', 'gone', 'b'])
+    cache.sendGet(cache.session('causal', invocation), ['k'], 'n', true);
+  cache.finish('gone');
+  cache.commit(first);
+  cache.finish('a');
+  expect(cache.take('cache.get-result').map(({ session }) => session.invocation)).toEqual([
+    'a',
+    'b',
+  ]);
+});
+
+test('[CACHE11] after a fresh read, a token from before a restart adds nothing to a version', () => {
+  const cache = new Writers();
+  cache.commit(cache.invoke('k', PUT));
+  const inheritedContext = new Map([['k', new Map([['long-gone', 5]])]]);
+  cache.get({ ...cache.session('causal', 'old'), inheritedContext }, 'k');
+  const session = cache.writeAfter(must(cache.take('cache.get-result')[0], 'it was read'), 'k');
+  cache.commit(session);
+  expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
+  const token = decodeSessionToken(encodeSessionToken(session));
+  expect([...(token?.seen.get('k')?.keys() ?? [])]).toEqual(['w1.1']);
 });

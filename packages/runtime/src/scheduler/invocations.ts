@@ -240,10 +240,12 @@ export class Invocations {
     return this.#inFlight.get(id)?.sliceMs !== undefined;
   }
 
-  /** Returns a check for whether all invocations now in progress have ended. */
-  completionCheck(): () => boolean {
-    const running = [...this.#inFlight.keys()];
-    return () => running.every((id) => !this.#inFlight.has(id));
+  /** Returns a check for whether the current attempts of invocations that have used the worker have ended. */
+  completionCheck(worker: WorkerId): () => boolean {
+    const running = [...this.#inFlight.values()]
+      .filter(({ workers }) => workers.includes(worker))
+      .map(({ id, attempt }) => ({ id, attempt }));
+    return () => running.every(({ id, attempt }) => !this.isAlive(id, attempt));
   }
 
   /** Whether the invocation is in progress or has recently ended. */
