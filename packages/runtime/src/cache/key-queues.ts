@@ -5,9 +5,16 @@
  * briefly for the one before it, and then reads its write. Calls of other functions never wait, and
  * long-running writers stop holding up the queue after a time-out.
  */
-import { hasSeen, type InvocationId, isCausal, type Key, type NodeId } from '@stormglass/core';
+import {
+  hasSeen,
+  type InvocationId,
+  isCausal,
+  type Key,
+  type NodeId,
+  type Session,
+} from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
-import { WRITER_ALONE_MS, WRITERS_WAIT_MS } from '../limits.ts';
+import { PUTS_COMMITTING_MAX, WRITER_ALONE_MS, WRITERS_WAIT_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Attempts } from './attempts.ts';
@@ -21,11 +28,17 @@ interface QueuedAccess {
   readonly proceed: () => void;
 }
 
+interface Admission {
+  readonly sinceUs: number;
+  /** An invocation's only call runs `alone` for a moment. Once it has returned, it is `committing`. */
+  status: 'alone' | 'running' | 'committing';
+}
+
 interface KeyQueue {
   readonly node: NodeId;
   readonly waiting: QueuedAccess[];
-  /** The invocations that were let through and have not left, with the time of their admission. */
-  readonly admitted: Map<InvocationId, { readonly sinceUs: number; readonly isOnlyCall: boolean }>;
+  /** The invocations that were let through and have not left. */
+  readonly admitted: Map<InvocationId, Admission>;
   cancel: Cancel | undefined;
   /** Until this time no call gets exclusive access. */
   sharedUntilUs: number;
@@ -35,6 +48,8 @@ interface KeyQueue {
 const BYPASS_MS = 1_000;
 /** How long exclusive access is suspended after a call did not return in time. */
 const SHARED_MS = 100;
+/** How long a full queue waits for a slow commit. Letting everybody through would slow commits further. */
+const COMMITS_WAIT_MS = 2_000;
 
 export class KeyQueues {
   readonly #ports: Pick<Ports, 'clock' | 'timers'>;
@@ -59,8 +74,28 @@ export class KeyQueues {
     }
     const queue = this.#queueOf(key, node);
     const { invocation, attempt } = session;
+    // Calls that held a place at one key and waited at another could wait for each other.
+    if (this.#queues.values().some((other) => other !== queue && other.admitted.has(invocation))) {
+      queue.admitted.set(invocation, { sinceUs: this.#ports.clock.nowUs(), status: 'running' });
+      proceed();
+      return;
+    }
     queue.waiting.push({ invocation, attempt, isOnlyCall, proceed });
     this.#admit(key, queue);
+  }
+
+  /**
+   * The invocation's call has returned, but the next one cannot read its writes before their commit. It
+   * keeps its place where it has put: the next put would become a sibling, whereas merges join.
+   */
+  awaitCommit({ invocation, writes }: Session): void {
+    for (const [key, queue] of this.#queues) {
+      const admission = queue.admitted.get(invocation);
+      if (admission === undefined) continue;
+      if (writes.get(key)?.kind === 'register') admission.status = 'committing';
+      else queue.admitted.delete(invocation);
+      this.#admit(key, queue);
+    }
   }
 
   /** Frees the invocation's place in all queues: it writes nothing more here. */
@@ -116,7 +151,8 @@ export class KeyQueues {
       const { invocation, attempt, isOnlyCall, proceed } = next;
       // An attempt that has ended while it waited would never leave.
       if (this.#attempts.hasEnded(invocation, attempt)) continue;
-      queue.admitted.set(invocation, { sinceUs: this.#ports.clock.nowUs(), isOnlyCall });
+      const status = isOnlyCall ? 'alone' : 'running';
+      queue.admitted.set(invocation, { sinceUs: this.#ports.clock.nowUs(), status });
       proceed();
       waitUs = this.#waitUs(queue);
     }
@@ -127,7 +163,7 @@ export class KeyQueues {
       if (queue.admitted.size === 0 && this.#queues.get(key) === queue) this.#queues.delete(key);
       return;
     }
-    const isFull = queue.admitted.size >= this.#togetherMax;
+    const isFull = this.#fullWaitMs(queue) !== undefined;
     queue.cancel = this.#ports.timers.after(waitUs / 1_000, () => {
       if (isFull) this.#bypass(key, queue);
       else {
@@ -138,16 +174,26 @@ export class KeyQueues {
   }
 
   /** How long the next access must wait unless an invocation leaves; 0 if it may proceed. */
-  #waitUs({ admitted, sharedUntilUs }: KeyQueue): number {
+  #waitUs(queue: KeyQueue): number {
+    const { admitted, sharedUntilUs } = queue;
     const nowUs = this.#ports.clock.nowUs();
-    if (admitted.size >= this.#togetherMax) return WRITERS_WAIT_MS * 1_000;
+    const fullWaitMs = this.#fullWaitMs(queue);
+    if (fullWaitMs !== undefined) return fullWaitMs * 1_000;
     if (nowUs < sharedUntilUs) return 0;
     let waitUs = 0;
-    for (const { sinceUs, isOnlyCall } of admitted.values()) {
+    for (const { sinceUs, status } of admitted.values()) {
       const aloneUntilUs = sinceUs + WRITER_ALONE_MS * 1_000;
-      if (isOnlyCall) waitUs = Math.max(waitUs, aloneUntilUs - nowUs);
+      if (status === 'alone') waitUs = Math.max(waitUs, aloneUntilUs - nowUs);
     }
     return waitUs;
+  }
+
+  /** How long a full queue waits before it is bypassed; `undefined` if it has room. */
+  #fullWaitMs({ admitted }: KeyQueue): number | undefined {
+    let committing = 0;
+    for (const { status } of admitted.values()) if (status === 'committing') committing += 1;
+    if (committing >= PUTS_COMMITTING_MAX) return COMMITS_WAIT_MS;
+    return admitted.size >= this.#togetherMax ? WRITERS_WAIT_MS : undefined;
   }
 
   /** No writer has ended in time: lets all waiting accesses through and suspends the queue. */

@@ -49,25 +49,27 @@ export class SpeculativeWrites {
   /**
    * Exposes the write of an invocation whose only call has returned, if the write qualifies.
    * @param isInCut whether the causal cut has a version of the key that covers the clock
+   * @returns whether the write is exposed
    */
-  add(node: NodeId, session: Session, isInCut: (key: Key, clock: VectorClock) => boolean): void {
-    if (!isCausal(session.level) || session.writes.size !== 1) return;
+  add(node: NodeId, session: Session, isInCut: (key: Key, clock: VectorClock) => boolean): boolean {
+    if (!isCausal(session.level) || session.writes.size !== 1) return false;
     for (const [key, capsule] of writesToCommit(session)) {
-      if (capsule.kind !== 'register') return;
+      if (capsule.kind !== 'register') return false;
       const dependencies = dependenciesOf(capsule);
-      if (dependencies.size > DEPENDENCIES_MAX) return;
+      if (dependencies.size > DEPENDENCIES_MAX) return false;
       for (const [other, clock] of dependencies)
-        if (other !== key && !isInCut(other, clock)) return;
+        if (other !== key && !isInCut(other, clock)) return false;
       const author = attemptIdOf(session);
       const before = this.#byKey.get(key);
       const joined = before === undefined ? capsule : joinCapsules(before.capsule, capsule);
-      if (isMismatch(joined)) return;
+      if (isMismatch(joined)) return false;
       const others = before?.last.filter((one) => session.commitsAfter?.includes(one) !== true);
       const authors = before?.authors ?? new Set();
       authors.add(author);
       this.#writeOf.set(author, [key, capsule]);
       this.#byKey.set(key, { capsule: joined, node, last: [...(others ?? []), author], authors });
     }
+    return true;
   }
 
   /**

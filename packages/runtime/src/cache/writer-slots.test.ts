@@ -320,3 +320,45 @@ test('[CACHE11] after a fresh read, a token from before a restart adds nothing t
   const token = decodeSessionToken(encodeSessionToken(session));
   expect([...(token?.seen.get('k')?.keys() ?? [])]).toEqual(['w1.1']);
 });
+
+/** The next call that the cache has answered writes two keys and returns. */
+function returnNext(cache: Writers, write: WriteOperation): Session | undefined {
+  const [result] = cache.take('cache.get-result');
+  if (result === undefined) return undefined;
+  const session = cache.write(cache.write(result.session, 'a', write), 'b', write);
+  cache.returned(session);
+  return session;
+}
+
+test.each([
+  ['put', PUT, 2],
+  ['merge', ADD, 20],
+] as const)(
+  '[CACHE38] of 20 calls that %s two keys, some commit together',
+  (_, write, together) => {
+    const cache = new Writers();
+    cache.read('a', 'n', true);
+    const first = must(returnNext(cache, write), 'the first call is not queued');
+    for (let call = 0; call < 20; call += 1) cache.read('a', 'n', true);
+    const returned: Session[] = [];
+    for (let next = returnNext(cache, write); next; next = returnNext(cache, write))
+      returned.push(next);
+    cache.commit(first);
+    cache.advance(1_000);
+    expect(returned).toHaveLength(together);
+    expect(returnNext(cache, write)).toBeUndefined();
+    for (const session of returned) cache.commit(session);
+    expect(cache.take('cache.get-result')).toHaveLength(together === 20 ? 0 : 1);
+  },
+);
+
+test('[CACHE38] calls that take two keys in opposite orders do not wait for each other', () => {
+  const cache = new Writers();
+  cache.read('a', 'n', true);
+  returnNext(cache, PUT);
+  for (const key of ['a', 'b']) cache.read(key, 'n', true);
+  const [ofA, ofB] = cache.take('cache.get-result');
+  cache.sendGet(ofA!.session, ['b'], 'n', true);
+  cache.sendGet(ofB!.session, ['a'], 'n', true);
+  expect(cache.take('cache.get-result')).toHaveLength(2);
+});
