@@ -75,8 +75,9 @@ export class KeyQueues {
     const queue = this.#queueOf(key, node);
     const { invocation, attempt } = session;
     // Calls that held a place at one key and waited at another could wait for each other.
-    if (this.#queues.values().some((other) => other !== queue && other.admitted.has(invocation))) {
-      queue.admitted.set(invocation, { sinceUs: this.#ports.clock.nowUs(), status: 'running' });
+    if (this.#queues.values().some(({ admitted }) => admitted.has(invocation))) {
+      if (!queue.admitted.has(invocation))
+        queue.admitted.set(invocation, { sinceUs: this.#ports.clock.nowUs(), status: 'running' });
       proceed();
       return;
     }

@@ -362,3 +362,14 @@ test('[CACHE38] calls that take two keys in opposite orders do not wait for each
   cache.sendGet(ofB!.session, ['a'], 'n', true);
   expect(cache.take('cache.get-result')).toHaveLength(2);
 });
+
+test('[CACHE29] calls that waited for a fetch queue behind a put that began meanwhile', () => {
+  const cache = new Writers();
+  const sessions = ['a', 'b', 'c'].map((invocation) => cache.session('causal', invocation));
+  cache.sendWrite(sessions[0]!, 'k', PUT);
+  for (const session of sessions.slice(1)) cache.sendGet(session, ['k'], 'n', true);
+  cache.store('k', 'absent');
+  expect(cache.take('cache.get-result').map(({ session }) => session.invocation)).toEqual(['b']);
+  cache.finish('b');
+  expect(cache.take('cache.get-result').map(({ session }) => session.invocation)).toEqual(['c']);
+});
