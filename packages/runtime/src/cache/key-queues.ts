@@ -1,45 +1,58 @@
 /**
- * Queues the calls of one function at a key that they all write, at the causal levels.
+ * Queues the calls of one function at a key that they all write, at the causal levels. A function is known
+ * by its node's id.
  *
  * Concurrent writes become siblings, and every later clock must name all their writers. So a call waits
  * briefly for the one before it, and then reads its write. Calls of other functions never wait, and
- * long-running writers stop holding up the queue after a time-out.
+ * long-running writers stop holding up the queue after a time-out. An attempt has a place in one queue at
+ * most, so attempts never wait for each other in a cycle.
  */
 import {
+  type AttemptId,
+  attemptIdOf,
   hasSeen,
-  type InvocationId,
+  InFlightMap,
   isCausal,
   type Key,
   type NodeId,
   type Session,
 } from '@stormglass/core';
-import type { MessageOf } from '../protocol/role-message.ts';
 import { PUTS_COMMITTING_MAX, WRITER_ALONE_MS, WRITERS_WAIT_MS } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import type { Attempts } from './attempts.ts';
 
 type Access = MessageOf<'cache.get' | 'cache.write'>;
 
-interface QueuedAccess {
-  readonly invocation: InvocationId;
-  readonly attempt: number;
-  readonly isOnlyCall: boolean;
+interface WaitingAccess {
+  readonly request: number;
   readonly proceed: () => void;
 }
 
-interface Admission {
-  readonly sinceUs: number;
-  /** An invocation's only call runs `alone` for a moment. Once it has returned, it is `committing`. */
-  status: 'alone' | 'running' | 'committing';
+/** An attempt's place in a queue. */
+interface Place {
+  readonly attempt: AttemptId;
+  readonly queue: KeyQueue;
+  /** The attempt is a single call, which has the key to itself for a moment. */
+  readonly isOnlyCall: boolean;
+  /** The contended keys that the attempt has accessed. */
+  readonly keys: Set<Key>;
+  /** The accesses that wait for admission. */
+  readonly accesses: WaitingAccess[];
+  status: 'waiting' | 'running' | 'committing';
+  admittedUs: number;
 }
 
 interface KeyQueue {
+  readonly key: Key;
   readonly node: NodeId;
-  readonly waiting: QueuedAccess[];
-  /** The invocations that were let through and have not left. */
-  readonly admitted: Map<InvocationId, Admission>;
+  /** Oldest first. */
+  readonly waiting: Set<Place>;
+  readonly admitted: Set<Place>;
   cancel: Cancel | undefined;
+  /** When the first of the waiting attempts came to the head of the queue. */
+  movedUs: number;
   /** Until this time no call gets exclusive access. */
   sharedUntilUs: number;
 }
@@ -51,11 +64,17 @@ const SHARED_MS = 100;
 /** How long a full queue waits for a slow commit. Letting everybody through would slow commits further. */
 const COMMITS_WAIT_MS = 2_000;
 
+/** Runs the accesses in the order of their requests; one that has waited for a fetch was added late. */
+function proceedAll({ accesses }: Place): void {
+  for (const { proceed } of accesses.splice(0).toSorted((a, b) => a.request - b.request)) proceed();
+}
+
 export class KeyQueues {
   readonly #ports: Pick<Ports, 'clock' | 'timers'>;
   readonly #attempts: Attempts;
   readonly #togetherMax: number;
   readonly #queues = new Map<Key, KeyQueue>();
+  readonly #places = new InFlightMap<AttemptId, Place>();
   /** By key, until when its queue is bypassed. */
   readonly #bypassUntilUs = new Map<Key, number>();
 
@@ -66,48 +85,67 @@ export class KeyQueues {
   }
 
   enter(access: Access, proceed: () => void): void {
-    const { session, node, isOnlyCall = false } = access;
+    const { session, node, request, isOnlyCall = false } = access;
     const key = isCausal(session.level) ? this.#contendedKey(access) : undefined;
-    if (key === undefined) {
+    const known = this.#placeOf(session);
+    if (known !== undefined) {
+      if (key !== undefined) known.keys.add(key);
+      // Also at a key that is not contended: a write must not overtake an earlier one that waits.
+      if (known.status === 'waiting') known.accesses.push({ request, proceed });
+      else proceed();
+      return;
+    }
+    // An attempt that has ended would never leave.
+    if (key === undefined || this.#attempts.hasEnded(session.invocation, session.attempt)) {
       proceed();
       return;
     }
+    const attempt = attemptIdOf(session);
     const queue = this.#queueOf(key, node);
-    const { invocation, attempt } = session;
-    // Calls that held a place at one key and waited at another could wait for each other.
-    if (this.#queues.values().some(({ admitted }) => admitted.has(invocation))) {
-      if (!queue.admitted.has(invocation))
-        queue.admitted.set(invocation, { sinceUs: this.#ports.clock.nowUs(), status: 'running' });
-      proceed();
-      return;
-    }
-    queue.waiting.push({ invocation, attempt, isOnlyCall, proceed });
-    this.#admit(key, queue);
+    const place: Place = {
+      attempt,
+      queue,
+      isOnlyCall,
+      keys: new Set([key]),
+      accesses: [{ request, proceed }],
+      status: 'waiting',
+      admittedUs: 0,
+    };
+    this.#places.set(attempt, place);
+    if (queue.waiting.size === 0) queue.movedUs = this.#ports.clock.nowUs();
+    queue.waiting.add(place);
+    this.#admit(queue);
   }
 
   /**
-   * The invocation's call has returned, but the next one cannot read its writes before their commit. It
-   * keeps its place where it has put: the next put would become a sibling, whereas merges join.
+   * The attempt's only call has returned, but the next one cannot read its writes before their commit. It
+   * keeps its place if it has put a contended key: the next put would become a sibling, whereas merges join.
    */
-  awaitCommit({ invocation, writes }: Session): void {
-    for (const [key, queue] of this.#queues) {
-      const admission = queue.admitted.get(invocation);
-      if (admission === undefined) continue;
-      if (writes.get(key)?.kind === 'register') admission.status = 'committing';
-      else queue.admitted.delete(invocation);
-      this.#admit(key, queue);
-    }
+  awaitCommit(session: Session): void {
+    const place = this.#placeOf(session);
+    if (place?.status !== 'running') return;
+    if (place.keys.values().some((key) => session.writes.get(key)?.kind === 'register')) {
+      place.status = 'committing';
+      this.#admit(place.queue);
+    } else this.leave(session);
   }
 
-  /** Frees the invocation's place in all queues: it writes nothing more here. */
-  leave(invocation: InvocationId): void {
-    for (const [key, queue] of this.#queues) {
-      if (queue.admitted.delete(invocation)) this.#admit(key, queue);
-    }
+  /** Frees the attempt's place: it writes nothing more here. */
+  leave(attempt: Pick<Session, 'invocation' | 'attempt'>): void {
+    const place = this.#placeOf(attempt);
+    if (place === undefined) return;
+    this.#places.delete(place.attempt);
+    place.queue.waiting.delete(place);
+    place.queue.admitted.delete(place);
+    this.#admit(place.queue);
   }
 
   close(): void {
     for (const { cancel } of this.#queues.values()) cancel?.();
+  }
+
+  #placeOf(attempt: Pick<Session, 'invocation' | 'attempt'>): Place | undefined {
+    return this.#places.size === 0 ? undefined : this.#places.get(attemptIdOf(attempt));
   }
 
   /** The first key that other calls of the function are writing and that the session has not seen yet. */
@@ -134,77 +172,80 @@ export class KeyQueues {
     const known = this.#queues.get(key);
     if (known !== undefined) return known;
     const queue: KeyQueue = {
+      key,
       node,
-      waiting: [],
-      admitted: new Map(),
+      waiting: new Set(),
+      admitted: new Set(),
       cancel: undefined,
+      movedUs: 0,
       sharedUntilUs: 0,
     };
     this.#queues.set(key, queue);
     return queue;
   }
 
-  #admit(key: Key, queue: KeyQueue): void {
-    let waitUs = this.#waitUs(queue);
-    while (waitUs === 0) {
-      const next = queue.waiting.shift();
-      if (next === undefined) break;
-      const { invocation, attempt, isOnlyCall, proceed } = next;
-      // An attempt that has ended while it waited would never leave.
-      if (this.#attempts.hasEnded(invocation, attempt)) continue;
-      const status = isOnlyCall ? 'alone' : 'running';
-      queue.admitted.set(invocation, { sinceUs: this.#ports.clock.nowUs(), status });
-      proceed();
-      waitUs = this.#waitUs(queue);
+  #admit(queue: KeyQueue): void {
+    const { clock } = this.#ports;
+    for (const next of queue.waiting) {
+      if (this.#fullWaitMs(queue) !== undefined || this.#aloneUs(queue) > 0) break;
+      queue.waiting.delete(next);
+      queue.admitted.add(next);
+      next.status = 'running';
+      next.admittedUs = clock.nowUs();
+      queue.movedUs = next.admittedUs;
+      proceedAll(next);
     }
     // Cancel only now: a call that ended inside `proceed` has re-entered, and may have set a timer.
     queue.cancel?.();
     queue.cancel = undefined;
-    if (queue.waiting.length === 0) {
-      if (queue.admitted.size === 0 && this.#queues.get(key) === queue) this.#queues.delete(key);
-      return;
+    if (queue.waiting.size > 0) queue.cancel = this.#wakeLater(queue);
+    else if (queue.admitted.size === 0 && this.#queues.get(queue.key) === queue)
+      this.#queues.delete(queue.key);
+  }
+
+  /** Sets the timer that ends the wait at the head of the queue if no attempt leaves. */
+  #wakeLater(queue: KeyQueue): Cancel {
+    const { clock, timers } = this.#ports;
+    const fullWaitMs = this.#fullWaitMs(queue);
+    if (fullWaitMs !== undefined) {
+      const waitedMs = (clock.nowUs() - queue.movedUs) / 1_000;
+      return timers.after(Math.max(0, fullWaitMs - waitedMs), () => this.#bypass(queue));
     }
-    const isFull = this.#fullWaitMs(queue) !== undefined;
-    queue.cancel = this.#ports.timers.after(waitUs / 1_000, () => {
-      if (isFull) this.#bypass(key, queue);
-      else {
-        queue.sharedUntilUs = this.#ports.clock.nowUs() + SHARED_MS * 1_000;
-        this.#admit(key, queue);
-      }
+    return timers.after(this.#aloneUs(queue) / 1_000, () => {
+      queue.sharedUntilUs = clock.nowUs() + SHARED_MS * 1_000;
+      this.#admit(queue);
     });
   }
 
-  /** How long the next access must wait unless an invocation leaves; 0 if it may proceed. */
-  #waitUs(queue: KeyQueue): number {
-    const { admitted, sharedUntilUs } = queue;
+  /** How much longer an admitted call has the key to itself. */
+  #aloneUs({ admitted, sharedUntilUs }: KeyQueue): number {
     const nowUs = this.#ports.clock.nowUs();
-    const fullWaitMs = this.#fullWaitMs(queue);
-    if (fullWaitMs !== undefined) return fullWaitMs * 1_000;
     if (nowUs < sharedUntilUs) return 0;
-    let waitUs = 0;
-    for (const { sinceUs, status } of admitted.values()) {
-      const aloneUntilUs = sinceUs + WRITER_ALONE_MS * 1_000;
-      if (status === 'alone') waitUs = Math.max(waitUs, aloneUntilUs - nowUs);
+    let aloneUs = 0;
+    for (const { admittedUs, isOnlyCall, status } of admitted) {
+      const untilUs = admittedUs + WRITER_ALONE_MS * 1_000;
+      if (isOnlyCall && status === 'running') aloneUs = Math.max(aloneUs, untilUs - nowUs);
     }
-    return waitUs;
+    return aloneUs;
   }
 
   /** How long a full queue waits before it is bypassed; `undefined` if it has room. */
   #fullWaitMs({ admitted }: KeyQueue): number | undefined {
     let committing = 0;
-    for (const { status } of admitted.values()) if (status === 'committing') committing += 1;
+    for (const { status } of admitted) if (status === 'committing') committing += 1;
     if (committing >= PUTS_COMMITTING_MAX) return COMMITS_WAIT_MS;
     return admitted.size >= this.#togetherMax ? WRITERS_WAIT_MS : undefined;
   }
 
   /** No writer has ended in time: lets all waiting accesses through and suspends the queue. */
-  #bypass(key: Key, { waiting }: KeyQueue): void {
+  #bypass({ key, waiting, admitted }: KeyQueue): void {
     this.#queues.delete(key);
     const nowUs = this.#ports.clock.nowUs();
     for (const [other, untilUs] of this.#bypassUntilUs) {
       if (untilUs <= nowUs) this.#bypassUntilUs.delete(other);
     }
     this.#bypassUntilUs.set(key, nowUs + BYPASS_MS * 1_000);
-    for (const { proceed } of waiting) proceed();
+    for (const { attempt } of [...waiting, ...admitted]) this.#places.delete(attempt);
+    for (const place of waiting) proceedAll(place);
   }
 }

@@ -373,3 +373,40 @@ test('[CACHE29] calls that waited for a fetch queue behind a put that began mean
   cache.finish('b');
   expect(cache.take('cache.get-result').map(({ session }) => session.invocation)).toEqual(['c']);
 });
+
+test('[CACHE38] a queue whose commits stall is bypassed, however often calls arrive', () => {
+  const cache = new Writers();
+  for (let call = 0; call < 3; call += 1) {
+    cache.read('a', 'n', true);
+    returnNext(cache, PUT);
+  }
+  for (let call = 0; call < 4; call += 1) {
+    cache.read('a', 'n', true);
+    expect(cache.take('cache.get-result')).toEqual([]);
+    cache.advance(500);
+  }
+  expect(cache.take('cache.get-result')).toHaveLength(4);
+});
+
+test('[CACHE29] blind puts that waited for one fetch do not all write together', () => {
+  const cache = new Writers();
+  for (let call = 0; call < 30; call += 1)
+    cache.sendWrite(cache.session('causal', `i${call}`), 'k', PUT);
+  cache.store('k', 'absent');
+  expect(cache.take('cache.write-result')).toHaveLength(13);
+});
+
+test('[CACHE29] overlapping puts of a queued call keep their order, also across a fetch', () => {
+  const cache = new Writers();
+  const together = Array.from({ length: 13 }, () => cache.invoke('hot', PUT));
+  const session = cache.session('causal', 'late');
+  cache.sendWrite(session, 'cold', PUT);
+  cache.sendWrite(session, 'hot', PUT);
+  cache.sendWrite(session, 'cold', PUT);
+  cache.store('cold', 'absent');
+  cache.sendWrite(session, 'cold', PUT);
+  cache.commit(must(together[1], 'it has a place'));
+  const requests = cache.take('cache.write-result').map(({ request }) => request);
+  expect(requests).toHaveLength(4);
+  expect(requests).toEqual(requests.toSorted((a, b) => a - b));
+});
