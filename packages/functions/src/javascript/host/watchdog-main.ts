@@ -20,7 +20,7 @@ const IDLE_REPORT_MS = 1_000;
 /** A call that computes in many short entries lets others run, so it is reported only after this long. */
 const COMPUTING_IN_TURNS_MS = 2_000;
 /** Such a call is reported sooner once its short entries have used this much CPU time, as polls estimate. */
-const COMPUTING_IN_TURNS_CPU_MS = 80;
+const COMPUTING_IN_TURNS_CPU_MS = 200;
 /** A call with short entries has stopped computing when no poll has seen it for this long. */
 const UNSEEN_MS_MAX = 150;
 /**
