@@ -18,6 +18,8 @@ import { WorkerProcess } from './worker-process.ts';
 const START_TIMEOUT_MS = 30_000;
 /** A process that starts at low priority gets full priority if it is not ready after this time. */
 const LOW_PRIORITY_MS_MAX = 5_000;
+/** Delay before the first spares start, so that they do not compete with the first workers. */
+const FIRST_SPARE_MS = 2_000;
 /** After this many failed starts in a row, `take` rejects unless its caller waits indefinitely. */
 const STARTS_MAX = 3;
 
@@ -85,18 +87,23 @@ export class ProcessPool {
   #lastNumber = 0;
   #failedStarts: FailedStarts | undefined;
   #cancelRetry: (() => void) | undefined;
-  /** Processes that the first workers have yet to take. Until then no spare competes with them. */
-  #firstUntaken = 0;
+  #spares: number;
+  #cancelSpares: (() => void) | undefined;
   #isClosed = false;
 
   constructor(options: ProcessPoolOptions) {
     this.#options = options;
     this.#jail = options.jail;
+    this.#spares = options.spares;
   }
 
   /** Starts `count` processes for the first workers and postpones the spares. Optional; call it first. */
   begin(count: number): void {
-    this.#firstUntaken = count;
+    this.#spares = 0;
+    this.#cancelSpares = nodeTimers.after(FIRST_SPARE_MS, () => {
+      this.#spares = this.#options.spares;
+      this.#fill();
+    });
     for (let started = 0; started < count; started += 1) this.#start();
   }
 
@@ -160,6 +167,7 @@ export class ProcessPool {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#cancelRetry?.();
+    this.#cancelSpares?.();
     for (const { taken } of this.#waiters.splice(0)) taken.reject(new Error('The server stops'));
     for (const { process, cancelTimer } of this.#standbys) {
       cancelTimer();
@@ -173,7 +181,6 @@ export class ProcessPool {
       if (this.#waiters.length === 0) break;
       if (standby.ready?.link.isOpen !== true) continue;
       this.#standbys.delete(standby);
-      this.#firstUntaken = Math.max(0, this.#firstUntaken - 1);
       this.#waiters.shift()?.taken.resolve(standby.ready);
     }
     this.#fill();
@@ -182,8 +189,7 @@ export class ProcessPool {
   /** Starts the missing processes. Spares wait until no `take` is pending, which they would slow down. */
   #fill(): void {
     if (this.#isClosed || this.#cancelRetry !== undefined) return;
-    const spares = this.#firstUntaken > 0 ? 0 : this.#options.spares;
-    const wanted = this.#waiters.length > 0 ? this.#waiters.length : spares;
+    const wanted = this.#waiters.length > 0 ? this.#waiters.length : this.#spares;
     if (wanted > this.#standbys.size) this.#start();
     // The next one starts in a later turn: spawning blocks while the server's page tables are copied.
     if (wanted > this.#standbys.size) inLaterTurn(() => this.#fill());

@@ -383,7 +383,6 @@ test('the processes of workers that are expected start before those are added', 
   expect(begun).toHaveLength(2);
   await Promise.all([supervisor.addWorker(), supervisor.addWorker()]);
   expect(new Set(supervisor.workers().map(({ pid }) => pid))).toEqual(new Set(begun));
-  expect(supervisor.spares(), 'the spare follows at once').toHaveLength(1);
   await eventually(() => expect(supervisor.spares()).toMatchObject([{ state: 'ready' }]));
 });
 
