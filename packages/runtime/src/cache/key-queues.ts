@@ -40,6 +40,8 @@ interface Place {
   readonly keys: Set<Key>;
   /** The accesses that wait for admission. */
   readonly accesses: WaitingAccess[];
+  /** All keys of those accesses. A later access to one of them must not overtake. */
+  readonly heldKeys: Set<Key>;
   status: 'waiting' | 'running' | 'committing';
   admittedUs: number;
 }
@@ -64,9 +66,20 @@ const SHARED_MS = 100;
 /** How long a full queue waits for a slow commit. Letting everybody through would slow commits further. */
 const COMMITS_WAIT_MS = 2_000;
 
-/** Runs the accesses in the order of their requests; one that has waited for a fetch was added late. */
-function proceedAll({ accesses }: Place): void {
-  for (const { proceed } of accesses.splice(0).toSorted((a, b) => a.request - b.request)) proceed();
+const keysOf = (access: Access): readonly Key[] =>
+  access.type === 'cache.get' ? access.keys : [access.key];
+
+function hold({ accesses, heldKeys }: Place, access: Access, proceed: () => void): void {
+  accesses.push({ request: access.request, proceed });
+  for (const key of keysOf(access)) heldKeys.add(key);
+}
+
+/** Runs the accesses one by one. A reply may resume the function, whose next access then joins the end. */
+function proceedAll({ accesses, heldKeys }: Place): void {
+  // An access that has waited for a fetch was added late.
+  accesses.sort((a, b) => a.request - b.request);
+  for (let next = accesses.shift(); next !== undefined; next = accesses.shift()) next.proceed();
+  heldKeys.clear();
 }
 
 export class KeyQueues {
@@ -85,13 +98,15 @@ export class KeyQueues {
   }
 
   enter(access: Access, proceed: () => void): void {
-    const { session, node, request, isOnlyCall = false } = access;
+    const { session, node, isOnlyCall = false } = access;
     const key = isCausal(session.level) ? this.#contendedKey(access) : undefined;
     const known = this.#placeOf(session);
     if (known !== undefined) {
       if (key !== undefined) known.keys.add(key);
-      // Also at a key that is not contended: a write must not overtake an earlier one that waits.
-      if (known.status === 'waiting') known.accesses.push({ request, proceed });
+      const isHeld =
+        known.accesses.length > 0 &&
+        (key !== undefined || keysOf(access).some((one) => known.heldKeys.has(one)));
+      if (isHeld) hold(known, access, proceed);
       else proceed();
       return;
     }
@@ -107,10 +122,12 @@ export class KeyQueues {
       queue,
       isOnlyCall,
       keys: new Set([key]),
-      accesses: [{ request, proceed }],
+      accesses: [],
+      heldKeys: new Set(),
       status: 'waiting',
       admittedUs: 0,
     };
+    hold(place, access, proceed);
     this.#places.set(attempt, place);
     if (queue.waiting.size === 0) queue.movedUs = this.#ports.clock.nowUs();
     queue.waiting.add(place);
@@ -152,8 +169,7 @@ export class KeyQueues {
   #contendedKey(access: Access): Key | undefined {
     const { session, node } = access;
     const isRead = access.type === 'cache.get';
-    const keys = isRead ? access.keys : [access.key];
-    return keys.find((key) => {
+    return keysOf(access).find((key) => {
       if (session.writes.has(key)) return false;
       if (isRead ? session.reads.has(key) : hasSeen(session, key)) return false;
       const queue = this.#queues.get(key);
@@ -245,7 +261,12 @@ export class KeyQueues {
       if (untilUs <= nowUs) this.#bypassUntilUs.delete(other);
     }
     this.#bypassUntilUs.set(key, nowUs + BYPASS_MS * 1_000);
-    for (const { attempt } of [...waiting, ...admitted]) this.#places.delete(attempt);
-    for (const place of waiting) proceedAll(place);
+    const places = [...admitted, ...waiting];
+    waiting.clear();
+    admitted.clear();
+    for (const place of places) {
+      proceedAll(place);
+      this.#places.delete(place.attempt);
+    }
   }
 }
