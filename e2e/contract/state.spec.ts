@@ -311,3 +311,23 @@ test('calls that fail after a flush and a further write do not lengthen the vers
   // One entry for each worker that took part.
   expect(Object.keys(version).length).toBeLessThanOrEqual(6);
 });
+
+for (const consistency of ['lww', 'causal'] as const) {
+  test(`at ${consistency}, accesses to a key keep their order without being awaited`, async ({
+    api,
+    unique,
+  }) => {
+    const [name, gone, kept] = [unique('hasty'), unique('gone'), unique('kept')];
+    await api.putFunction(
+      name,
+      `export default async (gone, kept, cloud) => {
+        cloud.merge(gone, cloud.lattice.counter(1))
+        cloud.delete(gone)
+        for (let n = 1; n <= 5000; n++) cloud.merge(kept, cloud.lattice.counter(1))
+        return (await cloud.get([gone, kept])).map((value) => value ?? 'absent')
+      }`,
+    );
+    const { result } = await api.invokeFunction(name, { gone, kept }, { consistency });
+    expect(result).toEqual(['absent', 5000]);
+  });
+}

@@ -25,11 +25,6 @@ import type { Attempts } from './attempts.ts';
 
 type Access = MessageOf<'cache.get' | 'cache.write'>;
 
-interface WaitingAccess {
-  readonly request: number;
-  readonly proceed: () => void;
-}
-
 /** An attempt's place in a queue. */
 interface Place {
   readonly attempt: AttemptId;
@@ -39,9 +34,7 @@ interface Place {
   /** The contended keys that the attempt has accessed. */
   readonly keys: Set<Key>;
   /** The accesses that wait for admission. */
-  readonly accesses: WaitingAccess[];
-  /** All keys of those accesses. A later access to one of them must not overtake. */
-  readonly heldKeys: Set<Key>;
+  readonly accesses: (() => void)[];
   status: 'waiting' | 'running' | 'committing';
   admittedUs: number;
 }
@@ -69,17 +62,8 @@ const COMMITS_WAIT_MS = 2_000;
 const keysOf = (access: Access): readonly Key[] =>
   access.type === 'cache.get' ? access.keys : [access.key];
 
-function hold({ accesses, heldKeys }: Place, access: Access, proceed: () => void): void {
-  accesses.push({ request: access.request, proceed });
-  for (const key of keysOf(access)) heldKeys.add(key);
-}
-
-/** Runs the accesses one by one. A reply may resume the function, whose next access then joins the end. */
-function proceedAll({ accesses, heldKeys }: Place): void {
-  // An access that has waited for a fetch was added late.
-  accesses.sort((a, b) => a.request - b.request);
-  for (let next = accesses.shift(); next !== undefined; next = accesses.shift()) next.proceed();
-  heldKeys.clear();
+function proceedAll({ accesses }: Place): void {
+  for (const proceed of accesses.splice(0)) proceed();
 }
 
 export class KeyQueues {
@@ -103,10 +87,7 @@ export class KeyQueues {
     const known = this.#placeOf(session);
     if (known !== undefined) {
       if (key !== undefined) known.keys.add(key);
-      const isHeld =
-        known.accesses.length > 0 &&
-        (key !== undefined || keysOf(access).some((one) => known.heldKeys.has(one)));
-      if (isHeld) hold(known, access, proceed);
+      if (key !== undefined && known.status === 'waiting') known.accesses.push(proceed);
       else proceed();
       return;
     }
@@ -122,12 +103,10 @@ export class KeyQueues {
       queue,
       isOnlyCall,
       keys: new Set([key]),
-      accesses: [],
-      heldKeys: new Set(),
+      accesses: [proceed],
       status: 'waiting',
       admittedUs: 0,
     };
-    hold(place, access, proceed);
     this.#places.set(attempt, place);
     if (queue.waiting.size === 0) queue.movedUs = this.#ports.clock.nowUs();
     queue.waiting.add(place);
@@ -264,9 +243,7 @@ export class KeyQueues {
     const places = [...admitted, ...waiting];
     waiting.clear();
     admitted.clear();
-    for (const place of places) {
-      proceedAll(place);
-      this.#places.delete(place.attempt);
-    }
+    for (const { attempt } of places) this.#places.delete(attempt);
+    for (const place of places) proceedAll(place);
   }
 }

@@ -13,7 +13,7 @@ import {
   versionOf,
   writesToCommit,
 } from '@stormglass/core';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
 import { CacheStage } from '../testkit/cache-stage.ts';
@@ -396,40 +396,13 @@ test('[CACHE29] blind puts that waited for one fetch do not all write together',
   expect(cache.take('cache.write-result')).toHaveLength(13);
 });
 
-/** A cache whose queue at `hot` is full until `release` is called. */
-function withFullQueue() {
-  const cache = new Writers();
-  const together = Array.from({ length: 13 }, () => cache.invoke('hot', PUT));
-  const release = () => cache.commit(must(together[1], 'it has a place'));
-  return { cache, release, session: cache.session('causal', 'late') };
-}
-
 test('[CACHE29] a queued call writes a key that is not contended at once', () => {
-  const { cache, session } = withFullQueue();
+  const cache = new Writers();
+  for (let call = 0; call < 13; call += 1) cache.invoke('hot', PUT);
+  const session = cache.session('causal', 'late');
   cache.commit(cache.invoke('k', PUT));
   cache.sendGet(session, ['hot']);
   cache.sendWrite(session, 'k', PUT);
   expect(cache.take('cache.get-result')).toEqual([]);
   expect(cache.take('cache.write-result')).toHaveLength(1);
 });
-
-test.each(['admitted', 'bypassed'])(
-  '[CACHE29] a put that follows a reply does not overtake one that waits, when %s',
-  (how) => {
-    const { cache, release, session } = withFullQueue();
-    cache.sendGet(session, ['hot']);
-    cache.sendWrite(session, 'hot', PUT);
-    // As in a worker, the reply resumes the function before `send` returns.
-    const { transport } = cache.ports;
-    const { send } = transport;
-    vi.spyOn(transport, 'send').mockImplementation((to, message) => {
-      send(to, message);
-      if (message.type === 'cache.get-result') cache.sendWrite(message.session, 'hot', PUT);
-    });
-    if (how === 'admitted') release();
-    else cache.advance(250);
-    const requests = cache.take('cache.write-result').map(({ request }) => request);
-    expect(requests).toHaveLength(2);
-    expect(requests).toEqual(requests.toSorted((a, b) => a - b));
-  },
-);

@@ -29,6 +29,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
 import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { Pieces } from '../turns/pieces.ts';
+import { KeyOrder } from './key-order.ts';
 import type { Call, LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
 import { PutPipeline } from './put-pipeline.ts';
@@ -41,7 +42,9 @@ const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
 const PIPELINED_LENGTH_MAX = 64 * 1024;
 
 type Put = Extract<CloudRequest, { type: 'put' }>;
+type Get = Extract<CloudRequest, { type: 'get' }>;
 type Reply = (reply: CloudReply) => void;
+type ValuesOf = (found: readonly CapsuleOrAbsent[]) => readonly (EncodedValue | undefined)[];
 
 type GetResult = MessageOf<'cache.get-result'>;
 type WriteResult = MessageOf<'cache.write-result'>;
@@ -196,9 +199,10 @@ export class CloudApi {
     this.#flushes.onReply(flush, failure);
   }
 
-  /** Drops the queued puts, sleeps and flushes of a call that has ended. */
+  /** Drops the queued accesses, sleeps and flushes of a call that has ended. */
   forget(call: Call): void {
     call.pipeline?.clear();
+    call.keyOrder?.close();
     for (const cancel of this.#cancels.get(call) ?? []) cancel();
     this.#cancels.delete(call);
   }
@@ -255,14 +259,12 @@ export class CloudApi {
   #serve(call: Call, request: CloudRequest, reply: Reply): void {
     switch (request.type) {
       case 'get':
-        if (request.isWithPrevious !== true) call.readGroup += 1;
-        this.#read(call, request.keys, reply, (found) =>
-          this.#valuesFor(call, request.keys, found),
-        );
+        this.#read(call, request, reply, (found) => this.#valuesFor(call, request.keys, found));
         break;
       case 'siblings':
-        if (request.isWithPrevious !== true) call.readGroup += 1;
-        this.#read(call, [request.key], reply, ([found]) => siblingValues(found));
+        this.#read(call, { ...request, keys: [request.key] }, reply, ([found]) =>
+          siblingValues(found),
+        );
         break;
       case 'put':
         this.#put(call, request, reply);
@@ -274,7 +276,8 @@ export class CloudApi {
         this.#write(call, request.key, { type: 'merge', operand: request.operand }, reply);
         break;
       case 'flush':
-        this.#flush(call, reply);
+        if (call.keyOrder === undefined) this.#flush(call, reply);
+        else call.keyOrder.afterWrites(() => this.#flush(call, reply));
         break;
       case 'sleep':
         this.#sleep(call, request.delayMs, reply);
@@ -308,9 +311,22 @@ export class CloudApi {
 
   #read(
     call: Call,
-    keys: readonly Key[],
+    { keys, isWithPrevious }: Omit<Get, 'type'>,
     reply: Reply,
-    valuesOf: (found: readonly CapsuleOrAbsent[]) => readonly (EncodedValue | undefined)[],
+    valuesOf: ValuesOf,
+  ): void {
+    if (isWithPrevious !== true) call.readGroup += 1;
+    const together = call.readGroup;
+    if (call.keyOrder === undefined) this.#sendRead(call, keys, together, reply, valuesOf);
+    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, together, reply, valuesOf));
+  }
+
+  #sendRead(
+    call: Call,
+    keys: readonly Key[],
+    together: number,
+    reply: Reply,
+    valuesOf: ValuesOf,
   ): void {
     const base = call.session;
     const trace = call.traceBudget?.take('cache.read', keys.length) ?? false;
@@ -324,7 +340,7 @@ export class CloudApi {
       session: base,
       trace,
       isOnlyCall: local.isOneCall,
-      together: call.readGroup,
+      together,
       keys: [...keys],
     };
     this.#reportIfBulk(call, keys.length, 0);
@@ -374,21 +390,28 @@ export class CloudApi {
   }
 
   #write(call: Call, key: Key, write: WriteOperation, reply: Reply): void {
-    const base = call.session;
     const trace = call.traceBudget?.take('cache.write') ?? false;
     this.#reportIfBulk(call, 1, write.type === 'put' ? write.value.length : 0);
     call.writesWaiting += 1;
-    this.#sendWrite(call, key, write, trace, ({ session, failure }) => {
-      call.writesWaiting -= 1;
-      if (!this.#joinSession(call, base, session)) return;
-      const { onWritten, pipeline } = call;
-      if (pipeline?.hasReturned === true) pipeline.failure ??= failure;
-      if (onWritten === undefined) reply(doneOr(failure));
-      else if (call.writesWaiting === 0 || failure !== undefined) {
-        call.onWritten = undefined;
-        onWritten(failure);
-      }
+    call.keyOrder ??= new KeyOrder(this.#pieces);
+    call.keyOrder.write(key, (end) => {
+      const base = call.session;
+      this.#sendWrite(call, key, write, trace, ({ session, failure }) => {
+        call.writesWaiting -= 1;
+        if (this.#joinSession(call, base, session))
+          end(() => this.#answerWrite(call, failure, reply));
+      });
     });
+  }
+
+  #answerWrite(call: Call, failure: Failure | undefined, reply: Reply): void {
+    const { onWritten, pipeline } = call;
+    if (pipeline?.hasReturned === true) pipeline.failure ??= failure;
+    if (onWritten === undefined) reply(doneOr(failure));
+    else if (call.writesWaiting === 0 || failure !== undefined) {
+      call.onWritten = undefined;
+      onWritten(failure);
+    }
   }
 
   /**

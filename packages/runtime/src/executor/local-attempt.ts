@@ -33,6 +33,7 @@ import {
 } from '@stormglass/core';
 import type { CpuBudget } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import type { KeyOrder } from './key-order.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PutPipeline } from './put-pipeline.ts';
 import { WriteBudget } from './space-requests.ts';
@@ -54,8 +55,10 @@ export interface Call {
   readonly traceBudget: TraceBudget | undefined;
   /** Counts the groups of reads that the function asked for together. */
   readGroup: number;
-  /** Writes that await the cache's reply. */
+  /** Writes that the cache has not answered yet. */
   writesWaiting: number;
+  /** Made at the first write. */
+  keyOrder: KeyOrder | undefined;
   /** Puts that the cache could not answer at once. At `WAITED_PUTS_MAX` the call gets a pipeline. */
   waitedPuts: number;
   pipeline: PutPipeline | undefined;

@@ -219,6 +219,7 @@ export class NodeRunner {
       traceBudget: local.trace ? new TraceBudget(ports.events, place) : undefined,
       readGroup: 0,
       writesWaiting: 0,
+      keyOrder: undefined,
       waitedPuts: 0,
       pipeline: undefined,
       bulkShare: 0,

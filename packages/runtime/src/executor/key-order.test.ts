@@ -1,0 +1,76 @@
+// The order of a call's accesses that the function does not await.
+import { recordWrite, registerOf } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import type { CloudRequest } from '../ports/function-host.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { ExecutorStage } from '../testkit/executor-stage.ts';
+
+const put = (key: string): CloudRequest => ({ type: 'put', key, value: '1' });
+const capsule = registerOf({
+  writer: 'w1',
+  counter: 1,
+  timestamp: 1,
+  context: new Map(),
+  dependencies: new Map(),
+  value: '1',
+});
+
+function callThatAsks(...requests: CloudRequest[]) {
+  const stage = new ExecutorStage('w1', 'causal');
+  stage.start();
+  const call = stage.calls[0]!;
+  for (const request of requests) call.request(request, () => undefined);
+  const answer = ({ request, session, key }: MessageOf<'cache.write'>) =>
+    stage.executor.receive({
+      type: 'cache.write-result',
+      request,
+      session: recordWrite(session, { key, capsule }),
+    });
+  return { stage, call, answer };
+}
+
+test('[EXEC10] a write waits for the one before it of its key, and carries it', () => {
+  const { stage, answer } = callThatAsks(put('k'), { type: 'delete', key: 'k' }, put('other'));
+  const sent = stage.take('cache.write');
+  expect(sent.map(({ key }) => key)).toEqual(['k', 'other']);
+  answer(sent[0]!);
+  const [deletion] = stage.take('cache.write');
+  expect(deletion?.write).toEqual({ type: 'delete' });
+  expect(deletion?.session.writes.has('k')).toBe(true);
+});
+
+test('[EXEC10] a read sees the writes asked for before it, and not those after it', () => {
+  const get = { type: 'get', keys: ['a', 'b', 'a'] } as const;
+  const { stage, answer } = callThatAsks(put('a'), get, put('b'));
+  const sent = stage.take('cache.write');
+  expect(sent.map(({ key }) => key)).toEqual(['a']);
+  expect(stage.take('cache.get')).toEqual([]);
+  answer(sent[0]!);
+  expect([...stage.take('cache.get')[0]!.session.writes.keys()]).toEqual(['a']);
+  expect(stage.take('cache.write').map(({ key }) => key)).toEqual(['b']);
+});
+
+test('[EXEC10] a flush includes the writes before it', () => {
+  const { stage, answer } = callThatAsks(put('a'), put('b'), { type: 'flush' });
+  const [a, b] = stage.take('cache.write');
+  answer(b!);
+  expect(stage.take('scheduler.flush')).toEqual([]);
+  answer(a!);
+  expect(stage.take('scheduler.flush')[0]?.session.writes.size).toBe(2);
+});
+
+test('[EXEC10] a function that has returned ends when its waiting writes are made', () => {
+  const { stage, call, answer } = callThatAsks(put('k'), put('k'));
+  call.finished({ status: 'returned', value: '1' });
+  answer(stage.take('cache.write')[0]!);
+  expect(stage.take('executor.trigger')).toEqual([]);
+  answer(stage.take('cache.write')[0]!);
+  expect(stage.take('executor.trigger')).toHaveLength(1);
+});
+
+test('[EXEC10] the waiting writes of a call that has failed are dropped', () => {
+  const { stage, call, answer } = callThatAsks(put('k'), put('k'));
+  call.finished({ status: 'failed', failure: { type: 'function-error', detail: 'It threw.' } });
+  answer(stage.take('cache.write')[0]!);
+  expect(stage.take('cache.write')).toEqual([]);
+});
