@@ -377,6 +377,18 @@ test('[POOL6] an extra worker takes the id of one that has left, and never that 
   expect(supervisor.workers().find(({ id }) => id === 'w3')?.incarnation).toBe(2);
 });
 
+test('[POOL6] workers that are added and drained in turn make do with a few ids', async () => {
+  const { supervisor } = await startCluster(1);
+  const ids = ['w1'];
+  for (let round = 0; round < 4; round += 1) {
+    supervisor.drainWorker(ids[round]!);
+    supervisor.stopWorker(ids[round]!);
+    await eventually(() => expect(supervisor.workers()).toEqual([]));
+    ids.push(await supervisor.addWorker());
+  }
+  expect(ids).toEqual(['w1', 'w2', 'w3', 'w1', 'w2']);
+});
+
 test('the processes of workers that are expected start before those are added', async () => {
   const { supervisor } = await startCluster(0, { expected: 2, spares: 1 });
   const begun = supervisor.spares().map(({ pid }) => pid);

@@ -46,6 +46,8 @@ const STOP_TIMEOUT_MS = 1_000;
 const YIELD_MS = 200;
 /** An incarnation that lives this long resets the back-off of restarts. */
 const LONG_LIFE_MS = 5_000;
+/** The ids of the workers that left last are not reused: who drains one and adds one sees a new name. */
+const RESTING_IDS = 2;
 
 type SupervisorReport = 'scheduler.worker' | 'scheduler.utilisation' | 'scheduler.busy';
 
@@ -90,6 +92,8 @@ export class Supervisor {
   #lastNumber = 0;
   /** The ids that extra workers have had, lowest first. */
   readonly #extraIds: WorkerId[] = [];
+  /** The ids of the other workers that have left, longest ago first. */
+  readonly #leftIds: WorkerId[] = [];
   #isClosed = false;
 
   private constructor(
@@ -232,11 +236,13 @@ export class Supervisor {
   }
 
   /**
-   * Extra workers come and go with the load, and each id leaves an entry in the clocks of the keys that it
-   * writes, so their ids are reused.
+   * Each id leaves an entry in the clocks of the keys that its worker writes, so ids are reused. Extra
+   * workers, which come and go with the load, have ids of their own.
    */
   #takeId(isExtra: boolean): WorkerId {
-    const free = isExtra ? this.#extraIds.find((id) => !this.#workers.has(id)) : undefined;
+    let free: WorkerId | undefined;
+    if (isExtra) free = this.#extraIds.find((id) => !this.#workers.has(id));
+    else if (this.#leftIds.length > RESTING_IDS) free = this.#leftIds.shift();
     if (free !== undefined) return free;
     this.#lastNumber += 1;
     const id = `w${this.#lastNumber}`;
@@ -390,7 +396,10 @@ export class Supervisor {
   #remove(worker: SupervisedWorker): void {
     worker.cancelTimer?.();
     // A worker that is stopped while it starts is removed twice, and its id may have been reused between.
-    if (this.#workers.get(worker.id) === worker) this.#workers.delete(worker.id);
+    if (this.#workers.get(worker.id) === worker) {
+      this.#workers.delete(worker.id);
+      if (!worker.isExtra) this.#leftIds.push(worker.id);
+    }
     // Avoid an unhandled rejection if no caller is waiting.
     worker.joined.promise.catch(() => undefined);
     worker.joined.reject(new Error(`The worker ${worker.id} was stopped`));
