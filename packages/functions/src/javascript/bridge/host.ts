@@ -178,10 +178,7 @@ export function enterSlot(slot: number): void {
 
 export const currentSlot = (): number => slotNow;
 
-/**
- * The call whose log lines the host takes no more. An isolate's time limit stands still while the
- * host is called, so an endless loop that logs would outlast it and cost the worker.
- */
+/** The call whose log lines the host takes no more. Its further lines are spared the way there. */
 let silencedSlot = -1;
 
 /** Adds a line to the call's trace. The host limits the number of lines. */

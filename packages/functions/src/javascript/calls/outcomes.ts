@@ -13,8 +13,10 @@ import { fileNameOf, parseThrown, thrownError } from './thrown-error.ts';
 export interface EntryEnd {
   readonly elapsedMs: number;
   readonly timeoutMs: number;
-  /** V8 disposed of the isolate during the entry. */
+  /** The isolate was disposed of during the entry. */
   readonly isDisposed: boolean;
+  /** The host disposed of the isolate because the entry's time was up. */
+  readonly isStopped: boolean;
 }
 
 export interface EntryFailure {
@@ -84,10 +86,10 @@ export function entryFailure(
   thrown: unknown,
   end: EntryEnd,
 ): EntryFailure {
-  if (end.isDisposed) return { failure: memoryFailure(definition), isBroken: true };
-  if (thrown instanceof Error && isTimeout(thrown, end)) {
+  if (end.isStopped || (thrown instanceof Error && isTimeout(thrown, end))) {
     return { failure: timeoutFailure(definition), isBroken: true };
   }
+  if (end.isDisposed) return { failure: memoryFailure(definition), isBroken: true };
   if (thrown instanceof SyntaxError && /\[[^\]]*:\d+:\d+\]$/u.test(thrown.message)) {
     return { failure: syntaxFailure(definition, thrown.message), isBroken: false };
   }

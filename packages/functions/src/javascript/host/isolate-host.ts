@@ -29,7 +29,7 @@ import type {
   FunctionHost,
   Outcome,
 } from '@stormglass/runtime';
-import type { DirectReply, HostCalls } from '../bridge/host.ts';
+import type { DirectReply } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
 import {
@@ -41,9 +41,11 @@ import {
 } from '../calls/outcomes.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
 import { loadBridge } from './bridge-source.ts';
+import { EntryLimit } from './entry-limit.ts';
 import { type FunctionInstances, InstancePool, type WarmLimit } from './instance-pool.ts';
-import { type Instance, Sandbox } from './sandbox.ts';
+import { type Instance, Sandbox, type SandboxCalls } from './sandbox.ts';
 import type { EntryWatch } from './watched-entry.ts';
+import { callWebService } from './web-services.ts';
 
 /**
  * V8 flags are process-wide and apply to isolates created afterwards.
@@ -245,7 +247,8 @@ class IsolateHost implements FunctionHost {
   /** Functions that wait for an isolate because other functions' calls fill the pool. */
   readonly #starved = new Set<FunctionInstances<ActiveCall>>();
   readonly #bridge = loadBridge();
-  readonly #hostCalls: HostCalls;
+  readonly #hostCalls: SandboxCalls;
+  readonly #entryLimit = new EntryLimit();
   readonly #watch: EntryWatch | undefined;
   readonly #calls = new InFlightMap<number, ActiveCall>();
   readonly #slots = new Map<string, number>();
@@ -272,9 +275,18 @@ class IsolateHost implements FunctionHost {
     this.#instanceWaitMs = instanceWaitMs;
     this.#watch = watch;
     this.#hostCalls = {
-      request: (slot, operation, ...values) => this.#request(slot, operation, values),
-      log: (slot, level, text) =>
-        (this.#loading ?? this.#calls.get(slot))?.log(level, text) ?? false,
+      request: (slot, operation, ...values) => {
+        this.#entryLimit.enforce();
+        return this.#request(slot, operation, values);
+      },
+      log: (slot, level, text) => {
+        this.#entryLimit.enforce();
+        return (this.#loading ?? this.#calls.get(slot))?.log(level, text) ?? false;
+      },
+      webService: (name, ...values) => {
+        this.#entryLimit.enforce();
+        return callWebService(name, ...values);
+      },
       settle: (slot, tag, ...texts) => this.#settle(slot, tag, texts),
     };
   }
@@ -455,6 +467,7 @@ class IsolateHost implements FunctionHost {
     // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
     // disposing of an isolate with many pending requests is slow.
     this.#watch?.enter(id, limitMs, definition.space === undefined ? definition.name : UNNAMED);
+    this.#entryLimit.enter(active.instance?.sandbox, enteredMs + timeoutMs);
     try {
       action(timeoutMs);
       if (cpuBeforeMs !== undefined && definition.space !== undefined) {
@@ -470,6 +483,7 @@ class IsolateHost implements FunctionHost {
         isStarved,
       });
     } finally {
+      this.#entryLimit.leave();
       this.#watch?.leave();
     }
     this.#reportDecided();
@@ -482,7 +496,8 @@ class IsolateHost implements FunctionHost {
     const { call, lastRefusal } = active;
     const sandbox = active.instance?.sandbox;
     const isDisposed = sandbox?.isDisposed ?? false;
-    const { failure, isBroken } = entryFailure(call.definition, error, { ...spent, isDisposed });
+    const end = { ...spent, isDisposed, isStopped: this.#entryLimit.isExceeded };
+    const { failure, isBroken } = entryFailure(call.definition, error, end);
     if (isBroken) {
       const isTooLong = spent.isCutOff && failure.type === 'timeout';
       this.#decide(

@@ -6,21 +6,25 @@ import { type FunctionDefinition, must } from '@stormglass/core';
 import ivm from 'isolated-vm';
 import type { connect, deliver, drop, install, start } from '../bridge/entries.ts';
 import type { HostCalls } from '../bridge/host.ts';
-import type { connectWeb } from '../bridge/web-support.ts';
+import type { CallWebService, connectWeb } from '../bridge/web-support.ts';
 import { fileNameOf } from '../calls/thrown-error.ts';
 import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
 import { BRIDGE_ENTRY, type BridgeSource } from './bridge-source.ts';
-import { callWebService } from './web-services.ts';
 
 /** Heap for the realms and the bridge, added to the function's own limit. */
 const PLATFORM_MB = 4;
 /** Beyond this share of the heap another instance gets an isolate of its own. */
 const HEAP_SHARE_MAX = 0.5;
 
+/** The host's functions that the code in an isolate can call. */
+export interface SandboxCalls extends HostCalls {
+  readonly webService: CallWebService;
+}
+
 export interface SandboxOptions {
   readonly definition: FunctionDefinition;
   readonly bridge: BridgeSource;
-  readonly calls: HostCalls;
+  readonly calls: SandboxCalls;
   /**
    * Called when V8 gives up on the isolate; the thread never returns. Without a handler the process
    * aborts.
@@ -86,7 +90,7 @@ interface InstanceOptions {
   readonly sandbox: Sandbox;
   readonly isolate: ivm.Isolate;
   readonly bridge: BridgeSource;
-  readonly calls: HostCalls;
+  readonly calls: SandboxCalls;
 }
 
 /** The exports of {@link BRIDGE_ENTRY}. */
@@ -133,7 +137,7 @@ export class Instance {
     this.#start = entry('start');
     this.#deliver = entry('deliver');
     this.#drop = entry('drop');
-    this.#loadWebGlobals();
+    this.#loadWebGlobals(calls.webService);
   }
 
   /** Compiles and evaluates a bridge module and its imports, each at most once. */
@@ -156,7 +160,7 @@ export class Instance {
   }
 
   /** Must run before the function's module, which may use the globals at its top level. */
-  #loadWebGlobals(): void {
+  #loadWebGlobals(callWebService: CallWebService): void {
     const { webModules } = this.sandbox;
     if (webModules.length === 0) return;
     if (webModules.some((specifier) => specifier !== CONSOLE)) {
