@@ -144,7 +144,7 @@ class ActiveCall {
   deadlineMs = Number.POSITIVE_INFINITY;
   /** Set as soon as user code settles, and reported to the listener after the entry. */
   outcome: Outcome | undefined;
-  /** The call timed out while it was suspended. */
+  /** The call ended before its function did, so its `finally` blocks have not run. */
   isInterrupted = false;
   /** The listener must not be called any more. */
   isOver = false;
@@ -408,8 +408,8 @@ class IsolateHost implements FunctionHost {
     active.instance = instance;
     this.#enter(active, (timeoutMs) => this.#load(active, instance, timeoutMs), { isLoad: true });
     if (active.isOver) {
+      // The instance itself is discarded when the call leaves it.
       if (room === 'new') sandbox.dispose();
-      else instance.release();
       this.#pool.forgetEmpty(instances);
       return undefined;
     }
@@ -509,7 +509,8 @@ class IsolateHost implements FunctionHost {
       if (sandbox !== undefined) this.#abandon(active.instances, sandbox);
       return;
     }
-    // An unhandled rejection fails the call, even if the function has returned.
+    // An unhandled rejection fails the call, whether the function has returned or is still suspended.
+    if (active.outcome === undefined) active.isInterrupted = true;
     const isRefusal = lastRefusal !== undefined && lastRefusal.detail === failure.error?.message;
     this.#decide(active, {
       status: 'failed',

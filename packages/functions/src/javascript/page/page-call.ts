@@ -41,6 +41,8 @@ export class PageCall {
   readonly call: FunctionCall;
   /** Set as soon as user code settles, and reported after the entry. */
   outcome: Outcome | undefined;
+  /** The call failed before its function had ended, so its `finally` blocks have not run. */
+  isInterrupted = false;
   readonly #listener: CallListener;
   readonly #enqueue: Enqueue;
   readonly #slot: number;
@@ -127,6 +129,7 @@ export class PageCall {
   }
 
   fail(thrown: unknown): void {
+    if (this.outcome === undefined) this.isInterrupted = true;
     this.settle('threw', [thrownText(thrown), refusalType(thrown)]);
   }
 

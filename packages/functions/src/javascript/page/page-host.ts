@@ -46,7 +46,7 @@ export class PageHost implements FunctionHost {
     let instance: UserFunction | undefined;
     const finished = (outcome: Outcome): void => {
       this.cancel(id);
-      if (instance !== undefined) instances.idle.push(instance);
+      if (instance !== undefined && !active.isInterrupted) instances.idle.push(instance);
       listener.finished(outcome);
     };
     const active = new PageCall(
