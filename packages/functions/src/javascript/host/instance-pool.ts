@@ -9,13 +9,17 @@ const SHARED_BY_MAX = 16;
 const SANDBOXES_MAX = 8;
 /** Limit on the sum of the heap limits of one function's isolates. */
 const HEAPS_MB_MAX = 768;
+/** Retired isolates may exceed that limit by this factor while their last calls run. */
+const RETIRED_FACTOR_MAX = 2;
+/** How long new instances get their own isolates after a shared one broke. */
+const SEPARATE_MS = 10_000;
 
 /**
  * The instances of one function version on one executor, and the calls that wait for an instance.
  *
  * Instances share isolates, which makes an additional one six times cheaper. If a call breaks a shared
- * isolate (endless loop, out of memory), the other calls in it are retried, and each new instance of
- * the function gets its own isolate.
+ * isolate (endless loop, out of memory), the other calls in it are retried, and for a while each new
+ * instance of the function gets its own isolate.
  */
 export class FunctionInstances<Call> {
   readonly definition: FunctionDefinition;
@@ -30,7 +34,8 @@ export class FunctionInstances<Call> {
   readonly #sandboxes = new Set<Sandbox>();
   /** Oldest first. Calls take the first idle instance, so the newest isolates fall out of use. */
   readonly #instances: Instance[] = [];
-  #isSeparate = false;
+  #separateUntilMs = Number.NEGATIVE_INFINITY;
+  #cutOffMs = Number.NEGATIVE_INFINITY;
 
   constructor(definition: FunctionDefinition) {
     this.definition = definition;
@@ -58,24 +63,51 @@ export class FunctionInstances<Call> {
     return undefined;
   }
 
-  /** The sandbox for another instance: an existing one, `new`, or `undefined` at the limit. */
+  get #isSeparate(): boolean {
+    return performance.now() < this.#separateUntilMs;
+  }
+
+  /**
+   * The sandbox for another instance: an existing one, `new`, or `undefined` at the limit. All instances
+   * must be busy.
+   */
   roomFor(): Sandbox | 'new' | undefined {
-    if (!this.#isSeparate) {
-      for (const sandbox of this.#sandboxes) {
-        if (sandbox.instances < SHARED_BY_MAX && sandbox.hasHeapLeft) return sandbox;
-      }
-    }
+    const { size } = this.#sandboxes;
     const heapsMax = Math.max(1, Math.floor(HEAPS_MB_MAX / this.definition.memoryMb));
-    const sandboxesMax = this.#isSeparate ? heapsMax : Math.min(SANDBOXES_MAX, heapsMax);
-    return this.#sandboxes.size < sandboxesMax ? 'new' : undefined;
+    if (this.#isSeparate) return size < heapsMax ? 'new' : undefined;
+    for (const sandbox of this.#sandboxes) {
+      if (sandbox.isSeparate || sandbox.isRetired) continue;
+      if (sandbox.instances < SHARED_BY_MAX && sandbox.hasHeapLeft) return sandbox;
+    }
+    const sandboxesMax = Math.min(SANDBOXES_MAX, heapsMax);
+    if (size < sandboxesMax) return 'new';
+    const serving = size - this.#retireUnderused();
+    return serving < sandboxesMax && size < heapsMax * RETIRED_FACTOR_MAX ? 'new' : undefined;
+  }
+
+  /**
+   * Retires the sandboxes that would hold more instances if they were opened anew.
+   *
+   * @returns how many sandboxes are retired
+   */
+  #retireUnderused(): number {
+    let retired = 0;
+    for (const sandbox of this.#sandboxes) {
+      const kept = this.#instances.filter((instance) => instance.sandbox === sandbox).length;
+      sandbox.isRetired ||= sandbox.isSeparate || kept < sandbox.instances;
+      if (sandbox.isRetired) retired += 1;
+    }
+    return retired;
   }
 
   keep(instance: Instance): void {
-    this.#sandboxes.add(instance.sandbox);
+    const { sandbox } = instance;
+    if (!this.#sandboxes.has(sandbox)) sandbox.isSeparate = this.#isSeparate;
+    this.#sandboxes.add(sandbox);
     this.#instances.push(instance);
   }
 
-  /** Drops an instance whose call was interrupted and may have left module variables inconsistent. */
+  /** Drops an instance that must not be used again, and with the last one its sandbox. */
   discard(instance: Instance): void {
     const index = this.#instances.indexOf(instance);
     if (index !== -1) this.#instances.splice(index, 1);
@@ -98,7 +130,17 @@ export class FunctionInstances<Call> {
   }
 
   separate(): void {
-    this.#isSeparate = true;
+    this.#separateUntilMs = performance.now() + SEPARATE_MS;
+  }
+
+  /**
+   * Notes that a cut-off broke a shared isolate. The call that was cut off moves to another worker, so one
+   * is no reason to separate. A series would use up the attempts of the other calls.
+   */
+  noteCutOff(): void {
+    const nowMs = performance.now();
+    if (nowMs - this.#cutOffMs < SEPARATE_MS) this.separate();
+    this.#cutOffMs = nowMs;
   }
 }
 

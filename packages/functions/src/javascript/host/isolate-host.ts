@@ -506,7 +506,7 @@ class IsolateHost implements FunctionHost {
           ? { status: 'cut-off', isStarved: spent.isStarved || undefined }
           : { status: 'failed', failure: this.#blame(active, failure) },
       );
-      if (sandbox !== undefined) this.#abandon(active.instances, sandbox);
+      if (sandbox !== undefined) this.#abandon(active.instances, sandbox, { isCutOff: isTooLong });
       return;
     }
     // An unhandled rejection fails the call, whether the function has returned or is still suspended.
@@ -535,9 +535,16 @@ class IsolateHost implements FunctionHost {
   }
 
   /** Disposes of a broken isolate and fails every undecided call in it. */
-  #abandon(instances: FunctionInstances<ActiveCall>, sandbox: Sandbox): void {
+  #abandon(
+    instances: FunctionInstances<ActiveCall>,
+    sandbox: Sandbox,
+    { isCutOff = false } = {},
+  ): void {
     const calls = this.#callsIn(sandbox);
-    if (calls.length > 1) instances.separate();
+    if (calls.length > 1) {
+      if (isCutOff) instances.noteCutOff();
+      else instances.separate();
+    }
     instances.dispose(sandbox);
     for (const active of calls) {
       active.tickets.clear();
@@ -579,14 +586,14 @@ class IsolateHost implements FunctionHost {
     this.#slots.delete(active.call.id);
   }
 
-  /** Frees the call's instance, or discards it if the call was interrupted, and wakes waiting calls. */
+  /** Frees or discards the call's instance, and wakes waiting calls. */
   #leave(active: ActiveCall, end: 'ended' | 'interrupted'): void {
     const { instances, instance } = active;
     instances.waiting.delete(active);
     if (instance === undefined) return;
     active.instance = undefined;
     this.#dropTickets(active, instance);
-    if (end === 'interrupted') instances.discard(instance);
+    if (end === 'interrupted' || instance.sandbox.isRetired) instances.discard(instance);
     instance.isBusy = false;
     this.#pool.onCallEnded(instances);
     if (instances.waiting.size > 0) gate.run(() => this.#grow(instances));

@@ -36,6 +36,10 @@ export class Sandbox {
   readonly definition: FunctionDefinition;
   /** Whether a call has used the sandbox since the last sweep. */
   isUsed = true;
+  /** The sandbox was opened for one instance and gets no other. */
+  isSeparate = false;
+  /** The sandbox takes no further calls, and is disposed of when those in it have ended. */
+  isRetired = false;
   /** The optional bridge modules that the function needs. */
   readonly webModules: readonly string[];
   readonly #isolate: ivm.Isolate;
