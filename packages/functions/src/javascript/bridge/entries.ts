@@ -46,13 +46,19 @@ type UserFunction = (...values: readonly unknown[]) => unknown;
 let userFunction: UserFunction = () => undefined;
 let cloudPosition = -1;
 
-/** Prepares the realm; runs before any user code. */
+/**
+ * Prepares the realm; runs before any user code.
+ *
+ * @param slot the call that gets the log lines and timers of the module's top level
+ */
 export function connect(
+  slot: number,
   request: HostCalls['request'],
   log: HostCalls['log'],
   settleCall: HostCalls['settle'],
 ): void {
   connectHost({ request, log, settle: settleCall });
+  enterSlot(slot);
   ErrorConstructor.stackTraceLimit = STACK_FRAMES;
   for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(globalThis, name);
 }

@@ -168,7 +168,7 @@ export interface Message {
 export const readMessage: Read<Message | undefined> = (tag, texts) =>
   tag === 'message' ? { from: texts[0] ?? '', message: decodeOptional(texts[1]) } : undefined;
 
-/** 0 while no call has run. */
+/** 0 for code that belongs to no call. */
 let slotNow = 0;
 
 /** Sets the call on whose behalf per-instance globals, such as `console`, act during this entry. */

@@ -1,6 +1,6 @@
 /**
  * `setTimeout` and related globals. One `sleep` request waits for the next timer of a call. Timers still
- * pending when the function returns are dropped, as are timers set at the module's top level.
+ * pending when the function returns are dropped. Those of the module's top level belong to the first call.
  */
 import { currentSlot, readNothing, sendRequest } from './host.ts';
 import { subscribe } from './primordials.ts';

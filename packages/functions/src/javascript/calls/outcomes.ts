@@ -31,6 +31,15 @@ export function timeoutFailure(definition: FunctionDefinition): Failure {
   return { type: 'timeout', detail, function: name };
 }
 
+/** The time-out of a call that nothing could resume, in an instance with dropped requests. */
+export function stalledFailure(definition: FunctionDefinition): Failure {
+  const failure = timeoutFailure(definition);
+  const detail =
+    `${failure.detail} It waited for a promise that nothing could settle, perhaps one that an earlier ` +
+    'call left in a module variable: timers and requests are dropped when their call returns.';
+  return { ...failure, detail };
+}
+
 /** The failure of a call that timed out waiting for a free instance. */
 export function busyFailure({ name }: FunctionDefinition, instances: number): Failure {
   const all = instances === 1 ? 'The only instance' : `All ${instances} instances`;

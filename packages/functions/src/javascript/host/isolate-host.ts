@@ -37,6 +37,7 @@ import {
   entryFailure,
   lostFailure,
   settledOutcome,
+  stalledFailure,
   timeoutFailure,
 } from '../calls/outcomes.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
@@ -198,6 +199,16 @@ class ActiveCall {
     return ticket;
   }
 
+  /** Whether the suspended call can never go on, perhaps because it awaits what an earlier call left. */
+  get mayAwaitDropped(): boolean {
+    return this.tickets.size === 0 && this.instance?.hasDropped === true;
+  }
+
+  /** Whether the call has made a request in its latest entry. */
+  get hasRequested(): boolean {
+    return this.#requests > 0;
+  }
+
   charge(cpuMs: number): void {
     this.cpuMs += cpuMs;
     const { cpuBudget } = this.call;
@@ -254,8 +265,6 @@ class IsolateHost implements FunctionHost {
   readonly #slots = new Map<string, number>();
   /** Calls whose outcome is known. Their listeners are notified after the entry has ended. */
   readonly #decided: ActiveCall[] = [];
-  /** The call for which a module is being evaluated. It gets the module's log lines. */
-  #loading: ActiveCall | undefined;
   #lastSlot = 0;
   #lastTicket = 0;
   /** An exception that a role threw while handling a request. It is rethrown outside the isolate. */
@@ -281,7 +290,7 @@ class IsolateHost implements FunctionHost {
       },
       log: (slot, level, text) => {
         this.#entryLimit.enforce();
-        return (this.#loading ?? this.#calls.get(slot))?.log(level, text) ?? false;
+        return this.#calls.get(slot)?.log(level, text) ?? false;
       },
       webService: (name, ...values) => {
         this.#entryLimit.enforce();
@@ -349,8 +358,14 @@ class IsolateHost implements FunctionHost {
       this.#decide(active, { status: 'returned', value });
     });
     if (active.isOver) return;
+    if (active.mayAwaitDropped && !active.hasRequested) {
+      // The call has had no effect outside its instance, so it can begin again in another one.
+      this.#leave(active, 'interrupted');
+      this.#run(active);
+      return;
+    }
     const delayMs = active.deadlineMs - performance.now();
-    active.wakeAfter(delayMs, () => gate.run(() => this.#expire(active)));
+    active.wakeAfter(delayMs, () => gate.run(() => this.#expireSuspended(active)));
   }
 
   #wait(active: ActiveCall, nowMs: number): void {
@@ -404,9 +419,9 @@ class IsolateHost implements FunctionHost {
       return undefined;
     }
     const sandbox = room === 'new' ? this.#makeSandbox(call.definition) : room;
-    const instance = sandbox.open();
+    const instance = sandbox.open(active.slot);
     active.instance = instance;
-    this.#enter(active, (timeoutMs) => this.#load(active, instance, timeoutMs), { isLoad: true });
+    this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isLoad: true });
     if (active.isOver) {
       // The instance itself is discarded when the call leaves it.
       if (room === 'new') sandbox.dispose();
@@ -416,15 +431,6 @@ class IsolateHost implements FunctionHost {
     instance.isBusy = true;
     instances.keep(instance);
     return instance;
-  }
-
-  #load(active: ActiveCall, instance: Instance, timeoutMs: number): void {
-    this.#loading = active;
-    try {
-      instance.load(timeoutMs);
-    } finally {
-      this.#loading = undefined;
-    }
   }
 
   #makeSandbox(definition: FunctionDefinition): Sandbox {
@@ -572,6 +578,11 @@ class IsolateHost implements FunctionHost {
 
   #expire(active: ActiveCall): void {
     this.#interrupt(active, { status: 'failed', failure: timeoutFailure(active.call.definition) });
+  }
+
+  #expireSuspended(active: ActiveCall): void {
+    const explain = active.mayAwaitDropped ? stalledFailure : timeoutFailure;
+    this.#interrupt(active, { status: 'failed', failure: explain(active.call.definition) });
   }
 
   #interrupt(active: ActiveCall, outcome: Outcome): void {

@@ -78,11 +78,11 @@ export class Sandbox {
     return statistics.used_heap_size + statistics.externally_allocated_size;
   }
 
-  /** Creates a realm with only the bridge. {@link Instance.load} adds the function. */
-  open(): Instance {
+  /** Creates a realm with only the bridge, for the call in `slot`. {@link Instance.load} adds the function. */
+  open(slot: number): Instance {
     this.#instances += 1;
     const { bridge, calls } = this.#options;
-    return new Instance({ sandbox: this, isolate: this.#isolate, bridge, calls });
+    return new Instance({ sandbox: this, isolate: this.#isolate, bridge, calls, slot });
   }
 
   dispose(): void {
@@ -95,6 +95,7 @@ interface InstanceOptions {
   readonly isolate: ivm.Isolate;
   readonly bridge: BridgeSource;
   readonly calls: SandboxCalls;
+  readonly slot: number;
 }
 
 /** The exports of {@link BRIDGE_ENTRY}. */
@@ -117,6 +118,8 @@ export class Instance {
   readonly sandbox: Sandbox;
   /** A call is running or suspended in this instance. */
   isBusy = false;
+  /** An earlier call left requests unanswered, so a module variable may hold a promise that never settles. */
+  hasDropped = false;
   readonly #isolate: ivm.Isolate;
   readonly #context: ivm.Context;
   readonly #bridge: BridgeSource;
@@ -126,7 +129,7 @@ export class Instance {
   readonly #deliver: Entry<'deliver'>;
   readonly #drop: Entry<'drop'>;
 
-  constructor({ sandbox, isolate, bridge, calls }: InstanceOptions) {
+  constructor({ sandbox, isolate, bridge, calls, slot }: InstanceOptions) {
     this.sandbox = sandbox;
     this.#isolate = isolate;
     this.#context = isolate.createContextSync();
@@ -136,7 +139,7 @@ export class Instance {
       namespace.getSync(name, { reference: true });
     const { request, log, settle } = calls;
     // Functions cross as plain synchronous callbacks.
-    entry('connect').applySync(undefined, [request, log, settle]);
+    entry('connect').applySync(undefined, [slot, request, log, settle]);
     this.#install = entry('install');
     this.#start = entry('start');
     this.#deliver = entry('deliver');
@@ -212,6 +215,7 @@ export class Instance {
   }
 
   drop(tickets: readonly number[], timeoutMs: number): void {
+    this.hasDropped = true;
     this.#drop.applySync(undefined, [...tickets], { timeout: timeoutMs });
   }
 

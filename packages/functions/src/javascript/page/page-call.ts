@@ -71,12 +71,11 @@ export class PageCall {
     return !bySlot.has(this.#slot);
   }
 
-  /** Loads the function and calls it. As in an isolate, a module's top level belongs to no call. */
+  /** Loads the function and calls it. As in an isolate, a module's top level belongs to its first call. */
   begin(load: () => UserFunction): void {
     const { id, definition, arguments: texts } = this.call;
-    enterSlot(0);
+    enterSlot(this.#slot);
     install(load(), definition.cloudPosition ?? -1);
-    this.#resume();
     const result = start(this.#slot, id, ...texts);
     if (result !== undefined) this.settle('returned', result === true ? [] : [result]);
   }
