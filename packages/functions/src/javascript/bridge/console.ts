@@ -176,7 +176,7 @@ function group(...values: Values): void {
 const log = writer('info');
 const ignore = freeze(() => {});
 
-/** Shared by all calls of an instance, hence frozen. */
+/** The console that each instance gets a copy of. Frozen, because the instances of a page share it. */
 export const userConsole = freeze({
   debug: writer('debug'),
   log,

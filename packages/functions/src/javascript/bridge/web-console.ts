@@ -5,8 +5,8 @@ import { userConsole } from './console.ts';
 import { defineProperty } from './primordials.ts';
 
 void defineProperty(globalThis, 'console', {
-  value: userConsole,
-  writable: false,
-  configurable: false,
+  value: { ...userConsole },
+  writable: true,
+  configurable: true,
   enumerable: false,
 });

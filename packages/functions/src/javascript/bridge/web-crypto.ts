@@ -3,7 +3,7 @@
  */
 import { DOMException } from './web-exception.ts';
 import { callService, provide } from './web-support.ts';
-import { bytesOf } from './web-text.ts';
+import { bytesOf, trimmed } from './web-text.ts';
 
 const RANDOM_BYTES_MAX = 65_536;
 const INTEGERS = /^(?:Big)?(?:Int|Uint)(?:8|16|32|64)(?:Clamped)?Array$/u;
@@ -42,7 +42,7 @@ function getRandomValues<View extends ArrayBufferView>(view: View): View {
 async function digest(algorithm: unknown, data: unknown): Promise<ArrayBuffer> {
   const isNamed = typeof algorithm === 'object' && algorithm !== null && 'name' in algorithm;
   const name = String(isNamed ? algorithm.name : algorithm);
-  const bytes = callService('digest', name, bytesOf(data));
+  const bytes = callService('digest', name, trimmed(bytesOf(data)));
   if (bytes !== undefined) return (bytes as Uint8Array<ArrayBuffer>).slice().buffer;
   throw new DOMException(
     `crypto.subtle.digest knows SHA-1, SHA-256, SHA-384 and SHA-512; this is ${name}.`,

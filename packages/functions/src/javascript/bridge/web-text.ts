@@ -46,6 +46,11 @@ export function bytesOf(data: unknown): Uint8Array {
   throw new TypeError('Bytes are an ArrayBuffer, a typed array or a DataView.');
 }
 
+/** The bytes in a buffer that holds nothing else. A view crosses to the host with its whole buffer. */
+export function trimmed(bytes: Uint8Array): Uint8Array {
+  return bytes.length === bytes.buffer.byteLength ? bytes : bytes.slice();
+}
+
 function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
   if (first.length === 0) return second;
   const bytes = new Uint8Array(first.length + second.length);
@@ -106,7 +111,14 @@ class TextDecoder {
     const text =
       bytes.length === 0
         ? ''
-        : callService('decodeText', bytes, this.#encoding, this.#fatal, ignoreBOM, isStream);
+        : callService(
+            'decodeText',
+            trimmed(bytes),
+            this.#encoding,
+            this.#fatal,
+            ignoreBOM,
+            isStream,
+          );
     const before = this.#emittedLength;
     this.#pending = NO_BYTES;
     this.#emittedLength = 0;

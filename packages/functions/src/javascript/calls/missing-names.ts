@@ -11,6 +11,7 @@ const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = 'cloud has get, siblings, put, merge, delete, flush, sleep, send, recv and log.';
 const LIMITS = 'It is switched off for functions: it would reach past their limits.';
 const CRYPTO = 'crypto has randomUUID, getRandomValues and subtle.digest.';
+const GLOBAL = 'Use globalThis.';
 const RUNTIME = 'This is neither Deno nor Bun. What they have as web standards is here.';
 
 const insteadOf: ReadonlyMap<string, string> = new Map([
@@ -21,6 +22,10 @@ const insteadOf: ReadonlyMap<string, string> = new Map([
   ['window', PAGE],
   ['document', PAGE],
   ['alert', PAGE],
+  ['navigator', PAGE],
+  ['location', PAGE],
+  ['requestAnimationFrame', 'Nothing is drawn here. Use setTimeout or cloud.sleep to wait.'],
+  ['MessageChannel', 'Invocations exchange messages with cloud.send and cloud.recv.'],
   ['localStorage', STORAGE],
   ['sessionStorage', STORAGE],
   ['require', MODULES],
@@ -34,7 +39,8 @@ const insteadOf: ReadonlyMap<string, string> = new Map([
   ),
   ['WebSocket', 'A function answers and ends. The live stream is at /api/v1/events.'],
   ['Buffer', BYTES],
-  ['global', 'Use globalThis.'],
+  ['global', GLOBAL],
+  ['self', GLOBAL],
   ['WebAssembly', LIMITS],
   ['SharedArrayBuffer', LIMITS],
   ['Atomics', LIMITS],

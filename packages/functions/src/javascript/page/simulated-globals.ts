@@ -24,7 +24,6 @@ function timeoutSignal(delayMs: number): AbortSignal {
 const sharedGlobals = {
   __proto__: null,
   ...timerGlobals,
-  console: userConsole,
   AbortSignal: new Proxy(AbortSignal, {
     get: (target, name) => (name === 'timeout' ? timeoutSignal : Reflect.get(target, name)),
   }),
@@ -39,6 +38,7 @@ export function simulatedGlobals(nowMs: () => number, random: () => number): obj
   const timeOrigin = nowMs();
   const globals = {
     __proto__: sharedGlobals,
+    console: { ...userConsole },
     Date: simulatedDate(nowMs),
     Math: { __proto__: Math, random },
     crypto: seededCrypto(random),
