@@ -1,4 +1,5 @@
-import { afterEach, describe, expect, test } from 'vitest';
+import type { FunctionDefinition } from '@stormglass/core';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { createIsolateHost, type IsolateHostOptions } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
 import {
@@ -42,6 +43,7 @@ describe('instances', () => {
   };
   afterEach(() => {
     for (const { host } of stages.splice(0)) host.close();
+    vi.useRealTimers();
   });
 
   const remembers = `let user
@@ -104,6 +106,95 @@ describe('instances', () => {
     void stage.run(locks, { id: 'gone', answer: replies.answer });
     stage.host.cancel('gone');
     expect(await stage.result(locks)).toBeUndefined();
+  });
+
+  test('[HOST2] an instance whose call failed while it was suspended is not reused', async () => {
+    const stage = openStage();
+    const signsIn = defineFunction(
+      `let user = 'nobody'
+      export default async (name, cloud) => {
+        if (name === undefined) return user
+        user = name
+        try {
+          Promise.reject(new Error('unhandled'))
+          await cloud.get('k')
+        } finally { user = 'nobody' }
+      }`,
+    );
+    await stage.failure(signsIn, { arguments: ['"ann"'], answer: new PendingReplies().answer });
+    expect(await stage.result(signsIn)).toBe('nobody');
+  });
+
+  test('a call whose time is up before its instance is loaded fails alone', async () => {
+    const stage = openStage();
+    const replies = new PendingReplies();
+    const definition = defineFunction(remembers);
+    const first = stage.result(definition, { arguments: ['1'], answer: replies.answer });
+    vi.useFakeTimers({ toFake: ['performance'] });
+    const late = stage.failure(definition, { leftMs: 5_000 });
+    vi.advanceTimersByTime(5_000);
+    expect(await late).toMatchObject({ type: 'timeout' });
+    replies.next({ status: 'none' });
+    expect(await first).toBe(1);
+  });
+
+  const waitsOrLoops =
+    'export default async (isLoop, cloud) => { while (isLoop); await cloud.recv() }';
+
+  /** Starts calls that go on waiting, and returns their ids once each has an instance. */
+  async function startWaiting(
+    stage: HostStage,
+    definition: FunctionDefinition,
+    calls: number,
+  ): Promise<string[]> {
+    const { pending, answer } = new PendingReplies();
+    const ids = Array.from({ length: calls }, () => crypto.randomUUID());
+    for (const id of ids) void stage.run(definition, { id, answer });
+    await vi.waitUntil(() => pending.length === calls, LATER);
+    return ids;
+  }
+
+  test('[HOST9] cancelled calls do not lower the limit of instances', async () => {
+    const stage = openStage();
+    const definition = defineFunction(waitsOrLoops, { memoryMb: 512, timeoutMs: 60_000 });
+    let survivors: string[] = [];
+    for (let round = 0; round < 3; round += 1) {
+      const ids = await startWaiting(stage, definition, 16);
+      for (const id of [...survivors, ...ids.slice(1)]) stage.host.cancel(id);
+      survivors = ids.slice(0, 1);
+    }
+    expect(stage.outcomes.size).toBe(0);
+  });
+
+  test('[HOST9] a broken isolate lowers the limit of instances for ten seconds', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] });
+    const stage = openStage({ instanceWaitMs: 1_000 });
+    const grows = 'for (const all = []; isLoop; ) all.push(new Array(1e6).fill(1.5));';
+    const source = waitsOrLoops.replace('while (isLoop);', grows);
+    const definition = defineFunction(source, { memoryMb: 64, timeoutMs: 60_000 });
+    await startWaiting(stage, definition, 1);
+    await stage.failure(definition, { arguments: ['true'] });
+    await startWaiting(stage, definition, 12);
+    expect(await stage.failure(definition)).toMatchObject({ type: 'overloaded' });
+    vi.advanceTimersByTime(10_000);
+    await startWaiting(stage, definition, 20);
+    // The calls that got an isolate of their own keep it to themselves.
+    const endedBefore = stage.outcomes.size;
+    await stage.failure(definition, { arguments: ['true'] });
+    expect(stage.outcomes.size - endedBefore).toBe(5);
+  });
+
+  test('[HOST9] only a repeated cut-off gives calls their own isolates', async () => {
+    const stage = openStage();
+    const definition = defineFunction(waitsOrLoops, { timeoutMs: 60_000 });
+    const lostCalls = [];
+    for (let round = 0; round < 3; round += 1) {
+      await startWaiting(stage, definition, 2);
+      const endedBefore = stage.outcomes.size;
+      await stage.run(definition, { arguments: ['true'], sliceMs: 50 });
+      lostCalls.push(stage.outcomes.size - endedBefore - 1);
+    }
+    expect(lostCalls).toEqual([2, 2, 0]);
   });
 
   test('[HOST3] at the instance limit a call waits, up to a time-out', async () => {

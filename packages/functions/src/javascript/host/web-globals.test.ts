@@ -1,7 +1,11 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { createIsolateHost } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
-import { HostStage, PendingReplies } from './testkit/describe-function-host-contract.ts';
+import {
+  HostStage,
+  PendingReplies,
+  type StageCall,
+} from './testkit/describe-function-host-contract.ts';
 
 const stages: HostStage[] = [];
 const openStage = (): HostStage => {
@@ -14,13 +18,15 @@ afterEach(() => {
 });
 
 /** Answers `sleep` requests as the executor does. */
+const sleeping: StageCall = {
+  answer: (request, reply) => {
+    if (request.type !== 'sleep') reply({ status: 'done' });
+    else setTimeout(() => reply({ status: 'done' }), request.delayMs);
+  },
+};
+
 const run = (stage: HostStage, body: string): Promise<unknown> =>
-  stage.result(defineFunction(`export default async (cloud) => { ${body} }`), {
-    answer: (request, reply) => {
-      if (request.type !== 'sleep') reply({ status: 'done' });
-      else setTimeout(() => reply({ status: 'done' }), request.delayMs);
-    },
-  });
+  stage.result(defineFunction(`export default async (cloud) => { ${body} }`), sleeping);
 
 /** Evaluates the same code in Node, as the reference. */
 const here = (body: string): Promise<unknown> => {
@@ -91,13 +97,123 @@ test('[HOST6] timers that are left when the function returns are dropped', async
   );
   const first = stage.result(leaves, { arguments: ['false'], answer: replies.answer });
   expect(await first).toBe(0);
-  // The dropped timer would be due by now.
-  replies.next({ status: 'done' });
+  // The dropped timers would be due by now.
+  while (replies.pending.length > 0) replies.next({ status: 'done' });
   const answer = (_request: unknown, reply: (result: { status: 'done' }) => void) => {
     setTimeout(() => reply({ status: 'done' }), 2);
   };
   expect(await stage.result(leaves, { arguments: ['true'], answer })).toBe(0);
 });
+
+test('[HOST6] a timer that the module sets runs in the first call', async () => {
+  const stage = openStage();
+  const definition = defineFunction(
+    `const ready = new Promise((resolve) => setTimeout(resolve, 10))
+    let calls = 0
+    export default async () => { await ready; return ++calls }`,
+  );
+  for (const calls of [1, 2]) expect(await stage.result(definition, sleeping)).toBe(calls);
+});
+
+describe('[HOST10] after a call that left a request unanswered', () => {
+  const leaving = (body: string) =>
+    defineFunction(
+      `let last, calls = 0
+      export default async (cloud) => { ${body}; last = cloud.sleep(5); return ++calls }`,
+      { timeoutMs: 1_000 },
+    );
+
+  test.each([
+    ['a call that begins by awaiting it gets a new instance', 'await last', [1, 1, 1]],
+    ['other calls keep the instance', 'await cloud.sleep(1)', [1, 2, 3]],
+  ])('%s', async (_name, body, expected) => {
+    const stage = openStage();
+    const definition = leaving(body);
+    for (const calls of expected) expect(await stage.result(definition, sleeping)).toBe(calls);
+  });
+
+  test('a call that awaits it later is not repeated, and its time-out names the cause', async () => {
+    const stage = openStage();
+    const definition = leaving('await cloud.flush(); await last');
+    await stage.result(definition, sleeping);
+    expect(await stage.failure(definition, sleeping)).toMatchObject({
+      type: 'timeout',
+      detail: expect.stringContaining('an earlier call'),
+    });
+    expect(stage.requests.filter(({ type }) => type === 'flush')).toHaveLength(2);
+  });
+
+  test('a promise that never settles still times out', async () => {
+    const stage = openStage();
+    const definition = defineFunction(
+      'export default (isLast, cloud) => isLast ? new Promise(() => {}) : void cloud.sleep(5)',
+      { timeoutMs: 500 },
+    );
+    await stage.result(definition, sleeping);
+    expect(await stage.failure(definition, { arguments: ['true'] })).toMatchObject({
+      detail: 'The function f ran longer than 500 ms.',
+    });
+  });
+});
+
+describe('[HOST11] time spent in the host counts', () => {
+  /** Ends by itself after a second, of which the isolate's own timer sees only a small part. */
+  const loop = (step: string) => `const bytes = new Uint8Array(1e5)
+    export default async (cloud) => {
+      const end = Date.now() + 1000
+      for (let isLast = false; !isLast; ) { isLast = Date.now() > end; ${step} }
+    }`;
+  const slowly: StageCall = {
+    answer: (_request, reply) => {
+      for (const endMs = performance.now() + 1; performance.now() < endMs;);
+      reply({ status: 'done' });
+    },
+  };
+
+  test.each([
+    'crypto.randomUUID()',
+    'new URL("http://ü.example/")',
+    'performance.now()',
+    'try { atob("a") } catch {}',
+    'await crypto.subtle.digest("SHA-512", bytes)',
+    'cloud.put("k", 1)',
+  ])('towards the time limit of a loop of %s', async (step) => {
+    const stage = openStage();
+    const definition = defineFunction(loop(step), { timeoutMs: 700 });
+    expect(await stage.failure(definition, slowly)).toMatchObject({ type: 'timeout' });
+    expect(await run(stage, 'return atob("aGk=")')).toBe('hi');
+  });
+
+  test('towards the time limit of a module', async () => {
+    const source = `for (const end = Date.now() + 1000; Date.now() < end; ) crypto.randomUUID()
+      export const id = crypto.randomUUID()
+      export default () => 1`;
+    const failure = await openStage().failure(defineFunction(source, { timeoutMs: 700 }));
+    expect(failure).toMatchObject({ type: 'timeout' });
+  });
+
+  test('towards a time slice', async () => {
+    const definition = defineFunction(loop('crypto.randomUUID()'), { timeoutMs: 10_000 });
+    expect(await openStage().run(definition, { sliceMs: 700 })).toMatchObject({
+      status: 'cut-off',
+    });
+  });
+});
+
+test.each(['new TextDecoder().decode(view)', 'await crypto.subtle.digest("SHA-1", view)'])(
+  '%s costs as much as the view is long, not its buffer',
+  async (step) => {
+    const definition = defineFunction(
+      `export default async () => {
+        const bytes = new Uint8Array(32 * 2 ** 20)
+        for (let at = 0; at < 2000; at++) { const view = bytes.subarray(at, at + 8); ${step} }
+        return new TextDecoder().decode(new TextEncoder().encode('a view').subarray(2))
+      }`,
+      { memoryMb: 128, timeoutMs: 5_000 },
+    );
+    expect(await openStage().result(definition)).toBe('view');
+  },
+);
 
 test('an error that a timer throws ends the call', async () => {
   const stage = openStage();
@@ -167,6 +283,11 @@ test.each([
   ['((cloud) => cloud.set())({})', 'cloud.set is not a function. cloud has get, siblings, put'],
   ['crypto.createHash("sha256")', 'crypto has randomUUID, getRandomValues and subtle.digest'],
   ['globalThis.fetch("/")', 'cannot ask other servers'],
+  ['self.crypto', 'self is not defined. Use globalThis'],
+  ['navigator.language', 'there is no page'],
+  ['location.href', 'there is no page'],
+  ['requestAnimationFrame(() => {})', 'Use setTimeout'],
+  ['new MessageChannel()', 'cloud.send and cloud.recv'],
   ['nonsense', 'threw ReferenceError: nonsense is not defined.'],
 ])('[HOST7] %s says what to do instead', async (expression, words) => {
   const failure = await openStage().failure(defineFunction(`export default () => ${expression}`));
@@ -182,6 +303,17 @@ test('the console works at the top of a module, and ignores what is meant for a 
     }`);
   expect([await stage.result(definition), await stage.result(definition)]).toEqual([7, 7]);
   expect(stage.logs).toEqual(['info: loaded']);
+});
+
+test('a function may change its own console', async () => {
+  const stage = openStage();
+  await run(
+    stage,
+    `const { log } = console; console.log = (text) => log('wrapped', text); console.log('a')
+    globalThis.console = { log }; console.log('b')`,
+  );
+  await run(stage, `console.log('c')`);
+  expect(stage.logs).toEqual(['info: wrapped a', 'info: b', 'info: c']);
 });
 
 test('what was thrown keeps its cause, its errors and its code', async () => {

@@ -3,6 +3,7 @@ import type { CloudReply, CloudRequest, Outcome, Random } from '@stormglass/runt
 import { describe, expect, test } from 'vitest';
 import { analyzeFunction } from '../host/analyze-function.ts';
 import { defineFunction, loadRule, PageFunctions } from './index.ts';
+import { failRunningCall } from './page-functions.ts';
 
 function valueOf<Value>(result: Result<Value>): Value {
   if (!result.ok) throw new Error(result.failure.detail);
@@ -100,6 +101,35 @@ describe('functions in a page', () => {
     play.nowMs += 50;
     await play.answerAll({ status: 'done' });
     expect(play.logs).toEqual(['a default: 60 ms', 'b default: 50 ms']);
+  });
+
+  test('a timer that the module sets runs in the first call', async () => {
+    const play = new Play();
+    await play.start(`const ready = new Promise((wake) => setTimeout(wake, 10))
+      export default async () => { await ready; return 1 }`);
+    play.nowMs += 10;
+    await play.answerAll({ status: 'done' });
+    expect(play.outcomes.get('a')).toEqual(returned(1));
+  });
+
+  test('an instance whose call failed while it was suspended is not reused', async () => {
+    const source =
+      'let n = 0; export default async (cloud) => { cloud.log(++n); await cloud.flush() }';
+    const play = new Play();
+    const started = play.start(source, 'a');
+    failRunningCall(new Error('unhandled'));
+    expect(await started).toMatchObject({ status: 'failed' });
+    await play.start(source, 'b');
+    expect(play.logs).toEqual(['a 1', 'b 1']);
+  });
+
+  test('a function changes only its own console', async () => {
+    const play = new Play();
+    await play.start(`const { log } = console; console.log = (text) => log('wrapped', text)
+      export default () => console.log('x')`);
+    const other = new Play();
+    await other.start('export default () => console.log("x")');
+    expect([...play.logs, ...other.logs]).toEqual(['a wrapped x', 'a x']);
   });
 
   test('an error keeps its line and column', async () => {

@@ -14,6 +14,7 @@ export interface StageCall {
   /** By default every request is answered synchronously with `done`. */
   readonly answer?: RequestHandler;
   readonly leftMs?: number;
+  readonly sliceMs?: number;
 }
 
 /** A host that records the requests, log lines and outcomes of its calls. */
@@ -32,7 +33,7 @@ export class HostStage {
   /** Resolves when the call has finished. */
   run(definition: FunctionDefinition, call: StageCall = {}): Promise<Outcome> {
     this.#calls += 1;
-    const { id = `call-${this.#calls}`, arguments: args = [], answer, leftMs } = call;
+    const { id = `call-${this.#calls}`, arguments: args = [], answer, leftMs, sliceMs } = call;
     return new Promise((resolve) => {
       this.host.start(
         {
@@ -40,6 +41,7 @@ export class HostStage {
           definition,
           arguments: definition.parameters.map((_, index) => args[index]),
           leftMs,
+          sliceMs,
         },
         {
           request: (request, reply) => {
