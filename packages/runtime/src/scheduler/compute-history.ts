@@ -29,10 +29,13 @@ export class ComputeHistory {
     this.#long.set(name, Math.max(untilUs, this.#long.get(name) ?? 0));
   }
 
-  /** Records a success, `durationUs` after placement. A quick one clears the predictions for the plan. */
-  noteDone({ definitions }: Plan, durationUs: number): void {
+  /**
+   * Records a success. One that has hardly computed clears the predictions for the plan.
+   * @param computedUs the longest that it may have blocked a thread; waiting does not count
+   */
+  noteDone({ definitions }: Plan, computedUs: number): void {
     for (const definition of definitions.values()) this.#tried.add(definition);
-    if (this.#long.size === 0 || durationUs > (LONG_CALL_MS * 1_000) / 2) return;
+    if (this.#long.size === 0 || computedUs > (LONG_CALL_MS * 1_000) / 2) return;
     for (const definition of definitions.values()) this.#long.delete(functionVersionId(definition));
   }
 

@@ -49,6 +49,8 @@ export interface Invocation {
   sliceMs: number | undefined;
   /** An attempt has exceeded its time slice, so later attempts get none. */
   wasCutOff: boolean;
+  /** A call of one of its attempts has blocked a worker's thread. */
+  hasComputed: boolean;
   /** Workers on which the attempt runs without a time slice. */
   holds: readonly WorkerId[];
   /** One of the functions is expected to compute for long. */

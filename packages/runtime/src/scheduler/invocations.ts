@@ -228,11 +228,15 @@ export class Invocations {
     this.#retired.onRetired(definition, this.#inFlight.values());
   }
 
-  /** The function of a node; `undefined` once the invocation has ended. */
-  definitionOf(id: InvocationId, node: NodeId): FunctionDefinition | undefined {
-    const plan = this.#inFlight.get(id)?.plan;
-    const name = plan?.dag.nodes.find((one) => one.id === node)?.function;
-    return name === undefined ? undefined : plan?.definitions.get(name);
+  /** Records that the call of a node has blocked its thread for `forMs`, unless the invocation has ended. */
+  noteComputing(id: InvocationId, node: NodeId, forMs: number): void {
+    const invocation = this.#inFlight.get(id);
+    if (invocation === undefined) return;
+    invocation.hasComputed = true;
+    const { dag, definitions } = invocation.plan;
+    const name = dag.nodes.find((one) => one.id === node)?.function;
+    const definition = name === undefined ? undefined : definitions.get(name);
+    if (definition !== undefined) this.#computeHistory.noteLong(definition, forMs);
   }
 
   /** Whether the invocation's current attempt has a time slice. */
@@ -466,10 +470,8 @@ export class Invocations {
       attempt: invocation.attempt,
     };
     this.#commits.notifyCaches(invocation, notice, () => {
-      this.#computeHistory.noteDone(
-        invocation.plan,
-        this.#ports.clock.nowUs() - invocation.placedUs,
-      );
+      const durationUs = this.#ports.clock.nowUs() - invocation.placedUs;
+      this.#computeHistory.noteDone(invocation.plan, invocation.hasComputed ? durationUs : 0);
       if (this.#fleet.isTaken) this.#fleet.noteDone(invocation.id);
       if (answer !== undefined) this.#close(invocation, answer);
       else this.#makeAnswer(invocation, session, (made) => this.#close(invocation, made));
@@ -522,8 +524,7 @@ export class Invocations {
     const invocation = this.#current(message);
     if (invocation === undefined) return;
     if (message.isCutOff === true) {
-      const definition = this.definitionOf(invocation.id, message.node);
-      if (definition !== undefined) this.#computeHistory.noteLong(definition, LONG_CALL_MS);
+      this.noteComputing(invocation.id, message.node, LONG_CALL_MS);
       invocation.moves += 1;
       invocation.wasCutOff = true;
     }
@@ -828,6 +829,7 @@ const openInvocation = (
   placedUs: startedUs,
   sliceMs: undefined,
   wasCutOff: false,
+  hasComputed: false,
   holds: NO_WORKERS,
   isLong: false,
   isUntried: false,

@@ -1,3 +1,4 @@
+import { startSession } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import { expect, test } from 'vitest';
@@ -66,6 +67,24 @@ test('[POOL7] an attempt that has moved may finish, unless it is cancelled or no
       scheduler.receive({ type: 'scheduler.worker', worker, executors: [], status: 'lost' });
   });
   expect(alone).toEqual(new Set(['w1']));
+});
+
+test('[POOL4] a slow call that only waits ends the belief that its function computes', () => {
+  const { scheduler, stage, invoke, invokeAgain } = startScheduler(2);
+  const succeedSlowly = (invocation: string) => {
+    stage.advance(500);
+    const session = startSession({ invocation, attempt: 1, level: 'lww' });
+    for (const node of ['a', 'b'])
+      scheduler.receive({ type: 'scheduler.sink', invocation, attempt: 1, node, session });
+  };
+  invoke('main', 'computes');
+  const computing = { invocation: 'computes', attempt: 1, node: 'a', function: 'f', forMs: 500 };
+  scheduler.receive({ type: 'scheduler.busy', worker: 'w1', computing });
+  succeedSlowly('computes');
+  const startedOf = (...ids: string[]) => ids.flatMap((id) => invokeAgain('main', id)).length;
+  expect(startedOf('sleeps', 'second')).toBe(1);
+  succeedSlowly('sleeps');
+  expect(startedOf('a', 'b', 'c')).toBe(4);
 });
 
 test('an attempt that had to wait for a worker still says why it was restarted', () => {

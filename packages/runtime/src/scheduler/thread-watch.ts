@@ -6,14 +6,12 @@ import type { WorkerId } from '@stormglass/core';
 import { OVERTIME_MS, SLICE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
-import type { ComputeHistory } from './compute-history.ts';
 import type { ComputingCall, Fleet, WorkerState } from './fleet.ts';
 import type { Invocations } from './invocations.ts';
 
 export interface ThreadWatchOptions {
   readonly clock: Clock;
   readonly fleet: Fleet;
-  readonly computeHistory: ComputeHistory;
   readonly invocations: Invocations;
   /** The set of blocked workers may have changed. */
   readonly onChange: () => void;
@@ -43,13 +41,12 @@ export class ThreadWatch {
   }
 
   #onComputing(state: WorkerState, computing: Computing): void {
-    const { fleet, computeHistory, invocations, clock, onChange, onOvertime } = this.#options;
+    const { fleet, invocations, clock, onChange, onOvertime } = this.#options;
     const { invocation, attempt, node, function: name, forMs } = computing;
     // The time slice will end the call, unless it is in an operation that cannot be interrupted.
     if (invocations.isSliced(invocation) && forMs < 2 * SLICE_MS) return;
     const nowUs = clock.nowUs();
-    const definition = invocations.definitionOf(invocation, node);
-    if (definition !== undefined) computeHistory.noteLong(definition, forMs);
+    invocations.noteComputing(invocation, node, forMs);
     const before = state.computing;
     const isSame = before?.invocation === invocation && before.attempt === attempt;
     // An attempt that has moved may have begun here all the same. Its caller has done nothing wrong, so

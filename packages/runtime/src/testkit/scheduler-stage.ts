@@ -1,6 +1,7 @@
 /**
  * A scheduler with a pool of workers, on a clock that the test advances.
  */
+import { MAIN_SPACE } from '@stormglass/core';
 import { lostReason } from '../protocol/values/restart-reason.ts';
 import { Scheduler } from '../scheduler/scheduler.ts';
 import { HashRing } from '../storage/hash-ring.ts';
@@ -77,10 +78,14 @@ export function startScheduler(workers: number, workersMax = 6) {
       nodes: ['a', 'b'].map((id) => ({ id, function: 'f' })),
       edges: [],
     });
+    return invokeAgain(space, invocation, timeoutMs);
+  }
+  /** Invokes the DAG as it was last defined. */
+  function invokeAgain(space: string, invocation: string, timeoutMs?: number) {
     const envelope = { type: 'scheduler.invoke', request: 1, from: 'client' } as const;
     scheduler.receive({
       ...envelope,
-      space,
+      space: space === MAIN_SPACE ? undefined : space,
       invocation,
       target: { dag: 'd' },
       arguments: new Map(),
@@ -101,5 +106,5 @@ export function startScheduler(workers: number, workersMax = 6) {
   }
   const cancel = (invocation: string) =>
     scheduler.receive({ type: 'scheduler.cancel', invocation });
-  return { scheduler, stage, added, ended, cancel, join, started, invoke, cutOff };
+  return { scheduler, stage, added, ended, cancel, join, started, invoke, invokeAgain, cutOff };
 }
