@@ -12,4 +12,6 @@ export const V8_FLAGS = [
   // Without these limits half of the heap is garbage, and it grows for minutes before V8 collects.
   '--max-semi-space-size=8',
   '--heap-growing-percent=40',
+  // With that share alone, a small heap is collected so often that it costs a sixth of the server's time.
+  '--initial-old-space-size=80',
 ];

@@ -5,7 +5,10 @@
  */
 import { enableCompileCache, flushCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 
+// The launcher's flag has sized the main heap. Threads would each collect that much garbage too.
+setFlagsFromString('--initial-old-space-size=0');
 enableCompileCache(fileURLToPath(new URL('../.cache/compiled', import.meta.url)));
 // Stack traces of the build then point at the sources.
 process.setSourceMapsEnabled(true);

@@ -24,6 +24,8 @@ const NODE_FLAGS = [
   // By default the heap grows to four times its live size, which with a full cache exceeds the
   // watchdog's limit.
   '--heap-growing-percent=50',
+  // Otherwise the young generation doubles again and again under load. Isolates set their own size.
+  '--scavenger-max-new-space-capacity-mb=8',
   // `Uint8Array.toBase64`, for session tokens.
   '--js-base-64',
   // The compilers are set as in the server (tools/launch/v8-flags.mjs).
