@@ -33,6 +33,7 @@ catalog:
   ioredis: 6.2.0
   isolated-vm: 7.0.1
   knip: 6.44.2
+  koffi: 3.3.6
   lmdb: 3.5.6
   lucide-react: 1.75.0
   msgpackr: 2.1.3
@@ -75,5 +76,6 @@ catalog:
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:
   isolated-vm: false
+  koffi: false
   lmdb: false
   msgpackr-extract: false

@@ -7,7 +7,7 @@ import type { Plugin } from 'vite';
 const outputFolder = resolve(import.meta.dirname, 'dist');
 
 /** These packages load a binary next to their JavaScript, so they cannot be bundled. */
-const nativePackages = new Set(['isolated-vm', 'lmdb', 'msgpackr-extract']);
+const nativePackages = new Set(['isolated-vm', 'koffi', 'lmdb', 'msgpackr-extract']);
 
 const nativePackagesStay: Plugin = {
   name: 'native-packages-stay',

@@ -330,7 +330,12 @@ const nodePackages = [...domainPackages, 'node:', 'msgpackr'];
 const nodeZones: readonly Zone[] = [
   { name: 'node base', pattern: nodeBase, own: [], outside: nodePackages },
   { name: 'node links', pattern: links, own: [nodeBase], outside: nodePackages },
-  { name: 'node processes', pattern: processes, own: [nodeBase, links], outside: nodePackages },
+  {
+    name: 'node processes',
+    pattern: processes,
+    own: [nodeBase, links],
+    outside: [...nodePackages, 'koffi'],
+  },
   { name: 'node stores', pattern: stores, own: [nodeBase], outside: [...nodePackages, 'lmdb'] },
   {
     name: 'node index',

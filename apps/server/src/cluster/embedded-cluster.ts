@@ -11,6 +11,7 @@ import {
   monotonicNs,
   nodeTimers,
   ServerHub,
+  startMemoryTrimmer,
   storedCodec,
   Supervisor,
   systemClock,
@@ -187,6 +188,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   const joined = Promise.all(Array.from({ length: config.workers }, () => supervisor.addWorker()));
   // A failure is reported through `whenWorkersJoined`.
   joined.catch(() => undefined);
+  const stopTrimming = startMemoryTrimmer(logger);
   return {
     ...roles,
     space: MAIN_SPACE,
@@ -204,6 +206,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     whenLogged: () => hub.whenLogged(),
     whenWorkersJoined: () => joined,
     close: async () => {
+      stopTrimming();
       await supervisor.close();
       for (const role of roles.all) role.close();
       await folder.close();
