@@ -1,7 +1,7 @@
 /**
  * `GET /api/v1/events`: authorizes WebSocket upgrades and hands the sockets to the live stream.
  */
-import { type IncomingMessage, STATUS_CODES } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Problem } from '@stormglass/contract';
 import type { FastifyInstance } from 'fastify';
@@ -12,6 +12,7 @@ import type { Guard } from '../plugins/security.ts';
 import type { EventRouter } from './event-router.ts';
 import { type LiveDependencies, Viewers } from './live-connection.ts';
 import { StreamLimits } from './stream-limits.ts';
+import { STATUS_CODES } from '../http/node-http.ts';
 
 export const EVENTS_PATH = '/api/v1/events';
 const UP_BYTES_MAX = 64 * 1024;

@@ -6,10 +6,10 @@ import type { Problem } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import { sendProblem } from '../http/answer.ts';
 import { problemOf, problemFor } from '../http/problem-document.ts';
+import { STATUS_CODES } from '../http/node-http.ts';
 
 export const BODY_BYTES_MAX = 16 * 1024 * 1024;
 const MEGABYTE = 1024 * 1024;

@@ -2,7 +2,7 @@
  * Starts the server. The port is bound first, so that a conflict shows at once. Then the cluster starts,
  * and then the requests that arrived meanwhile are answered.
  */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { isIPv6, type AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Config } from '../config/config.ts';
+import { createServer } from '../http/node-http.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
 
 /**

@@ -3,9 +3,11 @@
  * pages of a mapped store, once read, and memory that the C library has been given back but keeps.
  */
 import { readFileSync } from 'node:fs';
-import { setInterval } from 'node:timers/promises';
+import { setInterval, setTimeout } from 'node:timers/promises';
 import type { Log } from '../log.ts';
 
+/** The process grows while it starts, and needs the CPU for that. */
+const FIRST_DELAY_MS = 2_500;
 const INTERVAL_MS = 500;
 /** Growth beyond the least size since the last trim at which each kind is trimmed again. */
 const MAPPED_GROWTH_BYTES_MAX = 32 * 1024 * 1024;
@@ -25,7 +27,6 @@ function residentBytes(lines: RegExp): number | undefined {
   }
 }
 
-/** Imported when first needed, which keeps it out of the start. */
 const loadLibc = async () => (await import('koffi')).load(null);
 
 async function loadDropMappedPages(): Promise<() => void> {
@@ -70,6 +71,7 @@ const TRIMMABLES: readonly Trimmable[] = [
 async function keepTrimmed(kind: Trimmable, signal: AbortSignal): Promise<void> {
   let leastBytes = residentBytes(kind.lines) ?? Infinity;
   let trim: Awaited<ReturnType<Trimmable['loadTrim']>> | undefined;
+  await setTimeout(FIRST_DELAY_MS, undefined, { signal, ref: false });
   for await (const _ of setInterval(INTERVAL_MS, undefined, { signal, ref: false })) {
     const bytes = residentBytes(kind.lines);
     if (bytes === undefined) continue;
