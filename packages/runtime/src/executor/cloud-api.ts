@@ -277,7 +277,7 @@ export class CloudApi {
         break;
       case 'flush':
         if (call.keyOrder === undefined) this.#flush(call, reply);
-        else call.keyOrder.afterWrites(() => this.#flush(call, reply));
+        else call.keyOrder.flush(() => this.#flush(call, reply));
         break;
       case 'sleep':
         this.#sleep(call, request.delayMs, reply);

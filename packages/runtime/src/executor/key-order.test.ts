@@ -50,13 +50,19 @@ test('[EXEC10] a read sees the writes asked for before it, and not those after i
   expect(stage.take('cache.write').map(({ key }) => key)).toEqual(['b']);
 });
 
-test('[EXEC10] a flush includes the writes before it', () => {
-  const { stage, answer } = callThatAsks(put('a'), put('b'), { type: 'flush' });
-  const [a, b] = stage.take('cache.write');
+test('[EXEC10] a flush includes the writes before it, and none after it', () => {
+  const flush = { type: 'flush' } as const;
+  const { stage, answer } = callThatAsks(put('a'), put('b'), flush, put('c'), flush);
+  const flushed = () =>
+    stage.take('scheduler.flush').map(({ session }) => [...session.writes.keys()].toSorted());
+  const [a, b, ...more] = stage.take('cache.write');
+  expect(more).toEqual([]);
   answer(b!);
-  expect(stage.take('scheduler.flush')).toEqual([]);
+  expect(flushed()).toEqual([]);
   answer(a!);
-  expect(stage.take('scheduler.flush')[0]?.session.writes.size).toBe(2);
+  expect(flushed()).toEqual([['a', 'b']]);
+  answer(stage.take('cache.write')[0]!);
+  expect(flushed()).toEqual([['a', 'b', 'c']]);
 });
 
 test('[EXEC10] a function that has returned ends when its waiting writes are made', () => {

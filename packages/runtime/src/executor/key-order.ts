@@ -22,37 +22,52 @@ export class KeyOrder {
   /** By key, the last access, until it has ended. */
   readonly #last = new Map<Key, Access>();
   readonly #ready: StepQueue;
+  /** A flush that waits for the accesses before it, and all that the call has asked for since. */
+  readonly #behindFlush: StepQueue;
+  #onAllEnded: (() => void) | undefined;
   #isClosed = false;
 
   constructor(pieces: Pieces) {
     this.#ready = new StepQueue(pieces);
+    this.#behindFlush = new StepQueue(pieces);
   }
 
   /** Begins a write, which calls `end` once the call's session has its outcome. */
   write(key: Key, begin: Access['begin']): void {
-    this.#add([key], begin);
+    this.#behindFlush.afterSteps(() => this.#add([key], begin));
   }
 
   /** Sends a read after the earlier writes of its keys. Later writes wait only until it is sent. */
   read(keys: readonly Key[], send: () => void): void {
-    if (!keys.some((key) => this.#last.has(key))) send();
-    else {
-      this.#add([...new Set(keys)], (end) => {
-        send();
-        end();
-      });
-    }
+    this.#behindFlush.afterSteps(() => {
+      if (!keys.some((key) => this.#last.has(key))) send();
+      else {
+        this.#add([...new Set(keys)], (end) => {
+          send();
+          end();
+        });
+      }
+    });
   }
 
-  /** Runs `action` when all writes that were asked for so far are answered. */
-  afterWrites(action: () => void): void {
-    this.read([...this.#last.keys()], action);
+  /** Sends a flush when the session has all earlier writes, and none of the later ones. */
+  flush(send: () => void): void {
+    this.#behindFlush.add((next) => {
+      const sendAndGoOn = (): void => {
+        this.#onAllEnded = undefined;
+        send();
+        next();
+      };
+      if (this.#last.size === 0) sendAndGoOn();
+      else this.#onAllEnded = sendAndGoOn;
+    });
   }
 
   /** Begins no further access: the call has ended. */
   close(): void {
     this.#isClosed = true;
     this.#ready.clear();
+    this.#behindFlush.clear();
   }
 
   #add(keys: readonly Key[], begin: Access['begin']): void {
@@ -77,6 +92,7 @@ export class KeyOrder {
         follower.keysAwaited -= 1;
         if (follower.keysAwaited === 0) this.#ready.addAction(() => this.#begin(follower));
       }
+      if (this.#last.size === 0) this.#onAllEnded?.();
     });
   }
 }

@@ -37,8 +37,7 @@ export class PutPipeline {
 
   /** Runs `action` when all puts before it are written; what follows does not wait for it. */
   afterPuts(action: () => void): void {
-    if (this.#steps.isEmpty) action();
-    else this.#steps.addAction(action);
+    this.#steps.afterSteps(action);
   }
 
   /** Drops the queued steps of an ended call. */

@@ -23,10 +23,6 @@ export class StepQueue {
     return this.#added.length + this.#reversed.length;
   }
 
-  get isEmpty(): boolean {
-    return !this.#isStepOpen && this.length === 0;
-  }
-
   add(step: Step): void {
     this.#added.push(step);
     this.#run();
@@ -38,6 +34,12 @@ export class StepQueue {
       action();
       next();
     });
+  }
+
+  /** Runs `action` at once if no step is left, and otherwise as a step. */
+  afterSteps(action: () => void): void {
+    if (!this.#isStepOpen && this.length === 0) action();
+    else this.addAction(action);
   }
 
   /** Drops the steps that have not begun. */
