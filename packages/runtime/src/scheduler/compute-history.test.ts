@@ -26,14 +26,15 @@ test('[POOL5] a DAG is untried until a call of each of its functions has succeed
     if (!plan.ok) throw new Error(plan.failure.detail);
     return plan.value;
   };
+  const callOf = (target: Target) => ({ plan: planOf(target), request: { arguments: new Map() } });
   const computeHistory = new ComputeHistory(new RoleStage().ports.clock);
   const areUntried = (): boolean[] =>
     [{ function: 'first' }, { function: 'last' }, { dag: 'both' }].map((target) =>
       computeHistory.isUntried(planOf(target)),
     );
   expect(areUntried()).toEqual([true, true, true]);
-  computeHistory.noteDone(planOf({ function: 'first' }), 1_000_000);
+  computeHistory.noteDone(callOf({ function: 'first' }), 1_000_000);
   expect(areUntried()).toEqual([false, true, true]);
-  computeHistory.noteDone(planOf({ dag: 'both' }), 1_000);
+  computeHistory.noteDone(callOf({ dag: 'both' }), 1_000);
   expect(areUntried()).toEqual([false, false, false]);
 });

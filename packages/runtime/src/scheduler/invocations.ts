@@ -69,7 +69,7 @@ import {
   isUnderWay,
   workersOf,
 } from './invocation.ts';
-import { type PlaceAttempt, type Placed, Placer } from './placer.ts';
+import { type Expectation, type PlaceAttempt, type Placed, Placer } from './placer.ts';
 import type { Registries } from './registry.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SessionMerger, turnsToMerge, withoutKeys } from './session-merger.ts';
@@ -141,7 +141,7 @@ export class Invocations {
     this.#clusterStart = options.clusterStart;
     this.#pieces = new Pieces(ports.timers);
     this.#bulk = new BulkCalls(fleet, ports.clock);
-    this.#placer = new Placer(fleet, ports.clock, workersMax);
+    this.#placer = new Placer(fleet, ports.clock, workersMax, () => this.#workersWithEffects());
     this.#spacePlacer =
       workersMax > 1 ? new SpacePlacer(fleet, ports.clock, workersMax) : undefined;
     this.#spaceDefinitions = new SpaceDefinitions(options);
@@ -236,7 +236,7 @@ export class Invocations {
     const { dag, definitions } = invocation.plan;
     const name = dag.nodes.find((one) => one.id === node)?.function;
     const definition = name === undefined ? undefined : definitions.get(name);
-    if (definition !== undefined) this.#computeHistory.noteLong(definition, forMs);
+    if (definition !== undefined) this.#computeHistory.noteLong(invocation, definition, forMs);
   }
 
   /** Whether the invocation's current attempt has a time slice. */
@@ -270,10 +270,7 @@ export class Invocations {
     this.#begin(invocation);
   }
 
-  #placementOf(
-    invocation: Invocation,
-    expected: Parameters<Placer['place']>[2],
-  ): Placed | undefined {
+  #placementOf(invocation: Invocation, expected: Expectation): Placed | undefined {
     const { plan, request } = invocation;
     if (this.#place !== undefined) return this.#place(invocation.id, invocation.attempt);
     return plan.space === undefined || this.#spacePlacer === undefined
@@ -291,15 +288,38 @@ export class Invocations {
     this.#watch.begin(invocation);
   }
 
+  /** Whether a new invocation that would wait for a worker of its own gets a time slice first. */
+  #takeTrial(invocation: Invocation): boolean {
+    const { plan, attempt } = invocation;
+    const isNew = attempt === 1 && !this.#waiting.has(invocation) && plan.space === undefined;
+    return (
+      isNew &&
+      this.#fleet.untaken === 1 &&
+      this.#fleet.load > 0 &&
+      this.#placer.isSliceable(plan) &&
+      this.#computeHistory.takeTrial(invocation)
+    );
+  }
+
+  /** The workers with an attempt that cannot move, or may soon be unable to, if a long call joins it. */
+  #workersWithEffects(): ReadonlySet<WorkerId> {
+    const withEffects = [...this.#inFlight.values()].filter(
+      (one) => isUnderWay(one) && !this.#placer.isSliceable(one.plan),
+    );
+    return new Set(withEffects.flatMap(({ schedule }) => workersOf(schedule)));
+  }
+
   /** Places the attempt and starts it; without a worker it waits for one to join. */
   #begin(invocation: Invocation): void {
     const { plan, request } = invocation;
-    const isLong = invocation.wasCutOff || this.#computeHistory.isLong(plan);
+    const isLong =
+      invocation.wasCutOff ||
+      (this.#computeHistory.isLong(invocation) && !this.#takeTrial(invocation));
     const isBulk = this.#bulk.isExpected(invocation);
     const isUntried = this.#computeHistory.isUntried(plan);
     invocation.isUntried = isUntried;
     // An untried function may well use the keys of the last bulk call.
-    const expected = { isLong, isBulk: isBulk || isUntried };
+    const expected = { isLong, isUntried, isBulk: isBulk || isUntried };
     const placement = this.#placementOf(invocation, expected);
     if (plan.space !== undefined) this.#limitRunningTime(invocation, placement !== undefined);
     if (placement === undefined) {
@@ -471,7 +491,7 @@ export class Invocations {
     };
     this.#commits.notifyCaches(invocation, notice, () => {
       const durationUs = this.#ports.clock.nowUs() - invocation.placedUs;
-      this.#computeHistory.noteDone(invocation.plan, invocation.hasComputed ? durationUs : 0);
+      this.#computeHistory.noteDone(invocation, invocation.hasComputed ? durationUs : 0);
       if (this.#fleet.isTaken) this.#fleet.noteDone(invocation.id);
       if (answer !== undefined) this.#close(invocation, answer);
       else this.#makeAnswer(invocation, session, (made) => this.#close(invocation, made));
@@ -523,14 +543,34 @@ export class Invocations {
     if (message.unknownTo !== undefined) this.#fleet.forgetDefinitions(message.unknownTo);
     const invocation = this.#current(message);
     if (invocation === undefined) return;
+    invocation.stoppedBy = message.node;
     if (message.isCutOff === true) {
       this.noteComputing(invocation.id, message.node, LONG_CALL_MS);
-      invocation.moves += 1;
-      invocation.wasCutOff = true;
-    }
-    invocation.stoppedBy = message.node;
-    this.#restart(invocation, message.reason, message.participants);
-    if (message.isCutOff === true) this.#moveLong(invocation.plan.space, message.reason);
+      this.#cutOff(invocation, message.reason, message.participants);
+    } else this.#restart(invocation, message.reason, message.participants);
+  }
+
+  /**
+   * Ends a time-sliced attempt that computes in many short turns, which no slice cuts off, once it has taken
+   * the last worker that the pool may have.
+   */
+  cutOffIfLast({ invocation: id, attempt, function: name }: ComputingCall): void {
+    const invocation = this.#inFlight.get(id);
+    if (invocation?.attempt !== attempt || invocation.plan.space !== undefined) return;
+    if (invocation.sliceMs === undefined || !isUnderWay(invocation)) return;
+    if (this.#fleet.untaken > 0 || this.#placer.mayGrow) return;
+    this.#cutOff(
+      invocation,
+      lostReason(`${name} computes for long: it gets a worker of its own.`),
+      [],
+    );
+  }
+
+  #cutOff(invocation: Invocation, reason: RestartReason, participants: readonly string[]): void {
+    invocation.moves += 1;
+    invocation.wasCutOff = true;
+    this.#restart(invocation, reason, participants);
+    this.#moveLong(invocation.plan.space, reason);
   }
 
   /** Restarts the other time-sliced attempts that are now expected to be cut off too. */
@@ -538,7 +578,7 @@ export class Invocations {
     const unnamed = lostReason('A function computes for long: it gets a worker of its own.');
     for (const invocation of [...this.#inFlight.values()]) {
       if (invocation.sliceMs === undefined || !isUnderWay(invocation)) continue;
-      if (!this.#computeHistory.isLong(invocation.plan)) continue;
+      if (!this.#computeHistory.isLong(invocation)) continue;
       invocation.moves += 1;
       this.#restart(invocation, invocation.plan.space === space ? reason : unnamed, []);
     }

@@ -33,7 +33,9 @@ function stageOfTwo() {
   const placer = new Placer(fleet, clock, 10);
   const plan = planOfSlow();
   const workerFor = (isLong: boolean): string | undefined =>
-    placer.place(plan, NO_WAITERS, { isLong, isBulk: false })?.schedule.get('slow')?.worker;
+    placer
+      .place(plan, NO_WAITERS, { isLong, isBulk: false, isUntried: false })
+      ?.schedule.get('slow')?.worker;
   return { fleet, workerFor };
 }
 

@@ -36,6 +36,14 @@ export interface Placed {
 /** Places one attempt instead of the policy. Returns `undefined` to wait until a worker joins. */
 export type PlaceAttempt = (invocation: InvocationId, attempt: number) => Placed | undefined;
 
+/** What earlier calls say about an invocation. */
+export interface Expectation {
+  readonly isLong: boolean;
+  readonly isBulk: boolean;
+  /** One of its functions has never succeeded. */
+  readonly isUntried: boolean;
+}
+
 /** A function that flushes or sends may have a visible effect before it is cut off. */
 const hasEffects = /\b(?:flush|send)\b/u;
 
@@ -43,11 +51,21 @@ export class Placer {
   readonly #fleet: Fleet;
   readonly #clock: Clock;
   readonly #workersMax: number;
+  readonly #withEffects: () => ReadonlySet<WorkerId>;
   readonly #idle = new WeakMap<Plan, CachedSchedule>();
   readonly #sliceable = new WeakMap<Plan, boolean>();
 
-  /** @param workersMax the limit of the worker pool; 0 without a pool */
-  constructor(fleet: Fleet, clock: Clock, workersMax: number) {
+  /**
+   * @param workersMax the limit of the worker pool; 0 without a pool
+   * @param withEffects the workers whose attempts cannot move away from a long call
+   */
+  constructor(
+    fleet: Fleet,
+    clock: Clock,
+    workersMax: number,
+    withEffects: () => ReadonlySet<WorkerId> = () => new Set(),
+  ) {
+    this.#withEffects = withEffects;
     this.#fleet = fleet;
     this.#clock = clock;
     this.#workersMax = workersMax;
@@ -57,7 +75,7 @@ export class Placer {
   place(
     plan: Plan,
     refs: ReadonlyMap<NodeId, readonly Key[]>,
-    { isLong, isBulk }: { readonly isLong: boolean; readonly isBulk: boolean },
+    { isLong, isBulk, isUntried }: Expectation,
   ): Placed | undefined {
     const fleet = this.#fleet;
     const free = fleet.freeWorkers();
@@ -68,7 +86,7 @@ export class Placer {
     if (known?.revision === fleet.revision) {
       return { schedule: known.schedule, sliceMs: this.#sliceFor(plan, known.schedule) };
     }
-    const needsAnother = isLong || !this.isSliceable(plan);
+    const needsAnother = isLong || (isUntried && !this.isSliceable(plan));
     if (needsAnother && fleet.untaken === 1 && this.#isShared) return undefined;
     const { nodes, edges } = plan.dag;
     const schedule = placeByLocality(
@@ -79,13 +97,19 @@ export class Placer {
         keysOf: (node) => refs.get(node) ?? [],
         nowUs,
         preferred,
-        spared: isLong && free.length > 1 ? sparedOf(free, fleet, nowUs) : undefined,
+        spared:
+          isLong && free.length > 1 ? sparedOf(free, this.#withEffects(), fleet, nowUs) : undefined,
       },
       fleet,
     );
     if (schedule === undefined) return undefined;
     if (isIdle) this.#idle.set(plan, { revision: fleet.revision, schedule });
     return { schedule, sliceMs: isLong ? undefined : this.#sliceFor(plan, schedule) };
+  }
+
+  /** Whether the pool may add a worker. */
+  get mayGrow(): boolean {
+    return this.#fleet.size < this.#workersMax;
   }
 
   /** Whether there is a pool, and it has or can add a second worker. */
@@ -130,17 +154,20 @@ function preferredOf(
 }
 
 /**
- * The worker to reserve for short calls: the most loaded of those sure to stay free. Ties go to the last
- * permanent worker, because DAGs land on the first in a quiet cluster and have their keys there; then to
- * the worker with most warm functions, so that short calls do not start cold whenever a worker joins.
+ * The worker to reserve for short calls: the most loaded of those whose attempts cannot move, or else of
+ * those sure to stay free. Ties go to the last permanent worker, because DAGs land on the first in a quiet
+ * cluster and have their keys there; then to the worker with most warm functions, so that short calls do
+ * not start cold whenever a worker joins.
  */
 const sparedOf = (
   free: readonly WorkerState[],
+  withEffects: ReadonlySet<WorkerId>,
   fleet: Fleet,
   nowUs: number,
 ): WorkerId | undefined => {
+  const tied = free.filter(({ id }) => withEffects.has(id));
   const sure = free.filter((worker) => worker.holders === 0 && !hasBulkWork(worker, nowUs));
-  const all = sure.length > 0 ? sure : free;
+  const all = [tied, sure].find(({ length }) => length > 0) ?? free;
   return all
     .toReversed()
     .toSorted((a, b) => fleet.loadOf(b) - fleet.loadOf(a) || warmthOf(b) - warmthOf(a))[0]?.id;

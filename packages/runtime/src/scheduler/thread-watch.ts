@@ -70,6 +70,7 @@ export class ThreadWatch {
       onOvertime(state.id, call);
       return;
     }
+    invocations.cutOffIfLast(call);
     invocations.moveFrom(state);
     onChange();
   }

@@ -1,0 +1,100 @@
+// Who gets the last free worker while long calls run.
+import { startSession } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { SLICE_MS } from '../limits.ts';
+import { startScheduler } from '../testkit/scheduler-stage.ts';
+
+const FLUSHES = 'cloud.flush()';
+
+function poolOfTwo(workersMax = 6) {
+  const { scheduler, stage, started } = startScheduler(2, workersMax);
+  const registry = scheduler.registryOf('main');
+  for (const [name, source] of Object.entries({ work: '', loop: '', flushing: FLUSHES })) {
+    const parameters = [{ name: 'ms', required: true }];
+    const limits = { timeoutMs: 10_000, memoryMb: 32 };
+    const code = { language: 'javascript', source, javascript: source } as const;
+    registry.putFunction({ name, version: 1, parameters, ...code, ...limits });
+  }
+  /** Returns the attempts that have begun since the last look. */
+  function call(invocation: string, name: string, ms = 0) {
+    scheduler.receive({
+      type: 'scheduler.invoke',
+      request: 1,
+      from: 'client',
+      invocation,
+      target: { function: name },
+      arguments: new Map([[name, new Map([['ms', { value: String(ms) }]])]]),
+      trace: false,
+    });
+    return started();
+  }
+  function computes(invocation: string, name: string, worker: string) {
+    const computing = { invocation, attempt: 1, node: name, function: name, forMs: 500 };
+    scheduler.receive({ type: 'scheduler.busy', worker, computing });
+    return started();
+  }
+  function succeed(invocation: string, node: string) {
+    const session = startSession({ invocation, attempt: 1, level: 'lww' });
+    scheduler.receive({ type: 'scheduler.sink', invocation, attempt: 1, node, session });
+    return started();
+  }
+  /** Starts a call that blocks its worker, and returns that worker. */
+  function block(invocation: string, name: string, ms = 0) {
+    const worker = call(invocation, name, ms)[0]!.workers[0]!;
+    computes(invocation, name, worker);
+    return worker;
+  }
+  return { stage, call, computes, succeed, block };
+}
+
+test('[POOL9] a call with other arguments than a long one is tried, and its like then run at once', () => {
+  const { call, succeed, block } = poolOfTwo();
+  block('long', 'work', 5_000);
+  expect(call('same', 'work', 5_000)).toEqual([]);
+  expect(call('short', 'work', 0)).toMatchObject([{ invocation: 'short', sliceMs: SLICE_MS }]);
+  expect(succeed('short', 'work')).toEqual([]);
+  expect([...call('second', 'work', 1), ...call('third', 'work', 2)]).toHaveLength(2);
+});
+
+test('[POOL9] of many calls that may be long, one a second is tried', () => {
+  const { stage, call, block } = poolOfTwo();
+  block('long', 'work', 5_000);
+  expect([1, 2, 3].flatMap((n) => call(`early ${n}`, 'work', n))).toHaveLength(1);
+  stage.advance(1_000);
+  expect([4, 5, 6].flatMap((n) => call(`late ${n}`, 'work', n))).toHaveLength(1);
+});
+
+test('[POOL4] a function that flushes gets the last free worker once it has succeeded', () => {
+  const untried = poolOfTwo();
+  untried.block('long', 'loop');
+  expect(untried.call('first', 'flushing')).toEqual([]);
+  const { call, succeed, block } = poolOfTwo();
+  call('first', 'flushing');
+  succeed('first', 'flushing');
+  block('long', 'loop');
+  expect(call('second', 'flushing')).toMatchObject([{ sliceMs: undefined }]);
+});
+
+test('[POOL9] a long call stays off the worker of a call that may have flushed', () => {
+  const { stage, call, succeed, block } = poolOfTwo();
+  block('first', 'loop');
+  stage.advance(500);
+  succeed('first', 'loop');
+  const [neighbour] = call('neighbour', 'flushing');
+  const [long] = call('second', 'loop');
+  expect(new Set([...neighbour!.workers, ...long!.workers]).size).toBe(2);
+});
+
+test.each([
+  [2, ['executor.cancel']],
+  [3, []],
+])(
+  '[POOL4] a loop that yields keeps the last worker only if the pool can grow (at most %i)',
+  (max, sent) => {
+    const { stage, call, computes, block } = poolOfTwo(max);
+    block('long', 'work');
+    const [sliced] = call('yielding', 'loop');
+    computes('yielding', 'loop', sliced!.workers[0]!);
+    expect(stage.take('executor.cancel').map(({ type }) => type)).toEqual(sent);
+  },
+);
