@@ -16,7 +16,7 @@ const TENTATIVE_MS = 1_000;
 /** A trial may block the last free worker for a time slice, so a function gets one only this often. */
 const TRIAL_INTERVAL_MS = 1_000;
 /** Sets of arguments that are remembered for one function, and characters of each argument. */
-const SIGNATURES_MAX = 32;
+const SIGNATURES_MAX = 64;
 const ARGUMENT_LENGTH_MAX = 64;
 
 interface Call {
@@ -26,8 +26,8 @@ interface Call {
 
 interface Prediction {
   untilUs: number;
-  /** The signatures of the calls that were long, oldest first. */
-  readonly signatures: Set<string>;
+  /** By signature, whether the last such call was long. Oldest first. */
+  readonly wasLong: Map<string, boolean>;
   /** A call with another signature has been quick since the last new long one. */
   dependsOnArguments: boolean;
   nextTrialUs: number;
@@ -45,6 +45,13 @@ function signatureOf({ request }: Call): string {
   return parts.join();
 }
 
+function remember({ wasLong }: Prediction, signature: string, isLong: boolean): void {
+  wasLong.delete(signature);
+  wasLong.set(signature, isLong);
+  const [oldest = ''] = wasLong.keys();
+  if (wasLong.size > SIGNATURES_MAX) wasLong.delete(oldest);
+}
+
 export class ComputeHistory {
   readonly #clock: Clock;
   /** By `name@version`. */
@@ -60,20 +67,16 @@ export class ComputeHistory {
   noteLong(call: Call, definition: FunctionDefinition, forMs: number): void {
     const prediction = this.#predictionOf(definition) ?? {
       untilUs: 0,
-      signatures: new Set(),
+      wasLong: new Map(),
       dependsOnArguments: false,
       nextTrialUs: 0,
     };
     this.#predictions.set(functionVersionId(definition), prediction);
     const believedMs = forMs >= LONG_CALL_MS ? LONG_FUNCTION_BELIEVED_MS : TENTATIVE_MS;
     prediction.untilUs = Math.max(prediction.untilUs, this.#clock.nowUs() + believedMs * 1_000);
-    const { signatures } = prediction;
     const signature = signatureOf(call);
-    if (signatures.has(signature)) return;
-    prediction.dependsOnArguments = false;
-    signatures.add(signature);
-    const [oldest = ''] = signatures;
-    if (signatures.size > SIGNATURES_MAX) signatures.delete(oldest);
+    if (prediction.wasLong.get(signature) !== true) prediction.dependsOnArguments = false;
+    remember(prediction, signature, true);
   }
 
   /**
@@ -87,10 +90,10 @@ export class ComputeHistory {
     for (const definition of definitions.values()) {
       const prediction = this.#predictionOf(definition);
       if (prediction === undefined) continue;
-      prediction.signatures.delete(signatureOf(call));
+      remember(prediction, signatureOf(call), false);
       prediction.dependsOnArguments = true;
       prediction.nextTrialUs = 0;
-      if (prediction.signatures.size === 0) this.forget(functionVersionId(definition));
+      if (!prediction.wasLong.values().some(Boolean)) this.forget(functionVersionId(definition));
     }
   }
 
@@ -109,8 +112,7 @@ export class ComputeHistory {
   isLong(call: Call): boolean {
     if (this.#predictions.size === 0) return false;
     return this.#predictionsOf(call.plan).some(
-      ({ dependsOnArguments, signatures }) =>
-        !dependsOnArguments || signatures.has(signatureOf(call)),
+      ({ dependsOnArguments, wasLong }) => wasLong.get(signatureOf(call)) ?? !dependsOnArguments,
     );
   }
 
@@ -119,8 +121,8 @@ export class ComputeHistory {
     const nowUs = this.#clock.nowUs();
     const signature = signatureOf(call);
     const predictions = this.#predictionsOf(call.plan);
-    const isRefused = ({ nextTrialUs, signatures }: Prediction): boolean =>
-      nowUs < nextTrialUs || signatures.has(signature);
+    const isRefused = ({ nextTrialUs, wasLong }: Prediction): boolean =>
+      nowUs < nextTrialUs || wasLong.get(signature) === true;
     if (predictions.some(isRefused)) return false;
     for (const prediction of predictions)
       prediction.nextTrialUs = nowUs + TRIAL_INTERVAL_MS * 1_000;

@@ -288,12 +288,12 @@ export class Invocations {
     this.#watch.begin(invocation);
   }
 
-  /** Whether a new invocation that would wait for a worker of its own gets a time slice first. */
+  /** Whether a first attempt that would wait for a worker of its own gets a time slice first. */
   #takeTrial(invocation: Invocation): boolean {
     const { plan, attempt } = invocation;
-    const isNew = attempt === 1 && !this.#waiting.has(invocation) && plan.space === undefined;
     return (
-      isNew &&
+      attempt === 1 &&
+      plan.space === undefined &&
       this.#fleet.untaken === 1 &&
       this.#fleet.load > 0 &&
       this.#placer.isSliceable(plan) &&

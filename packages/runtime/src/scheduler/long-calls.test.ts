@@ -57,11 +57,12 @@ test('[POOL9] a call with other arguments than a long one is tried, and its like
 });
 
 test('[POOL9] of many calls that may be long, one a second is tried', () => {
-  const { stage, call, block } = poolOfTwo();
-  block('long', 'work', 5_000);
-  expect([1, 2, 3].flatMap((n) => call(`early ${n}`, 'work', n))).toHaveLength(1);
+  const { stage, call, computes, block } = poolOfTwo();
+  const worker = block('long', 'work', 5_000);
+  expect([1, 2, 3].flatMap((n) => call(`call ${n}`, 'work', n))).toHaveLength(1);
+  expect(computes('long', 'work', worker)).toEqual([]);
   stage.advance(1_000);
-  expect([4, 5, 6].flatMap((n) => call(`late ${n}`, 'work', n))).toHaveLength(1);
+  expect(computes('long', 'work', worker)).toMatchObject([{ invocation: 'call 2' }]);
 });
 
 test('[POOL4] a function that flushes gets the last free worker once it has succeeded', () => {

@@ -72,6 +72,8 @@ export class ThreadWatch {
     }
     invocations.cutOffIfLast(call);
     invocations.moveFrom(state);
+    // A waiting invocation may have become due for a trial.
+    invocations.beginWaiting();
     onChange();
   }
 }
