@@ -1,6 +1,9 @@
 /**
  * The time limit of an entry, in wall-clock time. The timer of isolated-vm stands still while the host is
  * called, so a loop of such calls would outlast its limit many times over and cost the worker.
+ *
+ * The longest gap between two calls to the host does not count towards a time slice. It may be a garbage
+ * collection or a busy machine, and a cut-off costs every call in the isolate an attempt.
  */
 import type { Sandbox } from './sandbox.ts';
 
@@ -12,11 +15,18 @@ export class EntryLimit {
   isExceeded = false;
   #sandbox: Sandbox | undefined;
   #endMs = 0;
+  #sliceEndMs = 0;
+  #checkedMs = 0;
+  #longestGapMs = 0;
 
-  enter(sandbox: Sandbox | undefined, endMs: number): void {
+  /** @param sliceMs the entry's time slice, or `limitMs` if it has none */
+  enter(sandbox: Sandbox | undefined, nowMs: number, limitMs: number, sliceMs: number): void {
     this.isExceeded = false;
     this.#sandbox = sandbox;
-    this.#endMs = endMs + GRACE_MS;
+    this.#endMs = nowMs + limitMs + GRACE_MS;
+    this.#sliceEndMs = nowMs + sliceMs + GRACE_MS;
+    this.#checkedMs = nowMs;
+    this.#longestGapMs = 0;
   }
 
   leave(): void {
@@ -28,7 +38,11 @@ export class EntryLimit {
    * Every host function that user code can call repeatedly must call this.
    */
   enforce(): void {
-    if (this.#sandbox === undefined || performance.now() <= this.#endMs) return;
+    if (this.#sandbox === undefined) return;
+    const nowMs = performance.now();
+    this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#checkedMs);
+    this.#checkedMs = nowMs;
+    if (nowMs <= Math.min(this.#endMs, this.#sliceEndMs + this.#longestGapMs)) return;
     this.isExceeded = true;
     this.#sandbox.dispose();
   }

@@ -9,7 +9,7 @@ const SHARED_BY_MAX = 16;
 const SANDBOXES_MAX = 8;
 /** Limit on the sum of the heap limits of one function's isolates. */
 const HEAPS_MB_MAX = 768;
-/** Retired isolates may exceed that limit by this factor while their last calls run. */
+/** Retired isolates that hold little memory may exceed that limit by this factor until their calls end. */
 const RETIRED_FACTOR_MAX = 2;
 /** How long new instances get their own isolates after a shared one broke. */
 const SEPARATE_MS = 10_000;
@@ -82,7 +82,18 @@ export class FunctionInstances<Call> {
     const sandboxesMax = Math.min(SANDBOXES_MAX, heapsMax);
     if (size < sandboxesMax) return 'new';
     const serving = size - this.#retireUnderused();
-    return serving < sandboxesMax && size < heapsMax * RETIRED_FACTOR_MAX ? 'new' : undefined;
+    if (serving >= sandboxesMax || size >= heapsMax * RETIRED_FACTOR_MAX) return undefined;
+    return this.#claimedMb() + this.definition.memoryMb <= HEAPS_MB_MAX ? 'new' : undefined;
+  }
+
+  /** The heap limits of the serving sandboxes plus the measured memory of the retired ones. */
+  #claimedMb(): number {
+    const { memoryMb } = this.definition;
+    let claimedMb = 0;
+    for (const sandbox of this.#sandboxes) {
+      claimedMb += sandbox.isRetired ? Math.min(memoryMb, sandbox.memoryBytes / 2 ** 20) : memoryMb;
+    }
+    return claimedMb;
   }
 
   /**
@@ -115,6 +126,12 @@ export class FunctionInstances<Call> {
     if (!this.#instances.some(({ sandbox }) => sandbox === instance.sandbox)) {
       this.dispose(instance.sandbox);
     }
+  }
+
+  /** Discards the idle instances in which an earlier call left requests unanswered. */
+  discardIdleWithDropped(): void {
+    const unfit = this.#instances.filter(({ isBusy, hasDropped }) => !isBusy && hasDropped);
+    for (const instance of unfit) this.discard(instance);
   }
 
   isBusy(sandbox: Sandbox): boolean {

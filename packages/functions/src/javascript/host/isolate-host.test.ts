@@ -166,6 +166,25 @@ describe('instances', () => {
     expect(stage.outcomes.size).toBe(0);
   });
 
+  test('[HOST9] an isolate that holds much memory is not replaced while a call runs in it', async () => {
+    const stage = openStage({ instanceWaitMs: 2_000 });
+    const definition = defineFunction(
+      `let table
+      export default async (megabytes = 0, cloud) => {
+        table = new Uint8Array(megabytes * 2 ** 20)
+        await cloud.recv()
+      }`,
+      { memoryMb: 512, timeoutMs: 60_000 },
+    );
+    const { answer } = new PendingReplies();
+    void stage.run(definition, { id: 'heavy', arguments: ['300'], answer });
+    // The cancelled calls use up the isolate's places, so the next call needs another isolate.
+    for (const id of await startWaiting(stage, definition, 15)) stage.host.cancel(id);
+    expect(await stage.run(definition)).toMatchObject({ failure: { type: 'overloaded' } });
+    stage.host.cancel('heavy');
+    await startWaiting(stage, definition, 1);
+  });
+
   test('[HOST9] a broken isolate lowers the limit of instances for ten seconds', async () => {
     vi.useFakeTimers({ toFake: ['performance'] });
     const stage = openStage({ instanceWaitMs: 1_000 });

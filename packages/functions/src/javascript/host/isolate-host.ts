@@ -147,6 +147,8 @@ class ActiveCall {
   outcome: Outcome | undefined;
   /** The call ended before its function did, so its `finally` blocks have not run. */
   isInterrupted = false;
+  /** The call stalled in an instance with dropped requests, and begins again in one without. */
+  isRerun = false;
   /** The listener must not be called any more. */
   isOver = false;
   lastRefusal: Failure | undefined;
@@ -202,6 +204,12 @@ class ActiveCall {
   /** Whether the suspended call can never go on, perhaps because it awaits what an earlier call left. */
   get mayAwaitDropped(): boolean {
     return this.tickets.size === 0 && this.instance?.hasDropped === true;
+  }
+
+  takeIdleInstance(): Instance | undefined {
+    // Instances that were only skipped could fill the function's limit of instances.
+    if (this.isRerun) this.instances.discardIdleWithDropped();
+    return this.instances.takeIdle();
   }
 
   /** Whether the call has made a request in its latest entry. */
@@ -340,9 +348,10 @@ class IsolateHost implements FunctionHost {
     if (active.isOver) return;
     const { instances, call } = active;
     const nowMs = performance.now();
-    active.deadlineMs = nowMs + (call.leftMs ?? Number.POSITIVE_INFINITY);
+    if (!active.isRerun) active.deadlineMs = nowMs + (call.leftMs ?? Number.POSITIVE_INFINITY);
+    const idle = active.takeIdleInstance();
     const isFirst = instances.isEmpty && instances.waiting.size === 0;
-    const instance = instances.takeIdle() ?? (isFirst ? this.#open(active) : undefined);
+    const instance = idle ?? (isFirst ? this.#open(active) : undefined);
     if (instance !== undefined) this.#call(active, instance);
     else if (!active.isOver) this.#wait(active, nowMs);
   }
@@ -360,6 +369,7 @@ class IsolateHost implements FunctionHost {
     if (active.isOver) return;
     if (active.mayAwaitDropped && !active.hasRequested) {
       // The call has had no effect outside its instance, so it can begin again in another one.
+      active.isRerun = true;
       this.#leave(active, 'interrupted');
       this.#run(active);
       return;
@@ -398,7 +408,7 @@ class IsolateHost implements FunctionHost {
   #grow(instances: FunctionInstances<ActiveCall>): void {
     const [first] = instances.waiting;
     if (first === undefined) return;
-    const instance = instances.takeIdle() ?? this.#open(first);
+    const instance = first.takeIdleInstance() ?? this.#open(first);
     if (instance !== undefined) {
       instances.waiting.delete(first);
       this.#call(first, instance);
@@ -473,7 +483,7 @@ class IsolateHost implements FunctionHost {
     // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
     // disposing of an isolate with many pending requests is slow.
     this.#watch?.enter(id, limitMs, definition.space === undefined ? definition.name : UNNAMED);
-    this.#entryLimit.enter(active.instance?.sandbox, enteredMs + timeoutMs);
+    this.#entryLimit.enter(active.instance?.sandbox, enteredMs, limitMs, timeoutMs);
     try {
       action(timeoutMs);
       if (cpuBeforeMs !== undefined && definition.space !== undefined) {

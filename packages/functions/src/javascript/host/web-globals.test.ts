@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { createIsolateHost } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
 import {
@@ -15,6 +15,7 @@ const openStage = (): HostStage => {
 };
 afterEach(() => {
   for (const { host } of stages.splice(0)) host.close();
+  vi.restoreAllMocks();
 });
 
 /** Answers `sleep` requests as the executor does. */
@@ -24,6 +25,16 @@ const sleeping: StageCall = {
     else setTimeout(() => reply({ status: 'done' }), request.delayMs);
   },
 };
+
+/** Returns a function that makes the host's clock jump, as it does when the thread is paused. */
+function pausableClock(): (pauseMs: number) => void {
+  const now = performance.now.bind(performance);
+  let pausedMs = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => now() + pausedMs);
+  return (pauseMs) => {
+    pausedMs += pauseMs;
+  };
+}
 
 const run = (stage: HostStage, body: string): Promise<unknown> =>
   stage.result(defineFunction(`export default async (cloud) => { ${body} }`), sleeping);
@@ -132,6 +143,41 @@ describe('[HOST10] after a call that left a request unanswered', () => {
     for (const calls of expected) expect(await stage.result(definition, sleeping)).toBe(calls);
   });
 
+  test('a call begins again only once, however many instances have such a request', async () => {
+    const stage = openStage();
+    const definition = defineFunction(
+      `let last
+      export default async (cloud) => {
+        console.log('begins'); await last; await cloud.flush(); last = cloud.sleep(5)
+      }`,
+      { timeoutMs: 60_000 },
+    );
+    const replies = new PendingReplies();
+    const { pending, answer } = replies;
+    const earlier = Array.from({ length: 5 }, () => stage.result(definition, { answer }));
+    await vi.waitUntil(() => pending.length === earlier.length, { timeout: 15_000 });
+    earlier.forEach(() => replies.next({ status: 'done' }));
+    await Promise.all(earlier);
+    await stage.result(definition, sleeping);
+    expect(stage.logs).toHaveLength(earlier.length + 2);
+  });
+
+  test('a call that begins again keeps its deadline', async () => {
+    const stage = openStage();
+    const definition = defineFunction(
+      `let last
+      export default async (cloud) => { console.log('begins'); await last; last = cloud.sleep(5) }`,
+      { timeoutMs: 10_000 },
+    );
+    await stage.result(definition, sleeping);
+    const pause = pausableClock();
+    vi.spyOn(stage.logs, 'push').mockImplementationOnce(() => {
+      pause(10_000);
+      return 0;
+    });
+    expect(await stage.failure(definition, sleeping)).toMatchObject({ type: 'timeout' });
+  });
+
   test('a call that awaits it later is not repeated, and its time-out names the cause', async () => {
     const stage = openStage();
     const definition = leaving('await cloud.flush(); await last');
@@ -197,6 +243,26 @@ describe('[HOST11] time spent in the host counts', () => {
     expect(await openStage().run(definition, { sliceMs: 700 })).toMatchObject({
       status: 'cut-off',
     });
+  });
+
+  test.each([
+    ['one pause does not use up a time slice', [6_000], { status: 'returned' }],
+    ['repeated pauses use up a time slice', [6_000, 6_000], { status: 'cut-off' }],
+    ['one pause uses up the time limit of a sliced call', [61_000], { status: 'cut-off' }],
+  ])('%s', async (_name, pausesMs, expected) => {
+    const pause = pausableClock();
+    const definition = defineFunction(
+      'export default (cloud) => { for (let n = 0; n < 4; n++) cloud.put("k", n) }',
+      { timeoutMs: 60_000 },
+    );
+    const outcome = await openStage().run(definition, {
+      sliceMs: 5_000,
+      answer: (_request, reply) => {
+        pause(pausesMs.shift() ?? 0);
+        reply({ status: 'done' });
+      },
+    });
+    expect(outcome).toMatchObject(expected);
   });
 });
 
