@@ -43,7 +43,7 @@ export function ClockInline({ version, before, isShort = false }: ClockInlinePro
           className={styles['entry']}
           data-newest={entry.isNewest || undefined}
         >
-          {entry.isLww ? (
+          {entry.isTime ? (
             <span className={styles['time']}>
               {isShort ? shortHybridTimeText(entry.count) : entry.countText}
             </span>

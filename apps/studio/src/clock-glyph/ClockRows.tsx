@@ -16,7 +16,7 @@ export function ClockRows({ rows, note }: ClockRowsProps) {
     rows.some(([, version]) => version[writer] !== count),
   );
   const shared = entries.filter(
-    (entry) => !differing.includes(entry) && (!entry.isLww || entries.length === 1),
+    (entry) => !differing.includes(entry) && (!entry.isTime || entries.length === 1),
   );
   const columns = [...differing, ...shared].slice(0, COLUMNS_MAX);
   return (
@@ -34,11 +34,11 @@ export function ClockRows({ rows, note }: ClockRowsProps) {
           {rows.map(([name, version], at) => (
             <tr key={at}>
               <th scope="row">{name}</th>
-              {columns.map(({ writer, count: most, isLww }) => {
+              {columns.map(({ writer, count: most, isTime }) => {
                 const count = version[writer] ?? 0;
                 return (
                   <td key={writer} data-most={count === most}>
-                    {isLww && count > 0 ? wallTimeText(count) : shortCountText(count)}
+                    {isTime && count > 0 ? wallTimeText(count) : shortCountText(count)}
                   </td>
                 );
               })}

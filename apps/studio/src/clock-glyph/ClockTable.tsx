@@ -74,7 +74,7 @@ function PlainTable({ version }: { readonly version: VersionVector }) {
       <tbody>
         {entries.slice(0, ROWS_MAX).map((entry) => (
           <tr key={entry.writer}>
-            <th scope="row">{entry.isLww ? 'last write (lww)' : entry.writer}</th>
+            <th scope="row">{entry.isTime ? `${entry.label} (${entry.writer})` : entry.writer}</th>
             <td>{entry.countText}</td>
           </tr>
         ))}

@@ -7,6 +7,7 @@ import {
   hybridTimeText,
   sentenceWithTimes,
   shortHybridTimeText,
+  shortVersionText,
   significantEntries,
 } from './clock-entries.ts';
 
@@ -39,6 +40,21 @@ test('an LWW entry is a clock time, not a 16-digit number', () => {
 test('a sentence says the time of an LWW write, other numbers stay', () => {
   expect(sentenceWithTimes(`w1 holds k {lww:${at(9, 5, 7, 12)},w1.2:6}.`)).toBe(
     'w1 holds k {last write 09:05:07.012,w1.2:6}.',
+  );
+});
+
+test('the siblings from before a restart are a clock time, and rank below writers', () => {
+  const former = { 'former-puts': at(9, 5, 7, 12) };
+  const version = { ...former, 'w1.1': 2 };
+  expect(inline(version)).toEqual(['puts before restart·09:05:07.012', 'w1·2']);
+  expect(significantEntries(clockEntriesOf(version), 1)).toMatchObject([{ writer: 'w1.1' }]);
+  expect(shortVersionText(version)).toBe('w1·2');
+  expect(clockWords(version)).toBe('version puts before restart 09:05:07.012, w1 2');
+  expect(clockDifferencesOf(former, {})).toMatchObject([
+    { count: '09:05:07.012', difference: 'only here' },
+  ]);
+  expect(sentenceWithTimes(`k {former-puts:${at(9, 5, 7, 12)},w1.1:2}`)).toBe(
+    'k {puts before restart 09:05:07.012,w1.1:2}',
   );
 });
 

@@ -1,10 +1,11 @@
 /**
- * Turns a version vector into what people read: short writer names, counts, and clock times for LWW
- * writes. Pure.
+ * Turns a version vector into what people read: short writer names, counts, and clock times for counts
+ * that are timestamps. Pure.
  */
 import type { VersionVector } from '@stormglass/contract';
 import {
   COUNTS_PER_INCARNATION,
+  FORMER_PUTS,
   HYBRID_TICKS_PER_MS,
   LWW_WRITER,
   type Ordering,
@@ -17,12 +18,19 @@ export interface ClockEntry {
   /** The worker's name if it is unique within this version, otherwise the full writer id. */
   readonly label: string;
   readonly count: number;
-  /** The count as text; an LWW entry's is the time of the write. */
+  /** The count as text; a timestamp is given as a clock time. */
   readonly countText: string;
-  readonly isLww: boolean;
+  /** The count is a hybrid timestamp. */
+  readonly isTime: boolean;
   /** The count is larger than in the previous version. */
   readonly isNewest: boolean;
 }
+
+/** The labels of the writers whose counts are hybrid timestamps. */
+const TIME_LABELS: ReadonlyMap<WriterId, string> = new Map([
+  [LWW_WRITER, 'last write'],
+  [FORMER_PUTS, 'puts before restart'],
+]);
 
 const twoDigits = (value: number) => String(value).padStart(2, '0');
 
@@ -42,12 +50,12 @@ export const wallTimeText = (timestamp: number): string => hybridTimeText(timest
 /** `41:58.744`, without the hour, for narrow places. */
 export const shortHybridTimeText = (timestamp: number): string => wallTimeText(timestamp).slice(3);
 
-/** Replaces LWW timestamps in a sentence, as in `{lww:7354125807329219,w1.2:6}`, with clock times. */
+/** Replaces timestamps in a sentence, as in `{lww:7354125807329219,w1.2:6}`, with clock times. */
 export const sentenceWithTimes = (sentence: string): string =>
-  sentence.replaceAll(
-    /\blww:(\d{13,16})\b/gu,
-    (_, timestamp: string) => `last write ${hybridTimeText(Number(timestamp))}`,
-  );
+  sentence.replaceAll(/\b([a-z][a-z-]*):(\d{13,16})\b/gu, (text, writer: string, count: string) => {
+    const label = TIME_LABELS.get(writer);
+    return label === undefined ? text : `${label} ${hybridTimeText(Number(count))}`;
+  });
 
 /** `w2.5-2` is writer slot 2 of incarnation 5 of worker `w2`. */
 const workerOf = (writer: WriterId): string => /^[^.]+/u.exec(writer)?.[0] ?? writer;
@@ -72,15 +80,16 @@ export function clockEntriesOf(
   const ofWorker = Map.groupBy(writers, workerOf);
   return writers.map((writer) => {
     const count = countOf(version, writer);
-    const isLww = writer === LWW_WRITER;
+    const timeLabel = TIME_LABELS.get(writer);
+    const isTime = timeLabel !== undefined;
     const worker = workerOf(writer);
     const isAlone = ofWorker.get(worker)?.length === 1;
     return {
       writer,
-      label: isLww ? 'last write' : isAlone ? worker : writer,
+      label: timeLabel ?? (isAlone ? worker : writer),
       count,
-      countText: isLww ? hybridTimeText(count) : String(count),
-      isLww,
+      countText: isTime ? hybridTimeText(count) : String(count),
+      isTime,
       isNewest: before !== undefined && count > countOf(before, writer),
     };
   });
@@ -88,7 +97,7 @@ export function clockEntriesOf(
 
 /**
  * The `max` most informative entries, in their original order. Entries that grew are preferred, then counts
- * over an LWW time, then larger counts.
+ * over times, then larger counts.
  */
 export function significantEntries(
   entries: readonly ClockEntry[],
@@ -98,7 +107,7 @@ export function significantEntries(
   const best = entries.toSorted(
     (a, b) =>
       Number(b.isNewest) - Number(a.isNewest) ||
-      Number(a.isLww) - Number(b.isLww) ||
+      Number(a.isTime) - Number(b.isTime) ||
       b.count - a.count,
   );
   const chosen = new Set(best.slice(0, max));
@@ -115,7 +124,9 @@ export function clockWords(version: VersionVector): string {
   const parts = entries
     .slice(0, WRITERS_SAID_MAX)
     .map((entry) =>
-      entry.isLww ? `last written at ${entry.countText}` : `${entry.label} ${entry.countText}`,
+      entry.writer === LWW_WRITER
+        ? `last written at ${entry.countText}`
+        : `${entry.label} ${entry.countText}`,
     );
   const rest = entries.length - parts.length;
   return `version ${parts.join(', ')}${rest > 0 ? ` and ${rest} more writers` : ''}`;
@@ -162,18 +173,18 @@ export function clockDifferencesOf(
   const joined: Record<string, number> = Object.fromEntries(
     [...Object.keys(version), ...Object.keys(reference)].map((writer) => [writer, 1]),
   );
-  return clockEntriesOf(joined).map(({ writer, isLww }) => {
+  return clockEntriesOf(joined).map(({ writer, isTime }) => {
     const own = countOf(version, writer);
     const other = countOf(reference, writer);
     const text = (count: number) => {
       if (count === 0) return '–';
-      return isLww ? hybridTimeText(count) : String(count);
+      return isTime ? hybridTimeText(count) : String(count);
     };
     return {
       writer,
       count: text(own),
       reference: text(other),
-      difference: isLww ? timeDifference(own, other) : countDifference(own - other),
+      difference: isTime ? timeDifference(own, other) : countDifference(own - other),
       isDeciding: own !== other,
     };
   });
@@ -202,7 +213,7 @@ export function shortCountText(count: number): string {
 /** `w1·2 w2·1`, two writers at most; the time of the write where no writer has a count. */
 export function shortVersionText(version: VersionVector): string {
   const entries = clockEntriesOf(version);
-  const counted = entries.filter(({ isLww }) => !isLww);
+  const counted = entries.filter(({ isTime }) => !isTime);
   if (counted.length === 0)
     return entries[0] === undefined ? 'absent' : wallTimeText(entries[0].count);
   const shown = significantEntries(
