@@ -44,7 +44,7 @@ function poolOfTwo(workersMax = 6) {
     computes(invocation, name, worker);
     return worker;
   }
-  return { stage, call, computes, succeed, block };
+  return { scheduler, stage, call, computes, succeed, block };
 }
 
 test('[POOL9] a call with other arguments than a long one is tried, and its like then run at once', () => {
@@ -84,6 +84,18 @@ test('[POOL9] a long call stays off the worker of a call that may have flushed',
   const [neighbour] = call('neighbour', 'flushing');
   const [long] = call('second', 'loop');
   expect(new Set([...neighbour!.workers, ...long!.workers]).size).toBe(2);
+});
+
+test('[POOL4] a worker that is slow to begin a long call gets no short one meanwhile', () => {
+  const { scheduler, stage, call, succeed, block } = poolOfTwo();
+  block('first', 'loop');
+  stage.advance(500);
+  succeed('first', 'loop');
+  const [worker = ''] = call('second', 'loop')[0]!.workers;
+  stage.advance(250);
+  scheduler.receive({ type: 'scheduler.busy', worker });
+  const used = ['a', 'b', 'c'].flatMap((id) => call(id, 'work')[0]!.workers);
+  expect(used).not.toContain(worker);
 });
 
 test.each([
