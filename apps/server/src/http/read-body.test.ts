@@ -187,6 +187,11 @@ test.each([
     { arguments: { x: { $ref: Array.from({ length: 10_001 }, () => 0) } } },
     'in one object or array',
   ],
+  [
+    'an array in place of the arguments',
+    { arguments: [Array.from({ length: 10_001 }, () => 0)] },
+    'in one object or array',
+  ],
 ])('%s far beyond its size is refused in one sentence', async (_what, body, reason) => {
   await using server = await makeTestApp();
   await server.registerComposition();

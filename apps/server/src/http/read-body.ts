@@ -137,7 +137,8 @@ function countMembers(
     throw new Refusal('invalid-request', detail);
   }
   for (const [key, member] of members) {
-    const isOnPath = name === '*' || name === key;
+    // A path leads through objects only: `encodeValues` leaves an array as it is.
+    const isOnPath = isRecord(part) && (name === '*' || name === key);
     checkName(key);
     // Long strings, such as a source or a session token, are allowed only at the top level.
     if (isInner && !isOnPath) checkName(member);
