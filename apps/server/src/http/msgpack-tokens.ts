@@ -1,5 +1,6 @@
 /**
- * Validates two things that msgpackr assumes: strings are UTF-8, and declared lengths fit the input.
+ * Validates what msgpackr takes on trust: strings are UTF-8, declared lengths fit the input, and extensions
+ * are harmless.
  */
 import { isUtf8 } from 'node:buffer';
 
@@ -25,6 +26,13 @@ const counted = new Map<number, readonly [number, Content]>([
 /** Payload sizes of floats, integers and fixed extensions, by format byte from 0xca. */
 const FIXED_BYTES = [4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17];
 const FIRST_FIXED = 0xca;
+const isFixedExtension = (first: number): boolean => first >= 0xd4 && first <= 0xd8;
+
+/**
+ * The extension types that are read: `undefined`, big integers, typed arrays and timestamps. msgpackr's
+ * others yield nothing that a value may hold, or expand: a few kilobytes of bundled strings to 100 MB.
+ */
+const EXTENSIONS = new Set([0x00, 0x42, 0x74, 0xff]);
 
 const cutOff = (): Error => new Error('it ends too early');
 
@@ -37,7 +45,14 @@ function endOfText(bytes: Buffer, start: number, length: number): number {
   throw new Error(`the text at byte ${start} is not UTF-8, send bytes as binary`);
 }
 
-/** Throws if the input is truncated or has a string that is not UTF-8. */
+function checkExtension(type: number | undefined): void {
+  if (type === undefined) throw cutOff();
+  if (EXTENSIONS.has(type)) return;
+  const hex = type.toString(16).padStart(2, '0');
+  throw new Error(`it uses the extension 0x${hex}, send plain maps, arrays and text`);
+}
+
+/** Throws if the input is truncated, or has a string that is not UTF-8 or an extension that is not read. */
 export function checkMsgpackTokens(packed: Uint8Array): void {
   const bytes = Buffer.from(packed.buffer, packed.byteOffset, packed.length);
   // msgpackr allocates for declared members before reading them. Each needs at least one byte of input.
@@ -46,12 +61,14 @@ export function checkMsgpackTokens(packed: Uint8Array): void {
   while (at < bytes.length) {
     const first = bytes[at] ?? 0;
     at += 1;
+    if (isFixedExtension(first)) checkExtension(bytes[at]);
     const form = counted.get(first);
     if (form !== undefined) {
       const [lengthBytes, content] = form;
       if (at + lengthBytes > bytes.length) throw cutOff();
       const length = bytes.readUIntBE(at, lengthBytes);
       at += lengthBytes;
+      if (content === 'extension') checkExtension(bytes[at]);
       if (content === 'text') at = endOfText(bytes, at, length);
       else if (content === 'members') members += length;
       else at += content === 'extension' ? length + 1 : length;

@@ -1,9 +1,9 @@
 /**
  * MessagePack and JSON say the same thing; bytes are binary in one and `$bytes` in the other.
  */
-import { pack, unpack } from 'msgpackr';
+import { pack, Packr, unpack } from 'msgpackr';
 import { expect, test } from 'vitest';
-import { makeTestApp } from '../testkit/test-app.ts';
+import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 
 const MSGPACK = 'application/msgpack';
 
@@ -62,6 +62,42 @@ test.each([
   });
   expect(answer.json()).toMatchObject({ type: 'malformed-msgpack', status: 400 });
   expect((await server.send('GET', url)).statusCode).toBe(404);
+});
+
+const putPacked = ({ app }: TestApp, payload: Buffer) =>
+  app.inject({
+    method: 'PUT',
+    url: '/api/v1/keys/k',
+    headers: { 'content-type': MSGPACK },
+    payload,
+  });
+
+test.each([
+  ['0x62', { bundleStrings: true }, 'a bundled text'],
+  ['0x65', { moreTypes: true }, new Error('no')],
+  ['0x72', { useRecords: true }, 1],
+  ['0x73', { moreTypes: true }, new Set([1])],
+  ['0x78', { moreTypes: true }, /a/u],
+])('the extension %s is refused by its number', async (type, options, value) => {
+  await using server = await makeTestApp();
+  const payload = new Packr({ useRecords: false, ...options }).pack({ value });
+  expect((await putPacked(server, payload)).json()).toMatchObject({
+    type: 'malformed-msgpack',
+    detail: expect.stringContaining(`extension ${type}`),
+  });
+});
+
+test('the extensions for timestamps, undefined, bytes and integers are read', async () => {
+  await using server = await makeTestApp();
+  const dates = [0, 1_500, -1_000].map((ms) => new Date(ms));
+  const value = { dates, absent: undefined, bytes: new Uint8Array([1]) };
+  await putPacked(server, new Packr({ useRecords: false, moreTypes: true }).pack({ value }));
+  expect((await server.send('GET', '/api/v1/keys/k')).json().value).toEqual({
+    dates: dates.map((date) => date.toISOString()),
+    bytes: { $bytes: 'AQ==' },
+  });
+  await putPacked(server, Buffer.from('81a576616c7565d5420100', 'hex'));
+  expect((await server.send('GET', '/api/v1/keys/k')).json().value).toBe(256);
 });
 
 test('an object whose $bytes is no base64 is an object in both formats', async () => {
