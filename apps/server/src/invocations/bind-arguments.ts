@@ -11,6 +11,7 @@ import {
   isKey,
   KEY_LENGTH_MAX,
   type NodeId,
+  parameterOf,
   planDag,
   type PlannedNode,
   type Result,
@@ -50,7 +51,7 @@ function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string,
   for (const [parameter, value] of isRecord(input) ? Object.entries(input) : []) {
     // MessagePack can encode `undefined`, which counts as absent.
     if (value === undefined) continue;
-    if (!definition.parameters.some((known) => known.name === parameter)) {
+    if (parameterOf(definition, parameter) === undefined) {
       const known = definition.parameters.map(({ name }) => name).join(', ') || 'none';
       const detail = `${definition.name} has no parameter ${shown(parameter)}; it takes: ${known}.`;
       return fail({ type: 'unknown-parameter', detail, node: id, parameter });
