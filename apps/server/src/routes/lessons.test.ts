@@ -54,6 +54,14 @@ test('a true lesson is stored, and deleting it brings back what it replaced', as
   expect((await send('GET', `/lessons/${ID}`)).body).toBe(original);
 });
 
+test('the id is written into its own line, whatever ends the lines', async () => {
+  await using room = await makeTestClass();
+  const text = own.replace('id: own', '\u2028\u2029id: own');
+  expect((await upload(room, 'other', text)).statusCode).toBe(201);
+  const stored = await room.owner.send('GET', '/lessons/other');
+  expect(stored.body).toBe(text.replace('id: own', 'id: other'));
+});
+
 test('a refused lesson names the cause and is not stored', async () => {
   await using room = await makeTestClass();
   const line = own.split('\n').findIndex((each) => each.endsWith('→ 12')) + 1;

@@ -34,7 +34,8 @@ import type { ServerContext } from './server-context.ts';
 
 const tag = 'Lessons';
 const path = '/api/v1/lessons/{id}';
-const ID_LINE = /^[^\S\r\n]*id\s*:.*/imu;
+/** The indent excludes every line end at which `^` matches, or a run of them would take quadratic time. */
+const ID_LINE = /^[^\S\r\n\u2028\u2029]*id\s*:.*/imu;
 
 const textAnswer = (type: string, text: string): HttpAnswer => ({
   kind: 'text',

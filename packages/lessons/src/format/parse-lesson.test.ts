@@ -135,3 +135,9 @@ test.each([
 ])('%s stays text', (_name, markdown) => {
   expect(parseInline(markdown)).toEqual([plain(markdown)]);
 });
+
+test('combining marks are normalised 30 at a time, because sorting a long run is quadratic', () => {
+  expect(plainText(parseProse('e\u0301\u0316'))).toBe('\u00E9\u0316');
+  const run = `x${'\u0301'.repeat(30)}${'\u0316'.repeat(30)}`;
+  expect(plainText(parseProse(run))).toBe(run);
+});

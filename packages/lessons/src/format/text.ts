@@ -13,10 +13,19 @@ export interface Line {
 /** Records a problem of a lesson file at a line. */
 export type Report = (lineNumber: number, detail: string) => void;
 
+/** The places after 30 combining marks in a row, the bound of Unicode's stream-safe text (UAX 15). */
+const AFTER_MANY_MARKS = /(?=\p{M})(?<=\p{M}{30})/u;
+
+/** Normalises to NFC in pieces, because `normalize` takes quadratic time to sort a run of marks. */
+const normalized = (text: string): string =>
+  text
+    .split(AFTER_MANY_MARKS)
+    .map((piece) => piece.normalize())
+    .join('');
+
 /** Splits at any line end, and drops byte order marks, zero-width spaces and trailing blanks. */
 export const linesOf = (text: string): readonly Line[] =>
-  text
-    .normalize()
+  normalized(text)
     .replaceAll(/[\uFEFF\u200B]/gu, '')
     .split(/\r\r\n|\r\n|[\r\n\u2028\u2029]/u)
     .map((line, index) => ({ text: line.trimEnd(), lineNumber: index + 1 }));
