@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { EMPTY_CLOCK } from '../clock/vector-clock.ts';
 import { canonicalJson } from '../text/canonical-json.ts';
+import { valueOf } from './capsule-view.ts';
 import { distinctElements } from './distinct-elements.ts';
 
 test('exactly the elements with one canonical text are one', () => {
@@ -12,4 +14,16 @@ test('exactly the elements with one canonical text are one', () => {
     }),
     { seed: 1, numRuns: 300 },
   );
+});
+
+test('every read of a set leaves out its duplicates, not only the first', () => {
+  const elements = new Set(['{"b":2,"a":1}', '{"a":1,"b":2}']);
+  const set = {
+    kind: 'set',
+    elements,
+    epoch: 0,
+    clock: EMPTY_CLOCK,
+    dependencies: new Map(),
+  } as const;
+  expect([valueOf(set), valueOf(set)]).toEqual(['[{"a":1,"b":2}]', '[{"a":1,"b":2}]']);
 });
