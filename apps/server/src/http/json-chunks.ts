@@ -1,6 +1,8 @@
 /**
  * Writes JSON piece by piece.
  */
+import { TimeSlice } from './time-slice.ts';
+
 const isAsyncIterable = (value: unknown): value is AsyncIterable<object | string> =>
   typeof value === 'object' && value !== null && Symbol.asyncIterator in value;
 
@@ -24,4 +26,13 @@ export async function* jsonChunks(object: object): AsyncGenerator<string> {
     yield* isAsyncIterable(value) ? arrayChunks(value) : [JSON.stringify(value)];
   }
   yield '}';
+}
+
+/** A list as a field for {@link jsonChunks}, which writes it item by item over several turns. */
+export async function* streamedList(items: readonly object[]): AsyncGenerator<string> {
+  const slice = new TimeSlice();
+  for (const item of items) {
+    yield JSON.stringify(item);
+    if (slice.isOver) await slice.renew();
+  }
 }

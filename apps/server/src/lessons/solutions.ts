@@ -9,6 +9,7 @@ import { SOLUTION_LENGTH_MAX } from '@stormglass/lessons';
 import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
 import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+import { streamedList } from '../http/json-chunks.ts';
 
 export const SOLUTIONS_MAX = 12_000;
 const storedSolution = z.object({ lesson: z.string(), detail: solutionDetail });
@@ -72,9 +73,9 @@ export class Solutions {
   readonly onClosed = (): Promise<void> => this.clear();
 
   readonly exportFields = async () => ({
-    solutions: this.#records
-      .values()
-      .map(({ lesson, detail }) => ({ lesson, ...this.#withAuthor(detail) })),
+    solutions: streamedList(
+      this.#records.values().map(({ lesson, detail }) => ({ lesson, ...this.#withAuthor(detail) })),
+    ),
   });
 
   #makeRoom(): boolean {

@@ -2,26 +2,53 @@
  * `POST /api/v1/key-lookups`: the whole values of many keys, in current or past versions.
  */
 import { type KeyLookup, keyLookupsBody, keyStates } from '@stormglass/contract';
-import { etagOfValue, fail, type Result, succeed } from '@stormglass/core';
+import {
+  type Capsule,
+  etagOfValue,
+  fail,
+  type Failure,
+  type Key,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import { keyStateText } from '../history/key-state-text.ts';
-import { jsonText, refuse, refuseFailure } from '../http/answer.ts';
+import { jsonText, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../http/endpoint.ts';
-import { problemFor } from '../http/problem-document.ts';
 import { TimeSlice } from '../http/time-slice.ts';
 import type { ServerContext } from './server-context.ts';
 
 const ANSWER_MB_MAX = 8;
 
+function tooLarge(key: Key): Failure {
+  const detail = `With ${JSON.stringify(key)} the values exceed the ${ANSWER_MB_MAX} MB of one lookup.`;
+  return { type: 'value-too-large', detail, key };
+}
+
+/** The characters that a set or map stores, which are counted far faster than they are sorted and joined. */
+function collectionLength(capsule: Capsule): number {
+  let length = 0;
+  if (capsule.kind === 'set') {
+    for (const element of capsule.elements) length += element.length + ','.length;
+  } else if (capsule.kind === 'map') {
+    for (const [name, { value }] of capsule.fields)
+      length += name.length + value.length + '"":,'.length;
+  }
+  return length;
+}
+
 async function lookUp(
   { cluster, history }: ServerContext,
   { key, etag }: KeyLookup,
+  lengthLeft: number,
 ): Promise<Result<string | undefined>> {
   try {
     const capsule = await cluster.gateway.get(key);
     const current = etagOfValue(capsule);
     if (etag !== undefined && etag !== current) return succeed(await history.pastValue(key, etag));
-    return succeed(current === undefined ? undefined : capsule && keyStateText(key, capsule));
+    if (current === undefined || capsule === undefined) return succeed(undefined);
+    if (collectionLength(capsule) > lengthLeft) return fail(tooLarge(key));
+    return succeed(keyStateText(key, capsule));
   } catch (error) {
     return fail(failureOfRefusal(error));
   }
@@ -42,19 +69,16 @@ export const keyLookupRoute = (context: ServerContext): Endpoint =>
     problems: ['value-too-large', 'unavailable'],
     handle: async (_input, { keys }) => {
       const states: string[] = [];
-      let length = 0;
+      let lengthLeft = ANSWER_MB_MAX * 1024 * 1024;
       const slice = new TimeSlice();
       for (const lookup of keys) {
         if (slice.isOver) await slice.renew();
-        const found = await lookUp(context, lookup);
+        const found = await lookUp(context, lookup, lengthLeft);
         if (!found.ok) return refuseFailure(found.failure);
         if (found.value === undefined) continue;
         states.push(found.value);
-        length += found.value.length;
-        if (length <= ANSWER_MB_MAX * 1024 * 1024) continue;
-        const { key } = lookup;
-        const detail = `With ${JSON.stringify(key)} the values exceed the ${ANSWER_MB_MAX} MB of one lookup.`;
-        return refuse(problemFor('value-too-large', detail, { key }));
+        lengthLeft -= found.value.length;
+        if (lengthLeft < 0) return refuseFailure(tooLarge(lookup.key));
       }
       return jsonText(200, `{"states":[${states.join(',')}]}`);
     },

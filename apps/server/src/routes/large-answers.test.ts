@@ -4,11 +4,15 @@
 import { dagList, invocationProgram, keyStates } from '@stormglass/contract';
 import { expect, test, vi } from 'vitest';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
+import { makeTestClass } from '../testkit/test-class.ts';
 
 const names = Array.from({ length: 30 }, (_, index) => `n${index + 10}`);
 
 /** Sends a request under a clock by which every step is slow, and counts the turns of the event loop. */
-async function sendSlowly({ send }: TestApp, ...request: Parameters<TestApp['send']>) {
+async function sendSlowly(
+  { send }: Pick<TestApp, 'send'>,
+  ...request: Parameters<TestApp['send']>
+) {
   let nowMs = performance.now();
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 10));
   let turns = 0;
@@ -32,6 +36,33 @@ test('a lookup of keys in memory yields between them', async () => {
   const keys = names.map((key) => ({ key }));
   const { body, turns } = await sendSlowly(server, 'POST', '/api/v1/key-lookups', { keys });
   expect(keyStates.parse(body).states.map(({ key }) => key)).toEqual(names);
+  expect(turns).toBeGreaterThanOrEqual(names.length);
+});
+
+test('a lookup refuses a set that is too large without sorting it', async () => {
+  await using server = await makeTestApp();
+  const source = `export default (cloud) => cloud.merge('s', cloud.lattice.set(
+    Array.from({ length: 77 }, (_, id) => 'x'.repeat(120_000) + id)))`;
+  await server.send('PUT', '/api/v1/functions/fill', { source });
+  await server.send('POST', '/api/v1/functions/fill/invocations', {});
+  expect((await server.send('GET', '/api/v1/keys/s')).json().value).toHaveLength(77);
+  using sort = vi.spyOn(Array.prototype, 'toSorted');
+  const answer = await server.send('POST', '/api/v1/key-lookups', { keys: [{ key: 's' }] });
+  expect(answer.json()).toMatchObject({ type: 'value-too-large', key: 's' });
+  expect(sort.mock.contexts).not.toContainEqual(expect.objectContaining({ length: 77 }));
+});
+
+test("the class's export yields between solutions", async () => {
+  await using room = await makeTestClass();
+  const work = { solution: 'level causal', verdict: 'broken', ways: 3 };
+  for (const name of names) {
+    const { send } = await room.join('follow', name);
+    await send('PUT', '/lessons/a-cache-hit/mine', work);
+  }
+  const { body, turns } = await sendSlowly(room.owner, 'GET', '/class/export');
+  expect(body).toMatchObject({
+    solutions: names.map((name) => ({ lesson: 'a-cache-hit', name, ...work })),
+  });
   expect(turns).toBeGreaterThanOrEqual(names.length);
 });
 
