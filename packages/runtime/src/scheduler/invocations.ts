@@ -342,8 +342,7 @@ export class Invocations {
     if (isBulk) this.#bulk.onPlaced(invocation);
     if (sliceMs === undefined) {
       invocation.holds = workers;
-      const { placedUs: nowUs } = invocation;
-      for (const worker of invocation.holds) this.#fleet.hold(worker, { isLong, nowUs });
+      for (const worker of invocation.holds) this.#fleet.hold(worker, invocation);
     }
     if (request.trace) {
       this.#ports.events.emit({
@@ -786,13 +785,13 @@ export class Invocations {
   }
 
   #unload(invocation: Invocation): void {
-    const { schedule, holds, isLong } = invocation;
+    const { schedule, holds } = invocation;
     this.#bulk.onEnded(invocation);
     if (invocation.plan.space !== undefined) this.#spacePlacer?.release(invocation);
     invocation.schedule = NOT_PLACED;
     invocation.holds = NO_WORKERS;
     for (const { executor } of schedule.values()) this.#addLoad(executor, -1);
-    for (const worker of holds) this.#fleet.release(worker, isLong);
+    for (const worker of holds) this.#fleet.release(worker, invocation.id);
   }
 }
 

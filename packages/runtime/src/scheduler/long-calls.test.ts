@@ -98,6 +98,20 @@ test('[POOL4] a worker that is slow to begin a long call gets no short one meanw
   expect(used).not.toContain(worker);
 });
 
+test('[POOL4] the end of a long call does not free a worker that the next one has taken', () => {
+  const { scheduler, stage, call, succeed, block } = poolOfTwo();
+  block('first', 'loop');
+  stage.advance(500);
+  succeed('first', 'loop');
+  const worker = block('second', 'loop');
+  call('third', 'loop');
+  stage.advance(500);
+  scheduler.receive({ type: 'scheduler.busy', worker });
+  expect(succeed('second', 'loop')).toMatchObject([{ invocation: 'third', workers: [worker] }]);
+  const used = ['a', 'b', 'c'].flatMap((id) => call(id, 'work')[0]!.workers);
+  expect(used).not.toContain(worker);
+});
+
 test.each([
   [2, ['executor.cancel']],
   [3, []],

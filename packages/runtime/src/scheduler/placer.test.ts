@@ -44,7 +44,7 @@ test('[POOL4] a long call waits if the other worker is blocked, but not if it is
   fleet.suspect('w1', true);
   expect(workerFor(true)).toBe('w2');
   fleet.suspect('w1', false);
-  fleet.hold('w1', { isLong: true, nowUs: 0 });
+  fleet.hold('w1', { id: 'long', isLong: true, placedUs: 0 });
   expect(workerFor(true)).toBeUndefined();
   expect(workerFor(false)).toBe('w2');
 });
@@ -58,7 +58,7 @@ test('[POOL4] on a quiet cluster a function stays where it was when it turns out
 
 test('[POOL4] short calls keep their worker when another one joins for a long call', () => {
   const { fleet, workerFor } = stageOfTwo();
-  for (const worker of ['w1', 'w2']) fleet.hold(worker, { isLong: true, nowUs: 0 });
+  for (const worker of ['w1', 'w2']) fleet.hold(worker, { id: 'long', isLong: true, placedUs: 0 });
   fleet.join('w3', ['w3/e1'], true);
   expect(workerFor(false)).toBe('w3');
   fleet.warm(must(fleet.executor('w3/e1'), 'it has joined'), 'short');

@@ -38,8 +38,8 @@ export interface WorkerPoolOptions {
  * A worker reserved for a long call counts as blocked even before the call computes, because nothing else
  * is placed there.
  */
-const takenSinceUs = ({ computing, longAttempts, isReserved, longPlacedUs }: WorkerState) =>
-  computing?.sinceUs ?? (longAttempts > 0 || isReserved ? longPlacedUs : undefined);
+const takenSinceUs = ({ computing, longInvocation, isReserved, longPlacedUs }: WorkerState) =>
+  computing?.sinceUs ?? (longInvocation !== undefined || isReserved ? longPlacedUs : undefined);
 
 export class WorkerPool {
   readonly #options: WorkerPoolOptions;
