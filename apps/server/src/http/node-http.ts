@@ -1,5 +1,5 @@
 /**
- * What the server needs of `node:http`. An `import` would read all its exports, and so load Node's `fetch`
- * client, which takes a tenth of the start.
+ * The parts of `node:http` that the server needs. An `import` would read all its exports, and so load
+ * Node's `fetch` client, which takes a tenth of the start.
  */
 export const { createServer, STATUS_CODES } = process.getBuiltinModule('node:http');

@@ -2,8 +2,8 @@
  * Predicts from earlier calls which invocations block a thread for long. A wrong prediction costs a move,
  * never a result.
  *
- * One long call makes all calls of its function suspect. Once a call with other arguments has been quick,
- * only the arguments of the long ones are.
+ * One long call makes all calls of its function suspect, and a quick one clears them. While long calls are
+ * still running, it clears only those with other arguments.
  */
 import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
 import { LONG_CALL_MS, LONG_FUNCTION_BELIEVED_MS } from '../limits.ts';
@@ -13,6 +13,8 @@ import type { Plan } from './plan.ts';
 
 /** How long a prediction lasts if the call had computed for less than `LONG_CALL_MS`. */
 const TENTATIVE_MS = 1_000;
+/** A long call that runs is reported several times within this time. */
+const RUNNING_MS = 1_000;
 /** A trial may block the last free worker for a time slice, so a function gets one only this often. */
 const TRIAL_INTERVAL_MS = 1_000;
 /** Sets of arguments that are remembered for one function, and characters of each argument. */
@@ -26,15 +28,22 @@ interface Call {
 
 interface Prediction {
   untilUs: number;
+  lastLongUs: number;
   /** By signature, whether the last such call was long. Oldest first. */
   readonly wasLong: Map<string, boolean>;
   /** A call with another signature has been quick since the last new long one. */
   dependsOnArguments: boolean;
-  nextTrialUs: number;
+  /** The latest trial, unless it has succeeded. */
+  trial: { readonly signature: string; readonly atUs: number } | undefined;
 }
+
+/** Memoised, because each waiting invocation is looked at whenever another one ends. */
+const signatures = new WeakMap<Call['request'], string>();
 
 /** Tells the arguments of two invocations apart, unless they differ only late in a long value. */
 function signatureOf({ request }: Call): string {
+  const known = signatures.get(request);
+  if (known !== undefined) return known;
   const parts: string[] = [];
   for (const [node, byParameter] of request.arguments) {
     for (const [parameter, argument] of byParameter) {
@@ -42,7 +51,9 @@ function signatureOf({ request }: Call): string {
       parts.push(`${node} ${parameter} ${text.length} ${text.slice(0, ARGUMENT_LENGTH_MAX)}`);
     }
   }
-  return parts.join();
+  const signature = parts.join();
+  signatures.set(request, signature);
+  return signature;
 }
 
 function remember({ wasLong }: Prediction, signature: string, isLong: boolean): void {
@@ -67,13 +78,15 @@ export class ComputeHistory {
   noteLong(call: Call, definition: FunctionDefinition, forMs: number): void {
     const prediction = this.#predictionOf(definition) ?? {
       untilUs: 0,
+      lastLongUs: 0,
       wasLong: new Map(),
       dependsOnArguments: false,
-      nextTrialUs: 0,
+      trial: undefined,
     };
     this.#predictions.set(functionVersionId(definition), prediction);
     const believedMs = forMs >= LONG_CALL_MS ? LONG_FUNCTION_BELIEVED_MS : TENTATIVE_MS;
-    prediction.untilUs = Math.max(prediction.untilUs, this.#clock.nowUs() + believedMs * 1_000);
+    prediction.lastLongUs = this.#clock.nowUs();
+    prediction.untilUs = Math.max(prediction.untilUs, prediction.lastLongUs + believedMs * 1_000);
     const signature = signatureOf(call);
     if (prediction.wasLong.get(signature) !== true) prediction.dependsOnArguments = false;
     remember(prediction, signature, true);
@@ -90,10 +103,13 @@ export class ComputeHistory {
     for (const definition of definitions.values()) {
       const prediction = this.#predictionOf(definition);
       if (prediction === undefined) continue;
-      remember(prediction, signatureOf(call), false);
+      const signature = signatureOf(call);
+      remember(prediction, signature, false);
       prediction.dependsOnArguments = true;
-      prediction.nextTrialUs = 0;
-      if (!prediction.wasLong.values().some(Boolean)) this.forget(functionVersionId(definition));
+      if (prediction.trial?.signature === signature) prediction.trial = undefined;
+      const isRunning = this.#clock.nowUs() - prediction.lastLongUs < RUNNING_MS * 1_000;
+      if (!isRunning || !prediction.wasLong.values().some(Boolean))
+        this.forget(functionVersionId(definition));
     }
   }
 
@@ -109,23 +125,25 @@ export class ComputeHistory {
     return false;
   }
 
-  isLong(call: Call): boolean {
+  /** @param isCautious whether new arguments stay suspect although other ones have been quick */
+  isLong(call: Call, isCautious = false): boolean {
     if (this.#predictions.size === 0) return false;
     return this.#predictionsOf(call.plan).some(
-      ({ dependsOnArguments, wasLong }) => wasLong.get(signatureOf(call)) ?? !dependsOnArguments,
+      ({ dependsOnArguments, wasLong }) =>
+        wasLong.get(signatureOf(call)) ?? (isCautious || !dependsOnArguments),
     );
   }
 
   /** Whether a call that is expected to be long may run as a short one, because its arguments are new. */
   takeTrial(call: Call): boolean {
-    const nowUs = this.#clock.nowUs();
+    const atUs = this.#clock.nowUs();
     const signature = signatureOf(call);
     const predictions = this.#predictionsOf(call.plan);
-    const isRefused = ({ nextTrialUs, wasLong }: Prediction): boolean =>
-      nowUs < nextTrialUs || wasLong.get(signature) === true;
+    const isRefused = ({ trial, wasLong }: Prediction): boolean =>
+      atUs - (trial?.atUs ?? -Infinity) < TRIAL_INTERVAL_MS * 1_000 ||
+      wasLong.get(signature) === true;
     if (predictions.some(isRefused)) return false;
-    for (const prediction of predictions)
-      prediction.nextTrialUs = nowUs + TRIAL_INTERVAL_MS * 1_000;
+    for (const prediction of predictions) prediction.trial = { signature, atUs };
     return true;
   }
 

@@ -42,6 +42,7 @@ import {
   HELD_UP_MS,
   KEYS_PER_TURN_MAX,
   LONG_CALL_MS,
+  LONG_CALL_START_MS,
   RESULTS_LENGTH_MAX,
   TOKEN_LENGTH_PER_TURN_MAX,
 } from '../limits.ts';
@@ -177,7 +178,10 @@ export class Invocations {
   }
 
   close(): void {
-    for (const { cancelTimer } of this.#inFlight.values()) cancelTimer();
+    for (const { cancelTimer, cancelReservation } of this.#inFlight.values()) {
+      cancelTimer();
+      cancelReservation?.();
+    }
     this.#watch.close();
     this.#pieces.close();
   }
@@ -288,17 +292,32 @@ export class Invocations {
     this.#watch.begin(invocation);
   }
 
-  /** Whether a first attempt that would wait for a worker of its own gets a time slice first. */
-  #takeTrial(invocation: Invocation): boolean {
+  /** Whether the attempt needs a worker of its own. Instead of waiting for one, it may get a trial. */
+  #isExpectedLong(invocation: Invocation): boolean {
     const { plan, attempt } = invocation;
-    return (
-      attempt === 1 &&
+    const isLastWorker = this.#fleet.untaken === 1;
+    const isSliceable = this.#placer.isSliceable(plan);
+    // Those that wait must not all begin at once, and nothing would cut off one without a time slice.
+    const isCautious = this.#waiting.has(invocation) || (isLastWorker && !isSliceable);
+    if (!this.#computeHistory.isLong(invocation, isCautious)) return false;
+    const mayBeTried =
+      isLastWorker &&
+      isSliceable &&
       plan.space === undefined &&
-      this.#fleet.untaken === 1 &&
       this.#fleet.load > 0 &&
-      this.#placer.isSliceable(plan) &&
-      this.#computeHistory.takeTrial(invocation)
-    );
+      (attempt === 1 || !this.#placer.mayGrow);
+    return !(mayBeTried && this.#computeHistory.takeTrial(invocation));
+  }
+
+  /** Counts an attempt without a time slice. A long one reserves its workers until it computes. */
+  #hold(invocation: Invocation, workers: readonly WorkerId[]): void {
+    invocation.holds = workers;
+    for (const worker of workers) this.#fleet.hold(worker, invocation);
+    if (!invocation.isLong) return;
+    invocation.cancelReservation = this.#ports.timers.after(LONG_CALL_START_MS, () => {
+      for (const worker of workers) this.#fleet.endReservation(worker, invocation.id);
+      this.beginWaiting();
+    });
   }
 
   /** The workers with an attempt that cannot move, or may soon be unable to, if a long call joins it. */
@@ -312,9 +331,7 @@ export class Invocations {
   /** Places the attempt and starts it; without a worker it waits for one to join. */
   #begin(invocation: Invocation): void {
     const { plan, request } = invocation;
-    const isLong =
-      invocation.wasCutOff ||
-      (this.#computeHistory.isLong(invocation) && !this.#takeTrial(invocation));
+    const isLong = invocation.wasCutOff || this.#isExpectedLong(invocation);
     const isBulk = this.#bulk.isExpected(invocation);
     const isUntried = this.#computeHistory.isUntried(plan);
     invocation.isUntried = isUntried;
@@ -340,10 +357,7 @@ export class Invocations {
     invocation.placedUs = this.#ports.clock.nowUs();
     for (const { executor } of schedule.values()) this.#addLoad(executor, 1);
     if (isBulk) this.#bulk.onPlaced(invocation);
-    if (sliceMs === undefined) {
-      invocation.holds = workers;
-      for (const worker of invocation.holds) this.#fleet.hold(worker, invocation);
-    }
+    if (sliceMs === undefined) this.#hold(invocation, workers);
     if (request.trace) {
       this.#ports.events.emit({
         kind: 'invocation.started',
@@ -552,17 +566,20 @@ export class Invocations {
   /**
    * Ends a time-sliced attempt that computes in many short turns, which no slice cuts off, once it has taken
    * the last worker that the pool may have.
+   * @returns whether it was ended
    */
-  cutOffIfLast({ invocation: id, attempt, function: name }: ComputingCall): void {
-    const invocation = this.#inFlight.get(id);
-    if (invocation?.attempt !== attempt || invocation.plan.space !== undefined) return;
-    if (invocation.sliceMs === undefined || !isUnderWay(invocation)) return;
-    if (this.#fleet.untaken > 0 || this.#placer.mayGrow) return;
-    this.#cutOff(
-      invocation,
-      lostReason(`${name} computes for long: it gets a worker of its own.`),
-      [],
-    );
+  cutOffIfLast(worker: WorkerState, call: ComputingCall): boolean {
+    const invocation = this.#inFlight.get(call.invocation);
+    if (invocation?.attempt !== call.attempt || invocation.plan.space !== undefined) return false;
+    if (invocation.sliceMs === undefined || !isUnderWay(invocation)) return false;
+    if (this.#fleet.untaken > 0 || this.#placer.mayGrow) return false;
+    // The call that began last has the least to lose.
+    if (this.#fleet.workers().some(({ computing }) => (computing?.sinceUs ?? 0) > call.sinceUs))
+      return false;
+    this.#fleet.noteComputing(worker, undefined);
+    const cause = `${call.function} computes for long: it gets a worker of its own.`;
+    this.#cutOff(invocation, lostReason(cause), []);
+    return true;
   }
 
   #cutOff(invocation: Invocation, reason: RestartReason, participants: readonly string[]): void {
@@ -578,6 +595,9 @@ export class Invocations {
     for (const invocation of [...this.#inFlight.values()]) {
       if (invocation.sliceMs === undefined || !isUnderWay(invocation)) continue;
       if (!this.#computeHistory.isLong(invocation)) continue;
+      // In `main`, a call that computes in short turns may keep the worker that it has taken.
+      const isInMain = invocation.plan.space === undefined;
+      if (isInMain && this.#fleet.workers().some(computesFor(invocation))) continue;
       invocation.moves += 1;
       this.#restart(invocation, invocation.plan.space === space ? reason : unnamed, []);
     }
@@ -786,6 +806,7 @@ export class Invocations {
 
   #unload(invocation: Invocation): void {
     const { schedule, holds } = invocation;
+    invocation.cancelReservation?.();
     this.#bulk.onEnded(invocation);
     if (invocation.plan.space !== undefined) this.#spacePlacer?.release(invocation);
     invocation.schedule = NOT_PLACED;
@@ -869,6 +890,7 @@ const openInvocation = (
   sliceMs: undefined,
   wasCutOff: false,
   hasComputed: false,
+  cancelReservation: undefined,
   holds: NO_WORKERS,
   isLong: false,
   isUntried: false,

@@ -1,7 +1,7 @@
 // Who gets the last free worker while long calls run.
 import { startSession } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { SLICE_MS } from '../limits.ts';
+import { LONG_CALL_START_MS, SLICE_MS } from '../limits.ts';
 import { startScheduler } from '../testkit/scheduler-stage.ts';
 
 const FLUSHES = 'cloud.flush()';
@@ -44,7 +44,7 @@ function poolOfTwo(workersMax = 6) {
     computes(invocation, name, worker);
     return worker;
   }
-  return { scheduler, stage, call, computes, succeed, block };
+  return { scheduler, stage, call, computes, succeed, block, started };
 }
 
 test('[POOL9] a call with other arguments than a long one is tried, and its like then run at once', () => {
@@ -112,6 +112,27 @@ test('[POOL4] the end of a long call does not free a worker that the next one ha
   expect(used).not.toContain(worker);
 });
 
+test('[POOL9] a quick call does not let the long calls that wait all begin at once', () => {
+  const { call, succeed, block } = poolOfTwo();
+  block('long', 'work', 5_000);
+  call('short', 'work', 0);
+  for (const n of [1, 2, 3]) call(`waits ${n}`, 'work', 5_000 + n);
+  expect(succeed('short', 'work')).toMatchObject([{ invocation: 'waits 1' }]);
+  call('short again', 'work', 0);
+  expect(succeed('short again', 'work')).toEqual([]);
+});
+
+test('[POOL4] a call that is expected to be long and only waits gives its worker back', () => {
+  const { stage, call, succeed, block, started } = poolOfTwo();
+  block('first', 'loop');
+  stage.advance(500);
+  succeed('first', 'loop');
+  call('waits', 'loop');
+  expect(call('next', 'loop')).toEqual([]);
+  stage.advance(LONG_CALL_START_MS);
+  expect(started()).toMatchObject([{ invocation: 'next' }]);
+});
+
 test.each([
   [2, ['executor.cancel']],
   [3, []],
@@ -120,6 +141,7 @@ test.each([
   (max, sent) => {
     const { stage, call, computes, block } = poolOfTwo(max);
     block('long', 'work');
+    stage.advance(1_000);
     const [sliced] = call('yielding', 'loop');
     computes('yielding', 'loop', sliced!.workers[0]!);
     expect(stage.take('executor.cancel').map(({ type }) => type)).toEqual(sent);

@@ -36,7 +36,7 @@ export interface Placed {
 /** Places one attempt instead of the policy. Returns `undefined` to wait until a worker joins. */
 export type PlaceAttempt = (invocation: InvocationId, attempt: number) => Placed | undefined;
 
-/** What earlier calls say about an invocation. */
+/** The behaviour that earlier calls predict for an invocation. */
 export interface Expectation {
   readonly isLong: boolean;
   readonly isBulk: boolean;

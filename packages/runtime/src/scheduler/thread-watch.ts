@@ -34,7 +34,8 @@ export class ThreadWatch {
     if (state === undefined) return;
     fleet.noteBusy(worker, clock.nowUs());
     if (computing !== undefined) this.#onComputing(state, computing);
-    else if (fleet.noteFree(state, clock.nowUs())) {
+    else if (state.computing !== undefined) {
+      fleet.noteComputing(state, undefined);
       this.#options.invocations.beginWaiting();
       this.#options.onChange();
     }
@@ -70,8 +71,7 @@ export class ThreadWatch {
       onOvertime(state.id, call);
       return;
     }
-    invocations.cutOffIfLast(call);
-    invocations.moveFrom(state);
+    if (!invocations.cutOffIfLast(state, call)) invocations.moveFrom(state);
     // A waiting invocation may have become due for a trial.
     invocations.beginWaiting();
     onChange();
