@@ -29,6 +29,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
 import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { Pieces } from '../turns/pieces.ts';
+import { FlushedWrites } from './flushed-writes.ts';
 import { KeyOrder } from './key-order.ts';
 import type { Call, LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
@@ -41,7 +42,7 @@ const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
 /** A function waits for the put of a longer value, so that a pipeline holds little memory. */
 const PIPELINED_LENGTH_MAX = 64 * 1024;
 
-type Put = Extract<CloudRequest, { type: 'put' }>;
+type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type Reply = (reply: CloudReply) => void;
 type ValuesOf = (found: readonly CapsuleOrAbsent[]) => readonly (EncodedValue | undefined)[];
@@ -100,7 +101,8 @@ export class CloudApi {
   #accept(call: Call, request: CloudRequest, reply: Reply): void {
     const { pipeline } = call;
     if (pipeline === undefined) this.#serve(call, request, reply);
-    else if (request.type === 'put') this.#enqueuePut(call, pipeline, request, reply);
+    else if (request.type === 'put' || request.type === 'delete')
+      this.#enqueue(call, pipeline, request, reply);
     else {
       pipeline.afterPuts(() => {
         // A flush must not commit half of what the function believes it has written.
@@ -212,15 +214,17 @@ export class CloudApi {
     for (const cancels of this.#cancels.values()) for (const cancel of cancels) cancel();
   }
 
-  #enqueuePut(call: Call, pipeline: PutPipeline, put: Put, reply: Reply): void {
-    const { key, value } = put;
+  #enqueue(call: Call, pipeline: PutPipeline, request: Replacement, reply: Reply): void {
+    const { key } = request;
+    const write = operationOf(request);
     const { ports, address } = this.#options;
     ports.transport.send(this.#cache, { type: 'cache.prefetch', from: address, key });
     // A refusal that can be foreseen goes to the put itself, where the function can catch it.
     const mayBeRefused = this.#lastOfOtherKind === key || call.session.writes.has(key);
-    const mustWait = mayBeRefused || pipeline.isFull || value.length > PIPELINED_LENGTH_MAX;
+    const isLarge = write.type === 'put' && write.value.length > PIPELINED_LENGTH_MAX;
+    const mustWait = mayBeRefused || pipeline.isFull || isLarge;
     pipeline.add((next) =>
-      this.#write(call, key, { type: 'put', value }, (answer) => {
+      this.#write(call, key, write, (answer) => {
         if (mustWait) reply(answer);
         next(!mustWait && answer.status === 'refused' ? answer.failure : undefined);
       }),
@@ -228,9 +232,9 @@ export class CloudApi {
     if (!mustWait) reply({ status: 'done' });
   }
 
-  #put(call: Call, { key, value }: Put, reply: Reply): void {
+  #replace(call: Call, request: Replacement, reply: Reply): void {
     const isAlone = call.writesWaiting === 0;
-    this.#write(call, key, { type: 'put', value }, reply);
+    this.#write(call, request.key, operationOf(request), reply);
     // Puts that the function does not await one by one overlap anyway.
     if (!isAlone || call.writesWaiting === 0) return;
     call.waitedPuts += 1;
@@ -267,10 +271,8 @@ export class CloudApi {
         );
         break;
       case 'put':
-        this.#put(call, request, reply);
-        break;
       case 'delete':
-        this.#write(call, request.key, { type: 'delete' }, reply);
+        this.#replace(call, request, reply);
         break;
       case 'merge':
         this.#write(call, request.key, { type: 'merge', operand: request.operand }, reply);
@@ -398,6 +400,7 @@ export class CloudApi {
       const base = call.session;
       this.#sendWrite(call, key, write, trace, ({ session, failure }) => {
         call.writesWaiting -= 1;
+        call.flushedWrites?.noteWritten(key);
         if (this.#joinSession(call, base, session))
           end(() => this.#answerWrite(call, failure, reply));
       });
@@ -437,6 +440,8 @@ export class CloudApi {
     const { invocation, attempt } = call.local;
     const { ports, address } = this.#options;
     const flush = this.#flushes.nextNumber();
+    const flushedWrites = (call.flushedWrites ??= new FlushedWrites(call.session));
+    const session = flushedWrites.withoutFlushed(call.session);
     const message: MessageOf<'scheduler.flush'> = {
       type: 'scheduler.flush',
       invocation,
@@ -444,7 +449,7 @@ export class CloudApi {
       node: call.node,
       from: address,
       flush,
-      session: call.session,
+      session,
     };
     const cancel = (): void => this.#flushes.cancel(flush);
     const cancels = this.#cancelsOf(call).add(cancel);
@@ -453,6 +458,7 @@ export class CloudApi {
       () => ports.transport.send(SCHEDULER, message),
       (failure) => {
         cancels.delete(cancel);
+        if (failure === undefined) flushedWrites.noteDurable(session, call.session);
         reply(doneOr(failure));
       },
       { retryMs: REQUEST_RETRY_MS },
@@ -465,6 +471,9 @@ export class CloudApi {
     return cancels;
   }
 }
+
+const operationOf = (request: Replacement): WriteOperation =>
+  request.type === 'put' ? { type: 'put', value: request.value } : { type: 'delete' };
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };

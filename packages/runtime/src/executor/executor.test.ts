@@ -185,6 +185,15 @@ test('[EXEC8] pipelined puts are answered at once, and take effect before the re
   expect(stage.take('cache.get')).toHaveLength(1);
 });
 
+test('[EXEC8] deletes are pipelined like puts', () => {
+  const { stage, call, replies, write } = pipelinedCall();
+  for (const key of ['a', 'b'])
+    call.request({ type: 'delete', key }, (reply) => replies.push(reply));
+  expect(replies).toHaveLength(2);
+  expect(stage.take('cache.prefetch').map(({ key }) => key)).toEqual(['a', 'b']);
+  expect([write(), write()]).toEqual([['a'], ['b']]);
+});
+
 test('[EXEC8] a function waits when its pipeline is full', () => {
   const { replies, put, write } = pipelinedCall();
   const count = FETCHES_AT_ONCE_MAX + 2;

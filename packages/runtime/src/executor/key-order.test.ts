@@ -1,5 +1,5 @@
 // The order of a call's accesses that the function does not await.
-import { recordWrite, registerOf } from '@stormglass/core';
+import { type Failure, recordWrite, registerOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import type { CloudRequest } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -79,4 +79,36 @@ test('[EXEC10] the waiting writes of a call that has failed are dropped', () => 
   call.finished({ status: 'failed', failure: { type: 'function-error', detail: 'It threw.' } });
   answer(stage.take('cache.write')[0]!);
   expect(stage.take('cache.write')).toEqual([]);
+});
+
+test('[EXEC11] a flush sends the writes that no earlier flush has made durable', () => {
+  const { stage, call } = callThatAsks();
+  let counter = 0;
+  const write = (key: string) => {
+    call.request(put(key), () => undefined);
+    const { request, session } = stage.take('cache.write')[0]!;
+    counter += 1;
+    const made = { ...capsule, writes: [{ ...capsule.writes[0]!, counter }] };
+    const next = recordWrite(session, { key, capsule: made });
+    stage.executor.receive({ type: 'cache.write-result', request, session: next });
+  };
+  const flush = () => {
+    call.request({ type: 'flush' }, () => undefined);
+    const { session, invocation, attempt, node, flush: number } = stage.take('scheduler.flush')[0]!;
+    const flushed = { type: 'executor.flushed', invocation, attempt, node, flush: number } as const;
+    return {
+      keys: [...session.writes.keys()],
+      answer: (failure?: Failure) => stage.executor.receive({ ...flushed, failure }),
+    };
+  };
+  write('a');
+  write('b');
+  const first = flush();
+  write('b');
+  write('c');
+  const second = flush();
+  expect(second.keys).toEqual(['a', 'b', 'c']);
+  first.answer();
+  second.answer({ type: 'storage-full', detail: 'The disk is full.' });
+  expect(flush().keys).toEqual(['b', 'c']);
 });

@@ -33,6 +33,7 @@ import {
 } from '@stormglass/core';
 import type { CpuBudget } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import type { FlushedWrites } from './flushed-writes.ts';
 import type { KeyOrder } from './key-order.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PutPipeline } from './put-pipeline.ts';
@@ -59,7 +60,9 @@ export interface Call {
   writesWaiting: number;
   /** Made at the first write. */
   keyOrder: KeyOrder | undefined;
-  /** Puts that the cache could not answer at once. At `WAITED_PUTS_MAX` the call gets a pipeline. */
+  /** Made at the first flush. */
+  flushedWrites: FlushedWrites | undefined;
+  /** Puts and deletes that the cache could not answer at once. At `WAITED_PUTS_MAX` they get a pipeline. */
   waitedPuts: number;
   pipeline: PutPipeline | undefined;
   /** Keys and bytes accessed so far, as a fraction of the bulk threshold. */

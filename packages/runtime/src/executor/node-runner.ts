@@ -220,6 +220,7 @@ export class NodeRunner {
       readGroup: 0,
       writesWaiting: 0,
       keyOrder: undefined,
+      flushedWrites: undefined,
       waitedPuts: 0,
       pipeline: undefined,
       bulkShare: 0,

@@ -31,7 +31,7 @@ import type { WriteCondition } from '../protocol/to-storage.ts';
 import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
 import type { Pieces } from '../turns/pieces.ts';
 import { needsParts, partsOfWrites } from '../turns/write-parts.ts';
-import type { Invocation } from './invocation.ts';
+import type { FlushedWrite, Invocation } from './invocation.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -191,7 +191,9 @@ export class Commits {
    */
   notifyStopped(invocation: Invocation, caches: readonly CacheId[]): void {
     const { ports, writesPerPartMax } = this.#options;
-    const flushed = [...(invocation.flushed?.values() ?? [])].flatMap(({ writes }) => [...writes]);
+    const flushed = [...(invocation.flushed?.values() ?? [])].flatMap((ofNode) =>
+      Array.from(ofNode, ([key, { capsule }]) => [key, capsule] as const),
+    );
     const isUncertain =
       invocation.flushes?.values().some(({ status }) => status === 'pending') === true ||
       needsParts(flushed, writesPerPartMax);
@@ -200,7 +202,7 @@ export class Commits {
   }
 
   /**
-   * `cloud.flush()`: commits the session's writes so far. A retried flush is committed once and answered
+   * `cloud.flush()`: commits the writes that the call has not flushed yet. A retried flush is committed once and answered
    * again.
    */
   flush(invocation: Invocation, message: MessageOf<'scheduler.flush'>): void {
@@ -219,13 +221,11 @@ export class Commits {
     flushes.set(id, { status: 'pending' });
     const committed = writesToCommit(session);
     this.#send(this.#nextCommit(invocation, committed), ({ failure }) => {
-      const { attempt, node, flush: number } = message;
+      const { attempt } = message;
       const end = (): void => {
         if (invocation.attempt === attempt) {
           flushes.set(id, { status: 'done', failure });
-          const flushed = (invocation.flushed ??= new Map());
-          const isLast = failure === undefined && number > (flushed.get(node)?.number ?? 0);
-          if (isLast) flushed.set(node, { number, writes: committed });
+          if (failure === undefined) noteFlushed(invocation, message, committed);
         }
         this.#replyToFlush(message, failure);
       };
@@ -399,6 +399,19 @@ function* writesToCommitSteps(
     yield;
   }
   return all;
+}
+
+function noteFlushed(
+  invocation: Invocation,
+  { node, flush }: MessageOf<'scheduler.flush'>,
+  committed: WritesByKey,
+): void {
+  invocation.flushed ??= new Map();
+  const ofNode = invocation.flushed.get(node) ?? new Map<Key, FlushedWrite>();
+  invocation.flushed.set(node, ofNode);
+  for (const [key, capsule] of committed) {
+    if (flush > (ofNode.get(key)?.flush ?? 0)) ofNode.set(key, { flush, capsule });
+  }
 }
 
 /** After this many attempts a delete is unconditional; otherwise a busy key could never be deleted. */

@@ -84,8 +84,8 @@ export interface Invocation {
   commits: number;
   /** This attempt's flushes, by node and flush number. */
   flushes: Map<string, Flush> | undefined;
-  /** The last durable flush of each node in this attempt. It includes the node's earlier flushes. */
-  flushed: Map<NodeId, DurableFlush> | undefined;
+  /** By node and key, the last write that this attempt has made durable by a flush. */
+  flushed: Map<NodeId, Map<Key, FlushedWrite>> | undefined;
   /** Replies to the latest probe. */
   progress: Map<ExecutorId, MessageOf<'scheduler.progress'>> | undefined;
   /** The attempt that the latest probe was about. */
@@ -94,9 +94,10 @@ export interface Invocation {
   previousProgress: string | undefined;
 }
 
-interface DurableFlush {
-  readonly number: number;
-  readonly writes: ReadonlyMap<Key, Capsule>;
+export interface FlushedWrite {
+  /** The number of the flush. */
+  readonly flush: number;
+  readonly capsule: Capsule;
 }
 
 export type Flush =

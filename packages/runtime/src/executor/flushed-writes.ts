@@ -1,0 +1,35 @@
+/**
+ * Tracks which writes of a call are durable, so that a flush sends only the others. The session keeps all
+ * of them, for its reads and for the final commit.
+ */
+import type { Capsule, Key, Session } from '@stormglass/core';
+
+export class FlushedWrites {
+  /** The keys whose latest write is not known to be durable. */
+  readonly #unflushed: Set<Key>;
+
+  constructor({ writes }: Session) {
+    this.#unflushed = new Set(writes.keys());
+  }
+
+  noteWritten(key: Key): void {
+    this.#unflushed.add(key);
+  }
+
+  /** The session for a flush. It includes the writes of earlier flushes that have no answer yet. */
+  withoutFlushed(session: Session): Session {
+    const writes = new Map<Key, Capsule>();
+    for (const key of this.#unflushed) {
+      const capsule = session.writes.get(key);
+      if (capsule !== undefined) writes.set(key, capsule);
+    }
+    return { ...session, writes };
+  }
+
+  /** @param current the call's session, which may have written some of the keys again */
+  noteDurable(flushed: Session, current: Session): void {
+    for (const [key, capsule] of flushed.writes) {
+      if (current.writes.get(key) === capsule) this.#unflushed.delete(key);
+    }
+  }
+}
