@@ -14,7 +14,7 @@ import { workerRowsOf } from './worker-rows.ts';
 import styles from './ClusterStrip.module.css';
 
 /** More workers than this may not fit into one row. */
-const ROOMY_WORKERS_MAX = 3;
+const ROOMY_WORKERS_MAX = 2;
 
 export function ClusterStrip() {
   const backend = useBackend();

@@ -1,6 +1,6 @@
 /**
  * Polls the cluster's status while the page is visible and connected: every few seconds, and at most once a
- * second when the stream reports activity.
+ * second when the stream reports activity or a call computes.
  */
 import { getCluster, isCurrent } from '@stormglass/client';
 import type { ClusterStatus, Problem } from '@stormglass/contract';
@@ -27,16 +27,25 @@ export const useCluster = <T>(select: (state: ClusterState) => T): T =>
 const RELOAD_INTERVAL_MS = 1_000;
 const IDLE_INTERVAL_MS = 4_000;
 
-async function load(backend: Backend): Promise<void> {
-  if (document.visibilityState === 'hidden' || !isCurrent(backend.connection.getState())) return;
+/** Resolves with the new status, if there is one. */
+async function load(backend: Backend): Promise<ClusterStatus | undefined> {
+  if (document.visibilityState === 'hidden' || !isCurrent(backend.connection.getState()))
+    return undefined;
   const response = await getCluster(backend);
   if (response.ok) clusterStoreOf(backend).setState({ status: response.value, problem: undefined });
   else clusterStoreOf(backend).setState({ problem: response.problem });
+  return response.ok ? response.value : undefined;
 }
 
 /** Follows the cluster until the returned function is called. */
 export function watchCluster(backend: Backend): () => void {
-  const loadSoon = throttle(RELOAD_INTERVAL_MS, () => void load(backend));
+  let isWatching = true;
+  const reload = async (): Promise<void> => {
+    const status = await load(backend);
+    // A call that blocks its thread causes no events, and its time is shown.
+    if (isWatching && status?.workers.some(({ thread }) => thread !== 'free') === true) loadSoon();
+  };
+  const loadSoon = throttle(RELOAD_INTERVAL_MS, () => void reload());
   loadSoon();
   const timer = setInterval(loadSoon, IDLE_INTERVAL_MS);
   const stops = [
@@ -49,6 +58,7 @@ export function watchCluster(backend: Backend): () => void {
   ];
   document.addEventListener('visibilitychange', loadSoon);
   return () => {
+    isWatching = false;
     clearInterval(timer);
     document.removeEventListener('visibilitychange', loadSoon);
     for (const stop of stops) stop();

@@ -5,7 +5,8 @@ const FILES = "There are no files here. Keep it in a key: cloud.get('template').
 const PAGE = 'This runs on a server, where there is no page. Return what the page should show.';
 const STORAGE = 'Use cloud.put and cloud.get: they last, too.';
 const MODULES = 'A function has no modules to load: put everything it needs into its own source.';
-const NETWORK = 'Functions cannot ask other servers yet.';
+const NETWORK =
+  'Functions cannot ask other servers yet. Pass what they need as an argument, or put it into a key.';
 const HTTP = 'A function takes its arguments and returns its result as plain values.';
 const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = 'cloud has get, siblings, put, merge, delete, flush, sleep, send, recv and log.';
