@@ -3,7 +3,12 @@
  * (HydroCache, COPS).
  */
 import type { Key, WriterId } from '../base/ids.ts';
-import { copyOfMap, entriesToJoin, writableMap } from '../collections/grown-map.ts';
+import {
+  copyOfMap,
+  entriesToJoin,
+  SHARED_SIZE_MIN,
+  writableMap,
+} from '../collections/grown-map.ts';
 import { covers, EMPTY_CLOCK, growClock, joinClocks, type VectorClock } from './vector-clock.ts';
 
 export type Dependencies = ReadonlyMap<Key, VectorClock>;
@@ -58,8 +63,40 @@ function joinInto(a: Dependencies, b: Dependencies, inPlace: boolean): Dependenc
   return grown ?? a;
 }
 
-/** The join of all the sets, in one pass over their entries. */
+/**
+ * The join of all the sets. A few large sets yield the same object each time, because every key that the
+ * same commits wrote joins the same sets, and callers skip a set that they have already processed.
+ */
 export function joinAllDependencies(all: readonly Dependencies[]): Dependencies {
+  if (!all.some(isLarge)) return joinInOnePass(all);
+  const sets = [...new Set(all)].filter(({ size }) => size > 0);
+  const isMemoized = sets.length > 1 && sets.length <= MEMOIZED_SETS_MAX && sets.every(isLarge);
+  if (!isMemoized) return joinInOnePass(sets);
+  const memo = sets.reduce(memoAfter, memoizedJoins);
+  memo.join ??= joinInOnePass(sets);
+  return memo.join;
+}
+
+const isLarge = ({ size }: Dependencies): boolean => size >= SHARED_SIZE_MIN;
+
+/** Longer lists belong to hot keys, whose siblings change too often for a join to be used again. */
+const MEMOIZED_SETS_MAX = 8;
+
+/** A node in a trie of lists of sets. The keys are weak, so a join lives only as long as all its sets. */
+interface JoinMemo {
+  readonly next: WeakMap<Dependencies, JoinMemo>;
+  join?: Dependencies;
+}
+
+const memoizedJoins: JoinMemo = { next: new WeakMap() };
+
+function memoAfter({ next }: JoinMemo, set: Dependencies): JoinMemo {
+  const memo = next.get(set) ?? { next: new WeakMap() };
+  next.set(set, memo);
+  return memo;
+}
+
+function joinInOnePass(all: readonly Dependencies[]): Dependencies {
   let first = NO_DEPENDENCIES;
   let joined: Map<Key, VectorClock> | undefined;
   /** The clocks in `joined` that this call created, and may therefore mutate. */

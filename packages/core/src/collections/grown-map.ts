@@ -4,7 +4,8 @@
  *
  * Maps derived from one another are numbered views of one store. An entry is visible to the view that set
  * it and to later views. Only the newest view can extend the store. A map derived from an older view, as
- * when requests of one session overlap, starts a new store layered on top of that view.
+ * when requests of one session overlap, starts a new store layered on top of that view. So does a map
+ * derived from a plain `Map`, such as one that came over a link.
  */
 import { assert } from '../base/assert.ts';
 
@@ -21,8 +22,8 @@ interface SharedStore<K, V> {
   /** The keys that were set, in order. */
   readonly changes: K[];
   newest: number;
-  /** The underlying view, which supplies the entries that `cells` lacks. */
-  readonly below: GrownMap<K, V> | undefined;
+  /** The underlying view or plain map, which supplies the entries that `cells` lacks. */
+  readonly below: ReadonlyMap<K, V> | undefined;
   /** How many stores are below. */
   readonly depth: number;
 }
@@ -47,7 +48,7 @@ export class GrownMap<K, V> extends Map<K, V> {
   constructor(from: ReadonlyMap<K, V>) {
     super();
     this.#size = from.size;
-    this.#store = from instanceof GrownMap ? from.#storeToGrow() : storeOf(from);
+    this.#store = from instanceof GrownMap ? from.#storeToGrow() : storeAbove(from, 0);
     this.#number = this.#store.newest;
     this.#end = this.#store.changes.length;
   }
@@ -128,12 +129,14 @@ export class GrownMap<K, V> extends Map<K, V> {
    * entry may be yielded twice.
    */
   *entriesBeyond(other: ReadonlyMap<K, V>): Generator<[K, V], undefined> {
-    if (!(other instanceof GrownMap)) return yield* this.entries();
+    const isGrown = other instanceof GrownMap;
+    if (!isGrown && !this.hasGrownFrom(other)) return yield* this.entries();
     const { changes, below } = this.#store;
-    const common = other.#viewIn(this.#store);
+    const common = isGrown ? other.#viewIn(this.#store) : undefined;
     if (common === undefined) {
-      if (below === undefined) return yield* this.entries();
-      yield* below.entriesBeyond(other);
+      if (below instanceof GrownMap) yield* below.entriesBeyond(other);
+      else if (below === undefined || (isGrown && !other.hasGrownFrom(below)))
+        return yield* this.entries();
     }
     for (let index = common === undefined ? 0 : common.#end; index < this.#end; index += 1) {
       const key = changes[index];
@@ -141,6 +144,12 @@ export class GrownMap<K, V> extends Map<K, V> {
       if (key !== undefined && cell !== undefined) yield [key, cell.value];
     }
     return undefined;
+  }
+
+  /** Whether the plain map `origin` is this map's lowest layer. */
+  hasGrownFrom(origin: ReadonlyMap<K, V>): boolean {
+    const { below } = this.#store;
+    return below instanceof GrownMap ? below.hasGrownFrom(origin) : below === origin;
   }
 
   /** The `count` entries set last, oldest first; fewer if the top store has too few changes. */
@@ -169,7 +178,7 @@ export class GrownMap<K, V> extends Map<K, V> {
   #viewIn(store: SharedStore<K, V>): GrownMap<K, V> | undefined {
     const { below } = this.#store;
     if (this.#store === store) return this;
-    return below === undefined ? undefined : below.#viewIn(store);
+    return below instanceof GrownMap ? below.#viewIn(store) : undefined;
   }
 
   #storeToGrow(): SharedStore<K, V> {
@@ -180,8 +189,7 @@ export class GrownMap<K, V> extends Map<K, V> {
       return store;
     }
     const isOverlaid = store.newest !== this.#number && store.depth < DEPTH_MAX;
-    if (!isOverlaid) return storeOf(this);
-    return { cells: new Map(), changes: [], newest: 0, below: this, depth: store.depth + 1 };
+    return isOverlaid ? storeAbove(this, store.depth + 1) : storeOf(this);
   }
 
   #seen(newest: Cell<V> | undefined): Cell<V> | undefined {
@@ -189,6 +197,10 @@ export class GrownMap<K, V> extends Map<K, V> {
     while (cell !== undefined && cell.since > this.#number) cell = cell.older;
     return cell;
   }
+}
+
+function storeAbove<K, V>(below: ReadonlyMap<K, V>, depth: number): SharedStore<K, V> {
+  return { cells: new Map(), changes: [], newest: 0, below, depth };
 }
 
 function storeOf<K, V>(entries: ReadonlyMap<K, V>): SharedStore<K, V> {
@@ -201,13 +213,24 @@ function storeOf<K, V>(entries: ReadonlyMap<K, V>): SharedStore<K, V> {
 Object.defineProperty(GrownMap.prototype, 'constructor', { value: Map });
 
 /** Smaller maps are as fast to copy as to share. */
-const SHARED_SIZE_MIN = 64;
+export const SHARED_SIZE_MIN = 64;
 
-/** A map to add entries to: a cheap copy, or with `inPlace` the map itself, which must not be shared. */
+/**
+ * A map to add entries to: a cheap copy, after which `map` must not change, or with `inPlace` the map
+ * itself, which must not be shared.
+ */
 export const writableMap = <K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map<K, V> => {
   if (inPlace && map instanceof Map) return map;
   return map.size < SHARED_SIZE_MIN ? copyOfMap(map) : new GrownMap(map);
 };
+
+/**
+ * A {@link writableMap} that does not descend from a plain `map`. Joins take a map to cover those that it has
+ * grown from, which is wrong if the caller may lower a value.
+ */
+export function detachedWritableMap<K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map<K, V> {
+  return writableMap(inPlace || map instanceof GrownMap ? map : copyOfMap(map), inPlace);
+}
 
 /** The entries of `added` that a join into `map` must visit. Entries that both share are skipped. */
 export const entriesToJoin = <K, V>(
@@ -215,8 +238,15 @@ export const entriesToJoin = <K, V>(
   added: ReadonlyMap<K, V>,
 ): Iterable<readonly [K, V]> => {
   if (added === map) return [];
-  return added instanceof GrownMap ? added.entriesBeyond(map) : added;
+  if (added instanceof GrownMap) return added.entriesBeyond(map);
+  return map instanceof GrownMap && map.hasGrownFrom(added) ? [] : added;
 };
+
+/** A superset of the keys whose entries differ between two maps. A key may be yielded more than once. */
+export function* unsharedKeys<K, V>(a: ReadonlyMap<K, V>, b: ReadonlyMap<K, V>): Generator<K> {
+  for (const [key] of entriesToJoin(a, b)) yield key;
+  for (const [key] of entriesToJoin(b, a)) yield key;
+}
 
 /** The last `count` entries at most. For a `GrownMap` this usually avoids visiting the others. */
 export function lastEntries<K, V>(map: ReadonlyMap<K, V>, count: number): ReadonlyMap<K, V> {
