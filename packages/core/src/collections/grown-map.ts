@@ -217,20 +217,12 @@ export const SHARED_SIZE_MIN = 64;
 
 /**
  * A map to add entries to: a cheap copy, after which `map` must not change, or with `inPlace` the map
- * itself, which must not be shared.
+ * itself, which must not be shared. Joins take the copy to cover `map`, so no value may be lowered in it.
  */
 export const writableMap = <K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map<K, V> => {
   if (inPlace && map instanceof Map) return map;
   return map.size < SHARED_SIZE_MIN ? copyOfMap(map) : new GrownMap(map);
 };
-
-/**
- * A {@link writableMap} that does not descend from a plain `map`. Joins take a map to cover those that it has
- * grown from, which is wrong if the caller may lower a value.
- */
-export function detachedWritableMap<K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map<K, V> {
-  return writableMap(inPlace || map instanceof GrownMap ? map : copyOfMap(map), inPlace);
-}
 
 /** The entries of `added` that a join into `map` must visit. Entries that both share are skipped. */
 export const entriesToJoin = <K, V>(

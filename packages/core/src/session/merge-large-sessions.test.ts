@@ -9,7 +9,6 @@ import {
 } from '../clock/dependencies.ts';
 import { clockOf, joinAllClocks } from '../clock/vector-clock.ts';
 import { GrownMap, unsharedKeys } from '../collections/grown-map.ts';
-import { writableMap } from '../index.ts';
 import { registerOf } from '../lattice/register-capsule.ts';
 import { mergeSessions } from './merge-sessions.ts';
 import { recordRead, startSession } from './session-steps.ts';
@@ -65,12 +64,6 @@ test('[DEP3] every key in which two maps differ is among their unshared keys', (
     }),
     RUNS,
   );
-});
-
-test('[DEP1] a clock that was lowered in a copy of a plain set is raised again by a join', () => {
-  const original = new Map(allAt('a')).set('k0', clockOf([['a', 9]]));
-  const lowered = writableMap(original, false).set('k0', clockOf([['a', 5]]));
-  expect(joinDependencies(lowered, original).get('k0')).toEqual(clockOf([['a', 9]]));
 });
 
 function afterRead(session: Session, key: string, counter: number, closure: Dependencies): Session {

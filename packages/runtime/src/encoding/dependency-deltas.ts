@@ -2,7 +2,13 @@
  * Delta encoding for the dependencies of a list of writes. A session's writes depend on all its earlier
  * writes, so full dependency maps would grow with the square of their number.
  */
-import { type Dependencies, type Key, type VectorClock, writableMap } from '@stormglass/core';
+import {
+  covers,
+  type Dependencies,
+  type Key,
+  type VectorClock,
+  writableMap,
+} from '@stormglass/core';
 
 /** The dependencies of one write, relative to the map accumulated from the earlier deltas. */
 export interface DependencyDelta {
@@ -78,11 +84,20 @@ export class DependencyDeltaDecoder {
   }
 
   #next({ isWhole, without, added }: DependencyDelta): Dependencies {
-    this.#accumulated = isWhole ? new Map() : writableMap(this.#accumulated, false);
+    this.#accumulated = isWhole ? new Map() : this.#copyFor(added);
     for (const [key, clock] of added) this.#accumulated.set(key, clock);
     if (without.length === 0) return this.#accumulated;
     const depends = new Map(this.#accumulated);
     for (const key of without) depends.delete(key);
     return depends;
+  }
+
+  /** A map that shares its entries with an earlier one is taken to cover it, which a lower clock does not. */
+  #copyFor(added: Dependencies): Map<Key, VectorClock> {
+    const before = this.#accumulated;
+    const isGrowth = added
+      .entries()
+      .every(([key, clock]) => covers(clock, before.get(key) ?? clock));
+    return isGrowth ? writableMap(before, false) : new Map(before);
   }
 }

@@ -5,6 +5,7 @@ import {
   type Dependencies,
   EMPTY_CLOCK,
   isMismatch,
+  joinDependencies,
   recordWrite,
   registerOf,
   startSession,
@@ -39,6 +40,16 @@ test('[WIRE4] dependency deltas decode to the original maps, in order', () => {
     }),
     { numRuns: 500 },
   );
+});
+
+test('[WIRE4] the join of decoded maps has the higher clock, also where a later one is lower', () => {
+  const others = Array.from({ length: 70 }, (_, n) => [`k${n}`, new Map([['w', 1]])] as const);
+  const [encoder, decoder] = [new DependencyDeltaEncoder(), new DependencyDeltaDecoder()];
+  const [first, second, third] = [9, 5, 2].map((count) =>
+    decoder.next(encoder.next(new Map([...others, ['k', new Map([['w', count]])]]))),
+  );
+  expect(joinDependencies(second!, first!).get('k')?.get('w')).toBe(9);
+  expect(joinDependencies(third!, second!).get('k')?.get('w')).toBe(5);
 });
 
 /** A session that puts so many keys, each after it has read it, and merges into one in between. */
