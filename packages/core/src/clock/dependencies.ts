@@ -42,11 +42,16 @@ export function joinDependencies(a: Dependencies, b: Dependencies, inPlace = fal
   const known = lastJoins.get(a);
   if (known?.other === b) return known.join;
   const join = joinInto(a, b, false);
+  if (isLarge(a)) largeJoins += 1;
+  if (largeJoins > LARGE_JOINS_MAX) [lastJoins, largeJoins] = [new WeakMap(), 0];
   lastJoins.set(a, { other: b, join });
   return join;
 }
 
-const lastJoins = new WeakMap<
+/** A set keeps its join alive, and that one the next. So the memo is dropped after this many large ones. */
+const LARGE_JOINS_MAX = 256;
+let largeJoins = 0;
+let lastJoins = new WeakMap<
   Dependencies,
   { readonly other: Dependencies; readonly join: Dependencies }
 >();

@@ -1,12 +1,7 @@
 // Joins that skip shared entries or use a memo give the results of the plain computation.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  addDependency,
-  type Dependencies,
-  joinAllDependencies,
-  joinDependencies,
-} from '../clock/dependencies.ts';
+import { addDependency, type Dependencies, joinAllDependencies } from '../clock/dependencies.ts';
 import { clockOf, joinAllClocks } from '../clock/vector-clock.ts';
 import { GrownMap, unsharedKeys } from '../collections/grown-map.ts';
 import { registerOf } from '../lattice/register-capsule.ts';

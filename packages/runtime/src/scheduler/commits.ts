@@ -190,14 +190,11 @@ export class Commits {
    * lost: a cache reuses a writer id only if it knows which of that id's writes are durable.
    */
   notifyStopped(invocation: Invocation, caches: readonly CacheId[]): void {
-    const { ports, writesPerPartMax } = this.#options;
-    const flushed = [...(invocation.flushed?.values() ?? [])].flatMap((ofNode) =>
-      Array.from(ofNode, ([key, { capsule }]) => [key, capsule] as const),
-    );
+    const { ports } = this.#options;
     const isUncertain =
       invocation.flushes?.values().some(({ status }) => status === 'pending') === true ||
-      needsParts(flushed, writesPerPartMax);
-    const committed = isUncertain ? [] : flushed;
+      invocation.flushed === 'many';
+    const committed = isUncertain ? [] : flushedWritesOf(invocation);
     sendFinish(invocation, { caches, committed, final: true, isUncertain }, ports);
   }
 
@@ -225,7 +222,7 @@ export class Commits {
       const end = (): void => {
         if (invocation.attempt === attempt) {
           flushes.set(id, { status: 'done', failure });
-          if (failure === undefined) noteFlushed(invocation, message, committed);
+          if (failure === undefined) this.#noteFlushed(invocation, message, committed);
         }
         this.#replyToFlush(message, failure);
       };
@@ -233,6 +230,22 @@ export class Commits {
       if (failure === undefined) this.notifyCaches(invocation, notice, end);
       else end();
     });
+  }
+
+  #noteFlushed(
+    invocation: Invocation,
+    { node, flush }: MessageOf<'scheduler.flush'>,
+    committed: WritesByKey,
+  ): void {
+    if (invocation.flushed === 'many') return;
+    invocation.flushed ??= new Map();
+    const ofNode = invocation.flushed.get(node) ?? new Map<Key, FlushedWrite>();
+    invocation.flushed.set(node, ofNode);
+    for (const [key, capsule] of committed) {
+      if (flush > (ofNode.get(key)?.flush ?? 0)) ofNode.set(key, { flush, capsule });
+    }
+    if (needsParts(flushedWritesOf(invocation), this.#options.writesPerPartMax))
+      invocation.flushed = 'many';
   }
 
   #replyToFlush(message: MessageOf<'scheduler.flush'>, failure: Failure | undefined): void {
@@ -401,18 +414,12 @@ function* writesToCommitSteps(
   return all;
 }
 
-function noteFlushed(
-  invocation: Invocation,
-  { node, flush }: MessageOf<'scheduler.flush'>,
-  committed: WritesByKey,
-): void {
-  invocation.flushed ??= new Map();
-  const ofNode = invocation.flushed.get(node) ?? new Map<Key, FlushedWrite>();
-  invocation.flushed.set(node, ofNode);
-  for (const [key, capsule] of committed) {
-    if (flush > (ofNode.get(key)?.flush ?? 0)) ofNode.set(key, { flush, capsule });
-  }
-}
+const flushedWritesOf = ({ flushed }: Invocation): [Key, Capsule][] =>
+  flushed === undefined || flushed === 'many'
+    ? []
+    : [...flushed.values()].flatMap((ofNode) =>
+        Array.from(ofNode, ([key, { capsule }]): [Key, Capsule] => [key, capsule]),
+      );
 
 /** After this many attempts a delete is unconditional; otherwise a busy key could never be deleted. */
 const CONDITIONAL_ATTEMPTS_MAX = 5;

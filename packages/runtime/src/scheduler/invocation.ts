@@ -84,8 +84,11 @@ export interface Invocation {
   commits: number;
   /** This attempt's flushes, by node and flush number. */
   flushes: Map<string, Flush> | undefined;
-  /** By node and key, the last write that this attempt has made durable by a flush. */
-  flushed: Map<NodeId, Map<Key, FlushedWrite>> | undefined;
+  /**
+   * By node and key, the last write that this attempt has made durable by a flush. `many` once
+   * they no longer fit into one message.
+   */
+  flushed: Map<NodeId, Map<Key, FlushedWrite>> | 'many' | undefined;
   /** Replies to the latest probe. */
   progress: Map<ExecutorId, MessageOf<'scheduler.progress'>> | undefined;
   /** The attempt that the latest probe was about. */

@@ -569,17 +569,26 @@ export class Invocations {
    * @returns whether it was ended
    */
   cutOffIfLast(worker: WorkerState, call: ComputingCall): boolean {
-    const invocation = this.#inFlight.get(call.invocation);
-    if (invocation?.attempt !== call.attempt || invocation.plan.space !== undefined) return false;
-    if (invocation.sliceMs === undefined || !isUnderWay(invocation)) return false;
-    if (this.#fleet.untaken > 0 || this.#placer.mayGrow) return false;
+    const invocation = this.#slicedOf(call);
+    if (invocation === undefined || this.#fleet.untaken > 0 || this.#placer.mayGrow) return false;
     // The call that began last has the least to lose.
-    if (this.#fleet.workers().some(({ computing }) => (computing?.sinceUs ?? 0) > call.sinceUs))
-      return false;
+    const isLater = ({ computing }: WorkerState): boolean =>
+      computing !== undefined &&
+      computing.sinceUs > call.sinceUs &&
+      this.#slicedOf(computing) !== undefined;
+    if (this.#fleet.workers().some(isLater)) return false;
     this.#fleet.noteComputing(worker, undefined);
     const cause = `${call.function} computes for long: it gets a worker of its own.`;
     this.#cutOff(invocation, lostReason(cause), []);
     return true;
+  }
+
+  /** The call's invocation, if it is in `main` and that attempt runs with a time slice. */
+  #slicedOf(call: ComputingCall): Invocation | undefined {
+    const invocation = this.#inFlight.get(call.invocation);
+    if (invocation?.attempt !== call.attempt || invocation.plan.space !== undefined)
+      return undefined;
+    return invocation.sliceMs !== undefined && isUnderWay(invocation) ? invocation : undefined;
   }
 
   #cutOff(invocation: Invocation, reason: RestartReason, participants: readonly string[]): void {

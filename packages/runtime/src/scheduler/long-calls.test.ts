@@ -133,6 +133,24 @@ test('[POOL4] a call that is expected to be long and only waits gives its worker
   expect(started()).toMatchObject([{ invocation: 'next' }]);
 });
 
+test('[POOL4] a loop that yields gives way also to a later call that has no time slice', () => {
+  const { scheduler, stage, call, computes } = poolOfTwo(2);
+  const [unsliced] = call('sleeps first', 'work');
+  const [sliced] = call('yielding', 'loop');
+  stage.advance(2_000);
+  computes('sleeps first', 'work', unsliced!.workers[0]!);
+  stage.take('executor.cancel');
+  const computing = {
+    invocation: 'yielding',
+    attempt: 1,
+    node: 'loop',
+    function: 'loop',
+    forMs: 2_000,
+  };
+  scheduler.receive({ type: 'scheduler.busy', worker: sliced!.workers[0]!, computing });
+  expect(stage.take('executor.cancel')).toMatchObject([{ invocation: 'yielding' }]);
+});
+
 test.each([
   [2, ['executor.cancel']],
   [3, []],
