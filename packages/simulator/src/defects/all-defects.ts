@@ -2,6 +2,7 @@
  * Every defect that the simulation has to find.
  */
 import type { Defect } from './defect.ts';
+import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { sessionDefects } from './session-defects.ts';
 import { startDefects } from './start-defects.ts';
@@ -14,4 +15,5 @@ export const allDefects: readonly Defect[] = [
   ...storeDefects,
   ...startDefects,
   ...valueDefects,
+  ...putDefects,
 ];

@@ -1,5 +1,5 @@
 /**
- * Defects in the value returned from a correct version, and in what a put replaces.
+ * Defects in the value returned from a correct version.
  */
 import {
   type CapsuleOrAbsent,
@@ -10,7 +10,6 @@ import {
   valueOf,
 } from '@stormglass/core';
 import { type Defect, withDecisions } from './defect.ts';
-import { recordParticipantsOnly } from './session-defects.ts';
 
 /** Only one of the session's own writes counts, so one branch's delete hides another's put. */
 function lastWriteAlone(
@@ -70,12 +69,5 @@ export const valueDefects: readonly Defect[] = [
     level: 'multi-key-causal',
     isRare: true,
     plant: withDecisions({ valueFor: forgottenDelete }),
-  },
-  {
-    name: 'blind-puts',
-    source: 'CACHE11',
-    what: 'a put stands beside what its session has read',
-    level: 'single-key-causal',
-    plant: withDecisions({ recordRead: recordParticipantsOnly }),
   },
 ];

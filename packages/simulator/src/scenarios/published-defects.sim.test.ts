@@ -372,6 +372,44 @@ const rows: readonly DefectInScenario[] = [
     corrected: [['new', 'other']],
     defective: [['new']],
   },
+  {
+    defect: 'piling-puts',
+    level: 'causal',
+    schedule: `
+      u0@C1 put k=old
+      u1@C2 put k=new
+      r@C3 all k`,
+    seen: saw('r', 'k'),
+    corrected: [['new']],
+    defective: [['new', 'old']],
+  },
+  {
+    defect: 'local-puts',
+    level: 'causal',
+    schedule: `
+      u0@C1 put k=old
+      d.f@C1 get k
+      d.g@C2 put k=new
+      r@C3 all k`,
+    seen: saw('r', 'k'),
+    corrected: [['new']],
+    defective: [['new', 'old']],
+  },
+  {
+    defect: 'forgotten-writers',
+    level: 'causal',
+    schedule: `
+      u0@C1 put k=first
+      warm C1:k
+      hold store>C1
+      u1@C2 put k=second
+      u2@C2 put k=third
+      d.f@C2 get k
+      d.g@C1 all k`,
+    seen: (outcome) => outcome.saw('d', 'k').at(-1),
+    corrected: ['third'],
+    defective: ['first', 'third'],
+  },
 ];
 
 test('every defect has a schedule, or a reason', () => {
