@@ -27,7 +27,7 @@ const restarted = (capsule: RegisterCapsule, start = 2) =>
   afterRestart(capsule, start) as RegisterCapsule;
 const valuesOf = ({ writes }: RegisterCapsule) => writes.map(({ value }) => value);
 
-test('very many siblings stay in their order under one writer, and one put replaces them', () => {
+test('[CR13] very many siblings stay in their order under one writer, and one put replaces them', () => {
   const before = siblings(300);
   const after = restarted(before);
   expect(versionOf(after).size).toBe(1);
@@ -37,12 +37,12 @@ test('very many siblings stay in their order under one writer, and one put repla
   expect(versionOf(replaced).size).toBe(2);
 });
 
-test('fewer siblings keep their dots, which session tokens name', () => {
+test('[CR13] fewer siblings keep their dots, which session tokens name', () => {
   const before = siblings(SIBLING_WRITERS_KEPT_MAX);
   expect(restarted(before)).toEqual(before);
 });
 
-test('a put that saw renamed siblings replaces just those, also after further restarts', () => {
+test('[CR13] a put that saw renamed siblings replaces just those, also after further restarts', () => {
   const seen = versionOf(restarted(siblings(100)));
   const later = siblings(100, 100);
   const after = restarted(joinRegisters(restarted(siblings(100), 3), later), 4);
