@@ -7,9 +7,9 @@ import {
   hybridTimeText,
   sentenceWithTimes,
   shortHybridTimeText,
-  shortVersionText,
   significantEntries,
 } from './clock-entries.ts';
+import { shortVersionText } from './short-version-text.ts';
 
 const at = (hours: number, minutes: number, seconds: number, ms: number, logical = 0) =>
   new Date(2026, 10, 23, hours, minutes, seconds, ms).getTime() * 4_096 + logical;

@@ -209,17 +209,3 @@ export function shortCountText(count: number): string {
   const incarnation = Math.floor(count / COUNTS_PER_INCARNATION);
   return `${incarnation > 1 ? `${incarnation}.` : ''}${count % COUNTS_PER_INCARNATION}`;
 }
-
-/** `w1·2 w2·1`, two writers at most; the time of the write where no writer has a count. */
-export function shortVersionText(version: VersionVector): string {
-  const entries = clockEntriesOf(version);
-  const counted = entries.filter(({ isTime }) => !isTime);
-  if (counted.length === 0)
-    return entries[0] === undefined ? 'absent' : wallTimeText(entries[0].count);
-  const shown = significantEntries(
-    counted,
-    counted.some(({ label }) => label.includes('.')) ? 1 : 2,
-  );
-  const rest = counted.length > shown.length ? ` +${counted.length - shown.length}` : '';
-  return shown.map(({ label, count }) => `${label}·${shortCountText(count)}`).join(' ') + rest;
-}

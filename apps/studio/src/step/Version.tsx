@@ -1,6 +1,7 @@
 /** A version where there is little room: `w1·2 w2·1`, or the time of a write that has no count. */
 import type { VersionVector } from '@stormglass/contract';
-import { clockWords, shortVersionText } from '../clock-glyph/clock-entries.ts';
+import { clockWords } from '../clock-glyph/clock-entries.ts';
+import { shortVersionText } from '../clock-glyph/short-version-text.ts';
 import styles from './Step.module.css';
 
 export function Version({ version }: { readonly version: VersionVector }) {

@@ -2,7 +2,8 @@
 import { coversVersion, explainRead } from '@stormglass/contract';
 import type { LabAccess } from '@stormglass/contract/lab';
 import { wallMsOf } from '@stormglass/core';
-import { sentenceWithTimes, shortVersionText } from '../../clock-glyph/clock-entries.ts';
+import { sentenceWithTimes } from '../../clock-glyph/clock-entries.ts';
+import { shortVersionText } from '../../clock-glyph/short-version-text.ts';
 import { namesText } from '../../text/event-sentence.ts';
 import { countText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';

@@ -1,7 +1,7 @@
 /** An edge at a step: dotted until its result is sent, then with the version that travelled. */
 import type { VersionVector } from '@stormglass/contract';
 import { memo } from 'react';
-import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
+import { shortVersionText } from '../../clock-glyph/short-version-text.ts';
 import { Traveller } from '../Traveller.tsx';
 import type { Wire } from './fit-graph.ts';
 

@@ -4,7 +4,7 @@
  */
 import { heldAt, type Moment } from '@stormglass/contract';
 import { type MouseEvent, type ReactNode, useMemo, useState, useSyncExternalStore } from 'react';
-import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
+import { shortVersionText } from '../../clock-glyph/short-version-text.ts';
 import type { Landmarks, Moves } from '../moves.ts';
 import { lettersOf, markOf, type Scene } from '../scene.ts';
 import { useBox } from '../use-box.ts';

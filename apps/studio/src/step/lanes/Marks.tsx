@@ -1,7 +1,7 @@
 /** Reads, writes, pushes and merges on their lanes, and the threads of the followed key between them. */
 import type { Moment } from '@stormglass/contract';
 import { memo, useMemo } from 'react';
-import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
+import { shortVersionText } from '../../clock-glyph/short-version-text.ts';
 import { eventSentence, sentenceText } from '../../text/event-sentence.ts';
 import { MarkPath } from '../../run/marks/Mark.tsx';
 import type { MarkKind } from '../../run/marks/mark-shapes.ts';

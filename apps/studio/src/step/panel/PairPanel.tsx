@@ -3,7 +3,7 @@ import { coversVersion, explainRead, type Moment } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { ArrowRight, X } from 'lucide-react';
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
-import { shortVersionText } from '../../clock-glyph/clock-entries.ts';
+import { shortVersionText } from '../../clock-glyph/short-version-text.ts';
 import { IconButton } from '../../ui/Button.tsx';
 import { eventSentence } from '../../text/event-sentence.ts';
 import { levelWords } from '../../text/levels.ts';
