@@ -199,8 +199,8 @@ export class Commits {
   }
 
   /**
-   * `cloud.flush()`: commits the writes that the call has not flushed yet. A retried flush is committed once and answered
-   * again.
+   * `cloud.flush()`: commits the writes that the call has not flushed yet. A retried flush is committed
+   * once and answered again.
    */
   flush(invocation: Invocation, message: MessageOf<'scheduler.flush'>): void {
     const { session } = message;
