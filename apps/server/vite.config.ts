@@ -6,8 +6,8 @@ import type { Plugin } from 'vite';
 
 const outputFolder = resolve(import.meta.dirname, 'dist');
 
-/** These packages load a binary next to their JavaScript, so they cannot be bundled. */
-const nativePackages = new Set(['isolated-vm', 'koffi', 'lmdb', 'msgpackr-extract']);
+/** These packages find their binary by the path of their folder, so they cannot be bundled. */
+const nativePackages = new Set(['isolated-vm', 'koffi', 'msgpackr-extract']);
 
 const nativePackagesStay: Plugin = {
   name: 'native-packages-stay',
@@ -39,6 +39,22 @@ const filesAreFound: Plugin = {
   },
 };
 
+const builtinImport = /^import \{(?<names>[^}]+)\} from (?<module>"node:[\w/]+");$/gmu;
+
+/** Importing a module of Node reads all its exports, and so loads the parts that Node would put off. */
+const builtinsLoadLazily: Plugin = {
+  name: 'builtins-load-lazily',
+  renderChunk: (code) => ({
+    code: code.replaceAll(
+      builtinImport,
+      (_text, names: string, module: string) =>
+        `const {${names.replaceAll(' as ', ': ')}} = process.getBuiltinModule(${module});`,
+    ),
+    // Every line stays where it was.
+    map: null,
+  }),
+};
+
 interface BridgeModule {
   readonly BRIDGE_ENTRY: string;
   readonly loadBridge: () => ReadonlyMap<string, string>;
@@ -60,7 +76,7 @@ const bridgeIsReady: Plugin = {
 };
 
 export default defineConfig({
-  plugins: [nativePackagesStay, filesAreFound, bridgeIsReady],
+  plugins: [nativePackagesStay, filesAreFound, builtinsLoadLazily, bridgeIsReady],
   ssr: { noExternal: true },
   build: {
     ssr: 'src/main.ts',

@@ -9,6 +9,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { V8_TUNING_FLAGS } from '../../packages/node/src/processes/v8-tuning.ts';
 import { V8_FLAGS } from '../launch/v8-flags.mjs';
 
 const projectRoot = join(import.meta.dirname, '../..');
@@ -61,24 +62,35 @@ async function start(
   }
 }
 
+/** The exports of a module of the launcher in the checkout. An old checkout may not have it. */
+async function launcherModuleOf<Exports>(
+  checkout: string,
+  name: string,
+): Promise<Partial<Exports>> {
+  const path = join(checkout, 'tools/launch', name);
+  return existsSync(path) ? import(pathToFileURL(path).href) : {};
+}
+
 /**
- * The module that `npm start` runs in the checkout, built if need be. The sources would not do: stripping
- * their types keeps both cores busy for seconds in every process that starts.
+ * The flags and the module that `npm start` runs in the checkout, built if need be. The sources would not
+ * do: stripping their types keeps both cores busy for seconds in every process that starts.
  */
-async function serverModuleOf(checkout: string): Promise<string> {
-  const path = join(checkout, 'tools/launch/workspace.mjs');
-  const launcher: { readonly ensureServerBuilt?: () => Promise<string> } = existsSync(path)
-    ? await import(pathToFileURL(path).href)
-    : {};
-  return join(checkout, (await launcher.ensureServerBuilt?.()) ?? 'apps/server/src/main.ts');
+async function serverArgumentsOf(checkout: string): Promise<string[]> {
+  const { V8_FLAGS: flags = [] } = await launcherModuleOf<{ V8_FLAGS: string[] }>(
+    checkout,
+    'v8-flags.mjs',
+  );
+  const { ensureServerBuilt } = await launcherModuleOf<{
+    ensureServerBuilt: () => Promise<string>;
+  }>(checkout, 'workspace.mjs');
+  return [...flags, join(checkout, (await ensureServerBuilt?.()) ?? 'apps/server/src/main.ts')];
 }
 
 /** @param checkout whose server to start, default this one */
 export const startStormglass = async (
   checkout = projectRoot,
   env: NodeJS.ProcessEnv = {},
-): Promise<ServerProcess> =>
-  start(process.execPath, [...V8_FLAGS, await serverModuleOf(checkout)], env);
+): Promise<ServerProcess> => start(process.execPath, await serverArgumentsOf(checkout), env);
 
 /** The baselines, named after their files in `contestants/`. */
 export const contestants = {
@@ -91,7 +103,11 @@ export const contestants = {
 export type ContestantName = keyof typeof contestants;
 
 export const startContestant = (name: ContestantName): Promise<ServerProcess> =>
-  start(process.execPath, [...V8_FLAGS, join(import.meta.dirname, 'contestants', `${name}.ts`)]);
+  start(process.execPath, [
+    ...V8_FLAGS,
+    ...V8_TUNING_FLAGS,
+    join(import.meta.dirname, 'contestants', `${name}.ts`),
+  ]);
 
 /** Why a contestant cannot take part here; `undefined` when it can. */
 export function missingFor(name: ContestantName): string | undefined {

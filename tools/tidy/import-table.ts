@@ -537,7 +537,8 @@ const toolZones: readonly Zone[] = [
   {
     name: 'tools',
     pattern: /^tools\/(?!launch\/)/u,
-    own: [/^tools\//u],
+    // The benches start their baselines with the server's flags.
+    own: [/^tools\//u, /^packages\/node\/src\/processes\/v8-tuning\.ts$/u],
     outside: ['node:', 'oxc-parser', 'undici', 'ws', 'fastify', 'ioredis', 'bullmq', 'vite'],
   },
   {

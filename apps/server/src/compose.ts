@@ -200,6 +200,11 @@ async function openClassroom(
   return classroom;
 }
 
+/** Stands in for Fastify's schema compilers, which are slow to load. Endpoints validate with zod. */
+function noCompiler(): never {
+  throw new Error('Routes have no JSON schemas');
+}
+
 function makeFastify({ logger, server }: AppDependencies): FastifyInstance {
   const loggerInstance: FastifyBaseLogger = logger;
   const options: FastifyHttpOptions<Server> = {
@@ -212,6 +217,9 @@ function makeFastify({ logger, server }: AppDependencies): FastifyInstance {
     forceCloseConnections: true,
     frameworkErrors: onFrameworkError,
     clientErrorHandler: onClientError,
+    schemaController: {
+      compilersFactory: { buildValidator: noCompiler, buildSerializer: noCompiler },
+    },
   };
   if (server === undefined) return fastify(options);
   return fastify({ ...options, serverFactory: () => server });

@@ -7,7 +7,8 @@ import { enableCompileCache, flushCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 
-// The launcher's flag has sized the main heap. Threads would each collect that much garbage too.
+// The launcher's flag has sized the main heap. Threads would each collect that much garbage too, and Node's
+// own modules come compiled only for V8's default flags.
 setFlagsFromString('--initial-old-space-size=0');
 enableCompileCache(fileURLToPath(new URL('../.cache/compiled', import.meta.url)));
 // Stack traces of the build then point at the sources.

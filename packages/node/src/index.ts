@@ -7,6 +7,7 @@ export { lineLog } from './log.ts';
 export { startMemoryTrimmer } from './processes/memory-trimmer.ts';
 export { Supervisor } from './processes/supervisor.ts';
 export { type TaskOutcome, ThreadPool } from './processes/thread-pool.ts';
+export { tuneV8 } from './processes/v8-tuning.ts';
 export { readWorkerStart, WATCHDOG_FD } from './processes/worker-start.ts';
 export { runWorker } from './processes/worker.ts';
 export { dataFileOf, faultOfLmdbFile } from './stores/lmdb-file.ts';

@@ -3,6 +3,7 @@
  *
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
  */
+import { tuneV8 } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
@@ -141,6 +142,7 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
     logger.fatal({ err: error }, 'could not start');
     fail(`Stormglass could not start: ${error instanceof Error ? error.message : String(error)}`);
   }
+  tuneV8();
   process.send?.('ready');
   logger.info({ url: server.url }, 'ready');
 }

@@ -3,7 +3,7 @@
  * watchdog that ends the process if a function cannot be stopped otherwise.
  */
 import { createIsolateHost, startWatchdog } from '@stormglass/functions';
-import { lineLog, readWorkerStart, runWorker, WATCHDOG_FD } from '@stormglass/node';
+import { lineLog, readWorkerStart, runWorker, tuneV8, WATCHDOG_FD } from '@stormglass/node';
 import { createWorkerRoles } from '@stormglass/runtime';
 import { warmUp } from './warm-up.ts';
 
@@ -48,4 +48,5 @@ export async function startWorker(): Promise<void> {
     },
   });
   await warmUp();
+  tuneV8();
 }

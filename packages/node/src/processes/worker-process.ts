@@ -21,19 +21,10 @@ const NODE_FLAGS = [
   // isolated-vm is incompatible with Node's start-up snapshot.
   '--no-node-snapshot',
   '--disable-warning=ExperimentalWarning',
-  // By default the heap grows to four times its live size, which with a full cache exceeds the
-  // watchdog's limit.
-  '--heap-growing-percent=50',
   // Otherwise the young generation doubles again and again under load. Isolates set their own size.
   '--scavenger-max-new-space-capacity-mb=8',
   // `Uint8Array.toBase64`, for session tokens.
   '--js-base-64',
-  // The compilers are set as in the server (tools/launch/v8-flags.mjs).
-  '--invocation-count-for-maglev=50',
-  '--invocation-count-for-turbofan=1500',
-  '--minimum-invocations-after-ic-update=50',
-  '--concurrent-turbofan-max-threads=1',
-  '--concurrent-maglev-max-threads=1',
 ];
 
 /** The same time zone in and outside a jail, and no environment otherwise. */

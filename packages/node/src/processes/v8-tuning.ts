@@ -1,0 +1,23 @@
+/**
+ * The V8 flags that the server and the workers set once they have started. On the command line they would
+ * have V8 optimise code that runs only once, and void the compiled code that Node ships for its own modules.
+ */
+import { setFlagsFromString } from 'node:v8';
+
+export const V8_TUNING_FLAGS = [
+  // V8 optimises after fewer calls than by default, so that a new process soon gets quick.
+  '--invocation-count-for-maglev=50',
+  '--invocation-count-for-turbofan=1500',
+  '--minimum-invocations-after-ic-update=50',
+  // Turbofan needs more CPU time than the main thread in the first minute. With more threads, or with a
+  // lower threshold, requests wait longer for a core.
+  '--concurrent-turbofan-max-threads=1',
+  '--concurrent-maglev-max-threads=1',
+  // By default a heap grows to four times its live size before V8 collects it, which in a worker with a
+  // full cache exceeds the watchdog's limit.
+  '--heap-growing-percent=40',
+];
+
+export function tuneV8(): void {
+  for (const flag of V8_TUNING_FLAGS) setFlagsFromString(flag);
+}
