@@ -451,3 +451,13 @@ test.each([
   server.kill('SIGKILL');
   await vi.waitFor(() => expect(pids.filter(isAlive)).toEqual([]), { timeout: 2_000 });
 });
+
+test.each([cacheAddress('w2'), SCHEDULER])(
+  '[EXEC13] the roles of a worker see the backlog of its link to %s',
+  async (to) => {
+    const { answers, sendCommand } = await startCluster(2);
+    sendCommand('w1', `backlog:${to}`);
+    await vi.waitFor(() => expect(answers).toHaveLength(1), { timeout: 10_000 });
+    expect(answers).toEqual([`w1: 1 MB to ${to}`]);
+  },
+);

@@ -159,7 +159,10 @@ class WelcomedWorker {
       send: (first, count, lines) => server.sendEvents(first, count, lines),
       atTurnEnd: (callback) => server.beforeFlush(callback),
     });
-    this.#transport = new LinkTransport({ sendOut: (to, message) => this.#sendOut(to, message) });
+    this.#transport = new LinkTransport({
+      sendOut: (to, message) => this.#sendOut(to, message),
+      backlogBytes: (to) => this.#linkTo(to)?.backlogBytes ?? 0,
+    });
     const { token } = welcome;
     const receive = (frame: LinkFrameOf<'message'>): void => this.#inbox.receive(frame);
     const refused = (frame: LinkFrame, cause: unknown): void => this.refused(frame, cause);
@@ -242,14 +245,16 @@ class WelcomedWorker {
   }
 
   #sendOut(to: string, message: RoleMessage): boolean {
-    const worker = workerOfAddress(to);
-    if (worker === undefined) {
-      this.#server.sendMessage(to, message);
-      return true;
-    }
-    const link = worker === this.#worker ? undefined : this.#peers.linkTo(worker);
+    const link = this.#linkTo(to);
     link?.sendMessage(to, message);
     return link !== undefined;
+  }
+
+  /** The link towards an address; `undefined` for one of this worker or of an unknown worker. */
+  #linkTo(to: string): SocketLink | undefined {
+    const worker = workerOfAddress(to);
+    if (worker === undefined) return this.#server;
+    return worker === this.#worker ? undefined : this.#peers.linkTo(worker);
   }
 
   #flush(): void {

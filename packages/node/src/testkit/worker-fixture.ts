@@ -84,6 +84,11 @@ function createRoles(
         ports.transport.send(cacheAddress(next), { type: 'storage.forget', cache });
       }
     },
+    /** Sends a megabyte to the address, and reports the whole megabytes that wait on its link. */
+    backlog: (to) => {
+      ports.transport.send(to, { type: 'storage.forget', cache: `none:${'x'.repeat(1_000_000)}` });
+      report(`${Math.floor((ports.transport.backlogBytes?.(to) ?? 0) / 1_000_000)} MB to ${to}`);
+    },
     spin: (durationMs) => spinFor(Number(durationMs)),
     /** Runs a guarded call of this duration. */
     call: (durationMs) => {

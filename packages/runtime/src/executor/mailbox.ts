@@ -2,7 +2,7 @@
  * Direct messages for one running function, and the `recv` that waits for them.
  */
 import type { EncodedValue } from '@stormglass/core';
-import { INBOX_MESSAGES_MAX } from '../limits.ts';
+import { INBOX_LENGTH_MAX, INBOX_MESSAGES_MAX } from '../limits.ts';
 import type { CloudReply } from '../ports/function-host.ts';
 import type { Cancel, Timers } from '../ports/timers.ts';
 import { MailOrder, type NumberedMail } from './mail-order.ts';
@@ -26,6 +26,10 @@ interface Receiver {
 
 interface Sender {
   readonly order: MailOrder<Mail>;
+  /** Sequence number → length, of each message that `order` holds. */
+  readonly earlyLengths: Map<number, number>;
+  /** The highest `settled` that `order` has seen. */
+  settled: number;
   isTaking: boolean;
 }
 
@@ -35,6 +39,10 @@ export class Mailbox {
   readonly #receivers: Receiver[] = [];
   /** Created on first use: most calls get no mail. */
   #senders: Map<string, Sender> | undefined;
+  /** Characters of the messages that `recv` can return. */
+  #mailLength = 0;
+  /** Characters of the messages behind a gap, over all senders. */
+  #earlyLength = 0;
   #isClosed = false;
 
   constructor(timers: Timers) {
@@ -53,21 +61,22 @@ export class Mailbox {
 
   /** Accepts a message, which may be a duplicate or out of order. */
   take(mail: Mail): void {
-    const sender = this.#senders?.get(mail.from) ?? { order: new MailOrder(), isTaking: false };
+    const sender = this.#senders?.get(mail.from) ?? newSender();
     if (sender.order.isDone(mail.sequence)) {
       mail.onTaken();
       return;
     }
     // Without a receipt the sender retries, and there may be room by then.
-    if (this.#mail.length + sender.order.early >= INBOX_MESSAGES_MAX) return;
+    if (!this.#hasRoom(sender, mail)) return;
     this.#senders = (this.#senders ?? new Map()).set(mail.from, sender);
-    sender.order.add(mail);
+    this.#addEarly(sender, mail);
     if (!sender.isTaking) this.#takeNext(sender);
   }
 
   receive(timeoutMs: number | undefined, reply: (reply: CloudReply) => void): void {
     const mail = this.#mail.shift();
     if (mail !== undefined) {
+      this.#mailLength -= mail.message.length;
       reply(toReply(mail));
       return;
     }
@@ -94,16 +103,45 @@ export class Mailbox {
     this.#mail.length = 0;
   }
 
+  /**
+   * Whether the message may be kept. Early messages do not count against a sender's next one, because
+   * only that one can release them. So an inbox holds up to twice its limits.
+   */
+  #hasRoom({ order }: Sender, { sequence, settled }: Mail): boolean {
+    const isNext = sequence - 1 <= settled || order.isDone(sequence - 1);
+    const count = this.#mail.length + (isNext ? 0 : order.early);
+    const length = this.#mailLength + (isNext ? 0 : this.#earlyLength);
+    return count < INBOX_MESSAGES_MAX && length < INBOX_LENGTH_MAX;
+  }
+
+  #addEarly(sender: Sender, mail: Mail): void {
+    sender.order.add(mail);
+    if (!sender.earlyLengths.has(mail.sequence)) this.#earlyLength += mail.message.length;
+    sender.earlyLengths.set(mail.sequence, mail.message.length);
+    while (sender.settled < mail.settled) {
+      sender.settled += 1;
+      this.#forgetEarly(sender, sender.settled);
+    }
+  }
+
+  #forgetEarly({ earlyLengths }: Sender, sequence: number): void {
+    this.#earlyLength -= earlyLengths.get(sequence) ?? 0;
+    earlyLengths.delete(sequence);
+  }
+
   /** Delivers in sequence. `isTaking` guards against re-entry: a delivery can cause the next arrival. */
   #takeNext(sender: Sender): void {
     sender.isTaking = true;
     while (!this.#isClosed) {
       const mail = sender.order.next();
       if (mail === undefined) break;
+      this.#forgetEarly(sender, mail.sequence);
       mail.onFirst();
       const receiver = this.#receivers.shift();
-      if (receiver === undefined) this.#mail.push(mail);
-      else {
+      if (receiver === undefined) {
+        this.#mail.push(mail);
+        this.#mailLength += mail.message.length;
+      } else {
         receiver.cancel?.();
         receiver.reply(toReply(mail));
       }
@@ -112,5 +150,12 @@ export class Mailbox {
     sender.isTaking = false;
   }
 }
+
+const newSender = (): Sender => ({
+  order: new MailOrder(),
+  earlyLengths: new Map(),
+  settled: 0,
+  isTaking: false,
+});
 
 const toReply = ({ from, message }: Mail): CloudReply => ({ status: 'message', from, message });

@@ -1,25 +1,47 @@
 // How an executor sends, retries, delivers and acknowledges direct messages.
 import { callAddress } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { INBOX_MESSAGES_MAX, MAIL_RETRY_MS, RECEIPT_TIMEOUT_MS } from '../limits.ts';
+import {
+  INBOX_LENGTH_MAX,
+  INBOX_MESSAGES_MAX,
+  MAIL_BACKLOG_BYTES_MAX,
+  MAIL_RETRY_MS,
+  MAIL_TRIES_MAX,
+  OUTBOX_LENGTH_MAX,
+  RECEIPT_TIMEOUT_MS,
+} from '../limits.ts';
 import type { CallListener, CloudReply } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { ExecutorStage } from '../testkit/executor-stage.ts';
 
 const HERE = callAddress({ executor: 'w1/e1', invocation: 'i1', attempt: 1, node: 'f' });
 const THERE = callAddress({ executor: 'w2/e1', invocation: 'i2', attempt: 1, node: 'g' });
+const ELSEWHERE = callAddress({ executor: 'w3/e1', invocation: 'i3', attempt: 1, node: 'h' });
+
+/** A message of the largest size. */
+const LARGE = 'x'.repeat(16 * 1024 * 1024);
+const LARGE_PER_INBOX = INBOX_LENGTH_MAX / LARGE.length;
+
+type Delivery = Partial<
+  Pick<MessageOf<'executor.deliver'>, 'settled' | 'by' | 'sender' | 'message'>
+>;
 
 /** One function f runs on w1/e1. */
 class MailStage extends ExecutorStage {
   readonly replies: CloudReply[] = [];
+  /** Unread bytes on the link to each address. */
+  readonly backlogs = new Map<string, number>();
 
   constructor() {
     super('w1', 'lww');
+    Object.assign(this.ports.transport, {
+      backlogBytes: (to: string) => this.backlogs.get(to) ?? 0,
+    });
     this.start({ trace: true });
   }
 
-  send(message: string): void {
-    this.#request({ type: 'send', to: THERE, message });
+  send(message: string, to = THERE): void {
+    this.#request({ type: 'send', to, message });
   }
 
   recv(timeoutMs = 0): void {
@@ -35,7 +57,7 @@ class MailStage extends ExecutorStage {
   }
 
   /** Delivers g's message with this sequence number. */
-  deliver(sequence: number, { settled = 0, by }: { settled?: number; by?: string } = {}): void {
+  deliver(sequence: number, more: Delivery = {}): void {
     this.executor.receive({
       type: 'executor.deliver',
       request: 100 + sequence,
@@ -43,9 +65,9 @@ class MailStage extends ExecutorStage {
       sender: THERE,
       recipient: HERE,
       sequence,
-      settled,
+      settled: 0,
       message: String(sequence),
-      by,
+      ...more,
     });
   }
 
@@ -165,4 +187,91 @@ test('[EXEC3] a full inbox does not answer until there is room', () => {
   expect(stage.mail()).toHaveLength(5);
   stage.deliver(INBOX_MESSAGES_MAX + 1);
   expect(stage.receipts()).toEqual([[INBOX_MESSAGES_MAX + 1, true]]);
+});
+
+test('[EXEC3] a full reorder buffer does not keep out the message that it waits for', () => {
+  const stage = new MailStage();
+  for (let mail = 2; mail <= INBOX_MESSAGES_MAX + 1; mail += 1) stage.deliver(mail);
+  stage.deliver(1);
+  expect(stage.receipts()).toHaveLength(INBOX_MESSAGES_MAX + 1);
+  expect(stage.mail()).toEqual(['1', '2', '3', '4', '5']);
+});
+
+test('[EXEC3] a full reorder buffer of messages that were given up holds up no later one', () => {
+  const stage = new MailStage();
+  for (let mail = 2; mail <= INBOX_MESSAGES_MAX + 1; mail += 1) stage.deliver(mail);
+  stage.deliver(30_000, { settled: 29_999 });
+  expect(stage.mail()).toEqual(['30000']);
+});
+
+test('[EXEC12] an inbox that is full by size does not answer until there is room', () => {
+  const stage = new MailStage();
+  for (let mail = 1; mail <= LARGE_PER_INBOX + 1; mail += 1)
+    stage.deliver(mail, { message: LARGE });
+  expect(stage.receipts()).toHaveLength(LARGE_PER_INBOX);
+  stage.recv();
+  stage.deliver(LARGE_PER_INBOX + 1, { message: LARGE });
+  expect(stage.receipts()).toEqual([[LARGE_PER_INBOX + 1, true]]);
+});
+
+test('[EXEC12] early messages of all senders share one size limit, and keep out none that is next', () => {
+  const stage = new MailStage();
+  for (let mail = 2; mail <= LARGE_PER_INBOX + 1; mail += 1) {
+    stage.deliver(mail, { message: LARGE, sender: ELSEWHERE });
+  }
+  stage.deliver(2);
+  stage.deliver(1);
+  expect(stage.receipts()).toEqual([[1, true]]);
+});
+
+test('[EXEC12] early messages free their room when they are received or given up, also if repeated', () => {
+  const stage = new MailStage();
+  for (let first = 1; first < 10 * LARGE_PER_INBOX; first += 4) {
+    const large = { message: LARGE, settled: first - 1 };
+    for (const offset of [1, 1, 3, 3]) stage.deliver(first + offset, large);
+    stage.deliver(first, large);
+    expect(stage.mail()).toHaveLength(2);
+  }
+});
+
+test('[EXEC12] a call cannot pile up messages without a receipt, to whomever', () => {
+  const stage = new MailStage();
+  const fitting = OUTBOX_LENGTH_MAX / LARGE.length;
+  for (let mail = 1; mail <= fitting; mail += 1) stage.send(LARGE);
+  stage.send(LARGE, ELSEWHERE);
+  stage.send(LARGE);
+  const refusal = { status: 'refused', failure: { type: 'value-too-large' } };
+  expect(stage.replies).toMatchObject([refusal, refusal]);
+  const requests = stage.take('executor.deliver').map(({ request }) => request);
+  expect(requests).toHaveLength(fitting);
+  stage.receipt(requests[0]!, true);
+  stage.send(LARGE);
+  // A refused message leaves no gap in the sequence.
+  expect(stage.take('executor.deliver').map(({ sequence }) => sequence)).toEqual([fitting + 1]);
+});
+
+test('[EXEC13] a message waits while the link to its recipient has no room for it', () => {
+  const stage = new MailStage();
+  const routes = () => stage.sent.splice(0).map(({ to }) => to);
+  routes();
+  stage.backlogs.set('executor/w2/e1', MAIL_BACKLOG_BYTES_MAX - 1_000);
+  stage.send(LARGE);
+  stage.advance(MAIL_RETRY_MS);
+  expect(routes()).toEqual([]);
+  stage.backlogs.clear();
+  stage.backlogs.set('storage/s2', MAIL_BACKLOG_BYTES_MAX - 1_000);
+  stage.advance(MAIL_RETRY_MS);
+  expect(routes()).toEqual(['executor/w2/e1']);
+  stage.advance(MAIL_RETRY_MS);
+  expect(routes()).toEqual(['executor/w2/e1', 'storage/s1']);
+});
+
+test('[EXEC13] a message that never finds room is given up in time, and a small one is still sent', () => {
+  const stage = new MailStage();
+  stage.backlogs.set('executor/w2/e1', MAIL_BACKLOG_BYTES_MAX - 1_000);
+  stage.send(LARGE);
+  for (let tries = 0; tries < MAIL_TRIES_MAX; tries += 1) stage.advance(MAIL_RETRY_MS);
+  expect(stage.replies).toMatchObject([{ status: 'refused', failure: { type: 'unavailable' } }]);
+  stage.send('"a"');
+  expect(stage.take('executor.deliver').map(({ sequence }) => sequence)).toEqual([2]);
 });

@@ -11,9 +11,10 @@ import {
   type StorageId,
 } from '@stormglass/core';
 import {
-  INBOX_MESSAGES_MAX,
+  hasRoomForMail,
   MAIL_RETRY_MS,
   MAIL_TRIES_MAX,
+  OUTBOX_LENGTH_MAX,
   RECEIPT_TIMEOUT_MS,
 } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
@@ -35,8 +36,17 @@ interface Channel {
   readonly waiting: Set<number>;
 }
 
+/** The messages from one call. */
+interface Outbox {
+  /** By recipient. */
+  readonly channels: Map<string, Channel>;
+  /** Characters of the messages without a receipt, which are kept for their retries. */
+  waitingLength: number;
+}
+
 interface Outgoing {
   readonly call: Call;
+  readonly outbox: Outbox;
   readonly to: { readonly call: string; readonly executor: ExecutorId };
   readonly message: EncodedValue;
   readonly channel: Channel;
@@ -63,7 +73,7 @@ export class Messenger {
   readonly #calls = new InFlightMap<string, Call>();
   /** Mailboxes of ended calls, retained so that a duplicate gets the same receipt as the original. */
   readonly #ended = new Map<string, Ended>();
-  readonly #channels = new Map<Call, Map<string, Channel>>();
+  readonly #outboxes = new Map<Call, Outbox>();
   /** The reply to a message is whether it was delivered. */
   readonly #requests: Requests<boolean>;
 
@@ -80,7 +90,7 @@ export class Messenger {
   close(call: Call): void {
     const { id, mailbox } = call;
     this.#calls.delete(id);
-    this.#channels.delete(call);
+    this.#outboxes.delete(call);
     mailbox.close();
     if (!mailbox.isUsed) return;
     const cancel = this.#ports.timers.after(RECEIPT_TIMEOUT_MS, () => this.#ended.delete(id));
@@ -102,12 +112,20 @@ export class Messenger {
       reply(gone(mail.to));
       return;
     }
-    const channel = this.#channelOf(call, mail.to);
+    const outbox = this.#outboxOf(call);
+    // A function that does not await its sends cannot be slowed down, only refused.
+    if (outbox.waitingLength + mail.message.length > OUTBOX_LENGTH_MAX) {
+      reply(OUTBOX_FULL);
+      return;
+    }
+    outbox.waitingLength += mail.message.length;
+    const channel = channelOf(outbox, mail.to);
     channel.sent += 1;
     channel.waiting.add(channel.sent);
     const request = this.#requests.nextNumber();
     const outgoing: Outgoing = {
       call,
+      outbox,
       to: { call: mail.to, executor: place.executor },
       message: mail.message,
       channel,
@@ -154,6 +172,8 @@ export class Messenger {
   #transmit(request: number, outgoing: Outgoing, tries: number): void {
     const { ports, from, storages } = this.#options;
     const { call, to, channel, sequence } = outgoing;
+    // A recipient that is not reading would not read a relayed copy either, so the whole try is skipped.
+    if (!this.#hasRoom(executorAddress(to.executor), outgoing)) return;
     const [oldest = sequence] = channel.waiting;
     const message: MessageOf<'executor.deliver'> = {
       type: 'executor.deliver',
@@ -170,7 +190,7 @@ export class Messenger {
     const storage = storages[tries % storages.length];
     const by = channel.isRelayed && storage !== undefined ? storageAddress(storage) : undefined;
     ports.transport.send(executorAddress(to.executor), message);
-    if (by === undefined) return;
+    if (by === undefined || !this.#hasRoom(by, outgoing)) return;
     ports.transport.send(by, {
       type: 'storage.relay',
       to: executorAddress(to.executor),
@@ -178,7 +198,12 @@ export class Messenger {
     });
   }
 
-  #settle({ call, channel, sequence, reply }: Outgoing, result: CloudReply): void {
+  #hasRoom(to: Address, { message }: Outgoing): boolean {
+    return hasRoomForMail(this.#ports.transport.backlogBytes?.(to), message);
+  }
+
+  #settle({ call, outbox, message, channel, sequence, reply }: Outgoing, result: CloudReply): void {
+    outbox.waitingLength -= message.length;
     channel.waiting.delete(sequence);
     if (this.#calls.get(call.id) === call) reply(result);
   }
@@ -190,12 +215,10 @@ export class Messenger {
     else transport.send(by, { type: 'storage.relay', to: from, message: receipt });
   }
 
-  #channelOf(call: Call, to: string): Channel {
-    const channels = this.#channels.get(call) ?? new Map<string, Channel>();
-    this.#channels.set(call, channels);
-    const channel = channels.get(to) ?? { sent: 0, isRelayed: false, waiting: new Set() };
-    channels.set(to, channel);
-    return channel;
+  #outboxOf(call: Call): Outbox {
+    const outbox = this.#outboxes.get(call) ?? { channels: new Map(), waitingLength: 0 };
+    this.#outboxes.set(call, outbox);
+    return outbox;
   }
 
   #emit(
@@ -219,6 +242,22 @@ export class Messenger {
   }
 }
 
+function channelOf({ channels }: Outbox, to: string): Channel {
+  const channel = channels.get(to) ?? { sent: 0, isRelayed: false, waiting: new Set() };
+  channels.set(to, channel);
+  return channel;
+}
+
+const OUTBOX_FULL: CloudReply = {
+  status: 'refused',
+  failure: {
+    type: 'value-too-large',
+    detail:
+      `The messages of this call that are still under way would exceed ${OUTBOX_LENGTH_MAX / 2 ** 20} MB, ` +
+      'so this one was not sent. Await cloud.send before sending more.',
+  },
+};
+
 const gone = (to: string): CloudReply => ({
   status: 'refused',
   failure: {
@@ -232,7 +271,7 @@ const unanswered = (to: string): CloudReply => ({
   failure: {
     type: 'unavailable',
     detail:
-      `The function at ${to} did not answer: it cannot be reached, or ${INBOX_MESSAGES_MAX} messages ` +
-      'wait for it already. Whether it has this one is not known.',
+      `The function at ${to} did not answer: it cannot be reached, or its inbox is full. ` +
+      'Whether it has this one is not known.',
   },
 });

@@ -15,6 +15,7 @@ import {
 } from '@stormglass/core';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { expect, test, vi } from 'vitest';
+import { MAIL_BACKLOG_BYTES_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
@@ -596,4 +597,20 @@ test('a lone write is saved at once; writes that waited share a save with those 
     .poll(() => stage.sent.filter(({ message }) => message.type === 'storage.write-result'))
     .toHaveLength(2);
   expect(save).toHaveBeenCalledTimes(2);
+});
+
+test('[STO23] a relay drops mail for which the link has no room, but no receipt', () => {
+  const stage = new RoleStage();
+  let backlogBytes = MAIL_BACKLOG_BYTES_MAX - 1_000;
+  Object.assign(stage.ports.transport, { backlogBytes: () => backlogBytes });
+  const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
+  const relay = (message: MessageOf<'storage.relay'>['message']): void =>
+    node.receive({ type: 'storage.relay', to: 'executor/w2/e1', message });
+  const mail = { from: 'executor/w1/e1', sender: 'f', recipient: 'g', sequence: 1, settled: 0 };
+  relay({ type: 'executor.deliver', ...mail, request: 1, message: 'x'.repeat(2_000) });
+  relay({ type: 'executor.deliver', ...mail, request: 2, message: 'x' });
+  expect(stage.take('executor.deliver').map(({ request }) => request)).toEqual([2]);
+  backlogBytes *= 2;
+  relay({ type: 'executor.receipt', request: 3, delivered: true });
+  expect(stage.take('executor.receipt')).toHaveLength(1);
 });
