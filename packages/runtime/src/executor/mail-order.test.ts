@@ -12,7 +12,7 @@ const everythingFrom = (order: MailOrder<NumberedMail>, come: readonly NumberedM
     return next;
   });
 
-const mail = (sequence: number, settled = 0): NumberedMail => ({ sequence, settled });
+const mail = (sequence: number, settled = 0): NumberedMail => ({ sequence, settled, message: '1' });
 
 test('[EXEC3] repeated and reordered messages are delivered once and in sequence', () => {
   const coming = fc.integer({ min: 1, max: 8 }).chain((count) =>
@@ -29,7 +29,7 @@ test('[EXEC3] repeated and reordered messages are delivered once and in sequence
         sequences.map((sequence) => mail(sequence)),
       );
       expect(taken).toEqual([...new Set(sequences)].toSorted((a, b) => a - b));
-      expect(order.early).toBe(0);
+      expect([order.early, order.earlyLength]).toEqual([0, 0]);
     }),
   );
 });
@@ -39,5 +39,5 @@ test('[EXEC3] a message that its sender gave up is skipped, even if it arrives l
   expect(everythingFrom(order, [mail(3), mail(4)])).toEqual([]);
   expect(everythingFrom(order, [mail(5, 3)])).toEqual([4, 5]);
   expect(everythingFrom(order, [mail(1), mail(2), mail(3), mail(6, 3)])).toEqual([6]);
-  expect(order.early).toBe(0);
+  expect([order.early, order.earlyLength]).toEqual([0, 0]);
 });

@@ -26,10 +26,6 @@ interface Receiver {
 
 interface Sender {
   readonly order: MailOrder<Mail>;
-  /** Sequence number → length, of each message that `order` holds. */
-  readonly earlyLengths: Map<number, number>;
-  /** The highest `settled` that `order` has seen. */
-  settled: number;
   isTaking: boolean;
 }
 
@@ -61,7 +57,7 @@ export class Mailbox {
 
   /** Accepts a message, which may be a duplicate or out of order. */
   take(mail: Mail): void {
-    const sender = this.#senders?.get(mail.from) ?? newSender();
+    const sender = this.#senders?.get(mail.from) ?? { order: new MailOrder(), isTaking: false };
     if (sender.order.isDone(mail.sequence)) {
       mail.onTaken();
       return;
@@ -69,7 +65,9 @@ export class Mailbox {
     // Without a receipt the sender retries, and there may be room by then.
     if (!this.#hasRoom(sender, mail)) return;
     this.#senders = (this.#senders ?? new Map()).set(mail.from, sender);
-    this.#addEarly(sender, mail);
+    this.#earlyLength -= sender.order.earlyLength;
+    sender.order.add(mail);
+    this.#earlyLength += sender.order.earlyLength;
     if (!sender.isTaking) this.#takeNext(sender);
   }
 
@@ -114,28 +112,13 @@ export class Mailbox {
     return count < INBOX_MESSAGES_MAX && length < INBOX_LENGTH_MAX;
   }
 
-  #addEarly(sender: Sender, mail: Mail): void {
-    sender.order.add(mail);
-    if (!sender.earlyLengths.has(mail.sequence)) this.#earlyLength += mail.message.length;
-    sender.earlyLengths.set(mail.sequence, mail.message.length);
-    while (sender.settled < mail.settled) {
-      sender.settled += 1;
-      this.#forgetEarly(sender, sender.settled);
-    }
-  }
-
-  #forgetEarly({ earlyLengths }: Sender, sequence: number): void {
-    this.#earlyLength -= earlyLengths.get(sequence) ?? 0;
-    earlyLengths.delete(sequence);
-  }
-
   /** Delivers in sequence. `isTaking` guards against re-entry: a delivery can cause the next arrival. */
   #takeNext(sender: Sender): void {
     sender.isTaking = true;
     while (!this.#isClosed) {
       const mail = sender.order.next();
       if (mail === undefined) break;
-      this.#forgetEarly(sender, mail.sequence);
+      this.#earlyLength -= mail.message.length;
       mail.onFirst();
       const receiver = this.#receivers.shift();
       if (receiver === undefined) {
@@ -150,12 +133,5 @@ export class Mailbox {
     sender.isTaking = false;
   }
 }
-
-const newSender = (): Sender => ({
-  order: new MailOrder(),
-  earlyLengths: new Map(),
-  settled: 0,
-  isTaking: false,
-});
 
 const toReply = ({ from, message }: Mail): CloudReply => ({ status: 'message', from, message });
