@@ -29,7 +29,15 @@ export class TriggerInbox {
     const arrived = this.#arrived.get(trigger.to) ?? new Map<NodeId, Trigger>();
     if (this.#strategies.isRepeatedTrigger(arrived, trigger.from)) return undefined;
     arrived.set(trigger.from, trigger);
-    this.#arrived.set(trigger.to, arrived);
-    return arrived.size === expected.size ? arrived : undefined;
+    const isComplete = arrived.size === expected.size;
+    this.#arrived.set(trigger.to, isComplete ? withoutValues(arrived) : arrived);
+    return isComplete ? arrived : undefined;
   }
+}
+
+/** A chain would otherwise keep every intermediate result until its attempt ends. */
+function withoutValues(triggers: ReadonlyMap<NodeId, Trigger>): Map<NodeId, Trigger> {
+  const kept = new Map<NodeId, Trigger>();
+  for (const [from, trigger] of triggers) kept.set(from, { ...trigger, value: undefined });
+  return kept;
 }
