@@ -109,12 +109,16 @@ function slicesOf(text: string): readonly string[] {
   return starts.map((start, index) => text.slice(start, starts[index + 1]));
 }
 
-/** Encodes a long text as UTF-8 over several event-loop turns. */
-async function encodeInSlices(text: AnswerText): Promise<readonly Buffer[]> {
+/**
+ * Cuts and measures a long text over several event-loop turns. The slices are encoded only as the client
+ * reads them, so slow readers of one value share its memory.
+ */
+async function inSlices(text: AnswerText): Promise<{ slices: readonly string[]; bytes: number }> {
   // Yield first: this turn has already received the text, and slicing flattens a concatenated string.
   await laterTurn();
-  const slices = await mapInSlices([text].flat(), slicesOf);
-  return mapInSlices(slices.flat(), (slice) => Buffer.from(slice));
+  const slices = (await mapInSlices([text].flat(), slicesOf)).flat();
+  const sizes = await mapInSlices(slices, (slice) => Buffer.byteLength(slice));
+  return { slices, bytes: sizes.reduce((sum, size) => sum + size, 0) };
 }
 
 /** Adds request headers on which the answer depends to `Vary`. */
@@ -165,8 +169,8 @@ export function sendAnswer(
       if (answer.isProblem === true || !prefersMsgpack(request.headers.accept)) {
         const type = answer.isProblem === true ? PROBLEM_TYPE : 'application/json; charset=utf-8';
         if (lengthOf(answer.text) > AT_ONCE_LENGTH_MAX) {
-          return encodeInSlices(answer.text).then((slices) => {
-            reply.header('content-length', totalLength(slices));
+          return inSlices(answer.text).then(({ slices, bytes }) => {
+            reply.header('content-length', bytes);
             send(type, Readable.from(slices));
           });
         }
