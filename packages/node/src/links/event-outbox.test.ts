@@ -44,6 +44,23 @@ test('[EXEC5] high-volume events are dropped while the backlog is too large', ()
   expect(outbox.isListening('cache.read')).toBe(true);
 });
 
+test('[EXEC5] log lines of one turn leave in small batches, and count as long as they are', () => {
+  const batches: number[] = [];
+  const outbox = new EventOutbox({
+    knowledge: new CausalKnowledge('w1.1'),
+    clock: { nowUs: () => 0, wallMs: () => 0 },
+    send: (_first, _count, lines) => batches.push(lines.length),
+    atTurnEnd: () => undefined,
+  });
+  const line = { kind: 'log', level: 'info', text: 'x'.repeat(4_000) } as const;
+  for (let n = 0; n < 20_000 && outbox.isListening('log'); n += 1) {
+    outbox.emit({ ...line, invocation: 'i1', attempt: 1, worker: 'w1' });
+  }
+  outbox.flush();
+  expect(Math.max(...batches)).toBeLessThan(2_000_000);
+  expect(outbox.isListening('function.finished')).toBe(true);
+});
+
 const events: readonly TimedEvent[] = [
   { at: 0, event: { kind: 'cluster.changed', change: 'storage-joined', id: 's 1\n' } },
   {

@@ -34,8 +34,10 @@ export interface EventOutboxOptions {
 export const BACKLOG_LENGTH_MAX = 16 * 1024 * 1024;
 /** Above this backlog all events are dropped, which bounds memory. */
 const BACKLOG_LENGTH_HARD_MAX = 2 * BACKLOG_LENGTH_MAX;
-/** Estimated length of an event that is not encoded yet, in characters. */
+/** Estimated length of an event that is not encoded yet, in characters, besides the text of a log line. */
 const ESTIMATED_LENGTH = 300;
+/** A batch of this estimated length is sent at once: a whole turn's events may not fit into a frame. */
+const BATCH_LENGTH_MAX = 1024 * 1024;
 
 /** High-volume kinds, dropped first when the server lags. The others are bounded per call. */
 const highVolumeKinds: ReadonlySet<EventKind> = new Set([
@@ -47,12 +49,14 @@ const highVolumeKinds: ReadonlySet<EventKind> = new Set([
   'cache.released',
   'message.sent',
   'message.received',
+  'log',
 ]);
 
 export class EventOutbox implements EventSink {
   readonly omitsPreviews: boolean | undefined;
   readonly #options: EventOutboxOptions;
   #pending: TimedEvent<EmittedEvent>[] = [];
+  #pendingLength = 0;
   #sent = 0;
   #sentLength = 0;
   #ackedLength = 0;
@@ -67,6 +71,8 @@ export class EventOutbox implements EventSink {
     if (this.#backlog() >= BACKLOG_LENGTH_HARD_MAX) return;
     this.#pending.push({ at: at ?? this.#options.clock.nowUs(), event });
     this.#options.knowledge.countEmitted(1);
+    this.#pendingLength += ESTIMATED_LENGTH + (event.kind === 'log' ? event.text.length : 0);
+    if (this.#pendingLength >= BATCH_LENGTH_MAX) this.flush();
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     this.#options.atTurnEnd(() => {
@@ -82,7 +88,7 @@ export class EventOutbox implements EventSink {
   };
 
   #backlog(): number {
-    return this.#sentLength - this.#ackedLength + this.#pending.length * ESTIMATED_LENGTH;
+    return this.#sentLength - this.#ackedLength + this.#pendingLength;
   }
 
   /** @param length characters that the server has processed since this worker started */
@@ -94,6 +100,7 @@ export class EventOutbox implements EventSink {
     if (this.#pending.length === 0) return;
     const events = this.#pending;
     this.#pending = [];
+    this.#pendingLength = 0;
     const first = this.#sent;
     this.#sent += events.length;
     const lines = writeEventLines(events);

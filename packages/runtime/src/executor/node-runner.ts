@@ -247,9 +247,7 @@ export class NodeRunner {
           if (request.type === 'flush' && local.cpuBudget !== undefined) this.#moveToFlush(call);
           else this.#cloud.onRequest(call, request, reply);
         },
-        log: (level, text) => {
-          if (local.trace) ports.events.emit({ kind: 'log', ...originOf(call), level, text });
-        },
+        log: (level, text) => call.traceBudget?.log(level, text),
         finished: (outcome) => this.#onFinished(call, outcome),
       },
     );

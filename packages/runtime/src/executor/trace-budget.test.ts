@@ -51,6 +51,20 @@ test('[EXEC5] accesses are omitted and counted while the sink is not listening',
   expect(events).toEqual([omitted(1)]);
 });
 
+test('[EXEC5] one warning stands for the log lines that come while the sink is not listening', () => {
+  let hasRoom = true;
+  const { events, traceBudget } = stage(() => hasRoom);
+  for (const text of ['a', 'b', 'c', 'd']) {
+    hasRoom = text === 'a' || text === 'd';
+    traceBudget.log('info', text);
+  }
+  expect(events).toMatchObject([
+    { kind: 'log', level: 'info', text: 'a' },
+    { kind: 'log', level: 'warn', text: expect.stringContaining('left out') },
+    { kind: 'log', level: 'info', text: 'd' },
+  ]);
+});
+
 test('a call that does little leaves nothing out', () => {
   const { events, traceBudget } = stage();
   traceBudget.take('cache.read', 7);

@@ -1,12 +1,13 @@
 /**
  * Limits the reads, writes and messages that one call adds to its trace, and reports the number of the
- * others as `events.omitted`. Affects only the trace.
+ * others as `events.omitted`. Log lines are left out only while the server lags. Affects only the trace.
  */
 import type { EmittedEvent, RuntimeEvent } from '@stormglass/contract';
 import { ACCESSES_TRACED_MAX } from '../limits.ts';
 import type { EventSink } from '../ports/event-sink.ts';
 
 type OmittedEvent = Extract<RuntimeEvent, { kind: 'events.omitted' }>;
+type LogEvent = Extract<RuntimeEvent, { kind: 'log' }>;
 type AccessKind = 'cache.read' | 'cache.write' | 'message.sent' | 'message.received';
 
 const countOf = {
@@ -15,6 +16,8 @@ const countOf = {
   'message.sent': 'messages',
   'message.received': 'messages',
 } as const satisfies Readonly<Record<AccessKind, keyof OmittedEvent>>;
+
+const LINES_OMITTED = 'Log lines are left out here: they come faster than the server takes them.';
 
 export type CallOrigin = Pick<
   OmittedEvent,
@@ -30,6 +33,7 @@ export class TraceBudget {
   /** Accesses were omitted since the last `events.omitted`. */
   #hasUnreported = false;
   #hasBegun = false;
+  #isOmittingLines = false;
 
   constructor(events: EventSink, origin: CallOrigin) {
     this.#events = events;
@@ -48,6 +52,15 @@ export class TraceBudget {
   /** Emits the final counts when the call ends. */
   close(): void {
     if (this.#hasUnreported) this.#emit();
+  }
+
+  /** Adds a log line to the trace. The first of several that are left out is replaced by a warning. */
+  log(level: LogEvent['level'], text: string): void {
+    const wasOmitting = this.#isOmittingLines;
+    this.#isOmittingLines = !this.#events.isListening('log');
+    const line = { kind: 'log', ...this.#origin } as const;
+    if (!this.#isOmittingLines) this.#events.emit({ ...line, level, text });
+    else if (!wasOmitting) this.#events.emit({ ...line, level: 'warn', text: LINES_OMITTED });
   }
 
   #omit(kind: AccessKind, accesses: number): void {
