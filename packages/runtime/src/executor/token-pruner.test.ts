@@ -35,6 +35,26 @@ test('[EXEC9] stable versions leave a session, also where no function touches a 
   expect(keysPassedOn(stage)).toEqual(['k700']);
 });
 
+const MANY_KEYS = Array.from({ length: 10_500 }, (_, n) => `k${n}`);
+
+test('[EXEC9] one attempt drops all stable versions of a very large session, batch by batch', () => {
+  const stage = new ExecutorStage('w1', 'causal');
+  continueSession(stage, MANY_KEYS);
+  for (let batch = 0; batch < 2; batch += 1) {
+    expect(stage.calls).toHaveLength(0);
+    replyStable(stage, (key) => key !== 'k700');
+  }
+  expect(keysPassedOn(stage)).toEqual(['k700']);
+});
+
+test('[EXEC9] no further batch is asked about after one that was mostly unstable', () => {
+  const stage = new ExecutorStage('w1', 'causal');
+  continueSession(stage, MANY_KEYS);
+  replyStable(stage, (key) => key === 'k0');
+  expect(stage.take('storage.stability')).toEqual([]);
+  expect(keysPassedOn(stage)).toHaveLength(MANY_KEYS.length - 1);
+});
+
 test('[EXEC9] a small session begins at once', () => {
   const stage = new ExecutorStage('w1', 'causal');
   continueSession(stage, KEYS.slice(0, 32));

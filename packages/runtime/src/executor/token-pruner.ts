@@ -3,7 +3,14 @@
  * them. A cache prunes only keys that it holds, and only in branches that read or write: the other entries
  * would stay in the token for ever.
  */
-import { type Dependencies, type Key, type VectorClock, withoutStable } from '@stormglass/core';
+import {
+  covers,
+  EMPTY_CLOCK,
+  type Dependencies,
+  type Key,
+  type VectorClock,
+  withoutStable,
+} from '@stormglass/core';
 import { READS_PER_TURN_MAX } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { Ownership } from '../ports/ownership.ts';
@@ -15,13 +22,13 @@ import { chunksOf } from '../turns/pieces.ts';
 
 /** A context up to this size is not worth a round trip. */
 const SMALL_CONTEXT = 32;
-/** Keys that are asked about before one attempt. Later invocations of the session take the rest. */
-const KEYS_MAX = 10_000;
-/** The attempt begins with the replies that have come by then. */
+/** Keys that are asked about together. The next batch follows the replies, so others are served between. */
+const BATCH_KEYS_MAX = 10_000;
+/** A batch ends with the replies that have come by then. */
 const TIMEOUT_MS = 250;
 /** Quick calls of one session have many versions that cannot be stable yet, so asking pauses. */
 const PAUSE_MS = 100;
-/** Asking pauses unless at least this share of the keys was stable. */
+/** Asking stops and pauses unless at least this share of a batch was stable. */
 const STABLE_SHARE_MIN = 1 / 2;
 
 interface TokenPrunerOptions {
@@ -47,8 +54,36 @@ export class TokenPruner {
 
   /** Passes the context, which must not be empty, to `then` without its stable entries. */
   prune(context: Dependencies, then: (unstable: Dependencies) => void): void {
-    const { ports, ring, from } = this.#options;
-    const asked = [...context.keys().take(KEYS_MAX)];
+    const stable = new Map<Key, VectorClock>();
+    const batches = chunksOf(context.keys(), BATCH_KEYS_MAX);
+    const askFrom = (index: number): void => {
+      const keys = batches[index] ?? [];
+      this.#ask(keys, (clocks) => {
+        for (const [key, clock] of clocks) {
+          if (covers(clock, context.get(key) ?? EMPTY_CLOCK)) stable.set(key, clock);
+        }
+        const isWorthwhile =
+          keys.filter((key) => stable.has(key)).length >= keys.length * STABLE_SHARE_MIN;
+        if (!isWorthwhile)
+          this.#pausedUntilUs = this.#options.ports.clock.nowUs() + PAUSE_MS * 1_000;
+        if (isWorthwhile && index + 1 < batches.length) askFrom(index + 1);
+        else then(withoutStable(context, (key) => stable.get(key)));
+      });
+    };
+    askFrom(0);
+  }
+
+  onStable({ request, stable }: MessageOf<'storage.stable'>): void {
+    this.#requests.onReply(request, stable);
+  }
+
+  close(): void {
+    this.#requests.close();
+  }
+
+  /** Passes the stable versions of the keys to `then`, as far as their owners reply in time. */
+  #ask(asked: readonly Key[], then: (stable: Dependencies) => void): void {
+    const { ring, from } = this.#options;
     const queries = [...Map.groupBy(asked, (key) => ring.ownerOf('user', key))].flatMap(
       ([owner, keys]) => chunksOf(keys, READS_PER_TURN_MAX).map((some) => [owner, some] as const),
     );
@@ -57,12 +92,7 @@ export class TokenPruner {
     const onEnded = (clocks?: Dependencies): void => {
       for (const [key, clock] of clocks ?? []) stable.set(key, clock);
       waiting -= 1;
-      if (waiting > 0) return;
-      const unstable = withoutStable(context, (key) => stable.get(key));
-      if (context.size - unstable.size < asked.length * STABLE_SHARE_MIN) {
-        this.#pausedUntilUs = ports.clock.nowUs() + PAUSE_MS * 1_000;
-      }
-      then(unstable);
+      if (waiting === 0) then(stable);
     };
     for (const [owner, keys] of queries) {
       const request = this.#requests.nextNumber();
@@ -72,13 +102,5 @@ export class TokenPruner {
         onTimeout: onEnded,
       });
     }
-  }
-
-  onStable({ request, stable }: MessageOf<'storage.stable'>): void {
-    this.#requests.onReply(request, stable);
-  }
-
-  close(): void {
-    this.#requests.close();
   }
 }
