@@ -2,7 +2,7 @@
  * The Transport port of one process. Messages to local roles are delivered synchronously; all others go
  * over a link. A message without a live recipient is dropped and counted.
  */
-import { assert, type WorkerId } from '@stormglass/core';
+import { assert, type AttemptId, type WorkerId } from '@stormglass/core';
 import {
   type Address,
   parseAddress,
@@ -29,18 +29,25 @@ export function workerOfAddress(address: Address): WorkerId | undefined {
 export interface LinkTransportOptions {
   readonly sendOut: SendOut;
   readonly backlogBytes?: (to: Address) => number;
+  readonly isSessionArriving?: (attempt: AttemptId) => boolean;
 }
 
 export class LinkTransport implements Transport {
   readonly backlogBytes: (to: Address) => number;
+  readonly isSessionArriving: (attempt: AttemptId) => boolean;
   readonly #sendOut: SendOut;
   readonly #roles = new Map<Address, Role>();
   #depth = 0;
   #waiting: { readonly role: Role; readonly message: RoleMessage }[] = [];
   #dropped = 0;
 
-  constructor({ sendOut, backlogBytes = () => 0 }: LinkTransportOptions) {
+  constructor({
+    sendOut,
+    backlogBytes = () => 0,
+    isSessionArriving = () => false,
+  }: LinkTransportOptions) {
     this.backlogBytes = backlogBytes;
+    this.isSessionArriving = isSessionArriving;
     this.#sendOut = sendOut;
   }
 

@@ -3,7 +3,7 @@
  * If two workers connect to each other simultaneously, both links are read.
  */
 import { createConnection, type Socket } from 'node:net';
-import type { WorkerId } from '@stormglass/core';
+import type { AttemptId, WorkerId } from '@stormglass/core';
 import {
   type CausalKnowledge,
   type LinkFrame,
@@ -75,6 +75,10 @@ export class PeerLinks {
   get hasPending(): boolean {
     for (const { link } of this.#links.values()) if (link.hasPending) return true;
     return false;
+  }
+
+  isSessionArriving(attempt: AttemptId): boolean {
+    return this.#sockets.values().some(({ arrivingSession }) => arrivingSession === attempt);
   }
 
   flush(): void {

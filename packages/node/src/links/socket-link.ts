@@ -3,6 +3,7 @@
  * turn are written together at its end, or earlier by `flush`. Any protocol violation closes the link.
  */
 import type { Socket } from 'node:net';
+import { type AttemptId, attemptIdOf } from '@stormglass/core';
 import {
   type Address,
   type CausalKnowledge,
@@ -85,7 +86,17 @@ export interface LinkOptions {
   readonly busyWait?: BusyWait;
 }
 
+/** A session that is arriving in parts. */
+interface IncomingSession {
+  readonly attempt: AttemptId;
+  readonly assembly: SessionAssembly;
+  /** The socket's byte count at the first part. */
+  readonly fromByte: number;
+}
+
 export class SocketLink {
+  /** Called for each part of a session that arrives. */
+  onSessionPart: () => void = () => undefined;
   readonly #socket: Socket;
   readonly #listener: LinkListener;
   readonly #encoder = new FrameEncoder();
@@ -101,8 +112,7 @@ export class SocketLink {
   readonly #setDeltas:
     | { readonly encoder: SetDeltaEncoder; readonly decoder: SetDeltaDecoder }
     | undefined;
-  /** The session that is arriving in parts, and the socket's byte count at its first part. */
-  #incoming: { readonly assembly: SessionAssembly; readonly fromByte: number } | undefined;
+  #incoming: IncomingSession | undefined;
   #receive: LinkListener['received'];
   #sentCauses: SentCauses | undefined;
   #isAwaitingReply = false;
@@ -157,6 +167,11 @@ export class SocketLink {
   /** Whether incoming frames may be waiting for the next time slice. */
   get hasUnread(): boolean {
     return this.#isOpen && this.#socket.isPaused();
+  }
+
+  /** The attempt whose session is arriving in parts, if any. */
+  get arrivingSession(): AttemptId | undefined {
+    return this.#incoming?.attempt;
   }
 
   /** Bytes that were sent and that the operating system has not taken yet. */
@@ -306,7 +321,12 @@ export class SocketLink {
 
   #addPart(part: LinkFrameOf<'session-part'>): void {
     const { bytesRead } = this.#socket;
-    this.#incoming ??= { assembly: new SessionAssembly(), fromByte: bytesRead };
+    this.#incoming ??= {
+      attempt: attemptIdOf(part.session),
+      assembly: new SessionAssembly(),
+      fromByte: bytesRead,
+    };
+    this.onSessionPart();
     // The socket reads ahead, so the count may include frames after the last part.
     if (bytesRead - this.#incoming.fromByte <= 2 * FRAME_BYTES_MAX)
       this.#incoming.assembly.add(part);

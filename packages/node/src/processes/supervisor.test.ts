@@ -425,6 +425,22 @@ test('where no worker ever starts in the jail, workers run without it', async ()
   expect(warnings).toHaveLength(1);
 });
 
+test('a worker counts as busy while the parts of a session arrive', async () => {
+  const busy: string[] = [];
+  const { sendCommand, answers } = await startCluster(1, {
+    report: (message) => {
+      if (message.type === 'scheduler.busy') busy.push(message.worker);
+    },
+  });
+  sendCommand('w1', 'echo:started');
+  await eventually(() => expect(answers).toHaveLength(1));
+  busy.length = 0;
+  sendCommand('w1', 'sink:1001');
+  sendCommand('w1', 'echo:sent');
+  await eventually(() => expect(answers).toHaveLength(2));
+  expect(busy).toContain('w1');
+});
+
 test('close ends every process, a busy one too', async () => {
   const { supervisor, sendCommand, answers } = await startCluster(2);
   const pids = supervisor.workers().map(({ pid }) => pid);

@@ -4,7 +4,7 @@
  */
 import { readdirSync, writeSync } from 'node:fs';
 import { connect } from 'node:net';
-import type { FunctionDefinition } from '@stormglass/core';
+import { clockOf, emptySession, type FunctionDefinition } from '@stormglass/core';
 import { startWatchdog } from '@stormglass/functions';
 import {
   cacheAddress,
@@ -101,6 +101,21 @@ function createRoles(
           finished: () => report('after the call'),
         },
       );
+    },
+    /** Sends the result of a session that knows this many keys. */
+    sink: (keys) => {
+      const clock = clockOf([['w1.1', 1]]);
+      const causalContext = new Map(
+        Array.from({ length: Number(keys) }, (_, n) => [`k${n}`, clock]),
+      );
+      const session = { ...emptySession('i', 1, 'causal'), causalContext };
+      ports.transport.send(SCHEDULER, {
+        type: 'scheduler.sink',
+        invocation: 'i',
+        attempt: 1,
+        node: 'f',
+        session,
+      });
     },
     exit: (code) => process.exit(Number(code)),
     exitReport: (line) => {

@@ -1,5 +1,6 @@
 // How an executor handles replies of its cache and the loss of other workers.
 import {
+  attemptIdOf,
   type Capsule,
   clockOf,
   type ConsistencyLevel,
@@ -269,4 +270,14 @@ test('[SCHED9] a pinned version that is older than the token requires restarts t
   expect(stage.take('scheduler.restart')).toMatchObject([
     { reason: { conflicts: ['k'], minimumVersions: new Map([['k', clockOf([['new', 1]])]]) } },
   ]);
+});
+
+test('an attempt counts as busy while its session arrives from another worker', () => {
+  const stage = new ExecutorStage('w2');
+  stage.start();
+  const probe = { type: 'executor.probe', invocation: 'i1', attempt: 1 } as const;
+  stage.executor.receive(probe);
+  stage.arrivingSessions.add(attemptIdOf(probe));
+  stage.executor.receive(probe);
+  expect(stage.take('scheduler.progress').map(({ isBusy }) => isBusy)).toEqual([false, true]);
 });

@@ -5,6 +5,7 @@
  * `send` between roles of one process may deliver before it returns, and the answer may come back
  * inside that call. A role therefore leaves its own state consistent before it sends.
  */
+import type { AttemptId } from '@stormglass/core';
 import type { RoleMessage } from '../protocol/role-message.ts';
 
 export type Address = string;
@@ -13,6 +14,8 @@ export interface Transport {
   readonly send: (to: Address, message: RoleMessage) => void;
   /** Bytes sent towards the recipient that its process has not read yet. Absent where nothing queues. */
   readonly backlogBytes?: (to: Address) => number;
+  /** Whether a part of the attempt's session has arrived, and its message not yet. Absent without parts. */
+  readonly isSessionArriving?: (attempt: AttemptId) => boolean;
 }
 
 /** A synchronous state machine that receives the messages sent to its address. */

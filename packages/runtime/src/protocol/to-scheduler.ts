@@ -107,7 +107,7 @@ const schedulerUtilisation = z.object({
   executors: z.array(z.tuple([z.string(), z.number()])),
 });
 
-/** A worker runs user code, which may keep it from answering. */
+/** A worker runs user code or sends a large session, which may keep it from answering. */
 const schedulerBusy = z.object({
   type: z.literal('scheduler.busy'),
   worker: z.string(),

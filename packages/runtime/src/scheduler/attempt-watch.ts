@@ -1,7 +1,7 @@
 /**
  * Detects stuck attempts by probing their executors. An attempt is stuck if nothing runs and nothing
  * progresses (a lost message), or if an executor does not reply (a partition) although its worker is not
- * running user code. The same timer enforces the invocation's deadline.
+ * running user code or sending a large session. The same timer enforces the invocation's deadline.
  */
 import type { WorkerId } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';

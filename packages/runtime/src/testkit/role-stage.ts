@@ -19,6 +19,8 @@ export class RoleStage {
   #nowMs = 0;
   readonly #wakes = new Set<Wake>();
 
+  /** The attempts whose sessions the transport reports as arriving. */
+  readonly arrivingSessions = new Set<string>();
   readonly ports: Ports = {
     clock: { nowUs: () => this.#nowMs * 1_000, wallMs: () => 1_767_225_600_000 + this.#nowMs },
     timers: {
@@ -32,7 +34,10 @@ export class RoleStage {
       atTurnEnd: (step) => void Promise.resolve().then(step),
     },
     random: fixedRandom,
-    transport: { send: (to, message) => this.sent.push({ to, message }) },
+    transport: {
+      send: (to, message) => this.sent.push({ to, message }),
+      isSessionArriving: (attempt) => this.arrivingSessions.has(attempt),
+    },
     events: { emit: (event) => this.emitted.push(publicEventOf(event)), isListening: () => true },
   };
 
