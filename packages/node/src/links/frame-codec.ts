@@ -5,7 +5,7 @@
  * Objects travel as records, whose field names are sent once per connection. Maps and Sets keep their
  * type, so use a Map wherever keys come from users. `undefined` fields are preserved.
  */
-import { assert, totalLength } from '@stormglass/core';
+import { assert } from '@stormglass/core';
 import { type Options, Packr, Unpackr } from 'msgpackr';
 import { packAfter } from '../pack-after.ts';
 
@@ -60,21 +60,13 @@ export class FrameEncoder {
       return bytes;
     } catch (cause) {
       // The dictionary now has structures that the receiver will never see.
-      this.#resetDictionary();
+      this.resetDictionary();
       throw cause;
     }
   }
 
-  /** Encodes all frames or none, within the size limit of one frame. Throws like {@link encode}. */
-  encodeTogether(frames: readonly unknown[]): readonly Buffer[] {
-    const encoded = frames.map((frame) => this.encode(frame));
-    const bytes = totalLength(encoded);
-    if (bytes <= this.#bytesMax) return encoded;
-    this.#resetDictionary();
-    throw new FrameTooLarge(bytes, this.#bytesMax);
-  }
-
-  #resetDictionary(): void {
+  /** Call this when an encoded frame was not sent, since later frames may refer to its structures. */
+  resetDictionary(): void {
     this.#packr = new Packr(codecOptions());
     this.#isNewDictionary = true;
   }

@@ -6,17 +6,24 @@ import { connectSockets } from '../testkit/connect-sockets.ts';
 import { FrameDecoder, FrameTooLarge } from './frame-codec.ts';
 import { SocketLink } from './socket-link.ts';
 
-function sinkOf(keys: number, value: string): LinkFrame {
+function sinkOf(keys: number, value: string | ((at: number) => string)): LinkFrame {
   const clock = clockOf([['w1.1', 1]]);
   const ofKeys = <T>(entry: T) => new Map(Array.from({ length: keys }, (_, n) => [`k${n}`, entry]));
-  const write = { writer: 'w1.1', timestamp: 1, context: EMPTY_CLOCK, value };
+  const write = {
+    writer: 'w1.1',
+    timestamp: 1,
+    context: EMPTY_CLOCK,
+    dependencies: new Map([['l', clock]]),
+  };
+  const registerAt = (at: number) =>
+    registerOf({ ...write, value: typeof value === 'string' ? value : value(at) });
   const session = {
     ...emptySession('i', 1, 'causal'),
     reads: ofKeys({ version: clock, holders: ['w1'] }),
     readRequirements: ofKeys({ clock, holders: [] }),
     causalContext: ofKeys(clock),
     inheritedContext: ofKeys(clock),
-    writes: ofKeys(registerOf({ ...write, dependencies: new Map([['l', clock]]) })),
+    writes: new Map(Array.from({ length: keys }, (_, n) => [`k${n}`, registerAt(n)])),
     participants: ['w1'],
     commitsAfter: ['j#1'],
   };
@@ -40,7 +47,12 @@ async function linked() {
   far.on('data', (chunk: Buffer) => {
     seen.framesOnWire += decoder.decode(chunk).length;
   });
-  return { seen, sender: new SocketLink(near, listener), receiver: new SocketLink(far, listener) };
+  return {
+    seen,
+    near,
+    sender: new SocketLink(near, listener),
+    receiver: new SocketLink(far, listener),
+  };
 }
 
 test('a large session arrives whole and in its place, in many frames', async () => {
@@ -54,13 +66,47 @@ test('a large session arrives whole and in its place, in many frames', async () 
   expect(seen.framesOnWire).toBeGreaterThan(10);
 });
 
-test.each([
-  ['characters', 'a'.repeat(2 ** 20)],
-  ['bytes', '€'.repeat(2 ** 20 / 3)],
-])('nothing is sent of a session with too many %s, and the link goes on', async (_, value) => {
+const PATIENTLY = { timeout: 30_000 };
+const keyCountsOf = (frames: readonly LinkFrame[]) =>
+  frames.map((frame) =>
+    frame.type === 'message' && 'session' in frame.message ? frame.message.session.reads.size : 0,
+  );
+
+test('large sessions are encoded over several turns, and later frames stay behind them', async () => {
+  const { seen, near, sender, receiver } = await linked();
+  const counts = [1, 5_000, 2, 1_100, 3];
+  const arriving = new Set<unknown>();
+  receiver.onSessionPart = () => void arriving.add(receiver.arrivingSession);
+  for (const keys of counts) sender.send(sinkOf(keys, '1'));
+  const firstTurnBytes = sender.backlogBytes;
+  await expect.poll(() => keyCountsOf(seen.received), PATIENTLY).toEqual(counts);
+  expect(firstTurnBytes).toBeLessThan(near.bytesWritten * 0.75);
+  expect([...arriving, receiver.arrivingSession]).toEqual(['i#1', undefined]);
+}, 60_000);
+
+test('a flush fills the socket with parts, and a link that ends sends the rest', async () => {
+  const { seen, near, sender } = await linked();
+  for (const keys of [5_000, 1]) sender.send(sinkOf(keys, JSON.stringify('a'.repeat(500))));
+  sender.flush();
+  expect(near.writableLength).toBeGreaterThan(0);
+  sender.end('Done');
+  await expect.poll(() => keyCountsOf(seen.received), PATIENTLY).toEqual([5_000, 1]);
+}, 60_000);
+
+test('nothing is sent of a session with too many characters, and the link goes on', async () => {
   const { seen, sender } = await linked();
-  sender.send(sinkOf(65, value));
+  sender.send(sinkOf(65, 'a'.repeat(2 ** 20)));
   sender.send(sinkOf(1, '1'));
-  await expect.poll(() => seen.received, { timeout: 10_000 }).toEqual([sinkOf(1, '1')]);
+  await expect.poll(() => seen.received, PATIENTLY).toEqual([sinkOf(1, '1')]);
   expect(seen).toMatchObject({ refused: [expect.any(FrameTooLarge)], framesOnWire: 1 });
-});
+}, 60_000);
+
+test('the parts of a session with too many bytes are discarded, and the link goes on', async () => {
+  const { seen, sender } = await linked();
+  const megabytesOf = (at: number) => (at === 2 ? 63 : 1);
+  sender.send(sinkOf(3, (at) => '€'.repeat((megabytesOf(at) * 2 ** 20) / 3)));
+  sender.send(sinkOf(1, '1'));
+  await expect.poll(() => seen.received, PATIENTLY).toEqual([sinkOf(1, '1')]);
+  expect(seen.refused).toEqual([expect.any(FrameTooLarge)]);
+  expect(seen.framesOnWire).toBeGreaterThan(2);
+}, 60_000);

@@ -3,7 +3,7 @@
  * turn are written together at its end, or earlier by `flush`. Any protocol violation closes the link.
  */
 import type { Socket } from 'node:net';
-import { type AttemptId, attemptIdOf } from '@stormglass/core';
+import { type AttemptId, attemptIdOf, type Session } from '@stormglass/core';
 import {
   type Address,
   type CausalKnowledge,
@@ -20,15 +20,16 @@ import {
 import { BusyWait } from './busy-wait.ts';
 import { DependencyDecoder, DependencyEncoder } from './dependency-interning.ts';
 import { FRAME_BYTES_MAX, FrameDecoder, FrameEncoder } from './frame-codec.ts';
+import { PacedFrames } from './paced-frames.ts';
 import { isShortStart, PlanDecoder, PlanEncoder, type ShortStart } from './plan-interning.ts';
-import { isLargeSession, SessionAssembly, splitSession } from './session-parts.ts';
+import { discardsParts, encodeInParts, isLargeSession, SessionAssembly } from './session-parts.ts';
 import { SetDeltaDecoder, SetDeltaEncoder } from './set-deltas.ts';
 
 /** The link is closed when more bytes than this wait for the peer to read them. */
 const LINK_BACKLOG_BYTES_MAX = 256 * 1024 * 1024;
 /** Frames of a turn up to this size are copied together; larger ones are written one by one. */
 const JOINED_WRITE_BYTES_MAX = 64 * 1024;
-/** Time slice for handling incoming frames, after which the link yields to the event loop. */
+/** Time slice for incoming frames or outgoing parts, after which the link yields to the event loop. */
 const TURN_MS = 5;
 /** A chunk that is handled faster than this does not start a time slice. */
 const NEGLIGIBLE_MS = 0.5;
@@ -38,7 +39,7 @@ export interface LinkListener {
   readonly received: (frame: LinkFrame) => void;
   /** Called exactly once, with a readable reason. */
   readonly closed: (reason: string) => void;
-  /** Called for a frame that could not be encoded and was not sent. */
+  /** Called for a frame that could not be encoded and was not sent; for a large session, maybe later. */
   readonly refused: (frame: LinkFrame, cause: unknown) => void;
 }
 
@@ -99,7 +100,7 @@ export class SocketLink {
   onSessionPart: () => void = () => undefined;
   readonly #socket: Socket;
   readonly #listener: LinkListener;
-  readonly #encoder = new FrameEncoder();
+  #encoder = new FrameEncoder();
   readonly #decoder = new FrameDecoder();
   readonly #spin: SpinTimes;
   readonly #busyWait: BusyWait;
@@ -119,6 +120,14 @@ export class SocketLink {
   #outgoing: Buffer[] = [];
   #outgoingBytes = 0;
   #outgoingRequests = 0;
+  readonly #paced = new PacedFrames({
+    released: (bytes) => {
+      this.#outgoing.push(bytes);
+      this.#outgoingBytes += bytes.length;
+    },
+    refused: (frame, cause) => this.#refuse(frame, cause),
+  });
+  #nextSlice: NodeJS.Immediate | undefined;
   #isScheduled = false;
   #beforeFlush: (() => void)[] = [];
   /** Decoded frames deferred to the next turn. The socket is paused meanwhile. */
@@ -151,6 +160,7 @@ export class SocketLink {
       if (this.#isOpen) this.#deliverAll(this.#unread);
       const wasOpen = this.#isOpen;
       this.#isOpen = false;
+      this.#paced.clear();
       if (wasOpen) this.#listener.closed(this.#reason);
     });
   }
@@ -174,9 +184,11 @@ export class SocketLink {
     return this.#incoming?.attempt;
   }
 
-  /** Bytes that were sent and that the operating system has not taken yet. */
+  /** Bytes that were encoded and that the operating system has not taken yet. */
   get backlogBytes(): number {
-    return this.#isOpen ? this.#outgoingBytes + this.#socket.writableLength : 0;
+    return this.#isOpen
+      ? this.#outgoingBytes + this.#paced.heldBytes + this.#socket.writableLength
+      : 0;
   }
 
   /** Delivers all further frames to `receive` instead of the listener, for example after a handshake. */
@@ -202,26 +214,18 @@ export class SocketLink {
     this.send({ type: 'events', first, count, lines, causes: this.#sentCauses?.next() });
   }
 
-  /** Buffers a frame until the end of the turn. Does nothing on a closed link. */
+  /** Buffers a frame until the end of the turn; a large session takes more. Does nothing on a closed link. */
   send(frame: LinkFrame): void {
     if (!this.#isOpen) return;
-    let encoded: readonly Buffer[];
-    try {
-      encoded = this.#encode(frame);
-    } catch (cause) {
-      if (frame.type === 'message' && frame.message.type === 'executor.start') {
-        this.#planEncoder.forget(frame.message);
+    const session = this.#largeSessionOf(frame);
+    if (session !== undefined && frame.type === 'message') this.#sendInParts(frame, session);
+    else {
+      try {
+        this.#paced.addEncoded(this.#encoder.encode(this.#packed(frame)));
+      } catch (cause) {
+        this.#refuse(frame, cause);
+        return;
       }
-      this.#dependencyEncoder.forget();
-      this.#setDeltas?.encoder.forget();
-      if ('causes' in frame && frame.causes !== undefined)
-        this.#sentCauses?.markUnsent(frame.causes);
-      this.#listener.refused(frame, cause);
-      return;
-    }
-    for (const bytes of encoded) {
-      this.#outgoing.push(bytes);
-      this.#outgoingBytes += bytes.length;
     }
     if (isRequest(frame)) this.#outgoingRequests += 1;
     else if (isHeartbeat(frame)) this.#setDeltas?.encoder.noteHeartbeat();
@@ -234,8 +238,40 @@ export class SocketLink {
     this.#schedule();
   }
 
-  /** Writes the buffered frames now. Call this before blocking the thread. */
+  /**
+   * Writes the buffered frames now, and as much of a large message as the operating system takes. Call this
+   * before blocking the thread.
+   */
   flush(): void {
+    this.#write();
+    while (!this.#paced.isEmpty && this.#socket.writableLength === 0) {
+      this.#paced.encodeFor(0);
+      this.#write();
+    }
+  }
+
+  /** Flushes and closes gracefully. `closed` is called once the socket has closed. */
+  end(reason: string): void {
+    if (!this.#isOpen) return;
+    this.#paced.encodeFor(Infinity);
+    this.flush();
+    this.#reason = reason;
+    this.#socket.end();
+    this.#socket.off('data', this.#read);
+    this.#unread = [];
+    this.#socket.resume();
+  }
+
+  /** Closes immediately and discards buffered frames. `closed` is called before this returns. */
+  close(reason: string): void {
+    if (!this.#isOpen) return;
+    this.#isOpen = false;
+    this.#paced.clear();
+    this.#socket.destroy();
+    this.#listener.closed(reason);
+  }
+
+  #write(): void {
     if (this.#beforeFlush.length > 0) {
       for (const callback of this.#beforeFlush.splice(0)) callback();
     }
@@ -260,25 +296,6 @@ export class SocketLink {
     }
   }
 
-  /** Flushes and closes gracefully. `closed` is called once the socket has closed. */
-  end(reason: string): void {
-    if (!this.#isOpen) return;
-    this.flush();
-    this.#reason = reason;
-    this.#socket.end();
-    this.#socket.off('data', this.#read);
-    this.#unread = [];
-    this.#socket.resume();
-  }
-
-  /** Closes immediately and discards buffered frames. `closed` is called before this returns. */
-  close(reason: string): void {
-    if (!this.#isOpen) return;
-    this.#isOpen = false;
-    this.#socket.destroy();
-    this.#listener.closed(reason);
-  }
-
   /** Spins for the reply only if a single request is in flight. */
   #noteSent(requests: number): void {
     if (this.#spin.afterSendMs === 0 || requests === 0) return;
@@ -294,18 +311,40 @@ export class SocketLink {
   }
 
   /** Only workers split large sessions: validation is the slow step, and the server's frames skip it. */
-  #encode(frame: LinkFrame): readonly Buffer[] {
-    if (this.#side !== 'server' && frame.type === 'message') {
-      const { message } = frame;
-      if ('session' in message && isLargeSession(message.session)) {
-        const { frames, rest } = splitSession(message.session);
-        return this.#encoder.encodeTogether([
-          ...frames,
-          { ...frame, message: { ...message, session: rest } },
-        ]);
-      }
+  #largeSessionOf(frame: LinkFrame): Session | undefined {
+    if (this.#side === 'server' || frame.type !== 'message') return undefined;
+    const { message } = frame;
+    return 'session' in message && isLargeSession(message.session) ? message.session : undefined;
+  }
+
+  /**
+   * Later frames are still encoded when they are sent, so the other stateful encoders, which parts bypass,
+   * see them in order. Only their bytes wait.
+   */
+  #sendInParts(frame: LinkFrameOf<'message'>, session: Session): void {
+    const isFirst = this.#paced.isEmpty;
+    this.#paced.addLarge(frame, encodeInParts(frame, session, this.#encoder));
+    if (isFirst) this.#encodeSlice();
+    // The unfinished message keeps the encoder, and the frames behind it begin a new dictionary.
+    if (!this.#paced.isEmpty) this.#encoder = new FrameEncoder();
+  }
+
+  readonly #encodeSlice = (): void => {
+    clearImmediate(this.#nextSlice);
+    if (this.#paced.isEmpty) return;
+    this.#paced.encodeFor(TURN_MS);
+    this.#schedule();
+    if (!this.#paced.isEmpty) this.#nextSlice = setImmediate(this.#encodeSlice);
+  };
+
+  #refuse(frame: LinkFrame, cause: unknown): void {
+    if (frame.type === 'message' && frame.message.type === 'executor.start') {
+      this.#planEncoder.forget(frame.message);
     }
-    return [this.#encoder.encode(this.#packed(frame))];
+    this.#dependencyEncoder.forget();
+    this.#setDeltas?.encoder.forget();
+    if ('causes' in frame && frame.causes !== undefined) this.#sentCauses?.markUnsent(frame.causes);
+    this.#listener.refused(frame, cause);
   }
 
   #deliver(frame: LinkFrame): void {
@@ -320,6 +359,10 @@ export class SocketLink {
   }
 
   #addPart(part: LinkFrameOf<'session-part'>): void {
+    if (discardsParts(part)) {
+      this.#incoming = undefined;
+      return;
+    }
     const { bytesRead } = this.#socket;
     this.#incoming ??= {
       attempt: attemptIdOf(part.session),
@@ -388,7 +431,7 @@ export class SocketLink {
   }
 
   readonly #onTurnEnd = (): void => {
-    this.flush();
+    this.#write();
     this.#isScheduled = false;
   };
 

@@ -149,7 +149,10 @@ export function shortFrame(frame: LinkFrame): LinkFrame | LinkResult {
   return { type: 'result', invocation, attempt, level, node, value, causes: frame.causes };
 }
 
-/** Entries of a large session, sent ahead of the next message, whose session they belong to. */
+/**
+ * Entries of a large session, sent ahead of the next message, whose session they belong to. A part without
+ * entries discards the parts before it.
+ */
 const linkSessionPart = z.object({
   type: z.literal('session-part'),
   session: sessionSchema,
