@@ -2,7 +2,7 @@
  * The Transport port of one process. Messages to local roles are delivered synchronously; all others go
  * over a link. A message without a live recipient is dropped and counted.
  */
-import { assert, type AttemptId, type WorkerId } from '@stormglass/core';
+import { assert, type WorkerId } from '@stormglass/core';
 import {
   type Address,
   parseAddress,
@@ -29,12 +29,12 @@ export function workerOfAddress(address: Address): WorkerId | undefined {
 export interface LinkTransportOptions {
   readonly sendOut: SendOut;
   readonly backlogBytes?: (to: Address) => number;
-  readonly isSessionArriving?: (attempt: AttemptId) => boolean;
+  readonly isTransferring?: () => boolean;
 }
 
 export class LinkTransport implements Transport {
   readonly backlogBytes: (to: Address) => number;
-  readonly isSessionArriving: (attempt: AttemptId) => boolean;
+  readonly isTransferring: () => boolean;
   readonly #sendOut: SendOut;
   readonly #roles = new Map<Address, Role>();
   #depth = 0;
@@ -44,10 +44,10 @@ export class LinkTransport implements Transport {
   constructor({
     sendOut,
     backlogBytes = () => 0,
-    isSessionArriving = () => false,
+    isTransferring = () => false,
   }: LinkTransportOptions) {
+    this.isTransferring = isTransferring;
     this.backlogBytes = backlogBytes;
-    this.isSessionArriving = isSessionArriving;
     this.#sendOut = sendOut;
   }
 

@@ -3,7 +3,7 @@
  * If two workers connect to each other simultaneously, both links are read.
  */
 import { createConnection, type Socket } from 'node:net';
-import type { AttemptId, WorkerId } from '@stormglass/core';
+import type { WorkerId } from '@stormglass/core';
 import {
   type CausalKnowledge,
   type LinkFrame,
@@ -14,6 +14,9 @@ import {
 } from '@stormglass/runtime';
 import type { Log } from '../log.ts';
 import { type LinkListener, SocketLink } from './socket-link.ts';
+
+/** The backlog from which a link is in the middle of a large transfer. */
+const TRANSFER_BYTES_MIN = 64 * 1024;
 
 export interface PeerLinksOptions {
   readonly worker: WorkerId;
@@ -72,13 +75,13 @@ export class PeerLinks {
     const link = this.#follow(socket, (frame) => this.#greet(link, frame));
   }
 
+  get isTransferring(): boolean {
+    return this.#links.values().some(({ link }) => link.backlogBytes >= TRANSFER_BYTES_MIN);
+  }
+
   get hasPending(): boolean {
     for (const { link } of this.#links.values()) if (link.hasPending) return true;
     return false;
-  }
-
-  isSessionArriving(attempt: AttemptId): boolean {
-    return this.#sockets.values().some(({ arrivingSession }) => arrivingSession === attempt);
   }
 
   flush(): void {

@@ -1,4 +1,5 @@
 // Sessions that cross a link in parts.
+import { setImmediate } from 'node:timers/promises';
 import { clockOf, EMPTY_CLOCK, emptySession, registerOf } from '@stormglass/core';
 import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
@@ -73,15 +74,13 @@ const keyCountsOf = (frames: readonly LinkFrame[]) =>
   );
 
 test('large sessions are encoded over several turns, and later frames stay behind them', async () => {
-  const { seen, near, sender, receiver } = await linked();
+  const { seen, near, sender } = await linked();
   const counts = [1, 5_000, 2, 1_100, 3];
-  const arriving = new Set<unknown>();
-  receiver.onSessionPart = () => void arriving.add(receiver.arrivingSession);
   for (const keys of counts) sender.send(sinkOf(keys, '1'));
-  const firstTurnBytes = sender.backlogBytes;
+  await setImmediate();
+  const firstTurnBytes = near.bytesWritten;
   await expect.poll(() => keyCountsOf(seen.received), PATIENTLY).toEqual(counts);
   expect(firstTurnBytes).toBeLessThan(near.bytesWritten * 0.75);
-  expect([...arriving, receiver.arrivingSession]).toEqual(['i#1', undefined]);
 }, 60_000);
 
 test('a flush fills the socket with parts, and a link that ends sends the rest', async () => {

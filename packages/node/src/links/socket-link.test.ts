@@ -1,5 +1,5 @@
 // When a link spins, and how it delivers frames.
-import { emptySession } from '@stormglass/core';
+import { EMPTY_CLOCK, emptySession, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
 import { CausalKnowledge, type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { connectSockets } from '../testkit/connect-sockets.ts';
@@ -197,4 +197,47 @@ test('the causes of a refused frame travel with the next one', async () => {
     message: { cache: 'small' },
     causes: new Map([['w1', 3]]),
   });
+});
+
+test('frames for a peer that does not read are held unencoded, and then arrive in order', async () => {
+  const { near, far, dispose } = await connectSockets();
+  onTestFinished(dispose);
+  const arrived: string[] = [];
+  const all = Promise.withResolvers<undefined>();
+  const targets = Array.from({ length: 40 }, (_, n) => `n${n}`);
+  const listener = {
+    received: (frame: LinkFrame) => {
+      if (frame.type === 'message' && frame.message.type === 'executor.trigger')
+        arrived.push(`${frame.message.to} ${frame.message.value?.length}`);
+      else all.resolve(undefined);
+    },
+    closed: (reason: string) => all.reject(new Error(reason)),
+    refused: () => undefined,
+  };
+  const sender = new SocketLink(near, listener);
+  const onTransfer = vi.fn<() => void>();
+  sender.onTransfer = onTransfer;
+  const value = JSON.stringify('x'.repeat(8_000_000));
+  const trigger = { invocation: 'i', attempt: 1, from: 'f', session: emptySession('i', 1, 'lww') };
+  for (const to of targets)
+    sender.sendMessage('executor/w2/e1', { type: 'executor.trigger', ...trigger, to, value });
+  sender.send(ping);
+  sender.flush();
+  expect(near.writableLength).toBeLessThan(2 * value.length);
+  new SocketLink(far, listener);
+  await all.promise;
+  expect(arrived).toEqual(targets.map((to) => `${to} ${value.length}`));
+  expect(onTransfer).toHaveBeenCalled();
+}, 60_000);
+
+test('held pushes count in the backlog with their size', async () => {
+  const { near, dispose } = await connectSockets();
+  onTestFinished(dispose);
+  const ignore = () => undefined;
+  const link = new SocketLink(near, { received: ignore, closed: ignore, refused: ignore });
+  const write = { writer: 'w', timestamp: 1, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
+  const capsule = registerOf({ ...write, value: JSON.stringify('x'.repeat(5_000_000)) });
+  for (let n = 0; n < 10; n += 1)
+    link.sendMessage('cache/w1', { type: 'cache.update', from: 'storage/s1', key: 'k', capsule });
+  expect(Math.round(link.backlogBytes / 1_000_000)).toBe(50);
 });

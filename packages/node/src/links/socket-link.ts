@@ -1,9 +1,10 @@
 /**
  * A link: ordered frames in both directions over one Unix domain socket. The frames of one event-loop
- * turn are written together at its end, or earlier by `flush`. Any protocol violation closes the link.
+ * turn are written together at its end, or earlier by `flush`. While the other end is behind, frames are
+ * held, and encoded as it reads. Any protocol violation closes the link.
  */
 import type { Socket } from 'node:net';
-import { type AttemptId, attemptIdOf, type Session } from '@stormglass/core';
+import type { Session } from '@stormglass/core';
 import {
   type Address,
   type CausalKnowledge,
@@ -20,16 +21,20 @@ import {
 import { BusyWait } from './busy-wait.ts';
 import { DependencyDecoder, DependencyEncoder } from './dependency-interning.ts';
 import { FRAME_BYTES_MAX, FrameDecoder, FrameEncoder } from './frame-codec.ts';
-import { PacedFrames } from './paced-frames.ts';
+import { HeldFrames } from './held-frames.ts';
 import { isShortStart, PlanDecoder, PlanEncoder, type ShortStart } from './plan-interning.ts';
 import { discardsParts, encodeInParts, isLargeSession, SessionAssembly } from './session-parts.ts';
 import { SetDeltaDecoder, SetDeltaEncoder } from './set-deltas.ts';
 
-/** The link is closed when more bytes than this wait for the peer to read them. */
-const LINK_BACKLOG_BYTES_MAX = 256 * 1024 * 1024;
+/** Frames are held while this many encoded bytes wait for the other end. */
+const ENCODED_BYTES_MAX = 4 * 1024 * 1024;
+/** The link is closed when more frames than this are held. */
+const HELD_FRAMES_MAX = 1_000_000;
+/** A chunk of this size means that more is on its way. */
+const FULL_CHUNK_BYTES = 32 * 1024;
 /** Frames of a turn up to this size are copied together; larger ones are written one by one. */
 const JOINED_WRITE_BYTES_MAX = 64 * 1024;
-/** Time slice for incoming frames or outgoing parts, after which the link yields to the event loop. */
+/** Time slice for incoming or held frames, after which the link yields to the event loop. */
 const TURN_MS = 5;
 /** A chunk that is handled faster than this does not start a time slice. */
 const NEGLIGIBLE_MS = 0.5;
@@ -39,7 +44,7 @@ export interface LinkListener {
   readonly received: (frame: LinkFrame) => void;
   /** Called exactly once, with a readable reason. */
   readonly closed: (reason: string) => void;
-  /** Called for a frame that could not be encoded and was not sent; for a large session, maybe later. */
+  /** Called for a frame that could not be encoded and was not sent; maybe only after `send` has returned. */
   readonly refused: (frame: LinkFrame, cause: unknown) => void;
 }
 
@@ -89,18 +94,23 @@ export interface LinkOptions {
 
 /** A session that is arriving in parts. */
 interface IncomingSession {
-  readonly attempt: AttemptId;
   readonly assembly: SessionAssembly;
   /** The socket's byte count at the first part. */
   readonly fromByte: number;
 }
 
+/** A message whose session is leaving in parts. */
+interface OutgoingSession {
+  readonly frame: LinkFrame;
+  readonly parts: ReturnType<typeof encodeInParts>;
+}
+
 export class SocketLink {
-  /** Called for each part of a session that arrives. */
-  onSessionPart: () => void = () => undefined;
+  /** Called whenever a large transfer in either direction makes progress. */
+  onTransfer: () => void = () => undefined;
   readonly #socket: Socket;
   readonly #listener: LinkListener;
-  #encoder = new FrameEncoder();
+  readonly #encoder = new FrameEncoder();
   readonly #decoder = new FrameDecoder();
   readonly #spin: SpinTimes;
   readonly #busyWait: BusyWait;
@@ -120,14 +130,8 @@ export class SocketLink {
   #outgoing: Buffer[] = [];
   #outgoingBytes = 0;
   #outgoingRequests = 0;
-  readonly #paced = new PacedFrames({
-    released: (bytes) => {
-      this.#outgoing.push(bytes);
-      this.#outgoingBytes += bytes.length;
-    },
-    refused: (frame, cause) => this.#refuse(frame, cause),
-  });
-  #nextSlice: NodeJS.Immediate | undefined;
+  #leaving: OutgoingSession | undefined;
+  readonly #held = new HeldFrames();
   #isScheduled = false;
   #beforeFlush: (() => void)[] = [];
   /** Decoded frames deferred to the next turn. The socket is paused meanwhile. */
@@ -153,6 +157,10 @@ export class SocketLink {
     this.#spin = spin;
     this.#busyWait = busyWait;
     socket.on('data', this.#read);
+    socket.on('drain', () => {
+      this.onTransfer();
+      if (this.#isHolding) this.#schedule();
+    });
     socket.on('error', (error) => {
       this.#reason = error.message;
     });
@@ -160,7 +168,7 @@ export class SocketLink {
       if (this.#isOpen) this.#deliverAll(this.#unread);
       const wasOpen = this.#isOpen;
       this.#isOpen = false;
-      this.#paced.clear();
+      this.#discardHeld();
       if (wasOpen) this.#listener.closed(this.#reason);
     });
   }
@@ -171,7 +179,7 @@ export class SocketLink {
 
   /** Whether frames are buffered for the end of the turn. */
   get hasPending(): boolean {
-    return this.#outgoing.length > 0;
+    return this.#outgoing.length > 0 || this.#canEncodeHeld;
   }
 
   /** Whether incoming frames may be waiting for the next time slice. */
@@ -179,16 +187,11 @@ export class SocketLink {
     return this.#isOpen && this.#socket.isPaused();
   }
 
-  /** The attempt whose session is arriving in parts, if any. */
-  get arrivingSession(): AttemptId | undefined {
-    return this.#incoming?.attempt;
-  }
-
-  /** Bytes that were encoded and that the operating system has not taken yet. */
+  /** Bytes that were sent and that the operating system has not taken yet; an estimate for held frames. */
   get backlogBytes(): number {
-    return this.#isOpen
-      ? this.#outgoingBytes + this.#paced.heldBytes + this.#socket.writableLength
-      : 0;
+    if (!this.#isOpen) return 0;
+    const leavingBytes = this.#leaving === undefined ? 0 : ENCODED_BYTES_MAX;
+    return this.#encodedBytes + leavingBytes + this.#held.bytes;
   }
 
   /** Delivers all further frames to `receive` instead of the listener, for example after a handshake. */
@@ -214,21 +217,11 @@ export class SocketLink {
     this.send({ type: 'events', first, count, lines, causes: this.#sentCauses?.next() });
   }
 
-  /** Buffers a frame until the end of the turn; a large session takes more. Does nothing on a closed link. */
+  /** Buffers a frame, which must not change any more. Does nothing on a closed link. */
   send(frame: LinkFrame): void {
     if (!this.#isOpen) return;
-    const session = this.#largeSessionOf(frame);
-    if (session !== undefined && frame.type === 'message') this.#sendInParts(frame, session);
-    else {
-      try {
-        this.#paced.addEncoded(this.#encoder.encode(this.#packed(frame)));
-      } catch (cause) {
-        this.#refuse(frame, cause);
-        return;
-      }
-    }
-    if (isRequest(frame)) this.#outgoingRequests += 1;
-    else if (isHeartbeat(frame)) this.#setDeltas?.encoder.noteHeartbeat();
+    if (this.#isHolding || this.#encodedBytes >= ENCODED_BYTES_MAX) this.#held.add(frame);
+    else this.#encode(frame);
     this.#schedule();
   }
 
@@ -239,13 +232,13 @@ export class SocketLink {
   }
 
   /**
-   * Writes the buffered frames now, and as much of a large message as the operating system takes. Call this
-   * before blocking the thread.
+   * Writes the buffered frames now, and as many held ones as the operating system takes. Call this before
+   * blocking the thread.
    */
   flush(): void {
     this.#write();
-    while (!this.#paced.isEmpty && this.#socket.writableLength === 0) {
-      this.#paced.encodeFor(0);
+    while (this.#isHolding && this.#socket.writableLength === 0) {
+      this.#encodeSlice();
       this.#write();
     }
   }
@@ -253,8 +246,9 @@ export class SocketLink {
   /** Flushes and closes gracefully. `closed` is called once the socket has closed. */
   end(reason: string): void {
     if (!this.#isOpen) return;
-    this.#paced.encodeFor(Infinity);
-    this.flush();
+    this.#write();
+    while (this.#isHolding) this.#encodeNext();
+    this.#write();
     this.#reason = reason;
     this.#socket.end();
     this.#socket.off('data', this.#read);
@@ -266,7 +260,7 @@ export class SocketLink {
   close(reason: string): void {
     if (!this.#isOpen) return;
     this.#isOpen = false;
-    this.#paced.clear();
+    this.#discardHeld();
     this.#socket.destroy();
     this.#listener.closed(reason);
   }
@@ -291,9 +285,23 @@ export class SocketLink {
       this.#socket.uncork();
     }
     this.#noteSent(requests);
-    if (this.#socket.writableLength > LINK_BACKLOG_BYTES_MAX) {
-      this.close(`${this.#socket.writableLength} bytes wait for the other end to read them`);
-    }
+  }
+
+  get #encodedBytes(): number {
+    return this.#outgoingBytes + this.#socket.writableLength;
+  }
+
+  get #isHolding(): boolean {
+    return this.#leaving !== undefined || this.#held.size > 0;
+  }
+
+  get #canEncodeHeld(): boolean {
+    return this.#isHolding && this.#encodedBytes < ENCODED_BYTES_MAX;
+  }
+
+  #discardHeld(): void {
+    this.#leaving = undefined;
+    this.#held.clear();
   }
 
   /** Spins for the reply only if a single request is in flight. */
@@ -317,25 +325,47 @@ export class SocketLink {
     return 'session' in message && isLargeSession(message.session) ? message.session : undefined;
   }
 
-  /**
-   * Later frames are still encoded when they are sent, so the other stateful encoders, which parts bypass,
-   * see them in order. Only their bytes wait.
-   */
-  #sendInParts(frame: LinkFrameOf<'message'>, session: Session): void {
-    const isFirst = this.#paced.isEmpty;
-    this.#paced.addLarge(frame, encodeInParts(frame, session, this.#encoder));
-    if (isFirst) this.#encodeSlice();
-    // The unfinished message keeps the encoder, and the frames behind it begin a new dictionary.
-    if (!this.#paced.isEmpty) this.#encoder = new FrameEncoder();
+  #encode(frame: LinkFrame): void {
+    const session = this.#largeSessionOf(frame);
+    try {
+      if (session === undefined || frame.type !== 'message')
+        this.#buffer(this.#encoder.encode(this.#packed(frame)));
+      else this.#leaving = { frame, parts: encodeInParts(frame, session, this.#encoder) };
+    } catch (cause) {
+      this.#refuse(frame, cause);
+      return;
+    }
+    if (isRequest(frame)) this.#outgoingRequests += 1;
+    else if (isHeartbeat(frame)) this.#setDeltas?.encoder.noteHeartbeat();
   }
 
-  readonly #encodeSlice = (): void => {
-    clearImmediate(this.#nextSlice);
-    if (this.#paced.isEmpty) return;
-    this.#paced.encodeFor(TURN_MS);
-    this.#schedule();
-    if (!this.#paced.isEmpty) this.#nextSlice = setImmediate(this.#encodeSlice);
-  };
+  #encodePart({ frame, parts }: OutgoingSession): void {
+    try {
+      const next = parts.next();
+      if (next.done === true) this.#leaving = undefined;
+      else if (next.value !== undefined) this.#buffer(next.value);
+    } catch (cause) {
+      this.#leaving = undefined;
+      this.#refuse(frame, cause);
+    }
+  }
+
+  #encodeNext(): void {
+    const frame = this.#leaving === undefined ? this.#held.take() : undefined;
+    if (frame !== undefined) this.#encode(frame);
+    else if (this.#leaving !== undefined) this.#encodePart(this.#leaving);
+  }
+
+  #encodeSlice(): void {
+    const untilMs = performance.now() + TURN_MS;
+    do this.#encodeNext();
+    while (this.#canEncodeHeld && performance.now() < untilMs);
+  }
+
+  #buffer(bytes: Buffer): void {
+    this.#outgoing.push(bytes);
+    this.#outgoingBytes += bytes.length;
+  }
 
   #refuse(frame: LinkFrame, cause: unknown): void {
     if (frame.type === 'message' && frame.message.type === 'executor.start') {
@@ -365,11 +395,10 @@ export class SocketLink {
     }
     const { bytesRead } = this.#socket;
     this.#incoming ??= {
-      attempt: attemptIdOf(part.session),
       assembly: new SessionAssembly(),
       fromByte: bytesRead,
     };
-    this.onSessionPart();
+    this.onTransfer();
     // The socket reads ahead, so the count may include frames after the last part.
     if (bytesRead - this.#incoming.fromByte <= 2 * FRAME_BYTES_MAX)
       this.#incoming.assembly.add(part);
@@ -426,17 +455,22 @@ export class SocketLink {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     // While a reply is outstanding, wait for the whole turn, so that more frames share the write.
-    if (this.#isAwaitingReply) setImmediate(this.#onTurnEnd);
+    if (this.#isAwaitingReply || this.#isHolding) setImmediate(this.#onTurnEnd);
     else process.nextTick(this.#onTurnEnd);
   }
 
   readonly #onTurnEnd = (): void => {
+    if (this.#canEncodeHeld) this.#encodeSlice();
     this.#write();
     this.#isScheduled = false;
+    if (this.#held.size > HELD_FRAMES_MAX)
+      this.close(`${this.#held.size} frames wait for the other end to read them`);
+    else if (this.#canEncodeHeld) this.#schedule();
   };
 
   readonly #read = (chunk: Buffer): void => {
     const beganMs = performance.now();
+    if (chunk.length >= FULL_CHUNK_BYTES) this.onTransfer();
     let frames: unknown[];
     try {
       frames = this.#decoder.decode(chunk);

@@ -49,8 +49,8 @@ const YIELD_MS = 200;
 const LONG_LIFE_MS = 5_000;
 /** The ids of the workers that left last are not reused: who drains one and adds one sees a new name. */
 const RESTING_IDS = 2;
-/** Shortest interval between the busy reports for a worker whose session parts arrive. */
-const PARTS_REPORT_MS = BUSY_REPORT_TTL_MS / 10;
+/** Shortest interval between the busy reports for a worker with a large transfer under way. */
+const TRANSFER_REPORT_MS = BUSY_REPORT_TTL_MS / 10;
 
 type SupervisorReport = 'scheduler.worker' | 'scheduler.utilisation' | 'scheduler.busy';
 
@@ -307,7 +307,7 @@ export class Supervisor {
     worker.connection = connection;
     started.name({ worker: id, incarnation });
     started.onThread = (report) => this.#onThread(worker, connection, report);
-    this.#reportSessionParts(id, connection);
+    this.#reportTransfers(id, connection);
     ready.onClosed = (reason) => {
       log.info({ worker: id, reason }, 'the link to a worker ended');
       if (!worker.isStopping) started.kill();
@@ -333,13 +333,13 @@ export class Supervisor {
     worker.joined.resolve(id);
   }
 
-  /** A worker's replies to probes wait behind the parts of a session, so each part is a sign of life. */
-  #reportSessionParts(worker: WorkerId, connection: Connection): void {
+  /** Probes and their replies wait behind a large transfer, so its progress is a sign of life. */
+  #reportTransfers(worker: WorkerId, connection: Connection): void {
     let reportedAtMs = -Infinity;
-    connection.socket.onSessionPart = () => {
+    connection.socket.onTransfer = () => {
       const nowMs = performance.now();
       // The watchdog reports a computing call, and a report without that call would say it has ended.
-      if (connection.computing !== undefined || nowMs - reportedAtMs < PARTS_REPORT_MS) return;
+      if (connection.computing !== undefined || nowMs - reportedAtMs < TRANSFER_REPORT_MS) return;
       reportedAtMs = nowMs;
       this.#options.report({ type: 'scheduler.busy', worker });
     };

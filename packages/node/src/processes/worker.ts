@@ -162,7 +162,7 @@ class WelcomedWorker {
     this.#transport = new LinkTransport({
       sendOut: (to, message) => this.#sendOut(to, message),
       backlogBytes: (to) => this.#linkTo(to)?.backlogBytes ?? 0,
-      isSessionArriving: (attempt) => this.#peers.isSessionArriving(attempt),
+      isTransferring: () => this.#peers.isTransferring,
     });
     const { token } = welcome;
     const receive = (frame: LinkFrameOf<'message'>): void => this.#inbox.receive(frame);

@@ -1,6 +1,5 @@
 // How an executor handles replies of its cache and the loss of other workers.
 import {
-  attemptIdOf,
   type Capsule,
   clockOf,
   type ConsistencyLevel,
@@ -272,12 +271,13 @@ test('[SCHED9] a pinned version that is older than the token requires restarts t
   ]);
 });
 
-test('an attempt counts as busy while its session arrives from another worker', () => {
-  const stage = new ExecutorStage('w2');
+test('an attempt counts as busy while a large trigger may be on its way to another worker', () => {
+  const stage = new ExecutorStage('w1');
   stage.start();
+  stage.calls[0]!.finished({ status: 'returned', value: '1' });
   const probe = { type: 'executor.probe', invocation: 'i1', attempt: 1 } as const;
   stage.executor.receive(probe);
-  stage.arrivingSessions.add(attemptIdOf(probe));
+  stage.backlogs.set('executor/w2/e1', 5_000_000);
   stage.executor.receive(probe);
   expect(stage.take('scheduler.progress').map(({ isBusy }) => isBusy)).toEqual([false, true]);
 });

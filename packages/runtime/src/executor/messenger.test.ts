@@ -29,14 +29,9 @@ type Delivery = Partial<
 /** One function f runs on w1/e1. */
 class MailStage extends ExecutorStage {
   readonly replies: CloudReply[] = [];
-  /** Unread bytes on the link to each address. */
-  readonly backlogs = new Map<string, number>();
 
   constructor() {
     super('w1', 'lww');
-    Object.assign(this.ports.transport, {
-      backlogBytes: (to: string) => this.backlogs.get(to) ?? 0,
-    });
     this.start({ trace: true });
   }
 

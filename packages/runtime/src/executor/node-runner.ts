@@ -11,6 +11,7 @@ import {
 } from '@stormglass/contract';
 import {
   callAddress,
+  copyOfText,
   emptySession,
   type EncodedValue,
   encodeSessionToken,
@@ -478,7 +479,9 @@ const originOf = (call: Call) => ({
   executor: call.executor,
 });
 
-const preview = (text: EncodedValue): string => text.slice(0, PREVIEW_LENGTH_MAX);
+/** A cut preview is a copy, because a slice would keep the whole value alive until its event is sent. */
+const preview = (text: EncodedValue): string =>
+  text.length <= PREVIEW_LENGTH_MAX ? text : copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
 
 /** For a read-only session the scheduler needs only the token, which is much smaller to send. */
 function summaryOf(

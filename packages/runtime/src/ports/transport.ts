@@ -5,17 +5,16 @@
  * `send` between roles of one process may deliver before it returns, and the answer may come back
  * inside that call. A role therefore leaves its own state consistent before it sends.
  */
-import type { AttemptId } from '@stormglass/core';
 import type { RoleMessage } from '../protocol/role-message.ts';
 
 export type Address = string;
 
 export interface Transport {
   readonly send: (to: Address, message: RoleMessage) => void;
-  /** Bytes sent towards the recipient that its process has not read yet. Absent where nothing queues. */
+  /** Roughly the bytes that the recipient's process has not read yet. Absent where nothing queues. */
   readonly backlogBytes?: (to: Address) => number;
-  /** Whether a part of the attempt's session has arrived, and its message not yet. Absent without parts. */
-  readonly isSessionArriving?: (attempt: AttemptId) => boolean;
+  /** Whether this worker is in the middle of a large transfer to another. Absent where nothing queues. */
+  readonly isTransferring?: () => boolean;
 }
 
 /** A synchronous state machine that receives the messages sent to its address. */

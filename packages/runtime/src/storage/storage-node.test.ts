@@ -15,7 +15,7 @@ import {
 } from '@stormglass/core';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { expect, test, vi } from 'vitest';
-import { MAIL_BACKLOG_BYTES_MAX } from '../limits.ts';
+import { MAIL_BACKLOG_BYTES_MAX, PUSH_BACKLOG_BYTES_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
@@ -259,6 +259,29 @@ test('[STO5] a cache that registers an older version is brought up to date', asy
   expect(missed.isRenewed).toBe(true);
   expect(missed.newer.map(([key, capsule]) => [key, valueOf(capsule)])).toEqual([['k', '"2"']]);
   expect(register(unknown.registration, versionOf(newer)).newer).toEqual([]);
+});
+
+test('[STO24] a cache that is far behind gets no pushes, and the newest version when it renews', async () => {
+  const stage = new RoleStage();
+  const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
+  const put = async (value: number) => {
+    node.receive(merge(value, [['k', write(String(value), value)]]));
+    await taken(stage, 'storage.write-result');
+    return stage.take('cache.update').length;
+  };
+  await put(1);
+  const renewal = { type: 'storage.register', from: 'cache/w2' } as const;
+  const entries = [{ key: 'k', version: versionOf(write('1', 1)) }];
+  node.receive({ ...renewal, round: 1, entries: [] });
+  const { registration } = await taken(stage, 'cache.registered');
+  node.receive({ ...renewal, round: 1, registration, entries });
+  expect(await put(2)).toBe(1);
+  stage.backlogs.set('cache/w2', PUSH_BACKLOG_BYTES_MAX);
+  expect([await put(3), await put(4)]).toEqual([0, 0]);
+  stage.backlogs.clear();
+  for (const round of [2, 3]) node.receive({ ...renewal, round, registration, entries: [] });
+  const newer = stage.take('cache.registered').flatMap((reply) => reply.newer);
+  expect(newer.map(([, capsule]) => valueOf(capsule))).toContain('"4"');
 });
 
 test('[STO10] an evicted value is reloaded, and a pending one is never evicted', async () => {
@@ -601,8 +624,7 @@ test('a lone write is saved at once; writes that waited share a save with those 
 
 test('[STO23] a relay drops mail for which the link has no room, but no receipt', () => {
   const stage = new RoleStage();
-  let backlogBytes = MAIL_BACKLOG_BYTES_MAX - 1_000;
-  Object.assign(stage.ports.transport, { backlogBytes: () => backlogBytes });
+  stage.backlogs.set('executor/w2/e1', MAIL_BACKLOG_BYTES_MAX - 1_000);
   const node = nodeOn(stage, 's1', memoryStore(), new HashRing(['s1']));
   const relay = (message: MessageOf<'storage.relay'>['message']): void =>
     node.receive({ type: 'storage.relay', to: 'executor/w2/e1', message });
@@ -610,7 +632,7 @@ test('[STO23] a relay drops mail for which the link has no room, but no receipt'
   relay({ type: 'executor.deliver', ...mail, request: 1, message: 'x'.repeat(2_000) });
   relay({ type: 'executor.deliver', ...mail, request: 2, message: 'x' });
   expect(stage.take('executor.deliver').map(({ request }) => request)).toEqual([2]);
-  backlogBytes *= 2;
+  stage.backlogs.set('executor/w2/e1', 2 * MAIL_BACKLOG_BYTES_MAX);
   relay({ type: 'executor.receipt', request: 3, delivered: true });
   expect(stage.take('executor.receipt')).toHaveLength(1);
 });

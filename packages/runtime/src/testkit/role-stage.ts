@@ -16,11 +16,11 @@ const fixedRandom: Random = { next: () => 0.5, fork: () => fixedRandom };
 export class RoleStage {
   readonly sent: { readonly to: string; readonly message: RoleMessage }[] = [];
   readonly emitted: RuntimeEvent[] = [];
+  /** Unread bytes on the link to each address. */
+  readonly backlogs = new Map<string, number>();
   #nowMs = 0;
   readonly #wakes = new Set<Wake>();
 
-  /** The attempts whose sessions the transport reports as arriving. */
-  readonly arrivingSessions = new Set<string>();
   readonly ports: Ports = {
     clock: { nowUs: () => this.#nowMs * 1_000, wallMs: () => 1_767_225_600_000 + this.#nowMs },
     timers: {
@@ -36,7 +36,8 @@ export class RoleStage {
     random: fixedRandom,
     transport: {
       send: (to, message) => this.sent.push({ to, message }),
-      isSessionArriving: (attempt) => this.arrivingSessions.has(attempt),
+      backlogBytes: (to) => this.backlogs.get(to) ?? 0,
+      isTransferring: () => this.backlogs.size > 0,
     },
     events: { emit: (event) => this.emitted.push(publicEventOf(event)), isListening: () => true },
   };
