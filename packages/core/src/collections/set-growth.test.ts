@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { growthOf } from './set-growth.ts';
+import { expect, test, vi } from 'vitest';
+import { grownSet, growthOf, memoizedSum } from './set-growth.ts';
 
 test.each([
   ['ab', 'abcd', 'cd'],
@@ -11,4 +11,17 @@ test.each([
 ])('from "%s" to "%s" a set grows by %s', (base, grown, added) => {
   const growth = growthOf(new Set(base), new Set(grown));
   expect(growth && [...growth].join('')).toBe(added);
+});
+
+test('a large set is measured once, and a set that has grown from it only where it has', () => {
+  const base = new Set(Array.from({ length: 1_000 }, (_, n) => n));
+  const grown = grownSet(base, new Set([5, 2_000]));
+  const sums = new WeakMap<object, number>();
+  const measure = vi.fn<(n: number) => number>((n) => n);
+  const totals = [base, base, grown].map((set) => memoizedSum(set, measure, sums));
+  expect(totals).toEqual([499_500, 499_500, 501_500]);
+  expect(measure).toHaveBeenCalledTimes(1_001);
+  expect([...grown]).toEqual([...base, 2_000]);
+  expect(growthOf(base, grown)).toEqual([2_000]);
+  expect(grownSet(grown, base)).toBe(grown);
 });

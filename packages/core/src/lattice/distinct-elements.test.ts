@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { EMPTY_CLOCK } from '../clock/vector-clock.ts';
 import { canonicalJson } from '../text/canonical-json.ts';
 import { valueOf } from './capsule-view.ts';
-import { distinctElements } from './distinct-elements.ts';
+import { distinctFilter } from './distinct-elements.ts';
 
 test('exactly the elements with one canonical text are one', () => {
   fc.assert(
     fc.property(fc.array(fc.jsonValue()), (values) => {
       const canonical = new Set(values.map((value) => canonicalJson(value)));
       const texts = new Set([...values.map((value) => JSON.stringify(value)), ...canonical]);
-      expect(distinctElements([...texts])).toHaveLength(canonical.size);
+      expect([...texts].filter(distinctFilter())).toHaveLength(canonical.size);
     }),
     { seed: 1, numRuns: 300 },
   );

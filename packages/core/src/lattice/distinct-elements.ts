@@ -15,7 +15,8 @@ function fingerprintOf(element: EncodedValue): number {
   let hash = 0;
   /** The sum of the current object's field hashes; `undefined` inside an array. */
   let fields: number | undefined;
-  let [isQuoted, isEscaped] = [false, false];
+  let isQuoted = false;
+  let isEscaped = false;
   for (let at = 0; at < element.length; at += 1) {
     const character = element[at];
     if (isQuoted || character === '"') {
@@ -43,14 +44,23 @@ function fingerprintOf(element: EncodedValue): number {
 const mayHaveFields = (element: EncodedValue): boolean =>
   !element.startsWith('"') && element.includes('{');
 
-/** Keeps the first of each group of equal elements. */
-export function distinctElements(elements: readonly EncodedValue[]): readonly EncodedValue[] {
-  const repeated = new Set<EncodedValue>();
-  for (const alike of Map.groupBy(elements.filter(mayHaveFields), fingerprintOf).values()) {
-    if (alike.length === 1) continue;
-    for (const equal of Map.groupBy(alike, (text) => canonicalJson(JSON.parse(text))).values()) {
-      for (const element of equal.slice(1)) repeated.add(element);
+/** Returns a filter that lets the first of each group of equal elements pass. */
+export function distinctFilter(): (element: EncodedValue) => boolean {
+  /** By fingerprint: its only element so far, or the canonical texts of several. */
+  const seen = new Map<number, EncodedValue | Set<string>>();
+  return (element) => {
+    if (!mayHaveFields(element)) return true;
+    const fingerprint = fingerprintOf(element);
+    const alike = seen.get(fingerprint);
+    if (alike === undefined) {
+      seen.set(fingerprint, element);
+      return true;
     }
-  }
-  return repeated.size === 0 ? elements : elements.filter((element) => !repeated.has(element));
+    const texts = typeof alike === 'string' ? new Set([canonicalTextOf(alike)]) : alike;
+    seen.set(fingerprint, texts);
+    const { size } = texts;
+    return texts.add(canonicalTextOf(element)).size > size;
+  };
 }
+
+const canonicalTextOf = (element: EncodedValue): string => canonicalJson(JSON.parse(element));

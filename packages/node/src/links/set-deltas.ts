@@ -8,6 +8,7 @@
 import {
   type Capsule,
   type EncodedValue,
+  grownSet,
   growthOf,
   type Key,
   must,
@@ -129,7 +130,7 @@ export class SetDeltaDecoder extends SetDeltas {
       'a set is sent before its deltas',
     );
     const added = new Set(received.values().drop(1));
-    const elements = added.size === 0 ? base.elements : base.elements.union(added);
+    const elements = grownSet(base.elements, added);
     this.remember(key, elements, base.bytes + bytesOf(added));
     return elements;
   }

@@ -1,7 +1,7 @@
 /**
  * Estimates of the memory that a capsule takes, for the budgets of caches, storage nodes and scans.
  */
-import { type Capsule, encodedBytes } from '@stormglass/core';
+import { type Capsule, encodedBytes, memoizedSum } from '@stormglass/core';
 
 /** Overhead of one register write, counter share or map field: its object, strings and slot. */
 const PART_BYTES = 250;
@@ -14,6 +14,8 @@ const beyondLatin1 = /[\u0100-\uffff]/;
 /** Bytes that `encodedBytes` leaves out: one character beyond Latin-1 makes every character take two. */
 const secondBytesOf = (text: string | null): number =>
   text !== null && beyondLatin1.test(text) ? text.length : 0;
+
+const secondBytes = new WeakMap<object, number>();
 
 /** The number of register writes, counter shares, set elements or map fields. */
 export function partCountOf(capsule: Capsule): number {
@@ -38,11 +40,13 @@ export function memoryBytesOf(capsule: Capsule): number {
   if (capsule.kind === 'register') {
     for (const { value } of capsule.writes) bytes += secondBytesOf(value);
   } else if (capsule.kind === 'set') {
-    for (const element of capsule.elements) bytes += secondBytesOf(element);
+    bytes += memoizedSum(capsule.elements, secondBytesOf, secondBytes);
   } else if (capsule.kind === 'map') {
-    for (const [name, { value }] of capsule.fields) {
-      bytes += secondBytesOf(name) + secondBytesOf(value);
-    }
+    bytes += memoizedSum(
+      capsule.fields,
+      ([name, { value }]) => secondBytesOf(name) + secondBytesOf(value),
+      secondBytes,
+    );
   }
   return bytes;
 }
