@@ -19,6 +19,7 @@ export {
   INVOCATIONS_MAX,
   KEYS_PER_TURN_MAX,
   LEASE_SWEEP_MS,
+  MEMBERS_PER_TURN_MAX,
   RECEIPT_TIMEOUT_MS,
   REGISTRATION_PACE,
   type RegistrationPace,
@@ -104,7 +105,8 @@ export {
   USER_PREFIX,
 } from './storage/records/store-key.ts';
 export type { StoredCapsule } from './storage/records/stored-capsule.ts';
-export { chunksOf } from './turns/pieces.ts';
+export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
+export { chunksOf, runsOf } from './turns/pieces.ts';
 export { partsOfWrites } from './turns/write-parts.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';
 export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';

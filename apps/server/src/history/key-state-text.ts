@@ -15,10 +15,11 @@ import {
 const withField = (fields: object, name: string, text: string): string =>
   `${JSON.stringify(fields).slice(0, -1)},"${name}":${text}}`;
 
-export function keyStateText(key: Key, capsule: Capsule): string {
+/** @param text the result of `valueOf`, if the caller has it */
+export function keyStateText(key: Key, capsule: Capsule, text = valueOf(capsule)): string {
   const { kind } = capsule;
   const head = { key, etag: etagOf(capsule), kind, version: toVersionVector(versionOf(capsule)) };
-  if (kind !== 'register') return withField(head, 'value', valueOf(capsule) ?? 'null');
+  if (kind !== 'register') return withField(head, 'value', text ?? 'null');
   const siblings = siblingsOf(capsule).map((write) => {
     const { writer, timestamp, value } = write;
     const version = toVersionVector(clockOfWrite(write));

@@ -16,6 +16,7 @@ import { keyStateText } from '../history/key-state-text.ts';
 import { jsonText, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { TimeSlice } from '../http/time-slice.ts';
+import { valueInSlices } from '../http/value-in-slices.ts';
 import type { ServerContext } from './server-context.ts';
 
 const ANSWER_MB_MAX = 8;
@@ -48,7 +49,7 @@ async function lookUp(
     if (etag !== undefined && etag !== current) return succeed(await history.pastValue(key, etag));
     if (current === undefined || capsule === undefined) return succeed(undefined);
     if (collectionLength(capsule) > lengthLeft) return fail(tooLarge(key));
-    return succeed(keyStateText(key, capsule));
+    return succeed(keyStateText(key, capsule, await valueInSlices(capsule)));
   } catch (error) {
     return fail(failureOfRefusal(error));
   }

@@ -24,7 +24,6 @@ import {
   type Result,
   siblingsOf,
   succeed,
-  valueOf,
   versionOf,
 } from '@stormglass/core';
 import { failureOfRefusal, type KeyWrite } from '@stormglass/runtime';
@@ -59,6 +58,7 @@ import {
   preconditionOf,
 } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { valueInSlices } from '../http/value-in-slices.ts';
 import { historyOfKey } from './key-history.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -119,7 +119,7 @@ async function readKey({ cluster }: ServerContext, key: Key): Promise<HttpAnswer
   const found = await getKey(cluster, key);
   if (!found.ok) return refuseFailure(found.failure);
   const capsule = found.value;
-  const text = capsule && valueOf(capsule);
+  const text = capsule && (await valueInSlices(capsule));
   return capsule === undefined || text === undefined
     ? missing(key)
     : jsonText(200, detailText(key, capsule, text), etagHeader(etagOf(capsule)));

@@ -49,7 +49,28 @@ test('a lookup refuses a set that is too large without sorting it', async () => 
   using sort = vi.spyOn(Array.prototype, 'toSorted');
   const answer = await server.send('POST', '/api/v1/key-lookups', { keys: [{ key: 's' }] });
   expect(answer.json()).toMatchObject({ type: 'value-too-large', key: 's' });
-  expect(sort.mock.contexts).not.toContainEqual(expect.objectContaining({ length: 77 }));
+  const sortedItems = sort.mock.contexts.flat();
+  expect(sortedItems.some((item) => typeof item === 'string' && item.length > 120_000)).toBe(false);
+});
+
+test('a large set is sorted in pieces, whoever writes or reads it', async () => {
+  await using server = await makeTestApp();
+  const size = 25_000;
+  const source = `export default async (cloud) => {
+    await cloud.merge('s', cloud.lattice.set(Array.from({ length: ${size} }, (_, id) => 'u' + id)));
+    return (await cloud.get('s')).length;
+  }`;
+  await server.send('PUT', '/api/v1/functions/fill', { source });
+  const sorted = Array.from({ length: size }, (_, id) => `u${id}`).toSorted();
+  using sort = vi.spyOn(Array.prototype, 'toSorted');
+  const filled = await server.send('POST', '/api/v1/functions/fill/invocations', {});
+  expect(filled.json().result).toBe(size);
+  expect((await server.send('GET', '/api/v1/keys/s')).json().value).toEqual(sorted);
+  const lookup = await server.send('POST', '/api/v1/key-lookups', { keys: [{ key: 's' }] });
+  expect(lookup.json().states[0].value).toEqual(sorted);
+  expect(
+    sort.mock.contexts.filter((list) => Array.isArray(list) && list.length === size).length,
+  ).toBe(0);
 });
 
 test("the class's export yields between solutions", async () => {

@@ -28,6 +28,7 @@ import { cacheAddress, SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
 import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
+import { collectionText, isLargeCollection } from '../turns/collection-texts.ts';
 import { Pieces } from '../turns/pieces.ts';
 import { FlushedWrites } from './flushed-writes.ts';
 import { KeyOrder } from './key-order.ts';
@@ -45,7 +46,8 @@ const PIPELINED_LENGTH_MAX = 64 * 1024;
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type Reply = (reply: CloudReply) => void;
-type ValuesOf = (found: readonly CapsuleOrAbsent[]) => readonly (EncodedValue | undefined)[];
+type Values = readonly (EncodedValue | undefined)[];
+type ValuesOf = (found: readonly CapsuleOrAbsent[]) => Values;
 
 type GetResult = MessageOf<'cache.get-result'>;
 type WriteResult = MessageOf<'cache.write-result'>;
@@ -134,6 +136,15 @@ export class CloudApi {
       keys,
     };
     this.#gets.send(this.#cache, message, then);
+  }
+
+  /** Passes on the values that {@link readArguments} has found. `then` may run before this returns. */
+  withArgumentValues(
+    { session, found }: GetResult,
+    keys: readonly Key[],
+    then: (values: Values) => void,
+  ): void {
+    this.#withValues(found, (some) => this.#valuesFor(session, keys, some), then);
   }
 
   /** Calls `then` once all writes of a returned function, awaited or not, are done, or one is refused. */
@@ -263,7 +274,9 @@ export class CloudApi {
   #serve(call: Call, request: CloudRequest, reply: Reply): void {
     switch (request.type) {
       case 'get':
-        this.#read(call, request, reply, (found) => this.#valuesFor(call, request.keys, found));
+        this.#read(call, request, reply, (found) =>
+          this.#valuesFor(call.session, request.keys, found),
+        );
         break;
       case 'siblings':
         this.#read(call, { ...request, keys: [request.key] }, reply, ([found]) =>
@@ -293,13 +306,19 @@ export class CloudApi {
     }
   }
 
-  #valuesFor(
-    { session }: Call,
-    keys: readonly Key[],
-    found: readonly CapsuleOrAbsent[],
-  ): readonly (EncodedValue | undefined)[] {
+  #valuesFor(session: Session, keys: readonly Key[], found: readonly CapsuleOrAbsent[]): Values {
     const { valueFor } = this.#options.strategies;
     return found.map((one, index) => valueFor(session, keys[index] ?? '', one));
+  }
+
+  /** Passes on the values of `found`: at once, or after the turns that large sets and maps take. */
+  #withValues(
+    found: readonly CapsuleOrAbsent[],
+    valuesOf: ValuesOf,
+    then: (values: Values) => void,
+  ): void {
+    if (found.some(isLargeCollection)) this.#pieces.run(valuesInSteps(found, valuesOf), then);
+    else then(valuesOf(found));
   }
 
   #sleep(call: Call, delayMs: number, reply: Reply): void {
@@ -353,13 +372,15 @@ export class CloudApi {
       if (result.restart !== undefined) this.#options.restart(call, result.restart);
       else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
       else {
-        const values = valuesOf(result.found);
-        this.#reportIfBulk(
-          call,
-          0,
-          values.reduce((bytes, value) => bytes + (value?.length ?? 0), 0),
-        );
-        reply({ status: 'values', values });
+        this.#withValues(result.found, valuesOf, (values) => {
+          if (call.local.calls.get(call.node) !== call) return;
+          this.#reportIfBulk(
+            call,
+            0,
+            values.reduce((bytes, value) => bytes + (value?.length ?? 0), 0),
+          );
+          reply({ status: 'values', values });
+        });
       }
     });
   }
@@ -470,6 +491,18 @@ export class CloudApi {
     this.#cancels.set(call, cancels);
     return cancels;
   }
+}
+
+/** The other values are picked in the first step, since they depend on the session as it is then. */
+function* valuesInSteps(
+  found: readonly CapsuleOrAbsent[],
+  valuesOf: ValuesOf,
+): Generator<undefined, Values> {
+  const values = [...valuesOf(found.map((one) => (isLargeCollection(one) ? 'absent' : one)))];
+  for (const [index, one] of found.entries()) {
+    if (isLargeCollection(one)) values[index] = yield* collectionText(one);
+  }
+  return values;
 }
 
 const operationOf = (request: Replacement): WriteOperation =>

@@ -281,3 +281,22 @@ test('an attempt counts as busy while a large trigger may be on its way to anoth
   stage.executor.receive(probe);
   expect(stage.take('scheduler.progress').map(({ isBusy }) => isBusy)).toEqual([false, true]);
 });
+
+test('a get of a large set is answered in a later turn, and other gets pass it', () => {
+  const stage = new ExecutorStage('w1', 'lww');
+  stage.start();
+  const replies: CloudReply[] = [];
+  for (const key of ['large', 'small']) {
+    stage.calls[0]!.request({ type: 'get', keys: [key] }, (reply) => replies.push(reply));
+  }
+  const [large, small] = stage.take('cache.get');
+  const elements = new Set(Array.from({ length: 10_000 }, (_, n) => `${n}`));
+  const clock = clockOf([['w', 1]]);
+  stage.answer(large!, { kind: 'set', epoch: 0, clock, dependencies: NO_DEPENDENCIES, elements });
+  stage.answer(small!, version('v'));
+  for (let turn = 0; turn < 100; turn += 1) stage.advance(0);
+  expect(replies).toEqual([
+    { status: 'values', values: ['"v"'] },
+    { status: 'values', values: [`[${[...elements].toSorted().join(',')}]`] },
+  ]);
+});

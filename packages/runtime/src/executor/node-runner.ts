@@ -184,16 +184,15 @@ export class NodeRunner {
         this.#fail(local, node, result.session, result.failure);
         return;
       }
-      const found = result.found.values();
-      const { valueFor } = this.#options.strategies;
-      const values = sources.map((source) =>
-        'ref' in source
-          ? valueFor(result.session, source.ref, found.next().value ?? 'absent')
-          : source.value,
-      );
-      const absent = local.absentReference(node, sources, values);
-      if (absent === undefined) this.#call(local, node, result.session, values);
-      else this.#fail(local, node, result.session, absent);
+      this.#cloud.withArgumentValues(result, keys, (read) => {
+        const found = read.values();
+        const values = sources.map((source) =>
+          'ref' in source ? found.next().value : source.value,
+        );
+        const absent = local.absentReference(node, sources, values);
+        if (absent === undefined) this.#call(local, node, result.session, values);
+        else this.#fail(local, node, result.session, absent);
+      });
     });
   }
 

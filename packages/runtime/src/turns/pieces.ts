@@ -62,3 +62,21 @@ export function chunksOf<Item>(items: Iterable<Item>, size: number): readonly It
     all.slice(index * size, (index + 1) * size),
   );
 }
+
+/** The texts in their order, cut lazily into arrays that end once they reach either limit. */
+export function* runsOf(
+  texts: Iterable<string>,
+  limits: { readonly count: number; readonly length: number },
+): Generator<string[], undefined> {
+  let run: string[] = [];
+  let length = 0;
+  for (const text of texts) {
+    run.push(text);
+    length += text.length;
+    if (run.length < limits.count && length < limits.length) continue;
+    yield run;
+    run = [];
+    length = 0;
+  }
+  if (run.length > 0) yield run;
+}

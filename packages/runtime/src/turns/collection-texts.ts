@@ -1,0 +1,153 @@
+/**
+ * Builds the JSON text of a large set or map over several turns. The text is the same as that of `valueOf`,
+ * which would sort and join all members in one.
+ */
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  distinctFilter,
+  encodedBytes,
+  type EncodedValue,
+  memoizedSum,
+  must,
+  valueOf,
+} from '@stormglass/core';
+import { MEMBERS_PER_TURN_MAX } from '../limits.ts';
+import { runsOf } from './pieces.ts';
+
+type Collection = Extract<Capsule, { kind: 'set' | 'map' }>;
+/** Work that yields at the end of each turn. */
+type Steps<Result> = Generator<undefined, Result>;
+
+/** Searching a member for duplicates costs many times more than comparing or copying it. */
+const SORTED_PER_TURN_MAX = { count: MEMBERS_PER_TURN_MAX / 8, length: 128 * 1024 };
+
+const membersOf = (capsule: Collection): { readonly size: number } =>
+  capsule.kind === 'set' ? capsule.elements : capsule.fields;
+
+/** Whether the key is a set or a map whose text takes more than one turn. */
+export function isLargeCollection(found: CapsuleOrAbsent): found is Collection {
+  if (found === 'absent' || (found.kind !== 'set' && found.kind !== 'map')) return false;
+  const { size } = membersOf(found);
+  return (
+    size > SORTED_PER_TURN_MAX.count ||
+    (size > 0 && encodedBytes(found) > SORTED_PER_TURN_MAX.length)
+  );
+}
+
+const fieldText = (name: string, value: EncodedValue): string => `${JSON.stringify(name)}:${value}`;
+
+/** The characters of all members, each with the comma or bracket that follows it. */
+const memberLengths = new WeakMap<object, number>();
+
+/**
+ * The length of a value's JSON text, for events. The text of a large collection is not built, so the
+ * elements of a large set that differ only in the order of their fields all count.
+ */
+export function valueLengthOf(capsule: Capsule): number {
+  if (!isLargeCollection(capsule)) return valueOf(capsule)?.length ?? 0;
+  const length =
+    capsule.kind === 'set'
+      ? memoizedSum(capsule.elements, (element) => element.length + 1, memberLengths)
+      : memoizedSum(
+          capsule.fields,
+          ([name, { value }]) => fieldText(name, value).length + 1,
+          memberLengths,
+        );
+  return '['.length + length;
+}
+
+function* merged(left: readonly string[], right: readonly string[]): Steps<readonly string[]> {
+  const both: string[] = [];
+  let [leftIndex, rightIndex] = [0, 0];
+  for (;;) {
+    const a = left[leftIndex];
+    const b = right[rightIndex];
+    if (a === undefined || b === undefined) {
+      return both.concat(left.slice(leftIndex), right.slice(rightIndex));
+    }
+    if (a < b) {
+      both.push(a);
+      leftIndex += 1;
+    } else {
+      both.push(b);
+      rightIndex += 1;
+    }
+    if (both.length % MEMBERS_PER_TURN_MAX === 0) yield;
+  }
+}
+
+/** A merge sort, by UTF-16 code unit. */
+function* sorted(texts: Iterable<string>): Steps<readonly string[]> {
+  const runs: (readonly string[])[] = [];
+  for (const run of runsOf(texts, SORTED_PER_TURN_MAX)) {
+    runs.push(run.toSorted());
+    yield;
+  }
+  while (runs.length > 1) {
+    const [left = [], right = []] = runs.splice(0, 2);
+    runs.push(yield* merged(left, right));
+    yield;
+  }
+  return runs[0] ?? [];
+}
+
+/** The sets that are known to hold no equal elements, so that only their first read searches for some. */
+const withoutDuplicates = new WeakSet<object>();
+
+function* setText(elements: ReadonlySet<EncodedValue>): Steps<EncodedValue> {
+  const isDistinct = withoutDuplicates.has(elements) ? () => true : distinctFilter();
+  const pieces: string[] = [];
+  let count = 0;
+  for (const run of runsOf(yield* sorted(elements), SORTED_PER_TURN_MAX)) {
+    const distinct = run.filter(isDistinct);
+    if (distinct.length > 0) pieces.push(distinct.join(','));
+    count += distinct.length;
+    yield;
+  }
+  if (count === elements.size) withoutDuplicates.add(elements);
+  return `[${pieces.join(',')}]`;
+}
+
+function* mapText(
+  fields: ReadonlyMap<string, { readonly value: EncodedValue }>,
+): Steps<EncodedValue> {
+  const names = yield* sorted(fields.keys());
+  const texts = names
+    .values()
+    .map((name) => fieldText(name, must(fields.get(name), 'a name has its field').value));
+  const pieces: string[] = [];
+  for (const run of runsOf(texts, SORTED_PER_TURN_MAX)) {
+    pieces.push(run.join(','));
+    yield;
+  }
+  return `{${pieces.join(',')}}`;
+}
+
+interface Building {
+  readonly steps: Steps<EncodedValue>;
+  text?: EncodedValue;
+}
+
+/** By members. Readers at the same time share the work, so that its memory does not grow with their number. */
+const building = new WeakMap<object, Building>();
+
+/** The text of a collection that has members. Call `next` once a turn. */
+export function* collectionText(capsule: Collection): Steps<EncodedValue> {
+  const members = membersOf(capsule);
+  const shared: Building = building.get(members) ?? {
+    steps: capsule.kind === 'set' ? setText(capsule.elements) : mapText(capsule.fields),
+  };
+  building.set(members, shared);
+  try {
+    while (shared.text === undefined) {
+      const next = shared.steps.next();
+      if (next.done === true)
+        shared.text = must(next.value, 'the steps of another reader did not throw');
+      else yield;
+    }
+    return shared.text;
+  } finally {
+    if (building.get(members) === shared) building.delete(members);
+  }
+}
