@@ -37,3 +37,24 @@ test('bytes that are no capsule are an error', () => {
   const other = storedCodec<unknown>((value) => value);
   expect(() => codec.decode(other.encode({ kind: 'register', writes: 'none' }))).toThrow();
 });
+
+test.each([3, 24_001, 48_020, 70_000])(
+  'a set of %i has the same bytes when encoded in steps',
+  (size) => {
+    const set: Capsule = {
+      kind: 'set',
+      epoch: 0,
+      clock: new Map([['w', 1]]),
+      elements: new Set(Array.from({ length: size }, (_, n) => `"${n % 5 === 0 ? '😀' : ''}${n}"`)),
+      dependencies: new Map(),
+      tombstones: [
+        { kind: 'max', epoch: 1, clock: new Map(), dependencies: new Map(), max: undefined },
+      ],
+    };
+    const steps = codec.encodeInSteps!(set);
+    let [next, turns] = [steps.next(), 1];
+    for (; next.done !== true; turns += 1) next = steps.next();
+    expect(Buffer.compare(next.value, codec.encode(set))).toBe(0);
+    expect(turns > 1).toBe(size > 3);
+  },
+);

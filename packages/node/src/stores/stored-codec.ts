@@ -6,6 +6,7 @@ import { assert } from '@stormglass/core';
 import type { Codec } from '@stormglass/runtime';
 import { Packr } from 'msgpackr';
 import { packAfter } from '../pack-after.ts';
+import { packInSteps } from './pack-in-steps.ts';
 
 /** Names the encoding only. The fields of records are versioned by the runtime's `STORAGE_VERSION`. */
 const FORMAT = 1;
@@ -15,12 +16,14 @@ const FORMAT_BYTES = 1;
 export const storedCodec = <T>(parse: (value: unknown) => T): Codec<T> => {
   // Every value carries the field names of its objects, so each can be read alone. Maps stay Maps.
   const packr = new Packr({ useRecords: true, mapsAsObjects: false, moreTypes: true });
+  const encode = (value: unknown): Buffer => {
+    const bytes = packAfter(FORMAT_BYTES, value, packr);
+    bytes[0] = FORMAT;
+    return bytes;
+  };
   return {
-    encode: (value) => {
-      const bytes = packAfter(FORMAT_BYTES, value, packr);
-      bytes[0] = FORMAT;
-      return bytes;
-    },
+    encode,
+    encodeInSteps: (value) => packInSteps(value, encode, packr),
     decode: (bytes) => {
       const format = bytes[0];
       assert(

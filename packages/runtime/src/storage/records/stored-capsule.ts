@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import type { Capsule, RegisterWrite } from '@stormglass/core';
-import { isPlainRegister } from '../../encoding/capsule-guards.ts';
+import { isPlainRegister, isTextSet } from '../../encoding/capsule-guards.ts';
 import { type FieldsOf, storedClock, storedDependencies } from './fields.ts';
 
 const registerWrite = z.object({
@@ -44,9 +44,17 @@ export const capsuleRecord: z.ZodType<Capsule> = z.union([
  */
 export type StoredCapsule = Capsule & { readonly start?: number | undefined };
 
+/** The elements of a set are checked in place, because the schema would copy them. */
+function parseCapsule(value: unknown): Capsule {
+  const hasElements = typeof value === 'object' && value !== null && 'elements' in value;
+  if (!hasElements || !isTextSet(value.elements)) return capsuleRecord.parse(value);
+  const parsed = capsuleRecord.parse({ ...value, elements: new Set() });
+  return parsed.kind === 'set' ? { ...parsed, elements: value.elements } : parsed;
+}
+
 /** Throws if the value is not a capsule. */
 export function parseStoredCapsule(value: unknown): StoredCapsule {
-  const parsed = capsuleRecord.parse(value);
+  const parsed = parseCapsule(value);
   const hasStart = typeof value === 'object' && value !== null && 'start' in value;
   return hasStart && typeof value.start === 'number' ? { ...parsed, start: value.start } : parsed;
 }
