@@ -42,6 +42,13 @@ const MEASURED_BYTES_MIN = 64 * 1024;
 const estimatedBytes = (capsule: Capsule): number =>
   RECORD_BYTES + encodedBytes(capsule) + PART_BYTES * partCountOf(capsule);
 
+/** An upper bound of the record's size. The overhead of a set element holds no characters. */
+const bytesMaxOf = (capsule: Capsule): number =>
+  capsule.kind === 'set'
+    ? CHARACTER_BYTES_MAX * (RECORD_BYTES + encodedBytes(capsule)) +
+      PART_BYTES * capsule.elements.size
+    : CHARACTER_BYTES_MAX * estimatedBytes(capsule);
+
 /** Estimated disk space for the writes. Deletes count as zero, so that a full disk can be freed. */
 export function diskBytesOf(writes: readonly (readonly [string, Capsule])[]): number {
   let bytes = 0;
@@ -167,11 +174,8 @@ export class WriteAdmission {
 
   #checkGrowth(key: Key, after: Capsule): Failure | undefined {
     const promised = [...(this.#byKey.get(key)?.values() ?? [])];
-    const estimate = promised.reduce(
-      (sum, one) => sum + estimatedBytes(one),
-      estimatedBytes(after),
-    );
-    if (this.#surelyFits(estimate)) return undefined;
+    const bytesMax = promised.reduce((sum, one) => sum + bytesMaxOf(one), bytesMaxOf(after));
+    if (bytesMax <= this.#keyBytesMax) return undefined;
     const bytes = this.#bytesOf(after);
     // A prepared write may still be aborted, so it never counts as shrinking the value.
     const growths = promised.map((one) =>
@@ -181,10 +185,6 @@ export class WriteAdmission {
       key,
       growths.reduce((sum, growth) => sum + growth, bytes),
     );
-  }
-
-  #surelyFits(estimate: number): boolean {
-    return CHARACTER_BYTES_MAX * estimate <= this.#keyBytesMax;
   }
 
   #checkBytes(key: Key, bytes: number): Failure | undefined {
