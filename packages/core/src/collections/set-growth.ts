@@ -6,27 +6,34 @@
 /** Smaller collections are as fast to walk as to look up. */
 const MEMOIZED_SIZE_MIN = 500;
 
-interface Origin {
-  /** Weak, or the newest set would keep all earlier ones alive. */
-  readonly base: WeakRef<object>;
-  readonly added: readonly unknown[];
+/** A token stands for a collection without keeping it alive, as a grown set would keep all earlier ones. */
+const tokens = new WeakMap<object, object>();
+
+function tokenOf(collection: object): object {
+  const token = tokens.get(collection) ?? {};
+  tokens.set(collection, token);
+  return token;
 }
 
-const origins = new WeakMap<object, Origin>();
+interface Origin<T> {
+  readonly baseToken: object;
+  readonly added: readonly T[];
+}
 
-function originOf<T>(grown: Iterable<T>): { base?: object | undefined; added: readonly T[] } {
-  const origin = origins.get(grown);
+const origins = new WeakMap<object, Origin<unknown>>();
+
+const originOf = <T>(grown: Iterable<T>): Origin<T> | undefined =>
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a WeakMap cannot type a value by its key
-  return { base: origin?.base.deref(), added: (origin?.added ?? []) as readonly T[] };
-}
+  origins.get(grown) as Origin<T> | undefined;
 
 /** The elements of `base`, then the new ones of `more`; `base` itself if there are none. */
 export function grownSet<T>(base: ReadonlySet<T>, more: ReadonlySet<T>): ReadonlySet<T> {
   const added = more.difference(base);
   if (added.size === 0) return base;
   const grown = base.union(added);
-  if (base.size >= MEMOIZED_SIZE_MIN)
-    origins.set(grown, { base: new WeakRef(base), added: [...added] });
+  if (base.size >= MEMOIZED_SIZE_MIN) {
+    origins.set(grown, { baseToken: tokenOf(base), added: [...added] });
+  }
   return grown;
 }
 
@@ -38,7 +45,7 @@ export function growthOf<T>(base: ReadonlySet<T>, grown: ReadonlySet<T>): Iterab
   if (base === grown) return [];
   if (base.size > grown.size) return undefined;
   const origin = originOf(grown);
-  if (origin.base === base) return origin.added;
+  if (origin !== undefined && origin.baseToken === tokens.get(base)) return origin.added;
   const rest = grown.values();
   for (const element of base) if (element !== rest.next().value) return undefined;
   return rest;
@@ -55,12 +62,16 @@ export function memoizedSum<T>(
   sums: WeakMap<object, number>,
 ): number {
   if (items.size < MEMOIZED_SIZE_MIN) return sumOf(items, measure);
-  const known = sums.get(items);
+  const token = tokenOf(items);
+  const known = sums.get(token);
   if (known !== undefined) return known;
-  const { base, added } = originOf(items);
-  const before = base && sums.get(base);
-  const sum = before === undefined ? sumOf(items, measure) : before + sumOf(added, measure);
-  sums.set(items, sum);
+  const origin = originOf(items);
+  const before = origin && sums.get(origin.baseToken);
+  const sum =
+    origin === undefined || before === undefined
+      ? sumOf(items, measure)
+      : before + sumOf(origin.added, measure);
+  sums.set(token, sum);
   return sum;
 }
 
