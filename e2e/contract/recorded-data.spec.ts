@@ -2,6 +2,7 @@
  * Data folders of every storage format open without loss. Each was recorded after `kill -9`. Never
  * replace a recording: add one for a new format.
  */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
@@ -35,6 +36,50 @@ test('format 1: an accepted invocation moves into the history once, with its ori
       [{ id: 'before' }],
     );
     expect((await api.invokeDag('hello', { now: { who: 'ben' } })).result).toBe('grüß dich, ben');
+  }));
+
+/** The value of a key, and the sizes that grew with its past in the first release. */
+async function sizesOf(api: ApiDriver, key: string) {
+  const { value, siblings, version } = await api.key(key);
+  return { value, siblings: siblings.length, entries: Object.keys(version).length };
+}
+
+const CAUSAL = { consistency: 'causal' } as const;
+
+// Written by the first release. Over three starts, `left` and `right` put 0 to 299 into each of the keys
+// `siblings`, `resolved` and `deleted`, which left 300 siblings and 300 clock entries. Then `deleted` was
+// deleted. One session, whose token is in `session-token.txt`, called `replace` (a get of `from`, a put of
+// `to`) from `resolved` to itself and from `siblings` to `dependent`, which depends on both long versions.
+test('format 1: keys with long versions keep their values, and shrink', () =>
+  withFolder('1-long-versions', async (api) => {
+    const { siblings } = await api.key('siblings');
+    expect(siblings.map(({ value }) => Number(value)).toSorted((a, b) => a - b)).toEqual(
+      Array.from({ length: 300 }, (_, value) => value),
+    );
+    expect(await sizesOf(api, 'siblings')).toEqual({ value: 299, siblings: 300, entries: 1 });
+    expect(await sizesOf(api, 'resolved')).toEqual({ value: 'one', siblings: 1, entries: 1 });
+    const dependent = await api.key('dependent');
+    expect([dependent.value, dependent.dependencies]).toEqual(['after siblings', {}]);
+    expect(await api.findKey('deleted')).toBeUndefined();
+
+    await api.invokeFunction('replace', { from: 'siblings', to: 'siblings', value: 'new' }, CAUSAL);
+    expect(await sizesOf(api, 'siblings')).toEqual({ value: 'new', siblings: 1, entries: 2 });
+    await api.invokeFunction('replace', { from: 'dependent', to: 'deleted', value: 'new' }, CAUSAL);
+    expect(await sizesOf(api, 'deleted')).toEqual({ value: 'new', siblings: 1, entries: 1 });
+  }));
+
+test('format 1: a session token with long versions is accepted, and brings none of them back', () =>
+  withFolder('1-long-versions', async (api, server) => {
+    let session = readFileSync(join(server.dataDir, 'session-token.txt'), 'utf8');
+    expect(session.length).toBeGreaterThan(8_000);
+    const continueWith = async (name: string, args: Record<string, string>) => {
+      ({ session } = await api.invokeFunction(name, args, { ...CAUSAL, session }));
+    };
+    await continueWith('left', { key: 'resolved', value: 'new' });
+    expect(await sizesOf(api, 'resolved')).toEqual({ value: 'new', siblings: 1, entries: 2 });
+    await continueWith('replace', { from: 'siblings', to: 'siblings', value: 'new' });
+    expect(await sizesOf(api, 'siblings')).toEqual({ value: 'new', siblings: 1, entries: 2 });
+    expect(session.length).toBeLessThan(500);
   }));
 
 // A commit of 3,000 keys was half merged, so it has a commit record in parts and dependency records.
