@@ -1,6 +1,7 @@
 /**
  * A run that cannot start or that fails says why, where it happened, in the user's own source.
  */
+import { expectAccessible } from '../accessibility.ts';
 import { expect, test } from '../studio-fixture.ts';
 
 test("a function that throws: the node, the words, the user's own line", async ({
@@ -128,4 +129,29 @@ test('where no worker can be started, the strip says why', async ({
   await expect(page.getByTestId('failed-starts')).toHaveText(
     'No new worker starts. The system refused: too many open files',
   );
+});
+
+test('warnings and errors stand out among log lines', async ({ api, page, studio, unique }) => {
+  const name = unique('logs');
+  await api.putFunction(
+    name,
+    `export default () => { console.log('a'); console.warn('b'); console.error('c') }`,
+  );
+  await api.putDag(name, { nodes: [{ id: 'talk', function: name }], edges: [] });
+  await studio.openDag(name);
+  await studio.run();
+  await studio.expectSucceeded('talk');
+  await studio.selectNode('talk');
+  await page.getByTestId('tab-inputs').click();
+  for (const lines of [
+    page.getByRole('list', { name: 'Log lines' }).getByRole('listitem'),
+    page.locator('[data-testid="events-row"] [data-level]'),
+  ]) {
+    await expect(lines).toHaveText([/info:? a/u, /warn:? b/u, /error:? c/u]);
+    await expect(lines.nth(1).getByTestId('log-mark-warn')).toBeVisible();
+    await expect(lines.nth(2).getByTestId('log-mark-error')).toBeVisible();
+    const colours = await lines.evaluateAll((all) => all.map((one) => getComputedStyle(one).color));
+    expect(new Set(colours).size).toBe(3);
+  }
+  await expectAccessible(page, 'log lines');
 });

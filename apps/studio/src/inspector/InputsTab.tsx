@@ -13,6 +13,7 @@ import { causesText } from '../text/causes-text.ts';
 import { useRun } from '../backend/run-store.ts';
 import { bytesText, countText } from '../text/format-amount.ts';
 import { prettyJson } from '../text/sink-results.ts';
+import { LogLevel } from '../run/marks/LogLevel.tsx';
 import { type ArgumentRow, argumentRowsOf } from './argument-source.ts';
 import { NoRunYet } from './NoRunYet.tsx';
 import styles from './Inspector.module.css';
@@ -122,7 +123,7 @@ function LogView({ logs }: { readonly logs: readonly LogRecord[] }) {
     <ol className={styles['log']} tabIndex={0} aria-label="Log lines">
       {logs.map((line) => (
         <li key={line.seq} data-level={line.level}>
-          <span className={styles['quiet']}>{line.level}</span> {stripAnsi(line.text)}
+          <LogLevel level={line.level} /> {stripAnsi(line.text)}
         </li>
       ))}
     </ol>

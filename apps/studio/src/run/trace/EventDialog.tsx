@@ -4,6 +4,7 @@ import stripAnsi from 'strip-ansi';
 import { Button } from '../../ui/Button.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
+import { LogLevel } from '../marks/LogLevel.tsx';
 import { eventRowOf } from './event-row.ts';
 import styles from './EventsPanel.module.css';
 
@@ -29,6 +30,7 @@ export function EventDialog({ record, onClose }: EventDialogProps) {
         </>
       }
     >
+      {isLog && <LogLevel level={record.level} />}
       <pre className={styles['whole']} tabIndex={0}>
         {text}
       </pre>

@@ -6,6 +6,7 @@ import { ClockInline } from '../../clock-glyph/ClockInline.tsx';
 import { clockWords } from '../../clock-glyph/clock-entries.ts';
 import { eventRowOf } from './event-row.ts';
 import { durationText } from '../../text/format-amount.ts';
+import { LogMark } from '../marks/LogLevel.tsx';
 import { Mark } from '../marks/Mark.tsx';
 import { StateMark } from '../marks/StateMark.tsx';
 import styles from './EventsPanel.module.css';
@@ -28,7 +29,8 @@ const UNCUT_LENGTH_MAX = 32;
 function EventTableRowView(props: EventTableRowProps) {
   const { record, rowIndex, afterUs, isSelected, isUncommitted, isTabStop, onSelect } = props;
   const row = eventRowOf(record, isUncommitted);
-  const isUsersText = record.kind === 'log' || row.state === 'failed';
+  const level = record.kind === 'log' ? record.level : undefined;
+  const isUsersText = level !== undefined || row.state === 'failed';
   const opens =
     isUsersText && (row.sentence.length > UNCUT_LENGTH_MAX || row.sentence.includes('\n'));
   const words = (
@@ -65,9 +67,14 @@ function EventTableRowView(props: EventTableRowProps) {
         {durationText(Math.abs(afterUs))}
       </td>
       <td className={styles['node']}>{row.node}</td>
-      <td className={styles['sentence']} title={[row.sentence, row.detail].join('\n')}>
+      <td
+        className={styles['sentence']}
+        data-level={level}
+        title={[row.sentence, row.detail].join('\n')}
+      >
         <span className={styles['shape']}>
           {row.mark !== undefined && <Mark kind={row.mark} />}
+          {level !== undefined && <LogMark level={level} />}
           {row.state !== undefined && <StateMark status={row.state} size={12} />}
         </span>
         {opens ? (

@@ -19,7 +19,7 @@ export function Section({
 }
 
 interface TextsProps {
-  readonly title: string;
+  readonly title: ReactNode;
   readonly texts: readonly (readonly [name: string, text: string | undefined])[];
 }
 

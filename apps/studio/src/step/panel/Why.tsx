@@ -19,6 +19,7 @@ import type { Moves } from '../moves.ts';
 import { markOf, type Scene } from '../scene.ts';
 import { actorOf, delayText } from '../step-sentence.ts';
 import { Holders } from './Holders.tsx';
+import { LogLevel } from '../../run/marks/LogLevel.tsx';
 import { Section, Texts } from './Section.tsx';
 import { type ShownValue, shownValuesOf } from './shown-values.ts';
 import { ValueCards, Values } from './Values.tsx';
@@ -259,7 +260,16 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
         <Texts title="Why it ends" texts={[['', record.error.detail]]} />
       );
     case 'log':
-      return <Texts title={`What ${record.node} logs`} texts={[['', record.text]]} />;
+      return (
+        <Texts
+          title={
+            <>
+              What {record.node} logs <LogLevel level={record.level} />
+            </>
+          }
+          texts={[['', record.text]]}
+        />
+      );
     case 'cluster.changed':
       return <Texts title={`How ${record.id} ended`} texts={[['', record.detail]]} />;
     default:
