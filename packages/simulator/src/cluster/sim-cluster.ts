@@ -90,6 +90,8 @@ export class SimCluster {
   #up = Promise.withResolvers<undefined>();
   #isUp = false;
   readonly #workers = new Map<WorkerId, SimWorker>();
+  /** Dead workers for which no replacement is planned. */
+  readonly #unreplaced = new WeakSet<SimWorker>();
   readonly #storages = new Map<StorageId, SimStorage>();
   readonly #disks = new Map<StorageId, SimDisk>();
   #watch: (machine: string) => void = () => undefined;
@@ -135,7 +137,8 @@ export class SimCluster {
   }
 
   get isWhole(): boolean {
-    const lifetimes = [...this.#workers.values(), ...this.#storages.values(), this.#control];
+    const workers = this.#workers.values().filter((worker) => !this.#unreplaced.has(worker));
+    const lifetimes = [...workers, ...this.#storages.values(), this.#control];
     return lifetimes.every(({ lifetime }) => lifetime.isAlive);
   }
 
@@ -228,6 +231,17 @@ export class SimCluster {
     this.#watch = watch;
   }
 
+  /** Starts a worker beside the scenario's. With the id of a dead worker, it is that one's replacement. */
+  addWorker(worker: ScenarioWorker): void {
+    if (this.#workers.has(worker.id)) this.replaceWorker(worker.id);
+    else this.#startWorker(worker, 1);
+  }
+
+  /** Tells the scheduler to place nothing more on the worker. */
+  drainWorker(id: WorkerId): void {
+    this.#control.reportWorker(this.#worker(id).declared, 'draining');
+  }
+
   crashWorker(id: WorkerId, restartAfterMs: number | 'never'): void {
     const worker = this.#worker(id);
     if (!worker.lifetime.isAlive) return;
@@ -238,8 +252,11 @@ export class SimCluster {
     // The supervisor sees the connection close only after all messages sent over it.
     const detectionUs = this.#detectionUs(id, worker.incarnation);
     const seenUs = Math.max(queue.nowUs + detectionUs, this.network.quietAtUs(id, CONTROL_MACHINE));
-    this.#inThisEra(seenUs, () => this.#control.reportWorker(this.#scenarioOf(id), 'lost'));
-    if (restartAfterMs === 'never') return;
+    this.#inThisEra(seenUs, () => this.#control.reportWorker(worker.declared, 'lost'));
+    if (restartAfterMs === 'never') {
+      this.#unreplaced.add(worker);
+      return;
+    }
     const replaceUs = seenUs + Math.max(PROCESS_START_US, restartAfterMs * 1000);
     this.#inThisEra(replaceUs, () => this.replaceWorker(id));
   }
@@ -328,9 +345,9 @@ export class SimCluster {
     if (!control.isWaiting) return;
     control.start();
     const era = this.#era;
-    for (const [id, { incarnation }] of this.#workers) {
+    for (const [id, { declared, incarnation }] of this.#workers) {
       this.#options.onFault?.('restart', id);
-      this.#startWorker(this.#scenarioOf(id), incarnation + 1);
+      this.#startWorker(declared, incarnation + 1);
       // Any worker's join message may trigger a planned server crash. The next server then starts all
       // workers.
       if (era !== this.#era) return;
@@ -381,7 +398,7 @@ export class SimCluster {
    */
   replaceWorker(id: WorkerId): void {
     const { queue } = this.#options;
-    const { incarnation } = this.#worker(id);
+    const { declared, incarnation } = this.#worker(id);
     const storages = [...this.#storages.keys()];
     const isQuiet =
       [...storages, ...this.#workers.keys()].every((to) => this.network.isQuiet(id, to)) &&
@@ -391,16 +408,11 @@ export class SimCluster {
       return;
     }
     this.#options.onFault?.('restart', id);
-    this.#startWorker(this.#scenarioOf(id), incarnation + 1);
+    this.#startWorker(declared, incarnation + 1);
   }
 
   #worker(id: WorkerId): SimWorker {
     return must(this.#workers.get(id), `There is no worker ${id}`);
-  }
-
-  #scenarioOf(id: WorkerId): ScenarioWorker {
-    const worker = this.#options.scenario.workers.find((candidate) => candidate.id === id);
-    return must(worker, `The scenario has no worker ${id}`);
   }
 
   #startWorker(worker: ScenarioWorker, incarnation: number): void {

@@ -33,6 +33,7 @@ export class SimControl {
     this.#lose = resolve;
     const ports = deps.portsOf(SCHEDULER, this.lifetime);
     this.#scheduler = new Scheduler({
+      ...deps.steering.supervision,
       ports,
       ring,
       strategies: planted?.strategies,
@@ -80,13 +81,14 @@ export class SimControl {
     this.#lose('lost');
   }
 
-  /** Sends the scheduler the supervisor's report that a worker joined or was lost. */
-  reportWorker(worker: ScenarioWorker, status: 'joined' | 'lost'): void {
+  /** Sends the scheduler the supervisor's report that a worker joined, drains or was lost. */
+  reportWorker(worker: ScenarioWorker, status: 'joined' | 'draining' | 'lost'): void {
     this.#deps.network.transportOf(SUPERVISOR, this.lifetime).send(SCHEDULER, {
       type: 'scheduler.worker',
       worker: worker.id,
       executors: [...executorsOf(worker)],
       status,
+      isExtra: worker.isExtra,
     });
   }
 }

@@ -11,6 +11,7 @@ import {
   type Random,
   type PlaceAttempt,
   referenceCodec,
+  type Scheduler,
   type DiskCodecs,
 } from '@stormglass/runtime';
 import type { Scenario } from '../schedule/scenario.ts';
@@ -23,12 +24,20 @@ import type { SimLifetime } from '../world/sim-lifetime.ts';
 import type { SimNetwork } from '../world/sim-network.ts';
 import type { Planted } from './planted.ts';
 
+/** The scheduler's means of adding, draining and ending workers. */
+export type Supervision = Pick<
+  ConstructorParameters<typeof Scheduler>[0],
+  'pool' | 'onDrained' | 'onOvertime'
+>;
+
 /** The decisions that a schedule takes away from the cluster. */
 export interface Steering {
   readonly place?: PlaceAttempt;
   readonly writeClocks?: WriteClocks | undefined;
-  /** Replaces the host of the scenario's scripts. */
-  readonly hostOf?: (lifetime: SimLifetime) => FunctionHost;
+  /** Replaces or wraps the host of the scenario's scripts. */
+  readonly hostOf?: (lifetime: SimLifetime, scripted: FunctionHost) => FunctionHost;
+  /** Turns the pool policy on. Server crashes are then not supported. */
+  readonly supervision?: Supervision;
   /** Replaces the clocks and timers of all machines. */
   readonly time?: { readonly clock: Clock; timersOf(lifetime: SimLifetime): Timers };
   /** The gateway's name in versions; default `client`. */

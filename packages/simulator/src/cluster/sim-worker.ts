@@ -16,18 +16,18 @@ import { SimLifetime } from '../world/sim-lifetime.ts';
 import type { SimEnvironment } from './sim-environment.ts';
 
 export class SimWorker {
+  readonly declared: ScenarioWorker;
   readonly lifetime: SimLifetime;
   readonly incarnation: number;
   readonly cache: Cache;
   readonly #executors: readonly Executor[];
-  readonly #worker: ScenarioWorker;
   readonly #deps: SimEnvironment;
 
   constructor(deps: SimEnvironment, worker: ScenarioWorker, incarnation: number, family: number) {
     const { id } = worker;
     const { ring, planted } = deps;
     this.#deps = deps;
-    this.#worker = worker;
+    this.declared = worker;
     this.lifetime = new SimLifetime(id);
     this.incarnation = incarnation;
     this.cache = new Cache({
@@ -66,7 +66,7 @@ export class SimWorker {
   /** Reads a key from the cache in a new session, as an executor would. */
   probeCache(key: Key): Promise<CapsuleOrAbsent> {
     const { network, queue } = this.#deps;
-    const { id } = this.#worker;
+    const { id } = this.declared;
     const address = `executor/${id}/probe ${key}`;
     const transport = network.transportOf(address, this.lifetime);
     const probeCache = (): void =>
@@ -98,21 +98,20 @@ export class SimWorker {
 
   #executorOf(executor: string, scripts: ReadonlyMap<FunctionName, Script>): Executor {
     const { queue, random, scenario, observe, planted } = this.#deps;
-    const host =
-      this.#deps.steering.hostOf?.(this.lifetime) ??
-      new SimFunctionHost({
-        queue,
-        random: random.fork(`host ${executor}.${this.incarnation}`),
-        lifetime: this.lifetime,
-        scripts,
-        startUs: scenario.functionStartUs,
-        observe,
-      });
+    const scripted = new SimFunctionHost({
+      queue,
+      random: random.fork(`host ${executor}.${this.incarnation}`),
+      lifetime: this.lifetime,
+      scripts,
+      startUs: scenario.functionStartUs,
+      observe,
+    });
+    const host = this.#deps.steering.hostOf?.(this.lifetime, scripted) ?? scripted;
     const ports = this.#deps.portsOf(executorAddress(executor), this.lifetime);
     return new Executor({
       id: executor,
       incarnation: this.incarnation,
-      worker: this.#worker.id,
+      worker: this.declared.id,
       ports,
       ring: this.#deps.ring,
       host: planted?.host?.(host) ?? host,

@@ -28,6 +28,8 @@ export interface ScenarioWorker {
   readonly clock: ClockError;
   /** The cache's budget; defaults to the production limit. */
   readonly cacheBytesMax?: number | undefined;
+  /** The pool policy added the worker and may remove it. */
+  readonly isExtra?: boolean | undefined;
 }
 
 export interface ScenarioFunction {

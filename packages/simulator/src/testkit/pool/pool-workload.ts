@@ -1,0 +1,165 @@
+/**
+ * Draws the settings of a pool and a load for it from a seed: a storm of everything, or a steady load.
+ */
+import { type ConsistencyLevel, consistencyLevels, type InvocationId } from '@stormglass/core';
+import type { Random } from '@stormglass/runtime';
+import {
+  CALM_SCENARIO,
+  type ClientStep,
+  type InvokeStep,
+  type Scenario,
+} from '../../schedule/scenario.ts';
+import { COUNTER, drawPlan, perform } from '../../workload/drawn-plan.ts';
+import { NARROW } from '../../workload/workload-shapes.ts';
+import { drawChance, drawInteger, drawOne, type Range } from '../../world/draws.ts';
+import { seededRandom } from '../../world/seeded-random.ts';
+import { EXACT_CLOCK } from '../../world/sim-clock.ts';
+import type { PoolSettings } from './sim-supervisor.ts';
+import { COMPUTE_MS } from './sim-thread.ts';
+
+/** Something that a person does. Which worker it hits is drawn when it happens. */
+export type Intervention =
+  | { readonly kind: 'add' | 'drain' | 'kill'; readonly atMs: number }
+  | { readonly kind: 'cancel'; readonly atMs: number; readonly invocation: InvocationId };
+
+export interface PoolWorkload {
+  readonly settings: PoolSettings;
+  readonly scenario: Scenario;
+  readonly interventions: readonly Intervention[];
+}
+
+export const isShort = (invocation: InvocationId): boolean => invocation.startsWith('short');
+
+const STORM_MS = 8_000;
+/** Several times as long as the pool remembers its need. */
+const STEADY_MS = 60_000;
+const ENDLESS_MS = 1e9;
+const COMPUTING_FUNCTIONS = ['crunch', 'grind', 'spin'];
+const SHORT_DAGS = [
+  { name: 'alone', nodes: [{ id: 'n1', function: perform.name }], edges: [] },
+  ...NARROW.dags,
+];
+
+const listOf = <T>(random: Random, length: Range, draw: (index: number) => T): T[] =>
+  Array.from({ length: drawInteger(random, length) }, (_, index) => draw(index));
+
+function drawSettings(random: Random): PoolSettings {
+  const workers = listOf(random, { min: 1, max: 3 }, (index) => ({
+    id: `w${index + 1}`,
+    executors: 2,
+    clock: EXACT_CLOCK,
+  }));
+  return {
+    workers,
+    // A single worker cannot keep itself free for short calls.
+    workersMax: Math.max(2, workers.length + drawOne(random, [0, 1, 2, 4, 8])),
+    cores: drawOne(random, [1, 2, 8]),
+    // A spare process is ready at once, and a new one is slow.
+    startMs: { min: 5, max: drawOne(random, [20, 800]) },
+  };
+}
+
+const scenarioOf = ({ workers }: PoolSettings, clients: Scenario['clients']): Scenario => ({
+  ...CALM_SCENARIO,
+  workers,
+  clients,
+  functions: [
+    perform,
+    ...COMPUTING_FUNCTIONS.map((name) => ({ ...perform, name, parameters: [COMPUTE_MS, 'plan'] })),
+  ],
+  dags: [
+    ...SHORT_DAGS,
+    ...COMPUTING_FUNCTIONS.map((name) => ({
+      name,
+      nodes: [{ id: 'n1', function: name }],
+      edges: [],
+    })),
+  ],
+});
+
+/** A client that calls DAGs of reads and writes, with pauses that add up to about `forMs`. */
+function drawShortCalls(
+  random: Random,
+  { name, level, forMs }: { name: string; level: ConsistencyLevel; forMs: number },
+): readonly ClientStep[] {
+  const calls = 12;
+  return Array.from({ length: calls }, (_, index): ClientStep[] => {
+    const invocation = `short-${name}-${index}`;
+    const { name: dag, nodes } = drawOne(random, SHORT_DAGS);
+    const plans = nodes.map(({ id }) => {
+      const value = drawPlan(
+        random,
+        { keys: ['a', 'b'], reusesKeys: false },
+        `${invocation}.${id}`,
+      );
+      return [id, new Map([['plan', { value }]])] as const;
+    });
+    const continuesSession = drawChance(random, 0.5);
+    return [
+      { do: 'wait', durationMs: drawInteger(random, { min: 0, max: (2 * forMs) / calls }) },
+      { do: 'invoke', invocation, dag, arguments: new Map(plans), level, continuesSession },
+    ];
+  }).flat();
+}
+
+/** A call that computes and then counts, so that the judges notice a repeated or missing effect. */
+const computingCall = (
+  step: Pick<InvokeStep, 'invocation' | 'dag' | 'level'>,
+  computeMs: number,
+): InvokeStep => {
+  const args = new Map<string, { value: unknown }>([
+    [COMPUTE_MS, { value: computeMs }],
+    ['plan', { value: [{ add: COUNTER }] }],
+  ]);
+  return { do: 'invoke', ...step, arguments: new Map([['n1', args]]) };
+};
+
+/** Short calls beside bursts of long and endless ones, while a person cancels, kills, adds and drains. */
+export function drawStorm(seed: string): PoolWorkload {
+  const random = seededRandom(`${seed}/storm`);
+  const settings = drawSettings(random);
+  const level = drawOne(random, consistencyLevels);
+  const drawMs = (max: number): number => drawInteger(random, { min: 0, max });
+  const interventions = listOf(random, { min: 0, max: 5 }, (): Intervention => {
+    return { kind: drawOne(random, ['add', 'drain', 'kill'] as const), atMs: drawMs(STORM_MS) };
+  });
+  const burstsMs = listOf(random, { min: 1, max: 3 }, () => drawMs(STORM_MS / 2));
+  const long = listOf(random, { min: 1, max: 10 }, (index): ClientStep[] => {
+    const invocation = `long-${index}`;
+    const atMs = drawOne(random, burstsMs) + drawMs(drawOne(random, [0, 300]));
+    if (drawChance(random, 0.3)) {
+      interventions.push({ kind: 'cancel', atMs: atMs + drawMs(2_000), invocation });
+    }
+    const dag = drawOne(random, COMPUTING_FUNCTIONS);
+    const computeMs = drawOne(random, [5, 60, 150, 600, 3_000, 3_000, ENDLESS_MS, ENDLESS_MS]);
+    return [{ do: 'wait', durationMs: atMs }, computingCall({ invocation, dag, level }, computeMs)];
+  });
+  const short = ['a', 'b'].map((name) => drawShortCalls(random, { name, level, forMs: STORM_MS }));
+  return { settings, scenario: scenarioOf(settings, [...short, ...long]), interventions };
+}
+
+export interface SteadyLoad extends PoolWorkload {
+  readonly callers: number;
+  /** How long a caller waits between two calls. */
+  readonly pauseMs: number;
+}
+
+/** Short calls beside callers that each repeat one long call for a minute. */
+export function drawSteadyLoad(seed: string): SteadyLoad {
+  const random = seededRandom(`${seed}/steady`);
+  const settings = drawSettings(random);
+  const level = drawOne(random, consistencyLevels);
+  const pauseMs = drawOne(random, [0, 0, 300, 3_000]);
+  const long = listOf(random, { min: 1, max: 6 }, (caller) => {
+    const dag = drawOne(random, COMPUTING_FUNCTIONS);
+    const computeMs = drawInteger(random, { min: 1_000, max: 4_000 });
+    const length = Math.ceil(STEADY_MS / (computeMs + pauseMs));
+    return Array.from({ length }, (_, index): ClientStep[] => [
+      computingCall({ invocation: `long-${caller}-${index}`, dag, level }, computeMs),
+      { do: 'wait', durationMs: pauseMs },
+    ]).flat();
+  });
+  const short = drawShortCalls(random, { name: 'a', level, forMs: STEADY_MS });
+  const scenario = scenarioOf(settings, [short, ...long]);
+  return { settings, scenario, interventions: [], callers: long.length, pauseMs };
+}

@@ -1,0 +1,34 @@
+// The real scheduler and pool policy under drawn loads, on workers whose threads block.
+import { expect, test } from 'vitest';
+import { drawSteadyLoad, drawStorm } from './pool-workload.ts';
+import { runPool } from './run-pool.ts';
+import { brokenSteadyRules } from './steady-rules.ts';
+
+const STORMS = 20;
+const STEADY_LOADS = 8;
+
+const seedsTo = (last: number): string[] =>
+  Array.from({ length: last }, (_, index) => `${index + 1}`);
+
+test('[POOL6] in a storm the pool keeps its bound, answers short calls and returns to its usual size', async () => {
+  const broken: string[] = [];
+  let releases = 0;
+  for (const seed of seedsTo(STORMS)) {
+    const run = await runPool(seed, drawStorm(seed));
+    broken.push(...run.broken.map((sentence) => `seed ${seed}: ${sentence}`));
+    releases += run.changes.filter(({ kind }) => kind === 'release').length;
+  }
+  expect(broken).toEqual([]);
+  expect(releases).toBeGreaterThan(STORMS / 2);
+});
+
+test('[POOL6] a steady load gets a worker for each long call and a free one, without flapping', async () => {
+  const broken: string[] = [];
+  for (const seed of seedsTo(STEADY_LOADS)) {
+    const load = drawSteadyLoad(seed);
+    const run = await runPool(seed, load);
+    const sentences = [...run.broken, ...brokenSteadyRules(load, run)];
+    broken.push(...sentences.map((sentence) => `seed ${seed}: ${sentence}`));
+  }
+  expect(broken).toEqual([]);
+});
