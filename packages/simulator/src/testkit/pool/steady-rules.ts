@@ -1,5 +1,5 @@
 /**
- * What holds for the pool under a steady load, beyond the rules of `runPool`.
+ * The rules of the pool under a steady load, beyond those of `runPool`.
  */
 import { isShort, type SteadyLoad } from './pool-workload.ts';
 import type { PoolRun } from './run-pool.ts';
