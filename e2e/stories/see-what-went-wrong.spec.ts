@@ -155,3 +155,19 @@ test('warnings and errors stand out among log lines', async ({ api, page, studio
   }
   await expectAccessible(page, 'log lines');
 });
+
+test('the culprit at the end of a long line is in view', async ({ api, page, studio, unique }) => {
+  const name = unique('long');
+  await api.putFunction(
+    name,
+    `export default () => {\n\n  return [${'1, '.repeat(500)}missing, 2] }`,
+  );
+  await api.putDag(name, { nodes: [{ id: 'long', function: name }], edges: [] });
+  await page.setViewportSize({ width: 1_024, height: 700 });
+  await studio.openDag(name);
+  await studio.run();
+  const culprit = page.getByTestId('failing-line').getByRole('mark');
+  await expect(culprit).toHaveText('missing');
+  await expect(culprit).toBeInViewport({ ratio: 1 });
+  await expectAccessible(page, 'culprit');
+});

@@ -10,12 +10,11 @@ import { failureHeadline, type RunFailure } from '../../text/run-failure.ts';
 import { useRequest } from '../../backend/queries.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { causesText } from '../../text/causes-text.ts';
+import { sourceExcerpt } from './source-excerpt.ts';
 import styles from './ResultPanel.module.css';
 
-const CONTEXT_LINES = 2;
-
 export function FailureReport({ failure }: { readonly failure: RunFailure }) {
-  const { node, function: name, thrown, line } = failure;
+  const { node, function: name, thrown, line, column } = failure;
   const causes = causesText(thrown);
   return (
     <div className={styles['failure']} role="alert" data-testid="problem" data-type={failure.type}>
@@ -27,7 +26,9 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
       )}
       <p>{placeWords(failure)}</p>
       {failure.type === 'space-full' && <RefusedWrites />}
-      {name !== undefined && line !== undefined && <SourceLines name={name} line={line} />}
+      {name !== undefined && line !== undefined && (
+        <SourceLines name={name} line={line} column={column} />
+      )}
       {thrown?.stack !== undefined && (
         <details className={styles['stack']}>
           <summary>Stack</summary>
@@ -79,31 +80,40 @@ interface SourceLinesProps {
   readonly name: string;
   /** 1-based. */
   readonly line: number;
+  readonly column: number | undefined;
+}
+
+/** In a low window, the panel may end above the culprit. */
+function reveal(culprit: HTMLElement | null): void {
+  culprit?.scrollIntoView({ block: 'nearest' });
 }
 
 /** The lines around the failure, from the version of the source that ran. */
-function SourceLines({ name, line }: SourceLinesProps) {
+function SourceLines({ name, line, column }: SourceLinesProps) {
   const backend = useBackend();
   const invocation = useRun((run) => run.invocation) ?? '';
   const program = useRequest(['program', invocation], () => getProgram(backend, invocation)).value;
   const detail = program?.functions.find((ran) => ran.name === name);
-  const lines = detail?.source.split('\n') ?? [];
-  if (line > lines.length) return null;
-  const first = Math.max(0, line - 1 - CONTEXT_LINES);
+  const lines = detail === undefined ? [] : sourceExcerpt(detail.source, line, column);
+  if (lines.length === 0) return null;
   return (
     <pre className={styles['source']} data-testid="failing-line" data-line={line} tabIndex={0}>
-      {lines.slice(first, line + CONTEXT_LINES).map((text, index) => {
-        const number = first + index + 1;
-        return (
-          <span key={number} className={styles['line']} data-failing={number === line || undefined}>
-            <span className={styles['gutter']}>
-              {number === line ? '▸' : ' '} {number}
-            </span>
-            {text}
-            {'\n'}
+      {lines.map(({ number, before, culprit, after }) => (
+        <span key={number} className={styles['line']} data-failing={number === line || undefined}>
+          <span className={styles['gutter']}>
+            {number === line ? '▸' : ' '} {number}
           </span>
-        );
-      })}
+          <span className={styles['code']}>
+            {before}
+            {culprit !== undefined && (
+              <mark key={invocation} ref={reveal}>
+                {culprit}
+              </mark>
+            )}
+            {after}
+          </span>
+        </span>
+      ))}
     </pre>
   );
 }
