@@ -2,7 +2,7 @@
  * A run that cannot start or that fails says why, where it happened, in the user's own source.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { coldTest, expect, test } from '../studio-fixture.ts';
 
 test("a function that throws: the node, the words, the user's own line", async ({
   api,
@@ -170,4 +170,19 @@ test('the culprit at the end of a long line is in view', async ({ api, page, stu
   await expect(culprit).toHaveText('missing');
   await expect(culprit).toBeInViewport({ ratio: 1 });
   await expectAccessible(page, 'culprit');
+});
+
+coldTest('a cancelled loop says that it cost its worker', async ({ api, page, studio }) => {
+  await api.putFunction('loop', 'export default () => { for (;;); }', { timeoutMs: 120_000 });
+  await api.putDag('loop', { nodes: [{ id: 'loop', function: 'loop' }], edges: [] });
+  await studio.openDag('loop');
+  await studio.run();
+  // Until then, a time slice may end the loop.
+  await expect
+    .poll(async () => JSON.stringify((await api.http.get('/api/v1/cluster')).body))
+    .toContain('"stuck"');
+  await page.getByTestId('cancel').click();
+  await expect(page.getByRole('region', { name: 'Result' })).toContainText(
+    /only what it had flushed is kept.*did not stop, so its worker w\d+ was ended/u,
+  );
 });

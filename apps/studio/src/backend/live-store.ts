@@ -8,6 +8,7 @@ import {
   emptyClusterView,
   type EventRecord,
   foldClusterView,
+  type RecordOf,
 } from '@stormglass/contract';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { LiveSource } from './backend.ts';
@@ -31,10 +32,13 @@ export interface LiveState {
   readonly skipped: number;
   /** Counts `cluster.changed` events. Subscribers reload when it changes. */
   readonly clusterChanges: number;
+  /** The most recent crashes of workers, oldest first. */
+  readonly crashes: readonly RecordOf<'cluster.changed'>[];
 }
 
 export const INVOCATIONS_MAX = 60;
 const RECORDS_MAX = 60_000;
+const CRASHES_MAX = 60;
 
 export const INITIAL_LIVE_STATE: LiveState = {
   cluster: undefined,
@@ -44,6 +48,7 @@ export const INITIAL_LIVE_STATE: LiveState = {
   newestOf: new Map(),
   skipped: 0,
   clusterChanges: 0,
+  crashes: [],
 };
 
 export interface LiveStoreDependencies {
@@ -111,11 +116,14 @@ export function applyMessages(state: LiveState, messages: readonly Down[]): Live
 }
 
 function applyRecords(state: LiveState, records: readonly EventRecord[]): LiveState {
-  let { seq, clusterChanges, newestOf } = state;
+  let { seq, clusterChanges, crashes, newestOf } = state;
   const arrived = new Map<string, EventRecord[]>();
   for (const record of records) {
     seq = record.seq;
-    if (record.kind === 'cluster.changed') clusterChanges += 1;
+    if (record.kind === 'cluster.changed') {
+      clusterChanges += 1;
+      if (record.change === 'worker-crashed') crashes = [...crashes, record].slice(-CRASHES_MAX);
+    }
     if (record.kind === 'invocation.started') {
       newestOf = new Map(newestOf).set(record.dag, record.invocation);
     }
@@ -130,6 +138,7 @@ function applyRecords(state: LiveState, records: readonly EventRecord[]): LiveSt
     view: foldClusterView(state.view, records),
     seq,
     clusterChanges,
+    crashes,
     newestOf,
     invocations: arrived.size === 0 ? state.invocations : appendRecords(state.invocations, arrived),
   };

@@ -2,6 +2,7 @@
 import { nowOf, useBackend } from '../../backend/backend.ts';
 import { shownDurationUs, shownStatus, useRun } from '../../backend/run-store.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
+import { CancelledNote } from './CancelledNote.tsx';
 import { FailureReport } from './FailureReport.tsx';
 import { durationText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
@@ -52,9 +53,7 @@ export function ResultPanel() {
       {status === 'running' && results.length === 0 && (
         <p className={styles['empty']}>The result appears here when the last function returns.</p>
       )}
-      {status === 'cancelled' && (
-        <p className={styles['empty']}>It was cancelled: only what it had flushed is kept.</p>
-      )}
+      {status === 'cancelled' && <CancelledNote invocation={run.invocation} />}
     </section>
   );
 }
