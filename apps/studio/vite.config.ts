@@ -21,13 +21,21 @@ export const englishOnly: Plugin = {
 
 /** Small modules that the editor and most other screens share. Their imports join the same chunk. */
 const commonModules = [
+  /\/core\/src\/base\/assert\.ts$/u,
   /\/client\/src\/routes\/(?:dags|examples|functions|invocations)\.ts$/u,
   /\/(?:open-document|function-store|run-store|question-store|example-arguments)\.ts$/u,
   /\/(?:request-layout|node-geometry|interaction-store|load-code-editor)\.ts$/u,
   /\/(?:addresses|use-address-query|use-presenting)\.ts$/u,
-  /\/(?:read-outcome|run-failure|run-texts|status-words|written-text)\.ts$/u,
-  /\/(?:ClockInline|ClockTable|Dialog|Mark|StateMark|TopBar)\.tsx$/u,
+  /\/(?:run-failure|run-texts|status-words)\.ts$/u,
+  /\/(?:Dialog|Mark|StateMark|TopBar)\.tsx$/u,
   /\/icons\/(?:chevron-down|minus|play|plus|trash|undo-2|x)\.m?js$/u,
+];
+
+/** The modules that every screen with a canvas needs. Left to itself, the bundler splits them in two. */
+const canvasModules = [
+  /\/@xyflow\/react\/dist\/style\.css$/u,
+  /\/(?:CancelButton|Canvas|workspace\/Dock|ProblemNote)\.tsx$/u,
+  /\/(?:past-run|use-renamed-selection)\.ts$/u,
 ];
 
 export default defineConfig({
@@ -62,6 +70,7 @@ export default defineConfig({
           groups: [
             { name: 'shell', tags: ['$initial'] },
             { name: 'common', test: (id) => commonModules.some((pattern) => pattern.test(id)) },
+            { name: 'canvas', test: (id) => canvasModules.some((pattern) => pattern.test(id)) },
           ],
         },
       },

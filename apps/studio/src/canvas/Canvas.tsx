@@ -27,12 +27,9 @@ import { EmptyCanvas } from './EmptyCanvas.tsx';
 import { FunctionEdge } from './edges/FunctionEdge.tsx';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { CanvasNote } from './interactions/CanvasNote.tsx';
-import { ConnectionHint } from './interactions/ConnectionHint.tsx';
-import { PickTargetHint } from './interactions/PickTargetHint.tsx';
 import { QuickAdd } from './interactions/QuickAdd.tsx';
 import { useInteraction } from './interactions/interaction-store.ts';
 import { useConnecting } from './interactions/use-connecting.ts';
-import { SelectionBar } from './interactions/SelectionBar.tsx';
 import { useLibraryDrop } from './interactions/use-library-drop.ts';
 import { usePaneClick } from './interactions/use-pane-click.ts';
 import { FunctionNode } from './nodes/FunctionNode.tsx';
@@ -40,7 +37,10 @@ import { useCanvasFlow } from './use-canvas-flow.ts';
 import { useNoPageZoom } from '../ui/use-no-page-zoom.ts';
 import { useRenamedSelection } from '../document/use-renamed-selection.ts';
 import { PasteTarget } from './interactions/PasteTarget.tsx';
+import { deferredModule } from '../ui/deferred-module.ts';
 import styles from './Canvas.module.css';
+
+const useGestureAids = deferredModule(() => import('./interactions/GestureAids.tsx'));
 
 export const nodeTypes = { function: FunctionNode };
 export const edgeTypes = { function: FunctionEdge };
@@ -59,6 +59,7 @@ const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 const minimapColor = () => 'var(--edge)';
 
 export function Canvas() {
+  const aids = useGestureAids();
   const region = useRef<HTMLDivElement>(null);
   const [instance, setInstance] = useState<ReactFlowInstance<FlowNode, FlowEdge>>();
   const flow = useCanvasFlow();
@@ -138,9 +139,7 @@ export function Canvas() {
           )}
           <CanvasControls />
           <CanvasKeys region={region} />
-          <ConnectionHint region={region} />
-          <PickTargetHint />
-          <SelectionBar />
+          {aids && <aids.GestureAids region={region} />}
           <CanvasNote />
           <QuickAdd />
         </ReactFlow>

@@ -9,7 +9,7 @@ import { useBackend } from '../../backend/backend.ts';
 import { selectNode, useSelectedNode } from '../../document/selection-store.ts';
 import { explainAccess, openTab } from '../../document/inspector-tab-store.ts';
 import { useNodeRun } from '../../document/use-node-run.ts';
-import { AccessChip } from './AccessChip.tsx';
+import { deferredModule } from '../../ui/deferred-module.ts';
 import { accessStripOf, versionBefore } from './access-chips.ts';
 import { countText, durationText } from '../../text/format-amount.ts';
 import { Mark } from './Mark.tsx';
@@ -18,6 +18,8 @@ import { failureWord, statusWords } from '../../text/status-words.ts';
 import { useRunningDuration } from '../../backend/use-running-duration.ts';
 import styles from './NodeRunBody.module.css';
 
+const useChips = deferredModule(() => import('./AccessChip.tsx'));
+
 interface NodeRunBodyProps {
   readonly node: NodeId;
   readonly isSink: boolean;
@@ -25,6 +27,8 @@ interface NodeRunBodyProps {
 
 export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
   const run = useNodeRun(node);
+  // Asked for without a run too, so that the chips have loaded when the first run comes.
+  useChips();
   if (run === undefined) return null;
   return (
     <div
@@ -121,22 +125,25 @@ function StateLine({ run }: { readonly run: NodeRun }) {
 function AccessStripView({ node, run }: { readonly node: NodeId; readonly run: NodeRun }) {
   const backend = useBackend();
   const isSelected = useSelectedNode() === node;
+  const chips = useChips();
   const strip = accessStripOf(run);
   if (strip.shown.length === 0) return null;
   const hidden = hiddenWords(strip.hiddenReads, strip.hiddenWrites);
   return (
     <ul className={styles['strip']} aria-label={`Keys that ${run.node} read and wrote`}>
       {strip.shown.map((access) => (
-        <li key={access.seq}>
-          <AccessChip
-            access={access}
-            before={versionBefore(run, access)}
-            isUncommitted={run.uncommitted?.has(access) === true}
-            isInTabOrder={isSelected}
-            onPress={() => {
-              explainAccess(backend, access);
-            }}
-          />
+        <li key={access.seq} className={styles['access']}>
+          {chips && (
+            <chips.AccessChip
+              access={access}
+              before={versionBefore(run, access)}
+              isUncommitted={run.uncommitted?.has(access) === true}
+              isInTabOrder={isSelected}
+              onPress={() => {
+                explainAccess(backend, access);
+              }}
+            />
+          )}
         </li>
       ))}
       {hidden !== '' && <li className={styles['rest']}>+ {hidden}</li>}

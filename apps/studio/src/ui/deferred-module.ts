@@ -1,0 +1,24 @@
+/**
+ * Code that the first render does without, but that has to be there before it is needed. `lazy` would load it
+ * only then, and a failed load would take down the surrounding panel.
+ */
+import { useEffect } from 'react';
+import { createStore, useStore } from 'zustand';
+
+/**
+ * Returns a hook for the module, which is `undefined` until it has loaded. Loading begins when a component
+ * with the hook mounts, and after a failure when the next one does.
+ */
+export function deferredModule<Module>(load: () => Promise<Module>): () => Module | undefined {
+  const store = createStore<{ readonly module?: Module }>(() => ({}));
+  let loading: Promise<void> | undefined;
+  return function useModule() {
+    useEffect(() => {
+      loading ??= load().then(
+        (module) => store.setState({ module }),
+        () => (loading = undefined),
+      );
+    }, []);
+    return useStore(store, ({ module }) => module);
+  };
+}
