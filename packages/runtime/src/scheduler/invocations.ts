@@ -39,10 +39,7 @@ import {
   ATTEMPTS_MAX,
   CONFLICTS_MAX,
   ENDED_ATTEMPTS_MAX,
-  HELD_UP_MS,
   KEYS_PER_TURN_MAX,
-  LONG_CALL_MS,
-  LONG_CALL_START_MS,
   RESULTS_LENGTH_MAX,
   TOKEN_LENGTH_PER_TURN_MAX,
 } from '../limits.ts';
@@ -62,7 +59,7 @@ import { AttemptWatch } from './attempt-watch.ts';
 import { BulkCalls } from './bulk-calls.ts';
 import { Commits } from './commits.ts';
 import type { ComputeHistory } from './compute-history.ts';
-import type { ComputingCall, Fleet, WorkerState } from './fleet.ts';
+import type { Fleet } from './fleet.ts';
 import {
   executorsOf,
   type Invocation,
@@ -70,6 +67,7 @@ import {
   isUnderWay,
   workersOf,
 } from './invocation.ts';
+import { LongCalls } from './long-calls.ts';
 import { type Expectation, type PlaceAttempt, type Placed, Placer } from './placer.ts';
 import type { Registries } from './registry.ts';
 import { RetiredVersions } from './retired-versions.ts';
@@ -109,6 +107,7 @@ export interface InvocationsOptions {
 }
 
 export class Invocations {
+  readonly longCalls: LongCalls;
   readonly #ports: Ports;
   readonly #fleet: Fleet;
   readonly #strategies: ProtocolStrategies;
@@ -143,6 +142,15 @@ export class Invocations {
     this.#pieces = new Pieces(ports.timers);
     this.#bulk = new BulkCalls(fleet, ports.clock);
     this.#placer = new Placer(fleet, ports.clock, workersMax, () => this.#workersWithEffects());
+    this.longCalls = new LongCalls({
+      ports,
+      fleet,
+      placer: this.#placer,
+      computeHistory,
+      inFlight: this.#inFlight,
+      restart: (...restart) => this.#restart(...restart),
+      onRoom: () => this.beginWaiting(),
+    });
     this.#spacePlacer =
       workersMax > 1 ? new SpacePlacer(fleet, ports.clock, workersMax) : undefined;
     this.#spaceDefinitions = new SpaceDefinitions(options);
@@ -232,22 +240,6 @@ export class Invocations {
     this.#retired.onRetired(definition, this.#inFlight.values());
   }
 
-  /** Records that the call of a node has blocked its thread for `forMs`, unless the invocation has ended. */
-  noteComputing(id: InvocationId, node: NodeId, forMs: number): void {
-    const invocation = this.#inFlight.get(id);
-    if (invocation === undefined) return;
-    invocation.hasComputed = true;
-    const { dag, definitions } = invocation.plan;
-    const name = dag.nodes.find((one) => one.id === node)?.function;
-    const definition = name === undefined ? undefined : definitions.get(name);
-    if (definition !== undefined) this.#computeHistory.noteLong(invocation, definition, forMs);
-  }
-
-  /** Whether the invocation's current attempt has a time slice. */
-  isSliced(id: InvocationId): boolean {
-    return this.#inFlight.get(id)?.sliceMs !== undefined;
-  }
-
   /** Returns a check for whether the current attempts of invocations that have used the worker have ended. */
   completionCheck(worker: WorkerId): () => boolean {
     const running = [...this.#inFlight.values()]
@@ -292,34 +284,6 @@ export class Invocations {
     this.#watch.begin(invocation);
   }
 
-  /** Whether the attempt needs a worker of its own. Instead of waiting for one, it may get a trial. */
-  #isExpectedLong(invocation: Invocation): boolean {
-    const { plan, attempt } = invocation;
-    const isLastWorker = this.#fleet.untaken === 1;
-    const isSliceable = this.#placer.isSliceable(plan);
-    // Those that wait must not all begin at once, and nothing would cut off one without a time slice.
-    const isCautious = this.#waiting.has(invocation) || (isLastWorker && !isSliceable);
-    if (!this.#computeHistory.isLong(invocation, isCautious)) return false;
-    const mayBeTried =
-      isLastWorker &&
-      isSliceable &&
-      plan.space === undefined &&
-      this.#fleet.load > 0 &&
-      (attempt === 1 || !this.#placer.mayGrow);
-    return !(mayBeTried && this.#computeHistory.takeTrial(invocation));
-  }
-
-  /** Counts an attempt without a time slice. A long one reserves its workers until it computes. */
-  #hold(invocation: Invocation, workers: readonly WorkerId[]): void {
-    invocation.holds = workers;
-    for (const worker of workers) this.#fleet.hold(worker, invocation);
-    if (!invocation.isLong) return;
-    invocation.cancelReservation = this.#ports.timers.after(LONG_CALL_START_MS, () => {
-      for (const worker of workers) this.#fleet.endReservation(worker, invocation.id);
-      this.beginWaiting();
-    });
-  }
-
   /** The workers with an attempt that cannot move, or may soon be unable to, if a long call joins it. */
   #workersWithEffects(): ReadonlySet<WorkerId> {
     const withEffects = [...this.#inFlight.values()].filter(
@@ -331,7 +295,7 @@ export class Invocations {
   /** Places the attempt and starts it; without a worker it waits for one to join. */
   #begin(invocation: Invocation): void {
     const { plan, request } = invocation;
-    const isLong = invocation.wasCutOff || this.#isExpectedLong(invocation);
+    const isLong = this.longCalls.isExpected(invocation, this.#waiting.has(invocation));
     const isBulk = this.#bulk.isExpected(invocation);
     const isUntried = this.#computeHistory.isUntried(plan);
     invocation.isUntried = isUntried;
@@ -357,7 +321,7 @@ export class Invocations {
     invocation.placedUs = this.#ports.clock.nowUs();
     for (const { executor } of schedule.values()) this.#addLoad(executor, 1);
     if (isBulk) this.#bulk.onPlaced(invocation);
-    if (sliceMs === undefined) this.#hold(invocation, workers);
+    if (sliceMs === undefined) this.longCalls.hold(invocation, workers);
     if (request.trace) {
       this.#ports.events.emit({
         kind: 'invocation.started',
@@ -557,59 +521,8 @@ export class Invocations {
     const invocation = this.#current(message);
     if (invocation === undefined) return;
     invocation.stoppedBy = message.node;
-    if (message.isCutOff === true) {
-      this.noteComputing(invocation.id, message.node, LONG_CALL_MS);
-      this.#cutOff(invocation, message.reason, message.participants);
-    } else this.#restart(invocation, message.reason, message.participants);
-  }
-
-  /**
-   * Ends a time-sliced attempt that computes in many short turns, which no slice cuts off, once it has taken
-   * the last worker that the pool may have.
-   * @returns whether it was ended
-   */
-  cutOffIfLast(worker: WorkerState, call: ComputingCall): boolean {
-    const invocation = this.#slicedOf(call);
-    if (invocation === undefined || this.#fleet.untaken > 0 || this.#placer.mayGrow) return false;
-    // The call that began last has the least to lose.
-    const isLater = ({ computing }: WorkerState): boolean =>
-      computing !== undefined &&
-      computing.sinceUs > call.sinceUs &&
-      this.#slicedOf(computing) !== undefined;
-    if (this.#fleet.workers().some(isLater)) return false;
-    this.#fleet.noteComputing(worker, undefined);
-    const cause = `${call.function} computes for long: it gets a worker of its own.`;
-    this.#cutOff(invocation, lostReason(cause), []);
-    return true;
-  }
-
-  /** The call's invocation, if it is in `main` and that attempt runs with a time slice. */
-  #slicedOf(call: ComputingCall): Invocation | undefined {
-    const invocation = this.#inFlight.get(call.invocation);
-    if (invocation?.attempt !== call.attempt || invocation.plan.space !== undefined)
-      return undefined;
-    return invocation.sliceMs !== undefined && isUnderWay(invocation) ? invocation : undefined;
-  }
-
-  #cutOff(invocation: Invocation, reason: RestartReason, participants: readonly string[]): void {
-    invocation.moves += 1;
-    invocation.wasCutOff = true;
-    this.#restart(invocation, reason, participants);
-    this.#moveLong(invocation.plan.space, reason);
-  }
-
-  /** Restarts the other time-sliced attempts that are now expected to be cut off too. */
-  #moveLong(space: SpaceId | undefined, reason: RestartReason): void {
-    const unnamed = lostReason('A function computes for long: it gets a worker of its own.');
-    for (const invocation of [...this.#inFlight.values()]) {
-      if (invocation.sliceMs === undefined || !isUnderWay(invocation)) continue;
-      if (!this.#computeHistory.isLong(invocation)) continue;
-      // In `main`, a call that computes in short turns may keep the worker that it has taken.
-      const isInMain = invocation.plan.space === undefined;
-      if (isInMain && this.#fleet.workers().some(computesFor(invocation))) continue;
-      invocation.moves += 1;
-      this.#restart(invocation, invocation.plan.space === space ? reason : unnamed, []);
-    }
+    if (message.isCutOff === true) this.longCalls.onCutOff(invocation, message);
+    else this.#restart(invocation, message.reason, message.participants);
   }
 
   #restart(invocation: Invocation, reason: RestartReason, participants: readonly string[]): void {
@@ -753,20 +666,6 @@ export class Invocations {
     for (const invocation of [...this.#waiting].toSorted((a, b) => rankOf(a) - rankOf(b))) {
       if (this.#fleet.freeWorkers().length === 0) return;
       if (this.#waiting.has(invocation)) this.#begin(invocation);
-    }
-  }
-
-  /** Restarts elsewhere the attempts that a blocking call on this worker holds up. */
-  moveFrom(worker: WorkerState): void {
-    const { computing } = worker;
-    if (computing === undefined) return;
-    const where = { fleet: this.#fleet, nowUs: this.#ports.clock.nowUs() };
-    for (const invocation of [...this.#inFlight.values()]) {
-      if (!isHeldUp(invocation, { ...worker, computing }, where)) continue;
-      invocation.moves += 1;
-      const name = invocation.plan.space === undefined ? computing.function : 'A function';
-      const cause = `${name} computes on ${worker.id}, and nothing else runs there.`;
-      this.#restart(invocation, lostReason(cause), []);
     }
   }
 
@@ -1118,25 +1017,4 @@ const reply = (invocation: Invocation, answer: InvocationAnswer, ports: Ports): 
 const statusOf = (failure: Failure | undefined): 'succeeded' | 'failed' | 'cancelled' => {
   if (failure === undefined) return 'succeeded';
   return failure.type === 'cancelled' ? 'cancelled' : 'failed';
-};
-
-const computesFor =
-  ({ id, attempt }: Invocation) =>
-  ({ computing }: WorkerState): boolean =>
-    computing?.invocation === id && computing.attempt === attempt;
-
-/**
- * Whether the attempt should move because another call blocks one of its workers. An attempt stays if it is
- * computing itself, or if it has flushed, since a restart would repeat those writes.
- */
-const isHeldUp = (
-  invocation: Invocation,
-  { id, computing }: WorkerState & { readonly computing: ComputingCall },
-  { fleet, nowUs }: { readonly fleet: Fleet; readonly nowUs: number },
-): boolean => {
-  if (!isUnderWay(invocation) || invocation.flushes !== undefined) return false;
-  if (!workersOf(invocation.schedule).includes(id)) return false;
-  if (fleet.workers().some(computesFor(invocation))) return false;
-  const hadBegun = computing.sinceUs - invocation.placedUs > LONG_CALL_MS * 1_000;
-  return !hadBegun || nowUs - computing.sinceUs > HELD_UP_MS * 1_000;
 };

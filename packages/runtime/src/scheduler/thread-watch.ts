@@ -43,11 +43,12 @@ export class ThreadWatch {
 
   #onComputing(state: WorkerState, computing: Computing): void {
     const { fleet, invocations, clock, onChange, onOvertime } = this.#options;
+    const { longCalls } = invocations;
     const { invocation, attempt, node, function: name, forMs } = computing;
     // The time slice will end the call, unless it is in an operation that cannot be interrupted.
-    if (invocations.isSliced(invocation) && forMs < 2 * SLICE_MS) return;
+    if (longCalls.isSliced(invocation) && forMs < 2 * SLICE_MS) return;
     const nowUs = clock.nowUs();
-    invocations.noteComputing(invocation, node, forMs);
+    longCalls.noteComputing(invocation, node, forMs);
     const before = state.computing;
     const isSame = before?.invocation === invocation && before.attempt === attempt;
     // An attempt that has moved may have begun here all the same. Its caller has done nothing wrong, so
@@ -71,7 +72,7 @@ export class ThreadWatch {
       onOvertime(state.id, call);
       return;
     }
-    if (!invocations.cutOffIfLast(state, call)) invocations.moveFrom(state);
+    if (!longCalls.cutOffIfLast(state, call)) longCalls.moveFrom(state);
     // A waiting invocation may have become due for a trial.
     invocations.beginWaiting();
     onChange();
