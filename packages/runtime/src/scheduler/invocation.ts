@@ -53,8 +53,8 @@ export interface Invocation {
   hasComputed: boolean;
   /** Workers on which the attempt runs without a time slice. */
   holds: readonly WorkerId[];
-  /** Cancels the timer that ends the reservation of those workers for a long call. */
-  cancelReservation: Cancel | undefined;
+  /** Cancels the timer that ends a long call's claim on those workers. */
+  cancelClaimTimer: Cancel | undefined;
   /** One of the functions is expected to compute for long. */
   isLong: boolean;
   /** One of the functions has not yet succeeded in any invocation. */

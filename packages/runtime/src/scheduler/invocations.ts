@@ -186,9 +186,9 @@ export class Invocations {
   }
 
   close(): void {
-    for (const { cancelTimer, cancelReservation } of this.#inFlight.values()) {
+    for (const { cancelTimer, cancelClaimTimer } of this.#inFlight.values()) {
       cancelTimer();
-      cancelReservation?.();
+      cancelClaimTimer?.();
     }
     this.#watch.close();
     this.#pieces.close();
@@ -714,7 +714,7 @@ export class Invocations {
 
   #unload(invocation: Invocation): void {
     const { schedule, holds } = invocation;
-    invocation.cancelReservation?.();
+    invocation.cancelClaimTimer?.();
     this.#bulk.onEnded(invocation);
     if (invocation.plan.space !== undefined) this.#spacePlacer?.release(invocation);
     invocation.schedule = NOT_PLACED;
@@ -798,7 +798,7 @@ const openInvocation = (
   sliceMs: undefined,
   wasCutOff: false,
   hasComputed: false,
-  cancelReservation: undefined,
+  cancelClaimTimer: undefined,
   holds: NO_WORKERS,
   isLong: false,
   isUntried: false,

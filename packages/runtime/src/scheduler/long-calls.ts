@@ -65,13 +65,13 @@ export class LongCalls {
     return !(mayBeTried && this.#computeHistory.takeTrial(invocation));
   }
 
-  /** Counts an attempt without a time slice. A long one reserves its workers until it computes. */
+  /** Counts an attempt without a time slice. A long one claims its workers until it computes. */
   hold(invocation: Invocation, workers: readonly WorkerId[]): void {
     invocation.holds = workers;
     for (const worker of workers) this.#fleet.hold(worker, invocation);
     if (!invocation.isLong) return;
-    invocation.cancelReservation = this.#ports.timers.after(LONG_CALL_START_MS, () => {
-      for (const worker of workers) this.#fleet.endReservation(worker, invocation.id);
+    invocation.cancelClaimTimer = this.#ports.timers.after(LONG_CALL_START_MS, () => {
+      for (const worker of workers) this.#fleet.endClaim(worker, invocation.id);
       this.#onRoom();
     });
   }

@@ -154,7 +154,7 @@ function preferredOf(
 }
 
 /**
- * The worker to reserve for short calls: the most loaded of those whose attempts cannot move, or else of
+ * The worker to spare for short calls: the most loaded of those whose attempts cannot move, or else of
  * those sure to stay free. Ties go to the last permanent worker, because DAGs land on the first in a quiet
  * cluster and have their keys there; then to the worker with most warm functions, so that short calls do
  * not start cold whenever a worker joins.

@@ -35,11 +35,11 @@ export interface WorkerPoolOptions {
 }
 
 /**
- * A worker reserved for a long call counts as blocked even before the call computes, because nothing else
+ * A claimed or reserved worker counts as blocked even before a call computes there, because nothing else
  * is placed there.
  */
-const takenSinceUs = ({ computing, longInvocation, isReserved, longPlacedUs }: WorkerState) =>
-  computing?.sinceUs ?? (longInvocation !== undefined || isReserved ? longPlacedUs : undefined);
+const takenSinceUs = ({ computing, claimedBy, isReserved, claimedOrReservedUs }: WorkerState) =>
+  computing?.sinceUs ?? (claimedBy !== undefined || isReserved ? claimedOrReservedUs : undefined);
 
 export class WorkerPool {
   readonly #options: WorkerPoolOptions;
