@@ -24,7 +24,8 @@ export function brokenSteadyRules(load: SteadyLoad, { changes, answers }: PoolRu
   const usual = settings.workers.length;
   const peak = Math.max(usual, ...changes.map(({ size }) => size));
   const needed = Math.max(usual, Math.min(callers + 1, settings.workersMax));
-  if (peak > needed || (peak < needed && pauseMs === 0)) {
+  // A short call that waits for the first new worker asks for one more.
+  if (peak > needed + 1 || (peak < needed && pauseMs === 0)) {
     broken.push(`${callers} callers got ${peak} workers, not ${needed}`);
   }
   for (const [invocation, { durationMs, failure }] of answers) {
