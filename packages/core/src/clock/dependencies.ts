@@ -87,7 +87,11 @@ const isLarge = ({ size }: Dependencies): boolean => size >= SHARED_SIZE_MIN;
 /** Longer lists belong to hot keys, whose siblings change too often for a join to be used again. */
 const MEMOIZED_SETS_MAX = 8;
 
-/** A node in a trie of lists of sets. The keys are weak, so a join lives only as long as all its sets. */
+/**
+ * A node in a trie of lists of sets. The keys are weak, so a join lives only as long as all its sets. Unlike
+ * `lastJoins` the trie is never dropped, since callers rely on getting the same object. So it does not suit
+ * the chains of joins that a session makes, whose links it would all keep alive.
+ */
 interface JoinMemo {
   readonly next: WeakMap<Dependencies, JoinMemo>;
   join?: Dependencies;
