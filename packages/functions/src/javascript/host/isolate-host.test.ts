@@ -31,6 +31,26 @@ test('a function whose requests are all answered synchronously still yields to t
   stage.host.close();
 });
 
+test('a chain of calls that start each other yields to the event loop', async () => {
+  const host = createIsolateHost({ executor: 'w1/e1' });
+  const definition = defineFunction(
+    'export default () => { const end = Date.now() + 30; while (Date.now() < end); }',
+  );
+  const done = Promise.withResolvers<undefined>();
+  let ended = 0;
+  const finished = (): void => {
+    ended += 1;
+    if (ended < 6) start();
+    else done.resolve(undefined);
+  };
+  const listener = { request: () => undefined, log: () => undefined, finished };
+  const start = (): void => host.start({ id: `c${ended}`, definition, arguments: [] }, listener);
+  start();
+  expect(ended).toBeLessThan(6);
+  await done.promise;
+  host.close();
+});
+
 /** Opening an instance takes milliseconds, many more on a busy machine. */
 const LATER = { timeout: 15_000 };
 

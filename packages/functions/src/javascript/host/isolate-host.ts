@@ -42,6 +42,7 @@ import {
 } from '../calls/outcomes.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
 import { loadBridge } from './bridge-source.ts';
+import { createEntryGate } from './entry-gate.ts';
 import { EntryLimit } from './entry-limit.ts';
 import { type FunctionInstances, InstancePool, type WarmLimit } from './instance-pool.ts';
 import { type Instance, Sandbox, type SandboxCalls } from './sandbox.ts';
@@ -67,34 +68,6 @@ const HOUSEKEEPING_MS = 1_000;
 const INSTANCE_WAIT_MS_DEFAULT = 10_000;
 /** A waiting call gives up before its invocation times out, so that its caller learns the cause. */
 const WAITING_SHARE_MAX = 0.9;
-
-/**
- * Serialises the entries into isolates on this thread. A role may react to a request from user code by
- * starting another call, which would run on the first call's stack and time limit. Such actions are
- * queued until the current entry has ended.
- */
-function createEntryGate(): { readonly run: (action: () => void) => void } {
-  const waiting: (() => void)[] = [];
-  let isRunning = false;
-
-  function drain(): void {
-    isRunning = true;
-    try {
-      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) next();
-    } finally {
-      isRunning = false;
-      // If an action threw, the remaining ones still run in the next turn.
-      if (waiting.length > 0) setImmediate(drain);
-    }
-  }
-
-  return {
-    run: (action) => {
-      waiting.push(action);
-      if (!isRunning) drain();
-    },
-  };
-}
 
 /** Entries of all hosts on this thread share its stack, so they share the gate. */
 const gate = createEntryGate();
