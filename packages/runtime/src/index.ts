@@ -106,7 +106,7 @@ export {
 } from './storage/records/store-key.ts';
 export type { StoredCapsule } from './storage/records/stored-capsule.ts';
 export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
-export { chunksOf, runsOf } from './turns/pieces.ts';
+export { runsOf } from './turns/pieces.ts';
 export { partsOfWrites } from './turns/write-parts.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';
 export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';

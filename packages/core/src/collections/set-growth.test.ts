@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { grownSet, growthOf, memoizedSum } from './set-growth.ts';
+import { grownSet, growthOf, memoizedSetSum } from './set-growth.ts';
 
 test.each([
   ['ab', 'abcd', 'cd'],
@@ -18,7 +18,7 @@ test('a large set is measured once, and a set that has grown from it only where 
   const grown = grownSet(base, new Set([5, 2_000]));
   const sums = new WeakMap<object, number>();
   const measure = vi.fn<(n: number) => number>((n) => n);
-  const totals = [base, base, grown].map((set) => memoizedSum(set, measure, sums));
+  const totals = [base, base, grown].map((set) => memoizedSetSum(set, measure, sums));
   expect(totals).toEqual([499_500, 499_500, 501_500]);
   expect(measure).toHaveBeenCalledTimes(1_001);
   expect([...grown]).toEqual([...base, 2_000]);

@@ -1,5 +1,5 @@
 /**
- * What a set adds to the one that it has grown from, so that a small merge into a large set is not followed
+ * The growth of a set over the one that it came from, so that a small merge into a large set is not followed
  * by passes over all its elements. No collection that is passed here may change afterwards.
  */
 
@@ -15,19 +15,18 @@ function tokenOf(collection: object): object {
   return token;
 }
 
-interface Origin<T> {
+interface Origin {
   readonly baseToken: object;
-  readonly added: readonly T[];
+  readonly added: readonly string[];
 }
 
-const origins = new WeakMap<object, Origin<unknown>>();
-
-const originOf = <T>(grown: Iterable<T>): Origin<T> | undefined =>
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a WeakMap cannot type a value by its key
-  origins.get(grown) as Origin<T> | undefined;
+const origins = new WeakMap<object, Origin>();
 
 /** The elements of `base`, then the new ones of `more`; `base` itself if there are none. */
-export function grownSet<T>(base: ReadonlySet<T>, more: ReadonlySet<T>): ReadonlySet<T> {
+export function grownSet(
+  base: ReadonlySet<string>,
+  more: ReadonlySet<string>,
+): ReadonlySet<string> {
   const added = more.difference(base);
   if (added.size === 0) return base;
   const grown = base.union(added);
@@ -41,10 +40,13 @@ export function grownSet<T>(base: ReadonlySet<T>, more: ReadonlySet<T>): Readonl
  * The elements that follow `base` in `grown`, or `undefined` unless `grown` begins with them in the same
  * order. A set that has grown from another does, and walking both is many times faster than look-ups.
  */
-export function growthOf<T>(base: ReadonlySet<T>, grown: ReadonlySet<T>): Iterable<T> | undefined {
+export function growthOf(
+  base: ReadonlySet<string>,
+  grown: ReadonlySet<string>,
+): Iterable<string> | undefined {
   if (base === grown) return [];
   if (base.size > grown.size) return undefined;
-  const origin = originOf(grown);
+  const origin = origins.get(grown);
   if (origin !== undefined && origin.baseToken === tokens.get(base)) return origin.added;
   const rest = grown.values();
   for (const element of base) if (element !== rest.next().value) return undefined;
@@ -52,8 +54,7 @@ export function growthOf<T>(base: ReadonlySet<T>, grown: ReadonlySet<T>): Iterab
 }
 
 /**
- * The sum of `measure` over a set or a map. A large one is walked once, and a {@link grownSet} only where
- * it has grown.
+ * The sum of `measure` over a set or a map. A large one is walked once.
  * @param sums the memo of this `measure`
  */
 export function memoizedSum<T>(
@@ -62,16 +63,25 @@ export function memoizedSum<T>(
   sums: WeakMap<object, number>,
 ): number {
   if (items.size < MEMOIZED_SIZE_MIN) return sumOf(items, measure);
-  const token = tokenOf(items);
-  const known = sums.get(token);
-  if (known !== undefined) return known;
-  const origin = originOf(items);
+  return sums.get(tokenOf(items)) ?? remembered(items, sumOf(items, measure), sums);
+}
+
+/** {@link memoizedSum} for a set. A {@link grownSet} is walked only where it has grown. */
+export function memoizedSetSum(
+  elements: ReadonlySet<string>,
+  measure: (element: string) => number,
+  sums: WeakMap<object, number>,
+): number {
+  const origin = origins.get(elements);
   const before = origin && sums.get(origin.baseToken);
-  const sum =
-    origin === undefined || before === undefined
-      ? sumOf(items, measure)
-      : before + sumOf(origin.added, measure);
-  sums.set(token, sum);
+  if (origin === undefined || before === undefined) return memoizedSum(elements, measure, sums);
+  return (
+    sums.get(tokenOf(elements)) ?? remembered(elements, before + sumOf(origin.added, measure), sums)
+  );
+}
+
+function remembered(items: object, sum: number, sums: WeakMap<object, number>): number {
+  sums.set(tokenOf(items), sum);
   return sum;
 }
 

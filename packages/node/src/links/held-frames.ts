@@ -5,7 +5,7 @@
 import { encodedBytes } from '@stormglass/core';
 import type { LinkFrame, RoleMessage } from '@stormglass/runtime';
 
-/** What a held frame counts for, besides the payload of a push or of mail. */
+/** The assumed size of a held frame, besides the payload of a push or of mail. */
 const FRAME_BYTES = 256;
 
 /**

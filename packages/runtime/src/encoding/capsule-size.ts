@@ -1,7 +1,7 @@
 /**
  * Estimates of the memory that a capsule takes, for the budgets of caches, storage nodes and scans.
  */
-import { type Capsule, encodedBytes, memoizedSum } from '@stormglass/core';
+import { type Capsule, encodedBytes, memoizedSetSum, memoizedSum } from '@stormglass/core';
 
 /** Overhead of one register write, counter share or map field: its object, strings and slot. */
 const PART_BYTES = 250;
@@ -40,7 +40,7 @@ export function memoryBytesOf(capsule: Capsule): number {
   if (capsule.kind === 'register') {
     for (const { value } of capsule.writes) bytes += secondBytesOf(value);
   } else if (capsule.kind === 'set') {
-    bytes += memoizedSum(capsule.elements, secondBytesOf, secondBytes);
+    bytes += memoizedSetSum(capsule.elements, secondBytesOf, secondBytes);
   } else if (capsule.kind === 'map') {
     bytes += memoizedSum(
       capsule.fields,

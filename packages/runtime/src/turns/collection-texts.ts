@@ -8,6 +8,7 @@ import {
   distinctFilter,
   encodedBytes,
   type EncodedValue,
+  memoizedSetSum,
   memoizedSum,
   must,
   valueOf,
@@ -48,7 +49,7 @@ export function valueLengthOf(capsule: Capsule): number {
   if (!isLargeCollection(capsule)) return valueOf(capsule)?.length ?? 0;
   const length =
     capsule.kind === 'set'
-      ? memoizedSum(capsule.elements, (element) => element.length + 1, memberLengths)
+      ? memoizedSetSum(capsule.elements, (element) => element.length + 1, memberLengths)
       : memoizedSum(
           capsule.fields,
           ([name, { value }]) => fieldText(name, value).length + 1,
@@ -129,7 +130,7 @@ interface Building {
   text?: EncodedValue;
 }
 
-/** By members. Readers at the same time share the work, so that its memory does not grow with their number. */
+/** By members. Readers at the same time share the work, so its memory does not grow with their number. */
 const building = new WeakMap<object, Building>();
 
 /** The text of a collection that has members. Call `next` once a turn. */

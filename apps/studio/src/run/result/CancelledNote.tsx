@@ -1,4 +1,4 @@
-/** What became of a cancelled run: its writes, and the workers that were ended to stop its functions. */
+/** The note on a cancelled run: its writes, and the workers that were ended to stop its functions. */
 import type { InvocationId } from '@stormglass/core';
 import { useLive } from '../../backend/use-live.ts';
 import styles from './ResultPanel.module.css';

@@ -1,4 +1,4 @@
-/** The lines of a source around an error, shortened so that the error's position fits a narrow panel. Pure. */
+/** The lines of a source around an error, cut so that the error's position fits a narrow panel. Pure. */
 
 const CONTEXT_LINES = 2;
 /** Characters that are kept on each side of the culprit, and of the culprit itself. */
