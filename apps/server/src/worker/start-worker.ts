@@ -2,7 +2,7 @@
  * Starts a worker process: a cache, executors whose functions run in isolates on this thread, and a
  * watchdog that ends the process if a function cannot be stopped otherwise.
  */
-import { createIsolateHost, startWatchdog } from '@stormglass/functions';
+import { createIsolateHost, startGarbageWatch, startWatchdog } from '@stormglass/functions';
 import { lineLog, readWorkerStart, runWorker, tuneV8, WATCHDOG_FD } from '@stormglass/node';
 import { createWorkerRoles } from '@stormglass/runtime';
 import { warmUp } from './warm-up.ts';
@@ -49,4 +49,5 @@ export async function startWorker(): Promise<void> {
   });
   await warmUp();
   tuneV8();
+  startGarbageWatch();
 }
