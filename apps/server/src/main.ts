@@ -7,9 +7,10 @@ import { enableCompileCache, flushCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 
-// The launcher's flag has sized the main heap. Threads would each collect that much garbage too, and Node's
-// own modules come compiled only for V8's default flags.
+// V8 has read the launcher's flags, so they go back to their defaults: only for those do Node's own modules
+// come compiled, and threads would each start with a heap as large as the main one.
 setFlagsFromString('--initial-old-space-size=0');
+setFlagsFromString('--concurrent-turbofan-max-threads=4');
 enableCompileCache(fileURLToPath(new URL('../.cache/compiled', import.meta.url)));
 // Stack traces of the build then point at the sources.
 process.setSourceMapsEnabled(true);

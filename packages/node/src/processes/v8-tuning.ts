@@ -9,9 +9,7 @@ export const V8_TUNING_FLAGS = [
   '--invocation-count-for-maglev=50',
   '--invocation-count-for-turbofan=1500',
   '--minimum-invocations-after-ic-update=50',
-  // Turbofan needs more CPU time than the main thread in the first minute. With more threads, or with a
-  // lower threshold, requests wait longer for a core.
-  '--concurrent-turbofan-max-threads=1',
+  // With more threads for the compilers, or with lower thresholds, requests wait longer for a core.
   '--concurrent-maglev-max-threads=1',
   // By default a heap grows to four times its live size before V8 collects it, which in a worker with a
   // full cache exceeds the watchdog's limit.

@@ -25,6 +25,8 @@ const NODE_FLAGS = [
   '--scavenger-max-new-space-capacity-mb=8',
   // `Uint8Array.toBase64`, for session tokens.
   '--js-base-64',
+  // As in the server (tools/launch/v8-flags.mjs).
+  '--concurrent-turbofan-max-threads=1',
 ];
 
 /** The same time zone in and outside a jail, and no environment otherwise. */
