@@ -49,6 +49,13 @@ type Reply = (reply: CloudReply) => void;
 type Values = readonly (EncodedValue | undefined)[];
 type ValuesOf = (found: readonly CapsuleOrAbsent[]) => Values;
 
+/** A call, or a node that is about to be called, that waits for the values of a read. */
+interface ValuesReader {
+  readonly local: LocalAttempt;
+  readonly isWaiting: () => boolean;
+  readonly take: (values: Values) => void;
+}
+
 type GetResult = MessageOf<'cache.get-result'>;
 type WriteResult = MessageOf<'cache.write-result'>;
 
@@ -140,11 +147,13 @@ export class CloudApi {
 
   /** Passes on the values that {@link readArguments} has found. `then` may run before this returns. */
   withArgumentValues(
+    local: LocalAttempt,
     { session, found }: GetResult,
     keys: readonly Key[],
     then: (values: Values) => void,
   ): void {
-    this.#withValues(found, (some) => this.#valuesFor(session, keys, some), then);
+    const reader = { local, isWaiting: () => !local.isCancelled, take: then };
+    this.#withValues(found, (some) => this.#valuesFor(session, keys, some), reader);
   }
 
   /** Calls `then` once all writes of a returned function, awaited or not, are done, or one is refused. */
@@ -312,13 +321,22 @@ export class CloudApi {
   }
 
   /** Passes on the values of `found`: at once, or after the turns that large sets and maps take. */
-  #withValues(
-    found: readonly CapsuleOrAbsent[],
-    valuesOf: ValuesOf,
-    then: (values: Values) => void,
-  ): void {
-    if (found.some(isLargeCollection)) this.#pieces.run(valuesInSteps(found, valuesOf), then);
-    else then(valuesOf(found));
+  #withValues(found: readonly CapsuleOrAbsent[], valuesOf: ValuesOf, reader: ValuesReader): void {
+    if (!found.some(isLargeCollection)) {
+      reader.take(valuesOf(found));
+      return;
+    }
+    const { clock } = this.#options.ports;
+    const { cpuBudget } = reader.local;
+    const steps = valuesInSteps(found, valuesOf);
+    const step = (): void => {
+      const beganUs = clock.nowUs();
+      const next = steps.next();
+      if (cpuBudget !== undefined) cpuBudget.leftMs -= (clock.nowUs() - beganUs) / 1_000;
+      if (next.done === true) reader.take(next.value);
+      else this.#pieces.later(() => (reader.isWaiting() ? step() : steps.return([])));
+    };
+    step();
   }
 
   #sleep(call: Call, delayMs: number, reply: Reply): void {
@@ -372,14 +390,14 @@ export class CloudApi {
       if (result.restart !== undefined) this.#options.restart(call, result.restart);
       else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
       else {
-        this.#withValues(result.found, valuesOf, (values) => {
-          if (call.local.calls.get(call.node) !== call) return;
-          this.#reportIfBulk(
-            call,
-            0,
-            values.reduce((bytes, value) => bytes + (value?.length ?? 0), 0),
-          );
-          reply({ status: 'values', values });
+        this.#withValues(result.found, valuesOf, {
+          local: call.local,
+          isWaiting: () => call.local.calls.get(call.node) === call,
+          take: (values) => {
+            const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
+            this.#reportIfBulk(call, 0, bytes);
+            reply({ status: 'values', values });
+          },
         });
       }
     });
@@ -500,7 +518,9 @@ function* valuesInSteps(
 ): Generator<undefined, Values> {
   const values = [...valuesOf(found.map((one) => (isLargeCollection(one) ? 'absent' : one)))];
   for (const [index, one] of found.entries()) {
-    if (isLargeCollection(one)) values[index] = yield* collectionText(one);
+    if (!isLargeCollection(one)) continue;
+    const first = found.indexOf(one);
+    values[index] = first < index ? values[first] : yield* collectionText(one);
   }
   return values;
 }

@@ -10,7 +10,7 @@ import {
   recordWrite,
   registerOf,
 } from '@stormglass/core';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { BULK_KEYS_MIN, FETCHES_AT_ONCE_MAX, WAITED_PUTS_MAX } from '../limits.ts';
 import type { CloudReply } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -299,4 +299,18 @@ test('a get of a large set is answered in a later turn, and other gets pass it',
     { status: 'values', values: ['"v"'] },
     { status: 'values', values: [`[${[...elements].toSorted().join(',')}]`] },
   ]);
+});
+
+test('a large set is not sorted on for a call that has ended', () => {
+  const stage = new ExecutorStage('w1', 'lww');
+  stage.start();
+  stage.calls[0]!.request({ type: 'get', keys: ['large'] }, () => undefined);
+  const elements = new Set(Array.from({ length: 100_000 }, (_, n) => `${n}`));
+  const clock = clockOf([['w', 1]]);
+  const set = { kind: 'set', epoch: 0, clock, dependencies: NO_DEPENDENCIES, elements } as const;
+  stage.answer(stage.take('cache.get')[0]!, set);
+  stage.calls[0]!.finished({ status: 'returned', value: '1' });
+  const inLaterTurn = vi.spyOn(stage.ports.timers, 'inLaterTurn');
+  for (let turn = 0; turn < 10; turn += 1) stage.advance(0);
+  expect(inLaterTurn).not.toHaveBeenCalled();
 });

@@ -184,7 +184,7 @@ export class NodeRunner {
         this.#fail(local, node, result.session, result.failure);
         return;
       }
-      this.#cloud.withArgumentValues(result, keys, (read) => {
+      this.#cloud.withArgumentValues(local, result, keys, (read) => {
         const found = read.values();
         const values = sources.map((source) =>
           'ref' in source ? found.next().value : source.value,
