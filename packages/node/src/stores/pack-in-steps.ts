@@ -2,6 +2,7 @@
  * Packs a record with a large set over several turns. A set is a MessagePack array, whose items follow its
  * header one after the other, so they can be packed in runs and spliced into the record.
  */
+import { totalLength } from '@stormglass/core';
 import { BYTES_PER_TURN_MAX, MEMBERS_PER_TURN_MAX, runsOf } from '@stormglass/runtime';
 import type { Packr } from 'msgpackr';
 import { packAfter } from '../pack-after.ts';
@@ -25,7 +26,9 @@ export function* packInSteps(
 ): Generator<undefined, Buffer> {
   if (typeof value !== 'object' || value === null || !('elements' in value)) return encode(value);
   const { elements } = value;
-  if (!(elements instanceof Set) || elements.size <= RUN_MAX.count) return encode(value);
+  if (!(elements instanceof Set)) return encode(value);
+  if (elements.size <= RUN_MAX.count && totalLength(elements) <= RUN_MAX.length)
+    return encode(value);
   const items: Buffer[] = [];
   for (const run of runsOf(elements, RUN_MAX)) {
     items.push(packAfter(0, run, packr).subarray(arrayHeader(run.length).length));

@@ -20,7 +20,7 @@ import {
   versionOf,
   withDependencies,
 } from '@stormglass/core';
-import { KEY_BYTES_MAX } from '../limits.ts';
+import { KEY_BYTES_MAX, MEMBERS_PER_TURN_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import type { WriteCondition } from '../protocol/to-storage.ts';
@@ -137,8 +137,7 @@ export class WriteAdmission {
       const refused = lateMergeFailure(key, capsule, after) ?? this.checkKey(key, after);
       if (refused !== undefined) return refused;
       writes.set(key, capsule);
-      const estimate = key.length + estimatedBytes(after);
-      bytes += estimate < MEASURED_BYTES_MIN ? estimate : this.#bytesOf(after);
+      bytes += this.#reservedBytesOf(key, after);
     }
     const refused = this.reserve(bytes, true);
     if (refused !== undefined) return refused;
@@ -193,6 +192,14 @@ export class WriteAdmission {
       `The key ${JSON.stringify(key)} comes to ${Math.ceil(bytes / MEGABYTE)} MB; a key may hold ` +
       `${this.#keyBytesMax / MEGABYTE} MB. Spread the value over several keys, or DELETE this one.`;
     return { type: 'value-too-large', key, detail };
+  }
+
+  #reservedBytesOf(key: Key, after: Capsule): number {
+    const estimate = key.length + estimatedBytes(after);
+    if (estimate < MEASURED_BYTES_MIN) return estimate;
+    // Measuring a large set would encode it in one turn.
+    const isLargeSet = after.kind === 'set' && after.elements.size > MEMBERS_PER_TURN_MAX;
+    return isLargeSet ? Math.min(bytesMaxOf(after), this.#keyBytesMax) : this.#bytesOf(after);
   }
 
   #bytesOf(capsule: Capsule): number {
