@@ -19,6 +19,7 @@ import {
   isFinite,
   isWellFormed,
   list,
+  stringify,
   toText,
   TypeErrorConstructor,
 } from './primordials.ts';
@@ -28,6 +29,8 @@ const KEY_LENGTH_MAX = 1024;
 
 /** Bounded because all keys of a get are arguments of one call into the host. */
 const KEYS_PER_GET_MAX = 10_000;
+/** The stack has no room for many more arguments, so a larger operand crosses as one JSON array. */
+const OPERAND_TEXTS_MAX = 20_000;
 
 function checkKey(call: string, key: unknown): asserts key is string {
   let found: string = typeof key;
@@ -99,6 +102,10 @@ function merge(slot: number, key: unknown, value: unknown): Promise<void> {
   const values = list<number | string>();
   values[0] = key;
   values[1] = operand.kind;
+  if (operand.texts.length > OPERAND_TEXTS_MAX) {
+    values[2] = stringify(operand.texts);
+    return sendRequest(slot, 'merge-many', values, readNothing);
+  }
   for (let index = 0; index < operand.texts.length; index += 1) {
     values[index + 2] = operand.texts[index] ?? '';
   }

@@ -56,6 +56,11 @@ export function parseRequest(type: unknown, values: readonly unknown[]): CloudRe
         key: asText(values[0]),
         operand: parseOperand(values[1], values.slice(2)),
       };
+    case 'merge-many': {
+      const content: unknown = JSON.parse(asText(values[2]));
+      assert(Array.isArray(content), 'the bridge sends an array here');
+      return { type: 'merge', key: asText(values[0]), operand: parseOperand(values[1], content) };
+    }
     case 'flush':
       return { type };
     case 'sleep':

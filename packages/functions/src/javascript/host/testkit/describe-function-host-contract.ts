@@ -313,6 +313,26 @@ function describeRequests({ define, openStage }: Suite): void {
     expect(await later).toEqual(expected);
   });
 
+  test('one merge may have more members than a call has room for arguments', async () => {
+    const stage = openStage();
+    const source = `export default async (cloud) => {
+      Array.prototype.toJSON = () => 'changed';
+      const names = Array.from({ length: 150000 }, (_, n) => '"' + n);
+      await cloud.merge('m', cloud.lattice.map(Object.fromEntries(names.map((name) => [name, 1]))));
+      delete Array.prototype.toJSON;
+      return 'merged';
+    }`;
+    const definition = { ...define(source), timeoutMs: 30_000, memoryMb: 128 };
+    const result = await stage.result(definition, {
+      answer: (_, reply) => reply({ status: 'done' }),
+    });
+    expect(result).toBe('merged');
+    const [request] = stage.requests;
+    const fields =
+      request?.type === 'merge' && request.operand.kind === 'map' ? request.operand.fields : [];
+    expect([fields.length, fields.at(-1)]).toEqual([150_000, ['"149999', '1']]);
+  }, 60_000);
+
   test('every operation, as roles see it', async () => {
     const stage = openStage();
     const source = `export default async (cloud) => {
