@@ -1,7 +1,7 @@
 /**
  * The watchdog's thread; start-watchdog.ts says what it ends and why.
  */
-import { readFileSync, writeSync } from 'node:fs';
+import { readdirSync, readFileSync, writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ThreadReport } from '@stormglass/runtime';
 import type { WatchdogReport, WatchdogThreadData } from './start-watchdog.ts';
@@ -173,10 +173,10 @@ function die(): void {
   process.kill(process.pid, 'SIGKILL');
 }
 
-/** The main thread's /proc stat line, from the state field on. `undefined` outside Linux. */
-function mainThreadStat(): string | undefined {
+/** A thread's /proc stat line, from the state field on. `undefined` outside Linux. */
+function threadStat(thread: number | string): string | undefined {
   try {
-    const stat = readFileSync(`/proc/self/task/${process.pid}/stat`, 'latin1');
+    const stat = readFileSync(`/proc/self/task/${thread}/stat`, 'latin1');
     return stat.slice(stat.lastIndexOf(')') + 2);
   } catch {
     return undefined;
@@ -185,9 +185,22 @@ function mainThreadStat(): string | undefined {
 
 /** Known on Linux only; elsewhere a parked thread is ended at its deadline. */
 function mainThreadState(): 'asleep' | 'awake' | 'unknown' {
-  const stat = mainThreadStat();
+  const stat = threadStat(process.pid);
   if (stat === undefined) return 'unknown';
   return stat.startsWith('S') ? 'asleep' : 'awake';
+}
+
+/**
+ * Whether a thread besides this one runs or wants to. The main thread also sleeps while it waits for V8's
+ * collector threads, which on an overloaded machine may get no core for long.
+ */
+function isAnotherThreadAwake(): boolean {
+  try {
+    const threads = readdirSync('/proc/self/task');
+    return threads.filter((thread) => /^[RD]/u.test(threadStat(thread) ?? '')).length > 1;
+  } catch {
+    return false;
+  }
 }
 
 /** Linux counts hundredths of a second. */
@@ -199,7 +212,7 @@ const [USER_FIELD, SYSTEM_FIELD] = [11, 12];
  * process's.
  */
 function mainThreadCpuMs(): number {
-  const fields = mainThreadStat()?.split(' ');
+  const fields = threadStat(process.pid)?.split(' ');
   if (fields === undefined) return cpuMs();
   return (Number(fields[USER_FIELD]) + Number(fields[SYSTEM_FIELD])) * MS_PER_TICK;
 }
@@ -245,6 +258,7 @@ function watch(data: WatchdogThreadData): never {
     if (seen?.number !== number) {
       seen = { number, sinceMs: nowMs, awakeMs: nowMs, cpuMsAtDeadline: undefined };
     } else if (mainThreadState() !== 'asleep') seen.awakeMs = nowMs;
+    if (nowMs - seen.awakeMs > ASLEEP_MS && isAnotherThreadAwake()) seen.awakeMs = nowMs;
     if (nowMs - seen.awakeMs > ASLEEP_MS) {
       end(entry, 'memory-limit', 'The function ran out of memory in a way that V8 cannot undo.');
     } else if (isOverdue(seen, budgetMs, graceMs, nowMs)) {
