@@ -10,11 +10,20 @@
  */
 const TURN_MS = 50;
 
-export function createEntryGate(): { readonly run: (action: () => void) => void } {
+interface EntryGate {
+  /** Runs the action, and before it those that wait from an earlier turn. */
+  readonly run: (action: () => void) => void;
+  /** Runs the action at once only if none waits, so that no user code runs on the caller's behalf. */
+  readonly runBehindOthers: (action: () => void) => void;
+}
+
+export function createEntryGate(): EntryGate {
   const waiting: (() => void)[] = [];
   let isRunning = false;
+  let nextTurn: NodeJS.Immediate | undefined;
 
   function drain(): void {
+    if (nextTurn !== undefined) clearImmediate(nextTurn);
     isRunning = true;
     const untilMs = performance.now() + TURN_MS;
     try {
@@ -23,7 +32,7 @@ export function createEntryGate(): { readonly run: (action: () => void) => void 
     } finally {
       isRunning = false;
       // The remaining actions also run if one threw.
-      if (waiting.length > 0) setImmediate(drain);
+      nextTurn = waiting.length > 0 ? setImmediate(drain) : undefined;
     }
   }
 
@@ -31,6 +40,9 @@ export function createEntryGate(): { readonly run: (action: () => void) => void 
     run: (action) => {
       waiting.push(action);
       if (!isRunning) drain();
+    },
+    runBehindOthers: (action) => {
+      if (waiting.push(action) === 1 && !isRunning) drain();
     },
   };
 }

@@ -51,6 +51,26 @@ test('a chain of calls that start each other yields to the event loop', async ()
   host.close();
 });
 
+test('calls that wait for a later turn can all be cancelled before one of them runs', async () => {
+  const host = createIsolateHost({ executor: 'w1/e1' });
+  const definition = defineFunction(
+    'export default () => { const end = Date.now() + 60; while (Date.now() < end); }',
+  );
+  const ended: string[] = [];
+  const start = (id: string): void => {
+    const finished = (): void => {
+      if (ended.push(id) === 1) for (const next of ['b', 'c']) start(next);
+    };
+    const listener = { request: () => undefined, log: () => undefined, finished };
+    host.start({ id, definition, arguments: [] }, listener);
+  };
+  start('a');
+  for (const id of ['b', 'c']) host.cancel(id);
+  await new Promise(setImmediate);
+  expect(ended).toEqual(['a']);
+  host.close();
+});
+
 /** Opening an instance takes milliseconds, many more on a busy machine. */
 const LATER = { timeout: 15_000 };
 

@@ -301,7 +301,7 @@ class IsolateHost implements FunctionHost {
     const active = this.#calls.get(this.#slots.get(id) ?? 0);
     if (active === undefined) return;
     this.#forget(active);
-    gate.run(() => {
+    gate.runBehindOthers(() => {
       this.#leave(active, 'interrupted');
       this.#reportDecided();
     });
@@ -428,7 +428,7 @@ class IsolateHost implements FunctionHost {
 
   #deliver(active: ActiveCall, ticket: number, texts: ReturnType<typeof replyTexts>): void {
     const { instance } = active;
-    if (instance === undefined || !active.tickets.delete(ticket)) return;
+    if (active.isOver || instance === undefined || !active.tickets.delete(ticket)) return;
     this.#enter(active, (timeoutMs) => instance.deliver(ticket, texts, timeoutMs));
   }
 
@@ -576,6 +576,7 @@ class IsolateHost implements FunctionHost {
 
   #forget(active: ActiveCall): void {
     active.end();
+    active.instances.waiting.delete(active);
     this.#calls.delete(active.slot);
     this.#slots.delete(active.call.id);
   }
@@ -583,7 +584,6 @@ class IsolateHost implements FunctionHost {
   /** Frees or discards the call's instance, and wakes waiting calls. */
   #leave(active: ActiveCall, end: 'ended' | 'interrupted'): void {
     const { instances, instance } = active;
-    instances.waiting.delete(active);
     if (instance === undefined) return;
     active.instance = undefined;
     this.#dropTickets(active, instance);
