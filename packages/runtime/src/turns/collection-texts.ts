@@ -127,6 +127,7 @@ function* mapText(
 
 interface Building {
   readonly steps: Steps<EncodedValue>;
+  readers: number;
   text?: EncodedValue;
 }
 
@@ -138,7 +139,9 @@ export function* collectionText(capsule: Collection): Steps<EncodedValue> {
   const members = membersOf(capsule);
   const shared: Building = building.get(members) ?? {
     steps: capsule.kind === 'set' ? setText(capsule.elements) : mapText(capsule.fields),
+    readers: 0,
   };
+  shared.readers += 1;
   building.set(members, shared);
   try {
     while (shared.text === undefined) {
@@ -149,6 +152,7 @@ export function* collectionText(capsule: Collection): Steps<EncodedValue> {
     }
     return shared.text;
   } finally {
-    if (building.get(members) === shared) building.delete(members);
+    shared.readers -= 1;
+    if (shared.readers === 0) building.delete(members);
   }
 }
