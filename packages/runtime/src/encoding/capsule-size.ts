@@ -1,5 +1,5 @@
 /**
- * Estimates of the memory that a capsule takes, for the budgets of caches, storage nodes and scans.
+ * Estimates of the room that a capsule takes, for the budgets of caches, storage nodes and scans.
  */
 import { type Capsule, encodedBytes, memoizedSetSum, memoizedSum } from '@stormglass/core';
 
@@ -47,6 +47,16 @@ export function memoryBytesOf(capsule: Capsule): number {
       ([name, { value }]) => secondBytesOf(name) + secondBytesOf(value),
       secondBytes,
     );
+  }
+  return bytes;
+}
+
+export function utf8BytesOf(text: string): number {
+  let bytes = text.length;
+  for (let at = text.search(/\P{ASCII}/u); at >= 0 && at < text.length; at += 1) {
+    const unit = text.charCodeAt(at);
+    const isSurrogate = unit >= 0xd8_00 && unit <= 0xdf_ff;
+    if (unit >= 0x80) bytes += unit < 0x8_00 || isSurrogate ? 1 : 2;
   }
   return bytes;
 }

@@ -18,6 +18,7 @@ import {
   spaceOf,
   valueOf,
 } from '@stormglass/core';
+import { utf8BytesOf } from '../encoding/capsule-size.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import { parseStoreKey, SPACES_PREFIX } from './records/store-key.ts';
@@ -166,13 +167,3 @@ function sizeOf(key: Key, capsule: Capsule): number {
 
 const tombstoneBytesOf = (key: Key, state: CapsuleOrAbsent): number =>
   state !== 'absent' && isDeleted(state) ? TOMBSTONE_BYTES + utf8BytesOf(key) : 0;
-
-function utf8BytesOf(text: string): number {
-  let bytes = text.length;
-  for (let at = text.search(/\P{ASCII}/u); at >= 0 && at < text.length; at += 1) {
-    const unit = text.charCodeAt(at);
-    const isSurrogate = unit >= 0xd8_00 && unit <= 0xdf_ff;
-    if (unit >= 0x80) bytes += unit < 0x8_00 || isSurrogate ? 1 : 2;
-  }
-  return bytes;
-}

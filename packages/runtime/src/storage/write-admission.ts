@@ -14,6 +14,7 @@ import {
   joinCopies,
   type Key,
   lateMergeFailure,
+  memoizedSetSum,
   NO_DEPENDENCIES,
   partOf,
   versionConflict,
@@ -24,7 +25,7 @@ import { KEY_BYTES_MAX, MEMBERS_PER_TURN_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import type { WriteCondition } from '../protocol/to-storage.ts';
-import { partCountOf } from '../encoding/capsule-size.ts';
+import { partCountOf, utf8BytesOf } from '../encoding/capsule-size.ts';
 import type { MergeRequest, PrepareRequest } from './storage-requests.ts';
 
 const MEGABYTE = 1024 * 1024;
@@ -42,12 +43,24 @@ const MEASURED_BYTES_MIN = 64 * 1024;
 const estimatedBytes = (capsule: Capsule): number =>
   RECORD_BYTES + encodedBytes(capsule) + PART_BYTES * partCountOf(capsule);
 
-/** An upper bound of the record's size. The overhead of a set element holds no characters. */
-const bytesMaxOf = (capsule: Capsule): number =>
-  capsule.kind === 'set'
-    ? CHARACTER_BYTES_MAX * (RECORD_BYTES + encodedBytes(capsule)) +
-      PART_BYTES * capsule.elements.size
-    : CHARACTER_BYTES_MAX * estimatedBytes(capsule);
+/** The bytes of an element beyond one a character: the rest of its UTF-8, and its MessagePack header. */
+const extraBytesOf = (element: string): number =>
+  utf8BytesOf(element) - element.length + (element.length < 80 ? 2 : 5);
+const extraBytes = new WeakMap<object, number>();
+
+/** An upper bound of the record's size, which for a large set is close. */
+function bytesMaxOf(capsule: Capsule): number {
+  if (!isLargeSet(capsule)) return CHARACTER_BYTES_MAX * estimatedBytes(capsule);
+  const bare = { ...capsule, elements: new Set<string>() };
+  const elementBytes = encodedBytes(capsule) - encodedBytes(bare);
+  return (
+    bytesMaxOf(bare) + elementBytes + memoizedSetSum(capsule.elements, extraBytesOf, extraBytes)
+  );
+}
+
+/** Whether the capsule is a set that is too large to be measured by encoding it in one turn. */
+const isLargeSet = (capsule: Capsule): capsule is Extract<Capsule, { kind: 'set' }> =>
+  capsule.kind === 'set' && capsule.elements.size > MEMBERS_PER_TURN_MAX;
 
 /** Estimated disk space for the writes. Deletes count as zero, so that a full disk can be freed. */
 export function diskBytesOf(writes: readonly (readonly [string, Capsule])[]): number {
@@ -197,9 +210,7 @@ export class WriteAdmission {
   #reservedBytesOf(key: Key, after: Capsule): number {
     const estimate = key.length + estimatedBytes(after);
     if (estimate < MEASURED_BYTES_MIN) return estimate;
-    // Measuring a large set would encode it in one turn.
-    const isLargeSet = after.kind === 'set' && after.elements.size > MEMBERS_PER_TURN_MAX;
-    return isLargeSet ? Math.min(bytesMaxOf(after), this.#keyBytesMax) : this.#bytesOf(after);
+    return isLargeSet(after) ? bytesMaxOf(after) : this.#bytesOf(after);
   }
 
   #bytesOf(capsule: Capsule): number {
