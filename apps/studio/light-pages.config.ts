@@ -3,7 +3,13 @@
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
-import { generateScopedName, precompressed, treeshake, withoutNeverCalled } from './size.config.ts';
+import {
+  generateScopedName,
+  precompressed,
+  treeshake,
+  withoutForeignInput,
+  withoutNeverCalled,
+} from './size.config.ts';
 
 const PAGES = ['learn', 'join'];
 
@@ -36,7 +42,10 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
     ],
   },
   css: { modules: { generateScopedName } },
-  worker: { plugins: () => [withoutNeverCalled], rolldownOptions: { treeshake } },
+  worker: {
+    plugins: () => [withoutNeverCalled, withoutForeignInput],
+    rolldownOptions: { treeshake },
+  },
   build: {
     target: 'es2024',
     outDir,
