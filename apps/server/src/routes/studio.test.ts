@@ -16,6 +16,7 @@ beforeAll(async () => {
   studioFolder = join(folder, 'dist');
   await mkdir(join(studioFolder, 'assets'), { recursive: true });
   await writeFile(join(studioFolder, 'index.html'), '<title>studio</title>');
+  for (const page of ['learn', 'join']) await writeFile(join(studioFolder, `${page}.html`), page);
   await writeFile(join(studioFolder, 'assets', 'index-abc.js'), 'export {}');
   for (const ending of ['gz', 'br'])
     await writeFile(join(studioFolder, 'assets', `index-abc.js.${ending}`), ending);
@@ -33,6 +34,19 @@ test.each(['/', '/dags/weather', '/invocations/i1?lens=graph'])('%s is the page'
   expect(page.headers['cache-control']).toBe('no-cache');
   expect(page.headers['content-security-policy']).toContain("script-src 'self'");
   expect(page.headers['x-content-type-options']).toBe('nosniff');
+});
+
+test('HEAD answers as GET does, without the body', async () => {
+  await using server = await makeTestApp({ studioFolder });
+  const pages = ['/learn', '/learn/ferry', '/join', '/dags/weather', '/s/team/learn', '/docs'];
+  const statuses = [];
+  for (const url of pages) {
+    const got = await server.send('GET', url, undefined, HTML);
+    const head = await server.app.inject({ method: 'HEAD', url, headers: HTML });
+    expect([head.headers['content-type'], head.body]).toEqual([got.headers['content-type'], '']);
+    statuses.push(head.statusCode);
+  }
+  expect(statuses).toEqual([200, 200, 200, 200, 302, 200]);
 });
 
 test('hashed files are kept for ever; files that are not there are no page', async () => {

@@ -33,8 +33,10 @@ or build it beside the running server with
 <code>npm run with -- pnpm --filter @stormglass/studio build</code> and reload.</p>
 <p>The API works already: <a href="/docs">read what it can do</a>.</p></body></html>`;
 
+const isRead = ({ method }: FastifyRequest): boolean => method === 'GET' || method === 'HEAD';
+
 const wantsPage = (request: FastifyRequest): boolean =>
-  request.method === 'GET' &&
+  isRead(request) &&
   !request.url.startsWith('/api/') &&
   request.headers.accept?.includes('text/html') === true;
 
@@ -66,7 +68,7 @@ export async function addStudio(app: FastifyInstance, folder: string): Promise<v
   app.get('/', (_request, reply) => sendPage(reply));
   app.setNotFoundHandler((request, reply) => {
     const lightPage = LIGHT_PAGE.exec(request.url)?.groups?.['page'];
-    if (lightPage !== undefined && request.method === 'GET') return sendPage(reply, lightPage);
+    if (lightPage !== undefined && isRead(request)) return sendPage(reply, lightPage);
     // Lessons and invitations belong to no space.
     const withoutSpace = request.url.replace(/^\/s\/[^/]+/u, '');
     if (wantsPage(request) && LIGHT_PAGE.test(withoutSpace)) return reply.redirect(withoutSpace);
