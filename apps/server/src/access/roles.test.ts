@@ -72,6 +72,21 @@ test('every route admits or refuses every role', async () => {
     expect({ role, wrong: await walk(room, role) }).toEqual({ role, wrong: [] });
 });
 
+test('`x-needs` is Follow exactly where a follower is admitted', async () => {
+  await using room = await makeTestClass();
+  const { paths } = (
+    await room.send('GET', '/openapi.json', undefined, room.owner.headers)
+  ).json<OpenApiDocument>();
+  const wrong = Object.entries(paths).flatMap(([path, methods]) =>
+    Object.entries(methods).flatMap(([method, operation]) => {
+      const address = path.replace('{space}', 'class').replaceAll(/\{\w+\}/gu, 'x');
+      const route = `${method.toUpperCase()} ${address.replace('/api/v1', '')}`;
+      return (operation['x-needs'] === 'follow') === (needsOf(route) === 'follow') ? [] : route;
+    }),
+  );
+  expect(wrong).toEqual([]);
+});
+
 test.each(['follow', 'edit', 'present', 'owner'] as const)(
   'every frame admits or refuses the role %s',
   async (role) => {

@@ -28,7 +28,7 @@ import {
   referenceTo,
   type Registration,
 } from './definitions.ts';
-import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { type DagDraft, type FunctionDraft, withLimitsOf } from './drafts.ts';
 import {
   type DefinitionKind,
   type InvocationTarget,
@@ -123,10 +123,12 @@ export class Catalog {
   readonly putFunction = (
     draft: FunctionDraft,
     precondition?: Precondition,
+    { keepsLimits = false } = {},
   ): Promise<Result<Saved<FunctionDefinition>>> =>
     this.#change(() => {
-      const stamp = this.#stampAfter(this.functions.named(draft.name));
-      return this.#put(this.functions, { ...draft, ...stamp }, precondition);
+      const before = this.functions.named(draft.name);
+      const next = keepsLimits ? withLimitsOf(before, draft) : draft;
+      return this.#put(this.functions, { ...next, ...this.#stampAfter(before) }, precondition);
     });
 
   /** Checks a precondition against the definition that has this name now; `undefined` if it holds. */

@@ -30,3 +30,12 @@ export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft 
 export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
 /** A valid DAG; the caller has checked it against the registered functions. */
 export type DagDraft = Omit<Dag, 'version'>;
+
+/** The draft with the time-out and memory of the function that it replaces, if there is one. */
+export const withLimitsOf = <T extends FunctionDraft>(
+  before: FunctionDefinition | undefined,
+  draft: T,
+): T =>
+  before === undefined
+    ? draft
+    : { ...draft, timeoutMs: before.timeoutMs, memoryMb: before.memoryMb };

@@ -7,6 +7,7 @@ import { Readable } from 'node:stream';
 import { setTimeout as laterTurn } from 'node:timers/promises';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { BodyCodec } from './body-codec.ts';
+import { asMsgpack } from './entity-tags.ts';
 import { prefersMsgpack } from './header-list.ts';
 import { mapInSlices } from './map-in-slices.ts';
 import { problemOf } from './problem-document.ts';
@@ -23,6 +24,8 @@ export type HttpAnswer =
       readonly headers?: Readonly<Record<string, string>> | undefined;
       /** The text is a problem document, which is JSON whatever the client accepts. */
       readonly isProblem?: boolean;
+      /** The text can change under the same `ETag`, so a client's copy may be outdated: no 304. */
+      readonly isAlwaysSent?: boolean;
     }
   | {
       /** A JSON file that may not fit into memory. A failure half way breaks the connection. */
@@ -32,6 +35,10 @@ export type HttpAnswer =
     }
   | { readonly kind: 'text'; readonly status: number; readonly text: string; readonly type: string }
   | { readonly kind: 'problem'; readonly problem: Problem }
+  | {
+      readonly kind: 'not-modified';
+      readonly headers: Readonly<Record<string, string>> | undefined;
+    }
   | { readonly kind: 'empty'; readonly headers?: Readonly<Record<string, string>> };
 
 export const NO_CONTENT: HttpAnswer = { kind: 'empty' };
@@ -76,6 +83,7 @@ export const answerResult = <T>(result: Result<T>, then: (value: T) => HttpAnswe
   result.ok ? then(result.value) : refuseFailure(result.failure);
 
 const RETRY_AFTER_SECONDS = '1';
+const MSGPACK_TYPE = 'application/msgpack';
 const PROBLEM_TYPE = 'application/problem+json; charset=utf-8';
 
 export function sendProblem(reply: FastifyReply, problem: Problem): void {
@@ -138,6 +146,13 @@ export function sendAnswer(
     case 'problem':
       sendProblem(reply, answer.problem);
       return undefined;
+    case 'not-modified':
+      addVary(reply, 'Accept');
+      reply
+        .code(304)
+        .headers(answer.headers ?? {})
+        .send();
+      return undefined;
     case 'empty':
       reply
         .code(204)
@@ -159,9 +174,8 @@ export function sendAnswer(
       return undefined;
     case 'json': {
       const send = (type: string, body: string | Uint8Array | Readable): void => {
-        reply
-          .code(answer.status)
-          .headers({ 'x-content-type-options': 'nosniff', ...answer.headers });
+        const headers = type === MSGPACK_TYPE ? asMsgpack(answer.headers) : answer.headers;
+        reply.code(answer.status).headers({ 'x-content-type-options': 'nosniff', ...headers });
         reply.header('content-type', type).send(body);
       };
       // `Prefer` decides whether an invocation is answered with 200 or 202.
@@ -180,10 +194,10 @@ export function sendAnswer(
       const packed = codec.pack(joined(answer.text));
       if (packed instanceof Promise) {
         return packed.then((bytes) => {
-          send('application/msgpack', bytes);
+          send(MSGPACK_TYPE, bytes);
         });
       }
-      send('application/msgpack', packed);
+      send(MSGPACK_TYPE, packed);
     }
   }
   return undefined;

@@ -13,8 +13,11 @@ import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
 import { refuse, sendAnswer, type HttpAnswer } from './answer.ts';
 import type { BodyCodec } from './body-codec.ts';
+import { parseQuery, type QuerySchema } from './parse-query.ts';
+import { conditionalRead } from './preconditions.ts';
 import { schemaProblem } from './problem-document.ts';
 import type { BodyToRead, ValuePath } from './read-body.ts';
+import { unknownInputCheck } from './unknown-input.ts';
 
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 
@@ -26,6 +29,8 @@ export interface EndpointInput {
   /** The body before it went through a schema, own properties called `__proto__` included. */
   readonly rawBody: unknown;
   readonly rawQuery: unknown;
+  /** True if the body came as a source file, which stands for `{"source", "language"}`. */
+  readonly isSourceFile: boolean;
   /** A digest for each field of the body. Empty without an `Idempotency-Key`. */
   readonly bodyDigests: ReadonlyMap<string, string>;
   readonly header: (name: string) => string | undefined;
@@ -42,6 +47,8 @@ export interface EndpointDescription {
   readonly isRouted?: boolean | undefined;
   /** The lowest role that may call it; by default `owner`. With `nothing` the caller is not identified. */
   readonly needs?: AccessRole | 'nothing' | undefined;
+  /** For the OpenAPI document, where every space refuses `needs`: the lowest role that one admits. */
+  readonly spacesNeed?: AccessRole | undefined;
   /** True for an operation that changes nothing although its method is not GET. */
   readonly isReadOnly?: boolean | undefined;
   /** Names the operation when a role is refused, such as `Leading the class`. */
@@ -49,8 +56,13 @@ export interface EndpointDescription {
   readonly tag: string;
   readonly summary: string;
   readonly description?: string | undefined;
+  /** A write that does not list `If-Match` and `If-None-Match` here refuses them. */
   readonly headers?: readonly { readonly name: string; readonly description: string }[] | undefined;
-  readonly query?: z.ZodType | undefined;
+  /** A write refuses other query parameters than these, and so does a list with `hasFilters`. */
+  readonly query?: QuerySchema | undefined;
+  readonly hasFilters?: boolean | undefined;
+  /** Long answers are sent with gzip. Not for the hot path, or for answers with an `ETag`. */
+  readonly isCompressed?: boolean | undefined;
   readonly body?: z.ZodType | undefined;
   /** The location of user values in the body. The handler receives them as JSON text. */
   readonly valuePath?: ValuePath | undefined;
@@ -103,6 +115,7 @@ function inputOf(request: FastifyRequest): EndpointInput {
     param: (name) => paramOf(request, name),
     rawBody: request.body,
     rawQuery: request.query,
+    isSourceFile: request.isSourceFile,
     bodyDigests: request.bodyDigests ?? NO_DIGESTS,
     header: (name) => headerOf(request, name),
     headers: request.headers,
@@ -127,7 +140,7 @@ export function endpoint(
 /** An operation with a query string. The handler receives the validated query. */
 export function queryEndpoint<Query>(
   definition: Unparsed & {
-    readonly query: z.ZodType<Query>;
+    readonly query: QuerySchema<Query>;
     readonly handle: (input: EndpointInput, query: Query) => Handled;
   },
 ): Endpoint {
@@ -135,10 +148,8 @@ export function queryEndpoint<Query>(
   return {
     ...description,
     run: (request) => {
-      const query = description.query.safeParse(request.query);
-      return query.success
-        ? handle(inputOf(request), query.data)
-        : refuse(schemaProblem(query.error, request.query, 'query string'));
+      const parsed = parseQuery(description.query, request.query);
+      return parsed.ok ? handle(inputOf(request), parsed.query) : refuse(parsed.problem);
     },
   };
 }
@@ -147,8 +158,8 @@ export function queryEndpoint<Query>(
 export function bodyEndpoint<Body>(
   definition: Unparsed & {
     readonly body: z.ZodType<Body>;
-    /** Only for the OpenAPI document; `handle` validates `rawQuery` itself. */
-    readonly query?: z.ZodType;
+    /** Names the parameters; `handle` reads their values from `rawQuery`, with `parseQuery`. */
+    readonly query?: QuerySchema;
     readonly handle: (input: EndpointInput, body: Body) => Handled;
   },
 ): Endpoint {
@@ -174,32 +185,34 @@ const routerPath = (path: string): string =>
   path.replaceAll(/\{\w+\.\.\.\}/gu, '*').replaceAll(/\{(?<name>\w+)\}/gu, ':$<name>');
 
 /** Registers the route. An error in the handler or while sending fails only that request. */
-export function addEndpoint(
-  app: FastifyInstance,
-  {
-    method,
-    path,
-    needs,
-    refusalOf,
-    action,
-    valuePath,
-    takesSource,
-    takesMarkdown,
-    ignoredFields,
-    run,
-    isRouted = true,
-  }: Endpoint,
-  codec: BodyCodec,
-): void {
+export function addEndpoint(app: FastifyInstance, operation: Endpoint, codec: BodyCodec): void {
+  const { method, path, needs, refusalOf, action, run, isRouted = true } = operation;
+  const { valuePath, takesSource, takesMarkdown, ignoredFields, isCompressed } = operation;
   if (!isRouted) return;
+  const unknownInputOf = unknownInputCheck(operation);
   app.route({
     method,
     url: routerPath(path),
-    config: { needs, action, refusalOf, valuePath, takesSource, takesMarkdown, ignoredFields },
+    config: {
+      needs,
+      action,
+      refusalOf,
+      valuePath,
+      takesSource,
+      takesMarkdown,
+      ignoredFields,
+      isCompressed,
+    },
     handler: (request, reply) => {
-      const answer = run(request);
+      const problem = unknownInputOf(request);
+      const answer = problem === undefined ? run(request) : refuse(problem);
       const send = (value: HttpAnswer): void | Promise<void> =>
-        sendAnswer(request, reply, value, codec);
+        sendAnswer(
+          request,
+          reply,
+          method === 'GET' ? conditionalRead(request.headers, value) : value,
+          codec,
+        );
       const sent = answer instanceof Promise ? answer.then(send) : send(answer);
       sent?.catch((error: unknown) => {
         reply.send(error);

@@ -5,6 +5,7 @@ import { problem, problemTypes } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import * as z from 'zod';
 import type { EndpointDescription } from './endpoint.ts';
+import { refusesUnknownParameters } from './unknown-input.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -122,7 +123,8 @@ const TOKEN_SCHEME = {
 };
 
 function operationOf(endpoint: EndpointDescription): JsonObject {
-  const { tag, summary, description, body, needs = 'owner' } = endpoint;
+  const { tag, summary, description, body } = endpoint;
+  const needs = endpoint.spacesNeed ?? endpoint.needs ?? 'owner';
   const problems = new Set(endpoint.problems);
   if (needs !== 'nothing' && needs !== 'follow') problems.add('role-needed');
   const parameters = [
@@ -135,6 +137,7 @@ function operationOf(endpoint: EndpointDescription): JsonObject {
     tags: [tag],
     summary,
     'x-needs': needs,
+    'x-unknown-parameters': refusesUnknownParameters(endpoint) ? 'refused' : 'ignored',
     ...(description === undefined ? {} : { description }),
     ...(parameters.length === 0 ? {} : { parameters }),
     ...(body === undefined ? {} : { requestBody: requestBodyOf(body, endpoint) }),
@@ -182,6 +185,9 @@ export function openApiDocument(endpoints: readonly EndpointDescription[]): Open
         'Bodies are JSON or MessagePack; in JSON a binary value is `{"$bytes": base64}`. ' +
         `Any request may also be answered with ${EVERYWHERE}. ` +
         '`x-needs` is the lowest role that may call an operation. ' +
+        '`x-unknown-parameters` says what becomes of a query parameter that it does not list: writes, and ' +
+        'lists with filters, refuse it with 400, unless its name begins with `_`. A write also refuses ' +
+        '`If-Match` and `If-None-Match` unless it lists them; every `GET` evaluates them. ' +
         'The live stream is a WebSocket at `/api/v1/events`.',
     },
     paths: Object.fromEntries(paths),

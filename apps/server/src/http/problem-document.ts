@@ -47,7 +47,7 @@ function valueAt(root: unknown, path: readonly PropertyKey[]): unknown {
 const STEP_LENGTH_MAX = 200;
 
 /** JSON pointer (RFC 6901). */
-const pointer = (path: readonly PropertyKey[]): string =>
+export const pointer = (path: readonly PropertyKey[]): string =>
   path
     .map(
       (step) =>
@@ -55,7 +55,7 @@ const pointer = (path: readonly PropertyKey[]): string =>
     )
     .join('');
 
-const FIELDS_NAMED_MAX = 20;
+export const FIELDS_NAMED_MAX = 20;
 
 interface FieldProblem {
   readonly field: string;

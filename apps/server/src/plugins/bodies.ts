@@ -22,6 +22,7 @@ declare module 'fastify' {
     bodyDigests: ReadonlyMap<string, string> | undefined;
     /** The size of the body, once it has arrived. */
     bodyBytes: number | undefined;
+    isSourceFile: boolean;
   }
 }
 
@@ -58,6 +59,7 @@ async function readMarkdown(request: FastifyRequest, bytes: Buffer): Promise<{ t
 export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
   app.decorateRequest('bodyDigests', undefined);
   app.decorateRequest('bodyBytes', undefined);
+  app.decorateRequest('isSourceFile', false);
   const take = (request: FastifyRequest, read: BodyRead): unknown => {
     if (!read.ok) throw new UnreadableBody(read.type, read.detail);
     request.bodyDigests = read.digests;
@@ -80,6 +82,7 @@ export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
         };
         try {
           request.bodyBytes = bytes.length;
+          request.isSourceFile = isSource;
           refuseEncoded(request);
           const { valuePath, takesSource, ignoredFields } = request.routeOptions.config;
           if (isSource && takesSource !== true) {

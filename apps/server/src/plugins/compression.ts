@@ -1,34 +1,43 @@
 /**
- * gzip for the lists and traces that a page loads. Other routes get no hook, so invocations pay nothing.
+ * gzip for the endpoints that say `isCompressed`. Other routes get no hook, so invocations pay nothing.
  */
-import { gzip } from 'node:zlib';
+import { pipeline, Readable } from 'node:stream';
+import { constants, createGzip, gzip } from 'node:zlib';
 import type { FastifyInstance, onSendHookHandler } from 'fastify';
 import { addVary } from '../http/answer.ts';
 
-const COMPRESSED_ROUTES = /^\/api\/v1\/(?:dags|functions|invocations(?:\/:id\/\w+)?)$/u;
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    isCompressed?: boolean | undefined;
+  }
+}
+
 /** Answers with fewer characters fit into a few packets uncompressed. */
 const LENGTH_MIN = 4_096;
 const ACCEPTS_GZIP = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/iu;
 
 const compress: onSendHookHandler = ({ headers }, reply, payload, done) => {
   addVary(reply, 'Accept-Encoding');
-  if (
-    typeof payload !== 'string' ||
-    payload.length < LENGTH_MIN ||
-    !ACCEPTS_GZIP.test(headers['accept-encoding'] ?? '')
-  ) {
-    done();
-    return;
-  }
-  gzip(payload, (error, bytes) => {
-    if (error === null) reply.header('content-encoding', 'gzip');
-    done(null, error === null ? bytes : payload);
-  });
+  const isAccepted = ACCEPTS_GZIP.test(headers['accept-encoding'] ?? '');
+  if (isAccepted && payload instanceof Readable) {
+    // The longest answers come in slices. Compressing takes the threads that the disk's writes need, too.
+    const compressed = createGzip({ level: constants.Z_BEST_SPEED });
+    reply.header('content-encoding', 'gzip').removeHeader('content-length');
+    // A failure destroys the stream, which Fastify then reports.
+    pipeline(payload, compressed, () => undefined);
+    done(null, compressed);
+  } else if (isAccepted && typeof payload === 'string' && payload.length >= LENGTH_MIN) {
+    gzip(payload, (error, bytes) => {
+      if (error === null) reply.header('content-encoding', 'gzip');
+      done(null, error === null ? bytes : payload);
+    });
+  } else done();
 };
 
 /** Must be called before the routes are added. */
 export function addCompression(app: FastifyInstance): void {
   app.addHook('onRoute', (route) => {
-    if (route.method === 'GET' && COMPRESSED_ROUTES.test(route.url)) route.onSend = compress;
+    // The route of a HEAD has a hook already, which drops the body.
+    if (route.config?.isCompressed === true) route.onSend = [compress, route.onSend ?? []].flat();
   });
 }

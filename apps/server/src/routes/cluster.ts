@@ -52,6 +52,8 @@ export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
       'Only keys of the space are listed and counted. `contains` keeps those whose name has this in ' +
       'it, in any case. Looking changes nothing in the cache.',
     query: keyPageQuery,
+    hasFilters: true,
+    isCompressed: true,
     answers: { 200: { description: 'One page.', schema: cachedKeyList } },
     problems: ['worker-not-found', 'unavailable'],
     handle: async ({ param }, { cursor, ...query }) => {

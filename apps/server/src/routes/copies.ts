@@ -7,7 +7,8 @@ import * as z from 'zod';
 import { invalidName } from '../catalog/catalog.ts';
 import { answerResult, type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../http/endpoint.ts';
-import { problemFor, schemaProblem, shown } from '../http/problem-document.ts';
+import { parseQuery } from '../http/parse-query.ts';
+import { problemFor, shown } from '../http/problem-document.ts';
 import type { Original } from '../spaces/copies.ts';
 import { originalOfDag, originalOfLesson } from '../spaces/originals.ts';
 import type { ServerContext } from './server-context.ts';
@@ -37,14 +38,14 @@ export const copyRoute = ({ spaces, lessons, copies, analyzeFunction }: ServerCo
       'version-conflict',
     ],
     handle: async ({ caller, rawQuery }, { from, name, data }) => {
-      const query = copyQuery.safeParse(rawQuery);
-      if (!query.success) return refuse(schemaProblem(query.error, rawQuery, 'query string'));
+      const parsed = parseQuery(copyQuery, rawQuery);
+      if (!parsed.ok) return refuse(parsed.problem);
       if (name !== undefined && !NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
       const copy = async (found: Result<Original>): Promise<HttpAnswer> => {
         if (!found.ok) return refuseFailure(found.failure);
         const { dag } = found.value;
         const original = { ...found.value, dag: { ...dag, name: name ?? dag.name } };
-        if (query.data.dryRun === 'true') return json(200, await copies.preview(original));
+        if (parsed.query.dryRun === 'true') return json(200, await copies.preview(original));
         return answerResult(await copies.take(original), (made) => json(201, made));
       };
       if ('lesson' in from) {

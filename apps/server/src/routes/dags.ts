@@ -84,7 +84,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       // Report a conflict before validating: a stale DAG may no longer fit its functions. Saving checks
       // again.
       const conflict = catalog.conflictOf('dag', name, precondition);
-      if (conflict !== undefined) return refuseWrite(resource, name, conflict);
+      if (conflict !== undefined) return refuseWrite(resource, input, name, conflict);
       // An old version may name functions that were renamed since.
       const nodes = body.nodes.map((node) => ({
         ...node,
@@ -98,7 +98,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       const refused = refuseDag(validateDag(draft, catalog.functions.named));
       if (refused !== undefined) return refused;
       const saved = await catalog.putDag(draft, precondition);
-      if (!saved.ok) return refuseWrite(resource, name, saved.failure);
+      if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
       return tagged(saved.value.created ? 201 : 200, dagDetailOf(saved.value.definition));
     },
   });
@@ -120,6 +120,7 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       path: '/api/v1/dags',
       tag,
       summary: 'List the DAGs',
+      isCompressed: true,
       answers: { 200: { description: 'All of them, by name.', schema: dagList } },
       problems: [],
       handle: async () =>

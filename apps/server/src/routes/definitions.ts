@@ -14,12 +14,14 @@ import {
   type Endpoint,
   type EndpointInput,
 } from '../http/endpoint.ts';
+import { etagHeader } from '../http/entity-tags.ts';
 import { pageQuery } from '../http/page-query.ts';
 import {
   conflictAnswer,
+  NOT_MODIFIED,
   preconditionHeaders,
   preconditionOf,
-  tagged,
+  revalidationHeader,
 } from '../http/preconditions.ts';
 import { problemFor, shown } from '../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
@@ -37,18 +39,29 @@ function read<T extends Definition>(
   name: string,
 ): HttpAnswer {
   const newest = definitions.find(name);
-  return newest === undefined
-    ? refuseFailure(definitions.damageOf(name) ?? notFound(definitions.kind, name))
-    : tagged(200, detailOf(newest));
+  if (newest === undefined)
+    return refuseFailure(definitions.damageOf(name) ?? notFound(definitions.kind, name));
+  const detail = detailOf(newest);
+  // A rename keeps the tag, so the tag does not tell which name a copy from a former address has.
+  const isFormerName = newest.name !== name;
+  const caching = { 'cache-control': isFormerName ? 'no-store' : 'private, no-cache' };
+  return {
+    kind: 'json',
+    status: 200,
+    text: JSON.stringify(detail),
+    headers: { ...etagHeader(detail.etag), ...caching },
+    isAlwaysSent: isFormerName,
+  };
 }
 
 export const refuseWrite = <T extends Definition>(
   resource: Resource<T>,
+  input: EndpointInput,
   name: string,
   failure: Failure,
 ): HttpAnswer =>
   failure.type === 'version-conflict'
-    ? conflictAnswer(failure, read(resource, name))
+    ? conflictAnswer(input, failure, read(resource, name))
     : refuseFailure(failure);
 
 /** A PUT to a former name creates a new definition. With `If-Match` it updates the renamed one instead. */
@@ -75,7 +88,11 @@ export function definitionRoutes<T extends Definition>(
       path,
       tag,
       summary: `One ${NOUNS[kind]}`,
-      answers: { 200: { description: 'Its newest version, with `ETag`.', schema } },
+      headers: [revalidationHeader],
+      answers: {
+        200: { description: 'Its newest version, with `ETag`.', schema },
+        ...NOT_MODIFIED,
+      },
       problems: [`${kind}-not-found`],
       handle: ({ param }) => read(resource, param('name')),
     }),
@@ -94,7 +111,7 @@ export function definitionRoutes<T extends Definition>(
       handle: async (input) => {
         const name = input.param('name');
         const removed = await catalog.remove(kind, name, preconditionOf(input));
-        return removed.ok ? NO_CONTENT : refuseWrite(resource, name, removed.failure);
+        return removed.ok ? NO_CONTENT : refuseWrite(resource, input, name, removed.failure);
       },
     }),
     bodyEndpoint({
@@ -111,7 +128,9 @@ export function definitionRoutes<T extends Definition>(
       handle: async (input, { name }) => {
         const from = input.param('name');
         const renamed = await catalog.rename(kind, from, name, preconditionOf(input));
-        return renamed.ok ? read(resource, name) : refuseWrite(resource, from, renamed.failure);
+        return renamed.ok
+          ? read(resource, name)
+          : refuseWrite(resource, input, from, renamed.failure);
       },
     }),
     ...versionRoutes(context, resource),

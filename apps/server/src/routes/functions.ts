@@ -12,10 +12,11 @@ import {
 import { breaksDag, type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
 import { etagOfDefinition } from '../catalog/definitions.ts';
+import { withLimitsOf } from '../catalog/drafts.ts';
 import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
+import { parseQuery } from '../http/parse-query.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
-import { schemaProblem } from '../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 
@@ -56,7 +57,8 @@ function putFunction(
     description:
       'The source is an ES module whose default export is a function. The names in its signature ' +
       'are its ports; a parameter called `cloud` receives the state API. The file itself may be the body, ' +
-      'as `text/javascript` or `text/typescript`. `breaks` names the DAGs that the new parameters do not ' +
+      'as `text/javascript` or `text/typescript`; `timeoutMs` and `memoryMb` then stay as they are. ' +
+      '`breaks` names the DAGs that the new parameters do not ' +
       'fit, or whose callers have to send other arguments; `dryRun` tells that and saves nothing.',
     headers: preconditionHeaders,
     query: putQuery,
@@ -74,8 +76,8 @@ function putFunction(
       'unavailable',
     ],
     handle: async (input, { source, language, timeoutMs, memoryMb }) => {
-      const query = putQuery.safeParse(input.rawQuery);
-      if (!query.success) return refuse(schemaProblem(query.error, input.rawQuery, 'query string'));
+      const parsed = parseQuery(putQuery, input.rawQuery);
+      if (!parsed.ok) return refuse(parsed.problem);
       const { name, precondition } = targetOfPut(resource, input);
       const analyzed = await analyzeFunction({
         name,
@@ -87,24 +89,25 @@ function putFunction(
       });
       if (!analyzed.ok) return refuseFailure(analyzed.failure);
       const draft = analyzed.value;
+      const keepsLimits = input.isSourceFile;
       const before = catalog.functions.named(name);
       const broken = catalog.dags
         .all()
         .filter((dag) => before !== undefined && breaksDag(dag, before, draft))
         .map((dag) => dag.name);
       const breaks = broken.length === 0 ? undefined : broken;
-      if (query.data.dryRun === 'true') {
+      if (parsed.query.dryRun === 'true') {
         const conflict = catalog.conflictOf('function', name, precondition);
-        if (conflict !== undefined) return refuseWrite(resource, name, conflict);
+        if (conflict !== undefined) return refuseWrite(resource, input, name, conflict);
         return json(200, {
-          ...summaryOf(draft),
+          ...summaryOf(keepsLimits ? withLimitsOf(before, draft) : draft),
           version: before?.version ?? 0,
           etag: before && etagOfDefinition(before),
           breaks,
         });
       }
-      const saved = await catalog.putFunction(draft, precondition);
-      if (!saved.ok) return refuseWrite(resource, name, saved.failure);
+      const saved = await catalog.putFunction(draft, precondition, { keepsLimits });
+      if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
       const answer = { ...summaryOf(saved.value.definition), breaks };
       return tagged(saved.value.created ? 201 : 200, answer);
     },
@@ -127,6 +130,7 @@ export function functionRoutes(context: ServerContext): readonly Endpoint[] {
       path: '/api/v1/functions',
       tag,
       summary: 'List the functions',
+      isCompressed: true,
       answers: { 200: { description: 'All of them, by name.', schema: functionList } },
       problems: [],
       handle: () => json(200, { functions: catalog.functions.all().map(summaryOf) }),

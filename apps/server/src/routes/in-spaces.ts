@@ -68,6 +68,7 @@ function inSpace(
     ...ofMain,
     ...(hasPrefix && { path: pathIn('{space}', ofMain.path), tag: 'In a space' }),
     needs: 'follow',
+    spacesNeed: action === 'change' ? 'edit' : undefined,
     problems: [
       ...ofMain.problems,
       'role-needed',

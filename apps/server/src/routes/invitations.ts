@@ -81,7 +81,7 @@ function itemRoutes(classroom: Classroom): readonly Endpoint[] {
       path: `${path}/{id}`,
       summary: 'End an invitation',
       description: 'With `people=true`, also signs out everybody who came with it.',
-      query: z.strictObject({ people: z.enum(['true', 'false']).optional() }),
+      query: z.object({ people: z.enum(['true', 'false']).optional() }),
       answers: { 204: { description: 'Ended.' } },
       problems: ['invitation-not-found'],
       handle: (input, query) =>

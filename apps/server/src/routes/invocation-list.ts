@@ -112,6 +112,8 @@ export function invocationListRoute({ catalog, history, runs }: ServerContext): 
       'more than 2,000 characters are left out; ask for their invocation. There is more as long as a ' +
       '`cursor` comes, also after a page that is not full.',
     query: listQuery,
+    hasFilters: true,
+    isCompressed: true,
     answers: { 200: { description: 'One page.', schema: invocationList } },
     problems: [],
     handle: async (_input, { cursor, limit, dag, function: name, with: extras = [], ...rest }) => {

@@ -103,6 +103,7 @@ function traceRoute(context: ServerContext): Endpoint {
     description:
       '`with=keys` adds what other runs wrote to its keys, the pushes, and what each place held before.',
     query: z.object({ with: z.literal('keys').optional() }),
+    isCompressed: true,
     answers: { 200: { description: 'The trace.', schema: invocationTrace } },
     problems: ['invocation-not-found'],
     handle: (input, query) =>
@@ -161,6 +162,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       path: `${path}/program`,
       tag,
       summary: 'The graph and the sources that an invocation ran',
+      isCompressed: true,
       answers: { 200: { description: 'As they were then.', schema: invocationProgram } },
       problems: ['invocation-not-found'],
       handle: (input) =>

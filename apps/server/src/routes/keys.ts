@@ -44,6 +44,7 @@ import {
   type EndpointInput,
   queryEndpoint,
 } from '../http/endpoint.ts';
+import { etagHeader } from '../http/entity-tags.ts';
 import {
   idempotencyHeader,
   IDEMPOTENT_REPLAYED,
@@ -54,9 +55,10 @@ import { mapInSlices } from '../http/map-in-slices.ts';
 import { pageQuery } from '../http/page-query.ts';
 import {
   conflictAnswer,
-  etagHeader,
+  NOT_MODIFIED,
   preconditionHeaders,
   preconditionOf,
+  revalidationHeader,
 } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { valueInSlices } from '../http/value-in-slices.ts';
@@ -100,6 +102,9 @@ const missing = (key: Key): HttpAnswer =>
 const getKey = ({ gateway }: Cluster, key: Key): Promise<Result<Capsule | undefined>> =>
   gateway.get(key).then(succeed, (error: unknown) => fail(failureOfRefusal(error)));
 
+/** The tag follows the value. A browser's cache would show an outdated `version` and `dependencies`. */
+const NOT_CACHED = { 'cache-control': 'no-store' };
+
 async function readKey({ cluster }: ServerContext, key: Key): Promise<HttpAnswer> {
   const found = await getKey(cluster, key);
   if (!found.ok) return refuseFailure(found.failure);
@@ -107,7 +112,10 @@ async function readKey({ cluster }: ServerContext, key: Key): Promise<HttpAnswer
   const text = capsule && (await valueInSlices(capsule));
   return capsule === undefined || text === undefined
     ? missing(key)
-    : jsonText(200, detailText(key, capsule, text), etagHeader(etagOf(capsule)));
+    : jsonText(200, detailText(key, capsule, text), {
+        ...etagHeader(etagOf(capsule)),
+        ...NOT_CACHED,
+      });
 }
 
 /** With an `Idempotency-Key` the write happens once, and retries get the same answer. */
@@ -123,7 +131,7 @@ async function writeKey(
     identity.value,
   );
   if (!done.ok && done.failure.type === 'version-conflict') {
-    return conflictAnswer(done.failure, await readKey(context, key));
+    return conflictAnswer(input, done.failure, await readKey(context, key));
   }
   return answerResult(done, ({ version, etag, isReplayed }) =>
     jsonText(200, JSON.stringify({ key, version, etag }), {
@@ -160,6 +168,8 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
     description:
       '`contains` keeps those whose name has this in it, in any case; such a page may end early.',
     query: listQuery,
+    hasFilters: true,
+    isCompressed: true,
     answers: { 200: { description: 'One page.', schema: keyList } },
     problems: ['unavailable'],
     handle: async (_input, { prefix, contains, cursor, limit }) => {
@@ -193,7 +203,8 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
     path,
     tag,
     summary: 'The value of a key, its siblings and its version',
-    answers: { 200: { description: 'The key.', schema: keyDetail } },
+    headers: [revalidationHeader],
+    answers: { 200: { description: 'The key.', schema: keyDetail }, ...NOT_MODIFIED },
     problems: ['key-not-found', 'unavailable'],
     handle: ({ param }) => checkKey(param('key')) ?? readKey(context, param('key')),
   });

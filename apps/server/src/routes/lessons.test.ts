@@ -54,6 +54,25 @@ test('a true lesson is stored, and deleting it brings back what it replaced', as
   expect((await send('GET', `/lessons/${ID}`)).body).toBe(original);
 });
 
+test('of two uploads with If-None-Match: * one is stored, and a lesson has no tag to match', async () => {
+  await using room = await makeTestClass();
+  const send = (method: 'PUT' | 'DELETE', text: string | undefined, condition: object) =>
+    room.send(method, '/api/v1/lessons/own', text && { text }, {
+      ...room.owner.headers,
+      ...condition,
+    });
+  const texts = [own, own.replace('Two gangways', 'Two doors')];
+  const answers = await Promise.all(
+    texts.map((text) => send('PUT', text, { 'if-none-match': '*' })),
+  );
+  const statuses = answers.map(({ statusCode }) => statusCode);
+  expect(new Set(statuses)).toEqual(new Set([201, 412]));
+  expect((await send('DELETE', undefined, { 'if-match': '"1"' })).json()).toMatchObject({
+    status: 412,
+    current: { text: texts[statuses.indexOf(201)] },
+  });
+});
+
 test('the id is written into its own line, whatever ends the lines', async () => {
   await using room = await makeTestClass();
   const text = own.replace('id: own', '\u2028\u2029id: own');

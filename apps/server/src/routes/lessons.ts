@@ -26,8 +26,15 @@ import {
   refuse,
   refuseFailure,
 } from '../http/answer.ts';
-import { bodyEndpoint, endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
+import {
+  bodyEndpoint,
+  endpoint,
+  type Endpoint,
+  type EndpointInput,
+  queryEndpoint,
+} from '../http/endpoint.ts';
 import { wantsJsonOnly } from '../http/header-list.ts';
+import { conflictAnswer, existenceConflict, existenceHeaders } from '../http/preconditions.ts';
 import { problemFor, shown } from '../http/problem-document.ts';
 import type { LessonStore } from '../lessons/lesson-store.ts';
 import type { ServerContext } from './server-context.ts';
@@ -52,7 +59,26 @@ function refuseUntrue(problems: readonly LessonProblem[]): HttpAnswer {
   );
 }
 
-async function upload(lessons: LessonStore, id: string, text: string): Promise<HttpAnswer> {
+/** `undefined` at once if the precondition holds, so that no other write can come before the caller's. */
+function refuseUnmet(lessons: LessonStore, input: EndpointInput): Promise<HttpAnswer> | undefined {
+  const id = input.param('id');
+  const entry = lessons.get(id);
+  const conflict = existenceConflict(input, entry !== undefined, `The lesson ${id}`);
+  if (conflict === undefined) return undefined;
+  if (entry === undefined) return Promise.resolve(conflictAnswer(input, conflict, undefined));
+  return lessons
+    .summaryOf(entry)
+    .then((summary) =>
+      conflictAnswer(input, conflict, json(200, { ...summary, text: entry.text })),
+    );
+}
+
+async function upload(
+  lessons: LessonStore,
+  input: EndpointInput,
+  text: string,
+): Promise<HttpAnswer> {
+  const id = input.param('id');
   if (!isLessonId(id)) {
     const detail = `A lesson cannot be called ${shown(id)}. Use up to 64 small letters, digits and hyphens.`;
     return refuse(problemFor('invalid-request', detail));
@@ -73,6 +99,8 @@ async function upload(lessons: LessonStore, id: string, text: string): Promise<H
     const detail = `The head names the lesson ${shown(parsed.lesson.id)}. Write "id: ${id}".`;
     return refuse(problemFor('invalid-request', detail));
   }
+  const unmet = refuseUnmet(lessons, input);
+  if (unmet !== undefined) return unmet;
   const status = lessons.get(id) === undefined ? 201 : 200;
   return answerResult(await lessons.put(id, { text: stored, ways: checked.ways }), (summary) =>
     json(status, summary),
@@ -98,6 +126,7 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     needs: 'follow',
     tag,
     summary: 'Read a lesson',
+    isCompressed: true,
     answers: {
       200: {
         description: 'Its file; with its summary if only JSON is accepted.',
@@ -121,14 +150,22 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     tag,
     summary: 'Check and store a lesson',
     description: 'Plays every story, table and try of the file, for at most 20 s.',
+    headers: existenceHeaders,
     body: lessonBody,
     takesMarkdown: true,
     answers: {
       200: { description: 'Replaced.', schema: lessonSummary },
       201: { description: 'Added.', schema: lessonSummary },
     },
-    problems: ['lesson-untrue', 'body-too-large', 'space-full', 'overloaded', 'storage-full'],
-    handle: ({ param }, { text }) => upload(lessons, param('id'), text),
+    problems: [
+      'lesson-untrue',
+      'body-too-large',
+      'space-full',
+      'overloaded',
+      'storage-full',
+      'version-conflict',
+    ],
+    handle: (input, { text }) => upload(lessons, input, text),
   }),
   endpoint({
     method: 'DELETE',
@@ -139,10 +176,11 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     summary: 'Delete an uploaded lesson',
     description:
       'A built-in lesson that it replaced comes back. Otherwise its solutions are deleted too.',
+    headers: existenceHeaders,
     answers: { 204: { description: 'Deleted.' } },
-    problems: ['lesson-not-found', 'invalid-request'],
-    handle: async ({ param }) => {
-      const id = param('id');
+    problems: ['lesson-not-found', 'invalid-request', 'version-conflict'],
+    handle: async (input) => {
+      const id = input.param('id');
       const found = lessons.find(id);
       if (!found.ok) return refuseFailure(found.failure);
       if (found.value.isBuiltIn) {
@@ -153,6 +191,8 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
           ),
         );
       }
+      const unmet = refuseUnmet(lessons, input);
+      if (unmet !== undefined) return unmet;
       await lessons.delete(id);
       if (lessons.get(id) === undefined) await solutions.clear(id);
       return NO_CONTENT;

@@ -16,12 +16,14 @@ import { roleNeeded } from '../access/role-needed.ts';
 import { PERSONAL_SPACE_PREFIX, type SignIn } from '../access/sign-ins.ts';
 import { type HttpAnswer, json, NO_CONTENT, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
+import { conflictAnswer, existenceConflict, existenceHeaders } from '../http/preconditions.ts';
 import { problemFor, shown } from '../http/problem-document.ts';
 import { refusalOf } from '../spaces/space-rights.ts';
 import type { Space } from '../spaces/space.ts';
 import type { ServerContext } from './server-context.ts';
 
 const common = { tag: 'Spaces', path: '/api/v1/spaces/{space}', needs: 'follow' } as const;
+const managing = { ...common, spacesNeed: 'edit' } as const;
 
 const MAIN_IS_FIXED = refuse(
   problemFor(
@@ -78,24 +80,42 @@ function checkNewSpace(caller: PersonDetail, name: string): HttpAnswer | undefin
   return refuse(problemFor('invalid-name', detail));
 }
 
+function checkPrecondition(
+  context: ServerContext,
+  input: EndpointInput,
+  space: Space | undefined,
+): HttpAnswer | undefined {
+  const subject = `The space ${input.param('space')}`;
+  const conflict = existenceConflict(input, space !== undefined, subject);
+  const current = conflict && space && json(200, detailOf(context, input.caller, space));
+  return conflict && conflictAnswer(input, conflict, current);
+}
+
 async function putSpace(
   context: ServerContext,
-  { caller, param }: EndpointInput,
+  input: EndpointInput,
   body: SpaceBody,
 ): Promise<HttpAnswer> {
   const { spaces } = context;
+  const { caller, param } = input;
   const name = param('space');
   const { title, people } = body;
   const change = { ...(title !== undefined && { title }), ...(people && { people }) };
   const space = spaces.find(name);
   if (space === undefined) {
-    const refused = checkNewSpace(caller, name) ?? checkPeople(context, body);
+    const refused =
+      checkNewSpace(caller, name) ??
+      checkPrecondition(context, input, space) ??
+      checkPeople(context, body);
     if (refused !== undefined) return refused;
     const holder = caller.role === 'owner' ? undefined : caller.person;
     return json(201, detailOf(context, caller, await spaces.create(name, { ...change, holder })));
   }
   const problem = refusalOf(caller, space.record, 'manage');
-  const refused = problem === undefined ? checkPeople(context, body) : refuse(problem);
+  const refused =
+    problem === undefined
+      ? (checkPrecondition(context, input, space) ?? checkPeople(context, body))
+      : refuse(problem);
   if (refused !== undefined) return refused;
   if (space === spaces.main) return MAIN_IS_FIXED;
   await spaces.update(space, change);
@@ -134,7 +154,7 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
       },
     }),
     endpoint({
-      ...common,
+      ...managing,
       method: 'GET',
       path: `${common.path}/candidates`,
       summary: 'The people who can be added to a space, and those who were',
@@ -158,28 +178,38 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
       },
     }),
     bodyEndpoint({
-      ...common,
+      ...managing,
       method: 'PUT',
       summary: 'Create a space, or change its title or its people',
+      headers: existenceHeaders,
       body: spaceBody,
       answers: {
         201: { description: 'New.', schema: spaceDetail },
         200: { description: 'Changed.', schema: spaceDetail },
       },
-      problems: ['role-needed', 'invalid-name', 'person-not-found', 'space-full'],
+      problems: [
+        'role-needed',
+        'invalid-name',
+        'person-not-found',
+        'space-full',
+        'version-conflict',
+      ],
       handle: (input, body) => putSpace(context, input, body),
     }),
     endpoint({
-      ...common,
+      ...managing,
       method: 'DELETE',
       summary: 'Delete a space with its functions, DAGs, keys and runs',
       description: "The class space and a person's own space start again empty.",
+      headers: existenceHeaders,
       answers: { 204: { description: 'Deleted.' } },
-      problems: ['role-needed', 'space-not-found'],
-      handle: async ({ caller, param }) => {
-        const found = spaces.admit(caller, param('space'), 'manage');
+      problems: ['role-needed', 'space-not-found', 'version-conflict'],
+      handle: async (input) => {
+        const found = spaces.admit(input.caller, input.param('space'), 'manage');
         if (!found.ok) return refuse(found.problem);
         if (found.space === spaces.main) return MAIN_IS_FIXED;
+        const refused = checkPrecondition(context, input, found.space);
+        if (refused !== undefined) return refused;
         await spaces.delete([found.space]);
         return NO_CONTENT;
       },

@@ -43,4 +43,4 @@ export const solutionDetail = z.object({
 export type SolutionDetail = z.infer<typeof solutionDetail>;
 export const solutionList = z.array(solutionDetail);
 
-export const solutionsQuery = z.strictObject({ format: z.enum(['json', 'text']).default('json') });
+export const solutionsQuery = z.object({ format: z.enum(['json', 'text']).default('json') });
