@@ -12,13 +12,7 @@ const pageTests = '**/*.page.test.ts';
 /** Tests that install from the registry. */
 const installTests = '**/*.install.test.ts';
 /** These start processes and threads, or keep state in modules. The files of the others share a process. */
-const ISOLATED = new Set([
-  'tools',
-  'packages/functions',
-  'packages/node',
-  'packages/client',
-  'apps/studio',
-]);
+const ISOLATED = new Set(['tools', 'packages/functions', 'packages/node', 'packages/client']);
 
 const launchOptions = chromiumLaunchOptions();
 const seeded = {
@@ -39,6 +33,10 @@ function project(name: string, root: string, include: readonly string[]) {
       include: [...include],
       exclude: [...ignored, pageTests],
       environment: 'node',
+      // Node runs the sources as it does in production, a fifth faster than Vite's runner. JSX needs Vite.
+      experimental: { viteModuleRunner: root === 'apps/studio', nodeLoader: false },
+      // Or every test process, and every command that a test starts, would strip the same types again.
+      env: { NODE_COMPILE_CACHE: join(import.meta.dirname, '.cache/compiled') },
     },
   };
 }

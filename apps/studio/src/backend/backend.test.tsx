@@ -1,6 +1,6 @@
+import React from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { expect, test, vi } from 'vitest';
-import type { StoreApi } from 'zustand/vanilla';
+import { afterAll, expect, test, vi } from 'vitest';
 import { loadFunctions, useFunctions } from '../document/function-store.ts';
 import { NodeRunBody } from '../run/marks/NodeRunBody.tsx';
 import { type Backend, BackendContext } from './backend.ts';
@@ -8,10 +8,10 @@ import { runStoreOf } from './run-store.ts';
 import { fakeBackend } from './testkit/fake-backend.ts';
 
 // Outside a browser zustand's hook renders a store's initial state. These tests need its current state.
-vi.mock('zustand', async (original) => ({
-  ...(await original<object>()),
-  useStore: <S,>(store: StoreApi<S>, select: (state: S) => unknown) => select(store.getState()),
-}));
+const currentState = vi
+  .spyOn(React, 'useSyncExternalStore')
+  .mockImplementation((_, read) => read());
+afterAll(() => currentState.mockRestore());
 
 /** A cluster with one function, and one worker that runs node `a` of invocation `i1` of DAG `d`. */
 async function clusterWith(name: string, worker: string) {

@@ -1,6 +1,6 @@
 // The lattice laws over what can happen to a key: first every short history, then random longer ones.
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { clocksEqual, covers, joinClocks, type Ordering } from '../clock/vector-clock.ts';
 import { historyArbitrary, type HistoryStep, playHistory } from '../testkit/capsule-histories.ts';
 import {
@@ -25,6 +25,7 @@ const bottoms: { readonly [K in CapsuleKind]: Capsule } = {
   map: mapLattice.bottom,
   max: maxLattice.bottom,
 };
+const RUNS = inject('suite') === 'long' ? 150 : 30;
 const dominates: ReadonlySet<Ordering> = new Set(['after', 'same']);
 
 const kinds = Object.keys(bottoms) as readonly CapsuleKind[];
@@ -88,7 +89,7 @@ test.each(kinds)('[LAT1] [LAT2] [LAT3] a %s keeps the laws in random histories',
     fc.property(historyArbitrary, (steps) => {
       expect(lawViolations(lattice, playHistory(kind, steps).capsules)).toEqual([]);
     }),
-    { numRuns: 150 },
+    { numRuns: RUNS },
   );
 });
 
@@ -107,7 +108,7 @@ test.each(kinds)('[LAT5] version and dependencies of a %s follow its join', (kin
         }
       }
     }),
-    { numRuns: 150 },
+    { numRuns: RUNS },
   );
 });
 

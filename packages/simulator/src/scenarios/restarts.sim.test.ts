@@ -1,6 +1,6 @@
 // Restarts after a conflict: the versions that they read, their number, and the failure when attempts
 // run out.
-import { describe, expect, test } from 'vitest';
+import { describe, expect, inject, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
 import { WIDE } from '../workload/workload-shapes.ts';
 import { drawScenario } from '../workload/workload.ts';
@@ -106,11 +106,12 @@ test('[SCHED5] a minimum version that storage has lost ends in unavailable, and 
 });
 
 describe('in a world without faults', () => {
+  const seeds = inject('suite') === 'long' ? 60 : 12;
   test.each(['repeatable-read', 'causal-cut'] as const)(
     '[SCHED5] %s: pinned versions resolve conflicts, so no invocation runs out of attempts',
     async (level) => {
       let conflicts = 0;
-      for (let seed = 1; seed <= 60; seed += 1) {
+      for (let seed = 1; seed <= seeds; seed += 1) {
         const drawn = drawScenario(`${seed}`, level, WIDE);
         const network = { ...drawn.network, lossShare: 0 };
         const scenario = { ...drawn, network, faults: [] };
@@ -133,7 +134,7 @@ describe('in a world without faults', () => {
           if (entry.kind === 'answer') expect(entry.failure).not.toBe('unavailable');
         }
       }
-      expect(conflicts).toBeGreaterThan(10);
+      expect(conflicts).toBeGreaterThan(seeds / 6);
     },
     60_000,
   );
