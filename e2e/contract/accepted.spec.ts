@@ -29,7 +29,7 @@ const accept = async (
 const stateOf = async (api: ApiDriver, id: string, waitMs = 0): Promise<InvocationStatus> =>
   (await api.http.get<InvocationStatus>(`/api/v1/invocations/${id}?wait=${waitMs}`)).body;
 
-test('an invocation interrupted by a crash runs again, and takes effect once', async ({
+test('an invocation interrupted by a crash runs again, and takes effect once @long', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);

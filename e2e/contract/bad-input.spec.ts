@@ -325,7 +325,7 @@ test('writes that are too large together are refused at once', async ({ api, uni
   await expectHealthy(api, unique);
 });
 
-test('very many requests that are not awaited do not keep others waiting', async ({
+test('very many requests that are not awaited do not keep others waiting @long', async ({
   api,
   unique,
 }) => {

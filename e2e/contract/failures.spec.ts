@@ -146,7 +146,7 @@ test('where no worker can be started, the cluster says why and tries again @long
   }
 });
 
-test('a worker is added and drained', async ({ ownServer }) => {
+test('a worker is added and drained @long', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   const added = await api.http.send<{ readonly id: string }>('POST', '/api/v1/cluster/workers');
   expect(added.status).toBe(201);

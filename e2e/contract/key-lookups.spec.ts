@@ -23,7 +23,7 @@ async function keptWith(env: Record<string, string>): Promise<number[]> {
   }
 }
 
-test('the oldest replaced values go when their share of the history is full', async () => {
+test('the oldest replaced values go when their share of the history is full @long', async () => {
   expect(await keptWith({ HISTORY_MB: '1' })).toEqual([2, 3, 4]);
 });
 

@@ -25,7 +25,7 @@ const results = {
   'a-causal-cut': { audience: 'family', photo: 'baby' },
 };
 
-test('every function and DAG of the twelve lessons installs and runs', async ({
+test('every function and DAG of the twelve lessons installs and runs @long', async ({
   ownServer: { url },
 }) => {
   for (const [lesson, expected] of Object.entries(results)) {

@@ -21,7 +21,9 @@ async function marksOf(api: ApiDriver) {
 const totalOf = async (api: ApiDriver, filter: Record<string, string>) =>
   (await read(api, `invocations?with=total&limit=1&${new URLSearchParams(filter)}`)).total;
 
-test('each mark finds its runs, also after a restart of the server', async ({ ownServer }) => {
+test('each mark finds its runs, also after a restart of the server @long', async ({
+  ownServer,
+}) => {
   test.slow();
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('put', PUT);
@@ -127,7 +129,7 @@ test('racing reads are stale in the list exactly if they are in the history of t
   expect(new Set(marked.map(({ invocation }) => invocation))).toEqual(expected);
 });
 
-test('a pinned run keeps its mark when its blocks are forgotten', async () => {
+test('a pinned run keeps its mark when its blocks are forgotten @long', async () => {
   const server = await ServerProcess.start({ env: { HISTORY_MB: '1' } });
   try {
     const api = new ApiDriver(server.url);

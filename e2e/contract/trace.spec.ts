@@ -184,7 +184,7 @@ test('a read says what the cache held when it was asked', async ({ api, unique }
   }
 });
 
-test('a function that reads without end is answered, and its trace says what it leaves out', async ({
+test('a function that reads without end is answered, and its trace says what it leaves out @long', async ({
   api,
   unique,
 }) => {

@@ -140,3 +140,22 @@ export function greenParts(parts, results) {
   );
   return unproved.has('') ? [] : parts.filter(({ file }) => !unproved.has(file));
 }
+
+/**
+ * The order of a run: phases, one after the other, each with lanes that run side by side. Checks and builds
+ * leave a core idle much of the time, so they get company. The builds wait for the unit tests, some of which
+ * start a server that serves whatever is built. End-to-end tests get the whole machine.
+ *
+ * @param {readonly PlannedStage[]} planned
+ * @returns {PlannedStage[][][]}
+ */
+export function phasesOf(planned) {
+  /** @param {readonly string[]} names */
+  const named = (...names) => planned.filter(({ stage }) => names.includes(stage.name));
+  const checks = planned.filter(({ stage }) => stage.kind === 'check');
+  const shared = [
+    [checks, named('tidy', 'unit')],
+    [named('page'), named('studio')],
+  ];
+  return [...shared, [planned.filter((one) => !shared.flat(2).includes(one))]];
+}

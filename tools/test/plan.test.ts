@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { projectRoot } from '../launch/toolchain.mjs';
 import { Checkout, isTestFile } from './inputs.mjs';
-import { greenParts, planRun } from './plan.mjs';
+import { greenParts, phasesOf, planRun } from './plan.mjs';
 
 const dependsOn = (name: string) =>
   JSON.stringify({ dependencies: { [`@stormglass/${name}`]: '*' } });
@@ -54,6 +54,14 @@ function partsOf(root: string, args: string[], stamps = new Map<string, string>(
 
 const namesOf = (parts: ReturnType<typeof partsOf>) =>
   parts.map(({ id, file, line }) => (file === '' ? id : file + line));
+
+test('every planned stage runs once, and the builds neither beside unit nor end-to-end tests', () => {
+  const plan = planRun([], new Checkout(smallCheckout().root), new Map());
+  if (typeof plan === 'string') throw new Error(plan);
+  const phases = phasesOf(plan.stages).map((lanes) => lanes.flat().map(({ stage }) => stage.name));
+  expect(phases.flat().toSorted()).toEqual(plan.stages.map(({ stage }) => stage.name).toSorted());
+  expect(phases.slice(1)).toEqual([['studio'], ['contract', 'stories']]);
+});
 
 test('a long file runs in the long suite only, and a sweep in both', () => {
   const { root } = smallCheckout();

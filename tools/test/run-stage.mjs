@@ -20,6 +20,27 @@ function runTool([tool = '', ...args], env, cwd = projectRoot) {
   return exitCode(startProcess(path, args, { cwd, env, stdio: ['ignore', 'inherit', 'inherit'] }));
 }
 
+/**
+ * Prints the output whole at the end, because unit tests print meanwhile.
+ *
+ * @param {readonly string[]} commandLine
+ * @returns {Promise<TestResult[]>}
+ */
+async function runCheck([tool = '', ...args]) {
+  const child = startProcess(join(projectRoot, 'node_modules/.bin', tool), args, {
+    cwd: projectRoot,
+    env: toolchainEnvironment(),
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream?.setEncoding('utf8').on('data', (text) => (output += text));
+  }
+  const code = await exitCode(child);
+  process.stdout.write(output);
+  return code === 0 ? [] : [failureOfStage(`${tool} ended with exit code ${code}:\n${output}`)];
+}
+
 /** @returns {Promise<TestResult[]>} */
 async function buildApps() {
   for (const app of /** @type {const} */ (['studio', 'server'])) {
@@ -38,10 +59,7 @@ async function buildApps() {
  */
 export async function runStage({ stage, parts }, { suite, isFiltered }, settings) {
   if (stage.kind === 'build') return buildApps();
-  if (stage.kind === 'check') {
-    const code = await runTool(stage.command, toolchainEnvironment());
-    return code === 0 ? [] : [failureOfStage(`${stage.name}: its messages are above.`)];
-  }
+  if (stage.kind === 'check') return runCheck(stage.command);
   const tools = stage.needs?.includes('chromium')
     ? await chromiumEnvironment()
     : toolchainEnvironment();

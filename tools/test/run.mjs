@@ -6,7 +6,7 @@ import { endingSignal, endTogether } from '../launch/child-process.mjs';
 import { ensureToolchain, projectRoot } from '../launch/toolchain.mjs';
 import { ensureInstalled } from '../launch/workspace.mjs';
 import { Checkout } from './inputs.mjs';
-import { greenParts, planRun, USAGE } from './plan.mjs';
+import { greenParts, phasesOf, planRun, USAGE } from './plan.mjs';
 import { REPORTS_FOLDER, runStage } from './run-stage.mjs';
 import { SUITE_BUDGET_S } from './stages.mjs';
 import { stageLine, summaryLines } from './summary.mjs';
@@ -62,22 +62,25 @@ await ensureInstalled();
 rmSync(REPORTS_FOLDER, { recursive: true, force: true });
 mkdirSync(REPORTS_FOLDER, { recursive: true });
 
-/** @type {import('./summary.mjs').StageResult[]} */
-const finished = [];
-for (const planned of plan.stages) {
+/**
+ * @param {import('./plan.mjs').PlannedStage} planned
+ * @param {import('./plan.mjs').Plan} whole
+ * @returns {Promise<import('./summary.mjs').StageResult>}
+ */
+async function runAndStamp(planned, whole) {
   const { stage, parts, unchanged } = planned;
   if (needsOf(planned).length > 0) await systemPrograms;
   const stageStartedMs = performance.now();
   if (parts.length > 0) console.log(`\n== ${stage.heading} (${stage.name})`);
   const settings = { STORMGLASS_SUITE: suite, STORMGLASS_SEED: seed };
-  const results = parts.length > 0 ? await runStage(planned, plan, settings) : [];
+  const results = parts.length > 0 ? await runStage(planned, whole, settings) : [];
   if (endingSignal() !== undefined) process.exit(130);
 
   // A filtered run mixes the suites, or runs one line: it can take a stamp away, but gives none.
   const green = new Set(greenParts(parts, results));
   for (const part of parts) {
     if (!green.has(part)) stamps.delete(part.id);
-    else if (!plan.isFiltered) stamps.set(part.id, part.digest);
+    else if (!whole.isFiltered) stamps.set(part.id, part.digest);
   }
   writeFileSync(STAMPS_FILE, [...stamps].map((stamp) => stamp.join('\t')).join('\n'));
 
@@ -91,9 +94,20 @@ for (const planned of plan.stages) {
     unchanged,
     ran: parts.length,
   };
-  finished.push(result);
   if (parts.length > 0) console.log(`== ${stageLine(result)}`);
+  return result;
 }
+
+/** @type {Map<import('./plan.mjs').PlannedStage, import('./summary.mjs').StageResult>} */
+const resultOf = new Map();
+for (const lanes of phasesOf(plan.stages)) {
+  await Promise.all(
+    lanes.map(async (lane) => {
+      for (const planned of lane) resultOf.set(planned, await runAndStamp(planned, plan));
+    }),
+  );
+}
+const finished = plan.stages.flatMap((planned) => resultOf.get(planned) ?? []);
 
 if (suite === 'long') console.log(`\nProperty tests ran with STORMGLASS_SEED=${seed}`);
 const run = { suite, durationMs: performance.now() - startedMs, budgetS: SUITE_BUDGET_S[suite] };
