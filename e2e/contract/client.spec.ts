@@ -82,6 +82,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const route of [
     sdk.listFunctions,
     sdk.listDags,
+    sdk.listDeleted,
     sdk.listInvocations,
     sdk.listKeys,
     sdk.listExamples,

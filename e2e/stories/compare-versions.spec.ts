@@ -40,6 +40,19 @@ test('versions of a DAG are compared and restored', async ({ api, page, studio }
   await studio.expectNodes('a', 'b');
   await studio.run();
   await studio.expectResult(2);
+
+  await api.putDag('total', chain('one', 'b'));
+  await page.goto(api.url);
+  await page.getByRole('button', { name: 'Delete total' }).click();
+  await expect(page.getByRole('dialog')).toContainText('you can restore it');
+  await page.getByRole('button', { name: 'Delete DAG' }).click();
+  await page.getByRole('link', { name: 'Restore a deleted DAG' }).click();
+  await page.getByRole('link', { name: 'total' }).click();
+  await expect(page.getByRole('row', { name: 'v4–5' })).toContainText('1 run');
+  await page.getByTestId('restore-3').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
+  await expect(page.getByRole('row', { name: 'current' })).toContainText('v6');
+  await expect(page.getByRole('row', { name: 'v1' })).toContainText('1 run');
 });
 
 test('versions follow a function renamed under an unsaved DAG', async ({ api, page, studio }) => {

@@ -32,6 +32,7 @@ import { classRoutes } from './routes/class.ts';
 import { cachedKeysRoute, clusterRoutes, clusterStatusRoute } from './routes/cluster.ts';
 import { copyRoute } from './routes/copies.ts';
 import { dagRoutes } from './routes/dags.ts';
+import { deletedRoute } from './routes/versions.ts';
 import { eventRoutes } from './routes/events.ts';
 import { exampleRoutes } from './routes/examples.ts';
 import { functionRoutes } from './routes/functions.ts';
@@ -162,6 +163,7 @@ function liveDependenciesOf(
 const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...functionRoutes(context),
   ...dagRoutes(context),
+  deletedRoute(context),
   ...invokeRoutes(context),
   ...invocationRoutes(context),
   ...keyRoutes(context),

@@ -75,6 +75,7 @@ export {
   listKeys,
   putKey,
 } from './routes/keys.ts';
+export { listDeleted, type OfDeleted } from './routes/deleted.ts';
 export { lookUpKeys } from './routes/key-lookups.ts';
 export {
   changeInvitation,
@@ -150,6 +151,7 @@ export type {
   SpaceBody,
   SpaceDetail,
   VersionList,
+  DeletedList,
   WorkerChanged,
 } from '@stormglass/contract';
 export {

@@ -197,7 +197,13 @@ export {
   candidateList,
   type CandidateList,
 } from './http/spaces.ts';
-export { renameBody, versionList, type VersionList } from './http/versions.ts';
+export {
+  deletedList,
+  type DeletedList,
+  renameBody,
+  versionList,
+  type VersionList,
+} from './http/versions.ts';
 export {
   CONTRACT_VERSION,
   CONTRACT_VERSION_MIN,

@@ -88,3 +88,91 @@ test.each(['put-function', 'put-dag', 'delete-function'] as const)(
     });
   },
 );
+
+const chain = (id: string) => ({ nodes: [{ id, function: 'one' }] });
+const putOne = ({ send }: TestApp, value = 1) =>
+  send('PUT', '/api/v1/functions/one', { source: `export default () => ${value}` });
+const run = async ({ send }: TestApp, path: string) =>
+  `invocations/${(await send('POST', `/api/v1/${path}/invocations`, {})).json().invocation}`;
+
+test('saving the same again is a new version that no run is behind, and the list folds it', async () => {
+  await using server = await makeTestApp();
+  const deploy = async (id: string, value = 1) => {
+    await putOne(server, value);
+    return (await server.send('PUT', '/api/v1/dags/d', chain(id))).json().version;
+  };
+  await deploy('a');
+  const first = await run(server, 'dags/d');
+  const behind = async (path: string) => [
+    (await get(server, path)).behind,
+    (await get(server, `${path}/program`)).functions[0].current.behind,
+  ];
+  expect([await deploy('a'), await deploy('a')]).toEqual([2, 3]);
+  expect(await behind(first)).toEqual([0, 0]);
+  for (const id of ['b', 'b']) await deploy(id);
+  const second = await run(server, 'dags/d');
+  for (const id of ['b', 'a']) await deploy(id, 2);
+  expect([await behind(second), await behind(first)]).toEqual([
+    [1, 1],
+    [2, 1],
+  ]);
+  const page = await get(server, 'dags/d/versions?limit=2');
+  const rest = await get(server, `dags/d/versions?cursor=${page.cursor}`);
+  expect(
+    [...page.versions, ...rest.versions].map(({ version, firstVersion }) => [
+      version,
+      firstVersion,
+    ]),
+  ).toEqual([
+    [7, undefined],
+    [6, 4],
+    [3, 1],
+  ]);
+  expect((await get(server, 'dags/d/versions/2')).version).toBe(2);
+});
+
+test('what was deleted is listed after a restart, and comes back with its versions', async () => {
+  const cluster = await startTestCluster();
+  await using first = await makeTestApp({ cluster });
+  for (const value of [1, 2]) await putOne(first, value);
+  for (const id of ['a', 'b']) await first.send('PUT', '/api/v1/dags/old', chain(id));
+  await rename(first, 'dags/old', 'd');
+  for (const path of ['dags/d', 'functions/one']) await first.send('DELETE', `/api/v1/${path}`);
+  await using server = await makeTestApp({
+    cluster: await startTestCluster({ restarts: cluster }),
+  });
+  expect((await get(server, 'deleted')).deleted).toMatchObject([
+    { kind: 'dag', name: 'd', version: 2 },
+    { kind: 'function', name: 'one', version: 2 },
+  ]);
+  expect((await get(server, 'dags/old/versions')).versions).toHaveLength(2);
+  for (const path of ['functions/one', 'dags/d']) {
+    expect(await get(server, `${path}/versions`)).toMatchObject({
+      deleted: true,
+      versions: [{ version: 2 }, { version: 1 }],
+    });
+    const put = await server.send(
+      'PUT',
+      `/api/v1/${path}`,
+      await get(server, `${path}/versions/1`),
+    );
+    expect([put.statusCode, put.json().version]).toEqual([201, 3]);
+    const { deleted, versions } = await get(server, `${path}/versions`);
+    expect([deleted, versions.length]).toEqual([undefined, 3]);
+  }
+  expect((await get(server, await run(server, 'dags/d'))).result).toBe(1);
+  expect((await get(server, 'deleted')).deleted).toEqual([]);
+  expect((await get(server, 'dags/never/versions')).type).toBe('dag-not-found');
+});
+
+test('a new DAG under the name of a deleted one has its own versions, and hides none', async () => {
+  await using server = await makeTestApp();
+  await putOne(server);
+  await server.send('PUT', '/api/v1/dags/d', chain('lost'));
+  expect((await get(server, 'deleted')).deleted).toEqual([]);
+  await server.send('DELETE', '/api/v1/dags/d');
+  await server.send('PUT', '/api/v1/dags/d', { ...chain('new'), etag: '1-other' });
+  expect((await get(server, 'dags/d/versions')).versions).toHaveLength(1);
+  const [{ id }] = (await get(server, 'deleted')).deleted;
+  expect(await get(server, `dags/d/versions/1?deleted=${id}`)).toMatchObject(chain('lost'));
+});

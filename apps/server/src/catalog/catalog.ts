@@ -5,6 +5,7 @@
  */
 import {
   type Dag,
+  describeDagProblem,
   fail,
   type Failure,
   type FunctionDefinition,
@@ -12,6 +13,7 @@ import {
   type Precondition,
   type Result,
   succeed,
+  validateDag,
   versionConflict,
 } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
@@ -34,6 +36,7 @@ import {
   type InvocationTarget,
   makeProgram,
   type Program,
+  type VersionReference,
 } from './program.ts';
 
 const RENAME_KEY = 'rename';
@@ -63,6 +66,11 @@ export const invalidName = (name: string): Failure => ({
 
 export interface Saved<T> extends Registration {
   readonly definition: T;
+}
+
+interface SaveOptions {
+  /** The tag of the version that is sent back. If that is of a deleted definition, this one continues it. */
+  readonly restores?: string | undefined;
 }
 
 export class Catalog {
@@ -111,24 +119,31 @@ export class Catalog {
     return kind === 'dag' ? this.dags : this.functions;
   }
 
-  readonly putDag = (draft: DagDraft, precondition?: Precondition): Promise<Result<Saved<Dag>>> =>
-    this.#change(() => {
+  readonly putDag = (
+    draft: DagDraft,
+    precondition?: Precondition,
+    { restores }: SaveOptions = {},
+  ): Promise<Result<Saved<Dag>>> =>
+    this.#change(async () => {
       const functionIds = draft.nodes.map(
         (node) => this.functions.named(node.function)?.id ?? node.function,
       );
-      const stamp = this.#stampAfter(this.dags.named(draft.name));
+      const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
+      // The scheduler does not check a DAG that brings its version, and a function may just have gone.
+      const [problem] = stamp.version === 0 ? [] : validateDag(draft, this.functions.named);
+      if (problem !== undefined) return fail({ ...problem, detail: describeDagProblem(problem) });
       return this.#put(this.dags, { ...draft, functionIds, ...stamp }, precondition);
     });
 
   readonly putFunction = (
     draft: FunctionDraft,
     precondition?: Precondition,
-    { keepsLimits = false } = {},
+    { restores, keepsLimits = false }: SaveOptions & { readonly keepsLimits?: boolean } = {},
   ): Promise<Result<Saved<FunctionDefinition>>> =>
-    this.#change(() => {
-      const before = this.functions.named(draft.name);
-      const next = keepsLimits ? withLimitsOf(before, draft) : draft;
-      return this.#put(this.functions, { ...next, ...this.#stampAfter(before) }, precondition);
+    this.#change(async () => {
+      const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
+      const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
+      return this.#put(this.functions, { ...next, ...stamp }, precondition);
     });
 
   /** Checks a precondition against the definition that has this name now; `undefined` if it holds. */
@@ -208,6 +223,15 @@ export class Catalog {
     return { ...dag, nodes };
   }
 
+  /** How many versions after this one changed something; 0 if the definition has been deleted. */
+  async changesSince(kind: DefinitionKind, reference: VersionReference): Promise<number> {
+    const count = <T extends Definition>(definitions: Definitions<T>) => {
+      const newest = definitions.newest(reference);
+      return newest === undefined ? 0 : definitions.changes.since(reference.version, newest);
+    };
+    return kind === 'dag' ? count(this.dags) : count(this.functions);
+  }
+
   /** The versions that run if the target is invoked now. */
   readonly programOf = (target: InvocationTarget): Program => {
     if (target.kind === 'dag') return this.#programOf('dag', target.dag);
@@ -261,6 +285,20 @@ export class Catalog {
       version: 0,
       savedAtMs: Math.max(this.#nowMs(), before?.savedAtMs ?? 0),
     };
+  }
+
+  async #stampOfSave<T extends Definition>(
+    definitions: Definitions<T>,
+    name: string,
+    restores: string | undefined,
+  ): Promise<Pick<Definition, 'id' | 'version' | 'savedAtMs'>> {
+    const before = definitions.named(name);
+    const stamp = this.#stampAfter(before);
+    if (before !== undefined || restores === undefined) return stamp;
+    const deleted = await definitions.deletedWith(name, restores);
+    return deleted === undefined
+      ? stamp
+      : { ...stamp, id: deleted.id, version: deleted.version + 1 };
   }
 
   /** Estimates the bytes that a rename writes. They are reserved first, so that it does not fail half way. */

@@ -22,6 +22,8 @@ import {
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import { describeDamage } from '../data/open-stores.ts';
+import { TimeSlice } from '../http/time-slice.ts';
+import { ChangeCounter } from './equal-versions.ts';
 import type { DefinitionKind, VersionReference } from './program.ts';
 
 export type Definition = Dag | FunctionDefinition;
@@ -41,6 +43,9 @@ export const referenceTo = (definition: Definition): VersionReference => ({
   name: definition.name,
   version: definition.version,
 });
+
+/** The last version of a deleted definition. */
+export type Deleted = VersionReference & Pick<Definition, 'savedAtMs'>;
 
 export interface Registration {
   readonly version: number;
@@ -64,6 +69,7 @@ const TRIMMED_SHARE = 0.75;
 
 export class Definitions<T extends Definition> {
   readonly kind: DefinitionKind;
+  readonly changes = new ChangeCounter<T>((newest, below) => this.versionsBelow(newest, below));
   readonly #registry: RegistryAccess<T>;
   readonly #store: Store;
   readonly #cluster: Cluster;
@@ -72,6 +78,8 @@ export class Definitions<T extends Definition> {
   readonly #aliases = new Map<string, string>();
   /** At least the size of the archived versions. Unknown until the archive is first trimmed. */
   #archivedBytes = Infinity;
+  /** The newest archived version of each id. Read when first asked for, and again after a delete. */
+  #lastArchived: Promise<readonly Deleted[]> | undefined;
 
   constructor(kind: DefinitionKind, registry: RegistryAccess<T>, cluster: Cluster) {
     this.kind = kind;
@@ -140,6 +148,35 @@ export class Definitions<T extends Definition> {
     }
   }
 
+  /** The deleted definitions that the archive still has, the last saved first. */
+  async deleted(): Promise<readonly Deleted[]> {
+    this.#lastArchived ??= this.#readLastArchived().catch((error: unknown) => {
+      this.#lastArchived = undefined;
+      throw error;
+    });
+    const archived = await this.#lastArchived;
+    const live = new Set(this.all().map(idOf));
+    return archived.filter(({ id }) => !live.has(id));
+  }
+
+  /** The last version of the deleted definition with this id; without one, of the last that had this name. */
+  async findDeleted(name: string, id?: string): Promise<T | undefined> {
+    const deleted = await this.deleted();
+    const meant = id ?? this.#aliases.get(name) ?? deleted.find((one) => one.name === name)?.id;
+    const last = deleted.find((one) => one.id === meant);
+    return last && this.version(last);
+  }
+
+  /** The deleted definition of this name that has a version with this tag. */
+  async deletedWith(name: string, etag: string): Promise<Deleted | undefined> {
+    const version = Number(/^\d+/u.exec(etag)?.[0]);
+    for (const last of await this.deleted()) {
+      const old = last.name === name ? await this.version({ ...last, version }) : undefined;
+      if (old !== undefined && etagOfDefinition(old) === etag) return last;
+    }
+    return undefined;
+  }
+
   /** Archives the previous version first, so that a crash loses no version. */
   async put(definition: T): Promise<Result<Registration>> {
     const { name } = definition;
@@ -153,7 +190,7 @@ export class Definitions<T extends Definition> {
     return succeed({ version, created });
   }
 
-  /** Archived versions stay, because past runs refer to them. */
+  /** Archived versions stay: past runs refer to them, and they can be restored. */
   async remove(name: string): Promise<Result<undefined>> {
     if (this.named(name) === undefined && this.damageOf(name) !== undefined) {
       await dropDamagedRecords(this.#cluster, [this.#registryKey(name)]);
@@ -161,6 +198,7 @@ export class Definitions<T extends Definition> {
     }
     await this.archive(this.named(name));
     const { failure } = await this.#cluster.gateway.register({ type: `delete-${this.kind}`, name });
+    this.#lastArchived = undefined;
     return failure === undefined ? succeed(undefined) : fail(failure);
   }
 
@@ -209,6 +247,23 @@ export class Definitions<T extends Definition> {
     }
     if (dropped.length > 0) await this.#store.remove(dropped);
     this.#archivedBytes = keptBytes;
+    this.#lastArchived = undefined;
+  }
+
+  /** Reads one version of each id, which is its newest, and skips the others. */
+  async #readLastArchived(): Promise<readonly Deleted[]> {
+    const range = { prefix: `version/${this.kind}/`, limit: 1 };
+    const slice = new TimeSlice();
+    const found: Deleted[] = [];
+    let [entry] = await this.#store.scan(range);
+    while (entry !== undefined) {
+      if (slice.isOver) await slice.renew();
+      const last = this.#codec.decode(entry.bytes);
+      found.push({ ...referenceTo(last), savedAtMs: last.savedAtMs });
+      // The tilde sorts after every digit.
+      [entry] = await this.#store.scan({ ...range, after: `${this.#versionPrefix(idOf(last))}~` });
+    }
+    return found.toSorted((a, b) => (b.savedAtMs ?? 0) - (a.savedAtMs ?? 0));
   }
 
   #registryKey(name: string): string {

@@ -29,11 +29,11 @@ export function headOf(catalog: Catalog, { id, program, status, consistency }: R
   };
 }
 
-function sinceThen(catalog: Catalog, program: Program): object {
+async function sinceThen(catalog: Catalog, program: Program): Promise<object> {
   const newest = catalog.of(program.kind).newest(program);
   if (newest === undefined) return { behind: 0, deleted: true };
   return {
-    behind: program.version === 0 ? 0 : Math.max(0, newest.version - program.version),
+    behind: await catalog.changesSince(program.kind, program),
     ranAs: newest.name === program.name ? undefined : program.name,
   };
 }
@@ -42,16 +42,16 @@ function sinceThen(catalog: Catalog, program: Program): object {
  * A run's status as JSON text in pieces.
  * @param lengthMax arguments and results with more characters are shown as a preview
  */
-export function statusText(
+export async function statusText(
   catalog: Catalog,
   run: RunRecord,
   lengthMax = Infinity,
   marks?: RunMarks,
-): readonly string[] {
+): Promise<readonly string[]> {
   const hasEnded = run.status !== 'running';
   const head = JSON.stringify({
     ...headOf(catalog, run),
-    ...sinceThen(catalog, run.program),
+    ...(await sinceThen(catalog, run.program)),
     startedAt: new Date(run.startedAtMs).toISOString(),
     durationMs: hasEnded ? run.durationUs / 1_000 : undefined,
     attempts: run.attempts,

@@ -21,6 +21,7 @@ import { problemFor } from '../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
 import { draftOf } from '../catalog/drafts.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
+import { versionRoutes } from './versions.ts';
 
 const tag = 'DAGs';
 const path = '/api/v1/dags/{name}';
@@ -97,7 +98,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       }
       const refused = refuseDag(validateDag(draft, catalog.functions.named));
       if (refused !== undefined) return refused;
-      const saved = await catalog.putDag(draft, precondition);
+      const saved = await catalog.putDag(draft, precondition, { restores: body.etag });
       if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
       return tagged(saved.value.created ? 201 : 200, dagDetailOf(saved.value.definition));
     },
@@ -127,5 +128,6 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
         jsonWithList(200, {}, 'dags', await mapInSlices(catalog.dags.all(), dagDetailOf)),
     }),
     ...definitionRoutes(context, resource),
+    ...versionRoutes(context, resource),
   ];
 }

@@ -1,21 +1,14 @@
 /**
- * The routes that DAGs and functions have in common: reading, deleting, renaming, and their versions.
+ * The routes that DAGs and functions have in common: reading, deleting and renaming.
  */
-import { renameBody, versionList, type VersionList } from '@stormglass/contract';
+import { renameBody } from '@stormglass/contract';
 import type { Failure, Precondition } from '@stormglass/core';
 import type * as z from 'zod';
 import { notFound, NOUNS } from '../catalog/catalog.ts';
-import { idOf, referenceTo, type Definition, type Definitions } from '../catalog/definitions.ts';
-import { json, NO_CONTENT, refuse, refuseFailure, type HttpAnswer } from '../http/answer.ts';
-import {
-  bodyEndpoint,
-  endpoint,
-  queryEndpoint,
-  type Endpoint,
-  type EndpointInput,
-} from '../http/endpoint.ts';
+import type { Definition, Definitions } from '../catalog/definitions.ts';
+import { NO_CONTENT, refuseFailure, type HttpAnswer } from '../http/answer.ts';
+import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import { etagHeader } from '../http/entity-tags.ts';
-import { pageQuery } from '../http/page-query.ts';
 import {
   conflictAnswer,
   NOT_MODIFIED,
@@ -23,7 +16,6 @@ import {
   preconditionOf,
   revalidationHeader,
 } from '../http/preconditions.ts';
-import { problemFor, shown } from '../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
 
 export interface Resource<T extends Definition> {
@@ -101,6 +93,7 @@ export function definitionRoutes<T extends Definition>(
       path,
       tag,
       summary: kind === 'dag' ? 'Delete a DAG' : 'Delete a function that no DAG uses',
+      description: 'Its versions stay, and can be restored.',
       headers: preconditionHeaders,
       answers: { 204: { description: 'Deleted.' } },
       problems: [
@@ -132,67 +125,6 @@ export function definitionRoutes<T extends Definition>(
           ? read(resource, name)
           : refuseWrite(resource, input, from, renamed.failure);
       },
-    }),
-    ...versionRoutes(context, resource),
-  ];
-}
-
-function versionRoutes<T extends Definition>(
-  { history }: ServerContext,
-  { definitions, path, tag, schema, detailOf }: Resource<T>,
-): readonly Endpoint[] {
-  const { kind } = definitions;
-  const withNewest = (
-    name: string,
-    then: (newest: T) => Promise<HttpAnswer>,
-  ): HttpAnswer | Promise<HttpAnswer> => {
-    const newest = definitions.find(name);
-    return newest === undefined
-      ? refuseFailure(definitions.damageOf(name) ?? notFound(kind, name))
-      : then(newest);
-  };
-  return [
-    queryEndpoint({
-      method: 'GET',
-      path: `${path}/versions`,
-      tag,
-      summary: `The versions of a ${NOUNS[kind]}, newest first`,
-      query: pageQuery,
-      answers: { 200: { description: 'One page.', schema: versionList } },
-      problems: [`${kind}-not-found`],
-      handle: ({ param }, { cursor = Infinity, limit }) =>
-        withNewest(param('name'), async (newest) => {
-          const counts = await history.reader()?.runCounts(kind, idOf(newest));
-          const versions: VersionList['versions'] = [];
-          for await (const { version, savedAtMs } of definitions.versionsBelow(newest, cursor)) {
-            if (versions.length === limit)
-              return json(200, { versions, cursor: String(version + 1) });
-            const savedAt = savedAtMs === undefined ? undefined : new Date(savedAtMs).toISOString();
-            versions.push({ version, savedAt, runs: counts?.get(version) ?? 0 });
-          }
-          return json(200, { versions });
-        }),
-    }),
-    endpoint({
-      method: 'GET',
-      path: `${path}/versions/{version}`,
-      tag,
-      summary: `A ${NOUNS[kind]} as it was; PUT it to restore it`,
-      answers: { 200: { description: 'That version.', schema } },
-      problems: [`${kind}-not-found`, 'version-not-found'],
-      handle: ({ param }) =>
-        withNewest(param('name'), async (newest) => {
-          const { name } = newest;
-          const old = await definitions.version({
-            ...referenceTo(newest),
-            version: Number(param('version')),
-          });
-          if (old !== undefined) return json(200, detailOf({ ...old, name }));
-          const detail =
-            `${name} has no version ${shown(param('version'))}; ` +
-            `its newest is ${newest.version}.`;
-          return refuse(problemFor('version-not-found', detail, { [kind]: name }));
-        }),
     }),
   ];
 }

@@ -19,6 +19,7 @@ import { parseQuery } from '../http/parse-query.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
+import { versionRoutes } from './versions.ts';
 
 const tag = 'Functions';
 const path = '/api/v1/functions/{name}';
@@ -75,7 +76,7 @@ function putFunction(
       'version-conflict',
       'unavailable',
     ],
-    handle: async (input, { source, language, timeoutMs, memoryMb }) => {
+    handle: async (input, { source, language, timeoutMs, memoryMb, etag }) => {
       const parsed = parseQuery(putQuery, input.rawQuery);
       if (!parsed.ok) return refuse(parsed.problem);
       const { name, precondition } = targetOfPut(resource, input);
@@ -106,7 +107,7 @@ function putFunction(
           breaks,
         });
       }
-      const saved = await catalog.putFunction(draft, precondition, { keepsLimits });
+      const saved = await catalog.putFunction(draft, precondition, { keepsLimits, restores: etag });
       if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
       const answer = { ...summaryOf(saved.value.definition), breaks };
       return tagged(saved.value.created ? 201 : 200, answer);
@@ -136,5 +137,6 @@ export function functionRoutes(context: ServerContext): readonly Endpoint[] {
       handle: () => json(200, { functions: catalog.functions.all().map(summaryOf) }),
     }),
     ...definitionRoutes(context, resource),
+    ...versionRoutes(context, resource),
   ];
 }

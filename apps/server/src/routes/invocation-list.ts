@@ -128,8 +128,10 @@ export function invocationListRoute({ catalog, history, runs }: ServerContext): 
         extras.includes('total') ? runs.count(filter) : undefined,
       ]);
       const marks = extras.includes('marks') ? await runs.marksOf(page.runs) : undefined;
-      const texts = page.runs.map((run, at) =>
-        statusText(catalog, run, LISTED_LENGTH_MAX, marks?.[at]).join(''),
+      const texts = await Promise.all(
+        page.runs.map(async (run, at) =>
+          (await statusText(catalog, run, LISTED_LENGTH_MAX, marks?.[at])).join(''),
+        ),
       );
       const next = page.reached === 0 ? undefined : String(page.reached);
       const tail = JSON.stringify({ cursor: next, total, history: status }).slice(1);

@@ -84,7 +84,9 @@ async function statusAfter(
     await Promise.race([promise, settled]);
     for (const cancel of cancels) cancel();
   }
-  return withRun(context, input, (run) => jsonText(200, statusText(context.catalog, run)));
+  return withRun(context, input, async (run) =>
+    jsonText(200, await statusText(context.catalog, run)),
+  );
 }
 
 async function graphOf(catalog: Catalog, program: Program): Promise<Pick<Dag, 'nodes' | 'edges'>> {
@@ -136,7 +138,11 @@ async function sourcesOf(
     const definition = await functions.version(reference);
     if (definition === undefined) continue;
     const newest = functions.newest(reference);
-    const current = newest && { name: newest.name, version: newest.version };
+    const current = newest && {
+      name: newest.name,
+      version: newest.version,
+      behind: await functions.changes.since(reference.version, newest),
+    };
     details.push({ ...functionDetailOf(definition), name: reference.name, current });
   }
   return { dag: dag && { ...dagDetailOf(dag), name: program.name }, functions: details };
@@ -184,7 +190,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
           if (!history.isRecording) return refuse(problemFor('invalid-request', NO_HISTORY));
           if (!pinned) await runs.pin(run.id, false);
           else if (!(await runs.pinIfRoom(run.id))) return refuseFailure(boundReached('pins'));
-          return jsonText(200, statusText(catalog, { ...run, isPinned: pinned }));
+          return jsonText(200, await statusText(catalog, { ...run, isPinned: pinned }));
         }),
     }),
     endpoint({

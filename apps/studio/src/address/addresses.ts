@@ -70,6 +70,8 @@ export function keyOfPath(path: string): Key {
   }
 }
 
+export const DELETED_ADDRESS = '/deleted';
+
 export const versionsAddress = (
   kind: 'dag' | 'function',
   name: string,

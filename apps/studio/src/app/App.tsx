@@ -49,6 +49,11 @@ const VersionsScreen = lazy(async () => {
   return { default: component };
 });
 
+const DeletedScreen = lazy(async () => {
+  const { DeletedScreen: component } = await import('../versions/DeletedScreen.tsx');
+  return { default: component };
+});
+
 const RecordedRunScreen = lazy(async () => {
   const { RecordedRunScreen: component } = await import('../past/RecordedRunScreen.tsx');
   return { default: component };
@@ -112,6 +117,11 @@ function ServerScreens() {
               if (mayChange) loadEditor().catch(() => undefined);
             }}
           />
+        </Region>
+      </Route>
+      <Route path="/deleted">
+        <Region>
+          <DeletedScreen />
         </Region>
       </Route>
       <Route path="/runs">

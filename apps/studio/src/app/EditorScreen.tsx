@@ -30,7 +30,7 @@ import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { useExampleArguments } from './example-arguments.ts';
 import { usePageTitle } from '../ui/use-page-title.ts';
 import { usePastRun } from '../past/use-past-run.ts';
-import { dagAddress, listedRunAddress } from '../address/addresses.ts';
+import { DELETED_ADDRESS, dagAddress, listedRunAddress } from '../address/addresses.ts';
 import { usePresenting } from '../page/use-presenting.ts';
 import { loadPaste } from '../canvas/interactions/PasteTarget.tsx';
 import messageStyles from '../ui/Message.module.css';
@@ -116,7 +116,7 @@ function NotOpen({ name, phase }: NotOpenProps) {
       </h2>
       <p className={messageStyles['text']}>
         {isMissing
-          ? 'It may have been deleted. You can start an empty one under this name.'
+          ? 'If it was deleted, you can restore it. Or start an empty one under this name.'
           : phase.problem.detail}
       </p>
       <span className={messageStyles['actions']}>
@@ -134,6 +134,11 @@ function NotOpen({ name, phase }: NotOpenProps) {
           <Button variant="primary" onPress={() => void openDocument(backend, name, placeNodes)}>
             Retry
           </Button>
+        )}
+        {isMissing && (
+          <Link href={DELETED_ADDRESS} className={messageStyles['link'] ?? ''}>
+            Deleted DAGs
+          </Link>
         )}
         <Link href="/" className={messageStyles['link'] ?? ''}>
           All DAGs

@@ -13,7 +13,7 @@ import { Notice } from '../ui/Notice.tsx';
 import { Shortcut } from '../ui/Shortcut.tsx';
 import { createDocument } from '../document/open-document.ts';
 import { storedNames } from '../document/stored-document.ts';
-import { dagAddress } from '../address/addresses.ts';
+import { dagAddress, DELETED_ADDRESS } from '../address/addresses.ts';
 import { DagList } from './DagList.tsx';
 import { ExampleCards } from './ExampleCards.tsx';
 import { TopBar } from '../page/TopBar.tsx';
@@ -126,6 +126,11 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
             {foreignTitle === undefined ? 'Your DAGs' : `DAGs in ${foreignTitle}`}
           </h2>
           <DagList dags={dags} localNames={storedNames()} onChanged={load} />
+          {mayChange && (
+            <p className={styles['hint']}>
+              <Link href={DELETED_ADDRESS}>Restore a deleted DAG or function</Link>
+            </p>
+          )}
         </section>
       </main>
     </div>

@@ -40,7 +40,10 @@ export function DeleteFunction({ summary, onClose }: DeleteFunctionProps) {
       perform={remove}
       onClose={onClose}
     >
-      <p>Its source is deleted from the server. This cannot be undone.</p>
+      <p>
+        It can no longer be run. Its saved versions stay, for everybody who may read this space: you
+        can restore it from the start page, below the DAGs.
+      </p>
     </GuardedDialog>
   );
 }

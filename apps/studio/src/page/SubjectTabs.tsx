@@ -22,11 +22,12 @@ interface SubjectTabsProps {
   readonly invocation?: string | undefined;
   /** A function is edited beside a DAG: the one from which the page was opened. */
   readonly editedIn?: string | undefined;
-  /** Why the server has no versions of the subject. */
+  /** Why the server does not have the subject. */
   readonly absence?: 'unsaved' | 'deleted' | undefined;
 }
 
-function tabsOf({ subject, invocation, editedIn, absence }: SubjectTabsProps, mayChange: boolean) {
+function tabsOf(props: SubjectTabsProps, mayChange: boolean) {
+  const { subject, current, invocation, editedIn, absence } = props;
   const { kind, name } = subject;
   const run = invocation === undefined ? undefined : { [kind]: name, invocation };
   const dag = kind === 'dag' ? name : editedIn;
@@ -34,15 +35,24 @@ function tabsOf({ subject, invocation, editedIn, absence }: SubjectTabsProps, ma
   const edit = run ? listedRunAddress(run) : dag && dagAddress(dag);
   const editTitle = dag === undefined ? 'Run' : mayChange ? 'Edit' : 'View';
   return [
-    ...(edit === undefined ? [] : [{ id: 'Edit', title: editTitle, href: edit }]),
+    ...(edit === undefined
+      ? []
+      : [{ id: 'Edit', title: editTitle, href: run || absence !== 'deleted' ? edit : undefined }]),
     { id: 'Step', title: 'Step', href: run || absence === undefined ? step : undefined },
-    { id: 'Versions', title: 'Versions', href: absence ? undefined : versionsAddress(kind, name) },
+    {
+      id: 'Versions',
+      title: 'Versions',
+      href: absence && current !== 'Versions' ? undefined : versionsAddress(kind, name),
+    },
   ];
 }
 
 export function SubjectTabs(props: SubjectTabsProps) {
   const { subject, current, absence } = props;
-  const hint = absence === 'deleted' ? `${subject.name} has been deleted` : 'Save the DAG first';
+  const hint =
+    absence === 'deleted'
+      ? `${subject.name} has been deleted. It can be restored from the start page`
+      : 'Save the DAG first';
   return (
     <nav aria-label="Places" className={barTabs}>
       {tabsOf(props, useMayChange()).map(({ id, title, href }) =>

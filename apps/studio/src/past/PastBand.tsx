@@ -13,7 +13,7 @@ import { shownStatus, useRun } from '../backend/run-store.ts';
 import { PinButton } from '../runs/PinButton.tsx';
 import { timeText } from '../text/time-text.ts';
 import { RunChanges } from './RunChanges.tsx';
-import { type PastRun, versionsBehind } from './past-run.ts';
+import { type PastRun, versionsBehind } from '../backend/past-run.ts';
 import styles from './Past.module.css';
 
 const closeChanges = () => changeQuery({ changes: undefined });

@@ -4,7 +4,7 @@ import { TopBar } from '../page/TopBar.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
 import { subjectOf } from '../address/addresses.ts';
 import { PastBand } from './PastBand.tsx';
-import type { PastRun } from './past-run.ts';
+import type { PastRun } from '../backend/past-run.ts';
 import { ReadOnlyWorkspace } from './ReadOnlyWorkspace.tsx';
 
 export function PastRunScreen({ run }: { readonly run: PastRun }) {

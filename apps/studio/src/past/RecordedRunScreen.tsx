@@ -5,7 +5,7 @@ import { useRequest } from '../backend/queries.ts';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
 import { PastRunScreen } from './PastRunScreen.tsx';
-import { loadPastRun } from './past-run.ts';
+import { loadPastRun } from '../backend/past-run.ts';
 
 export function RecordedRunScreen({ invocation }: { readonly invocation: InvocationId }) {
   const backend = useBackend();

@@ -11,7 +11,7 @@ import { GraphDiff } from '../versions/GraphDiff.tsx';
 import { TextDiff } from '../diff/TextDiff.tsx';
 import { dagChangesOf, dagText } from '../diff/dag-changes.ts';
 import { versionsAddress } from '../address/addresses.ts';
-import type { PastRun } from './past-run.ts';
+import { functionBehind, type PastRun } from '../backend/past-run.ts';
 import page from '../page/Page.module.css';
 
 interface HeadingProps {
@@ -83,7 +83,9 @@ function OfFunction({
 }
 
 export function RunChanges({ run: { record, program } }: { readonly run: PastRun }) {
-  const edited = program.functions.filter(({ version, current }) => current?.version !== version);
+  const edited = program.functions.filter(
+    (ran) => ran.current === undefined || functionBehind(ran) > 0,
+  );
   return (
     <div className={page['stack']}>
       {program.dag !== undefined && record.dag !== undefined && record.deleted !== true && (

@@ -11,7 +11,7 @@ import { documentStore } from '../document/document-store.ts';
 import { hasDraft, openDocument } from '../document/open-document.ts';
 import { functionStoreOf, loadFunctions } from '../document/function-store.ts';
 import { isOwnRun } from '../run/form/own-run.ts';
-import { loadPastRun, type PastRun, versionsBehind } from './past-run.ts';
+import { loadPastRun, type PastRun, versionsBehind } from '../backend/past-run.ts';
 
 function differsFromEditor(backend: Backend, run: PastRun): boolean {
   const { record, program } = run;

@@ -1,5 +1,5 @@
 /** Asks before an old version is saved as the newest, and again if that would break DAGs. */
-import type { Seen } from '@stormglass/client';
+import type { OfDeleted, Seen } from '@stormglass/client';
 import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { reloadQueries } from '../backend/queries.ts';
@@ -8,26 +8,29 @@ import { GuardedDialog } from '../saving/GuardedDialog.tsx';
 import type { Side } from '../diff/SideBySide.tsx';
 import type { Definition, Versioned } from './versioned.ts';
 
-interface RestoreVersionProps<T> {
+interface RestoreVersionProps<T> extends OfDeleted {
   readonly of: Versioned<T>;
-  readonly current: T;
+  readonly name: string;
+  /** `undefined` where nothing has the name. */
+  readonly current: T | undefined;
   readonly version: number;
   readonly onClose: () => void;
 }
 
 export function RestoreVersion<T extends Definition>({
   of,
+  name,
+  deleted,
   current,
   version,
   onClose,
 }: RestoreVersionProps<T>) {
   const backend = useBackend();
-  const { name } = current;
   const [mine, setMine] = useState<Side>();
   const [warnedOf, setWarnedOf] = useState<readonly string[]>([]);
 
   async function restore(seen: Seen) {
-    const old = await of.get(backend, name, version);
+    const old = await of.get(backend, name, version, { deleted });
     if (!old.ok) return old;
     setMine({ title: `Version ${version}`, text: of.textOf(old.value) });
     const preview = await of.preview?.(backend, name, old.value);
@@ -38,8 +41,8 @@ export function RestoreVersion<T extends Definition>({
       return `Version ${version} has other parameters, which breaks ${breaks.join(', ')}. Restore it all the same?`;
     }
     const response = await of.restore(backend, name, old.value, seen);
+    if (response.ok) changeQuery({ from: undefined, to: undefined, deleted: undefined });
     await reloadQueries(backend);
-    if (response.ok) changeQuery({ from: undefined, to: undefined });
     return response;
   }
 
@@ -54,7 +57,16 @@ export function RestoreVersion<T extends Definition>({
       perform={restore}
       onClose={onClose}
     >
-      <p>It is saved as a new version; the others, and your unsaved changes, stay. {of.caution}</p>
+      {current === undefined ? (
+        <p>It comes back with its versions and runs. {of.cautionIfDeleted}</p>
+      ) : (
+        <p>
+          {deleted === undefined
+            ? 'It is saved as a new version; the others, and your unsaved changes, stay.'
+            : `The name has been taken since: this becomes the newest version of today’s ${name}.`}{' '}
+          {of.caution}
+        </p>
+      )}
     </GuardedDialog>
   );
 }

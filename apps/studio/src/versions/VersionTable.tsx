@@ -13,11 +13,18 @@ import styles from './Versions.module.css';
 interface VersionTableProps {
   readonly versions: VersionList['versions'];
   readonly compared: Readonly<Record<'from' | 'to', number>>;
-  readonly runsOf: (version: number) => string | undefined;
+  /** A deleted DAG or function has no current version. */
+  readonly isDeleted: boolean;
+  /** @param versions with commas between them */
+  readonly runsOf: (versions: string) => string | undefined;
   readonly onRestore: (version: number) => void;
 }
 
-export function VersionTable({ versions, compared, runsOf, onRestore }: VersionTableProps) {
+/** More equal versions than these would make the address of their runs too long. */
+const LINKED_VERSIONS_MAX = 500;
+
+export function VersionTable(props: VersionTableProps) {
+  const { versions, compared, isDeleted, runsOf, onRestore } = props;
   const backend = useBackend();
   const mayChange = useMayChange();
   return (
@@ -34,8 +41,12 @@ export function VersionTable({ versions, compared, runsOf, onRestore }: VersionT
           </tr>
         </thead>
         <tbody>
-          {versions.map(({ version, savedAt, runs }, index) => {
-            const href = runs === 0 ? undefined : runsOf(version);
+          {versions.map(({ version, firstVersion = version, savedAt, runs }, index) => {
+            const length = version - firstVersion + 1;
+            const href =
+              runs === 0 || length > LINKED_VERSIONS_MAX
+                ? undefined
+                : runsOf(Array.from({ length }, (_, at) => firstVersion + at).join(','));
             return (
               <tr key={version}>
                 {(['from', 'to'] as const).map((side) => (
@@ -44,14 +55,15 @@ export function VersionTable({ versions, compared, runsOf, onRestore }: VersionT
                       type="radio"
                       name={side}
                       aria-label={`Compare ${side} version ${version}`}
-                      checked={compared[side] === version}
+                      checked={firstVersion <= compared[side] && compared[side] <= version}
                       onChange={() => changeQuery({ ...compared, [side]: version })}
                     />
                   </td>
                 ))}
                 <td>
                   <p>
-                    <strong>v{version}</strong> ·{' '}
+                    <strong>{length === 1 ? `v${version}` : `v${firstVersion}–${version}`}</strong>{' '}
+                    ·{' '}
                     {href === undefined ? (
                       countText(runs, 'run')
                     ) : (
@@ -61,9 +73,10 @@ export function VersionTable({ versions, compared, runsOf, onRestore }: VersionT
                   <p className={page['quiet']}>
                     {savedAt !== undefined && timeText(savedAt, nowOf(backend))}
                   </p>
+                  {length > 1 && <p className={page['quiet']}>all the same</p>}
                 </td>
                 <td>
-                  {index === 0 ? (
+                  {index === 0 && !isDeleted ? (
                     <span className={page['badge']}>current</span>
                   ) : (
                     mayChange && (

@@ -1,4 +1,5 @@
 /** The versions of a DAG or function: list, compare any two, restore. */
+import type { OfDeleted } from '@stormglass/client';
 import { useState } from 'react';
 import { Redirect } from 'wouter';
 import { useBackend } from '../backend/backend.ts';
@@ -7,6 +8,7 @@ import { ListEnd } from '../page/ListEnd.tsx';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
 import { SubjectTabs, ToLab } from '../page/SubjectTabs.tsx';
+import { Notice } from '../ui/Notice.tsx';
 import { useAddressQuery } from '../address/use-address-query.ts';
 import { runsAddress, versionsAddress } from '../address/addresses.ts';
 import { VersionTable } from './VersionTable.tsx';
@@ -23,12 +25,17 @@ interface VersionsProps<T> {
 function Comparison<T>({
   of,
   name,
+  deleted,
   from,
   to,
-}: VersionsProps<T> & Readonly<Record<'from' | 'to', number>>) {
+}: VersionsProps<T> & OfDeleted & Readonly<Record<'from' | 'to', number>>) {
   const backend = useBackend();
-  const before = useRequest([of.kind, name, from], () => of.get(backend, name, from));
-  const after = useRequest([of.kind, name, to], () => of.get(backend, name, to));
+  const before = useRequest([of.kind, name, deleted, from], () =>
+    of.get(backend, name, from, { deleted }),
+  );
+  const after = useRequest([of.kind, name, deleted, to], () =>
+    of.get(backend, name, to, { deleted }),
+  );
   return (
     <section className={page['stack']} aria-label="Changes">
       <h2 className={page['title']}>
@@ -46,14 +53,16 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
   const backend = useBackend();
   const query = useAddressQuery();
   const [restoring, setRestoring] = useState<number>();
-  const current = useRequest([of.kind, name], () => of.current(backend, name)).value;
-  const { pages, paging } = usePages([of.kind, name, 'versions'], (cursor) =>
-    of.list(backend, name, { cursor }),
+  const { deleted } = query;
+  const { value: current, problem } = useRequest([of.kind, name], () => of.current(backend, name));
+  const { pages, paging } = usePages([of.kind, name, deleted, 'versions'], (cursor) =>
+    of.list(backend, name, { cursor, deleted }),
   );
-  if (current !== undefined && current.name !== name)
+  if (current !== undefined && current.name !== name && deleted === undefined)
     return <Redirect replace to={versionsAddress(of.kind, current.name, query)} />;
 
   const versions = pages.flatMap((one) => one.versions);
+  const isDeleted = pages[0]?.deleted === true;
   const to = Number(query['to']) || (versions[0]?.version ?? 1);
   const from =
     Number(query['from']) || (versions.find(({ version }) => version < to)?.version ?? to);
@@ -69,10 +78,21 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
       section="DAGs"
       subject={name}
       tabs={
-        <SubjectTabs subject={{ kind: of.kind, name }} current="Versions" editedIn={query['dag']} />
+        <SubjectTabs
+          subject={{ kind: of.kind, name }}
+          current="Versions"
+          editedIn={query['dag']}
+          absence={isDeleted ? 'deleted' : undefined}
+        />
       }
-      actions={of.kind === 'dag' && <ToLab dag={name} />}
+      actions={of.kind === 'dag' && !isDeleted && <ToLab dag={name} />}
     >
+      {isDeleted && (
+        <Notice tone="warning">
+          This {of.kind === 'dag' ? 'DAG' : 'function'} has been deleted. Restoring one of its
+          versions brings it back.
+        </Notice>
+      )}
       {versions.length === 0 ? (
         end
       ) : (
@@ -82,21 +102,26 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
             <VersionTable
               versions={versions}
               compared={{ from, to }}
+              isDeleted={isDeleted}
               onRestore={setRestoring}
               // No link for a function: its count includes DAG runs, which cannot be filtered by function.
               runsOf={(version) =>
-                of.kind === 'dag' ? runsAddress({ dag: name, version }) : undefined
+                of.kind === 'dag' && (!isDeleted || current === undefined)
+                  ? runsAddress({ dag: name, version })
+                  : undefined
               }
             />
             {end}
           </div>
-          <Comparison of={of} name={name} from={from} to={to} />
+          <Comparison of={of} name={name} deleted={deleted} from={from} to={to} />
         </div>
       )}
-      {restoring !== undefined && current !== undefined && (
+      {restoring !== undefined && (current !== undefined || problem?.status === 404) && (
         <RestoreVersion
           of={of}
-          current={current}
+          name={name}
+          deleted={deleted}
+          current={problem?.status === 404 || current?.name !== name ? undefined : current}
           version={restoring}
           onClose={() => setRestoring(undefined)}
         />

@@ -8,6 +8,7 @@ import {
   ifUnchanged,
   listDagVersions,
   listFunctionVersions,
+  type OfDeleted,
   type PageQuery,
   previewFunction,
   putDag,
@@ -36,9 +37,14 @@ export interface Versioned<T> {
   readonly list: (
     backend: Backend,
     name: string,
-    page: PageQuery,
+    page: PageQuery & OfDeleted,
   ) => Promise<ApiResult<VersionList>>;
-  readonly get: (backend: Backend, name: string, version: number) => Promise<ApiResult<T>>;
+  readonly get: (
+    backend: Backend,
+    name: string,
+    version: number,
+    of: OfDeleted,
+  ) => Promise<ApiResult<T>>;
   readonly restore: (
     backend: Backend,
     name: string,
@@ -55,6 +61,8 @@ export interface Versioned<T> {
   readonly textOf: (definition: T) => string;
   /** A warning shown before restoring. */
   readonly caution: string;
+  /** The same, where the DAG or function has been deleted. */
+  readonly cautionIfDeleted?: string;
   readonly Diff: ComponentType<VersionPair<T>>;
 }
 
@@ -66,6 +74,7 @@ export const versionedDag: Versioned<DagDetail> = {
   restore: (backend, name, old, seen) =>
     putDag(backend, name, old, ifUnchanged(seen)).finally(closeDocument),
   caution: 'Its functions keep today’s code: they have versions of their own.',
+  cautionIfDeleted: 'If one of its functions is deleted too, restore that first.',
   schema: dagDetail,
   textOf: dagText,
   Diff: DagDiff,

@@ -13,6 +13,7 @@ import { NodeInspector } from '../inspector/NodeInspector.tsx';
 import { commands, offeredCommands } from '../ui/commands.ts';
 import { useThrown } from '../editor/use-thrown.ts';
 import { useFunctions } from '../document/function-store.ts';
+import { useOutdatedRun } from './use-outdated-run.ts';
 import styles from './Workspace.module.css';
 
 function NodeCode({
@@ -23,7 +24,9 @@ function NodeCode({
   readonly functionName: string;
 }) {
   const version = useFunctions((state) => state.functions?.get(functionName)?.version);
-  const thrown = useThrown(node, functionName, version);
+  const ran = useOutdatedRun()?.program.functions.find(({ name }) => name === functionName);
+  const isSavedUnchanged = ran?.current?.behind === 0;
+  const thrown = useThrown(node, functionName, isSavedUnchanged ? ran.version : version);
   return <FunctionEditor key={functionName} name={functionName} thrown={thrown} />;
 }
 

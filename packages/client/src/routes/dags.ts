@@ -16,6 +16,7 @@ import {
 } from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
 import { mapResult } from '../http/results.ts';
+import type { OfDeleted } from './deleted.ts';
 
 const path = (name: string) => `/api/v1/dags/${encodeURIComponent(name)}`;
 
@@ -63,7 +64,7 @@ export const renameDag = (
 export const listDagVersions = (
   client: Client,
   name: string,
-  page: PageQuery = {},
+  page: PageQuery & OfDeleted = {},
   options?: RequestOptions,
 ): Promise<ApiResult<VersionList>> =>
   client.request('GET', `${path(name)}/versions${queryText(page)}`, {
@@ -75,6 +76,9 @@ export const getDagVersion = (
   client: Client,
   name: string,
   version: number,
-  options?: RequestOptions,
+  { deleted, ...options }: RequestOptions & OfDeleted = {},
 ): Promise<ApiResult<DagDetail>> =>
-  client.request('GET', `${path(name)}/versions/${version}`, { ...options, schema: dagDetail });
+  client.request('GET', `${path(name)}/versions/${version}${queryText({ deleted })}`, {
+    ...options,
+    schema: dagDetail,
+  });

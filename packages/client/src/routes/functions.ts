@@ -19,6 +19,7 @@ import {
 } from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
 import { mapResult } from '../http/results.ts';
+import type { OfDeleted } from './deleted.ts';
 
 const path = (name: string) => `/api/v1/functions/${encodeURIComponent(name)}`;
 
@@ -71,7 +72,7 @@ export const renameFunction = (
 export const listFunctionVersions = (
   client: Client,
   name: string,
-  page: PageQuery = {},
+  page: PageQuery & OfDeleted = {},
   options?: RequestOptions,
 ): Promise<ApiResult<VersionList>> =>
   client.request('GET', `${path(name)}/versions${queryText(page)}`, {
@@ -83,9 +84,9 @@ export const getFunctionVersion = (
   client: Client,
   name: string,
   version: number,
-  options?: RequestOptions,
+  { deleted, ...options }: RequestOptions & OfDeleted = {},
 ): Promise<ApiResult<FunctionDetail>> =>
-  client.request('GET', `${path(name)}/versions/${version}`, {
+  client.request('GET', `${path(name)}/versions/${version}${queryText({ deleted })}`, {
     ...options,
     schema: functionDetail,
   });

@@ -15,7 +15,8 @@ export const dagBody = z.strictObject({
   consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: z.number().int().min(1).max(600_000).optional(),
   layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
-  // This field and those below are ignored, so that the body of a GET can be sent back in a PUT.
+  // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
+  // the `etag` of a deleted version restores its history too.
   name: z.string().optional(),
   version: z.number().optional(),
   sources: z.array(z.string()).optional(),

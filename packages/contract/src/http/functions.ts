@@ -15,7 +15,8 @@ export const functionBody = z.strictObject({
   language: z.enum(['javascript', 'typescript']).optional(),
   timeoutMs: z.number().int().min(1).max(FUNCTION_TIMEOUT_MS_MAX).optional(),
   memoryMb: z.number().int().min(FUNCTION_MEMORY_MB_MIN).max(FUNCTION_MEMORY_MB_MAX).optional(),
-  // This field and those below are ignored, so that the body of a GET can be sent back in a PUT.
+  // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
+  // the `etag` of a deleted version restores its history too.
   name: z.string().optional(),
   version: z.number().optional(),
   parameters: z.array(z.string()).optional(),

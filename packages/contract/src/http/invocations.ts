@@ -91,7 +91,7 @@ export const invocationStatus = z.object({
   dagVersion: z.number().optional(),
   /** Keyed by the names that the functions had at the time of the run. */
   functionVersions: z.record(z.string(), z.number()).optional(),
-  /** The number of versions of the DAG, or single function, saved after the one that ran. */
+  /** The number of later versions of the DAG, or single function, that differ from the one before. */
   behind: z.number().optional(),
   /** The name at the time of the run, if it differs from the current one in `dag` or `function`. */
   ranAs: z.string().optional(),
@@ -128,7 +128,14 @@ export const invocationProgram = z.object({
   /** `current` is absent where the function has been deleted. */
   functions: z.array(
     functionDetail.extend({
-      current: z.object({ name: z.string(), version: z.number() }).optional(),
+      current: z
+        .object({
+          name: z.string(),
+          version: z.number(),
+          /** The number of versions since the run that differ from the one before. */
+          behind: z.number().optional(),
+        })
+        .optional(),
     }),
   ),
 });

@@ -6,16 +6,36 @@ import * as z from 'zod';
 export const renameBody = z.strictObject({ name: z.string() });
 
 export const versionList = z.object({
-  /** Newest first. */
+  /** Newest first. Equal versions in a row are one entry. */
   versions: z.array(
     z.object({
       version: z.number(),
+      /** The oldest of the equal versions that end with `version`; absent if there is just that one. */
+      firstVersion: z.number().optional(),
       /** ISO 8601; absent if saved by a release without version history. */
       savedAt: z.string().optional(),
-      /** The number of runs of this version in the history. */
+      /** The number of runs of these versions in the history. */
       runs: z.number(),
+    }),
+  ),
+  /** The DAG or function has been deleted. */
+  deleted: z.boolean().optional(),
+  cursor: z.string().optional(),
+});
+export type VersionList = z.infer<typeof versionList>;
+
+export const deletedList = z.object({
+  deleted: z.array(
+    z.object({
+      kind: z.enum(['dag', 'function']),
+      name: z.string(),
+      /** Tells it from others of its name: pass it as `?deleted=` when you ask for its versions. */
+      id: z.string(),
+      /** Its last version, and when that was saved (ISO 8601). */
+      version: z.number(),
+      savedAt: z.string().optional(),
     }),
   ),
   cursor: z.string().optional(),
 });
-export type VersionList = z.infer<typeof versionList>;
+export type DeletedList = z.infer<typeof deletedList>;

@@ -2,7 +2,7 @@
 import { type ApiResult, getInvocation, getProgram } from '@stormglass/client';
 import type { InvocationProgram, InvocationStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
-import type { Backend } from '../backend/backend.ts';
+import type { Backend } from './backend.ts';
 
 export interface PastRun {
   readonly record: InvocationStatus;
@@ -23,9 +23,16 @@ export async function loadPastRun(
     : program;
 }
 
-/** How many versions of the DAG and its functions have been saved since the run, in total. */
+/** How many versions of a function have changed something since it ran. */
+export const functionBehind = ({
+  version,
+  current,
+}: InvocationProgram['functions'][number]): number =>
+  current === undefined ? 0 : (current.behind ?? current.version - version);
+
+/** How many versions of the DAG and its functions have changed something since the run, in total. */
 export const versionsBehind = ({ record, program }: PastRun): number =>
   program.functions.reduce(
-    (sum, { version, current }) => sum + (current?.version ?? version) - version,
+    (sum, ran) => sum + functionBehind(ran),
     program.dag === undefined ? 0 : (record.behind ?? 0),
   );

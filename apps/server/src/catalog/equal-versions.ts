@@ -1,0 +1,110 @@
+/**
+ * Tells the versions that changed something from those that only saved the same again. It compares the
+ * archived versions, so it also holds for what earlier releases saved.
+ */
+import { hash } from 'node:crypto';
+import { TimeSlice } from '../http/time-slice.ts';
+import type { Definition } from './definitions.ts';
+
+/** The versions of a definition below a number, newest first. */
+type VersionsBelow<T> = (newest: T, below: number) => AsyncIterable<T>;
+
+const inAnyOrder = (items: Iterable<readonly unknown[]>): readonly string[] =>
+  Array.from(items, (item) => JSON.stringify(item)).toSorted();
+
+function contentOf(definition: Definition): readonly unknown[] {
+  if (!('nodes' in definition)) {
+    const { source, language, timeoutMs, memoryMb } = definition;
+    return [source, language, timeoutMs, memoryMb];
+  }
+  const { nodes, edges, layout = [], consistency, timeoutMs } = definition;
+  return [
+    inAnyOrder(nodes.map((node) => [node.id, node.function])),
+    inAnyOrder(edges.map(({ from, to, parameter }) => [from, to, parameter])),
+    inAnyOrder(Array.from(layout, ([node, { x, y }]) => [node, x, y])),
+    consistency,
+    timeoutMs,
+  ];
+}
+
+const digestOf = (definition: Definition): string =>
+  hash('sha256', JSON.stringify(contentOf(definition)));
+
+/** Consecutive versions with the same content. */
+export interface EqualVersions {
+  readonly savedAtMs: number | undefined;
+  /** Newest first. */
+  readonly versions: [number, ...number[]];
+}
+
+/** @param versions newest first; `savedAtMs` of a group is that of its newest */
+export async function* foldEqual(
+  versions: AsyncIterable<Definition>,
+): AsyncGenerator<EqualVersions> {
+  const slice = new TimeSlice();
+  let group: (EqualVersions & { readonly digest: string }) | undefined;
+  for await (const definition of versions) {
+    if (slice.isOver) await slice.renew();
+    const digest = digestOf(definition);
+    if (group?.digest === digest) group.versions.push(definition.version);
+    else {
+      if (group !== undefined) yield group;
+      group = { digest, savedAtMs: definition.savedAtMs, versions: [definition.version] };
+    }
+  }
+  if (group !== undefined) yield group;
+}
+
+/** What has been compared so far, from the newest version down. */
+interface Comparison {
+  oldest: number;
+  oldestDigest: string;
+  /** True once the archive has nothing older. */
+  isComplete: boolean;
+  /** The versions that their successor differs from. */
+  readonly replaced: number[];
+  /** Ends when the last reader has. */
+  reading: Promise<unknown>;
+}
+
+/** Counts changes. It reads the archive only as far back as it is asked, and once for each newest version. */
+export class ChangeCounter<T extends Definition> {
+  readonly #versionsBelow: VersionsBelow<T>;
+  readonly #comparisons = new WeakMap<T, Comparison>();
+
+  constructor(versionsBelow: VersionsBelow<T>) {
+    this.#versionsBelow = versionsBelow;
+  }
+
+  /** The versions after `version` that differ from the one before. A forgotten one counts as differing. */
+  async since(version: number, newest: T): Promise<number> {
+    if (version === 0 || version >= newest.version) return 0;
+    const comparison = this.#comparisons.get(newest) ?? {
+      oldest: newest.version,
+      oldestDigest: digestOf(newest),
+      isComplete: false,
+      replaced: [],
+      reading: Promise.resolve(),
+    };
+    this.#comparisons.set(newest, comparison);
+    const read = comparison.reading.then(() => this.#readDownTo(version, newest, comparison));
+    comparison.reading = read.catch(() => undefined);
+    await read;
+    const forgotten = Math.max(0, comparison.oldest - version);
+    return forgotten + comparison.replaced.filter((one) => one >= version).length;
+  }
+
+  async #readDownTo(version: number, newest: T, comparison: Comparison): Promise<void> {
+    if (comparison.isComplete || comparison.oldest <= version) return;
+    const slice = new TimeSlice();
+    for await (const older of this.#versionsBelow(newest, comparison.oldest)) {
+      if (slice.isOver) await slice.renew();
+      const digest = digestOf(older);
+      if (digest !== comparison.oldestDigest) comparison.replaced.push(older.version);
+      comparison.oldest = older.version;
+      comparison.oldestDigest = digest;
+      if (older.version <= version) return;
+    }
+    comparison.isComplete = true;
+  }
+}
