@@ -5,6 +5,8 @@ import { Field } from '../ui/Field.tsx';
 import { changeQuery } from '../address/use-address-query.ts';
 
 export const TYPING_PAUSE_MS = 200;
+/** Half-typed text is often wrong, so its error waits longer. */
+const ERROR_PAUSE_MS = 1_200;
 
 interface FilterFieldProps {
   readonly label: string;
@@ -28,10 +30,16 @@ export function FilterField({ value = '', parse, ...field }: FilterFieldProps) {
     else setTyped(undefined);
   };
   const onPause = useEffectEvent(() => apply(false));
+  const onLongPause = useEffectEvent(() => {
+    const parsed = parse(typed ?? '');
+    if (typeof parsed === 'string') setError(parsed);
+  });
   useEffect(() => {
     if (typed === undefined) return undefined;
-    const timer = setTimeout(onPause, TYPING_PAUSE_MS);
-    return () => clearTimeout(timer);
+    const timers = [setTimeout(onPause, TYPING_PAUSE_MS), setTimeout(onLongPause, ERROR_PAUSE_MS)];
+    return () => {
+      for (const timer of timers) clearTimeout(timer);
+    };
   }, [typed]);
   return (
     <Field
