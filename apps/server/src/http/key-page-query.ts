@@ -16,7 +16,7 @@ export function keyOf(cursor: string): Key | undefined {
 }
 
 export const keyPageQuery = z.object({
-  contains: z.string().max(KEY_LENGTH_MAX).toLowerCase().default(''),
+  contains: z.string().max(KEY_LENGTH_MAX).default(''),
   cursor: z
     .string()
     .refine((text) => keyOf(text) !== undefined, 'expected a cursor from an earlier page')

@@ -14,6 +14,7 @@ import {
 } from '@stormglass/contract';
 import {
   type Capsule,
+  containing,
   dependenciesOf,
   encodedBytes,
   etagOf,
@@ -174,6 +175,7 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
     problems: ['unavailable'],
     handle: async (_input, { prefix, contains, cursor, limit }) => {
       const keys: KeySummary[] = [];
+      const isSought = containing(contains);
       const untilMs = contains === '' ? Infinity : nowMs() + SEARCH_MS_MAX;
       let after = cursor === undefined ? undefined : keyOf(cursor);
       do {
@@ -182,7 +184,7 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
           after,
           limit: contains === '' ? limit - keys.length : KEY_PAGE_SIZE_MAX,
         });
-        const matching = entries.filter(([key]) => key.toLowerCase().includes(contains));
+        const matching = entries.filter(([key]) => isSought(key));
         const taken = matching.slice(0, limit - keys.length);
         keys.push(...(await mapInSlices(taken, summaryOf)));
         if (taken.length < matching.length) after = taken.at(-1)?.[0];

@@ -2,14 +2,13 @@
  * Finding functions by typing: names that begin with the text, then names that contain it, then parameters.
  */
 import type { FunctionSummary } from '@stormglass/contract';
+import { foldText } from '@stormglass/core';
 
 function rankOf(summary: FunctionSummary, text: string): number | undefined {
-  const name = summary.name.toLowerCase();
+  const name = foldText(summary.name);
   if (name.startsWith(text)) return 0;
   if (name.includes(text)) return 1;
-  return summary.parameters.some((parameter) => parameter.toLowerCase().includes(text))
-    ? 2
-    : undefined;
+  return summary.parameters.some((parameter) => foldText(parameter).includes(text)) ? 2 : undefined;
 }
 
 /** Best first, then by name. */
@@ -17,7 +16,7 @@ export function matchFunctions(
   functions: readonly FunctionSummary[],
   text: string,
 ): readonly FunctionSummary[] {
-  const needle = text.trim().toLowerCase();
+  const needle = foldText(text.trim());
   return functions
     .flatMap((summary) => {
       const rank = rankOf(summary, needle);

@@ -1,6 +1,6 @@
 /** Names this page's space, and opens a dialog with its usage and the other spaces. */
 import type { PersonDetail, SpaceDetail } from '@stormglass/contract';
-import { SPACE_LIMITS } from '@stormglass/core';
+import { containing, SPACE_LIMITS } from '@stormglass/core';
 import { ChevronsUpDown, Users } from 'lucide-react';
 import { useState } from 'react';
 import { useAuth } from '../backend/use-rights.ts';
@@ -64,9 +64,8 @@ interface OtherSpacesProps {
 
 function OtherSpaces({ spaces, person }: OtherSpacesProps) {
   const [sought, setSought] = useState('');
-  const found = spaces.filter((one) =>
-    spaceTitle(one, person).toLowerCase().includes(sought.toLowerCase()),
-  );
+  const isSought = containing(sought);
+  const found = spaces.filter((one) => isSought(spaceTitle(one, person)));
   return (
     <>
       <h3 className={styles['heading']}>Go to another space</h3>

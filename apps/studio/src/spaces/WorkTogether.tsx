@@ -1,6 +1,7 @@
 /** Chooses the people who work in a space beside its holder. */
 import { listCandidates, putSpace } from '@stormglass/client';
 import type { SpaceDetail } from '@stormglass/contract';
+import { containing } from '@stormglass/core';
 import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { reloadQueries, useRequest } from '../backend/queries.ts';
@@ -21,8 +22,9 @@ export function WorkTogether({ space: { space, people }, onClose }: WorkTogether
   );
   const [chosen, setChosen] = useState(people);
   const [sought, setSought] = useState('');
+  const isSought = containing(sought);
   const found = candidates
-    ?.filter(({ name }) => name.toLowerCase().includes(sought.toLowerCase()))
+    ?.filter(({ name }) => isSought(name))
     .toSorted(
       (a, b) =>
         Number(people.includes(b.id)) - Number(people.includes(a.id)) ||

@@ -1,6 +1,7 @@
 /**
  * A searchable picker. Unlike a select, its closed button leaves arrow and letter keys to Step.
  */
+import { containing } from '@stormglass/core';
 import { Check, ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import {
@@ -50,7 +51,7 @@ export function Picker(props: PickerProps) {
 
 function Choices({ label, choices, value, onChange, onOpenChange }: PickerProps) {
   const [text, setText] = useState('');
-  const found = choices.filter((choice) => choice.toLowerCase().includes(text.toLowerCase()));
+  const found = choices.filter(containing(text));
   const hasSearch = choices.length > WITHOUT_SEARCH_MAX;
   const menu = (
     <Menu

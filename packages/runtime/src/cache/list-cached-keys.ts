@@ -7,7 +7,15 @@ import {
   toVersionVector,
   valuePreviewOf,
 } from '@stormglass/contract';
-import { compareTexts, etagOf, type Key, localName, qualify, spaceOf } from '@stormglass/core';
+import {
+  compareTexts,
+  containing,
+  etagOf,
+  type Key,
+  localName,
+  qualify,
+  spaceOf,
+} from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { CacheEntry, CachedVersions } from './cached-versions.ts';
 
@@ -26,6 +34,7 @@ export function listCachedKeys(
   versions: CachedVersions,
   { space, contains, after, limit }: Omit<MessageOf<'cache.list'>, 'type' | 'request' | 'from'>,
 ): Omit<MessageOf<'listed'>, 'type' | 'request'> {
+  const isSought = containing(contains);
   let first: Key[] = [];
   /** Names beyond this one cannot be on the page. */
   let bound: Key | undefined;
@@ -34,7 +43,7 @@ export function listCachedKeys(
   for (const qualified of versions.all()) {
     if (spaceOf(qualified) !== space) continue;
     const key = localName(qualified);
-    if (contains !== '' && !key.toLowerCase().includes(contains)) continue;
+    if (!isSought(key)) continue;
     total += 1;
     if (after !== undefined && compareTexts(key, after) <= 0) continue;
     remaining += 1;

@@ -1,5 +1,6 @@
 /** The people of the class. Names stay hidden until asked for, since the screen may be the wall. */
 import type { PersonSummary } from '@stormglass/contract';
+import { containing } from '@stormglass/core';
 import { useState } from 'react';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { TouchSelect } from '../../ui/TouchSelect.tsx';
@@ -20,7 +21,8 @@ export function People({ people }: { readonly people: readonly PersonSummary[] }
   const [hasNames, setHasNames] = useState(false);
   const [search, setSearch] = useState('');
   const others = people.filter(({ id, role }) => id !== ownId && role !== 'owner');
-  const found = others.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()));
+  const isSought = containing(search);
+  const found = others.filter(({ name }) => isSought(name));
   const count = (status: PersonSummary['status']) =>
     others.filter((person) => person.status === status).length;
   return (

@@ -1,6 +1,7 @@
 /**
  * The entries of the command palette, and how typed text ranks them. Pure.
  */
+import { foldText } from '@stormglass/core';
 
 export type EntryKind =
   | 'command'
@@ -38,7 +39,7 @@ const kindOrder: readonly EntryKind[] = [
 
 /** Lower is better; `undefined` where some word of the text is nowhere in the title or the kind. */
 function rankOf({ title, kind }: PaletteEntry, words: readonly string[]): number | undefined {
-  const name = title.toLowerCase();
+  const name = foldText(title);
   const text = `${name} ${kind.toLowerCase()}`;
   if (!words.every((word) => text.includes(word))) return undefined;
   const [first = ''] = words;
@@ -51,7 +52,7 @@ export function matchEntries(
   entries: readonly PaletteEntry[],
   text: string,
 ): readonly PaletteEntry[] {
-  const words = text.toLowerCase().split(/\s+/u).filter(Boolean);
+  const words = foldText(text).split(/\s+/u).filter(Boolean);
   return entries
     .flatMap((entry) => {
       const rank = rankOf(entry, words);

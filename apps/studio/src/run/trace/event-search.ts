@@ -1,11 +1,10 @@
 /** Finds events by what their row says, and by the values that they carry. */
 import type { EventRecord } from '@stormglass/contract';
+import { foldText } from '@stormglass/core';
 import { eventRowOf } from './event-row.ts';
 
 /** Caches each record's search text, because every keystroke searches all records. */
 const texts = new WeakMap<EventRecord, string>();
-
-const comparable = (text: string): string => text.normalize().toLowerCase();
 
 function textOf(record: EventRecord): string {
   const known = texts.get(record);
@@ -16,7 +15,7 @@ function textOf(record: EventRecord): string {
     'result' in record ? record.result : '',
     ...('values' in record ? (record.values ?? []).map(({ preview }) => preview) : []),
   ];
-  const text = comparable([record.kind, node, sentence, detail, ...values].join(' '));
+  const text = foldText([record.kind, node, sentence, detail, ...values].join(' '));
   texts.set(record, text);
   return text;
 }
@@ -27,12 +26,14 @@ export function searchEvents(
   query: string,
   conflicts: ReadonlyMap<number, string>,
 ): readonly EventRecord[] {
-  const words = comparable(query).match(/\S+/gu);
+  const words = foldText(query).match(/\S+/gu);
   return words === null
     ? records
     : records.filter((record) =>
         words.every(
-          (word) => textOf(record).includes(word) || conflicts.get(record.seq)?.includes(word),
+          (word) =>
+            textOf(record).includes(word) ||
+            foldText(conflicts.get(record.seq) ?? '').includes(word),
         ),
       );
 }

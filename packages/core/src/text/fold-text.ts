@@ -1,0 +1,25 @@
+/** The form in which searches compare texts. */
+
+const BEYOND_ASCII = /\P{ASCII}/u;
+
+/**
+ * Normalises a text (NFKC) and folds its case, so that a part of a text is still a part of it afterwards.
+ * `ß` becomes `ss`, the final `ς` becomes `σ`, and the Turkish `İ` and `ı` become `i`.
+ */
+export function foldText(text: string): string {
+  if (!BEYOND_ASCII.test(text)) return text.toLowerCase();
+  return text
+    .normalize('NFKD')
+    .toLowerCase()
+    .toUpperCase()
+    .toLowerCase()
+    .replaceAll('ς', 'σ')
+    .replaceAll(/i\u0307+/gu, 'i')
+    .normalize('NFC');
+}
+
+/** The test of a search box. Blanks around the typed text do not count. */
+export function containing(typed: string): (text: string) => boolean {
+  const part = foldText(typed.trim());
+  return (text) => part === '' || foldText(text).includes(part);
+}
