@@ -84,6 +84,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.listDags,
     sdk.listDeleted,
     sdk.listInvocations,
+    sdk.listLatestInvocations,
     sdk.listKeys,
     sdk.listExamples,
     sdk.listSpaces,

@@ -63,6 +63,7 @@ export {
   invokeDag,
   invokeFunction,
   listInvocations,
+  listLatestInvocations,
   pinInvocation,
   startDag,
   startFunction,

@@ -160,9 +160,12 @@ export {
   type InvocationStatus,
   invocationTrace,
   type InvocationTrace,
+  type LatestInvocation,
+  latestInvocations,
   type RunMarks,
   type RunTotal,
 } from './http/invocations.ts';
+export { argumentsLine } from './values/arguments-line.ts';
 export {
   keyBody,
   keyDetail,

@@ -5,19 +5,32 @@ import { crc32 } from 'node:zlib';
 import type { HistoryStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
-import { parseProgram, type DefinitionKind } from '../catalog/program.ts';
+import { parseProgram, type DefinitionKind, type Program } from '../catalog/program.ts';
 import { keyTermsOf, type Block } from './block.ts';
 import { compress, decompress, type Database } from './database.ts';
 import { parseRuns, type RunRecord } from './run-record.ts';
 import { bytesOf } from './text-chunks.ts';
 
-const BLOCKS_PER_SEGMENT = 64;
+export const BLOCKS_PER_SEGMENT = 64;
 /** Characters of decompressed blocks, for runs and for events each. */
 const CACHED_LENGTH_MAX = 8 * 1024 * 1024;
 /** Room is made for more than the next block, so that most appends drop nothing. */
 const FREED_BYTES_MAX = 1024 * 1024;
 
 const segmentOf = (block: number): number => Math.floor(block / BLOCKS_PER_SEGMENT);
+
+/** A run, with the block in which it ended. */
+export interface EndedRun {
+  readonly run: RunRecord;
+  readonly block: number;
+}
+
+/** A search term, with the blocks in which it is looked for. */
+export interface SoughtTerm {
+  readonly term: string;
+  readonly first: number;
+  readonly last: number;
+}
 
 export class BlockStore {
   readonly database: Database;
@@ -140,6 +153,26 @@ export class BlockStore {
     }
   }
 
+  /** Like {@link withTerm} for many terms, with one query for each segment. The order is not defined. */
+  withAnyTerm(sought: readonly SoughtTerm[]): ReadonlySet<number> {
+    const hashesBySegment = new Map<number, number[]>();
+    for (const { term, first, last } of sought) {
+      const hash = crc32(term);
+      for (let segment = segmentOf(first); segment <= segmentOf(last); segment += 1) {
+        if (!hashesBySegment.has(segment)) hashesBySegment.set(segment, []);
+        hashesBySegment.get(segment)?.push(hash);
+      }
+    }
+    const select = this.database.statement(
+      'SELECT DISTINCT block FROM json_each(?) CROSS JOIN terms WHERE segment = ? AND hash = value',
+    );
+    return new Set(
+      [...hashesBySegment].flatMap(([segment, hashes]) =>
+        select.all(JSON.stringify(hashes), segment).map(({ block }) => Number(block)),
+      ),
+    );
+  }
+
   hasTerm(block: number, term: string): boolean {
     return this.withTerm(term, block, block).next().done !== true;
   }
@@ -180,11 +213,14 @@ export class BlockStore {
     return decompress(this.database.value('SELECT runs FROM contents WHERE id = ?', block));
   }
 
-  /** The runs that ended in the block. Synchronous runs are left out once their first block is dropped. */
-  runsOf(block: number): readonly RunRecord[] {
+  /**
+   * The runs that ended in the block. Synchronous runs are left out once their first block is dropped.
+   * @param runText the result of {@link runTextOf}, if the caller has it
+   */
+  runsOf(block: number, runText?: string): readonly RunRecord[] {
     let runs = this.#runs.get(block);
     if (runs === undefined) {
-      const text = this.runTextOf(block);
+      const text = runText ?? this.runTextOf(block);
       runs = parseRuns(text);
       // Parsed runs take several times the memory of their text.
       if (text !== '') this.#runs.set(block, runs, { size: 4 * text.length });
@@ -194,7 +230,7 @@ export class BlockStore {
   }
 
   /** Ids begin with the start time, so the first candidate block usually has the run. */
-  find(id: InvocationId): { readonly run: RunRecord; readonly block: number } | undefined {
+  find(id: InvocationId): EndedRun | undefined {
     const select = this.database.statement(
       'SELECT id FROM blocks WHERE max_id >= ? AND min_id <= ? ORDER BY max_id',
     );
@@ -204,6 +240,26 @@ export class BlockStore {
       if (run !== undefined) return { run, block };
     }
     return undefined;
+  }
+
+  /** The recorded runs among these. Looks a block up once, however many of the runs it has. */
+  findAll(ids: readonly InvocationId[]): readonly EndedRun[] {
+    const missing = new Set(ids);
+    const found: EndedRun[] = [];
+    for (const id of missing) {
+      const block = this.find(id)?.block;
+      if (block === undefined) continue;
+      for (const run of this.runsOf(block)) if (missing.delete(run.id)) found.push({ run, block });
+    }
+    return found;
+  }
+
+  /** The programs of the recorded runs, also of those that only a pin keeps. */
+  programs(): readonly Program[] {
+    return this.database
+      .statement('SELECT text FROM programs UNION SELECT program FROM pins')
+      .all()
+      .map(({ text }) => parseProgram(String(text)));
   }
 
   /** Counts the recorded runs by version. A function's count includes the runs of DAGs that use it. */

@@ -3,14 +3,15 @@
  * earlier block can have a run that started later than those it has found.
  */
 import type { EventRecord, RunTotal } from '@stormglass/contract';
-import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
-import type { BlockStore } from './block-store.ts';
-import { keyTerm } from './block.ts';
+import { copyOfText, type InvocationId } from '@stormglass/core';
+import type { BlockStore, EndedRun } from './block-store.ts';
+import { candidatesOf, type Step } from './candidates.ts';
+import { accessorsIn, isAccess, type KeyFilter, keyFiltersOf } from './key-filter.ts';
 import { isPinned, pinnedIds, pinnedRun, pinnedTrace } from './pins.ts';
-import { matchesRecord, newestFirst, type RunFilter } from './run-filter.ts';
-import { type Mark, markedRunsFinder, marksOfRuns } from './run-marks.ts';
+import { type Mark, marksOf, newestFirst, recordMatcher, type RunFilter } from './run-filter.ts';
+import { markedAmong, marksOfRuns } from './run-marks.ts';
 import { listed, type RunRecord } from './run-record.ts';
-import { eventsOfKeyIn, eventsOfRun, searchDeadline, type Access } from './stored-events.ts';
+import { blocksOfRuns, searchDeadline } from './stored-events.ts';
 
 export interface RunPage {
   readonly runs: readonly RunRecord[];
@@ -18,124 +19,12 @@ export interface RunPage {
   readonly reached: number;
 }
 
-interface KeyFilter {
-  readonly access: Access;
-  /** A key may have an @ itself, so the whole text is tried as a key too. */
-  readonly readings: readonly { readonly key: Key; readonly etag?: string | undefined }[];
-}
-
-const keyWithEtag = /^(?<key>.+)@"?(?<etag>[0-9a-z]{10})"?$/su;
-
-function keyFilter(access: Access, text: string | undefined): readonly KeyFilter[] {
-  if (text === undefined) return [];
-  const { key, etag } = keyWithEtag.exec(text)?.groups ?? {};
-  return [
-    { access, readings: key === undefined ? [{ key: text }] : [{ key, etag }, { key: text }] },
-  ];
-}
-
-/** Only committed writes count. A write that lost its merge matches the key, but no etag. */
-function isAccess(record: EventRecord, { access, readings }: KeyFilter): boolean {
-  const isOf = (key: Key, etag: string | undefined): boolean =>
-    readings.some((one) => one.key === key && (one.etag === undefined || one.etag === etag));
-  if (access === 'read') return record.kind === 'cache.read' && isOf(record.key, record.etag);
-  return (
-    record.kind === 'storage.merged' &&
-    isOf(record.key, record.etag === record.replaces ? undefined : record.etag)
-  );
-}
+/** The most runs whose events are searched together. The deadline is checked between two batches. */
+const BATCH_RUNS_MAX = 2_000;
+const BATCH_BLOCKS_MAX = 64;
 
 const hasAccessed = (records: readonly EventRecord[], filters: readonly KeyFilter[]): boolean =>
   filters.every((filter) => records.some((record) => isAccess(record, filter)));
-
-/** Block ids, each with a function that loads its candidate runs. */
-type Candidates = Iterable<readonly [number, () => readonly RunRecord[]]>;
-
-/** The blocks whose value ranges allow a match, newest first. */
-function* blocksWithin(
-  store: BlockStore,
-  { before, from, to, minMs }: RunFilter,
-): Generator<number, undefined> {
-  const select = store.database.statement(
-    `SELECT id FROM blocks
-     WHERE id < ? AND min_ordinal < ? AND max_started_ms >= ? AND min_started_ms <= ? AND max_duration_us >= ?
-     ORDER BY id DESC LIMIT 256`,
-  );
-  const bounds = [before ?? Infinity, from ?? 0, to ?? Infinity, Math.floor((minMs ?? 0) * 1_000)];
-  let below: number | undefined = store.newest + 1;
-  while (below !== undefined) {
-    const ids: readonly number[] = select.all(below, ...bounds).map(({ id }) => Number(id));
-    yield* ids;
-    below = ids.at(-1);
-  }
-}
-
-function* byRecord(store: BlockStore, filter: RunFilter): Candidates {
-  const choices = [
-    filter.status,
-    filter.consistency,
-    filter.worker,
-    ...filter.targets.map(({ id }) => (id === undefined ? undefined : [id])),
-  ];
-  const part = filter.argument ?? filter.result;
-  const mayMatch = (block: number): boolean =>
-    choices.every((terms) => terms?.some((term) => store.hasTerm(block, term)) ?? true) &&
-    (part === undefined || store.runTextOf(block).toLowerCase().includes(part));
-  for (const block of blocksWithin(store, filter))
-    yield [block, () => (mayMatch(block) ? store.runsOf(block) : [])];
-}
-
-/** The number of blocks after a run's end that are searched for its late events. */
-const LATE_BLOCKS = 100;
-
-/** The blocks that can have events of a matching run; `undefined` if no run can match. */
-function eventBlocks(store: BlockStore, filter: RunFilter) {
-  const newest = blocksWithin(store, filter).next().value;
-  if (newest === undefined) return undefined;
-  return {
-    first: filter.from === undefined ? store.oldest : store.openAt(filter.from - 1),
-    last: Math.min(newest + LATE_BLOCKS, store.newest),
-  };
-}
-
-const runsWithIds = (store: BlockStore, ids: readonly InvocationId[]): readonly RunRecord[] =>
-  [...new Set(ids)].flatMap((id) => store.find(id)?.run ?? []);
-
-function* byMark(store: BlockStore, filter: RunFilter, mark: Mark): Candidates {
-  const range = eventBlocks(store, filter);
-  if (range === undefined) return;
-  const markedIn = markedRunsFinder(store, mark);
-  for (let block = range.last; block >= range.first; block -= 1)
-    yield [block, () => runsWithIds(store, markedIn(block))];
-}
-
-function* byKey(store: BlockStore, filter: RunFilter, wanted: KeyFilter): Candidates {
-  const { access, readings } = wanted;
-  const range = eventBlocks(store, filter);
-  if (range === undefined) return;
-  const blocks = readings.flatMap(({ key }) => [
-    ...store.withTerm(keyTerm(access, JSON.stringify(key)), range.first, range.last),
-  ]);
-  const runsIn = (block: number): readonly RunRecord[] => {
-    const ids = readings
-      .flatMap(({ key, etag = '' }) =>
-        eventsOfKeyIn(store, block, access, key).filter(({ text }) => text.includes(etag)),
-      )
-      .flatMap(({ invocation, record }) =>
-        invocation !== undefined && isAccess(record(), wanted) ? [invocation] : [],
-      );
-    return runsWithIds(store, ids);
-  };
-  for (const block of blocks.toSorted((a, b) => b - a)) yield [block, () => runsIn(block)];
-}
-
-const keyFiltersOf = ({ wrote, read }: RunFilter): readonly KeyFilter[] => [
-  ...keyFilter('change', wrote),
-  ...keyFilter('read', read),
-];
-
-const marksOf = (filter: RunFilter): readonly Mark[] =>
-  (['stale', 'siblings'] as const).filter((mark) => filter[mark] === true);
 
 const hasMarks = (store: BlockStore, run: RunRecord, wanted: readonly Mark[]): boolean =>
   wanted.length === 0 ||
@@ -144,36 +33,78 @@ const hasMarks = (store: BlockStore, run: RunRecord, wanted: readonly Mark[]): b
 function* pinnedRuns(store: BlockStore, filter: RunFilter): Generator<RunRecord> {
   if (filter.pinned === false) return;
   const keys = keyFiltersOf(filter);
+  const matches = recordMatcher(filter);
   // Unless only pinned runs are wanted, those whose blocks still exist are found there.
   const below = filter.pinned === true ? Infinity : store.oldest;
   for (const id of pinnedIds(store, filter.before ?? Infinity, below)) {
     const run = pinnedRun(store, id);
-    if (run === undefined || !matchesRecord(run, filter)) continue;
+    if (run === undefined || !matches(run)) continue;
     const events = keys.length === 0 ? [] : (pinnedTrace(store, id)?.events ?? []);
     const own = events.filter(({ of }) => of === undefined);
     if (hasAccessed(own, keys) && hasMarks(store, run, marksOf(filter))) yield run;
   }
 }
 
-/** Like {@link Candidates}, with only the runs that match. A run may come with several blocks. */
-function* matchingRuns(store: BlockStore, filter: RunFilter): Candidates {
-  if (filter.pinned === true) return;
-  const [mark, ...otherMarks] = marksOf(filter);
-  const keys = [...keyFiltersOf(filter)];
-  const key = mark === undefined ? keys.shift() : undefined;
-  let candidates = byRecord(store, filter);
-  if (mark !== undefined) candidates = byMark(store, filter, mark);
-  if (key !== undefined) candidates = byKey(store, filter, key);
-  const isWanted = (run: RunRecord): boolean =>
-    matchesRecord(run, filter) &&
-    (filter.pinned === undefined || !isPinned(store, run.id)) &&
-    (keys.length === 0 ||
-      hasAccessed(
-        eventsOfRun(store, run).map(({ record }) => record()),
-        keys,
-      )) &&
-    hasMarks(store, run, otherMarks);
-  for (const [block, runsOf] of candidates) yield [block, () => runsOf().filter(isWanted)];
+/** Joins steps. The batches start small and grow, so that a short page searches few events. */
+function* inBatches(steps: Iterable<Step>, firstRuns: number): Generator<Step> {
+  let runsMax = firstRuns;
+  let runs: EndedRun[] = [];
+  let block = Infinity;
+  /** The blocks that the batch reaches from and to. */
+  let [first, last] = [Infinity, 0];
+  for (const step of steps) {
+    ({ block } = step);
+    for (const ended of step.runs) {
+      runs.push(ended);
+      first = Math.min(first, ended.run.firstBlock);
+      last = Math.max(last, ended.block);
+    }
+    const hasRoom = runs.length < runsMax && last - Math.min(first, block) < BATCH_BLOCKS_MAX;
+    if (runs.length > 0 && hasRoom) continue;
+    yield { block, runs };
+    if (runs.length > 0) runsMax = Math.min(2 * runsMax, BATCH_RUNS_MAX);
+    [runs, first, last] = [[], Infinity, 0];
+  }
+  if (runs.length > 0) yield { block, runs };
+}
+
+/** The runs whose events have all of these accesses and marks. Each block is searched once for all runs. */
+function withEvents(
+  store: BlockStore,
+  runs: readonly EndedRun[],
+  keys: readonly KeyFilter[],
+  marks: readonly Mark[],
+): readonly EndedRun[] {
+  let left = runs;
+  const keep = (ids: readonly InvocationId[]): void => {
+    const kept = new Set(ids);
+    left = left.filter(({ run }) => kept.has(run.id));
+  };
+  // Siblings are the cheapest to look for, and stale reads the dearest.
+  if (marks.includes('siblings')) keep(markedAmong(store, left, 'siblings'));
+  for (const key of keys)
+    keep(blocksOfRuns(store, left).flatMap((block) => accessorsIn(store, block, key)));
+  if (marks.includes('stale')) keep(markedAmong(store, left, 'stale'));
+  return left;
+}
+
+/**
+ * The steps of a search, with only the runs that match. Records are tested first: events cost far more.
+ * @param wanted how many runs the caller is likely to take
+ */
+function matchingRuns(store: BlockStore, filter: RunFilter, wanted: number): Iterable<Step> {
+  if (filter.pinned === true) return [];
+  const { steps, marks } = candidatesOf(store, filter);
+  const keys = keyFiltersOf(filter);
+  const matches = recordMatcher(filter);
+  const isWanted = ({ run }: EndedRun): boolean =>
+    matches(run) && (filter.pinned === undefined || !isPinned(store, run.id));
+  const byRecord = steps.map(({ block, runs }) => ({ block, runs: runs.filter(isWanted) }));
+  if (keys.length + marks.length === 0) return byRecord;
+  return inBatches(byRecord, wanted).map(({ block, runs }) => ({
+    block,
+    runs: runs.length === 0 ? runs : withEvents(store, runs, keys, marks),
+  }));
 }
 
 /** Copies the strings, because a slice would keep its whole block in memory. */
@@ -190,18 +121,20 @@ export function findRuns(store: BlockStore, filter: RunFilter, limit: number): R
     const runs = sure.slice(0, limit).map((run) => ({ ...run, isPinned: isPinned(store, run.id) }));
     return { runs, reached: sure.length > limit ? (runs.at(-1)?.ordinal ?? 0) : reached };
   };
-  const isNew = (run: RunRecord): boolean => found.every(({ id }) => id !== run.id);
   const isLate = searchDeadline();
-  for (const [block, runsOf] of matchingRuns(store, filter)) {
-    const reached = store.lastOrdinalAt(block) + 1;
-    const isFull = (found[limit]?.ordinal ?? 0) >= reached;
-    if (isFull || (isLate() && reached < (filter.before ?? Infinity))) return page(reached);
-    const more = runsOf()
-      .filter(isNew)
+  for (const { block, runs } of matchingRuns(store, filter, limit + 1)) {
+    const unseen = new Map(runs.map(({ run }) => [run.id, run]));
+    for (const { id } of found) unseen.delete(id);
+    const more = [...unseen.values()]
       .toSorted(newestFirst)
       .slice(0, limit + 1)
       .map(detached);
     found = [...found, ...more].toSorted(newestFirst).slice(0, limit + 1);
+    const reached = store.lastOrdinalAt(block - 1) + 1;
+    const isFull = (found[limit]?.ordinal ?? 0) >= reached;
+    // A page must get past its cursor. After the oldest block, only pinned runs can be left.
+    const mayEnd = reached < (filter.before ?? Infinity) && reached > 1;
+    if ((isFull || isLate()) && mayEnd) return page(reached);
   }
   return page(0);
 }
@@ -215,9 +148,9 @@ export function countRuns(
   const ids = new Set(counted);
   const isLate = searchDeadline();
   for (const { id } of pinnedRuns(store, filter)) ids.add(copyOfText(id));
-  for (const [, runsOf] of matchingRuns(store, filter)) {
+  for (const { runs } of matchingRuns(store, filter, BATCH_RUNS_MAX)) {
+    for (const { run } of runs) ids.add(copyOfText(run.id));
     if (isLate()) return { runs: ids.size, exact: false };
-    for (const { id } of runsOf()) ids.add(copyOfText(id));
   }
   return { runs: ids.size, exact: true };
 }

@@ -75,6 +75,7 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
     pastValue: (key: Key, etag: string) => findPastValue(database, key, etag),
     status: () => store.status(),
     runCounts: (kind: DefinitionKind, id: string) => store.runCounts(kind, id),
+    programs: () => store.programs(),
     known: (ids: readonly InvocationId[]) => ids.filter((id) => store.find(id) !== undefined),
     find: async (id: InvocationId) => {
       const run = (await readers()).pinnedRun(store, id) ?? store.find(id)?.run;
@@ -86,6 +87,7 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
       search(({ findRuns }) => findRuns(store, filter, limit)),
     count: (filter: RunFilter, counted: readonly InvocationId[]) =>
       search(({ countRuns }) => countRuns(store, filter, counted)),
+    latest: (dags: readonly string[]) => search(({ latestRuns }) => latestRuns(store, dags)),
     marks: (runs: readonly MarkedRun[]) => search(({ marksOfRuns }) => marksOfRuns(store, runs)),
     keyVersions: (query: KeyVersionsQuery) =>
       search(({ readKeyVersions }) => readKeyVersions(store, query)),

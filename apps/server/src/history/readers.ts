@@ -3,6 +3,7 @@
  */
 export { countRuns, findRuns } from './find-runs.ts';
 export { readKeyVersions } from './key-versions.ts';
+export { latestRuns } from './latest-runs.ts';
 export { pinnedRun, pinnedTrace, setPinned } from './pins.ts';
 export { keysOfTrace, readTrace, textOfTrace } from './read-trace.ts';
 export { marksOfRuns } from './run-marks.ts';

@@ -3,15 +3,18 @@
  */
 import type { DefinitionKind } from '../catalog/program.ts';
 import type { RunRecord } from './run-record.ts';
+import { type Boundaries, TextSearch } from './text-search.ts';
 
-/** Matches a DAG or function by id or, if the name no longer resolves, by its name at the time of the run. */
+/** Matches the DAGs or functions with these ids. Several deleted ones can have had one name. */
 export interface TargetFilter {
   readonly kind: DefinitionKind;
-  readonly id: string | undefined;
-  readonly name: string;
+  readonly ids: readonly string[];
 }
 
-export interface RunFilter {
+export type Mark = 'stale' | 'siblings';
+
+/** The boundaries are those of `argument`. */
+export interface RunFilter extends Boundaries {
   /** Only runs with a smaller ordinal. */
   readonly before?: number | undefined;
   readonly targets: readonly TargetFilter[];
@@ -24,11 +27,9 @@ export interface RunFilter {
   readonly to?: number | undefined;
   readonly minMs?: number | undefined;
   readonly maxMs?: number | undefined;
-  /** Substrings to look for, in lower case. */
+  /** Text to look for, as it was typed. */
   readonly argument?: string | undefined;
   readonly result?: string | undefined;
-  /** A number at the end of `argument` does not match the beginning of a longer number. */
-  readonly wholeNumber?: boolean | undefined;
   /** `key` or `key@etag`. */
   readonly read?: string | undefined;
   readonly wrote?: string | undefined;
@@ -42,23 +43,25 @@ export interface RunFilter {
 export const needsEvents = ({ read, wrote, stale, siblings }: RunFilter): boolean =>
   (read ?? wrote ?? stale ?? siblings) !== undefined;
 
+/** The marks that the filter asks for, the one that is cheaper to find first. */
+export const marksOf = (filter: RunFilter): readonly Mark[] =>
+  (['siblings', 'stale'] as const).filter((mark) => filter[mark] === true);
+
+/** Whether records can rule out runs, other than by the time of their start. */
+export const hasRecordCondition = (filter: RunFilter): boolean =>
+  filter.targets.length > 0 ||
+  filter.restarted === true ||
+  (
+    ['status', 'consistency', 'worker', 'version', 'minMs', 'maxMs', 'argument', 'result'] as const
+  ).some((name) => filter[name] !== undefined);
+
 const isOneOf = <T>(value: T, wanted: readonly T[] | undefined): boolean =>
   wanted?.includes(value) ?? true;
 const isWithin = (value: number, min = -Infinity, max = Infinity): boolean =>
   value >= min && value <= max;
-const contains = (pieces: readonly string[], part: string | undefined): boolean =>
-  part === undefined || pieces.join('').toLowerCase().includes(part);
 
-function hasArgument(run: RunRecord, { argument, wholeNumber }: RunFilter): boolean {
-  if (argument === undefined || wholeNumber !== true || !/\d$/u.test(argument))
-    return contains([run.arguments], argument);
-  const [, ...rests] = run.arguments.toLowerCase().split(argument);
-  return rests.some((rest) => /^(?![\d.]|e[+-])./su.test(rest));
-}
-
-function isOfTarget({ program }: RunRecord, { kind, id, name }: TargetFilter): boolean {
-  return program.kind === kind && (id === undefined ? program.name === name : program.id === id);
-}
+const isOfTarget = ({ program }: RunRecord, { kind, ids }: TargetFilter): boolean =>
+  program.kind === kind && ids.includes(program.id);
 
 function isInTime(
   run: RunRecord,
@@ -72,16 +75,24 @@ function isInTime(
   );
 }
 
-/** Checks every condition except keys, marks and pins, which are not part of the record. */
-export const matchesRecord = (run: RunRecord, filter: RunFilter): boolean =>
-  isInTime(run, filter) &&
-  filter.targets.every((target) => isOfTarget(run, target)) &&
-  isOneOf(run.status, filter.status) &&
-  isOneOf(run.consistency, filter.consistency) &&
-  isOneOf(run.program.version, filter.version) &&
-  (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&
-  (filter.restarted === undefined || filter.restarted === run.attempts > 1) &&
-  hasArgument(run, filter) &&
-  contains(run.outputField === 'error' ? [] : run.output, filter.result);
+export const textSearchesOf = ({ argument, result, wholeName, wholeNumber }: RunFilter) => ({
+  argument: argument ? new TextSearch(argument, { wholeName, wholeNumber }) : undefined,
+  result: result ? new TextSearch(result) : undefined,
+});
+
+/** The test of every condition except keys, marks and pins, which are not part of the record. */
+export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
+  const { argument, result } = textSearchesOf(filter);
+  return (run) =>
+    isInTime(run, filter) &&
+    filter.targets.every((target) => isOfTarget(run, target)) &&
+    isOneOf(run.status, filter.status) &&
+    isOneOf(run.consistency, filter.consistency) &&
+    isOneOf(run.program.version, filter.version) &&
+    (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&
+    (filter.restarted === undefined || filter.restarted === run.attempts > 1) &&
+    (argument?.isInArguments(run) ?? true) &&
+    (result?.isInOutput(run) ?? true);
+}
 
 export const newestFirst = (a: RunRecord, b: RunRecord): number => b.ordinal - a.ordinal;

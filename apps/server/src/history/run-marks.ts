@@ -5,13 +5,19 @@
 import type { EventRecord, RunMarks } from '@stormglass/contract';
 import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
-import type { BlockStore } from './block-store.ts';
+import type { BlockStore, EndedRun } from './block-store.ts';
 import { pinnedTrace } from './pins.ts';
+import type { Mark } from './run-filter.ts';
 import type { RunRecord } from './run-record.ts';
 import { LOGGED_LATE_MS, type RecordedRead, staleAmong, staleKeysOfTrace } from './stale-reads.ts';
-import { eventsOfRun, eventsWith, searchDeadline, type StoredEvent } from './stored-events.ts';
+import {
+  blocksOfRuns,
+  eventsOfRun,
+  eventsWith,
+  searchDeadline,
+  type StoredEvent,
+} from './stored-events.ts';
 
-export type Mark = 'stale' | 'siblings';
 export type MarkedRun = Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>;
 
 const KEYS_PER_MARK_MAX = 5;
@@ -130,10 +136,15 @@ export function marksOfRuns(store: BlockStore, runs: readonly MarkedRun[]): read
 const runsOf = (events: readonly StoredEvent[]): readonly InvocationId[] =>
   [...new Set(events.flatMap(({ invocation }) => invocation ?? []))].map(copyOfText);
 
-function readsIn(store: BlockStore, block: number): readonly RecordedRead[] {
-  const reads = eventsWith(store, block, ' cache.read ').filter(
-    ({ kind }) => kind === 'cache.read',
-  );
+const readsIn = (store: BlockStore, block: number): readonly StoredEvent[] =>
+  eventsWith(store, block, ' cache.read ').filter(({ kind }) => kind === 'cache.read');
+
+/** Adds to each read of a block the time at which its run began. */
+function withStarts(
+  store: BlockStore,
+  block: number,
+  reads: readonly StoredEvent[],
+): readonly RecordedRead[] {
   if (reads.length === 0) return [];
   const startsMs = new Map(
     eventsWith(store, block, ' invocation.started ')
@@ -151,6 +162,23 @@ function readsIn(store: BlockStore, block: number): readonly RecordedRead[] {
   });
 }
 
+/** Judges all reads of some blocks, and remembers the stale runs of those that can no longer change. */
+function judgeBlocks(
+  store: BlockStore,
+  readsByBlock: ReadonlyMap<number, readonly RecordedRead[]>,
+): ReadonlyMap<number, readonly InvocationId[]> {
+  const stale = staleAmong(store, [...readsByBlock.values()].flat());
+  const byBlock = Map.groupBy(stale, (event) => event.block);
+  const found = new Map<number, readonly InvocationId[]>();
+  for (const [block, reads] of readsByBlock) {
+    const runs = runsOf(byBlock.get(block) ?? []);
+    found.set(block, runs);
+    if (reads.every(({ event }) => isSettled(event)))
+      rememberedOf(store).staleRuns.set(block, runs);
+  }
+  return found;
+}
+
 /** Searches go backwards, so the blocks before this one are judged along with it. */
 function staleRunsUpTo(
   store: BlockStore,
@@ -160,22 +188,18 @@ function staleRunsUpTo(
   const known = staleRuns.get(block);
   if (known !== undefined) return new Map([[block, known]]);
   const first = Math.max(store.oldest, block - BATCH_BLOCKS);
-  const reads = [...readsIn(store, block)];
-  let lowest = block;
-  while (lowest > first && reads.length < BATCH_READS && !staleRuns.has(lowest - 1)) {
-    lowest -= 1;
-    reads.push(...readsIn(store, lowest));
+  const batch = new Map<number, readonly RecordedRead[]>();
+  let count = 0;
+  for (let one = block; one >= first && count < BATCH_READS && !staleRuns.has(one); one -= 1) {
+    const reads = withStarts(store, one, readsIn(store, one));
+    batch.set(one, reads);
+    count += reads.length;
   }
-  const byBlock = Map.groupBy(staleAmong(store, reads), (event) => event.block);
-  const unsettled = new Set(reads.flatMap(({ event }) => (isSettled(event) ? [] : event.block)));
-  const found = new Map<number, readonly InvocationId[]>();
-  for (let one = lowest; one <= block; one += 1) {
-    const runs = runsOf(byBlock.get(one) ?? []);
-    found.set(one, runs);
-    if (!unsettled.has(one)) staleRuns.set(one, runs);
-  }
-  return found;
+  return judgeBlocks(store, batch);
 }
+
+const runsWithSiblingsIn = (store: BlockStore, block: number): readonly InvocationId[] =>
+  runsOf(eventsWith(store, block, SIBLINGS_FIELD).filter(({ record }) => hasSiblings(record())));
 
 /** For one search: a function from a written block to the runs that its events give the mark. */
 export function markedRunsFinder(
@@ -184,11 +208,39 @@ export function markedRunsFinder(
 ): (block: number) => readonly InvocationId[] {
   let batch: ReadonlyMap<number, readonly InvocationId[]> = new Map();
   return (block) => {
-    if (mark === 'siblings')
-      return runsOf(
-        eventsWith(store, block, SIBLINGS_FIELD).filter(({ record }) => hasSiblings(record())),
-      );
+    if (mark === 'siblings') return runsWithSiblingsIn(store, block);
     if (!batch.has(block)) batch = staleRunsUpTo(store, block);
     return batch.get(block) ?? [];
   };
+}
+
+/** The ids of those of the runs that have the mark, and possibly of other runs that have it. */
+export function markedAmong(
+  store: BlockStore,
+  runs: readonly EndedRun[],
+  mark: Mark,
+): readonly InvocationId[] {
+  const blocks = blocksOfRuns(store, runs);
+  if (mark === 'siblings') return blocks.flatMap((block) => runsWithSiblingsIn(store, block));
+  const startsMs = new Map(runs.map(({ run }) => [run.id, run.startedAtMs]));
+  const known: (readonly InvocationId[])[] = [];
+  const whole = new Map<number, readonly RecordedRead[]>();
+  const parts: (readonly RecordedRead[])[] = [];
+  for (const block of blocks) {
+    const remembered = rememberedOf(store).staleRuns.get(block);
+    if (remembered !== undefined) {
+      known.push(remembered);
+      continue;
+    }
+    const reads = readsIn(store, block);
+    const own = reads.flatMap((event) => {
+      const sinceMs = startsMs.get(event.invocation ?? '');
+      return sinceMs === undefined ? [] : [{ event, sinceMs }];
+    });
+    // The verdict on a whole block is remembered, which is worth up to twice the work.
+    if (2 * own.length >= reads.length) whole.set(block, withStarts(store, block, reads));
+    else parts.push(own);
+  }
+  const judged = judgeBlocks(store, whole).values();
+  return [...known, ...judged, runsOf(staleAmong(store, parts.flat()))].flat();
 }

@@ -4,7 +4,7 @@
 import { type EventKind, eventKinds, type EventRecord, encodedEntry } from '@stormglass/contract';
 import type { InvocationId, Key } from '@stormglass/core';
 import { recordOf } from '../live/event-log.ts';
-import type { BlockStore } from './block-store.ts';
+import type { BlockStore, EndedRun } from './block-store.ts';
 import { keyTerm, type Block } from './block.ts';
 import type { RunRecord } from './run-record.ts';
 
@@ -104,16 +104,25 @@ export function* eventsOfKey(
 
 /** Events of a run may reach the log this long after its answer. */
 const LATE_EVENTS_MS = 60_000;
+/** The last block that can have events of a run that ended in the block `end`. */
+function lastBlockAfter(store: BlockStore, end: number): number {
+  const closedMs = store.database.number('SELECT closed_ms FROM blocks WHERE id = ?', end);
+  return Math.max(end, store.openAt(closedMs + LATE_EVENTS_MS));
+}
+
 /** Counts from the block in which the run ended, because its duration excludes time in the queue. */
 function lastBlockOf(store: BlockStore, id: InvocationId): number {
   const block = store.find(id)?.block;
-  if (block === undefined) return store.newest;
-  return Math.max(
-    block,
-    store.openAt(
-      store.database.number('SELECT closed_ms FROM blocks WHERE id = ?', block) + LATE_EVENTS_MS,
-    ),
-  );
+  return block === undefined ? store.newest : lastBlockAfter(store, block);
+}
+
+/** The blocks that have events of these runs. */
+export function blocksOfRuns(store: BlockStore, runs: readonly EndedRun[]): readonly number[] {
+  const sought = [...Map.groupBy(runs, ({ block }) => block)].flatMap(([end, ended]) => {
+    const last = lastBlockAfter(store, end);
+    return ended.map(({ run }) => ({ term: run.id, first: run.firstBlock + 1, last }));
+  });
+  return [...new Set(runs.map(({ run }) => run.firstBlock)).union(store.withAnyTerm(sought))];
 }
 
 /** In the order of the log. */

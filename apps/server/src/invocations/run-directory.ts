@@ -4,18 +4,20 @@
 import type { RunMarks, RunTotal } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
+import type { DefinitionKind, Program } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { RunPage } from '../history/find-runs.ts';
 import type { RunHistory } from '../history/history.ts';
+import { keepIfLater, type LatestRuns } from '../history/latest-runs.ts';
 import { piecesOf } from '../history/portable-text.ts';
 import type { TraceText } from '../history/read-trace.ts';
-import { matchesRecord, needsEvents, newestFirst, type RunFilter } from '../history/run-filter.ts';
+import { needsEvents, newestFirst, recordMatcher, type RunFilter } from '../history/run-filter.ts';
 import { listed, type RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { EventLog } from '../live/event-log.ts';
 import { oneAtATime } from '../http/one-at-a-time.ts';
 import type { InvocationService } from './invocation-service.ts';
-import { runOf, type InvocationRecord } from './invocation-record.ts';
+import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
 
 const EARLY_PIN_PREFIX = 'pinned/';
 
@@ -89,6 +91,30 @@ export class RunDirectory {
     return total ?? { runs: ids.length, exact: true };
   }
 
+  /** The newest run of each of the DAGs with these ids. */
+  async latestOf(dags: readonly string[]): Promise<LatestRuns> {
+    const { invocations, history } = this.#deps;
+    // Taken first, because a run leaves the memory when it ends.
+    const recent = invocations.all();
+    const recorded = await history.reader()?.latest(dags);
+    const latest: LatestRuns = new Map();
+    for (const record of recent) {
+      if (record.program.kind !== 'dag' || latest.has(record.program.id)) continue;
+      const durationUs = record.answer?.durationUs ?? 0;
+      keepIfLater(latest, record.program.id, { ...record, status: statusOf(record), durationUs });
+    }
+    for (const [dag, run] of recorded ?? []) keepIfLater(latest, dag, run);
+    return latest;
+  }
+
+  /** The programs of the kept runs of DAGs, or of functions called alone. */
+  async programsOf(kind: DefinitionKind): Promise<readonly Program[]> {
+    const { invocations, history } = this.#deps;
+    const recent = new Set(invocations.all().map(({ program }) => program));
+    const recorded = (await history.reader()?.programs()) ?? [];
+    return [...recent, ...recorded].filter((program) => program.kind === kind);
+  }
+
   /** The marks of each run, in the same order; `undefined` where nothing is recorded. */
   async marksOf(runs: readonly RunRecord[]): Promise<readonly RunMarks[] | undefined> {
     return this.#deps.history
@@ -103,11 +129,12 @@ export class RunDirectory {
       return [];
     }
     const runs: RunRecord[] = [];
+    const matches = recordMatcher(filter);
     await mapInSlices(this.#deps.invocations.all(), (record) => {
       if (runs.length >= limit) return;
       const run = this.#withEarlyPin(runOf(record));
       const { isPinned = false } = run;
-      if (matchesRecord(run, filter) && isPinned === (filter.pinned ?? isPinned)) runs.push(run);
+      if (matches(run) && isPinned === (filter.pinned ?? isPinned)) runs.push(run);
     });
     return runs;
   }

@@ -4,7 +4,6 @@
 import { invocationList, invocationStatus } from '@stormglass/contract';
 import { consistencyLevels, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
-import type { Catalog } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
 import type { DefinitionKind } from '../catalog/program.ts';
 import type { TargetFilter } from '../history/run-filter.ts';
@@ -43,7 +42,7 @@ const moment = (timeOfBareDay: string) =>
     .optional();
 
 const durationMs = z.coerce.number().min(0).optional();
-const part = z.string().toLowerCase().optional();
+const part = z.string().optional();
 const keyWithEtag = z
   .string()
   .min(1)
@@ -78,6 +77,10 @@ const listQuery = pageQuery.extend({
   result: part,
   read: keyWithEtag,
   wrote: keyWithEtag,
+  wholeName: z
+    .stringbool()
+    .optional()
+    .describe('`argument` must not begin inside a name: `user: 7` does not find `superuser: 7`.'),
   wholeNumber: z
     .stringbool()
     .optional()
@@ -91,24 +94,29 @@ const listQuery = pageQuery.extend({
   with: oneOf(['marks', 'total']).describe('`marks`, `total` or both: adds these fields.'),
 });
 
-function targetFilter(
-  catalog: Catalog,
+/** A name that nothing has any longer stands for the deleted DAGs or functions that had it. */
+async function targetFilter(
+  { catalog, runs }: ServerContext,
   kind: DefinitionKind,
   name: string | undefined,
-): readonly TargetFilter[] {
+): Promise<readonly TargetFilter[]> {
   if (name === undefined) return [];
-  const definition = catalog.of(kind).find(name);
-  return [{ kind, name, id: definition && idOf(definition) }];
+  const definitions = catalog.of(kind);
+  const definition = definitions.find(name);
+  if (definition !== undefined) return [{ kind, ids: [idOf(definition)] }];
+  return [{ kind, ids: await definitions.deletedWithName(name, await runs.programsOf(kind)) }];
 }
 
-export function invocationListRoute({ catalog, history, runs }: ServerContext): Endpoint {
+export function invocationListRoute(context: ServerContext): Endpoint {
+  const { catalog, history, runs } = context;
   return queryEndpoint({
     method: 'GET',
     path: '/api/v1/invocations',
     tag: 'Invocations',
     summary: 'Find invocations, newest first',
     description:
-      '`argument` and `result` look for a part of the JSON text, in any case. Arguments and results of ' +
+      '`argument` and `result` look for a part of the values, in any case: as JSON, as `name: value`, or ' +
+      'without quotes and escapes. `result` also looks in errors. Arguments and results of ' +
       'more than 2,000 characters are left out; ask for their invocation. There is more as long as a ' +
       '`cursor` comes, also after a page that is not full.',
     query: listQuery,
@@ -118,8 +126,8 @@ export function invocationListRoute({ catalog, history, runs }: ServerContext): 
     problems: [],
     handle: async (_input, { cursor, limit, dag, function: name, with: extras = [], ...rest }) => {
       const targets = [
-        ...targetFilter(catalog, 'dag', dag),
-        ...targetFilter(catalog, 'function', name),
+        ...(await targetFilter(context, 'dag', dag)),
+        ...(await targetFilter(context, 'function', name)),
       ];
       const filter = { ...rest, targets, before: cursor };
       const [page, status, total] = await Promise.all([

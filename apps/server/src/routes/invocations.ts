@@ -29,6 +29,7 @@ import { runWithContact } from '../spaces/contact.ts';
 import { dagDetailOf } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import { invocationListRoute } from './invocation-list.ts';
+import { latestInvocationsRoute } from './latest-invocations.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Invocations';
@@ -152,6 +153,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
   const { invocations, catalog, history, runs } = context;
   return [
     invocationListRoute(context),
+    latestInvocationsRoute(context),
     queryEndpoint({
       method: 'GET',
       path,

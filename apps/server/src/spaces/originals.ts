@@ -25,7 +25,7 @@ export async function originalOfDag(
   if (dag === undefined) return fail(notFound('dag', name));
   const used = new Set(dag.nodes.map((node) => node.function));
   const functions = [...used].flatMap((one) => catalog.functions.named(one) ?? []);
-  const targets = [{ kind: 'dag', name, id: idOf(dag) }] as const;
+  const targets = [{ kind: 'dag', ids: [idOf(dag)] }] as const;
   const { runs: recent } = await runs.list({ targets }, withData ? RECENT_RUNS : 1);
   const sources = functions.map(({ source }) => source);
   // A listed run has only the beginning of long arguments.

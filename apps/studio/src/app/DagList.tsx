@@ -1,14 +1,15 @@
 /**
  * The DAGs on the server, and those that only this browser has.
  */
-import type { DagDetail, InvocationStatus } from '@stormglass/contract';
+import type { DagDetail, LatestInvocation } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { Trash2 } from 'lucide-react';
-import { useState } from 'react';
+import { memo, useCallback, useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../backend/backend.ts';
 import { useMayChange } from '../backend/use-rights.ts';
 import { IconButton } from '../ui/Button.tsx';
+import { LongList } from '../ui/LongList.tsx';
 import { toDagDetail } from '../document/document.ts';
 import { currentDocument } from '../document/undo-history.ts';
 import { readStored } from '../document/stored-document.ts';
@@ -30,6 +31,8 @@ interface Row {
 }
 
 const EPOCH = '1970-01-01T00:00:00Z';
+/** The last runs decide the order, so the rows wait this long for them instead of moving. */
+const RUNS_WAIT_MS = 300;
 const NOTHING_DRAWN = { nodes: [], edges: [] };
 
 /** The local draft of a DAG; empty if the draft cannot be parsed. */
@@ -40,7 +43,7 @@ function storedDag(name: DagName) {
     : toDagDetail(currentDocument(stored.history), name, 0);
 }
 
-function RunSummary({ run }: { readonly run: InvocationStatus }) {
+function RunSummary({ run }: { readonly run: LatestInvocation }) {
   const backend = useBackend();
   const { status, durationMs, startedAt } = run;
   return (
@@ -57,10 +60,28 @@ function RunSummary({ run }: { readonly run: InvocationStatus }) {
   );
 }
 
-function DagRow({ name, dag, last }: Row) {
+/** Drawn when it first comes into view: a sketch measures its room and lays out its graph. */
+function Sketch({ name, dag }: Omit<Row, 'last'>) {
+  const [wasSeen, setSeen] = useState(false);
+  const watch = useCallback((element: HTMLElement) => {
+    const observer = new IntersectionObserver(
+      (entries) => setSeen(entries.some(({ isIntersecting }) => isIntersecting)),
+      { rootMargin: '100%' },
+    );
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return wasSeen ? (
+    <Thumbnail dag={dag ?? storedDag(name)} className={styles['dagPicture']} />
+  ) : (
+    <span ref={watch} className={styles['dagPicture']} />
+  );
+}
+
+function DagLink({ name, dag, last }: Row) {
   return (
     <Link href={dagAddress(name)} className={styles['dagLink'] ?? ''} data-testid={`dag-${name}`}>
-      <Thumbnail dag={dag ?? storedDag(name)} className={styles['dagPicture']} />
+      <Sketch name={name} dag={dag} />
       <span className={styles['dagMain']}>
         <span className={styles['dagName']} title={name}>
           {name}
@@ -82,6 +103,37 @@ function DagRow({ name, dag, last }: Row) {
   );
 }
 
+interface DagRowProps extends Row {
+  /** `undefined` for a viewer who may not delete. */
+  readonly onDelete: ((name: DagName) => void) | undefined;
+}
+
+function DagRowView({ onDelete, ...row }: DagRowProps) {
+  return (
+    <li className={styles['dag']}>
+      <DagLink {...row} />
+      {onDelete && (
+        <IconButton label={`Delete ${row.name}`} onPress={() => onDelete(row.name)}>
+          <Trash2 size={16} aria-hidden />
+        </IconButton>
+      )}
+    </li>
+  );
+}
+
+const DagRow = memo(DagRowView);
+
+/** Whether `RUNS_WAIT_MS` have passed since the DAGs came. */
+function useHasWaited(hasDags: boolean): boolean {
+  const [hasWaited, setWaited] = useState(false);
+  useEffect(() => {
+    if (!hasDags) return undefined;
+    const timer = setTimeout(() => setWaited(true), RUNS_WAIT_MS);
+    return () => clearTimeout(timer);
+  }, [hasDags]);
+  return hasWaited;
+}
+
 interface DagListProps {
   /** `undefined` while the list is loading. */
   readonly dags: readonly DagDetail[] | undefined;
@@ -91,6 +143,7 @@ interface DagListProps {
 
 export function DagList({ dags, localNames, onChanged }: DagListProps) {
   const runs = useLastRuns(dags);
+  const hasWaited = useHasWaited(dags !== undefined);
   const mayChange = useMayChange();
   const startMs = ({ name }: Row) => Date.parse(runs?.first.get(name)?.run?.startedAt ?? EPOCH);
   const [deleting, setDeleting] = useState<DagName>();
@@ -106,7 +159,7 @@ export function DagList({ dags, localNames, onChanged }: DagListProps) {
     ...onlyHere.map((name) => ({ name, dag: undefined, last: undefined })),
   ].toSorted((a, b) => startMs(b) - startMs(a) || a.name.localeCompare(b.name));
 
-  if (dags === undefined || runs === undefined)
+  if (dags === undefined || (runs === undefined && !hasWaited))
     return <p className={styles['quiet']}>They appear when the server answers.</p>;
   if (rows.length === 0) {
     return (
@@ -116,16 +169,11 @@ export function DagList({ dags, localNames, onChanged }: DagListProps) {
   return (
     <>
       <ul className={styles['dags']}>
-        {rows.map((row) => (
-          <li key={row.name} className={styles['dag']}>
-            <DagRow {...row} />
-            {mayChange && (
-              <IconButton label={`Delete ${row.name}`} onPress={() => setDeleting(row.name)}>
-                <Trash2 size={16} aria-hidden />
-              </IconButton>
-            )}
-          </li>
-        ))}
+        <LongList items={rows}>
+          {(row) => (
+            <DagRow key={row.name} {...row} onDelete={mayChange ? setDeleting : undefined} />
+          )}
+        </LongList>
       </ul>
       {deleting === undefined ? null : (
         <DeleteDag

@@ -1,15 +1,17 @@
 /** The last run of each DAG, however long ago; kept up to date from the stream. */
-import type { DagDetail, InvocationStatus } from '@stormglass/contract';
+import { listLatestInvocations } from '@stormglass/client';
+import type { DagDetail, LatestInvocation } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { type Backend, useBackend } from '../backend/backend.ts';
-import { findLastRun } from '../backend/last-run.ts';
 import { throttle } from '../backend/throttle.ts';
 
 const REFRESH_INTERVAL_MS = 1_000;
+/** The most DAGs that a request names. For more it asks for all, so that its address stays short. */
+const NAMED_MAX = 50;
 
 export interface LastRun {
-  readonly run?: InvocationStatus | undefined;
+  readonly run?: LatestInvocation | undefined;
   /** The DAG may have had runs that the history no longer holds. */
   readonly mayBeForgotten: boolean;
 }
@@ -17,33 +19,15 @@ export interface LastRun {
 /** A DAG has no entry until its lookup has succeeded. */
 type LastRuns = ReadonlyMap<DagName, LastRun>;
 
-async function lastRunOf(backend: Backend, dag: DagName): Promise<LastRun | undefined> {
-  const response = await findLastRun(backend, { dag });
-  if (!response.ok) return undefined;
-  const {
-    invocations: [run],
-    history,
-  } = response.value;
-  return { run, mayBeForgotten: history?.forgottenUntil !== undefined || history?.bytesMax === 0 };
-}
-
-/** Three requests at a time, because all tabs share the browser's six connections. */
-async function findLastRuns(
-  backend: Backend,
-  dags: readonly DagName[],
-  signal: AbortSignal,
-): Promise<LastRuns> {
-  const found = new Map<DagName, LastRun>();
-  const waiting = dags.values();
-  const work = async () => {
-    for (const dag of waiting) {
-      if (signal.aborted) return;
-      const last = await lastRunOf(backend, dag);
-      if (last !== undefined) found.set(dag, last);
-    }
-  };
-  await Promise.all([work(), work(), work()]);
-  return found;
+async function findLastRuns(backend: Backend, dags: readonly DagName[]): Promise<LastRuns> {
+  if (dags.length === 0) return new Map();
+  const query = dags.length > NAMED_MAX ? {} : { dag: dags.join(',') };
+  const response = await listLatestInvocations(backend, query);
+  if (!response.ok) return new Map();
+  const { invocations, history } = response.value;
+  const runs = new Map(invocations.map((run) => [run.dag, run]));
+  const mayBeForgotten = history.forgottenUntil !== undefined || history.bytesMax === 0;
+  return new Map(dags.map((dag) => [dag, { run: runs.get(dag), mayBeForgotten }]));
 }
 
 function followLastRuns(
@@ -59,7 +43,7 @@ function followLastRuns(
     isLoading = true;
     const batch = [...outdated];
     outdated.clear();
-    const found = await findLastRuns(backend, batch, stopped.signal);
+    const found = await findLastRuns(backend, batch);
     isLoading = false;
     if (stopped.signal.aborted) return;
     show(found);
@@ -70,6 +54,7 @@ function followLastRuns(
   loadSoon();
   const unsubscribe = backend.live.subscribe((now, before) => {
     const isRestart = before.cluster !== undefined && now.cluster !== before.cluster;
+    if (!isRestart && now.newestOf === before.newestOf) return;
     for (const dag of dags)
       if (isRestart || now.newestOf.get(dag) !== before.newestOf.get(dag)) outdated.add(dag);
     if (outdated.size > 0) loadSoon();

@@ -1,15 +1,19 @@
-/** Searches runs as people mean it: `user: 7` does not find `user: 70`. */
+/** Searches runs as people mean it: `user: 7` finds neither `user: 70` nor `superuser: 7`. */
 import { type ApiResult, type InvocationQuery, listInvocations } from '@stormglass/client';
 import type { InvocationPage } from '@stormglass/contract';
 import type { Backend } from './backend.ts';
 
-const NAMED_NUMBER = /^"\w+":-?\d+(?:\.\d+)?$/u;
+const BEGINS_WITH_NAME = /^[\p{L}_$][\p{L}\p{M}\d_$]*:(?:\s|-?\d+$)/u;
+const ENDS_WITH_NAMED_NUMBER = /(?:^|[\s,{"])[\p{L}_$][\p{L}\p{M}\d_$]*"?:\s*-?\d+(?:\.\d+)?$/u;
 
-export const searchRuns = (
+export function searchRuns(
   backend: Backend,
   filters: InvocationQuery,
-): Promise<ApiResult<InvocationPage>> =>
-  listInvocations(backend, {
+): Promise<ApiResult<InvocationPage>> {
+  const typed = filters.argument?.trim() ?? '';
+  return listInvocations(backend, {
     ...filters,
-    wholeNumber: NAMED_NUMBER.test(filters.argument ?? '') || undefined,
+    wholeName: BEGINS_WITH_NAME.test(typed) || undefined,
+    wholeNumber: ENDS_WITH_NAMED_NUMBER.test(typed) || undefined,
   });
+}

@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
+import { LongList } from '../ui/LongList.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import { LibraryItem } from './LibraryItem.tsx';
 import { NewFunction } from './NewFunction.tsx';
@@ -64,9 +65,11 @@ function LibraryList({ text, onAdd, onOpen }: LibraryListProps) {
   }
   return (
     <ul className={styles['list']} aria-label="Functions">
-      {found.map((summary) => (
-        <LibraryItem key={summary.name} summary={summary} onAdd={onAdd} onOpen={onOpen} />
-      ))}
+      <LongList items={found}>
+        {(summary) => (
+          <LibraryItem key={summary.name} summary={summary} onAdd={onAdd} onOpen={onOpen} />
+        )}
+      </LongList>
     </ul>
   );
 }

@@ -10,7 +10,6 @@ import { FilterField } from '../page/FilterField.tsx';
 import { type AddressQuery, changeQuery } from '../address/use-address-query.ts';
 import { levels } from '../text/levels.ts';
 import { statusWords } from '../text/status-words.ts';
-import { inputFilterOf } from '../text/run-texts.ts';
 import { parseTimeRange, timeRangeText } from './time-range.ts';
 import page from '../page/Page.module.css';
 import styles from './Runs.module.css';
@@ -54,6 +53,7 @@ const nameChoices = (named: readonly { readonly name: string }[] = []) =>
   named.map(({ name }) => ({ id: name, label: name }));
 
 const ANY = '*';
+const TIME_HINT = 'Try 10:42, since Mar 3, or 10:40 to 10:45.';
 
 export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
   const backend = useBackend();
@@ -89,14 +89,9 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
           label="Time"
           placeholder="10:42, yesterday, last hour"
           value={timeRangeText({ from: filters['from'], to: filters['to'] }, nowOf(backend))}
-          parse={(typed) => parseTimeRange(typed, nowOf(backend)) ?? 'Try 10:42 or 10:40 to 10:45.'}
+          parse={(typed) => parseTimeRange(typed, nowOf(backend)) ?? TIME_HINT}
         />
-        <FilterField
-          label="Input contains"
-          placeholder="user: 7"
-          value={filters['argument']}
-          parse={(typed) => ({ argument: inputFilterOf(typed) })}
-        />
+        <FilterField label="Input contains" placeholder="user: 7" {...text('argument')} />
         <FilterField label="Result contains" {...text('result')} />
         <Select label="DAG" {...choice('dag', nameChoices(dags))} />
         <Select label="Status" {...choice('status', statusChoices)} />

@@ -2,6 +2,7 @@
 import {
   type DagInvocationBody,
   type FunctionInvocationBody,
+  type HistoryStatus,
   invocationAccepted,
   invocationList,
   type InvocationPage,
@@ -13,6 +14,8 @@ import {
   invocationStatus,
   type InvocationTrace,
   invocationTrace,
+  type LatestInvocation,
+  latestInvocations,
 } from '@stormglass/contract';
 import type { ApiResult, Client, IdempotentOptions, RequestOptions } from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
@@ -106,7 +109,9 @@ type TextFilter =
 /** `status`, `consistency`, `worker` and `version` take comma-separated lists; `from` and `to` ISO 8601. */
 export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: string | undefined } & {
   readonly [Name in 'version' | 'minMs' | 'maxMs']?: number | string | undefined;
-} & { readonly [Name in 'pinned' | 'restarted' | 'wholeNumber']?: boolean | undefined } & {
+} & {
+  readonly [Name in 'pinned' | 'restarted' | 'wholeName' | 'wholeNumber']?: boolean | undefined;
+} & {
   readonly [Name in 'stale' | 'siblings']?: true | undefined;
 } & { readonly with?: 'marks' | 'total' | 'marks,total' | undefined };
 
@@ -119,6 +124,17 @@ export const listInvocations = (
   client.request('GET', `/api/v1/invocations${queryText(query)}`, {
     ...options,
     schema: invocationList,
+  });
+
+/** The newest invocation of each DAG that has one. `dag` takes a comma-separated list of names. */
+export const listLatestInvocations = (
+  client: Client,
+  query: { readonly dag?: string | undefined } = {},
+  options?: RequestOptions,
+): Promise<ApiResult<{ invocations: LatestInvocation[]; history: HistoryStatus }>> =>
+  client.request('GET', `/api/v1/invocations/latest${queryText(query)}`, {
+    ...options,
+    schema: latestInvocations,
   });
 
 /**

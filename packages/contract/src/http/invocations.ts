@@ -162,6 +162,17 @@ export const invocationList = z.object({
 });
 export type InvocationPage = z.infer<typeof invocationList>;
 
+const latestInvocation = invocationStatus
+  .pick({ invocation: true, status: true, startedAt: true, durationMs: true })
+  .extend({ dag: z.string() });
+export type LatestInvocation = z.infer<typeof latestInvocation>;
+
+/** The newest invocation of each DAG that has one. */
+export const latestInvocations = z.object({
+  history: historyStatus,
+  invocations: z.array(latestInvocation),
+});
+
 const traceHead = invocationStatus.pick({
   invocation: true,
   dag: true,

@@ -9,7 +9,7 @@ import { keyAddress, listedRunAddress, runsAddress } from '../../address/address
 import { inThisSpace } from '../../address/space-address.ts';
 import { type Backend, nowOf, BackendContext } from '../../backend/backend.ts';
 import { TYPING_PAUSE_MS } from '../FilterField.tsx';
-import { inputFilterOf, inputText, outputText } from '../../text/run-texts.ts';
+import { inputText, outputText } from '../../text/run-texts.ts';
 import { searchRuns } from '../../backend/search-runs.ts';
 import { timeText } from '../../text/time-text.ts';
 import { keepPresenting } from '../../address/keep-presenting.ts';
@@ -83,7 +83,7 @@ async function find(backend: Backend, text: string): Promise<Found> {
   const found = await Promise.all([
     findById(backend, text.replace(/^…/u, '')),
     findKeys(backend, text),
-    findRuns(backend, 'argument', inputFilterOf(text)),
+    findRuns(backend, 'argument', text),
     findRuns(backend, 'result', text),
   ]);
   return [...new Map(found.flat().map((entry) => [entry.id, entry])).values()];
