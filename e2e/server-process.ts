@@ -19,7 +19,7 @@ const STOP_TIMEOUT_MS = 10_000;
 const POLL_INTERVAL_MS = 25;
 const OUTPUT_KEPT_MAX = 20_000;
 
-function freePort(): Promise<number> {
+export function freePort(): Promise<number> {
   const { promise, resolve, reject } = Promise.withResolvers<number>();
   const probe = createServer();
   probe.once('error', reject);

@@ -39,6 +39,8 @@ const canvasModules = [
 ];
 
 export default defineConfig({
+  // Chunks and workers find each other by relative addresses, so the build works below any path.
+  base: './',
   plugins: [react(), englishOnly, labExamples, labFrame, precompressed, lightPages],
   css: { modules: { generateScopedName } },
   server: { proxy },

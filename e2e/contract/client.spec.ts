@@ -69,9 +69,11 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const route of [sdk.renameDag, sdk.renameFunction]) await route(client, 'f', 'g');
   for (const route of [sdk.deleteDag, sdk.deleteFunction]) await route(client, 'g');
 
-  await sdk.putKey(client, 'a/b', 1);
-  await sdk.lookUpKeys(client, [{ key: 'a/b' }]);
-  for (const route of [sdk.getKey, sdk.getKeyHistory, sdk.deleteKey]) await route(client, 'a/b');
+  for (const key of ['a', 'a/b']) {
+    await sdk.putKey(client, key, 1);
+    await sdk.lookUpKeys(client, [{ key }]);
+    for (const route of [sdk.getKey, sdk.getKeyHistory, sdk.deleteKey]) await route(client, key);
+  }
   await sdk.installExample(client, 'composition');
   await sdk.putSpace(client, 'team');
   for (const route of [sdk.previewCopy, sdk.takeCopy])

@@ -89,13 +89,13 @@ const pathOf = (path: string, params: ValidRequest['params']): string =>
 
 export function validRequest(
   operation: Operation,
-  { params, body }: ValidRequest,
+  { params, query, body }: ValidRequest,
   format: Format,
 ): DrawnRequest {
   const type = `application/${format}`;
   return {
     what: 'valid',
-    path: pathOf(operation.path, params),
+    path: pathOf(operation.path, params) + (query === undefined ? '' : `?${query}`),
     headers: body === undefined ? { accept: type } : { accept: type, 'content-type': type },
     body: body && encode(format, body, (_place, usual) => usual),
   };
@@ -118,10 +118,11 @@ export function drawRequest(dice: Dice, operation: Operation, valid: ValidReques
     const { name, in: where } = dice.oneOf(parameters);
     const odd = oddInAddress(dice);
     const query = `${name}=${odd}${dice.chance(10) ? `&${name}=1` : ''}`;
+    const others = valid.query?.startsWith(`${name}=`) === false ? `${valid.query}&` : '';
     const path =
       where === 'path'
         ? pathOf(operation.path, { ...valid.params, [name]: odd })
-        : `${request.path}?${query}`;
+        : `${pathOf(operation.path, valid.params)}?${others}${query}`;
     return { ...request, what: where, path };
   }
   const [name, values] = dice.oneOf(Object.entries(oddHeaders));

@@ -43,6 +43,8 @@ const CLASS_BODIES: Readonly<Record<string, object>> = {
 
 export interface ValidRequest {
   readonly params: Readonly<Record<string, string>>;
+  /** The required part of the query, without `?`. */
+  readonly query?: string | undefined;
   readonly body?: object | undefined;
 }
 
@@ -68,11 +70,17 @@ export class ValidRequests {
   async of(operation: Operation, isFailing: boolean): Promise<ValidRequest> {
     if (operation.path.includes('{space}/')) {
       const path = operation.path.replace('/spaces/{space}', '');
-      const { params, body } = await this.of({ ...operation, path }, isFailing);
+      const { params, ...rest } = await this.of({ ...operation, path }, isFailing);
       // The resources are in `main`, so only requests that need none go to another space.
       const isSelfContained =
-        !path.includes('{') || (operation.method === 'PUT' && !path.includes('dags'));
-      return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, body };
+        (!path.includes('{') && rest.query === undefined) ||
+        (operation.method === 'PUT' && !path.includes('dags'));
+      return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, ...rest };
+    }
+    if (/\/key(?:\/|$)/u.test(operation.path)) {
+      const path = operation.path.replace('/key', '/keys/{key}');
+      const { params, body } = await this.of({ ...operation, path }, isFailing);
+      return { params: {}, query: `name=${params['key']}`, body };
     }
     this.#count += 1;
     const params = await this.#paramsOf(operation, isFailing);

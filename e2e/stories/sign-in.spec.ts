@@ -7,6 +7,7 @@ import { connect, createServer as createTcpServer, type AddressInfo } from 'node
 import { pipeline } from 'node:stream';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
+import { servePageWithClient } from '../client-in-page.ts';
 import { ServerProcess } from '../server-process.ts';
 import { coldTest, expect } from '../studio-fixture.ts';
 import { expectWithinBudget } from '../byte-budgets.ts';
@@ -17,7 +18,7 @@ const BEARER = { authorization: `Bearer ${TOKEN}` };
 const test = coldTest.extend<{ readonly otherPort: number }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
   otherPort: async ({}, use) => {
-    const site = createServer((_request, response) => response.end('<!doctype html>'));
+    const site = createServer(servePageWithClient);
     await once(site.listen(0, '127.0.0.1'), 'listening');
     await use((site.address() as AddressInfo).port);
     site.close().closeAllConnections();
@@ -129,7 +130,12 @@ test('a DAG page of a server in use is within its budget @bytes @quick', async (
   expectWithinBudget('DAG page', bytes);
 });
 
-test('exactly the origins named can use the API from a page', async ({ page, api, otherPort }) => {
+test('exactly the origins named can use the API from a page', async ({
+  page,
+  api,
+  baseURL,
+  otherPort,
+}) => {
   const put = (headers: Record<string, string>) =>
     page.evaluate(
       async ([url, extraHeaders]) => {
@@ -151,4 +157,26 @@ test('exactly the origins named can use the API from a page', async ({ page, api
     etag: expect.any(String),
   });
   expect(await put({ ...BEARER, 'if-match': '"other"' })).toMatchObject({ status: 412 });
+
+  const useClient = (url: string, credentials: { token?: string; secret?: string }) =>
+    page.evaluate(
+      async ([options, secret]) => {
+        const sdk = await import('@stormglass/client');
+        const client = sdk.createClient(options);
+        if (secret !== undefined) await sdk.unwrap(sdk.signIn(client, { secret }));
+        const { role } = await sdk.unwrap(sdk.getPerson(client));
+        const stream = new sdk.LiveStream(options);
+        stream.open();
+        const first = await new Promise((resolve) => {
+          stream.subscribe(({ type }) => resolve(type));
+          stream.connection.subscribe(({ reason }) => reason && resolve(reason));
+        });
+        stream.close();
+        return [role, first];
+      },
+      [{ url, token: credentials.token }, credentials.secret] as const,
+    );
+  // Another site has the token, and another port of the same site the cookie.
+  expect(await useClient(baseURL!, { token: TOKEN })).toEqual(['owner', 'hello']);
+  expect(await useClient(api.url, { secret: TOKEN })).toEqual(['owner', 'hello']);
 });

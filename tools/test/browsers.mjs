@@ -1,4 +1,4 @@
-// Finds the browsers that tests and scripts drive, and says how to launch them.
+// Finds the browsers and the proxy that tests and scripts drive, and says how to launch them.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -24,15 +24,17 @@ function isRunnable(command) {
   }
 }
 
+const pathFolders = () =>
+  (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
+
 /**
  * The path of the first of these commands that is on the PATH and runs.
  *
  * @param {readonly string[]} commands
  */
 export function findProgram(commands) {
-  const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
   return commands
-    .flatMap((command) => folders.map((folder) => join(folder, command)))
+    .flatMap((command) => pathFolders().map((folder) => join(folder, command)))
     .find((candidate) => existsSync(candidate) && isRunnable(candidate));
 }
 
@@ -43,6 +45,15 @@ export const findChromium = () =>
 /** STORMGLASS_FIREFOX, or a Firefox of the system. */
 export const findFirefox = () =>
   process.env['STORMGLASS_FIREFOX'] || findProgram(['firefox-esr', 'firefox']);
+
+/** Where Debian's package of nginx is unpacked. Installing it would start a service. */
+export const NGINX_FOLDER = join(projectRoot, '.toolchain/nginx');
+
+/** The system's nginx, which only root may have on the PATH, or the unpacked one. */
+export const findNginx = () =>
+  [...pathFolders(), '/usr/sbin', join(NGINX_FOLDER, 'usr/sbin')]
+    .map((folder) => join(folder, 'nginx'))
+    .find((candidate) => existsSync(candidate));
 
 /**
  * Playwright's launch options for a Chromium that talks to nothing but the pages it is given.

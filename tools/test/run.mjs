@@ -52,7 +52,9 @@ const seed = process.env['STORMGLASS_SEED'] || seedOf(suite, checkout);
 
 /** @param {import('./plan.mjs').PlannedStage} planned */
 const needsOf = ({ stage, parts }) =>
-  parts.length > 0 && 'needs' in stage ? (stage.needs ?? []) : [];
+  parts.length > 0 && 'needs' in stage
+    ? [...(stage.needs ?? []), ...(suite === 'long' ? (stage.needsInLong ?? []) : [])]
+    : [];
 
 endTogether();
 // apt mostly waits for the network and the disk, so it runs beside the first stages.

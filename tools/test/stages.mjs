@@ -13,6 +13,7 @@
  * @property {(file: string) => readonly string[]} folders the folders on which a test file depends, with
  *   the packages that they depend on
  * @property {readonly import('./system-programs.mjs').Program[]} [needs] installed first, where that is possible
+ * @property {readonly import('./system-programs.mjs').Program[]} [needsInLong] further ones for the long suite
  * @typedef {Tests & { kind: 'vitest', projects: readonly string[] }} VitestStage
  * @typedef {Tests & { kind: 'playwright', project: string, tags?: Record<Suite, string[]> }} PlaywrightStage
  */
@@ -156,6 +157,7 @@ export const stages = [
     project: 'studio',
     tags: { quick: ['--grep=@quick'], long: ['--grep-invert=@quick'] },
     needs: ['bubblewrap', 'chromium'],
+    needsInLong: ['nginx'],
     has: (file) => file.startsWith('e2e/stories/'),
     folders: () => [...SERVER_SIDE, 'apps/studio'],
   },

@@ -1,6 +1,6 @@
 // Installs the programs that tests need besides npm's packages. As root on Debian they come from apt;
 // elsewhere Playwright downloads a Chromium, and tests that need one of the others report a skip.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { attempt } from '../launch/progress.mjs';
 import { projectRoot, toolchainEnvironment } from '../launch/toolchain.mjs';
@@ -8,8 +8,10 @@ import {
   BROWSERS_FOLDER,
   findChromium,
   findFirefox,
+  findNginx,
   findProgram,
   HEADLESS_SHELL,
+  NGINX_FOLDER,
 } from './browsers.mjs';
 
 /** @typedef {keyof typeof debianPackages} Program */
@@ -21,6 +23,7 @@ const debianPackages = {
   },
   firefox: { name: 'firefox-esr', find: findFirefox },
   bubblewrap: { name: 'bubblewrap', find: () => findProgram(['bwrap']) },
+  nginx: { name: 'nginx', find: findNginx },
 };
 
 const isRootOnLinux = process.platform === 'linux' && process.getuid?.() === 0;
@@ -28,6 +31,12 @@ const isRootOnLinux = process.platform === 'linux' && process.getuid?.() === 0;
 function isDebian() {
   const release = '/etc/os-release';
   return existsSync(release) && /^ID=debian$/mu.test(readFileSync(release, 'utf8'));
+}
+
+async function unpackNginx() {
+  mkdirSync(NGINX_FOLDER, { recursive: true });
+  const script = 'cd "$0" && apt-get download nginx && dpkg-deb -x nginx_*.deb . && rm nginx_*.deb';
+  await attempt('Unpacking nginx', 'sh', ['-c', script, NGINX_FOLDER], process.env);
 }
 
 /** @param {readonly Program[]} programs */
@@ -39,9 +48,12 @@ export async function installSystemPrograms(programs) {
     .map(({ name }) => name);
   if (names.length === 0) return;
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  const install = ['install', '-y', '--no-install-recommends', ...names];
   await attempt("Reading Debian's list of packages", 'apt-get', ['update'], env);
-  if (await attempt(`Installing ${names.join(', ')}`, 'apt-get', install, env)) return;
+  if (names.includes('nginx')) await unpackNginx();
+  // OpenSSL has the library that nginx needs, and makes its certificate.
+  const installed = names.map((name) => (name === 'nginx' ? 'openssl' : name));
+  const install = ['install', '-y', '--no-install-recommends', ...installed];
+  if (await attempt(`Installing ${installed.join(', ')}`, 'apt-get', install, env)) return;
   console.error(`    That failed. 'apt-get ${install.join(' ')}' says why.`);
 }
 

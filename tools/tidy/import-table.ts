@@ -463,7 +463,7 @@ const studioZones: readonly Zone[] = [
     ],
   },
   {
-    ...studioZone('backend/simulator', []),
+    ...studioZone('backend/simulator', ['address']),
     pattern: /^apps\/studio\/src\/backend\/simulator\/[^/]+$/u,
     outside: ['@stormglass/core', '@stormglass/contract/lab', 'zod'],
   },

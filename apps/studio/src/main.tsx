@@ -9,6 +9,7 @@ import './design/base.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas
 import './backend/no-eval.ts';
 import { App } from './app/App.tsx';
+import { serverUrl } from './address/base-path.ts';
 import { spaceOfPath, spacePrefix } from './address/space-address.ts';
 import { bindToSpace } from './app/bind-to-space.ts';
 import { keepPresenting } from './address/keep-presenting.ts';
@@ -18,10 +19,17 @@ import { applyTheme } from './design/theme.ts';
 import { guardComposition } from './app/guard-composition.ts';
 import { guardDrafts } from './storage/draft-storage.ts';
 
+// Vite knows a loaded style sheet by its link's address, and a relative one changes with each navigation.
+// Without this twin it would load the sheet again, after the sheets that override it.
+for (const { href } of document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]'))
+  document.head.append(
+    Object.assign(document.createElement('link'), { disabled: true, rel: 'stylesheet', href }),
+  );
+
 applyTheme();
 guardComposition();
 guardDrafts();
-const backend = connectToServer(location.origin, spaceOfPath(location.pathname));
+const backend = connectToServer(serverUrl(), spaceOfPath(location.pathname));
 bindToSpace(backend);
 
 const root = document.getElementById('root');

@@ -7,6 +7,7 @@ import {
   getKey,
   getTrace,
   invokeFunction,
+  orAbsent,
   ProblemError,
   putKey,
   Session,
@@ -42,7 +43,7 @@ afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 test('the token and options become headers, and the key is escaped', async () => {
   const requests = stubFetch();
   await putKey(client, 'a/b?', 1, { ifMatch: 'tag', idempotencyKey: 'once' });
-  expect(requests[0]!.url).toBe('http://server.test/api/v1/keys/a%2Fb%3F');
+  expect(requests[0]!.url).toBe('http://server.test/api/v1/key?name=a%2Fb%3F');
   expect(Object.fromEntries(requests[0]!.headers)).toMatchObject({
     authorization: 'Bearer secret',
     'if-match': '"tag"',
@@ -60,6 +61,34 @@ test.each([
   const pending = getKey(client, 'k');
   expect(await pending).toMatchObject({ ok: false, problem: { type } });
   await expect(unwrap(pending)).rejects.toThrow(ProblemError);
+});
+
+test('a server that knows no key in the query gets it in the path', async () => {
+  const requests = stubFetch(problem('not-found', 404), problem('key-not-found', 404));
+  expect(await getKey(client, 'a/b')).toMatchObject({ problem: { type: 'key-not-found' } });
+  expect(requests[1]!.url).toBe('http://server.test/api/v1/keys/a%2Fb');
+});
+
+test.each(['.', '..', '../keys/k'])(
+  'the name %s stays one segment, also when decoded',
+  async (name) => {
+    const requests = stubFetch();
+    await deleteDag(client, name);
+    expect(decodeURIComponent(requests[0]!.url)).toMatch(/\/dags\/(?!\.\.?$)[^/]+$/u);
+  },
+);
+
+test.each([
+  [200, 'answered in its place'],
+  [404, 'answered in its place'],
+  [413, 'refused the size'],
+  [502, 'cannot reach the server'],
+  [504, 'stopped waiting'],
+])('a page with the status %i says that a proxy %s', async (status, words) => {
+  stubFetch(new Response('<html>', { status, headers: { 'content-type': 'text/html' } }));
+  await expect(unwrap(getKey(client, 'k').then(orAbsent))).rejects.toThrow(
+    `a proxy in front of Stormglass ${words}`,
+  );
 });
 
 test('a trace leaves out events of a later version, but refuses a malformed one', async () => {

@@ -13,6 +13,7 @@ export {
   type RequestOptions,
   type WriteOptions,
 } from './http/client.ts';
+export { proxyProblem } from './http/proxy-problem.ts';
 export { type PageQuery, type Query, queryText } from './http/query.ts';
 export {
   ifUnchanged,

@@ -179,6 +179,7 @@ export {
   keyWritten,
   type KeyWritten,
 } from './http/keys.ts';
+export { isPathSafeKey } from './http/key-path.ts';
 export {
   KEY_LOOKUPS_MAX,
   type KeyLookup,

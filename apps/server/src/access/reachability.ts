@@ -5,8 +5,8 @@ import type { IncomingHttpHeaders, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { ClassDetail } from '@stormglass/contract';
 import { isLoopback } from '../config/config.ts';
+import { prefixOf, publicOriginOf } from '../http/public-address.ts';
 import { isWildcard, networkAddresses } from './network-addresses.ts';
-import { isBehindTls } from './sign-in-cookie.ts';
 
 /** Also takes IPv6 in brackets, and IPv4 as a dual-stack socket reports it. */
 function isLocal(host: string): boolean {
@@ -14,8 +14,8 @@ function isLocal(host: string): boolean {
   return isLoopback(bare) || isWildcard(bare);
 }
 
-const originOf = (headers: IncomingHttpHeaders): string =>
-  `${isBehindTls(headers) ? 'https' : 'http'}://${headers.host ?? 'localhost'}`;
+const publicUrlOf = (headers: IncomingHttpHeaders): string =>
+  publicOriginOf(headers) + prefixOf(headers);
 
 export class Reachability {
   readonly #server: Server;
@@ -44,7 +44,7 @@ export class Reachability {
     const address = this.#server.address();
     const bound = typeof address === 'object' && address !== null ? address : undefined;
     const found = bound === undefined ? [] : networkAddresses(bound.address, bound.port);
-    const origin = originOf(headers);
+    const origin = publicUrlOf(headers);
     const used = found.find(({ url }) => url === origin) ?? { url: origin, network: 'This page' };
     const addresses = isLocal(URL.parse(origin)?.hostname ?? 'localhost')
       ? found
@@ -55,6 +55,6 @@ export class Reachability {
   }
 
   bestOrigin(headers: IncomingHttpHeaders): string {
-    return this.describe(headers).addresses[0]?.url ?? originOf(headers);
+    return this.describe(headers).addresses[0]?.url ?? publicUrlOf(headers);
   }
 }

@@ -3,6 +3,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { parseCookie, stringifySetCookie } from 'cookie';
+import { prefixOf, publicOriginOf } from '../http/public-address.ts';
 
 /** Browsers share cookies between the ports of a host, so the name includes the port. */
 function cookieName({ host = '' }: IncomingHttpHeaders): string {
@@ -13,20 +14,15 @@ function cookieName({ host = '' }: IncomingHttpHeaders): string {
 export const readCookie = (headers: IncomingHttpHeaders): string | undefined =>
   parseCookie(headers.cookie ?? '')[cookieName(headers)];
 
-/** TLS ends at a proxy, so it shows only in `X-Forwarded-Proto` or in the page's origin. */
-export const isBehindTls = (headers: IncomingHttpHeaders): boolean =>
-  String(headers['x-forwarded-proto']).startsWith('https') ||
-  headers.origin === `https://${headers.host}`;
-
 /** Uses `Max-Age` instead of `Expires`, because the browser's clock may be wrong. */
 export const cookieHeader = (request: IncomingHttpHeaders, value: string, lifetimeMs: number) => ({
   'set-cookie': stringifySetCookie({
     name: cookieName(request),
     value,
     maxAge: Math.ceil(lifetimeMs / 1_000),
-    path: '/',
+    path: prefixOf(request) || '/',
     httpOnly: true,
     sameSite: 'strict',
-    secure: isBehindTls(request),
+    secure: publicOriginOf(request).startsWith('https:'),
   }),
 });

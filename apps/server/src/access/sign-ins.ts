@@ -61,6 +61,12 @@ function spaceOf(person: string, role: AccessRole): string {
 export const bearerOf = ({ authorization = '' }: IncomingHttpHeaders): string | undefined =>
   /^Bearer (?<token>.+)$/iu.exec(authorization)?.groups?.['token'];
 
+/** A page cannot put a header on a WebSocket, so it offers the token as a subprotocol, in hexadecimal. */
+function offeredTokenOf(headers: IncomingHttpHeaders): string | undefined {
+  const offer = /\bbearer\.(?<hex>[\da-f]+)/u.exec(headers['sec-websocket-protocol'] ?? '');
+  return offer === null ? undefined : Buffer.from(offer.groups?.['hex'] ?? '', 'hex').toString();
+}
+
 interface SignInDependencies extends DurableDependencies {
   readonly token: string | undefined;
   readonly nowMs: () => number;
@@ -112,8 +118,10 @@ export class SignIns {
   /** `undefined` if the request has no valid credentials. */
   personOf(headers: IncomingHttpHeaders): SignIn | undefined {
     if (!this.hasToken) return this.find(OWNER.person);
-    const bearer = bearerOf(headers);
-    if (bearer !== undefined) return this.isToken(bearer) ? this.find(OWNER.person) : undefined;
+    const tokens = [bearerOf(headers), offeredTokenOf(headers)];
+    if (tokens.some((token) => token !== undefined && this.isToken(token)))
+      return this.find(OWNER.person);
+    // Another token does not void the cookie: a single-sign-on proxy adds its own to every request.
     const person = this.cookieHolder(headers);
     return person !== undefined && this.isValid(person) ? person : undefined;
   }

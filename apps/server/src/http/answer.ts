@@ -11,6 +11,7 @@ import { asMsgpack } from './entity-tags.ts';
 import { prefersMsgpack } from './header-list.ts';
 import { mapInSlices } from './map-in-slices.ts';
 import { problemOf } from './problem-document.ts';
+import { prefixOf } from './public-address.ts';
 
 /** Text, or its pieces in order. Large values stay pieces of their own, because joining copies them. */
 type AnswerText = string | readonly string[];
@@ -87,6 +88,7 @@ const MSGPACK_TYPE = 'application/msgpack';
 const PROBLEM_TYPE = 'application/problem+json; charset=utf-8';
 
 export function sendProblem(reply: FastifyReply, problem: Problem): void {
+  const help = problem.help && prefixOf(reply.request.headers) + problem.help;
   if (problem.status === 503) reply.header('retry-after', RETRY_AFTER_SECONDS);
   if ('retryAfterSeconds' in problem) reply.header('retry-after', problem['retryAfterSeconds']);
   if (problem.status === 401) reply.header('www-authenticate', 'Bearer');
@@ -94,7 +96,7 @@ export function sendProblem(reply: FastifyReply, problem: Problem): void {
     .code(problem.status)
     .header('content-type', PROBLEM_TYPE)
     .header('x-content-type-options', 'nosniff')
-    .send(JSON.stringify(problem));
+    .send(JSON.stringify({ ...problem, help }));
 }
 
 /** Answers with more characters are encoded in slices. */
@@ -176,6 +178,8 @@ export function sendAnswer(
       const send = (type: string, body: string | Uint8Array | Readable): void => {
         const headers = type === MSGPACK_TYPE ? asMsgpack(answer.headers) : answer.headers;
         reply.code(answer.status).headers({ 'x-content-type-options': 'nosniff', ...headers });
+        const location = answer.headers?.['location'];
+        if (location !== undefined) reply.header('location', prefixOf(request.headers) + location);
         reply.header('content-type', type).send(body);
       };
       // `Prefer` decides whether an invocation is answered with 200 or 202.

@@ -119,7 +119,8 @@ const page = (title: string, html: string): string =>
   `<meta name="viewport" content="width=device-width"><style>${STYLE}</style></head><body>` +
   `<main><h1>${escapeHtml(title)}</h1>${html}</main></body></html>`;
 
-export function docsPage(document: OpenApiDocument): string {
+/** @param root the path of the server's root, for links */
+export function docsPage(document: OpenApiDocument, root: string): string {
   const operations = Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ path, method, operation })),
   );
@@ -132,12 +133,12 @@ export function docsPage(document: OpenApiDocument): string {
   return page(
     'Stormglass API',
     `<p>${prose(document.info['description'])}</p>` +
-      `<p>Machine-readable: <a href="/openapi.json">/openapi.json</a>.</p>${html.join('')}`,
+      `<p>Machine-readable: <a href="${root}/openapi.json">/openapi.json</a>.</p>${html.join('')}`,
   );
 }
 
 /** Renders one problem type from `manual`, the text of docs/errors.md; `undefined` for an unknown type. */
-export function helpPage(manual: string, type: string): string | undefined {
+export function helpPage(manual: string, type: string, root: string): string | undefined {
   const sections = manual.split(/^## /mu).map((section) => section.trim().split(/(?:\r?\n){2}/u));
   const paragraphs = sections
     .slice(1)
@@ -153,5 +154,5 @@ export function helpPage(manual: string, type: string): string | undefined {
     );
     return `${label === undefined ? '' : `<h2>${prose(label)}</h2>`}<p>${prose(plain)}</p>`;
   });
-  return page(type, `${html.join('')}<p><a href="/docs">All operations of the API</a></p>`);
+  return page(type, `${html.join('')}<p><a href="${root}/docs">All operations of the API</a></p>`);
 }

@@ -1,5 +1,5 @@
 /**
- * Headers that are lists with parameters (RFC 9110, section 5.6): `Accept` and `Prefer`.
+ * Headers that are lists with parameters (RFC 9110, section 5.6): `Accept`, `Accept-Encoding` and `Prefer`.
  */
 interface Member {
   /** In lower case, without any `=value`. */
@@ -45,3 +45,6 @@ export function wantsJsonOnly(accept = ''): boolean {
   const names = membersOf(accept).flatMap(({ name, quality }) => (quality > 0 ? name : []));
   return names.includes('application/json') && !names.some((name) => /^(?:text|\*)\//u.test(name));
 }
+
+export const acceptsGzip = (acceptEncoding = ''): boolean =>
+  membersOf(acceptEncoding).some(({ name, quality }) => name === 'gzip' && quality > 0);

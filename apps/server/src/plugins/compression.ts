@@ -5,6 +5,7 @@ import { pipeline, Readable } from 'node:stream';
 import { constants, createGzip, gzip } from 'node:zlib';
 import type { FastifyInstance, onSendHookHandler } from 'fastify';
 import { addVary } from '../http/answer.ts';
+import { acceptsGzip } from '../http/header-list.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -14,11 +15,10 @@ declare module 'fastify' {
 
 /** Answers with fewer characters fit into a few packets uncompressed. */
 const LENGTH_MIN = 4_096;
-const ACCEPTS_GZIP = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/iu;
 
 const compress: onSendHookHandler = ({ headers }, reply, payload, done) => {
   addVary(reply, 'Accept-Encoding');
-  const isAccepted = ACCEPTS_GZIP.test(headers['accept-encoding'] ?? '');
+  const isAccepted = acceptsGzip(headers['accept-encoding']);
   if (isAccepted && payload instanceof Readable) {
     // The longest answers come in slices. Compressing takes the threads that the disk's writes need, too.
     const compressed = createGzip({ level: constants.Z_BEST_SPEED });

@@ -37,8 +37,17 @@ export interface SecurityConfig {
   readonly ownerSecret?: string;
 }
 
+/**
+ * Browsers send `Origin` for the page's own scripts, and a proxy may have changed `Host`. The files are
+ * served all the same, so that the page can say what to set. Without CORS headers no other page reads them.
+ */
+const STUDIO_FILES = '/*';
 /** Routes besides endpoints that reveal no data and need no token: help, and the studio's files. */
-const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set([`${HELP_PATH}/:type`, '/', '/*']);
+const OPEN_ROUTES: ReadonlySet<string | undefined> = new Set([
+  `${HELP_PATH}/:type`,
+  '/',
+  STUDIO_FILES,
+]);
 
 interface GuardedRequest {
   readonly headers: IncomingHttpHeaders;
@@ -78,8 +87,10 @@ function originProblem(
   if (origin === undefined || isOwn(origin, host)) return undefined;
   if (allowed.has(origin)) return undefined;
   const detail =
-    `A page at ${origin} may not use this server. Open the studio at the server's own address, ` +
-    'or add the origin to ALLOWED_ORIGINS if it is yours.';
+    `A page at ${origin} may not use this server, which was called as ${host}. ` +
+    'Behind a reverse proxy, pass on the Host header with its port ' +
+    '(nginx: "proxy_set_header Host $http_host;", Apache: "ProxyPreserveHost On"). ' +
+    `Or, if that page is yours, start the server with ALLOWED_ORIGINS=${origin}.`;
   return problemFor('forbidden-origin', detail);
 }
 
@@ -116,7 +127,8 @@ function siteProblem(
 }
 
 function unauthorizedProblem(headers: IncomingHttpHeaders): Problem {
-  const what = bearerOf(headers) === undefined ? 'has none' : 'has another';
+  const what =
+    bearerOf(headers) === undefined ? 'has none' : 'has another, perhaps that of a proxy';
   const detail =
     `This server needs the header "Authorization: Bearer <token>"; the request ${what}. ` +
     'In a browser, open the studio and sign in.';
@@ -136,6 +148,8 @@ function allowedOriginsOf(app: FastifyInstance, config: SecurityConfig): Readonl
 }
 
 interface Guards {
+  /** Checks the host alone. */
+  readonly named: Guard;
   /** Checks host and origin, but not the token. */
   readonly open: Guard;
   readonly full: Guard;
@@ -150,14 +164,14 @@ function makeGuards(
 ): Guards {
   const hosts =
     config.allowedHosts && new Set(config.allowedHosts.map((name) => name.toLowerCase()));
-  const open: Guard = (request) =>
-    (hosts && hostProblem(request, hosts)) ?? originProblem(request, origins);
+  const named: Guard = (request) => hosts && hostProblem(request, hosts);
+  const open: Guard = (request) => named(request) ?? originProblem(request, origins);
   const full: Guard = (request) =>
     open(request) ??
     (signIns.personOf(request.headers) === undefined
       ? unauthorizedProblem(request.headers)
       : undefined);
-  return { open, full, site: (request) => siteProblem(request, origins) };
+  return { named, open, full, site: (request) => siteProblem(request, origins) };
 }
 
 /** Sets the request's caller, and checks the role before the body is read. */
@@ -183,7 +197,7 @@ function admitAgainAfterBody(app: FastifyInstance, signIns: SignIns): void {
 export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIns: SignIns): Guard {
   const origins = allowedOriginsOf(app, config);
   addCors(app, origins);
-  const { open, full, site } = makeGuards(config, origins, signIns);
+  const { named, open, full, site } = makeGuards(config, origins, signIns);
   app.decorateRequest('caller');
   app.addHook('onRequest', (request, reply, done) => {
     // The route, not the address as it was spelled: `/%61pi` is `/api` to the router.
@@ -191,7 +205,7 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
     const { needs = 'owner' } = route;
     const isOpen = needs === 'nothing' || OPEN_ROUTES.has(url) || request.is404;
     const problem =
-      open(request) ??
+      (url === STUDIO_FILES ? named : open)(request) ??
       (isOpen ? undefined : admit(request, needs, signIns)) ??
       (isData(url) ? site(request) : undefined) ??
       route.refusalOf?.(request);

@@ -38,7 +38,9 @@ function inSpace(
 ): Endpoint {
   const action = ofMain.method === 'GET' || ofMain.isReadOnly === true ? 'read' : 'change';
   // The value of a key counts towards the space's bytes instead.
-  const bodyBytesMax = ofMain.path.startsWith(`${ROOT}/keys/`) ? Infinity : SPACE_BOUNDS.bodyBytes;
+  const bodyBytesMax = /^\/api\/v1\/key(?:s\/|$)/u.test(ofMain.path)
+    ? Infinity
+    : SPACE_BOUNDS.bodyBytes;
   const isOwnerInMain = ({ caller }: FastifyRequest): boolean =>
     !hasPrefix && caller?.role === 'owner' && caller.space === MAIN_SPACE;
   const admit = (request: FastifyRequest): Admission => {

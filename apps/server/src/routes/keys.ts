@@ -64,6 +64,7 @@ import {
 import { problemFor } from '../http/problem-document.ts';
 import { valueInSlices } from '../http/value-in-slices.ts';
 import { historyOfKey } from './key-history.ts';
+import { withKeyInQuery } from './key-in-query.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Keys';
@@ -245,7 +246,7 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
     const found = await versions.run(request);
     return found.kind === 'problem' ? stored : found;
   };
-  return [{ ...value, run }, versions];
+  return [{ ...value, run }, versions, withKeyInQuery(value), withKeyInQuery(versions)];
 }
 
 function putRoute(context: ServerContext): Endpoint {
@@ -284,9 +285,7 @@ function putRoute(context: ServerContext): Endpoint {
 }
 
 export function keyRoutes(context: ServerContext): readonly Endpoint[] {
-  return [
-    listRoute(context),
-    ...readRoutes(context),
+  const writes = [
     putRoute(context),
     endpoint({
       method: 'DELETE',
@@ -303,4 +302,5 @@ export function keyRoutes(context: ServerContext): readonly Endpoint[] {
       },
     }),
   ];
+  return [listRoute(context), ...readRoutes(context), ...writes, ...writes.map(withKeyInQuery)];
 }

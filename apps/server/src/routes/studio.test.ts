@@ -20,6 +20,7 @@ beforeAll(async () => {
   await writeFile(join(studioFolder, 'assets', 'index-abc.js'), 'export {}');
   for (const ending of ['gz', 'br'])
     await writeFile(join(studioFolder, 'assets', `index-abc.js.${ending}`), ending);
+  await writeFile(join(studioFolder, 'learn.html'), '<script src="/assets/a.js"></script>');
   await writeFile(join(studioFolder, '.secret'), 'canary');
   await writeFile(join(folder, 'outside.txt'), 'canary');
 });
@@ -47,6 +48,28 @@ test('HEAD answers as GET does, without the body', async () => {
     statuses.push(head.statusCode);
   }
   expect(statuses).toEqual([200, 200, 200, 200, 302, 200]);
+});
+
+test('a page finds its files from any depth, also behind a proxy that changes Host', async () => {
+  await using server = await makeTestApp({ studioFolder });
+  const get = (path: string, headers = {}) =>
+    server.send('GET', path, undefined, { ...HTML, ...headers });
+  expect((await get('/learn?from=/a/b')).body).toContain('"./assets/a.js"');
+  const deep = await get('/learn/id/paper');
+  expect(deep.body).toContain('"../../assets/a.js"');
+  expect((await get('/learn/id/paper', { 'if-none-match': deep.headers.etag })).statusCode).toBe(
+    304,
+  );
+  expect((await get('/learn/id', { 'x-forwarded-prefix': '/sg' })).body).toContain(
+    '"/sg/assets/a.js"',
+  );
+  expect((await get('/s/class/learn')).headers.location).toBe('../../learn');
+  const script = await get('/assets/index-abc.js', { origin: 'http://studio.test:8080' });
+  expect([script.statusCode, script.headers['access-control-allow-origin']]).toEqual([
+    200,
+    undefined,
+  ]);
+  expect((await get('/assets/index-abc.js', { host: 'evil.test' })).statusCode).toBe(403);
 });
 
 test('hashed files are kept for ever; files that are not there are no page', async () => {

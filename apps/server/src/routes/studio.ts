@@ -2,13 +2,14 @@
  * Serves the built studio. Hashed assets are cached for ever, the page is revalidated every time, and any
  * other path that a browser navigates to gets the page.
  */
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { sendProblem } from '../http/answer.ts';
+import { rootOf } from '../http/public-address.ts';
 import { addressProblem } from '../plugins/problems.ts';
 import { LAB_FRAME_HEADERS, PAGE_HEADERS, PART_HEADERS } from '../plugins/security.ts';
+import { StudioPages } from './studio-pages.ts';
 
 const FOREVER = 'public, max-age=31536000, immutable';
 /** Scripts and styles fall under the page's security policy and need no header for it. Web workers do. */
@@ -22,17 +23,6 @@ function headersFor(path: string): Readonly<Record<string, string>> {
   return PART_OF_PAGE.test(path) ? PART_HEADERS : PAGE_HEADERS;
 }
 
-const NOT_BUILT = `<!doctype html><html lang="en"><head><meta charset="utf-8">
-<title>Stormglass</title><style>
-:root{color-scheme:light dark}
-body{font:18px/1.6 system-ui,sans-serif;max-width:36rem;margin:15vh auto;padding:0 1rem}
-code{background:#8882;padding:.1em .4em;border-radius:.3em}
-</style></head><body><h1>The studio is not built yet</h1>
-<p>The server runs. Stop it and start it with <code>npm start</code>, which builds the studio first;
-or build it beside the running server with
-<code>npm run with -- pnpm --filter @stormglass/studio build</code> and reload.</p>
-<p>The API works already: <a href="/docs">read what it can do</a>.</p></body></html>`;
-
 const isRead = ({ method }: FastifyRequest): boolean => method === 'GET' || method === 'HEAD';
 
 const wantsPage = (request: FastifyRequest): boolean =>
@@ -41,15 +31,7 @@ const wantsPage = (request: FastifyRequest): boolean =>
   request.headers.accept?.includes('text/html') === true;
 
 export async function addStudio(app: FastifyInstance, folder: string): Promise<void> {
-  const sendPage = (reply: FastifyReply, page = 'index'): unknown =>
-    existsSync(join(folder, `${page}.html`))
-      ? reply.sendFile(`${page}.html`)
-      : reply
-          .code(503)
-          .headers(PAGE_HEADERS)
-          .header('content-type', 'text/html; charset=utf-8')
-          .send(NOT_BUILT);
-
+  const pages = new StudioPages(folder);
   await app.register(fastifyStatic, {
     root: folder,
     prefix: '/',
@@ -65,14 +47,15 @@ export async function addStudio(app: FastifyInstance, folder: string): Promise<v
       reply.header('cache-control', isHashed ? FOREVER : 'no-cache');
     },
   });
-  app.get('/', (_request, reply) => sendPage(reply));
+  app.get('/', (request, reply) => pages.send(request, reply));
   app.setNotFoundHandler((request, reply) => {
     const lightPage = LIGHT_PAGE.exec(request.url)?.groups?.['page'];
-    if (lightPage !== undefined && isRead(request)) return sendPage(reply, lightPage);
+    if (lightPage !== undefined && isRead(request)) return pages.send(request, reply, lightPage);
     // Lessons and invitations belong to no space.
     const withoutSpace = request.url.replace(/^\/s\/[^/]+/u, '');
-    if (wantsPage(request) && LIGHT_PAGE.test(withoutSpace)) return reply.redirect(withoutSpace);
-    if (wantsPage(request)) return sendPage(reply);
+    if (wantsPage(request) && LIGHT_PAGE.test(withoutSpace))
+      return reply.redirect(rootOf(request) + withoutSpace);
+    if (wantsPage(request)) return pages.send(request, reply);
     sendProblem(reply, addressProblem(request));
     return reply;
   });

@@ -1,6 +1,6 @@
 /** The addresses of the studio's screens. */
 import { type Query, queryText } from '@stormglass/client';
-import type { InvocationStatus } from '@stormglass/contract';
+import { type InvocationStatus, isPathSafeKey } from '@stormglass/contract';
 import type { DagName, InvocationId, Key, WorkerId } from '@stormglass/core';
 import { withoutSpace } from './space-address.ts';
 
@@ -58,7 +58,9 @@ export const SEARCHING = 'searching';
 
 /** With `etag` the page opens at that version, with the reads of `run` marked. */
 export const keyAddress = (key: Key, etag?: string, run?: InvocationId): string =>
-  `${KEY_PREFIX}${encodeURIComponent(key)}${queryText({ version: etag, run })}`;
+  isPathSafeKey(key)
+    ? `${KEY_PREFIX}${encodeURIComponent(key)}${queryText({ version: etag, run })}`
+    : `/key${queryText({ name: key, version: etag, run })}`;
 
 /** Takes the raw `location.pathname`: the router's path is partly decoded and confuses `%2F` with `%252F`. */
 export function keyOfPath(path: string): Key {

@@ -134,7 +134,7 @@ function ServerScreens() {
           <KeysScreen />
         </Region>
       </Route>
-      <Route path={/^\/keys\/./su}>
+      <Route path={/^\/key(?:$|s\/.)/su}>
         <Region>
           <KeyScreen />
         </Region>

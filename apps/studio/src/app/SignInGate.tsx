@@ -14,6 +14,14 @@ const NoSpace = lazy(async () => {
   return { default: component };
 });
 
+const StreamAdvice = lazy(async () => {
+  const { StreamAdvice: component } = await import('./StreamAdvice.tsx');
+  return { default: component };
+});
+
+/** A single failure is most often a server that is just starting. */
+const STREAM_FAILURES_MIN = 2;
+
 interface SignInGateProps {
   /** Lets everybody through, for a screen that needs no server. */
   readonly isOpen: boolean;
@@ -24,6 +32,10 @@ export function SignInGate({ isOpen, children }: SignInGateProps) {
   const backend = useBackend();
   const status = useStore(backend.auth, (state) => (isOpen ? 'signed-in' : state.status));
   const problem = useStore(backend.auth, (state) => (isOpen ? undefined : state.spaceProblem));
+  const hasNoStream = useStore(
+    backend.connection,
+    ({ failures, latencyMs }) => latencyMs === undefined && failures >= STREAM_FAILURES_MIN,
+  );
   const [wasSignedIn, setWasSignedIn] = useState(false);
   if (status === 'signed-in' && !wasSignedIn) setWasSignedIn(true);
   if (status === 'signed-in' && problem !== undefined)
@@ -37,6 +49,11 @@ export function SignInGate({ isOpen, children }: SignInGateProps) {
       {/* Hidden rather than unmounted, so that typed text survives an expired cookie. */}
       {wasSignedIn && (
         <Activity mode={status === 'signed-in' ? 'visible' : 'hidden'}>{children}</Activity>
+      )}
+      {status === 'signed-in' && hasNoStream && (
+        <Region>
+          <StreamAdvice />
+        </Region>
       )}
       {status === 'signed-out' && (
         <Region>

@@ -1,6 +1,7 @@
 /** The studio's sign-in screen: exchanges a code or the server's token for a cookie. */
 import type { PersonDetail } from '@stormglass/contract';
 import { useEffect } from 'react';
+import { withBase } from '../address/base-path.ts';
 import { refreshAuth } from '../backend/auth.ts';
 import { useBackend } from '../backend/backend.ts';
 import { useClass } from '../class/class-store.ts';
@@ -18,16 +19,18 @@ export function SignInScreen() {
     return () => window.removeEventListener('focus', onFocus);
   }, [backend]);
   const enter = ({ role }: PersonDetail) =>
-    role !== 'owner' && location.pathname === '/' ? goToPresenter() : refreshAuth(backend);
+    role !== 'owner' && location.pathname === withBase('/')
+      ? goToPresenter()
+      : refreshAuth(backend);
   if (!isOver) return <ComeIn onSignedIn={enter} />;
   return (
     <main className={styles['message']}>
       <h1 className={styles['title']}>The class is over.</h1>
       <span className={styles['actions']}>
-        <a href="/learn" className={styles['link']}>
+        <a href={withBase('/learn')} className={styles['link']}>
           Go on with the lessons
         </a>
-        <a href="/join" className={styles['link']}>
+        <a href={withBase('/join')} className={styles['link']}>
           Come in again
         </a>
       </span>

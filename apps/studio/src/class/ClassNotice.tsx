@@ -1,5 +1,6 @@
 /** The one sentence that a follower needs now, with what can be done about it. */
 import { useEffect, useState } from 'react';
+import { withBase } from '../address/base-path.ts';
 import { tabStorage } from '../storage/safe-storage.ts';
 import { TouchButton } from '../ui/TouchButton.tsx';
 import { announce } from './announce.ts';
@@ -45,7 +46,7 @@ function cutText(state: ClassState, { onSave }: LessonActions): string {
 /** Joining leads to the list of lessons, which says so at once, also to those with Edit. */
 function isWaiting(state: ClassState, { onSave }: LessonActions): boolean {
   if (state.lead?.at !== undefined || mayPresent(state) || onSave) return false;
-  if (location.pathname === '/learn') return isInClass(state);
+  if (location.pathname === withBase('/learn')) return isInClass(state);
   return state.status === 'connected' && state.me?.role === 'follow';
 }
 

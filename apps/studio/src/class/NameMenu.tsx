@@ -2,6 +2,7 @@
 import type { PersonDetail } from '@stormglass/contract';
 import { UserRound } from 'lucide-react';
 import { useId, useState } from 'react';
+import { withBase } from '../address/base-path.ts';
 import { call } from './api.ts';
 import { endClassLink } from './class-link.ts';
 import { classStore } from './class-store.ts';
@@ -17,7 +18,7 @@ async function rename(name: string) {
 /** Opens the link of the code's invitation: without a code, the join page sends a signed-in person on. */
 async function openInvitation(code: string) {
   const response = await call('POST', '/sign-in/preview', { secret: code });
-  if (response.ok) location.assign(`/join#${code.replaceAll(/\W+/gu, '-')}`);
+  if (response.ok) location.assign(withBase(`/join#${code.replaceAll(/\W+/gu, '-')}`));
   return response;
 }
 
@@ -25,7 +26,7 @@ async function leave() {
   const response = await call('DELETE', '/me');
   if (response.ok) {
     endClassLink('none');
-    location.assign('/join');
+    location.assign(withBase('/join'));
   }
   return response;
 }

@@ -1,6 +1,7 @@
 /** Requests of the light pages, which have no room for the client and its schemas. */
-import type { ApiResult } from '@stormglass/client';
+import { type ApiResult, proxyProblem } from '@stormglass/client';
 import type { Problem } from '@stormglass/contract';
+import { BASE_PATH, withBase } from '../address/base-path.ts';
 
 const TIMEOUT_MS = 10_000;
 const RETRY_MS = 1_000;
@@ -22,17 +23,26 @@ export async function call<T = unknown>(
 ): Promise<ApiResult<T>> {
   try {
     // oxlint-disable-next-line no-restricted-globals -- the light pages have no Backend
-    const response = await fetch(`/api/v1${path}`, {
+    const response = await fetch(withBase(`/api/v1${path}`), {
       method,
       // The browser's cache would make a request wait behind an equal one that hangs.
       cache: 'no-store',
       signal: AbortSignal.timeout(timeoutMs),
-      ...(body !== undefined && {
-        headers: { 'content-type': body instanceof Blob ? body.type : 'application/json' },
-        body: body instanceof Blob ? body : JSON.stringify(body),
-      }),
+      headers: {
+        // Behind a proxy the server needs these two for the links of invitations and for the cookie.
+        'x-page-origin': location.origin,
+        ...(BASE_PATH !== '' && { 'x-forwarded-prefix': BASE_PATH }),
+        ...(body !== undefined && {
+          'content-type': body instanceof Blob ? body.type : 'application/json',
+        }),
+      },
+      ...(body !== undefined && { body: body instanceof Blob ? body : JSON.stringify(body) }),
     });
-    if (!response.ok) return { ok: false, problem: await response.json() };
+    const type = response.headers.get('content-type') ?? '';
+    const problem = !response.ok && type.includes('json') && (await response.json());
+    if (problem?.detail !== undefined) return { ok: false, problem };
+    if (!response.ok || type.startsWith('text/html'))
+      return { ok: false, problem: proxyProblem(response.status) };
     return {
       ok: true,
       value: response.status === 204 ? undefined : await response[formatOf(response)](),
@@ -44,6 +54,17 @@ export async function call<T = unknown>(
       problem: { type: 'unreachable', title: 'No connection', status: 0, detail },
     };
   }
+}
+
+/**
+ * The server's refusal of this page's origin, if it has one. Only writes and WebSockets carry `Origin`, and
+ * browsers hide why a WebSocket failed. So this sends a write that no route takes.
+ */
+export async function originRefusal(): Promise<Problem | undefined> {
+  const response = await call('POST', '/events');
+  return !response.ok && response.problem.type === 'forbidden-origin'
+    ? response.problem
+    : undefined;
 }
 
 export const isTransient = ({ status }: Problem): boolean =>

@@ -5,6 +5,7 @@
  * silence is made blindly, and each further one waits until an HTTP request gets through.
  */
 import type { Down, Up } from '@stormglass/contract';
+import { serverUrl } from '../address/base-path.ts';
 
 const TICK_MS = 600;
 export const CUT_AFTER_MS = 2_000;
@@ -78,7 +79,7 @@ export class ClassSocket {
   #connect(): void {
     this.#attempt?.socket.close();
     // oxlint-disable-next-line no-restricted-globals -- the light pages have no Backend
-    const socket = new WebSocket(`${location.origin.replace('http', 'ws')}/api/v1/events`);
+    const socket = new WebSocket(`${serverUrl().replace('http', 'ws')}/api/v1/events`);
     this.#attempt = { socket, startMs: performance.now() };
     this.#attemptCount += 1;
     socket.addEventListener('message', ({ data }: MessageEvent<string>) => {

@@ -1,7 +1,8 @@
-/** The address at which a follower sees a place of the presenter. */
+/** The browser's address, base path included, at which a follower sees a place of the presenter. */
 import type { LeadPlace } from '@stormglass/contract';
+import { withBase } from '../address/base-path.ts';
 
-export const LED_LAB_PATH = '/s/class/lab';
+export const LED_LAB_PATH = withBase('/s/class/lab');
 
 function address(
   parts: readonly string[],
@@ -10,7 +11,7 @@ function address(
   const fields = Object.entries(query).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, String(value)]],
   );
-  const path = parts.map((part) => `/${encodeURIComponent(part)}`).join('');
+  const path = withBase(parts.map((part) => `/${encodeURIComponent(part)}`).join(''));
   return fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`;
 }
 

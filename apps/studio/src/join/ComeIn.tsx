@@ -2,7 +2,7 @@
 import type { ApiResult } from '@stormglass/client';
 import type { PersonDetail, Problem, SignInOptions, SignInPreview } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
-import { call } from '../class/api.ts';
+import { call, originRefusal } from '../class/api.ts';
 import { LogoBar } from '../bar/Bar.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
 import { EntryForm } from './EntryForm.tsx';
@@ -66,10 +66,12 @@ interface WhoIsThereProps {
 
 function WhoIsThere({ secret, problem, onType, onSubmit }: WhoIsThereProps) {
   usePageTitle('Who is there?');
-  const refusal = useRefusal(problem);
+  const [originProblem, setOriginProblem] = useState<Problem>();
+  const refusal = useRefusal(problem ?? originProblem);
   const [isFromLink] = useState(secret !== '');
   const [options, setOptions] = useState<SignInOptions>();
   useEffect(() => {
+    void originRefusal().then(setOriginProblem);
     void call<SignInOptions>('GET', '/sign-in').then((response) =>
       setOptions(response.ok ? response.value : { hasInvitations: true }),
     );

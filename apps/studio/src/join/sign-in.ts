@@ -1,6 +1,7 @@
 /** The requests of coming in, and the way on from there. */
 import type { ApiResult } from '@stormglass/client';
 import type { LeadState, PersonDetail, SignInPreview } from '@stormglass/contract';
+import { withBase } from '../address/base-path.ts';
 import { call } from '../class/api.ts';
 import { rememberAside } from '../class/aside-memory.ts';
 import { leadAddress } from '../class/lead-address.ts';
@@ -32,5 +33,5 @@ export async function goToPresenter(): Promise<void> {
   const lead = await call<LeadState>('GET', '/lead');
   const at = lead.ok && lead.value.status !== 'over' ? lead.value.at : undefined;
   rememberAside(false);
-  location.replace((at && leadAddress(at)) ?? '/learn');
+  location.replace((at && leadAddress(at)) ?? withBase('/learn'));
 }

@@ -139,7 +139,8 @@ function KeyPage({ name }: { readonly name: Key }) {
 }
 
 export function KeyScreen() {
-  const name = keyOfPath(usePathname());
+  const query = useAddressQuery();
+  const name = keyOfPath(usePathname()) || (query['name'] ?? '');
   const [, navigate] = useLocation();
   useCommandKeys({ follow: () => navigate('/keys', { state: SEARCHING }) });
   return <KeyPage key={name} name={name} />;

@@ -3,6 +3,7 @@ import type { Lesson } from '@stormglass/lessons';
 import { Download, Presentation, Printer, X } from 'lucide-react';
 import type { ComponentProps, MouseEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { withBase } from '../address/base-path.ts';
 import { sectionsFor } from '../bar/sections.ts';
 import { goAside } from '../class/class-actions.ts';
 import { isInClass, isSeekingClass, mayPresent, useClass } from '../class/class-store.ts';
@@ -93,7 +94,7 @@ function LearnLink({ href, ...rest }: BarLinkProps) {
   return href === '/learn' ? (
     <RouteLink to={{}} {...rest} />
   ) : (
-    <a href={href} {...rest} onClick={goAside} />
+    <a href={withBase(href)} {...rest} onClick={goAside} />
   );
 }
 

@@ -2,6 +2,7 @@
 import type { LeadPlace } from '@stormglass/contract';
 import { useEffect } from 'react';
 import { navigate, useLocationProperty } from 'wouter/use-browser-location';
+import { withBase } from '../address/base-path.ts';
 import { refreshAuth } from '../backend/auth.ts';
 import { useBackend } from '../backend/backend.ts';
 import { setAside } from '../class/class-actions.ts';
@@ -30,7 +31,9 @@ function judgeScreen(screen: string): void {
   // The presenter may have left the screen while it was loading. The bare address is how phones come back.
   const isArriving =
     judgedScreen === undefined &&
-    (screen.endsWith(STEP) || screen === LED_LAB_PATH || (screen === '/' && me?.role === 'follow'));
+    (screen.endsWith(STEP) ||
+      screen === LED_LAB_PATH ||
+      (screen === withBase('/') && me?.role === 'follow'));
   judgedScreen = screen;
   if (!isArriving && (address === undefined || screenOf(address) !== screen)) setAside(true);
 }
@@ -39,7 +42,10 @@ function show(at: LeadPlace): boolean {
   const address = leadAddress(at);
   if (address === undefined || !isWithPresenter(classStore.getState())) return true;
   if (screenOf(address) === screenOf()) return true;
-  if (at.lesson !== undefined || !location.pathname.startsWith(`/s/${at.space ?? 'class'}/`))
+  if (
+    at.lesson !== undefined ||
+    !location.pathname.startsWith(withBase(`/s/${at.space ?? 'class'}/`))
+  )
     return false;
   judgedScreen = screenOf(address);
   navigate(address, { replace: true });

@@ -2,6 +2,7 @@
 import { ArrowLeft } from 'lucide-react';
 import { type ReactNode, use } from 'react';
 import { Link } from 'wouter';
+import { withBase } from '../address/base-path.ts';
 import { type Section, sectionsFor } from '../bar/sections.ts';
 import { BackendContext } from '../backend/backend.ts';
 import { useAuth } from '../backend/use-rights.ts';
@@ -16,7 +17,11 @@ import styles from './TopBar.module.css';
 
 /** The lessons are a page of their own, which the browser has to load. */
 export function StudioLink(props: BarLinkProps) {
-  return props.href.startsWith('/learn') ? <a {...props} onClick={goAside} /> : <Link {...props} />;
+  return props.href.startsWith('/learn') ? (
+    <a {...props} href={withBase(props.href)} onClick={goAside} />
+  ) : (
+    <Link {...props} />
+  );
 }
 
 interface TopBarProps {

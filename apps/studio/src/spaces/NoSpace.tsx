@@ -1,5 +1,6 @@
 /** The screen for a space that does not exist, or that the person may not open. */
 import type { Problem } from '@stormglass/contract';
+import { withBase } from '../address/base-path.ts';
 import { usePageTitle } from '../ui/use-page-title.ts';
 import styles from '../ui/Message.module.css';
 
@@ -10,7 +11,7 @@ export function NoSpace({ problem }: { readonly problem: Problem }) {
     <main className={styles['message']}>
       <h1 className={styles['title']}>{title}</h1>
       <p className={styles['text']}>{problem.detail}</p>
-      <a href="/" className={styles['link']}>
+      <a href={withBase('/')} className={styles['link']}>
         Back to the start
       </a>
     </main>

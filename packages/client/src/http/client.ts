@@ -2,6 +2,7 @@
  * Sends one HTTP request. Responses are validated against the contract, and failures are values.
  */
 import { type Problem, problem as problemSchema } from '@stormglass/contract';
+import { proxyProblem } from './proxy-problem.ts';
 
 /**
  * A failure is the server's problem document, or one made by the client: `unreachable` or `aborted`
@@ -59,7 +60,7 @@ export interface Client {
 }
 
 export interface ClientOptions {
-  /** The server's address, such as `http://localhost:4600`. */
+  /** The server's address, such as `http://localhost:4600` or `https://example.org/stormglass`. */
   readonly url: string;
   /** Sent as a bearer token. A page that has signed in uses its cookie instead. */
   readonly token?: string | undefined;
@@ -98,7 +99,14 @@ export const parseJsonOrText = (text: string): unknown => {
 
 export const urlOf = (server: string, path: string): string => server.replace(/\/$/u, '') + path;
 
-export const spacePath = (space: string): string => `/api/v1/spaces/${encodeURIComponent(space)}`;
+/**
+ * A name as one segment of a path. No valid name is `.` or `..` or has a slash. These are escaped twice, so
+ * that the server refuses them: `fetch` or a proxy would resolve them to the path of something else.
+ */
+export const segmentOf = (name: string): string =>
+  encodeURIComponent(name.replaceAll(/^\.(?=\.?$)/gu, '%2E').replaceAll('/', '%2F'));
+
+export const spacePath = (space: string): string => `/api/v1/spaces/${segmentOf(space)}`;
 
 /** Matches the root of the paths that exist in every space. */
 const SPACE_ROOT =
@@ -107,12 +115,19 @@ const SPACE_ROOT =
 const pathIn = (space: string | undefined, path: string): string =>
   space === undefined ? path : path.replace(SPACE_ROOT, spacePath(space));
 
-function headersOf(request: ApiRequest<unknown>, token: string | undefined): Headers {
+/** The path of a server behind a reverse proxy; empty at the root. */
+const basePathOf = (url: string): string =>
+  URL.canParse(url) ? new URL(url).pathname.replace(/\/$/u, '') : '';
+
+function headersOf(request: ApiRequest<unknown>, { url, token }: ClientOptions): Headers {
+  const basePath = basePathOf(url);
   const { body, ifMatch, ifAbsent, idempotencyKey } = request;
   return new Headers({
     accept: 'application/json',
     ...(body !== undefined && { 'content-type': 'application/json' }),
     ...(token !== undefined && { authorization: `Bearer ${token}` }),
+    // The server needs it for the cookie's path and for links, and not every proxy sends it.
+    ...(basePath !== '' && { 'x-forwarded-prefix': basePath }),
     ...(ifMatch !== undefined && { 'if-match': ifMatch === '*' ? '*' : `"${ifMatch}"` }),
     ...(ifAbsent && { 'if-none-match': '*' }),
     ...(idempotencyKey !== undefined && { 'idempotency-key': idempotencyKey }),
@@ -121,22 +136,27 @@ function headersOf(request: ApiRequest<unknown>, token: string | undefined): Hea
   });
 }
 
-function resultOf<T>({ ok, status }: Response, body: unknown, schema: Schema<T>): ApiResult<T> {
+function resultOf<T>(response: Response, body: unknown, schema: Schema<T>): ApiResult<T> {
+  const { ok, status, headers } = response;
+  // No route answers with a page. A proxy does, for example with its sign-in form.
+  if (ok && headers.get('content-type')?.startsWith('text/html'))
+    return { ok: false, problem: proxyProblem(status) };
   if (ok) {
     const parsed = schema.safeParse(body);
     return parsed.success ? { ok, value: parsed.data } : unexpected(status, parsed.error.message);
   }
   const parsed = problemSchema.safeParse(body);
-  if (parsed.success) return { ok, problem: parsed.data };
-  // A proxy in front of a server that is down answers without a problem document.
-  return status >= 502 && status <= 504 ? unreachable() : unexpected(status, `Status ${status}.`);
+  return { ok, problem: parsed.data ?? proxyProblem(status) };
 }
 
 /** Sends each request once. A request rejects only if its headers or body cannot be encoded. */
 export const createClient = ({ url, token, space }: ClientOptions): Client => ({
   async request(method, path, request) {
     const { signal = null, body, schema } = request;
-    const init: RequestInit = { method, signal, headers: headersOf(request, token) };
+    const headers = headersOf(request, { url, token });
+    const init: RequestInit = { method, signal, headers };
+    // By default a page of another origin neither keeps nor sends the cookie.
+    if (token === undefined) init.credentials = 'include';
     if (body !== undefined) init.body = JSON.stringify(body);
     try {
       const response = await fetch(urlOf(url, pathIn(space, path)), init);

@@ -22,9 +22,13 @@ export async function unwrap<T>(pending: Promise<ApiResult<T>>): Promise<T> {
 export const mapResult = <T, U>(result: ApiResult<T>, map: (value: T) => U): ApiResult<U> =>
   result.ok ? { ok: true, value: map(result.value) } : result;
 
+/** A proxy's 404 says nothing about the resource. */
+const isNotFound = ({ status, type }: Problem): boolean =>
+  status === 404 && type !== 'unexpected-answer';
+
 /** Turns "not found", and a conflict with a resource that no longer exists, into `undefined`. */
 export const orAbsent = <T>(result: ApiResult<T>): ApiResult<T | undefined> =>
-  !result.ok && (result.problem.status === 404 || result.problem['current'] === null)
+  !result.ok && (isNotFound(result.problem) || result.problem['current'] === null)
     ? { ok: true, value: undefined }
     : result;
 

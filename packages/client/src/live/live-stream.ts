@@ -32,7 +32,6 @@ interface Socket {
   ): void;
 }
 
-/** `token` works only outside browsers, which cannot put a header on a WebSocket: a page signs in. */
 export interface LiveStreamOptions extends ClientOptions {
   /** Defaults to the global class. Node 20 has none: pass that of the `ws` package. */
   readonly WebSocket?: new (url: string) => Socket;
@@ -67,6 +66,21 @@ const fieldOf = (value: unknown, name: string): unknown =>
 function isFrameOfLaterVersion(frame: unknown): boolean {
   const type = fieldOf(frame, 'type');
   return typeof type === 'string' && down.options.every(({ shape }) => shape.type.value !== type);
+}
+
+/** Node and `ws` send the token as a header. Browsers refuse that, and offer it as a subprotocol. */
+function openSocket(SocketClass: new (url: string) => Socket, url: string, token?: string): Socket {
+  const open = (options: unknown): Socket => Reflect.construct(SocketClass, [url, options]);
+  if (token === undefined) return open([]);
+  try {
+    return open({ headers: { authorization: `Bearer ${token}` } });
+  } catch {
+    const hex = Array.from(new TextEncoder().encode(token), (byte) =>
+      byte.toString(16).padStart(2, '0'),
+    );
+    // The server answers with the first one, so the token is not echoed.
+    return open(['stormglass', `bearer.${hex.join('')}`]);
+  }
 }
 
 export class LiveStream {
@@ -155,12 +169,8 @@ export class LiveStream {
 
   #connect(): void {
     const { url, token, space } = this.#options;
-    const SocketClass: new (url: string) => Socket = this.#options.WebSocket ?? WebSocket;
-    const socket: Socket = Reflect.construct(SocketClass, [
-      urlOf(url, `/api/v1/events${queryText({ space })}`).replace(/^http/u, 'ws'),
-      // Node and `ws` accept options where browsers accept only a list of subprotocols.
-      token === undefined ? [] : { headers: { authorization: `Bearer ${token}` } },
-    ]);
+    const address = urlOf(url, `/api/v1/events${queryText({ space })}`).replace(/^http/u, 'ws');
+    const socket = openSocket(this.#options.WebSocket ?? WebSocket, address, token);
     const onLost = () => {
       if (this.#socket === socket) this.abandon('The connection to the server was lost.');
     };

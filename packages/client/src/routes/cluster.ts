@@ -9,10 +9,16 @@ import {
   type WorkerChanged,
   workerChanged,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+import {
+  type ApiResult,
+  type Client,
+  ignoredBody,
+  type RequestOptions,
+  segmentOf,
+} from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
 
-const path = (worker: string) => `/api/v1/cluster/workers/${encodeURIComponent(worker)}`;
+const path = (worker: string) => `/api/v1/cluster/workers/${segmentOf(worker)}`;
 
 export const getCluster = (
   client: Client,

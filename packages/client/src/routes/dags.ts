@@ -12,13 +12,14 @@ import {
   type Client,
   ignoredBody,
   type RequestOptions,
+  segmentOf,
   type WriteOptions,
 } from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
 import { mapResult } from '../http/results.ts';
 import type { OfDeleted } from './deleted.ts';
 
-const path = (name: string) => `/api/v1/dags/${encodeURIComponent(name)}`;
+const path = (name: string) => `/api/v1/dags/${segmentOf(name)}`;
 
 export const listDags = (
   client: Client,

@@ -5,7 +5,7 @@ import {
   exampleInstalled,
   exampleList,
 } from '@stormglass/contract';
-import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
+import { type ApiResult, type Client, type RequestOptions, segmentOf } from '../http/client.ts';
 import { mapResult } from '../http/results.ts';
 
 export const listExamples = (
@@ -23,7 +23,7 @@ export const installExample = (
   body: { readonly restoreKeys?: boolean } = {},
   options?: RequestOptions,
 ): Promise<ApiResult<ExampleInstalled>> =>
-  client.request('POST', `/api/v1/examples/${encodeURIComponent(id)}/install`, {
+  client.request('POST', `/api/v1/examples/${segmentOf(id)}/install`, {
     ...options,
     schema: exampleInstalled,
     body,

@@ -15,13 +15,14 @@ import {
   type Client,
   ignoredBody,
   type RequestOptions,
+  segmentOf,
   type WriteOptions,
 } from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
 import { mapResult } from '../http/results.ts';
 import type { OfDeleted } from './deleted.ts';
 
-const path = (name: string) => `/api/v1/functions/${encodeURIComponent(name)}`;
+const path = (name: string) => `/api/v1/functions/${segmentOf(name)}`;
 
 export const listFunctions = (
   client: Client,

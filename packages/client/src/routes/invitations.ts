@@ -10,9 +10,15 @@ import {
   type SignInPreview,
   signInPreview,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+import {
+  type ApiResult,
+  type Client,
+  ignoredBody,
+  type RequestOptions,
+  segmentOf,
+} from '../http/client.ts';
 
-const path = (id: string) => `/api/v1/invitations/${encodeURIComponent(id)}`;
+const path = (id: string) => `/api/v1/invitations/${segmentOf(id)}`;
 
 export const createInvitation = (
   client: Client,

@@ -17,14 +17,20 @@ import {
   type LatestInvocation,
   latestInvocations,
 } from '@stormglass/contract';
-import type { ApiResult, Client, IdempotentOptions, RequestOptions } from '../http/client.ts';
+import {
+  type ApiResult,
+  type Client,
+  type IdempotentOptions,
+  type RequestOptions,
+  segmentOf,
+} from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
 import { skippingUnknownEvents } from '../known-events.ts';
 
-const path = (id: string) => `/api/v1/invocations/${encodeURIComponent(id)}`;
+const path = (id: string) => `/api/v1/invocations/${segmentOf(id)}`;
 
 const invokePath = (collection: 'dags' | 'functions', name: string) =>
-  `/api/v1/${collection}/${encodeURIComponent(name)}/invocations`;
+  `/api/v1/${collection}/${segmentOf(name)}/invocations`;
 
 /** Runs a DAG, and resolves when its writes are committed. */
 export const invokeDag = (

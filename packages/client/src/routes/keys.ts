@@ -1,5 +1,6 @@
 /** `/api/v1/keys`: the key-value store. */
 import {
+  isPathSafeKey,
   type KeyDetail,
   keyDetail,
   type KeyHistory,
@@ -10,9 +11,11 @@ import {
   keyWritten,
 } from '@stormglass/contract';
 import type {
+  ApiRequest,
   ApiResult,
   Client,
   IdempotentOptions,
+  Method,
   RequestOptions,
   WriteOptions,
 } from '../http/client.ts';
@@ -20,7 +23,21 @@ import { type PageQuery, queryText } from '../http/query.ts';
 
 const HISTORY_PAGE_LENGTH = 50;
 
-const path = (key: string) => `/api/v1/keys/${encodeURIComponent(key)}`;
+/** Names the key in the query unless a path carries it safely. Older servers know only the path. */
+async function requestKey<T>(
+  client: Client,
+  method: Method,
+  key: string,
+  { suffix = '', query = '', ...request }: ApiRequest<T> & { suffix?: string; query?: string },
+): Promise<ApiResult<T>> {
+  const name = encodeURIComponent(key);
+  if (!isPathSafeKey(key)) {
+    const path = `/api/v1/key${suffix}?name=${name}${query.replace('?', '&')}`;
+    const result = await client.request(method, path, request);
+    if (result.ok || result.problem.type !== 'not-found') return result;
+  }
+  return client.request(method, `/api/v1/keys/${name}${suffix}${query}`, request);
+}
 
 export type KeyQuery = PageQuery & {
   readonly prefix?: string | undefined;
@@ -42,7 +59,7 @@ export const getKey = (
   key: string,
   options?: RequestOptions,
 ): Promise<ApiResult<KeyDetail>> =>
-  client.request('GET', path(key), { ...options, schema: keyDetail });
+  requestKey(client, 'GET', key, { ...options, schema: keyDetail });
 
 /** One page, newest first. Always sends a limit: the bare path may name a key that ends in `/history`. */
 export const getKeyHistory = (
@@ -51,8 +68,10 @@ export const getKeyHistory = (
   { cursor, limit = HISTORY_PAGE_LENGTH }: PageQuery = {},
   options?: RequestOptions,
 ): Promise<ApiResult<KeyHistory>> =>
-  client.request('GET', `${path(key)}/history${queryText({ limit, cursor })}`, {
+  requestKey(client, 'GET', key, {
     ...options,
+    suffix: '/history',
+    query: queryText({ limit, cursor }),
     schema: keyHistory,
   });
 
@@ -63,7 +82,7 @@ export const putKey = (
   value: unknown,
   options?: WriteOptions & IdempotentOptions,
 ): Promise<ApiResult<KeyWritten>> =>
-  client.request('PUT', path(key), {
+  requestKey(client, 'PUT', key, {
     ...options,
     schema: keyWritten,
     body: { value },
@@ -75,4 +94,4 @@ export const deleteKey = (
   key: string,
   options?: WriteOptions & IdempotentOptions,
 ): Promise<ApiResult<KeyWritten>> =>
-  client.request('DELETE', path(key), { ...options, schema: keyWritten, deduplicated: true });
+  requestKey(client, 'DELETE', key, { ...options, schema: keyWritten, deduplicated: true });

@@ -10,9 +10,15 @@ import {
   solutionDetail,
   solutionList,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+import {
+  type ApiResult,
+  type Client,
+  ignoredBody,
+  type RequestOptions,
+  segmentOf,
+} from '../http/client.ts';
 
-const pathOf = (id: string): string => `/api/v1/lessons/${encodeURIComponent(id)}`;
+const pathOf = (id: string): string => `/api/v1/lessons/${segmentOf(id)}`;
 
 export const listLessons = (
   client: Client,

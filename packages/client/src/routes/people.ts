@@ -7,9 +7,15 @@ import {
   type PersonSummary,
   personSummary,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+import {
+  type ApiResult,
+  type Client,
+  ignoredBody,
+  type RequestOptions,
+  segmentOf,
+} from '../http/client.ts';
 
-const path = (id: string) => `/api/v1/people/${encodeURIComponent(id)}`;
+const path = (id: string) => `/api/v1/people/${segmentOf(id)}`;
 
 export const listPeople = (
   client: Client,

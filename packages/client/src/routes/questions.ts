@@ -6,9 +6,9 @@ import {
   questionDetail,
   type QuestionStatus,
 } from '@stormglass/contract';
-import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
+import { type ApiResult, type Client, type RequestOptions, segmentOf } from '../http/client.ts';
 
-const path = (id: string) => `/api/v1/questions/${encodeURIComponent(id)}`;
+const path = (id: string) => `/api/v1/questions/${segmentOf(id)}`;
 
 export const openQuestion = (
   client: Client,

@@ -2,6 +2,8 @@
  * Starts workers inside the closed frame, which has an opaque origin and neither network nor storage.
  * The studio listens only to ports that it made itself, never to messages of the window.
  */
+import { withBase } from '../../address/base-path.ts';
+
 export interface ClosedWorker {
   readonly port: MessagePort;
   /** Resolves if the frame does not load or cannot start the worker. */
@@ -19,7 +21,7 @@ function loadFrame(): Promise<HTMLIFrameElement> {
   frame.sandbox.add('allow-scripts');
   frame.hidden = true;
   frame.title = 'Closed frame of the Lab';
-  frame.src = `${import.meta.env.BASE_URL}lab-frame.html`;
+  frame.src = withBase('/lab-frame.html');
   return new Promise((resolve) => {
     frame.addEventListener('load', () => resolve(frame));
     document.body.append(frame);

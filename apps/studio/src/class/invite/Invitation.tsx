@@ -30,7 +30,7 @@ function Small({ children }: { readonly children: ReactNode }) {
             <code>
               {link.host}
               <wbr />
-              /join
+              {link.pathname}
             </code>{' '}
             <code>{invitation.code}</code>
             {invitation.role === 'edit' && 'This code gives Edit.'}
@@ -59,7 +59,8 @@ function Full({ onClose }: { readonly onClose: () => void }) {
             <>
               <h2>{invitation.title || 'Come in'}</h2>
               <p>
-                Scan, or open <b>{link.host}/join</b> and type <code>{invitation.code}</code>
+                Scan, or open <b>{link.host + link.pathname}</b> and type{' '}
+                <code>{invitation.code}</code>
               </p>
               {invitation.role === 'edit' && (
                 <p>

@@ -1,6 +1,7 @@
 /** Invite in the top bar, its key, and the first steps of a teacher whose class has not begun. */
 import { QrCode } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { withBase } from '../../address/base-path.ts';
 import { tabStorage } from '../../storage/safe-storage.ts';
 import { useCommandKeys } from '../../ui/commands.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
@@ -17,7 +18,7 @@ const CLOSED_STORED_AS = 'stormglass.class-closed';
 /** Loads the list of lessons, since this page may show something that has been deleted. */
 function leaveClosedClass(): void {
   tabStorage.setItem(CLOSED_STORED_AS, 'true');
-  location.replace('/learn');
+  location.replace(withBase('/learn'));
 }
 
 export function InviteButton() {
@@ -38,7 +39,9 @@ export function InviteButton() {
         <QrCode size={16} aria-hidden />
         Invite {here > 0 && <span data-optional>· {here} here</span>}
       </button>
-      {isBeforeClass && location.pathname.startsWith('/learn') && <Guide onShowBig={showBig} />}
+      {isBeforeClass && location.pathname.startsWith(withBase('/learn')) && (
+        <Guide onShowBig={showBig} />
+      )}
       {shown === 'dialog' && (
         <InviteDialog onShowBig={showBig} onClassClosed={leaveClosedClass} onClose={close} />
       )}

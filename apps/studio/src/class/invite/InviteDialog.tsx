@@ -147,7 +147,7 @@ function Code({ invitation: { code }, link, addresses }: CodeProps) {
         <>
           <QrCode text={link.href} />
           <p>
-            or open <b>{link.host}/join</b> and type
+            or open <b>{link.host + link.pathname}</b> and type
           </p>
           <code>{code}</code>
           <small>Use the same Wi-Fi as this screen.</small>

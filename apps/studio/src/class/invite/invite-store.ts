@@ -44,7 +44,7 @@ export const wallInvitation = (state: InviteState) =>
 export function linkOf({ detail, chosenUrl }: InviteState, invitation: InvitationDetail): URL {
   const link = new URL(invitation.link);
   const chosen = detail?.addresses.find(({ url }) => url === chosenUrl);
-  return chosen === undefined ? link : new URL(link.pathname + link.hash, chosen.url);
+  return chosen === undefined ? link : new URL(`${chosen.url}/join${link.hash}`);
 }
 
 export function chooseAddress(url: string): void {

@@ -1,4 +1,5 @@
 /** The lessons and the engine that came with this page, from a server or inside a packed file. */
+import { withBase } from '../../address/base-path.ts';
 // oxlint-disable-next-line import/default -- Vite answers this import with the address of the built worker
 import workerPath from '../engine/engine.worker.ts?worker&url';
 
@@ -16,7 +17,7 @@ export const shippedTexts: readonly string[] = JSON.parse(embedded('lessons') ??
 /** Reads a file of the build, from the browser's cache if it is there. */
 export async function readAsset(path: string): Promise<string> {
   // oxlint-disable-next-line no-restricted-globals -- a static file, and this page has no Backend
-  const response = await fetch(path, { cache: 'force-cache' });
+  const response = await fetch(withBase(path), { cache: 'force-cache' });
   if (!response.ok) throw new Error(`The server no longer has ${path}. Reload the page.`);
   return response.text();
 }

@@ -1,5 +1,6 @@
 import type { ClassDetail } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
+import { serverUrl } from '../../address/base-path.ts';
 import { call } from '../../class/api.ts';
 import { mayPresent, useClass } from '../../class/class-store.ts';
 import { isPacked } from '../file/page-parts.ts';
@@ -9,13 +10,13 @@ const isOnlyHere = ['', 'localhost', '127.0.0.1', '[::1]'].includes(location.hos
 /** The address at which a phone finds the lesson; `undefined` if only this machine can reach it. */
 export function useLessonUrl(id: string): string | undefined {
   const mayAsk = useClass(mayPresent);
-  const [origin, setOrigin] = useState(isOnlyHere ? undefined : location.origin);
+  const [server, setServer] = useState(isOnlyHere ? undefined : serverUrl());
   useEffect(() => {
     if (!isOnlyHere || !mayAsk) return;
     void call<ClassDetail>('GET', '/class').then(
       (detail) =>
-        detail.ok && detail.value.isOpenToNetwork && setOrigin(detail.value.addresses[0]?.url),
+        detail.ok && detail.value.isOpenToNetwork && setServer(detail.value.addresses[0]?.url),
     );
   }, [mayAsk]);
-  return origin && new URL(isPacked ? location.pathname : `/learn/${id}`, origin).href;
+  return server && (isPacked ? new URL(location.pathname, server).href : `${server}/learn/${id}`);
 }

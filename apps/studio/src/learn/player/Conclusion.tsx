@@ -2,6 +2,7 @@
 import { type Anomaly, type Lesson, parseProse } from '@stormglass/lessons';
 import { Check, OctagonAlert, Play, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
+import { withBase } from '../../address/base-path.ts';
 import { call } from '../../class/api.ts';
 import { goAside } from '../../class/class-actions.ts';
 import { useClass } from '../../class/class-store.ts';
@@ -125,7 +126,9 @@ function OnTheCluster({
     setCopying(false);
     if (response.ok)
       location.assign(
-        `/d/${encodeURIComponent(response.value.dag)}?lesson=${id}&step=${steps.length + 1}`,
+        withBase(
+          `/d/${encodeURIComponent(response.value.dag)}?lesson=${id}&step=${steps.length + 1}`,
+        ),
       );
     else showNotice(response.problem.detail);
   };

@@ -2,6 +2,7 @@
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Lesson } from '@stormglass/lessons';
 import { experimentOfStory } from '@stormglass/lessons/lab';
+import { withBase } from '../../address/base-path.ts';
 import { encodeLink } from '../../lab/link/encode-link.ts';
 import { showNotice } from '../state/notice.ts';
 
@@ -12,6 +13,6 @@ export async function openInLab(
   level: ConsistencyLevel,
 ): Promise<void> {
   const link = await encodeLink(experimentOfStory(lesson, lines, level));
-  if (link.ok) location.assign(`/lab?lesson=${lesson.id}&step=${step}${link.hash}`);
+  if (link.ok) location.assign(withBase(`/lab?lesson=${lesson.id}&step=${step}${link.hash}`));
   else showNotice(`This story is too long for the Lab: ${link.reason}`);
 }

@@ -1,6 +1,7 @@
 /** The open lesson and its view, kept in step with the address together with the place. */
 import type { LeadPlace } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
+import { withBase, withoutBase } from '../../address/base-path.ts';
 import { isConsistencyLevel } from '../../text/levels.ts';
 import { isPacked } from '../file/page-parts.ts';
 import { shippedLessons } from './library.ts';
@@ -37,20 +38,20 @@ export function addressOf(
   { id, view, solution }: Route,
   { step, event, level, against }: Place,
 ): string {
-  if (id === undefined) return '/learn';
-  if (view === 'paper') return isPacked ? '?paper=1' : `/learn/${id}/paper`;
+  if (id === undefined) return withBase('/learn');
+  if (view === 'paper') return isPacked ? '?paper=1' : withBase(`/learn/${id}/paper`);
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries({ step, event, level, against })) {
     if (value !== undefined) query.set(name, String(value));
   }
   if (view === 'present') query.set('present', '1');
   const hash = solution === undefined ? '' : `#solution=${encodeURIComponent(solution)}`;
-  return `${isPacked ? '' : `/learn/${id}`}?${query.toString()}${hash}`;
+  return `${isPacked ? '' : withBase(`/learn/${id}`)}?${query.toString()}${hash}`;
 }
 
 function readAddress(): void {
   const query = Object.fromEntries(new URLSearchParams(location.search));
-  const [, id, part] = location.pathname.split('/').filter(Boolean);
+  const [, id, part] = withoutBase(location.pathname).split('/').filter(Boolean);
   const isPaper = isPacked ? query['paper'] === '1' : part === 'paper';
   routeStore.setState({
     id: isPacked ? shippedLessons[0]?.id : id,

@@ -5,6 +5,7 @@ import { getCluster, listDags } from '@stormglass/client';
 import type { DagName, WorkerId } from '@stormglass/core';
 import { use, useEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
+import { withBase } from '../../address/base-path.ts';
 import { BackendContext } from '../../backend/backend.ts';
 import { chooseTheme, themeChoices } from '../../design/theme.ts';
 import { dagAddress, runsAddress, workerAddress } from '../../address/addresses.ts';
@@ -79,7 +80,11 @@ export function usePaletteEntries(entries: ScreenEntries | undefined): readonly 
             { kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
             { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
             { kind: 'place' as const, title: 'Lab', run: () => navigate('/lab') },
-            { kind: 'place' as const, title: 'Lessons', run: () => location.assign('/learn') },
+            {
+              kind: 'place' as const,
+              title: 'Lessons',
+              run: () => location.assign(withBase('/learn')),
+            },
             ...Object.entries(markedRuns).map(([mark, title]) => ({
               kind: 'place' as const,
               title,

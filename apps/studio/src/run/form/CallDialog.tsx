@@ -1,6 +1,7 @@
 /** How a program calls the open DAG: its URL, and a `curl` line of the run form. */
 import type { DagDetail, FunctionSummary } from '@stormglass/contract';
 import { useStore } from 'zustand';
+import { serverUrl, withBase } from '../../address/base-path.ts';
 import { useBackend } from '../../backend/backend.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { useAuth } from '../../backend/use-rights.ts';
@@ -29,7 +30,7 @@ export function CallDialog({ dag, functions, isSaved, onClose }: CallDialogProps
   const session = useRun((run) => (run.dag === name ? run.outcome?.session : undefined));
   const inputs = readArguments(argumentFieldsOf(dag, functions), form.texts);
   const call: DagCall = {
-    origin: location.origin,
+    origin: serverUrl(),
     space: space ?? person?.space ?? 'main',
     dag: name,
     body: invocationBodyOf(form, inputs.arguments, {
@@ -69,7 +70,7 @@ export function CallDialog({ dag, functions, isSaved, onClose }: CallDialogProps
         )}
         <p>
           The answer has the result, and comes when the run’s writes are committed.{' '}
-          <a href="/docs" target="_blank" rel="noreferrer">
+          <a href={withBase('/docs')} target="_blank" rel="noreferrer">
             All routes and options
           </a>
         </p>

@@ -2,6 +2,7 @@
 import type { DagInvocationBody } from '@stormglass/contract';
 
 export interface DagCall {
+  /** The server's address, with its base path if it has one. */
   readonly origin: string;
   readonly space: string;
   readonly dag: string;

@@ -2,6 +2,7 @@
 import type { ApiResult } from '@stormglass/client';
 import type { CopyMade, InvocationStatus } from '@stormglass/contract';
 import { useState } from 'react';
+import { withBase } from '../../address/base-path.ts';
 import { call } from '../../class/api.ts';
 import { Dock } from '../../class/Dock.tsx';
 import { FormModal } from '../../class/FormModal.tsx';
@@ -55,7 +56,7 @@ export function UnreadableRun({ space, record }: UnreadableRunProps) {
           Run a copy in the class space
         </TouchButton>
       ) : (
-        <a href="/s/class/">Open the class space</a>
+        <a href={withBase('/s/class/')}>Open the class space</a>
       )}
       <TouchButton variant="plain" onClick={() => setStatus('hidden')}>
         Only on the wall

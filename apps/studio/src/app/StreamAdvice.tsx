@@ -1,0 +1,40 @@
+/** Says what to set when the server answers over HTTP but its live stream does not open, as behind a proxy. */
+import { useEffect, useState } from 'react';
+import { call, originRefusal } from '../class/api.ts';
+import { Button } from '../ui/Button.tsx';
+import { Notice } from '../ui/Notice.tsx';
+import styles from './StreamAdvice.module.css';
+
+const NO_WEBSOCKETS =
+  'The server answers, but no WebSocket reaches it, so runs are not shown live. A reverse proxy has to pass ' +
+  'WebSockets on (nginx: "proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; ' +
+  'proxy_set_header Connection upgrade;", Apache: "upgrade=websocket" after ProxyPass).';
+
+async function findAdvice(): Promise<string | undefined> {
+  const refusal = await originRefusal();
+  if (refusal !== undefined) return refusal.detail;
+  return (await call('GET', '/me')).ok ? NO_WEBSOCKETS : undefined;
+}
+
+export function StreamAdvice() {
+  const [advice, setAdvice] = useState<string>();
+  useEffect(() => {
+    void findAdvice().then(setAdvice);
+  }, []);
+  if (advice === undefined) return null;
+  return (
+    <div className={styles['advice']}>
+      <Notice
+        tone="danger"
+        data-testid="stream-advice"
+        actions={
+          <Button size="small" onPress={() => setAdvice(undefined)}>
+            Close
+          </Button>
+        }
+      >
+        {advice}
+      </Notice>
+    </div>
+  );
+}
