@@ -116,13 +116,17 @@ export class RecordedDeletes {
       if (part.kind !== 'register') known.restEpoch = Math.max(known.restEpoch, part.epoch);
   }
 
-  /** The names of merges and deletes that a later delete removed unseen. They are left out of the record. */
-  absorbed(): ReadonlySet<string> {
+  /**
+   * The names of merges and deletes that a later delete removed unseen. They are left out of the record.
+   * @param discarded the names of the writes that are known not to have committed
+   */
+  absorbed(discarded: ReadonlySet<string>): ReadonlySet<string> {
     const names = new Set<string>();
     for (const { writes, rest, restEpoch } of this.#keys.values()) {
-      // A later dot of its writer also covers a refused delete, so the epoch must have begun as well.
+      // The state at rest can cover a refused delete: its dot by a later one of its writer, and its epoch
+      // by another delete's. So the outcome of its attempt counts too.
       const tookEffect = (gone: Noted): boolean =>
-        isIn(rest, gone) && (gone.epoch ?? 0) <= restEpoch;
+        !discarded.has(gone.write.value) && isIn(rest, gone) && (gone.epoch ?? 0) <= restEpoch;
       const deletes = writes.filter(isMergedDelete);
       for (const one of writes) {
         const isAbsorbed = deletes.some(

@@ -4,6 +4,7 @@
 import {
   EMPTY_HISTORY,
   type FunctionSession,
+  type Invocation,
   type KeyState,
   type Operation,
   type RecordedHistory,
@@ -36,15 +37,16 @@ import { nameIn, startsIn, type StartHistory } from './starts-in-history.ts';
 
 export function recordedHistory(history: SimHistory, scenario: Scenario): RecordedHistory {
   const dots = new Set<string>();
+  const invocations = invocationsOf(history, scenario);
   const starts = startsIn(history).map((start, index, all) =>
-    recordStart(start, { history, scenario, dots, before: all[index - 1]?.start }),
+    recordStart(start, { history, scenario, invocations, dots, before: all[index - 1]?.start }),
   );
   const clients = starts.flatMap(({ clientWrites }) => clientWrites);
   return {
     ...EMPTY_HISTORY,
     isComplete: true,
     successors: starts.flatMap(({ successors }) => successors),
-    invocations: invocationsOf(history, scenario),
+    invocations,
     sessions: [
       ...starts.flatMap(({ sessions }) => sessions),
       { kind: 'client', id: 'client', level: 'lww', isContinued: false, operations: clients },
@@ -69,6 +71,7 @@ interface RecordedStart {
 interface StartContext {
   readonly history: SimHistory;
   readonly scenario: Scenario;
+  readonly invocations: readonly Invocation[];
   /** The dots of all writes so far. */
   readonly dots: Set<string>;
   /** The start before this one. */
@@ -77,7 +80,7 @@ interface StartContext {
 
 function recordStart(
   { start, found, entries }: StartHistory,
-  { history, scenario, dots, before }: StartContext,
+  { history, scenario, invocations, dots, before }: StartContext,
 ): RecordedStart {
   const deletes = new RecordedDeletes();
   const writes = new RecordedWrites(start, dots, deletes);
@@ -149,6 +152,7 @@ function recordStart(
         break;
     }
   }
+  const absorbed = deletes.absorbed(discardedWrites([...sessions.values()], invocations));
   const undelivered = returned.undelivered();
   const named = <One extends Operation>(operation: One): One => inStart(start, operation);
   return {
@@ -157,18 +161,36 @@ function recordStart(
       of: nameIn(before ?? start, key),
       found: written.map(named),
     })),
-    sessions: withoutAbsorbed(withLastWrites([...sessions.values()]), deletes.absorbed()).map(
-      (session) => {
-        const whole = withoutReads(session, undelivered);
-        return before === undefined ? whole : { ...whole, operations: whole.operations.map(named) };
-      },
-    ),
+    sessions: withoutAbsorbed(withLastWrites([...sessions.values()]), absorbed).map((session) => {
+      const whole = withoutReads(session, undelivered);
+      return before === undefined ? whole : { ...whole, operations: whole.operations.map(named) };
+    }),
     clientWrites: Array.from(clientWrites.values(), (write) => ({
       ...named(write),
       status: isAcknowledged(write, puts) ? ('ok' as const) : ('unknown' as const),
     })),
     atRest: Array.from(places, ([place, held]) => ({ place, held })),
   };
+}
+
+/** The names of the writes of abandoned attempts, except those that were flushed. */
+function discardedWrites(
+  sessions: readonly FunctionSession[],
+  invocations: readonly Invocation[],
+): ReadonlySet<string> {
+  const abandoned = new Set(
+    invocations.flatMap(({ id, attempts }) =>
+      attempts
+        .filter(({ status }) => status === 'abandoned')
+        .map(({ number }) => `${id}.${number}`),
+    ),
+  );
+  return new Set(
+    sessions
+      .filter(({ invocation, attempt }) => abandoned.has(`${invocation}.${attempt}`))
+      .flatMap(({ operations }) => operations)
+      .flatMap((one) => (one.kind === 'write' && one.status === undefined ? [one.value] : [])),
+  );
 }
 
 /** Renames the operation's keys for this cluster start. */
