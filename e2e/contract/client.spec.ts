@@ -100,6 +100,8 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.addWorker,
   ])
     await route(client);
+  const backup = await sdk.unwrap(sdk.takeBackup(client));
+  expect(await new Response(backup).text()).toMatch(/^Stormglass backup 1\n/u);
   await sdk.listCachedKeys(client, 'w1');
   await sdk.drainWorker(client, 'w1');
   await sdk.killWorker(client, 'w2');

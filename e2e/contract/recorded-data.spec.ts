@@ -2,6 +2,7 @@
  * Data folders of every storage format open without loss. Each was recorded after `kill -9`. Never
  * replace a recording: add one for a new format.
  */
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ApiDriver } from '../api-driver.ts';
@@ -9,6 +10,8 @@ import { expect, test } from '../contract-fixture.ts';
 import { flipBit } from '../data-files.ts';
 import { ServerProcess } from '../server-process.ts';
 import { findRuns, read } from './history-requests.ts';
+
+const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
 
 async function withFolder(
   format: number | `${number}-${string}`,
@@ -167,4 +170,29 @@ test('format 5: a class keeps its people, votes, solutions, lesson and place', (
       expect.objectContaining({ id: 'own-ferry', title: 'Our own ferry' }),
     );
     expect((await read(api, 'lead')).at).toEqual({ lesson: { id: 'own-ferry', step: 3 } });
+  }));
+
+// Written in the folder's second start. `issued.json` has a session token and two tags from that start, and
+// `backup` is a backup of the running server.
+test('format 6: a token with an era and the tags go on, also from a backup @long', () =>
+  withFolder(6, async (api, server) => {
+    const { dataDir } = server;
+    const issued = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+    const goOn = async () => {
+      expect((await read(api, 'functions/update')).etag).toBe(issued.functionTag);
+      expect((await api.key('set')).etag).toBe(issued.setTag);
+      const { session } = issued;
+      const next = await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session });
+      expect(next.result).toBe(2);
+      expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
+      expect(await findRuns(api, {})).toHaveLength(3);
+    };
+    await goOn();
+    await server.stop();
+    execFileSync(process.execPath, [BACKUP_MAIN, 'restore', join(dataDir, 'backup')], {
+      env: { DATA_DIR: dataDir },
+      stdio: 'pipe',
+    });
+    await server.start();
+    await goOn();
   }));

@@ -501,6 +501,7 @@ const serverFolderZones: readonly Zone[] = [
   'worker',
   'config',
   'data',
+  'commands',
   'http',
   'access',
   'plugins',

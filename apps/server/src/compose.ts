@@ -28,6 +28,7 @@ import {
   refuseOtherMethods,
 } from './plugins/problems.ts';
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
+import { backupRoute } from './routes/backups.ts';
 import { classRoutes } from './routes/class.ts';
 import { cachedKeysRoute, clusterRoutes, clusterStatusRoute } from './routes/cluster.ts';
 import { copyRoute } from './routes/copies.ts';
@@ -254,6 +255,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   const endpoints: readonly Endpoint[] = [
     ...own,
     ...clusterRoutes(context),
+    backupRoute(context),
     ...spaceRoutes(context),
     ...lessonRoutes(context),
     ...eventRoutes(),

@@ -1,5 +1,5 @@
 /**
- * The entry point, and the only file that reads the environment.
+ * The entry point, and the only file of the server that reads the environment.
  *
  * Everything else is imported after the compile cache is enabled, which cuts later starts to a third.
  */

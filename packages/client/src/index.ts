@@ -26,6 +26,7 @@ export {
 export { type RetryOptions, withRetries } from './http/retries.ts';
 export { type Connection, type ConnectionStatus, isCurrent } from './live/connection.ts';
 export { type ConnectionStore, LiveStream, type LiveStreamOptions } from './live/live-stream.ts';
+export { takeBackup } from './routes/backups.ts';
 export {
   addWorker,
   drainWorker,

@@ -110,3 +110,4 @@ export { runsOf } from './turns/pieces.ts';
 export { partsOfWrites } from './turns/write-parts.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';
 export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';
+export { STORAGE_VERSION } from './storage/records/storage-version.ts';

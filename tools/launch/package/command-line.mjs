@@ -3,10 +3,12 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 export const USAGE = `Usage: stormglass [class] [options]
+       stormglass backup|restore FILE [--data-dir FOLDER]
        stormglass lesson check|grade|pack …
 
 Runs Stormglass and serves its studio until Ctrl-C.
 With \`class\` it listens to the network, and prints a link that makes you the owner.
+\`backup\` saves all data in FILE, also while a server runs; \`restore\` brings it back.
 
   --port NUMBER      default 4600; 0 takes any free port                PORT
   --host ADDRESS     default 127.0.0.1; others need STORMGLASS_TOKEN    HOST
@@ -55,4 +57,28 @@ export function readCommandLine(args, inherited) {
   // The server runs in the cache folder, where no data may end up.
   env['DATA_DIR'] = resolve(env['DATA_DIR'] || 'stormglass-data');
   return { kind: 'serve', env };
+}
+
+/**
+ * Takes the options of the server, so that one line of them serves for all three.
+ *
+ * @param {string[]} args `backup` or `restore`, and what follows it
+ * @param {NodeJS.ProcessEnv} inherited
+ * @returns {{ kind: 'help' | 'version' }
+ *   | { kind: 'mistake', message: string }
+ *   | { kind: 'backup' | 'restore', file: string, env: NodeJS.ProcessEnv }}
+ */
+export function readBackupCommandLine([verb, ...args], inherited) {
+  const kind = verb === 'restore' ? verb : 'backup';
+  const { tokens } = parseArgs({ args, options, strict: false, tokens: true });
+  const files = tokens.filter((token) => token.kind === 'positional');
+  const rest = args.filter((_, at) => !files.some(({ index }) => index === at));
+  const command = readCommandLine(rest, inherited);
+  if (command.kind !== 'serve') return command;
+  const [file = '', ...more] = files.map(({ value }) => value);
+  if (file === '' || file === '-')
+    return { kind: 'mistake', message: `The ${kind} needs the name of a file` };
+  if (more.length > 0)
+    return { kind: 'mistake', message: `The ${kind} takes one file, and '${more[0]}' is a second` };
+  return { kind, file: resolve(file), env: command.env };
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readCommandLine } from './command-line.mjs';
+import { readBackupCommandLine, readCommandLine } from './command-line.mjs';
 
 test('an option overrides its variable, and other variables are passed on', () => {
   const args = ['--port=0', '--host', '::1', '--workers', '3', '--data-dir', '/srv/data'];
@@ -33,4 +33,26 @@ test.each([
 ])('%s is refused by name', (arg, name) => {
   const message = expect.stringContaining(name);
   expect(readCommandLine([arg], {})).toEqual({ kind: 'mistake', message });
+});
+
+test.each([
+  [['backup', 'my file', '--data-dir', 'd'], {}],
+  [['restore', '--data-dir', 'd', '--port', '1', 'my file'], { DATA_DIR: '/other' }],
+  [['backup', '--', 'my file'], { DATA_DIR: 'd' }],
+])('%j with %j names a file and a data folder, from the current folder', (args, env) => {
+  expect(readBackupCommandLine(args, env)).toMatchObject({
+    kind: args[0],
+    file: join(process.cwd(), 'my file'),
+    env: { DATA_DIR: join(process.cwd(), 'd') },
+  });
+});
+
+test.each([
+  [['backup'], 'name of a file'],
+  [['restore', ''], 'name of a file'],
+  [['backup', 'my', 'file'], "'file' is a second"],
+  [['backup', 'f', '--datadir', 'd'], '--datadir'],
+])('%j is refused', (args, cause) => {
+  const message = expect.stringContaining(cause);
+  expect(readBackupCommandLine(args, {})).toEqual({ kind: 'mistake', message });
 });

@@ -27,6 +27,7 @@ import {
   idOf,
   mustSucceed,
   newId,
+  newNonce,
   referenceTo,
   type Registration,
 } from './definitions.ts';
@@ -279,11 +280,14 @@ export class Catalog {
     return succeed({ version, created, definition: { ...definition, version } });
   }
 
-  #stampAfter(before: Definition | undefined): Pick<Definition, 'id' | 'version' | 'savedAtMs'> {
+  #stampAfter(
+    before: Definition | undefined,
+  ): Pick<Definition, 'id' | 'version' | 'savedAtMs' | 'nonce'> {
     return {
       id: before === undefined ? newId() : idOf(before),
       version: 0,
       savedAtMs: Math.max(this.#nowMs(), before?.savedAtMs ?? 0),
+      nonce: newNonce(),
     };
   }
 

@@ -34,9 +34,14 @@ export const idOf = ({ id, name }: Definition): string => id ?? name;
 /** Names cannot contain a dot, so an id never collides with a name. */
 export const newId = (): string => `.${randomBytes(8).toString('base64url')}`;
 
-/** Includes the id, because a recreated definition may reuse version numbers. A rename keeps the tag. */
+export const newNonce = (): string => randomBytes(6).toString('hex');
+
+/**
+ * The version number alone may come twice: after a restore, or for a recreated definition. What an earlier
+ * release saved has no nonce, and keeps the tag that it had. A rename keeps the tag.
+ */
 export const etagOfDefinition = (definition: Definition): string =>
-  `${definition.version}-${idOf(definition)}`;
+  `${definition.version}-${definition.nonce ?? idOf(definition)}`;
 
 export const referenceTo = (definition: Definition): VersionReference => ({
   id: idOf(definition),

@@ -18,6 +18,7 @@ import type { DataFolder } from '../data/data-folder.ts';
 import type { ImageSource } from '../live/cluster-image.ts';
 import type { EventLog } from '../live/event-log.ts';
 import type { EventRouter } from '../live/event-router.ts';
+import type { Eras } from './eras.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
 
 export type ValueChanges = EventEmitter<
@@ -38,6 +39,7 @@ export interface Cluster extends Pick<
     'workers' | 'spares' | 'failedStarts' | 'refresh' | 'addWorker' | 'drainWorker' | 'killWorker'
   >;
   readonly signer: SessionTokenSigner;
+  readonly eras: Eras;
   /** The server's own durable state. It holds no user keys. */
   readonly ownStore: Store;
   /** Absent if the stores are in memory. */

@@ -35,6 +35,7 @@ import { StoreFailed } from '../data/store-failed.ts';
 import { createLogWithImages } from '../live/cluster-image.ts';
 import { EventRouter } from '../live/event-router.ts';
 import type { Cluster, ValueChanges } from './cluster.ts';
+import { Eras } from './eras.ts';
 import { Incarnations } from './incarnations.ts';
 import { SessionTokenSigner } from './session-token-signer.ts';
 
@@ -56,6 +57,10 @@ interface PartDependencies {
   readonly clock: Clock;
   readonly stores: ReadonlyMap<StorageId, Store>;
   readonly incarnations: Incarnations;
+  /** The number of this start. */
+  readonly boot: number;
+  /** The era in the writer ids of this start. */
+  readonly era: string | undefined;
   readonly conditions: Conditions;
   readonly router: EventRouter;
   readonly valueChanges: ValueChanges | undefined;
@@ -76,7 +81,7 @@ async function startParts(
   logger: Logger,
   deps: PartDependencies,
 ): Promise<ClusterParts> {
-  const { startedAtNs, startedAtWallMs, clock, stores, incarnations, conditions } = deps;
+  const { startedAtNs, startedAtWallMs, clock, stores, incarnations, boot, era, conditions } = deps;
   const log = logger.child({ part: 'cluster' });
   const hub = new ServerHub({
     clock,
@@ -97,11 +102,6 @@ async function startParts(
       },
     },
   };
-  const starts = await Promise.all(Array.from(stores.values(), readStart));
-  const boot = await incarnations.next(
-    'api',
-    Math.max(...starts.map((start) => Number(start) || 0)),
-  );
   const supervisor = await Supervisor.open({
     hub,
     entry: WORKER_ENTRY,
@@ -109,6 +109,7 @@ async function startParts(
     storageNodes: [...stores.keys()],
     startedAtNs,
     startedAtWallMs,
+    era,
     onFailedStarts: (failed) =>
       conditions.set('worker-start-failed', failed && describeFailedStarts(failed)),
     nextIncarnation: (worker: WorkerId) => incarnations.next(worker),
@@ -124,6 +125,7 @@ async function startParts(
     stores,
     codecOf: storedCodec,
     incarnation: boot,
+    era,
     storageMemoryBytesMax: config.storageMemoryMb * 1024 * 1024,
     attemptTimeoutMs: config.attemptTimeoutMs,
     onStoreFailure: (storage, cause) => {
@@ -165,12 +167,19 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   }
   const clock = systemClock(startedAtNs, startedAtWallMs);
   const { own: ownStore, nodes: stores } = folder.stores(clock);
-  const signer = await SessionTokenSigner.open(ownStore, () =>
+  const incarnations = new Incarnations(ownStore);
+  const starts = await Promise.all(Array.from(stores.values(), readStart));
+  const boot = await incarnations.next(
+    'api',
+    Math.max(...starts.map((start) => Number(start) || 0)),
+  );
+  const eras = await Eras.load(ownStore, boot);
+  const era = await eras.begin(startedAtMs);
+  const signer = await SessionTokenSigner.open(ownStore, eras, () =>
     logger.error(
       'The secret of session tokens was damaged and is replaced. Clients have to begin new sessions.',
     ),
   );
-  const incarnations = new Incarnations(ownStore);
   const { log, images } = createLogWithImages();
   const deps: PartDependencies = {
     valueChanges: config.hasPreviews ? new EventEmitter() : undefined,
@@ -180,6 +189,9 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     clock,
     stores,
     incarnations,
+    boot,
+    // No backup is older than the first start, so its writer ids cannot come again.
+    era: boot === 1 ? undefined : era,
     conditions,
   };
   // Start watching before recovery, so that a commit blocked by a full disk is reported.
@@ -196,6 +208,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     startedAtMs,
     supervisor,
     signer,
+    eras,
     ownStore,
     folder,
     conditions,

@@ -1,6 +1,6 @@
 /**
- * Incarnation numbers, unique per name across all starts of the cluster. Writer ids contain them, so no dot
- * is ever reused.
+ * Incarnation numbers, which rise per name across all starts of the cluster. A writer's counts begin at its
+ * incarnation, so they rise too. A restore sets the numbers back; the era in writer ids makes up for that.
  */
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
 

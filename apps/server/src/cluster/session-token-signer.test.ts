@@ -1,21 +1,41 @@
 // Only tokens signed with this data folder's secret are accepted.
+import { LOST_TOKEN } from '@stormglass/core';
 import { memoryStore } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
+import { Eras } from './eras.ts';
 import { SessionTokenSigner } from './session-token-signer.ts';
 
 const TOKEN = 'WzIsWyJ3Mi4xIl0sW1sidGsiLDAsMV1dLFtbInRrIl1dXQ';
 
+const tokenOf = (start) => Buffer.from(`[3,${start},[],[],[["é",0]]]`).toString('base64url');
+
+/** Starts as an earlier release does: without an era. */
+const signerOf = async (store, start = 1) =>
+  SessionTokenSigner.open(store, await Eras.load(store, start));
+
+async function started(store, start) {
+  const eras = await Eras.load(store, start);
+  await eras.begin(start * 1_000);
+  return { eras, signer: await SessionTokenSigner.open(store, eras) };
+}
+
+async function copyOf(store) {
+  const copy = memoryStore();
+  await copy.save(await store.scan({ prefix: '', limit: 100 }));
+  return copy;
+}
+
 test('a signed token verifies, also after a restart', async () => {
   const store = memoryStore();
-  const signed = (await SessionTokenSigner.open(store)).sign(TOKEN);
-  const next = await SessionTokenSigner.open(store);
+  const signed = (await signerOf(store)).sign(TOKEN);
+  const next = await signerOf(store);
   expect(next.verify(signed)).toBe(TOKEN);
   expect(next.sign(TOKEN)).toBe(signed);
 });
 
 test('an altered, truncated, forged or foreign token is rejected', async () => {
-  const signer = await SessionTokenSigner.open(memoryStore());
-  const elsewhere = await SessionTokenSigner.open(memoryStore());
+  const signer = await signerOf(memoryStore());
+  const elsewhere = await signerOf(memoryStore());
   const signed = signer.sign(TOKEN);
   const places = Array.from({ length: signed.length }, (_, index) => index);
   const changed = places.map((at) => {
@@ -37,7 +57,46 @@ test('an altered, truncated, forged or foreign token is rejected', async () => {
 });
 
 test('an answer without a session stays without one', async () => {
-  const signer = await SessionTokenSigner.open(memoryStore());
+  const signer = await signerOf(memoryStore());
   expect(signer.sign('')).toBe('');
   expect(signer.verify('')).toBe('.');
 });
+
+test('after a restore, a token from before the backup verifies and a later one is lost', async () => {
+  const store = memoryStore();
+  const { eras, signer } = await started(store, 1);
+  const before = signer.sign(tokenOf(1), 1_100);
+  const backup = await copyOf(store);
+  await eras.begin(1_500);
+  const sameStart = signer.sign(tokenOf(1), 1_600);
+  const next = (await started(store, 2)).signer;
+  const nextStart = next.sign(tokenOf(2));
+  expect([before, sameStart].map((one) => next.verify(one))).toEqual([tokenOf(1), tokenOf(1)]);
+  // A replayed answer has its first token.
+  expect([1_100, 1_600].map((atMs) => next.sign(tokenOf(1), atMs))).toEqual([before, sameStart]);
+
+  for (const start of [2, 3]) {
+    const restored = (await started(backup, start)).signer;
+    expect([before, sameStart, nextStart].map((one) => restored.verify(one))).toEqual([
+      tokenOf(1),
+      LOST_TOKEN,
+      LOST_TOKEN,
+    ]);
+  }
+});
+
+test.each([1, 41, 2_000_000])(
+  'the tokens of an earlier release verify up to the start of the backup, %i',
+  async (last) => {
+    const store = memoryStore();
+    const earlier = await signerOf(store, last);
+    const signed = [0, 1, 2].map((more) => earlier.sign(tokenOf(last + more)));
+    const { signer } = await started(store, last + 1);
+    expect(signed.map((one) => signer.verify(one))).toEqual([
+      tokenOf(last),
+      LOST_TOKEN,
+      LOST_TOKEN,
+    ]);
+    expect(signer.sign(tokenOf(last))).toBe(signed[0]);
+  },
+);

@@ -1,6 +1,8 @@
 /**
  * Signs the session tokens that leave the server. A token lists the writes that its session has seen, and
  * the next put supersedes them. A forged token could supersede acknowledged writes that nobody has seen.
+ *
+ * A signed token also names its era, so that one from the time that a restore has undone is refused.
  */
 import {
   createHmac,
@@ -9,7 +11,9 @@ import {
   timingSafeEqual,
   type KeyObject,
 } from 'node:crypto';
+import { LOST_TOKEN, startOfToken } from '@stormglass/core';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
+import { ERA_NAME_LENGTH, type Eras } from './eras.ts';
 
 const SECRET_KEY = 'session-secret';
 const SECRET_BYTES = 32;
@@ -17,48 +21,62 @@ const SIGNATURE_BYTES = 16;
 const SIGNATURE_LENGTH = Math.ceil((SIGNATURE_BYTES * 4) / 3);
 /** Not a valid token, so the scheduler refuses it like any malformed one. */
 const UNREADABLE = '.';
+/** Stands before the name of the era. No token begins with it. */
+const ERA_MARK = '_';
 
 export class SessionTokenSigner {
   /** Cached, because creating the key costs more than the digest. */
   readonly #key: KeyObject;
+  readonly #eras: Eras;
   /** Caches the last signature: most sessions are empty, so most tokens are equal. */
-  #last = { token: '', signature: '' };
+  #last = { text: '', signature: '' };
 
-  constructor(secret: Uint8Array) {
+  constructor(secret: Uint8Array, eras: Eras) {
+    this.#eras = eras;
     this.#key = createSecretKey(secret);
   }
 
   /** Loads the secret, or creates it durably, so that tokens stay valid after a restart. */
-  static async open(store: Store, onDamaged?: () => void): Promise<SessionTokenSigner> {
+  static async open(store: Store, eras: Eras, onDamaged?: () => void): Promise<SessionTokenSigner> {
     const existing = await store.load(SECRET_KEY).catch((error: unknown) => {
       ignoreRefusal(error);
       onDamaged?.();
     });
-    if (existing !== undefined) return new SessionTokenSigner(existing);
+    if (existing !== undefined) return new SessionTokenSigner(existing, eras);
     const secret = new Uint8Array(randomBytes(SECRET_BYTES));
     await store.save([{ key: SECRET_KEY, bytes: secret }]);
-    return new SessionTokenSigner(secret);
+    return new SessionTokenSigner(secret, eras);
   }
 
-  /** Deterministic. The empty token, which means no session, stays empty. */
-  sign(token: string): string {
+  /**
+   * Deterministic, so a replayed answer has the token of the first. The empty token, which means no
+   * session, stays empty.
+   * @param startedAtMs when the invocation that made the token began
+   */
+  sign(token: string, startedAtMs = Infinity): string {
     if (token === '') return token;
-    if (this.#last.token !== token) this.#last = { token, signature: this.#signatureOf(token) };
-    return `${this.#last.signature}${token}`;
+    const era = this.#eras.nameAt(startOfToken(token), startedAtMs);
+    const text = era === undefined ? token : `${ERA_MARK}${era}${token}`;
+    if (this.#last.text !== text) this.#last = { text, signature: this.#signatureOf(text) };
+    return `${this.#last.signature}${text}`;
   }
 
-  /** Returns the token without its signature, or an unreadable token if the signature is wrong. */
+  /** Returns the token as it was before signing, or a stand-in that the scheduler refuses with the reason. */
   verify(signed: string): string {
     const signature = signed.slice(0, SIGNATURE_LENGTH);
-    const token = signed.slice(SIGNATURE_LENGTH);
-    const expected = Buffer.from(this.#signatureOf(token));
+    const text = signed.slice(SIGNATURE_LENGTH);
+    const expected = Buffer.from(this.#signatureOf(text));
     const received = Buffer.from(signature);
     const isOurs = received.length === expected.length && timingSafeEqual(received, expected);
-    return isOurs ? token : UNREADABLE;
+    if (!isOurs) return UNREADABLE;
+    const tokenAt = text.startsWith(ERA_MARK) ? ERA_MARK.length + ERA_NAME_LENGTH : 0;
+    const era = tokenAt === 0 ? undefined : text.slice(ERA_MARK.length, tokenAt);
+    const token = text.slice(tokenAt);
+    return this.#eras.includes(startOfToken(token), era) ? token : LOST_TOKEN;
   }
 
-  #signatureOf(token: string): string {
-    const digest = createHmac('sha256', this.#key).update(token).digest();
+  #signatureOf(text: string): string {
+    const digest = createHmac('sha256', this.#key).update(text).digest();
     return digest.subarray(0, SIGNATURE_BYTES).toString('base64url');
   }
 }

@@ -1,7 +1,8 @@
 /**
  * The open DATA_DIR: locked, private to its owner, checked at start-up and monitored afterwards.
  */
-import { mkdirSync, readdirSync, statSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Failure, must, type StorageId } from '@stormglass/core';
 import {
@@ -16,12 +17,15 @@ import { CannotStart } from '../config/cannot-start.ts';
 import type { Conditions } from './conditions.ts';
 import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
 import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
-import { DAMAGE_REMEDY, NODES_FOLDER, openStores, type FolderSettings } from './open-stores.ts';
+import { BACKUP_FOLDER, DATA_ENTRIES } from './folder-layout.ts';
+import { DAMAGE_REMEDY, openStores, type FolderSettings } from './open-stores.ts';
+import { finishRestore } from './restore.ts';
+import { writeAddress } from './server-address.ts';
+import { Snapshot } from './snapshot.ts';
 import { OWN_STORE, renewMarks, type OpenStore } from './store-marks.ts';
 import { latestTime, readWatermark, savingWatermark } from './time-watermark.ts';
-import { TOKEN_FILE } from './token-file.ts';
 
-const ENTRIES = [OWN_STORE, NODES_FOLDER, 'history', LOCK_FILE, PID_FILE, TOKEN_FILE];
+const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE];
 const WATCH_INTERVAL_MS = 500;
 /** The scrub pauses this long after its first step, to leave the CPU to start-up. */
 const SCRUB_DELAY_MS = 2_000;
@@ -36,6 +40,9 @@ function makeFolderPrivate(folder: string): void {
 }
 
 export class DataFolder {
+  readonly path: string;
+  /** Names this opening of the folder. */
+  readonly instance = randomUUID();
   readonly #opened: readonly OpenStore[];
   readonly #identities: readonly (string | undefined)[];
   readonly #lock: DataLock;
@@ -46,7 +53,13 @@ export class DataFolder {
   #watermarkMs = 0;
   #missing: Failure | undefined;
 
-  private constructor(opened: readonly OpenStore[], lock: DataLock, conditions: Conditions) {
+  private constructor(
+    path: string,
+    opened: readonly OpenStore[],
+    lock: DataLock,
+    conditions: Conditions,
+  ) {
+    this.path = path;
     this.#opened = opened;
     this.#identities = opened.map(({ file }) => identityOf(file));
     this.#lock = lock;
@@ -64,9 +77,15 @@ export class DataFolder {
     try {
       mkdirSync(dataDir, { recursive: true });
       lock = new DataLock(dataDir);
+      const replaced = finishRestore(dataDir);
+      if (replaced !== undefined)
+        logger.warn(
+          `An interrupted restore is finished. The data that it replaced is in ${replaced}.`,
+        );
+      rmSync(join(dataDir, BACKUP_FOLDER), { recursive: true, force: true });
       const opened = await openStores(settings, logger);
       makeFolderPrivate(dataDir);
-      const folder = new DataFolder(opened, lock, conditions);
+      const folder = new DataFolder(dataDir, opened, lock, conditions);
       const watermarks = opened.map(
         async ({ store, file }) =>
           (await readWatermark(store)) ?? (store.bytes() === 0 ? 0 : statSync(file).mtimeMs),
@@ -107,6 +126,16 @@ export class DataFolder {
       own: storeOf(must(own, 'the own store comes first')),
       nodes: new Map(nodes.map((node) => [node.name, storeOf(node)])),
     };
+  }
+
+  /** Tells `stormglass backup` where the server listens, until the folder is closed. */
+  announce(url: string): void {
+    writeAddress(this.path, { url, instance: this.instance });
+  }
+
+  /** All stores as they are now. It has to be released. */
+  snapshot(): Snapshot {
+    return new Snapshot(this.path, this.#opened);
   }
 
   /** Starts one incremental scrub of all records, and the periodic refresh of the conditions. */

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { CannotStart } from '../config/cannot-start.ts';
 import { identityOf, orUndefined } from './files.ts';
+import { ADDRESS_FILE } from './server-address.ts';
 
 export const LOCK_FILE = 'server.lock';
 /** Holds the server's process id for operators, scripts and earlier releases. It locks nothing. */
@@ -44,28 +45,41 @@ function isEarlierReleaseRunning(pid: number, start: string | undefined): boolea
   return state !== 'Z' && fields[18] === start;
 }
 
+export class FolderInUse extends CannotStart {
+  /** `Process 123` */
+  readonly holder: string;
+
+  constructor(folder: string, pid: number) {
+    const holder = pid > 0 ? `Process ${pid}` : 'Another process';
+    super(
+      `${holder} already serves ${folder}, here or in another container. ` +
+        'Stop it, or set DATA_DIR to another folder.',
+    );
+    this.holder = holder;
+  }
+}
+
 export class DataLock {
   readonly path: string;
   readonly #pidPath: string;
+  readonly #addressPath: string;
   #held: DatabaseSync;
   #identity: string | undefined;
 
-  /** Throws {@link CannotStart} while another process holds the folder. */
+  /** Throws {@link FolderInUse} while another process holds the folder. */
   constructor(folder: string) {
     this.path = join(folder, LOCK_FILE);
     this.#pidPath = join(folder, PID_FILE);
+    this.#addressPath = join(folder, ADDRESS_FILE);
     const [holder, start] = orUndefined(() => readFileSync(this.#pidPath, 'utf8').split(' ')) ?? [];
     const pid = Number(holder);
     const held = isEarlierReleaseRunning(pid, start) ? undefined : lock(this.path, START_WAIT_MS);
-    if (held === undefined) {
-      throw new CannotStart(
-        `${pid > 0 ? `Process ${pid}` : 'Another process'} already serves ${folder}, here or in another ` +
-          'container. Stop it, or set DATA_DIR to another folder.',
-      );
-    }
+    if (held === undefined) throw new FolderInUse(folder, pid);
     this.#held = held;
     this.#identity = identityOf(this.path);
     orUndefined(() => writeFileSync(this.#pidPath, String(process.pid)));
+    // The address of a server that was killed.
+    orUndefined(() => rmSync(this.#addressPath));
   }
 
   /** Takes the lock again if its file was removed. Returns whether the lock is held. */
@@ -80,7 +94,8 @@ export class DataLock {
   }
 
   release(): void {
-    if (this.#isInPlace) orUndefined(() => rmSync(this.#pidPath));
+    if (this.#isInPlace)
+      for (const path of [this.#pidPath, this.#addressPath]) orUndefined(() => rmSync(path));
     this.#held.close();
   }
 

@@ -1,7 +1,7 @@
 /**
  * File operations that tolerate missing files and missing permissions.
  */
-import { chmodSync, readdirSync, statSync } from 'node:fs';
+import { chmodSync, closeSync, fsyncSync, openSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 const OWNER_BITS = 0o700;
@@ -23,6 +23,18 @@ export function identityOf(path: string): string | undefined {
 
 /** 0 where there is no file. */
 export const sizeOf = (path: string): number => orUndefined(() => statSync(path).size) ?? 0;
+
+/** Makes a file's content, or a folder's list of names, durable. Some file systems cannot do the latter. */
+export function flushToDisk(path: string): void {
+  const fd = openSync(path, 'r');
+  try {
+    fsyncSync(fd);
+  } catch (error) {
+    if (!statSync(path).isDirectory()) throw error;
+  } finally {
+    closeSync(fd);
+  }
+}
 
 /** Removes the permissions of group and others, if this user may. */
 export function makePrivate(path: string): void {

@@ -11,14 +11,13 @@ import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Config } from '../config/config.ts';
 import { orUndefined, sizeOf } from './files.ts';
+import { folderOfStore, NODES_FOLDER } from './folder-layout.ts';
 import { belongsTo, OWN_STORE, readMark, type OpenStore } from './store-marks.ts';
 
 export type FolderSettings = Pick<
   Config,
   'dataDir' | 'storageNodes' | 'acceptsDataLoss' | 'checksData'
 >;
-
-export const NODES_FOLDER = 'storage';
 
 export const DAMAGE_REMEDY =
   'PUT or DELETE what is named, drop all damaged records with DELETE /api/v1/cluster/damaged-records, ' +
@@ -35,7 +34,7 @@ function checkOwnRecord(key: string, bytes: Uint8Array): void {
 }
 
 const folderOf = ({ dataDir }: FolderSettings, name: string): string =>
-  name === OWN_STORE ? join(dataDir, name) : join(dataDir, NODES_FOLDER, name);
+  folderOfStore(dataDir, name);
 
 function open(settings: FolderSettings, name: string): OpenStore {
   const path = folderOf(settings, name);
@@ -60,6 +59,21 @@ function faultOf(folder: string, isThorough: boolean): string | undefined {
   return files.includes(file) ? faultOfLmdbFile(file, isThorough) : 'is missing';
 }
 
+function countNodeFolders(dataDir: string): number {
+  const folders = orUndefined(() => readdirSync(join(dataDir, NODES_FOLDER))) ?? [];
+  return folders.filter((name) => /^s\d+$/u.test(name)).length;
+}
+
+/** The number of storage nodes with which a folder was written. None of its stores may be open. */
+export async function storedNodeCount(dataDir: string): Promise<number> {
+  const path = folderOfStore(dataDir, OWN_STORE);
+  if (faultOf(path, false) !== undefined) return countNodeFolders(dataDir);
+  const store = openLmdbStore({ path });
+  const mark = await readMark(store);
+  await store.close();
+  return typeof mark === 'string' ? countNodeFolders(dataDir) : mark.storageNodes;
+}
+
 /** Key ownership depends on the number of nodes, so with another number many keys would appear absent. */
 async function checkNodeCount(
   { dataDir, storageNodes, acceptsDataLoss }: FolderSettings,
@@ -68,8 +82,7 @@ async function checkNodeCount(
 ): Promise<void> {
   const marks = await Promise.all(found.map(({ store }) => readMark(store)));
   const marked = marks.find((mark) => typeof mark !== 'string')?.storageNodes;
-  const folders = orUndefined(() => readdirSync(join(dataDir, NODES_FOLDER))) ?? [];
-  const written = marked ?? folders.filter((name) => /^s\d+$/u.test(name)).length;
+  const written = marked ?? countNodeFolders(dataDir);
   if (written === storageNodes || written === 0) return;
   const what =
     `${dataDir} was written with STORAGE_NODES=${written}; ` +

@@ -8,6 +8,7 @@ import {
   type StatementSync,
 } from 'node:sqlite';
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
+import { claimWal, releaseWal, removeForeignWal } from './wal-owner.ts';
 
 const FORMAT = 1;
 const PAGE_BYTES = 4_096;
@@ -49,15 +50,19 @@ export const decompress = (stored: SQLOutputValue | undefined): string =>
 export class Database {
   /** The size limit of the tables. The rest of the budget is for the write-ahead log. */
   readonly bytesMax: number;
+  readonly #path: string;
   readonly #sqlite: DatabaseSync;
   readonly #statements = new Map<string, StatementSync>();
 
   constructor(path: string, budgetBytes: number) {
     const walPages = Math.ceil(Math.min(WAL_BYTES_MAX, budgetBytes / 8) / PAGE_BYTES);
     this.bytesMax = budgetBytes - 2 * walPages * PAGE_BYTES;
+    this.#path = path;
+    removeForeignWal(path);
     this.#sqlite = new DatabaseSync(path);
     try {
       this.#setUp(path, walPages);
+      claimWal(path, this.#sqlite);
     } catch (error) {
       // An open connection would keep its lock on the file.
       this.close();
@@ -117,7 +122,13 @@ export class Database {
     if (pages > 0) this.#sqlite.exec(`PRAGMA incremental_vacuum(${pages})`);
   }
 
+  /** Writes the database as it is now into a new file. */
+  copyTo(path: string): void {
+    this.statement('VACUUM INTO ?').run(path);
+  }
+
   close(): void {
     this.#sqlite.close();
+    releaseWal(this.#path);
   }
 }

@@ -73,6 +73,7 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
         store.makeRoom();
       }),
     pastValue: (key: Key, etag: string) => findPastValue(database, key, etag),
+    copyTo: (copy: string) => database.copyTo(copy),
     status: () => store.status(),
     runCounts: (kind: DefinitionKind, id: string) => store.runCounts(kind, id),
     programs: () => store.programs(),

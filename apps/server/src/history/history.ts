@@ -165,6 +165,13 @@ export class RunHistory {
     return this.#file?.service.pastValue(key, etag);
   }
 
+  /** Copies all that was added before this call, and nothing later; `undefined` if nothing is recorded. */
+  copyTo(path: string): Promise<void> | undefined {
+    this.#pastValues.flush();
+    this.#write();
+    return this.#file?.service.copyTo(path);
+  }
+
   get isRecording(): boolean {
     return this.#file !== undefined;
   }

@@ -34,6 +34,13 @@ export type HttpAnswer =
       readonly fileName: string;
       readonly chunks: AsyncIterable<string>;
     }
+  | {
+      /** A binary file. The stream is destroyed if the client goes away or stops reading. */
+      readonly kind: 'bytes';
+      readonly fileName: string;
+      readonly headers: Readonly<Record<string, string>>;
+      readonly stream: Readable;
+    }
   | { readonly kind: 'text'; readonly status: number; readonly text: string; readonly type: string }
   | { readonly kind: 'problem'; readonly problem: Problem }
   | {
@@ -137,6 +144,16 @@ export function addVary(reply: FastifyReply, names: string): void {
   reply.header('vary', before === undefined ? names : `${String(before)}, ${names}`);
 }
 
+/** How long a client may leave a binary file unread, whose stream holds resources meanwhile. */
+const STALLED_MS_MAX = 120_000;
+
+const downloadHeaders = (fileName: string, type: string): Readonly<Record<string, string>> => ({
+  'content-type': type,
+  'content-disposition': `attachment; filename="${fileName}"`,
+  'cache-control': 'no-store',
+  'x-content-type-options': 'nosniff',
+});
+
 /** Throws, or rejects, when the answer cannot be written; nothing of it has been sent then. */
 export function sendAnswer(
   request: FastifyRequest,
@@ -163,13 +180,15 @@ export function sendAnswer(
       return undefined;
     case 'download':
       reply
-        .headers({
-          'content-type': 'application/json; charset=utf-8',
-          'content-disposition': `attachment; filename="${answer.fileName}"`,
-          'cache-control': 'no-store',
-          'x-content-type-options': 'nosniff',
-        })
+        .headers(downloadHeaders(answer.fileName, 'application/json; charset=utf-8'))
         .send(Readable.from(answer.chunks, { objectMode: false }));
+      return undefined;
+    case 'bytes':
+      reply.raw.setTimeout(STALLED_MS_MAX);
+      reply
+        .headers(downloadHeaders(answer.fileName, 'application/octet-stream'))
+        .headers(answer.headers)
+        .send(answer.stream);
       return undefined;
     case 'text':
       reply.code(answer.status).header('content-type', answer.type).send(answer.text);

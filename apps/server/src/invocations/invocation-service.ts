@@ -109,6 +109,9 @@ function invocationId(nowMs: number, random: number): InvocationId {
   return `i${lastTime.text}${suffix.padStart(SUFFIX_LENGTH, '0')}`;
 }
 
+const startedAtMsOf = (id: InvocationId): number =>
+  Number.parseInt(id.slice(1, -SUFFIX_LENGTH), RADIX);
+
 function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {
   if (failure !== undefined) return failure.detail.length + (failure.error?.stack.length ?? 0);
   let weight = sessionToken.length;
@@ -356,7 +359,7 @@ export class InvocationService {
     if (failure === undefined) {
       for (const [sink, value] of answer.results)
         results.set(sink, value === undefined ? value : copyOfText(value));
-      sessionToken = this.#deps.cluster.signer.sign(answer.sessionToken);
+      sessionToken = this.#deps.cluster.signer.sign(answer.sessionToken, startedAtMsOf(invocation));
     }
     return {
       invocation,

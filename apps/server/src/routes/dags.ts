@@ -27,7 +27,14 @@ const tag = 'DAGs';
 const path = '/api/v1/dags/{name}';
 
 export function dagDetailOf(dag: Dag): DagDetail {
-  const { layout, id: _id, functionIds: _functionIds, savedAtMs: _savedAtMs, ...rest } = dag;
+  const {
+    layout,
+    id: _id,
+    functionIds: _functionIds,
+    savedAtMs: _savedAtMs,
+    nonce: _nonce,
+    ...rest
+  } = dag;
   return {
     ...rest,
     etag: etagOfDefinition(dag),

@@ -89,6 +89,16 @@ export class Space {
     return this.#manage().services;
   }
 
+  /** `undefined` until the services are first needed. */
+  get openedServices(): SpaceServices | undefined {
+    return this.#managed?.services;
+  }
+
+  /** `undefined` if no history is recorded. */
+  get historyPath(): string | undefined {
+    return (this.#record.kind === 'main' ? this.#deps.history : this.#historySettings())?.path;
+  }
+
   readonly whenSettled = (invocation: string): Promise<unknown> | undefined =>
     this.#managed?.services.invocations.whenSettled(invocation);
 

@@ -9,9 +9,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
+import { isWildcard } from '../access/network-addresses.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Config } from '../config/config.ts';
+import { HISTORY_FOLDER } from '../data/folder-layout.ts';
 import { createServer } from '../http/node-http.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
 
@@ -147,6 +149,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   let cluster: Cluster | undefined;
   try {
     cluster = await options.startCluster();
+    cluster.folder?.announce(urlOf(server, isWildcard(config.host) ? '127.0.0.1' : config.host));
     // Imported late, so that loading overlaps with the start of the worker processes.
     const { buildApp } = await import('../compose.ts');
     const app = await buildApp({
@@ -157,7 +160,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
         config.historyMb === 0
           ? undefined
           : {
-              path: join(config.dataDir, 'history', 'history.sqlite'),
+              path: join(config.dataDir, HISTORY_FOLDER, 'history.sqlite'),
               bytesMax: config.historyMb * 1024 * 1024,
             },
       studioFolder: STUDIO_FOLDER,

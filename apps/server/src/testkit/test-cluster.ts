@@ -26,6 +26,7 @@ import {
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
 import type { Cluster } from '../cluster/cluster.ts';
+import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
 import { Conditions } from '../data/conditions.ts';
@@ -130,6 +131,8 @@ export async function startTestCluster({
   const { transport, events } = hub;
   const ports: Ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
   const incarnation = await new Incarnations(ownStore).next('api');
+  const eras = await Eras.load(ownStore, incarnation);
+  await eras.begin(startedAtMs);
   const roles = createServerRoles({
     ports,
     stores: new Map([[STORAGE, nodeStore]]),
@@ -156,7 +159,8 @@ export async function startTestCluster({
     gateway: roles.client,
     startedAtMs,
     supervisor,
-    signer: await SessionTokenSigner.open(ownStore),
+    signer: await SessionTokenSigner.open(ownStore, eras),
+    eras,
     ownStore,
     nodeStore,
     conditions: new Conditions(logger),

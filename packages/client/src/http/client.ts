@@ -41,6 +41,8 @@ export interface ApiRequest<T> extends WriteOptions, IdempotentOptions {
   /** Validates the response body: parsed JSON, or text where the body is not JSON. */
   readonly schema: Schema<T>;
   readonly body?: unknown;
+  /** Whether `schema` gets the body of a success as a stream of bytes. */
+  readonly isStreamed?: boolean;
   /** Whether the route honours an idempotency key. */
   readonly deduplicated?: boolean;
 }
@@ -160,6 +162,7 @@ export const createClient = ({ url, token, space }: ClientOptions): Client => ({
     if (body !== undefined) init.body = JSON.stringify(body);
     try {
       const response = await fetch(urlOf(url, pathIn(space, path)), init);
+      if (request.isStreamed && response.ok) return resultOf(response, response.body, schema);
       return resultOf(response, parseJsonOrText(await response.text()), schema);
     } catch {
       return signal?.aborted

@@ -26,10 +26,18 @@ export type ExecutorId = string;
 /** A storage node, for example `s1`. */
 export type StorageId = string;
 /**
- * The author of a write: a worker and its incarnation, `w2.5`, plus a writer slot for concurrent writers
- * on one worker, `w2.5-2`. A restart raises the incarnation, so a dot is never used twice.
+ * The author of a write: a worker and its family of ids, `w2.1`, plus a writer slot for concurrent writers
+ * on one worker, `w2.1-2`. From the second start of a data folder on, the id has the start's era,
+ * `w2.1~k3f9xa-2`, so that no dot is used twice even if the folder was restored (ADR 21).
  */
 export type WriterId = string;
+
+export const writerInEra = (writer: WriterId, era: string | undefined): WriterId =>
+  era === undefined ? writer : `${writer}~${era}`;
+
+/** The id that a writer slot has in every era. */
+export const withoutEra = (writer: WriterId): WriterId => writer.replace(/~[\da-z]+/u, '');
+
 /** JSON text of a user's value; bytes inside it are `{"$bytes": base64}`. Opaque to every role. */
 export type EncodedValue = string;
 

@@ -22,12 +22,14 @@ export interface NodePlace {
   readonly y: number;
 }
 
-/** Both fields are missing in definitions that an earlier release saved. */
+/** These fields may be missing in definitions that an earlier release saved. */
 interface Saved {
   /** Stable across versions and renames. */
   readonly id?: string | undefined;
   /** Milliseconds since 1970. */
   readonly savedAtMs?: number | undefined;
+  /** Random for each save. It tells apart two versions that got one number before and after a restore. */
+  readonly nonce?: string | undefined;
 }
 
 export interface Dag extends Saved {

@@ -73,6 +73,11 @@ export interface CounterCapsule extends MergedMetadata, AfterDelete {
 export interface SetCapsule extends MergedMetadata, AfterDelete {
   readonly kind: 'set';
   readonly elements: ReadonlySet<EncodedValue>;
+  /**
+   * The set has not grown since a release before storage format 6 saved it. It keeps the entity tag of that
+   * release, which clients and the history hold.
+   */
+  readonly hasFormerTag?: boolean | undefined;
 }
 
 export interface MapField {

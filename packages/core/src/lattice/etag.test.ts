@@ -7,7 +7,7 @@ import { etagOf } from './etag.ts';
 import { isMismatch, joinCapsules } from './join-capsules.ts';
 import { registerOf } from './register-capsule.ts';
 
-/** More than the members of a set that are hashed. */
+/** More than the members that the former tag of a set covers. */
 const STEPS = 300;
 /** A realistic timestamp, which uses all the bits of a double. */
 const TIMESTAMP = 1_800_000_000_000 * 4_096;
@@ -54,4 +54,38 @@ test.each<[string, Change]>([
 test('replicas that got the members of a set in another order agree', () => {
   const add = merging((step) => ({ kind: 'set', elements: [`${step}`] }));
   expect(etagOf(add(add(undefined, 1), 2))).toBe(etagOf(add(add(undefined, 2), 1)));
+});
+
+const setOf = (elements: string[], held?: Capsule) =>
+  merging(() => ({ kind: 'set', elements }))(held, 1);
+const many = Array.from({ length: 600 }, (_, index) => `${index}`);
+const long = 'x'.repeat(300);
+
+test.each([
+  ['many members', many, ['1001', '2002'], ['1002', '2001']],
+  ['long members', [], [`"${long}a"`], [`"${long}b"`]],
+])('a set with %s that grows otherwise after a restore gets another tag', (_, base, lost, now) => {
+  const backup = setOf(base);
+  etagOf(backup);
+  expect(etagOf(setOf(now, backup))).not.toBe(etagOf(setOf(lost, backup)));
+  expect(etagOf(setOf(now, backup))).toBe(etagOf(setOf([...base, ...now].toReversed())));
+});
+
+test('no two small sets of numbers share a tag', () => {
+  const numbers = Array.from({ length: 100 }, (_, at) => `${at}`);
+  const pairs = numbers.flatMap((a, at) => numbers.slice(at + 1).map((b) => [a, b]));
+  expect(new Set(pairs.map((pair) => etagOf(setOf(pair)))).size).toBe(pairs.length);
+});
+
+test.each([
+  [many, '3xyu54nv9l'],
+  [[`"${long}a"`], '6jtdh4ii3g'],
+  [['"ann"', '"ben"', '"cleo"', '"dan"', '"hello"'], '59fvi5yvie'],
+])('a set of an earlier release keeps its tag until it grows (%#)', (elements, tag) => {
+  const former = afterRestart({ ...setOf(elements), hasFormerTag: true }, 2);
+  const part = setOf(elements.slice(0, 1));
+  const same = [former, joinCapsules(former, part), joinCapsules(part, former)];
+  expect(same.map(etagOf)).toEqual([tag, tag, tag]);
+  const grown = [setOf(['"new"'], former), joinCapsules(setOf(['"new"']), former)];
+  for (const set of grown) expect(etagOf(set)).toBe(etagOf(setOf([...elements, '"new"'])));
 });

@@ -2,12 +2,13 @@
  * The entity tag of a key's state. It must survive a restart, so it is derived from the stored writes and
  * not from the version vector, which a restart compacts.
  */
+import { memoizedSetSum } from '../collections/set-growth.ts';
 import { isDeleted } from './capsule-view.ts';
-import type { Capsule, CounterCapsule } from './capsule.ts';
+import type { Capsule, CounterCapsule, SetCapsule } from './capsule.ts';
 
-/** Larger sets are tagged by size: a set only grows, so its size identifies its state at the owner. */
-const HASHED_ELEMENTS_MAX = 256;
-const HASHED_LENGTH_MAX = 256;
+/** Limits of what the former tag of a set covers. A larger set was tagged by its size. */
+const FORMER_ELEMENTS_MAX = 256;
+const FORMER_LENGTH_MAX = 256;
 const MODULUS = 2 ** 48;
 
 /** Two multiplicative hashes side by side, 48 bits together. */
@@ -37,14 +38,40 @@ function totalsOf({ shares }: CounterCapsule): string {
   return shares.size === 0 ? '' : `${up} ${down}`;
 }
 
+const elementSums = new WeakMap<object, number>();
+const setStates = new WeakMap<object, string>();
+
+/**
+ * Mixes the bits once more: without that, the sums for `11, 22` and `12, 21` are equal. The result has 30
+ * bits, so the sum of eight million is still exact, and the same in any order.
+ */
+function hashOfElement(element: string): number {
+  let bits = hashOf(element) >>> 0;
+  bits = Math.imul(bits ^ (bits >>> 16), 0x85_eb_ca_6b);
+  bits = Math.imul(bits ^ (bits >>> 13), 0xc2_b2_ae_35);
+  return (bits ^ (bits >>> 16)) >>> 2;
+}
+
+/** Covers the whole content: after a restore, a set can reach a size again with other elements. */
+function stateOfSet({ elements }: SetCapsule): string {
+  const state =
+    setStates.get(elements) ??
+    `${elements.size} ${memoizedSetSum(elements, hashOfElement, elementSums)}`;
+  setStates.set(elements, state);
+  return state;
+}
+
+const formerStateOfSet = ({ elements }: SetCapsule): number =>
+  elements.size > FORMER_ELEMENTS_MAX
+    ? elements.size
+    : sumOf(elements, (element) => element.slice(0, FORMER_LENGTH_MAX));
+
 function stateOf(capsule: Exclude<Capsule, { kind: 'register' }>): string | number | undefined {
   switch (capsule.kind) {
     case 'counter':
       return totalsOf(capsule);
     case 'set':
-      return capsule.elements.size > HASHED_ELEMENTS_MAX
-        ? capsule.elements.size
-        : sumOf(capsule.elements, (element) => element.slice(0, HASHED_LENGTH_MAX));
+      return capsule.hasFormerTag === true ? formerStateOfSet(capsule) : stateOfSet(capsule);
     case 'map': {
       // A field changes only with a later timestamp or another writer.
       let sum = 0;

@@ -5,11 +5,22 @@ import { grownSet, growthOf } from '../collections/set-growth.ts';
 import type { SetCapsule } from './capsule.ts';
 import { joinMerged } from './merged-metadata.ts';
 
+type Elements = SetCapsule['elements'];
+
+function unionOf(a: Elements, b: Elements): Elements {
+  if (growthOf(b, a) !== undefined) return a;
+  return growthOf(a, b) === undefined ? grownSet(a, b) : b;
+}
+
+const keepsFormerTag = ({ hasFormerTag, elements }: SetCapsule, union: Elements): boolean =>
+  hasFormerTag === true && elements.size === union.size;
+
 function joinStates(a: SetCapsule, b: SetCapsule): SetCapsule {
-  if (growthOf(b.elements, a.elements) !== undefined) return a;
-  if (growthOf(a.elements, b.elements) !== undefined) return { ...a, elements: b.elements };
-  const elements = grownSet(a.elements, b.elements);
-  return elements === a.elements ? a : { ...a, elements };
+  const elements = unionOf(a.elements, b.elements);
+  const hasFormerTag = keepsFormerTag(a, elements) || keepsFormerTag(b, elements);
+  if (elements === a.elements && hasFormerTag === (a.hasFormerTag === true)) return a;
+  const { hasFormerTag: _, ...rest } = a;
+  return hasFormerTag ? { ...rest, elements, hasFormerTag } : { ...rest, elements };
 }
 
 export const joinSets = (a: SetCapsule, b: SetCapsule): SetCapsule =>

@@ -5,7 +5,7 @@
  * The text depends on the version alone, not on a screen, a run or a time zone. So a version reads the
  * same everywhere, and whatever tells two versions apart has to leave a mark in it.
  */
-import type { WriterId } from '../base/ids.ts';
+import { withoutEra, type WriterId } from '../base/ids.ts';
 import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import { COUNTS_PER_INCARNATION } from '../clock/vector-clock.ts';
 import { LWW_WRITER } from './capsule.ts';
@@ -34,7 +34,7 @@ export interface WriterParts {
 
 /** `undefined` for a writer that is no process, such as `lww` or `former`. */
 export function writerPartsOf(writer: WriterId): WriterParts | undefined {
-  const { worker, family, slot = 1 } = WRITER_ID.exec(writer)?.groups ?? {};
+  const { worker, family, slot = 1 } = WRITER_ID.exec(withoutEra(writer))?.groups ?? {};
   return worker === undefined ? undefined : { worker, family: Number(family), slot: Number(slot) };
 }
 
@@ -115,7 +115,7 @@ const timestampTag = (timestamp: HybridTimestamp): string => `@${tagOf(timestamp
 
 /** Pads numbers, so that comparing texts counts. A collator would depend on the machine. */
 const sortKeyOf = (writer: WriterId): string =>
-  writer.replaceAll(/\d+/gu, (digits) => digits.padStart(20, '0'));
+  `${withoutEra(writer).replaceAll(/\d+/gu, (digits) => digits.padStart(20, '0'))} ${writer}`;
 
 /** The writers in the order that a person counts (`w2` before `w10`), `lww` last. Zeros are left out. */
 export function versionEntriesOf(version: Counts): readonly VersionEntry[] {
@@ -146,11 +146,24 @@ export interface VersionParts {
   readonly stamp: string | undefined;
 }
 
+/**
+ * Leaves out a writer slot's entries from earlier starts of the server. The slot's later count stands for
+ * them, because a put takes a slot only if it replaces all of the slot's earlier writes.
+ */
+function latestOfEachSlot(entries: readonly VersionEntry[]): VersionEntry[] {
+  const latest = new Map<WriterId, VersionEntry>();
+  for (const entry of entries) {
+    const slot = withoutEra(entry.writer);
+    if (entry.count > (latest.get(slot)?.count ?? 0)) latest.set(slot, entry);
+  }
+  return [...latest.values()];
+}
+
 /** The pieces of {@link versionText}, for a screen that styles them or breaks the line. */
 export function versionPartsOf(version: Counts): VersionParts {
   const all = versionEntriesOf(version);
   const stamp = all.find(({ writer }) => writer === LWW_WRITER)?.countText;
-  const entries = all.filter(({ writer }) => writer !== LWW_WRITER);
+  const entries = latestOfEachSlot(all.filter(({ writer }) => writer !== LWW_WRITER));
   if (entries.length <= WRITERS_SHOWN_MAX) return { entries, rest: undefined, stamp };
   const hidden = entries.splice(WRITERS_SHOWN_MAX - 1);
   let digest = 0;

@@ -65,6 +65,8 @@ export interface SupervisorOptions {
   readonly startedAtWallMs?: number | undefined;
   /** Allocates the number that is part of the worker's writer ids. Defaults to the incarnation. */
   readonly takeFamily?: ((worker: WorkerId) => number) | undefined;
+  /** Part of all writer ids of this start. */
+  readonly era?: string | undefined;
   /** Allocates a number that the worker has never had, and resolves once that is durable. */
   readonly nextIncarnation: (worker: WorkerId) => Promise<number>;
   /** Sends to the scheduler. A new worker is reported after it has been announced to its peers. */
@@ -321,6 +323,7 @@ export class Supervisor {
       storageNodes: [...storageNodes],
       omitsPreviews: hub.events.omitsPreviews,
       family: this.#options.takeFamily?.(id) ?? incarnation,
+      era: this.#options.era,
       startedAtNs: String(startedAtNs),
       startedAtWallMs: this.#options.startedAtWallMs,
       peers: others.map((other) => other.peer),

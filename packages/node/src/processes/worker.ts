@@ -182,6 +182,7 @@ class WelcomedWorker {
         executors: welcome.executors,
         storages: welcome.storageNodes,
         family: welcome.family,
+        era: welcome.era,
         ports: {
           clock,
           timers: nodeTimers,

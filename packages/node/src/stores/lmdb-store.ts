@@ -10,6 +10,7 @@ import { open, type RootDatabase } from 'lmdb';
 import { dataFileOf } from './lmdb-file.ts';
 import { LmdbReader, scanOf } from './lmdb-reader.ts';
 import { encodeKey, packRecord, type RecordCheck, storedKeyOf } from './lmdb-record.ts';
+import { LmdbSnapshot, recordsOfBatch } from './lmdb-snapshot.ts';
 import { type FileUse, LmdbSpace } from './lmdb-space.ts';
 import { TimeSlicedQueue } from './time-sliced-queue.ts';
 
@@ -28,6 +29,10 @@ export interface LmdbStore extends Required<Store> {
   readonly scrub: () => boolean;
   /** Why writes are refused at the moment. */
   readonly shortage: () => Failure | undefined;
+  /** Has every save that has resolved. Closing the store releases it. */
+  readonly snapshot: () => LmdbSnapshot;
+  /** Saves the records in a batch of another store's snapshot. */
+  readonly saveBatch: (batch: Buffer) => Promise<void>;
 }
 
 /**
@@ -219,6 +224,7 @@ export function openLmdbStore({ path, check, describeDamage }: LmdbStoreOptions)
     return { endBytes, usedBytes: bytesOf(stats) };
   });
   const reads = new TimeSlicedQueue();
+  const snapshots = new Set<LmdbSnapshot>();
   let isOpen = true;
   const assertOpen = (): void => assert(isOpen, 'The store is closed');
   const save: Store['save'] = async (entries, removed = []) => {
@@ -252,9 +258,17 @@ export function openLmdbStore({ path, check, describeDamage }: LmdbStoreOptions)
     shortage: () => writer.shortage(),
     damaged: () => reader.damaged(),
     scrub: () => reader.scrub(),
+    snapshot: () => {
+      assertOpen();
+      const snapshot = new LmdbSnapshot(database, () => snapshots.delete(snapshot));
+      snapshots.add(snapshot);
+      return snapshot;
+    },
+    saveBatch: (batch) => writer.write([...recordsOfBatch(batch)]),
     close: async () => {
       if (!isOpen) return;
       isOpen = false;
+      for (const snapshot of snapshots) snapshot.release();
       await writer.close();
     },
   };

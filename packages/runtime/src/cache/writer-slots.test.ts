@@ -406,3 +406,15 @@ test('[CACHE29] a queued call writes a key that is not contended at once', () =>
   expect(cache.take('cache.get-result')).toEqual([]);
   expect(cache.take('cache.write-result')).toHaveLength(1);
 });
+
+test("a put takes a slot only if it replaces the slot's writes of earlier eras too", () => {
+  const cached = new Map([['w1.1', 1_000_004]]);
+  const writerFor = (known: typeof cached) =>
+    new WriterSlots('w1.1~k3f9xa', 2).forPut(
+      'k',
+      { attempt: {}, node: 'n', sinceUs: 0 },
+      { known, cached },
+    ).writer;
+  expect(writerFor(cached)).toBe('w1.1~k3f9xa');
+  expect(writerFor(new Map([['w1.1', 1_000_003]]))).toBe('w1.1~k3f9xa-2');
+});

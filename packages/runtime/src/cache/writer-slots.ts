@@ -19,6 +19,7 @@ import {
   type VectorClock,
   versionOf,
   withDependencies,
+  withoutEra,
   type WriterId,
 } from '@stormglass/core';
 import { memoryBytesOf } from '../encoding/capsule-size.ts';
@@ -69,6 +70,7 @@ const PUBLISHED_ENTRY_BYTES = 1_000;
 
 export class WriterSlots {
   readonly #writerIds: WriterId[];
+  readonly #hasEra: boolean;
   #lastCounter: number;
   /** The slot that a write tries first. */
   #firstIndex = 0;
@@ -81,6 +83,7 @@ export class WriterSlots {
   /** @param writer the first id, which an earlier process may have used */
   constructor(writer: WriterId, incarnation: number) {
     this.#writerIds = [writer];
+    this.#hasEra = withoutEra(writer) !== writer;
     this.#lastCounter = incarnation * COUNTS_PER_INCARNATION;
   }
 
@@ -106,7 +109,9 @@ export class WriterSlots {
   /** Takes a slot for a put. The put overwrites the slot's earlier writes, so it must know them all. */
   forPut(key: Key, owner: WriteOwner, view: KeyView): WriterSlot {
     const { known, cached } = view;
+    const unseen = this.#hasEra ? slotsWithUnseenWrites(view) : undefined;
     return this.#take(key, owner, view, (id, slot) => {
+      if (unseen?.has(withoutEra(id)) === true) return false;
       const seen = known.get(id) ?? 0;
       return lastOf(id, slot, cached) <= seen && isFree(slot, owner, seen);
     });
@@ -243,6 +248,16 @@ export class WriterSlots {
     this.#published.clear();
     this.#publishedBytes = 0;
   }
+}
+
+/**
+ * People are shown only a slot's latest count (`version-text.ts`), so that count must also imply the slot's
+ * writes of earlier eras.
+ */
+function slotsWithUnseenWrites({ known, cached }: KeyView): ReadonlySet<WriterId> {
+  const slots = new Set<WriterId>();
+  for (const [id, count] of cached) if (count > (known.get(id) ?? 0)) slots.add(withoutEra(id));
+  return slots;
 }
 
 /** The counter of the writer's last dot that may be visible anywhere. */

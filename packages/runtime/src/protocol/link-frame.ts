@@ -87,6 +87,8 @@ const linkWelcome = z.object({
   omitsPreviews: z.boolean().optional(),
   /** A number that is part of the worker's writer ids. */
   family: z.number(),
+  /** Part of the worker's writer ids, too. */
+  era: z.string().optional(),
   /**
    * When the cluster started, as a decimal number of nanoseconds of this machine's monotonic clock.
    */

@@ -15,6 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   13: 'efc7f2a9',
   14: 'efc7f2a9',
   15: '584ce1a2',
+  16: '493dac9a',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

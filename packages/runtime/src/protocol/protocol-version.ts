@@ -9,8 +9,9 @@
  * 13: a large set may travel as a delta.
  * 14: `executor.start` may have pins beside a token; a failed attempt's `cache.finish` repeats its flushes.
  * 15: `cache.list`.
+ * 16: `welcome` may name an era; a definition may have a nonce, and a set its former tag.
  */
-export const PROTOCOL_VERSION = 15;
+export const PROTOCOL_VERSION = 16;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 14;

@@ -39,7 +39,13 @@ const anyCapsule: z.ZodType<Capsule> = z.discriminatedUnion('kind', [
     ...afterDelete,
     shares: z.map(z.string(), z.object({ up: z.number(), down: z.number() })),
   }),
-  z.object({ kind: z.literal('set'), ...metadata, ...afterDelete, elements }),
+  z.object({
+    kind: z.literal('set'),
+    ...metadata,
+    ...afterDelete,
+    elements,
+    hasFormerTag: z.boolean().optional(),
+  }),
   z.object({
     kind: z.literal('map'),
     ...metadata,

@@ -8,7 +8,11 @@ import { consistencyLevels } from '@stormglass/core';
 export const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
 export const dagNode = z.object({ id: z.string(), function: z.string() });
 
-const saved = { id: z.string().optional(), savedAtMs: z.number().optional() };
+const saved = {
+  id: z.string().optional(),
+  savedAtMs: z.number().optional(),
+  nonce: z.string().optional(),
+};
 
 export const dag: z.ZodType<Dag> = z.object({
   ...saved,

@@ -6,7 +6,11 @@ import * as z from 'zod';
 import { type Capsule, type Dag, type FunctionDefinition, valueOf } from '@stormglass/core';
 import { type FieldsOf, storedLevel } from './fields.ts';
 
-const saved = { id: z.string().optional(), savedAtMs: z.number().optional() };
+const saved = {
+  id: z.string().optional(),
+  savedAtMs: z.number().optional(),
+  nonce: z.string().optional(),
+};
 const dagNode = z.object({ id: z.string(), function: z.string() });
 const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
 

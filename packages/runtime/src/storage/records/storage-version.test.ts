@@ -12,6 +12,7 @@ import { capsuleRecord } from './stored-capsule.ts';
 const fingerprints: Readonly<Record<number, string>> = {
   4: '3ac890d9',
   5: '55d03c33',
+  6: '3b96218d',
 };
 
 test('the record schemas are those of this storage version', () => {

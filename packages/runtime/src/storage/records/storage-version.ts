@@ -18,8 +18,9 @@
  * 4: checksums on records; marks that tie the stores of a folder together. The history may also have
  *    a table of replaced values, which no reader requires.
  * 5: spaces beside `main`, whose records keep their names; the class.
+ * 6: the eras of the folder; a nonce on each saved definition; a set says which entity tag it has.
  */
-export const STORAGE_VERSION = 5;
+export const STORAGE_VERSION = 6;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;

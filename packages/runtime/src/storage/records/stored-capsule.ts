@@ -32,7 +32,12 @@ export const capsuleRecord: z.ZodType<Capsule> = z.union([
   z.discriminatedUnion('kind', [
     z.object({ kind: z.literal('register'), writes: z.array(registerWrite), tombstones }),
     z.object({ kind: z.literal('counter'), ...metadata, shares: z.map(z.string(), counterShare) }),
-    z.object({ kind: z.literal('set'), ...metadata, elements: z.set(z.string()) }),
+    z.object({
+      kind: z.literal('set'),
+      ...metadata,
+      elements: z.set(z.string()),
+      hasFormerTag: z.boolean().optional(),
+    }),
     z.object({ kind: z.literal('map'), ...metadata, fields: z.map(z.string(), mapField) }),
     z.object({ kind: z.literal('max'), ...metadata, max: z.number().optional() }),
   ]),
@@ -52,12 +57,22 @@ function parseCapsule(value: unknown): Capsule {
   return parsed.kind === 'set' ? { ...parsed, elements: value.elements } : parsed;
 }
 
+/** From format 6 on, the record of a set always says which tag it has. */
+function withKindOfTag(capsule: Capsule): Capsule {
+  if (capsule.kind !== 'set') return capsule;
+  const { hasFormerTag = true, ...rest } = capsule;
+  return hasFormerTag ? { ...rest, hasFormerTag } : rest;
+}
+
 /** Throws if the value is not a capsule. */
 export function parseStoredCapsule(value: unknown): StoredCapsule {
-  const parsed = parseCapsule(value);
+  const parsed = withKindOfTag(parseCapsule(value));
   const hasStart = typeof value === 'object' && value !== null && 'start' in value;
   return hasStart && typeof value.start === 'number' ? { ...parsed, start: value.start } : parsed;
 }
 
-export const storedCapsuleOf = (written: Capsule, start: number | undefined): StoredCapsule =>
-  start === undefined ? written : { ...written, start };
+export function storedCapsuleOf(written: Capsule, start: number | undefined): StoredCapsule {
+  const capsule =
+    written.kind === 'set' ? { ...written, hasFormerTag: written.hasFormerTag === true } : written;
+  return start === undefined ? capsule : { ...capsule, start };
+}

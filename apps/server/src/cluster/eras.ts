@@ -1,0 +1,73 @@
+/**
+ * The eras that a data folder has lived through (ADR 21). One begins at each start and after each backup of
+ * a running server, and has a random name. A restored folder lacks the eras that came after its backup, and
+ * never makes their names again.
+ */
+import { randomInt } from 'node:crypto';
+import { storedCodec } from '@stormglass/node';
+import type { Store } from '@stormglass/runtime';
+import * as z from 'zod';
+
+const PREFIX = 'era/';
+const RADIX = 36;
+export const ERA_NAME_LENGTH = 6;
+
+const era = z.object({
+  name: z.string(),
+  /** The number of the server's start in which the era began. */
+  start: z.number(),
+  /** Milliseconds since 1970. */
+  sinceMs: z.number(),
+});
+type Era = z.infer<typeof era>;
+const codec = storedCodec((stored) => era.parse(stored));
+
+export class Eras {
+  readonly #store: Store;
+  readonly #start: number;
+  readonly #names = new Set<string>();
+  /** Oldest first. The starts of earlier releases have no era. */
+  readonly #byStart = new Map<number, Era[]>();
+
+  private constructor(store: Store, start: number) {
+    this.#store = store;
+    this.#start = start;
+  }
+
+  /** @param start the number of this start of the server */
+  static async load(store: Store, start: number): Promise<Eras> {
+    const eras = new Eras(store, start);
+    const entries = await store.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER });
+    const stored = entries.map(({ bytes }) => codec.decode(bytes));
+    for (const one of stored.toSorted((a, b) => a.sinceMs - b.sinceMs)) eras.#add(one);
+    return eras;
+  }
+
+  /** Resolves to the new era's name once it is durable. If the disk refuses, the last era goes on. */
+  async begin(nowMs: number): Promise<string> {
+    const name = randomInt(RADIX ** ERA_NAME_LENGTH)
+      .toString(RADIX)
+      .padStart(ERA_NAME_LENGTH, '0');
+    const begun = { name, start: this.#start, sinceMs: nowMs };
+    await this.#store.save([{ key: PREFIX + name, bytes: codec.encode(begun) }]);
+    this.#add(begun);
+    return name;
+  }
+
+  /** The name of the era that a start was in at a time; `undefined` if the start has none. */
+  nameAt(start: number, atMs: number): string | undefined {
+    const ofStart = this.#byStart.get(start);
+    return (ofStart?.findLast(({ sinceMs }) => sinceMs <= atMs) ?? ofStart?.[0])?.name;
+  }
+
+  /** Whether the folder has lived through this era or, without a name, this start of an earlier release. */
+  includes(start: number, name: string | undefined): boolean {
+    if (name !== undefined) return this.#names.has(name);
+    return start <= this.#start && !this.#byStart.has(start);
+  }
+
+  #add(one: Era): void {
+    this.#names.add(one.name);
+    this.#byStart.set(one.start, [...(this.#byStart.get(one.start) ?? []), one]);
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * Puts a backup's data in the place of a folder's, which is kept beside it. The caller holds the lock.
+ *
+ * The work happens in a folder whose name says how far it has come. Once all is unpacked, the restore cannot
+ * be undone by an interruption: whoever takes the lock next finishes it.
+ */
+import {
+  appendFileSync,
+  chownSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { must } from '@stormglass/core';
+import { dataFileOf, openLmdbStore } from '@stormglass/node';
+import type { Frame } from './backup-file.ts';
+import { flushToDisk } from './files.ts';
+import { DATA_ENTRIES, folderOfStore } from './folder-layout.ts';
+import { type OpenStore, renewMarks } from './store-marks.ts';
+
+const UNPACKING = 'restore.unpacking';
+/** The folder's own data is being moved into {@link REPLACED}, inside this one. */
+const UNPACKED = 'restore.unpacked';
+/** The backup's data is being moved out of this one, into the data folder. */
+const INSTALLING = 'restore.installing';
+const REPLACED = 'replaced';
+
+function moveDurably(from: string, to: string): void {
+  renameSync(from, to);
+  for (const folder of new Set([dirname(from), dirname(to)])) flushToDisk(folder);
+}
+
+function moveData(from: string, to: string): void {
+  for (const name of DATA_ENTRIES)
+    if (existsSync(join(from, name))) moveDurably(join(from, name), join(to, name));
+}
+
+async function unpack(
+  frames: AsyncIterable<Frame>,
+  folder: string,
+  onProgress: (share: number) => void,
+): Promise<void> {
+  const opened: OpenStore[] = [];
+  try {
+    for await (const { head, body } of frames) {
+      if (head.kind === 'manifest') {
+        for (const name of head.stores) {
+          const path = folderOfStore(folder, name);
+          opened.push({ name, file: dataFileOf(path), store: openLmdbStore({ path }) });
+        }
+        continue;
+      }
+      if (head.kind === 'records') {
+        const found = opened.find(({ name }) => name === head.store);
+        await must(found, 'the manifest names every store').store.saveBatch(body);
+      } else {
+        mkdirSync(dirname(join(folder, head.path)), { recursive: true });
+        appendFileSync(join(folder, head.path), body);
+      }
+      onProgress(head.progress);
+    }
+    // The marks have the sizes of the original files, beside which these would seem truncated.
+    await renewMarks(opened);
+  } finally {
+    await Promise.all(opened.map(({ store }) => store.close()));
+  }
+}
+
+/** Makes the files durable. What root unpacks goes to the data folder's owner, who runs the server. */
+function settle(folder: string): void {
+  const { uid, gid } = statSync(dirname(folder));
+  for (const name of [...readdirSync(folder, { recursive: true, encoding: 'utf8' }), '']) {
+    if (process.getuid?.() === 0) chownSync(join(folder, name), uid, gid);
+    flushToDisk(join(folder, name));
+  }
+}
+
+/**
+ * Finishes a restore that was interrupted, or removes what it had unpacked so far.
+ * @returns the folder that now has the replaced data, if a restore was finished and there was any
+ */
+export function finishRestore(dataDir: string): string | undefined {
+  const [unpacked, installing] = [join(dataDir, UNPACKED), join(dataDir, INSTALLING)];
+  rmSync(join(dataDir, UNPACKING), { recursive: true, force: true });
+  if (existsSync(unpacked)) {
+    moveData(dataDir, join(unpacked, REPLACED));
+    moveDurably(unpacked, installing);
+  }
+  if (!existsSync(installing)) return undefined;
+  moveData(installing, dataDir);
+  const replaced = join(installing, REPLACED);
+  const time = new Date().toISOString().replaceAll(':', '');
+  const hasReplaced = existsSync(replaced) && readdirSync(replaced).length > 0;
+  const kept = hasReplaced ? join(dataDir, `${REPLACED}-${time}`) : undefined;
+  if (kept !== undefined) moveDurably(replaced, kept);
+  rmSync(installing, { recursive: true });
+  return kept;
+}
+
+/** @returns the folder that now has the replaced data, if there was any */
+export async function restoreFolder(
+  dataDir: string,
+  frames: AsyncIterable<Frame>,
+  onProgress: (share: number) => void,
+): Promise<string | undefined> {
+  finishRestore(dataDir);
+  const unpacking = join(dataDir, UNPACKING);
+  try {
+    mkdirSync(join(unpacking, REPLACED), { recursive: true });
+    await unpack(frames, unpacking, onProgress);
+    settle(unpacking);
+    moveDurably(unpacking, join(dataDir, UNPACKED));
+  } finally {
+    rmSync(unpacking, { recursive: true, force: true });
+  }
+  return finishRestore(dataDir);
+}

@@ -1,0 +1,87 @@
+/**
+ * The stores of a data folder at one moment, and the frames of their backup.
+ *
+ * The moment is one turn of the event loop. A save that depends on a save in another store begins only after
+ * this thread has seen that one end, so the stores are as a crash could have left them. The next start
+ * finishes the commits that were under way, as it does after a crash.
+ */
+import { createReadStream, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { STORAGE_VERSION } from '@stormglass/runtime';
+import { encodeBackup, type Frame } from './backup-file.ts';
+import { sizeOf } from './files.ts';
+import type { OpenStore } from './store-marks.ts';
+import { TOKEN_FILE } from './token-file.ts';
+
+const PIECE_BYTES = 1024 * 1024;
+
+/** The files that a backup holds beside the stores and the token. */
+export interface HistoryFiles {
+  /** For each path in the data folder, the file that has its content and does not change. */
+  readonly files: ReadonlyMap<string, string>;
+  /** A sentence on each history that could not be copied. */
+  readonly omissions: readonly string[];
+}
+
+export class Snapshot {
+  readonly #dataDir: string;
+  readonly #takenAt = new Date().toISOString();
+  readonly #stores;
+
+  constructor(dataDir: string, opened: readonly OpenStore[]) {
+    this.#dataDir = dataDir;
+    this.#stores = opened.map(({ name, store }) => ({
+      name,
+      snapshot: store.snapshot(),
+      bytes: store.bytes(),
+      records: store.count(''),
+    }));
+  }
+
+  /** The bytes of the backup. Can be read once. */
+  encode(history: HistoryFiles): AsyncGenerator<Buffer> {
+    return encodeBackup(this.#frames(history));
+  }
+
+  release(): void {
+    for (const { snapshot } of this.#stores) snapshot.release();
+  }
+
+  async *#frames({ files: histories, omissions }: HistoryFiles): AsyncGenerator<Frame> {
+    const token = join(this.#dataDir, TOKEN_FILE);
+    const files = new Map(histories);
+    if (existsSync(token)) files.set(TOKEN_FILE, token);
+    const sizes = [...this.#stores.map(({ bytes }) => bytes), ...files.values().map(sizeOf)];
+    const totalBytes = sizes.reduce((sum, bytes) => sum + bytes, 1);
+    let doneBytes = 0;
+    const progressBy = (bytes: number): number => {
+      doneBytes += bytes;
+      return Math.min(1, doneBytes / totalBytes);
+    };
+    yield {
+      head: {
+        kind: 'manifest',
+        takenAt: this.#takenAt,
+        storageVersion: STORAGE_VERSION,
+        stores: this.#stores.map(({ name }) => name),
+        omissions: [...omissions],
+      },
+      body: Buffer.alloc(0),
+    };
+    for (const { name, snapshot, bytes, records } of this.#stores) {
+      const bytesPerRecord = bytes / Math.max(1, await records);
+      for (let batch = snapshot.nextBatch(); batch !== undefined; batch = snapshot.nextBatch()) {
+        const progress = progressBy(batch.records * bytesPerRecord);
+        yield { head: { kind: 'records', store: name, progress }, body: batch.bytes };
+      }
+      snapshot.release();
+    }
+    for (const [path, source] of files) {
+      const pieces: AsyncIterable<Buffer> = createReadStream(source, {
+        highWaterMark: PIECE_BYTES,
+      });
+      for await (const body of pieces)
+        yield { head: { kind: 'file', path, progress: progressBy(body.length) }, body };
+    }
+  }
+}
