@@ -8,6 +8,7 @@ import {
   type StatementSync,
 } from 'node:sqlite';
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
+import { sizeOf } from '../data/files.ts';
 import { claimWal, releaseWal, removeForeignWal } from './wal-owner.ts';
 
 const FORMAT = 1;
@@ -71,10 +72,12 @@ export class Database {
   }
 
   #setUp(path: string, walPages: number): void {
+    // Opening must need no room on the disk. Locked before the first access, SQLite makes no `-shm` file;
+    // and `auto_vacuum` writes each time that it is set.
+    this.#sqlite.exec('PRAGMA locking_mode = EXCLUSIVE');
+    if (sizeOf(path) === 0)
+      this.#sqlite.exec(`PRAGMA page_size = ${PAGE_BYTES}; PRAGMA auto_vacuum = INCREMENTAL`);
     this.#sqlite.exec(`
-      PRAGMA page_size = ${PAGE_BYTES};
-      PRAGMA auto_vacuum = INCREMENTAL;
-      PRAGMA locking_mode = EXCLUSIVE;
       PRAGMA journal_mode = WAL;
       PRAGMA wal_autocheckpoint = ${walPages};
       PRAGMA journal_size_limit = ${walPages * PAGE_BYTES};
