@@ -6,6 +6,7 @@ export async function startBadWifi(serverPort: number) {
   const sockets = new Set<Socket>();
   const browsers: Socket[] = [];
   let isOn = true;
+  let refusesWebSockets = false;
   const keep = (socket: Socket) => {
     sockets.add(socket);
     return socket.on('error', () => socket.destroy());
@@ -14,12 +15,20 @@ export async function startBadWifi(serverPort: number) {
     browsers.push(keep(browser));
     if (isOn) browser.pipe(keep(connect(serverPort, '127.0.0.1'))).pipe(browser);
     else browser.resume();
+    browser.prependListener('data', (bytes) => {
+      if (refusesWebSockets && /^upgrade: websocket/imu.test(bytes.toString('latin1')))
+        browser.destroy();
+    });
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   return {
     port: (proxy.address() as AddressInfo).port,
     /** All bytes that browsers have got, including headers and frames. */
     downloadedBytes: () => browsers.reduce((sum, { bytesWritten }) => sum + bytesWritten, 0),
+    /** Like a filtering proxy. Sockets that are open stay so. */
+    refuseWebSockets(isRefusing: boolean) {
+      refusesWebSockets = isRefusing;
+    },
     turnOff() {
       isOn = false;
       for (const socket of sockets) socket.unpipe().resume();

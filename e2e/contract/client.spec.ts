@@ -27,6 +27,9 @@ async function callClassRoutes(client: sdk.Client): Promise<void> {
     sdk.getLead,
     sdk.endLead,
     sdk.getClass,
+    sdk.pollClass,
+    sdk.getPersonalLink,
+    sdk.revokePersonalLink,
     sdk.exportClass,
   ])
     await route(client);

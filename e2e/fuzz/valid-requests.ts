@@ -28,6 +28,7 @@ const LESSON_FILE = new URL('../../lessons/04-the-lost-passenger.md', import.met
 
 const CLASS_BODIES: Readonly<Record<string, object>> = {
   'POST /sign-in/preview': { secret: 'secret' },
+  'POST /class/poll': { page: 'a', status: 'aside', step: 1 },
   'PATCH /me': { name: 'Eva' },
   'POST /invitations': { role: 'follow', title: 'Systems', peopleMax: 10 },
   'PATCH /invitations/{id}': { title: 'Systems', peopleMax: 20 },

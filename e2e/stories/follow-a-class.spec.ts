@@ -407,3 +407,50 @@ test('a code that ends while the name is typed leads back to the field for a cod
   await button(phone, 'Join').click();
   await expect(phone).not.toHaveURL(/join/u);
 });
+
+test('a phone without WebSockets follows and votes, gets more time, and comes back at another address', async ({
+  eva,
+  newPhone,
+  ownServer,
+}) => {
+  const wifi = await startBadWifi(ownServer.port);
+  const origin = `http://classroom.test:${wifi.port}`;
+  wifi.refuseWebSockets(true);
+  await leadTo(eva, 1);
+  const phone = await joinClass(await newPhone(), eva, origin);
+  const slowMark = pill(phone).getByRole('img', { name: 'slower connection' });
+  await expect(slowMark).toBeVisible();
+  await leadTo(eva, 5);
+  await expect(phone).toHaveURL(/step=5/u);
+  const { id } = await callAs<{ id: string }>(eva, 'POST', '/questions', {
+    text: 'Ready?',
+    answers: ['Yes', 'No'],
+  });
+  await phone.getByRole('radio', { name: 'No' }).check();
+  await expect.poll(() => callAs(eva, 'GET', `/questions/${id}`)).toMatchObject({ answered: 1 });
+  await expect(button(eva, 'Invite')).toContainText('1 here');
+  await callAs(eva, 'PATCH', `/questions/${id}`, { status: 'shown' });
+  await leadTo(eva, 1);
+
+  const invite = (body: object) =>
+    callAs<{ code: string; until: string }>(eva, 'POST', '/invitations', body);
+  const longer = await invite({ role: 'follow', until: new Date(Date.now() + 8 * 3_600_000) });
+  await phone.goto(`${origin}/join#${longer.code}`);
+  await phone.waitForURL(/learn/u);
+  const me = await callAs<{ name: string }>(phone, 'GET', '/me');
+  expect(me).toMatchObject({ until: longer.until });
+  await phone.goto(`${origin}/join#${(await invite({ role: 'edit', until: new Date(0) })).code}`);
+  await expect(phone.getByRole('main')).toContainText('This invitation ended');
+  await button(phone, 'Go on as before').click();
+
+  await button(phone, me.name).click();
+  await button(phone, 'My personal link').click();
+  const link = await phone.getByText('/join#link-').innerText();
+  await phone.goto(`http://127.0.0.1:${ownServer.port}/join#${longer.code}`);
+  await button(phone, 'I have a personal link').click();
+  await phone.getByLabel('Your personal link').fill(link);
+  await button(phone, 'Come back').click();
+  await phone.waitForURL(/learn/u);
+  expect(await callAs(phone, 'GET', '/me')).toEqual(me);
+  wifi.close();
+});

@@ -45,7 +45,7 @@ import { invokeRoutes } from './routes/invoke.ts';
 import { keyLookupRoute } from './routes/key-lookups.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { leadRoutes } from './routes/lead.ts';
-import { meRoutes } from './routes/me.ts';
+import { meRoutes, personalLinkRoutes } from './routes/me.ts';
 import { lessonRoutes } from './routes/lessons.ts';
 import { addOpenApi } from './routes/openapi.ts';
 import { peopleRoutes } from './routes/people.ts';
@@ -177,11 +177,11 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
 const CLASS_ROUTES = [
   signInRoutes,
   meRoutes,
+  personalLinkRoutes,
   invitationRoutes,
   peopleRoutes,
   leadRoutes,
   questionRoutes,
-  classRoutes,
 ];
 
 async function openClassroom(
@@ -198,6 +198,10 @@ async function openClassroom(
     store: cluster.ownStore,
     warn: (err, message) => app.log.warn({ err }, message),
     lessons,
+  });
+  app.addHook('preClose', (done) => {
+    classroom.polls.close();
+    done();
   });
   app.addHook('onClose', () => classroom.shutDown());
   await classroom.load();
@@ -260,6 +264,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     ...lessonRoutes(context),
     ...eventRoutes(),
     ...CLASS_ROUTES.flatMap((routesOf) => routesOf(classroom)),
+    ...classRoutes(classroom, context.cluster),
     ...healthRoutes(context, signIns),
     ...inSpaces(context, (inSpace) => [copyRoute(inSpace)]).prefixed,
     ...prefixed,

@@ -95,8 +95,22 @@ export {
   openQuestion,
   setQuestionStatus,
 } from './routes/questions.ts';
-export { closeClass, endLead, exportClass, getClass, getLead, putLead } from './routes/class.ts';
-export { getPerson, signIn, signOut } from './routes/sign-in.ts';
+export {
+  closeClass,
+  endLead,
+  exportClass,
+  getClass,
+  getLead,
+  pollClass,
+  putLead,
+} from './routes/class.ts';
+export {
+  getPerson,
+  getPersonalLink,
+  revokePersonalLink,
+  signIn,
+  signOut,
+} from './routes/sign-in.ts';
 export {
   deleteSpace,
   getSpace,

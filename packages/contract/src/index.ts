@@ -10,6 +10,12 @@ export {
 } from './class/class-detail.ts';
 export { type ClassUp, type ClassDown } from './class/class-frames.ts';
 export {
+  classPoll,
+  type ClassPoll,
+  classPollBody,
+  type ClassPollBody,
+} from './class/class-poll.ts';
+export {
   PEOPLE_MAX,
   invitationPatch,
   type InvitationPatch,
@@ -65,7 +71,13 @@ export {
   type QuestionDetail,
 } from './class/questions.ts';
 export { accessRoles, type AccessRole, hasRole } from './class/roles.ts';
-export { signInBody, personDetail, type PersonDetail } from './class/sign-in.ts';
+export {
+  signInBody,
+  personalLinkDetail,
+  type PersonalLinkDetail,
+  personDetail,
+  type PersonDetail,
+} from './class/sign-in.ts';
 export { PREVIEW_LENGTH_MAX } from './events/function-events.ts';
 export {
   type CountedRead,

@@ -1,5 +1,5 @@
 /**
- * Decides what a secret admits to: the token, the owner's one-time link, or an invitation.
+ * Decides what a secret admits to: the token, the owner's one-time link, an invitation, or a personal link.
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
@@ -8,6 +8,7 @@ import { TOKEN_LENGTH_MIN } from '../config/config.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { type Invitation, type Invitations, untilOf } from './invitations.ts';
 import { BirdNames, cleanName } from './person-names.ts';
+import type { PersonalLinks } from './personal-links.ts';
 import { isCode, isLinkSecret, isSameSecret, newId, readSecret } from './secrets.ts';
 import { readCookie } from './sign-in-cookie.ts';
 import { OWNER, SIGN_IN_LIFETIME_MS, type SignIn, type SignIns } from './sign-ins.ts';
@@ -29,7 +30,15 @@ type Grant =
       readonly kind: 'invited';
       readonly invitation: Invitation;
       readonly known: SignIn | undefined;
-    };
+    }
+  /** A personal link, whose sign-in moves to the browser of the request. */
+  | { readonly kind: 'personal'; readonly person: SignIn };
+
+/** What somebody shows to come in. */
+interface Credentials {
+  readonly secret: string;
+  readonly personalLink?: string | undefined;
+}
 
 type Decision = Grant | { readonly kind: 'refused'; readonly problem: Problem };
 
@@ -41,6 +50,7 @@ const refused = (...problem: Parameters<typeof problemFor>): Decision => ({
 interface AdmissionDependencies {
   readonly signIns: SignIns;
   readonly invitations: Invitations;
+  readonly personalLinks: PersonalLinks;
   readonly ownerSecret: string | undefined;
   readonly nowMs: () => number;
 }
@@ -57,8 +67,8 @@ export class Admission {
   }
 
   /** Counts a wrong secret, and changes nothing else. */
-  decide(typed: string, headers: IncomingHttpHeaders): Decision {
-    const { signIns, invitations, ownerSecret } = this.#deps;
+  decide({ secret: typed, personalLink }: Credentials, headers: IncomingHttpHeaders): Decision {
+    const { signIns, invitations, personalLinks, ownerSecret } = this.#deps;
     // A right guess must wait too, or the limit would not slow guessing. Links are too long to guess.
     const retryAfterSeconds = this.#wrongTries.waitSeconds(performance.now());
     if (!signIns.hasToken || (retryAfterSeconds === 0 && signIns.isToken(typed)))
@@ -66,9 +76,11 @@ export class Admission {
     const secret = readSecret(typed);
     if (ownerSecret !== undefined && isSameSecret(secret, ownerSecret))
       return this.#decideOwnerLink();
+    const linked = personalLinks.holderOf(secret);
+    if (linked !== undefined) return this.#decidePersonalLink(linked);
     const invitation =
       retryAfterSeconds === 0 || isLinkSecret(secret) ? invitations.withSecret(secret) : undefined;
-    if (invitation !== undefined) return this.#decideInvitation(invitation, headers);
+    if (invitation !== undefined) return this.#decideInvitation(invitation, headers, personalLink);
     if (retryAfterSeconds > 0) {
       const wait = `${retryAfterSeconds} second${retryAfterSeconds === 1 ? '' : 's'}`;
       return refused('too-many-tries', `Too many wrong codes just now. Try again in ${wait}.`, {
@@ -82,9 +94,13 @@ export class Admission {
   preview(grant: Grant): SignInPreview {
     const { signIns, invitations } = this.#deps;
     const people = signIns.invited().filter(signIns.isValid);
-    if (!('invitation' in grant))
-      return { role: 'owner', title: invitations.classTitle(), people: people.length };
-    const { role, title = invitations.classTitle(), by } = grant.invitation;
+    const ofClass = { title: invitations.classTitle(), people: people.length };
+    if (grant.kind === 'personal') {
+      const { role, name } = grant.person;
+      return { ...ofClass, role, by: signIns.ownerName(), name, isOwnName: true, isPersonal: true };
+    }
+    if (!('invitation' in grant)) return { ...ofClass, role: 'owner' };
+    const { role, title = ofClass.title, by } = grant.invitation;
     const known = grant.kind === 'invited' ? grant.known : grant.person;
     return {
       role,
@@ -93,6 +109,7 @@ export class Admission {
       people: people.filter(({ person }) => person !== by).length,
       name: known?.name ?? this.#birds.next(people),
       ...(known !== undefined && { isOwnName: true }),
+      ...(grant.kind === 'signed-in' && { isSignedIn: true }),
     };
   }
 
@@ -109,6 +126,8 @@ export class Admission {
       if (person.name !== grant.person.name) await signIns.update([person]);
       return { person, cookie: grant.cookie };
     }
+    if (grant.kind === 'personal')
+      return signIns.signIn({ ...grant.person, name: name ?? grant.person.name });
     if (grant.kind === 'invited') {
       const { invitation, known } = grant;
       return signIns.signIn({
@@ -117,6 +136,7 @@ export class Admission {
         role: invitation.role,
         until: untilOf(invitation),
         invitation: invitation.id,
+        ...(known?.linkSeed !== undefined && { linkSeed: known.linkSeed }),
       });
     }
     if (grant.kind === 'owner-link') this.#ownerLink = { untilMs: nowMs(), isUsed: true };
@@ -132,17 +152,44 @@ export class Admission {
     return refused('invitation-over', detail, { until: untilOf(link), role: 'owner' });
   }
 
-  #decideInvitation(invitation: Invitation, headers: IncomingHttpHeaders): Decision {
-    const { signIns, invitations } = this.#deps;
+  /** Like a cookie, a personal link opens nothing by itself after the person's `until`. */
+  #decidePersonalLink(person: SignIn): Decision {
+    if (this.#deps.signIns.isValid(person)) return { kind: 'personal', person };
+    const detail = `Welcome back, ${person.name}. Your last sign-in has ended, so type today's code too.`;
+    return refused('invitation-over', detail, { isPersonal: true });
+  }
+
+  #decideInvitation(
+    invitation: Invitation,
+    headers: IncomingHttpHeaders,
+    personalLink: string | undefined,
+  ): Decision {
+    const { signIns, invitations, personalLinks } = this.#deps;
     if (!invitations.isOpen(invitation)) {
       const time = new Date(invitation.untilMs).toLocaleTimeString('en-GB', { timeStyle: 'short' });
       const detail = `This invitation ended at ${time}. Ask for a new code.`;
-      return refused('invitation-over', detail, { until: untilOf(invitation) });
+      return refused('invitation-over', detail, {
+        until: untilOf(invitation),
+        role: invitation.role,
+      });
     }
-    const holder = signIns.cookieHolder(headers);
+    const holder =
+      personalLink === undefined
+        ? signIns.cookieHolder(headers)
+        : personalLinks.holderOf(readSecret(personalLink));
+    if (personalLink !== undefined && holder === undefined) {
+      const detail = 'Nobody here knows this personal link. Paste all of it, or join without it.';
+      return refused('wrong-secret', detail, { isPersonal: true });
+    }
     if (holder !== undefined && signIns.isValid(holder) && gainsNothing(holder, invitation))
-      return { kind: 'signed-in', invitation, person: holder, cookie: readCookie(headers) };
-    const known = holder?.role === 'owner' ? undefined : holder;
+      return personalLink === undefined
+        ? { kind: 'signed-in', invitation, person: holder, cookie: readCookie(headers) }
+        : { kind: 'personal', person: holder };
+    return this.#decidePlace(invitation, holder?.role === 'owner' ? undefined : holder);
+  }
+
+  #decidePlace(invitation: Invitation, known: SignIn | undefined): Decision {
+    const { signIns, invitations } = this.#deps;
     const { peopleMax } = invitation;
     const by = this.#inviterOf(invitation);
     if (invitations.placesTaken(invitation) >= peopleMax) {

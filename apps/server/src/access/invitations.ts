@@ -7,8 +7,8 @@ import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import * as z from 'zod';
 import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 import { mayManage } from './role-needed.ts';
-import { codeOf, isSameSecret, linkSecretOf, newId } from './secrets.ts';
-import { SIGN_IN_LIFETIME_MS, type SignIn, type SignIns } from './sign-ins.ts';
+import { codeOf, isSameSecret, isShortId, linkSecretOf, newId } from './secrets.ts';
+import { expiryMs, SIGN_IN_LIFETIME_MS, type SignIn, type SignIns } from './sign-ins.ts';
 
 const LIFETIME_MS_DEFAULT = 4 * 60 * 60 * 1_000;
 const PLACES_DEFAULT = 200;
@@ -32,6 +32,10 @@ export type Invitation = z.infer<typeof invitationRecord>;
 export const untilOf = ({ untilMs }: { readonly untilMs: number }): string =>
   new Date(untilMs).toISOString();
 
+/** A presenter lets nobody in for longer than they may stay themselves. */
+const latestEndMs = (inviter: PersonDetail): number =>
+  inviter.role === 'owner' ? Infinity : expiryMs(inviter);
+
 interface InvitationDependencies extends DurableDependencies {
   readonly signIns: SignIns;
   readonly nowMs: () => number;
@@ -48,8 +52,10 @@ export class Invitations {
     this.#records = new DurableMap(deps, 'class/invitation/', invitationRecord);
   }
 
-  load(): Promise<void> {
-    return this.#records.load(({ createdAtMs }) => createdAtMs);
+  async load(): Promise<void> {
+    await this.#records.load(({ createdAtMs }) => createdAtMs);
+    this.#holdToInviters();
+    this.#signIns.onChange(() => this.#holdToInviters());
   }
 
   close(): Promise<void> {
@@ -99,8 +105,9 @@ export class Invitations {
     let id = newId();
     while (this.withSecret(this.secretOf({ id, role })) !== undefined) id = newId();
     const createdAtMs = this.#nowMs();
-    const untilMs =
+    const wantedMs =
       until === undefined ? createdAtMs + LIFETIME_MS_DEFAULT : this.#clampedMs(until);
+    const untilMs = Math.min(wantedMs, latestEndMs(by));
     const invitation = {
       id,
       role,
@@ -115,7 +122,10 @@ export class Invitations {
     return succeed(invitation);
   }
 
-  /** A new `until` also applies to the people who have joined, if `by` may manage them. */
+  /**
+   * A new `until` also applies to the people who have joined, if `by` may manage them. Whoever extends an
+   * invitation beyond its inviter's sign-in becomes its inviter.
+   */
   async change(
     before: Invitation,
     patch: InvitationPatch,
@@ -127,8 +137,11 @@ export class Invitations {
         detail: 'This invitation was ended. Make a new one.',
       });
     const { title = before.title, until, peopleMax = before.peopleMax } = patch;
-    const untilMs = until === undefined ? before.untilMs : this.#clampedMs(until);
-    const invitation = { ...before, title: title || undefined, untilMs, peopleMax };
+    const wantedMs = until === undefined ? before.untilMs : this.#clampedMs(until);
+    const untilMs = Math.min(wantedMs, Math.max(before.untilMs, latestEndMs(by)));
+    const inviter =
+      untilMs > Math.max(before.untilMs, this.#inviterEndMs(before)) ? by.person : before.by;
+    const invitation = { ...before, title: title || undefined, by: inviter, untilMs, peopleMax };
     const people =
       until === undefined ? [] : this.peopleOf(before).filter(({ role }) => mayManage(by, role));
     await Promise.all([
@@ -149,6 +162,24 @@ export class Invitations {
     await Promise.all(
       this.#records.values().map((invitation) => this.end({ ...invitation, title: undefined })),
     );
+  }
+
+  /** When the inviter's right to invite ends; `-Infinity` if it was taken away. */
+  #inviterEndMs({ by }: Invitation): number {
+    // The invitations of an owner outlast the cookie with which they were made.
+    if (!isShortId(by)) return Infinity;
+    const inviter = this.#signIns.find(by);
+    return inviter?.role === 'present' ? latestEndMs(inviter) : -Infinity;
+  }
+
+  /** The people who have joined stay signed in, so that a class goes on without its presenter. */
+  #holdToInviters(): void {
+    for (const invitation of this.#records.values().filter(({ isEnded }) => !isEnded)) {
+      const untilMs = this.#inviterEndMs(invitation);
+      if (untilMs === -Infinity) void this.end(invitation);
+      else if (untilMs < invitation.untilMs)
+        void this.#records.set(invitation.id, { ...invitation, untilMs });
+    }
   }
 
   #clampedMs(until: string): number {

@@ -7,6 +7,7 @@ import type { ClassDetail } from '@stormglass/contract';
 import { isLoopback } from '../config/config.ts';
 import { prefixOf, publicOriginOf } from '../http/public-address.ts';
 import { isWildcard, networkAddresses } from './network-addresses.ts';
+import { wslNetwork } from './wsl.ts';
 
 /** Also takes IPv6 in brackets, and IPv4 as a dual-stack socket reports it. */
 function isLocal(host: string): boolean {
@@ -19,6 +20,7 @@ const publicUrlOf = (headers: IncomingHttpHeaders): string =>
 
 export class Reachability {
   readonly #server: Server;
+  readonly #wsl = wslNetwork();
   #isReached = false;
 
   constructor(server: Server) {
@@ -51,7 +53,7 @@ export class Reachability {
       : [...new Set([used, ...found])];
     const isOpenToNetwork =
       addresses.length > 0 || (bound !== undefined && !isLoopback(bound.address));
-    return { isOpenToNetwork, isReached: this.#isReached, addresses };
+    return { isOpenToNetwork, isReached: this.#isReached, addresses, wsl: this.#wsl };
   }
 
   bestOrigin(headers: IncomingHttpHeaders): string {

@@ -14,12 +14,13 @@ const IN_SPACE =
 const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   ['GET /(healthz|readyz)$', 'nothing'],
   ['\\w+ /sign-in', 'nothing'],
-  ['\\w+ /me$', 'follow'],
+  ['\\w+ /me(/link)?$', 'follow'],
   [
     'GET /(openapi.json|docs|events|lead|questions/x|lessons|lessons/x|spaces|spaces/class)$',
     'follow',
   ],
   ['PUT /(questions|lessons)/x/mine$', 'follow'],
+  ['POST /class/poll$', 'follow'],
   [`GET (/spaces/class)?/${IN_SPACE}`, 'follow'],
   ['POST (/spaces/class)?/key-lookups$', 'follow'],
   [`\\w+ /${IN_SPACE}`, 'edit'],

@@ -11,6 +11,9 @@ const TYPED_LENGTH_MAX = 2_000;
 
 export const newId = (): string => randomBytes(ID_BYTES).toString('hex');
 
+/** Whether {@link newId} made the id. The ids of owners are longer. */
+export const isShortId = (id: string): boolean => id.length === 2 * ID_BYTES;
+
 export const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
 
 /** Compares digests in constant time, which also hides the secret's length. */

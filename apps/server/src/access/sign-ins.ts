@@ -37,6 +37,8 @@ const signInRecord = z.object({
   joinedAtMs: z.number().optional(),
   /** Identifies the token under which an invited person joined. */
   tokenTag: z.string().optional(),
+  /** Present while the person has a personal link, which is derived from this and the token. */
+  linkSeed: z.string().optional(),
 });
 export type SignIn = z.infer<typeof signInRecord>;
 
@@ -49,7 +51,8 @@ export const detailOf = ({ person, name, role, space, until }: SignIn): PersonDe
   until,
 });
 
-const expiryMs = ({ until }: SignIn): number => (until === null ? Infinity : Date.parse(until));
+export const expiryMs = ({ until }: PersonDetail): number =>
+  until === null ? Infinity : Date.parse(until);
 
 export const PERSONAL_SPACE_PREFIX = 'p-';
 

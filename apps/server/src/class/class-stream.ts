@@ -19,11 +19,11 @@ import { questionFor } from './question.ts';
 import type { Questions } from './questions.ts';
 import { Throttle } from './throttle.ts';
 
-const FRAME_INTERVAL_MS = 100;
+export const FRAME_INTERVAL_MS = 100;
 /** A dead socket can look open for minutes, so the presenter's are pinged this often. */
 const PRESENTER_PING_INTERVAL_MS = 1_000;
 
-interface ClassStates {
+export interface ClassStates {
   readonly lead: LeadRegister;
   readonly questions: Questions;
   readonly presence: Presence;

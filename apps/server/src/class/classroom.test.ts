@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { questionDetail } from '@stormglass/contract';
 import { StoreRefusal } from '@stormglass/runtime';
 import { afterEach, expect, test, vi } from 'vitest';
+import { WebSocket } from 'ws';
 import { WRITE_RETRY_MS } from '../data/durable-map.ts';
 import { STREAMS_PER_PERSON_MAX } from '../live/stream-limits.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
@@ -320,4 +321,17 @@ test('closing says that the class is over, and deletes what the export held', as
     questions: [],
   });
   expect(await next.stranger.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
+});
+
+test.each([
+  ['follow', '', false],
+  ['follow', '?images=true', true],
+  ['edit', '', true],
+  ['edit', '?images=false', false],
+] as const)('compression for %s with %j: %s', async (role, query, isAgreed) => {
+  await using room = await makeTestClass();
+  const { headers } = await room.join(role);
+  const socket = new WebSocket(`${room.url}/api/v1/events${query}`, { headers });
+  await once(socket, 'open');
+  expect(socket.extensions).toBe(isAgreed ? 'permessage-deflate' : '');
 });

@@ -5,9 +5,11 @@ import type { Server } from 'node:http';
 import type { ClassExport } from '@stormglass/contract';
 import { Admission } from '../access/admission.ts';
 import { Invitations } from '../access/invitations.ts';
+import { PersonalLinks } from '../access/personal-links.ts';
 import { Reachability } from '../access/reachability.ts';
 import type { SignIn, SignIns } from '../access/sign-ins.ts';
 import type { ClassHooks } from './class-hooks.ts';
+import { ClassPolls } from './class-polls.ts';
 import { ClassStream } from './class-stream.ts';
 import { FrameNumbers } from './frame-numbers.ts';
 import { LeadRegister } from './lead-register.ts';
@@ -26,12 +28,14 @@ interface ClassroomDependencies extends Omit<QuestionDependencies, 'publish'> {
 export class Classroom {
   readonly signIns: SignIns;
   readonly invitations: Invitations;
+  readonly personalLinks: PersonalLinks;
   readonly admission: Admission;
   readonly reachability: Reachability;
   readonly lead: LeadRegister;
   readonly questions: Questions;
   readonly presence: Presence;
   readonly stream: ClassStream;
+  readonly polls: ClassPolls;
   /** Whether `npm run class` started the server. */
   readonly isStartedForClass: boolean;
   readonly #deps: ClassroomDependencies;
@@ -41,6 +45,7 @@ export class Classroom {
     const { signIns } = deps;
     const publish = (): number => {
       this.stream.sendSoon();
+      this.polls.answerSoon();
       return this.#numbers.next();
     };
     const publishLead = (): number => {
@@ -53,16 +58,22 @@ export class Classroom {
     this.isStartedForClass = deps.ownerSecret !== undefined;
     this.signIns = signIns;
     this.invitations = new Invitations(deps);
-    this.admission = new Admission({ ...deps, invitations: this.invitations });
+    this.personalLinks = new PersonalLinks(signIns);
+    this.admission = new Admission({
+      ...deps,
+      invitations: this.invitations,
+      personalLinks: this.personalLinks,
+    });
     this.reachability = new Reachability(deps.server);
     this.lead = new LeadRegister({
       ...deps,
       publish: publishLead,
-      hasStream: (person) => this.stream.has(person),
+      hasStream: (person) => this.stream.has(person) || this.polls.has(person),
     });
     this.questions = new Questions({ ...deps, publish });
     this.presence = new Presence({ signIns, lead: this.lead, publish });
     this.stream = new ClassStream(this);
+    this.polls = new ClassPolls(this, signIns);
     signIns.onChange(() => this.presence.recount());
     if (signIns.hasToken) this.reachability.watchConnections();
   }
@@ -99,6 +110,7 @@ export class Classroom {
   async closeClass(): Promise<void> {
     this.lead.end();
     this.stream.sendNow();
+    this.polls.answerNow();
     const signedOut = this.signIns.signOut(this.signIns.invited());
     this.lead.forgetIfOver();
     await Promise.all([
@@ -113,6 +125,7 @@ export class Classroom {
   /** Stops the timers and waits for the disk. The class goes on at the next start. */
   async shutDown(): Promise<void> {
     this.stream.close();
+    this.polls.close();
     this.presence.close();
     await Promise.all(
       [this.lead, this.questions, this.#numbers, this.invitations, this.signIns].map((part) =>

@@ -42,7 +42,11 @@ export class Solutions {
     const key = `${lesson}/${newest.person}`;
     const earliest = this.#records.get(key)?.detail ?? handedIn;
     const firstSolution = earliest.firstSolution ?? earliest.solution;
-    const detail = firstSolution === newest.solution ? newest : { ...newest, firstSolution };
+    const detail = {
+      ...newest,
+      ...(firstSolution !== newest.solution && { firstSolution }),
+      ...(earliest.isDone === true && { isDone: true }),
+    };
     const refusal = this.#records.reserve({ lesson, detail });
     if (refusal !== undefined) return fail(refusal);
     if (this.#records.get(key) === undefined && !this.#makeRoom()) {
@@ -60,6 +64,10 @@ export class Solutions {
       .values()
       .filter((record) => record.lesson === lesson)
       .map(({ detail }) => this.#withAuthor(detail));
+  }
+
+  isDoneBy(person: string, lesson: string): boolean {
+    return this.#records.get(`${lesson}/${person}`)?.detail.isDone === true;
   }
 
   /** Deletes the solutions to one lesson, or all. */

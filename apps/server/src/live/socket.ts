@@ -3,7 +3,7 @@
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { Problem } from '@stormglass/contract';
+import type { PersonDetail, Problem } from '@stormglass/contract';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
 import type { SignIns } from '../access/sign-ins.ts';
@@ -39,6 +39,15 @@ function refuseUpgrade(socket: Duplex, problem: Problem): void {
 
 const isEventsPath = (url: string | undefined): boolean => url?.split('?')[0] === EVENTS_PATH;
 
+/**
+ * Only images are worth compressing, but once compression is agreed a browser compresses every ping too, and
+ * `ws` inflates those on the thread pool that the disk's writes share. Followers are many and need no image.
+ */
+function wantsImages(query: URLSearchParams, caller: PersonDetail | undefined): boolean {
+  const asked = query.get('images');
+  return asked === null ? caller?.role !== 'follow' : asked === 'true';
+}
+
 /** Handles the upgrade requests of `app`'s server. They bypass the router and its hooks. */
 export function addLiveStream(
   app: FastifyInstance,
@@ -64,8 +73,11 @@ export function addLiveStream(
       refuseUpgrade(socket, problem);
       return;
     }
+    const query = new URLSearchParams(request.url?.split('?')[1]);
+    if (!wantsImages(query, signIns.personOf(request.headers)))
+      delete request.headers['sec-websocket-extensions'];
     upgrader.handleUpgrade(request, socket, head, (webSocket) => {
-      const space = new URLSearchParams(request.url?.split('?')[1]).get('space') ?? undefined;
+      const space = query.get('space') ?? undefined;
       const identify = signIns.track(request.headers);
       const caller = identify();
       if (caller !== undefined && caller.role !== 'owner') limits.add(caller.person, webSocket);

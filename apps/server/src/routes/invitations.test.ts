@@ -185,7 +185,7 @@ test("only the owner moves the end of a presenter's sign-in", async () => {
   const { id, link } = await room.invite('follow');
   const [eva, tern] = [await room.signIn(link), await room.signIn(link)];
   await room.owner.send('PATCH', `/people/${eva.person}`, { role: 'present' });
-  const until = inHours(100);
+  const until = inHours(2);
   await eva.send('PATCH', `/invitations/${id}`, { until });
   expect(await tern.json('GET', '/me')).toMatchObject({ until });
   expect(await eva.json('GET', '/me')).toMatchObject({ until: eva.until });
@@ -226,4 +226,63 @@ test('a second sign-in takes the name, and sends the cookie again', async () => 
   const again = await room.signIn(link, 'Gull', tern);
   expect(again).toMatchObject({ person: tern.person, name: 'Gull', headers: tern.headers });
   expect((await room.signIn(link, undefined, again)).name).toBe('Gull');
+});
+
+test('a presenter lets nobody in for longer than the own sign-in lasts', async () => {
+  await using room = await makeTestClass();
+  const presenting = await room.invite('present', { until: inHours(2) });
+  const eva = await room.signIn(presenting.link);
+  const [far, owners] = [
+    { until: inHours(29 * 24) },
+    await room.invite('edit', { until: inHours(1) }),
+  ];
+  const own = await eva.json('POST', '/invitations', { role: 'edit', ...far });
+  const ownPath = `/invitations/${String(own['id'])}`;
+  expect([
+    own,
+    await eva.json('POST', '/invitations', { role: 'follow' }),
+    await eva.json('PATCH', ownPath, far),
+    await eva.json('PATCH', `/invitations/${owners.id}`, far),
+  ]).toMatchObject(Array.from({ length: 4 }, () => ({ until: eva.until })));
+
+  const sooner = { until: inHours(1) };
+  await room.owner.send('PATCH', `/invitations/${presenting.id}`, sooner);
+  expect(await eva.json('PATCH', ownPath, {})).toMatchObject(sooner);
+  await room.owner.send('PATCH', ownPath, far);
+  await eva.send('DELETE', '/me');
+  expect(await room.signIn(String(own['code']))).toMatchObject(far);
+});
+
+test.each([
+  ['DELETE', undefined],
+  ['PATCH', { role: 'edit' }],
+] as const)(
+  "a presenter's invitations end with %s of the presenter, and their people stay",
+  async (method, body) => {
+    await using room = await makeTestClass();
+    const eva = await room.join('present');
+    const secret = String((await eva.json('POST', '/invitations', { role: 'edit' }))['code']);
+    const tern = await room.signIn(secret);
+    await room.owner.send(method, `/people/${eva.person}`, body);
+    expect(await room.stranger.json('POST', '/sign-in', { secret })).toMatchObject({ status: 410 });
+    expect(await tern.json('GET', '/me')).toMatchObject({ role: 'edit' });
+  },
+);
+
+test("the owner's invitations outlast the cookie with which they were made", async () => {
+  await using room = await makeTestClass();
+  const owner = await room.signIn(OWNER_SECRET);
+  const { code } = await owner.json('POST', '/invitations', { role: 'edit' });
+  await owner.send('DELETE', '/me');
+  expect((await room.signIn(String(code))).role).toBe('edit');
+});
+
+test('a preview says whether a code gives nothing more', async () => {
+  await using room = await makeTestClass();
+  const tern = await room.signIn((await room.invite('follow', { until: inHours(1) })).link);
+  const isSignedIn = async (hours: number) => {
+    const { link: secret } = await room.invite('follow', { until: inHours(hours) });
+    return (await tern.json('POST', '/sign-in/preview', { secret }))['isSignedIn'];
+  };
+  expect([await isSignedIn(0.5), await isSignedIn(4)]).toEqual([true, undefined]);
 });

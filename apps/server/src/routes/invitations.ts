@@ -105,7 +105,8 @@ export function invitationRoutes(classroom: Classroom): readonly Endpoint[] {
       method: 'POST',
       summary: 'Invite people',
       description:
-        'Only the owner invites to Present. Such an invitation has a long link and no code.',
+        'Only the owner invites to Present. Such an invitation has a long link and no code. ' +
+        "A presenter's invitation ends with their own sign-in at the latest.",
       body: invitationBody,
       answers: { 201: { description: 'The invitation.', schema: invitationDetail } },
       problems: ['class-full'],

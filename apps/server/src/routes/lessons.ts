@@ -118,7 +118,13 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
       200: { description: 'The built-in ones, then the uploaded ones.', schema: lessonList },
     },
     problems: [],
-    handle: async () => json(200, await lessons.list()),
+    handle: async ({ caller }) =>
+      json(
+        200,
+        (await lessons.list()).map((lesson) =>
+          solutions.isDoneBy(caller.person, lesson.id) ? { ...lesson, isDone: true } : lesson,
+        ),
+      ),
   }),
   endpoint({
     method: 'GET',

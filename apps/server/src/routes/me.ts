@@ -1,13 +1,15 @@
 /**
  * `/api/v1/me`: the caller's own sign-in.
  */
-import { mePatch, personDetail } from '@stormglass/contract';
+import { mePatch, personalLinkDetail, personDetail } from '@stormglass/contract';
 import { cleanName } from '../access/person-names.ts';
+import { joinLink } from '../access/secrets.ts';
 import { cookieHeader, readCookie } from '../access/sign-in-cookie.ts';
 import { detailOf } from '../access/sign-ins.ts';
 import type { Classroom } from '../class/classroom.ts';
-import { privateJson } from '../http/answer.ts';
+import { NO_CONTENT, privateJson, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
+import { problemFor } from '../http/problem-document.ts';
 
 const common = {
   path: '/api/v1/me',
@@ -16,6 +18,44 @@ const common = {
   problems: ['unauthorized'],
 } as const;
 const answers = { 200: { description: 'The person.', schema: personDetail } };
+
+export function personalLinkRoutes({
+  personalLinks,
+  reachability,
+  signIns,
+}: Classroom): readonly Endpoint[] {
+  const path = `${common.path}/link`;
+  return [
+    endpoint({
+      ...common,
+      method: 'PUT',
+      path,
+      summary: 'Get the own personal link',
+      description:
+        'It signs its holder in as the caller, on any device. It stays the same until it is revoked.',
+      answers: { 200: { description: 'The link.', schema: personalLinkDetail } },
+      problems: ['unauthorized', 'invalid-request'],
+      handle: async ({ caller, headers }) => {
+        if (caller.role === 'owner')
+          return refuse(problemFor('invalid-request', 'The owner comes back with the token.'));
+        const secret = await personalLinks.issue(signIns.find(caller.person) ?? caller);
+        return privateJson(200, { link: joinLink(reachability.bestOrigin(headers), secret) });
+      },
+    }),
+    endpoint({
+      ...common,
+      method: 'DELETE',
+      path,
+      summary: 'Revoke the own personal link',
+      answers: { 204: { description: 'The link opens nothing any more.' } },
+      handle: async ({ caller }) => {
+        const person = signIns.find(caller.person);
+        if (person?.linkSeed !== undefined) await personalLinks.revoke(person);
+        return NO_CONTENT;
+      },
+    }),
+  ];
+}
 
 export function meRoutes(classroom: Classroom): readonly Endpoint[] {
   const { signIns } = classroom;

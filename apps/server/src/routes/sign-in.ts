@@ -35,9 +35,9 @@ export function signInRoutes({
       body: signInBody,
       answers: { 201: { description: 'Signed in.', schema: personDetail } },
       problems,
-      handle: async ({ headers }, { secret, name }) => {
+      handle: async ({ headers }, { name, ...credentials }) => {
         reachability.noteForwarded(headers);
-        const decision = admission.decide(secret, headers);
+        const decision = admission.decide(credentials, headers);
         if (decision.kind === 'refused') return refuse(decision.problem);
         const { person, cookie } = await admission.admit(decision, name);
         const setCookie =
@@ -68,8 +68,8 @@ export function signInRoutes({
       body: signInPreviewBody,
       answers: { 200: { description: 'The class.', schema: signInPreview } },
       problems,
-      handle: ({ headers }, { secret }) => {
-        const decision = admission.decide(secret, headers);
+      handle: ({ headers }, credentials) => {
+        const decision = admission.decide(credentials, headers);
         return decision.kind === 'refused'
           ? refuse(decision.problem)
           : privateJson(200, admission.preview(decision));

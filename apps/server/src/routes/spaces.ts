@@ -56,12 +56,24 @@ function detailOf(
   };
 }
 
-function checkPeople({ signIns }: ServerContext, { people }: SpaceBody): HttpAnswer | undefined {
-  const unknown = people?.find((id) => signIns.find(id) === undefined);
-  if (unknown === undefined) return undefined;
-  return refuse(
-    problemFor('person-not-found', `Nobody in the class has the id ${shown(unknown)}.`),
-  );
+const mayBeAdded = ({ signIns }: ServerContext, person: SignIn): boolean =>
+  hasRole(person, 'edit') && signIns.isValid(person);
+
+/** @param members the people of the space, who may stay whatever has become of their role */
+function checkPeople(
+  context: ServerContext,
+  { people = [] }: SpaceBody,
+  members: readonly string[] = [],
+): HttpAnswer | undefined {
+  for (const id of people) {
+    const person = context.signIns.find(id);
+    if (person === undefined)
+      return refuse(problemFor('person-not-found', `Nobody in the class has the id ${shown(id)}.`));
+    if (members.includes(id) || mayBeAdded(context, person)) continue;
+    const detail = `Only people who are signed in with Edit or Present can be added, and ${shown(id)} is not.`;
+    return refuse(problemFor('invalid-request', detail));
+  }
+  return undefined;
 }
 
 function checkNewSpace(caller: PersonDetail, name: string): HttpAnswer | undefined {
@@ -114,7 +126,8 @@ async function putSpace(
   const problem = refusalOf(caller, space.record, 'manage');
   const refused =
     problem === undefined
-      ? (checkPrecondition(context, input, space) ?? checkPeople(context, body))
+      ? (checkPrecondition(context, input, space) ??
+        checkPeople(context, body, spaces.peopleOf(space.record)))
       : refuse(problem);
   if (refused !== undefined) return refused;
   if (space === spaces.main) return MAIN_IS_FIXED;
@@ -164,12 +177,11 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
         const found = spaces.admit(caller, param('space'), 'manage');
         if (!found.ok) return refuse(found.problem);
         const { holder, people } = found.space.record;
-        const { signIns } = context;
-        const mayBeAdded = (one: SignIn): boolean => hasRole(one, 'edit') && signIns.isValid(one);
-        const candidates = signIns
+        const candidates = context.signIns
           .invited()
           .filter(
-            (one) => one.person !== holder && (mayBeAdded(one) || people.includes(one.person)),
+            (one) =>
+              one.person !== holder && (mayBeAdded(context, one) || people.includes(one.person)),
           );
         return json(
           200,

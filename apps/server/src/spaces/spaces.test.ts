@@ -308,3 +308,18 @@ test('a rename in a space does not begin on a full disk', async () => {
   await send('PUT', '/functions/one', ONE);
   expect((await send('PATCH', '/functions/one', { name: 'two' })).json().type).toBe('storage-full');
 });
+
+test('only candidates can be added to a space, and its people may stay', async () => {
+  await using room = await makeTestClass();
+  const { owner, join } = room;
+  const [ann, ben, tern] = [await join('edit'), await join('edit'), await join('follow')];
+  const path = `/spaces/${ann.space}`;
+  const people = [tern.person];
+  expect(await ann.json('PUT', path, { people })).toMatchObject({ status: 400 });
+  expect(await owner.json('PUT', '/spaces/team', { people })).toMatchObject({ status: 400 });
+  expect((await tern.send('GET', `${path}/keys`)).statusCode).toBe(403);
+  const both = { people: [ann.person, ben.person] };
+  await ann.send('PUT', path, both);
+  await owner.send('PATCH', `/people/${ben.person}`, { role: 'follow' });
+  expect(await ann.json('PUT', path, both)).toMatchObject(both);
+});

@@ -4,6 +4,7 @@
 import { join } from 'node:path';
 import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
 import { joinLink, linkSecretOf } from '../access/secrets.ts';
+import { wslAdvice } from '../access/wsl.ts';
 import type { Config } from '../config/config.ts';
 import { readOrMakeToken, TOKEN_FILE } from '../data/token-file.ts';
 
@@ -20,6 +21,7 @@ export function prepareClass(config: Config) {
       ...networkAddresses(config.host, port).map(
         (other) => `Your class reaches it at ${other.url}/join  ${other.network}`,
       ),
+      ...wslAdvice(),
       '',
       `Open this once to be the owner: ${joinLink(local, ownerSecret)}`,
       '',

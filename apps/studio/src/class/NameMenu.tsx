@@ -1,13 +1,22 @@
 /** The own name in the top bar, with its menu. */
 import type { PersonDetail } from '@stormglass/contract';
 import { UserRound } from 'lucide-react';
-import { useId, useState } from 'react';
+import { lazy, Suspense, useId, useState } from 'react';
 import { withBase } from '../address/base-path.ts';
 import { call } from './api.ts';
 import { endClassLink } from './class-link.ts';
-import { classStore } from './class-store.ts';
+import { classStore, useClass } from './class-store.ts';
 import { FormModal } from './FormModal.tsx';
 import styles from './Pill.module.css';
+
+const PersonalLink = lazy(async () => {
+  // The page must go on without the server.
+  const loaded = await import('./PersonalLink.tsx').catch(() => undefined);
+  return {
+    default: (props: { readonly onClose: () => void }) =>
+      loaded && <loaded.PersonalLink {...props} />,
+  };
+});
 
 async function rename(name: string) {
   const response = await call<PersonDetail>('PATCH', '/me', { name });
@@ -33,7 +42,8 @@ async function leave() {
 
 export function NameMenu({ me }: { readonly me: PersonDetail }) {
   const id = useId();
-  const [dialog, setDialog] = useState<'rename' | 'code' | 'leave'>();
+  const isPolling = useClass((state) => state.isPolling === true);
+  const [dialog, setDialog] = useState<'rename' | 'code' | 'link' | 'leave'>();
   const close = () => setDialog(undefined);
   const open = (next: typeof dialog) => {
     document.getElementById(id)?.hidePopover();
@@ -52,14 +62,25 @@ export function NameMenu({ me }: { readonly me: PersonDetail }) {
         <button type="button" onClick={() => open('rename')}>
           Change my name
         </button>
-        {me.role === 'follow' && (
+        {(me.role === 'follow' || me.role === 'edit') && (
           <button type="button" onClick={() => open('code')}>
             Type a new code
+          </button>
+        )}
+        {me.role !== 'owner' && (
+          <button type="button" onClick={() => open('link')}>
+            My personal link
           </button>
         )}
         <button type="button" onClick={() => open('leave')}>
           Leave the class
         </button>
+        {isPolling && (
+          <small>
+            Slower connection: this browser or network lets no WebSocket through. You follow and
+            answer as usual, up to a second later.
+          </small>
+        )}
       </div>
       {dialog === 'rename' && (
         <FormModal
@@ -87,6 +108,7 @@ export function NameMenu({ me }: { readonly me: PersonDetail }) {
           </label>
         </FormModal>
       )}
+      <Suspense>{dialog === 'link' && <PersonalLink onClose={close} />}</Suspense>
       {dialog === 'leave' && (
         <FormModal
           title="Leave the class?"

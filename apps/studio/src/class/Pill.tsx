@@ -1,4 +1,5 @@
 /** The class in a top bar: whether one is with the presenter, the own name, and Invite for presenters. */
+import { RefreshCw } from 'lucide-react';
 import { lazy, Suspense, useEffect } from 'react';
 import { useCommandKeys } from '../ui/commands.ts';
 import { openLiveRegion } from './announce.ts';
@@ -53,7 +54,7 @@ function lookOf({ status, isAside, lead }: ClassState) {
 
 /** One button for all states, so that it keeps the focus when the state changes. */
 function FollowButton({ state }: { readonly state: ClassState }) {
-  const { isAside, question, mine } = state;
+  const { isAside, isPolling, question, mine } = state;
   const { status, text } = lookOf(state);
   const isCut = status === 'cut';
   useCommandKeys({ 'back-to-presenter': goBack });
@@ -71,6 +72,9 @@ function FollowButton({ state }: { readonly state: ClassState }) {
     >
       <span>
         <span className="ellipsis">{text}</span>
+        {isPolling === true && !isCut && (
+          <RefreshCw size={12} role="img" aria-label="(slower connection)" />
+        )}
       </span>
     </button>
   );

@@ -1,9 +1,10 @@
 /** Keeps the class's store in step with the server, and sends this tab's place and answers. */
-import type { Down, LeadPlace, PersonDetail, Problem } from '@stormglass/contract';
+import type { LeadPlace, PersonDetail, Problem } from '@stormglass/contract';
 import { throttle } from '../backend/throttle.ts';
 import { tabStorage } from '../storage/safe-storage.ts';
 import { call, getWithRetries, serverHasClass } from './api.ts';
 import { recallAside } from './aside-memory.ts';
+import type { ClassFrame } from './class-poller.ts';
 import { ClassSocket, CUT_AFTER_MS } from './class-socket.ts';
 import { type ClassState, classStore, mayPresent } from './class-store.ts';
 import { Outbox } from './outbox.ts';
@@ -120,7 +121,14 @@ async function identify(): Promise<void> {
   // People who may present have work of their own, so they follow only when they ask to.
   setState({ status: 'connecting', isAside: recallAside() ?? mayPresent(getState()) });
   void outbox.restore(me.person).then(showOwnAnswer).then(sendHeldAnswer);
-  socket = new ClassSocket({ probe, onFrame, onCut: () => setState({ status: 'cut' }) });
+  socket = new ClassSocket({
+    call,
+    probe,
+    onFrame,
+    onCut: () => setState({ status: 'cut' }),
+    onSignedOut: () => endClassLink('over'),
+    onPollingChange: (isPolling) => setState({ isPolling }),
+  });
 }
 
 async function probe(timeoutMs: number): Promise<boolean> {
@@ -153,7 +161,7 @@ function lateStepAt(at: LeadPlace | undefined): number | undefined {
   return step === lateStep || (isFirstPlace && step > 1) ? step : undefined;
 }
 
-function onFrame(frame: Down): void {
+function onFrame(frame: ClassFrame): void {
   if ('number' in frame) {
     if (frame.number < (numbers.get(frame.type) ?? 0)) return;
     numbers.set(frame.type, frame.number);

@@ -3,9 +3,12 @@
  *
  * Browsers delay new WebSockets by seconds once several have failed. So only the first attempt after a
  * silence is made blindly, and each further one waits until an HTTP request gets through.
+ *
+ * Where HTTP works and WebSockets do not, as behind some proxies, it polls, and tries a socket now and then.
  */
-import type { Down, Up } from '@stormglass/contract';
+import type { Up } from '@stormglass/contract';
 import { serverUrl } from '../address/base-path.ts';
+import { type ClassFrame, ClassPoller, type ClassPollerOptions } from './class-poller.ts';
 
 const TICK_MS = 600;
 export const CUT_AFTER_MS = 2_000;
@@ -13,12 +16,26 @@ export const CUT_AFTER_MS = 2_000;
 const PROBE_TIMEOUT_MS = 4 * TICK_MS;
 /** An attempt may last this many round trips before another one replaces it. */
 const ATTEMPT_ROUND_TRIPS = 4;
+/** The first attempt may fail with the network, but the second follows an HTTP request that got through. */
+const ATTEMPTS_BEFORE_POLLING = 2;
+/** While polling, the pause between attempts doubles from the one to the other. */
+const RETRY_MS_MIN = 3_000;
+const RETRY_MS_MAX = 24_000;
 
-interface ClassSocketOptions {
+interface ClassSocketOptions extends ClassPollerOptions {
   /** Resolves to whether the server answers over HTTP and accepts this browser. */
   readonly probe: (timeoutMs: number) => Promise<boolean>;
-  readonly onFrame: (frame: Down) => void;
-  readonly onCut: () => void;
+  readonly onPollingChange: (isPolling: boolean) => void;
+}
+
+/** `undefined` if the browser or its settings forbid WebSockets. */
+function openSocket(): WebSocket | undefined {
+  try {
+    // oxlint-disable-next-line no-restricted-globals -- the light pages have no Backend
+    return new WebSocket(`${serverUrl().replace('http', 'ws')}/api/v1/events?images=false`);
+  } catch {
+    return undefined;
+  }
 }
 
 export class ClassSocket {
@@ -32,6 +49,7 @@ export class ClassSocket {
   #cutTimer: ReturnType<typeof setTimeout> | undefined;
   /** The attempts since the last frame. Each gets more time, so that a busy server can finish one. */
   #attemptCount = 0;
+  #poller: ClassPoller | undefined;
 
   constructor(options: ClassSocketOptions) {
     this.#options = options;
@@ -44,7 +62,8 @@ export class ClassSocket {
 
   /** Drops the frame if there is no connection. */
   send(frame: Up): void {
-    this.#socket?.send(JSON.stringify(frame));
+    if (this.#poller === undefined) this.#socket?.send(JSON.stringify(frame));
+    else this.#poller.send(frame);
   }
 
   close(): void {
@@ -54,6 +73,7 @@ export class ClassSocket {
   }
 
   readonly #tick = (): void => {
+    if (this.#poller !== undefined) return;
     if (this.#cutTimer !== undefined) {
       if (this.#attemptCount === 0) this.#connect();
       void this.#probe();
@@ -70,18 +90,38 @@ export class ClassSocket {
   async #probe(): Promise<void> {
     const startMs = performance.now();
     if (!(await this.#options.probe(PROBE_TIMEOUT_MS)) || this.#attemptCount === 0) return;
+    if (this.#poller !== undefined) return;
     const patienceMs =
       this.#attemptCount * TICK_MS + ATTEMPT_ROUND_TRIPS * (performance.now() - startMs);
-    if (this.#attempt === undefined || performance.now() - this.#attempt.startMs > patienceMs)
-      this.#connect();
+    if (this.#attempt !== undefined && performance.now() - this.#attempt.startMs <= patienceMs)
+      return;
+    if (this.#attemptCount >= ATTEMPTS_BEFORE_POLLING) this.#startPolling();
+    this.#connect();
+  }
+
+  #startPolling(): void {
+    // The silent socket goes: if it spoke again, it would lack what was sent over HTTP meanwhile.
+    this.#settleOn(undefined);
+    let pauseMs = RETRY_MS_MIN;
+    let retryAtMs = performance.now() + pauseMs;
+    const onFrame = (frame: ClassFrame): void => {
+      if (frame.type === 'pong' && performance.now() >= retryAtMs) {
+        pauseMs = Math.min(2 * pauseMs, RETRY_MS_MAX);
+        retryAtMs = performance.now() + pauseMs;
+        this.#connect();
+      }
+      this.#options.onFrame(frame);
+    };
+    this.#poller = new ClassPoller({ ...this.#options, onFrame });
+    this.#options.onPollingChange(true);
   }
 
   #connect(): void {
     this.#attempt?.socket.close();
-    // oxlint-disable-next-line no-restricted-globals -- the light pages have no Backend
-    const socket = new WebSocket(`${serverUrl().replace('http', 'ws')}/api/v1/events`);
-    this.#attempt = { socket, startMs: performance.now() };
     this.#attemptCount += 1;
+    const socket = openSocket();
+    if (socket === undefined) return;
+    this.#attempt = { socket, startMs: performance.now() };
     socket.addEventListener('message', ({ data }: MessageEvent<string>) => {
       this.#settleOn(socket);
       this.#options.onFrame(JSON.parse(data));
@@ -102,6 +142,9 @@ export class ClassSocket {
     this.#socket = kept;
     this.#attempt = undefined;
     this.#attemptCount = 0;
+    if (this.#poller !== undefined) this.#options.onPollingChange(false);
+    this.#poller?.close();
+    this.#poller = undefined;
     for (const socket of others) socket?.close();
   }
 }

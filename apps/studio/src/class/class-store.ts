@@ -8,6 +8,8 @@ export interface ClassState {
    * `over`: the sign-in has ended. `unreachable`: the server has yet to say whether there is a class.
    */
   readonly status: 'unknown' | 'unreachable' | 'none' | 'connecting' | 'connected' | 'cut' | 'over';
+  /** Whether the class comes over HTTP, because no WebSocket opens. */
+  readonly isPolling?: boolean;
   readonly me?: PersonDetail | undefined;
   readonly lead?: LeadState | undefined;
   readonly question?: (QuestionState & { readonly number?: number }) | undefined;

@@ -1,9 +1,10 @@
 /** Coming in, for the join page and the studio: first a code or the token, then a name. */
 import type { ApiResult } from '@stormglass/client';
 import type { PersonDetail, Problem, SignInOptions, SignInPreview } from '@stormglass/contract';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { call, originRefusal } from '../class/api.ts';
 import { LogoBar } from '../bar/Bar.tsx';
+import { TouchButton } from '../ui/TouchButton.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
 import { EntryForm } from './EntryForm.tsx';
 import { useRefusal } from './refusal.ts';
@@ -19,25 +20,45 @@ interface ComeInProps {
   readonly link?:
     | { readonly secret: string; readonly preview: ApiResult<SignInPreview> }
     | undefined;
+  /** The person who is signed in already, and may go on without the link. */
+  readonly me?: PersonDetail | undefined;
   readonly onSignedIn: (me: PersonDetail) => Promise<unknown>;
 }
 
-export function ComeIn({ link, onSignedIn }: ComeInProps) {
-  const [secret, setSecret] = useState(link?.secret ?? '');
+/** Whether the secret was a personal link that needs today's code as well. */
+const needsCode = (preview: ApiResult<SignInPreview> | undefined): boolean =>
+  preview?.ok === false &&
+  preview.problem.type === 'invitation-over' &&
+  preview.problem['isPersonal'] === true;
+
+export function ComeIn({ link, me: signedIn, onSignedIn }: ComeInProps) {
+  const linked = link?.secret ?? '';
+  const [secret, setSecret] = useState(needsCode(link?.preview) ? '' : linked);
+  const [personalLink, setPersonalLink] = useState(needsCode(link?.preview) ? linked : '');
   const [preview, setPreview] = useState(link?.preview);
   async function submit() {
-    const response = await previewSecret(secret.trim());
+    const response = await previewSecret(secret.trim(), personalLink);
+    if (needsCode(response)) {
+      setPersonalLink(secret.trim());
+      setSecret('');
+    }
     if (!response.ok || response.value.role !== 'owner') return setPreview(response);
     const me = await signIn(secret.trim());
     if (me.ok) await onSignedIn(me.value);
     else setPreview(me);
   }
+  const goOn = signedIn && (
+    <TouchButton variant="plain" onClick={() => void onSignedIn(signedIn)}>
+      Go on as before
+    </TouchButton>
+  );
   return (
     <div className={styles['screen']}>
       <LogoBar />
       {preview?.ok ? (
         <Welcome
           secret={secret.trim()}
+          personalLink={personalLink}
           preview={preview.value}
           onSignedIn={onSignedIn}
           onSecretEnded={(problem) => setPreview({ ok: false, problem })}
@@ -51,7 +72,9 @@ export function ComeIn({ link, onSignedIn }: ComeInProps) {
             setSecret(text);
             if (preview?.problem.type !== 'too-many-tries') setPreview(undefined);
           }}
-        />
+        >
+          {goOn}
+        </WhoIsThere>
       )}
     </div>
   );
@@ -62,13 +85,14 @@ interface WhoIsThereProps {
   readonly problem: Problem | undefined;
   readonly onType: (text: string) => void;
   readonly onSubmit: () => Promise<void>;
+  readonly children: ReactNode;
 }
 
-function WhoIsThere({ secret, problem, onType, onSubmit }: WhoIsThereProps) {
+function WhoIsThere({ secret, problem, onType, onSubmit, children }: WhoIsThereProps) {
   usePageTitle('Who is there?');
   const [originProblem, setOriginProblem] = useState<Problem>();
   const refusal = useRefusal(problem ?? originProblem);
-  const [isFromLink] = useState(secret !== '');
+  const [isFromLink] = useState(secret !== '' || problem !== undefined);
   const [options, setOptions] = useState<SignInOptions>();
   useEffect(() => {
     void originRefusal().then(setOriginProblem);
@@ -110,6 +134,7 @@ function WhoIsThere({ secret, problem, onType, onSubmit }: WhoIsThereProps) {
         onChange={(event) => onType(event.currentTarget.value)}
         onSubmit={onSubmit}
       />
+      {children}
     </main>
   );
 }

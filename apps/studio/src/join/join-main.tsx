@@ -1,12 +1,13 @@
-/** Starts the join page. Somebody who is signed in already goes straight to the presenter. */
-import { hasRole, type PersonDetail } from '@stormglass/contract';
+/** Starts the join page. Somebody who has nothing to decide goes straight to the presenter. */
+import type { PersonDetail } from '@stormglass/contract';
 import { createRoot } from 'react-dom/client';
 import '../design/tokens.css';
 import '../design/base.css';
 import { call } from '../class/api.ts';
 import { applyTheme } from '../design/theme.ts';
 import { ComeIn } from './ComeIn.tsx';
-import { goToPresenter, previewSecret } from './sign-in.ts';
+import { nextStep } from './next-step.ts';
+import { goToPresenter, previewSecret, signIn } from './sign-in.ts';
 
 async function start(root: HTMLElement): Promise<void> {
   const secret = location.hash.slice(1);
@@ -14,9 +15,14 @@ async function start(root: HTMLElement): Promise<void> {
     call<PersonDetail>('GET', '/me'),
     secret === '' ? undefined : previewSecret(secret),
   ]);
-  if (me.ok && (!preview?.ok || hasRole(me.value, preview.value.role))) return goToPresenter();
+  const step = me.ok ? nextStep(me.value, preview) : 'ask';
+  if (step === 'go-on' || (step === 'renew' && (await signIn(secret)).ok)) return goToPresenter();
   createRoot(root).render(
-    <ComeIn link={preview && { secret, preview }} onSignedIn={goToPresenter} />,
+    <ComeIn
+      link={preview && { secret, preview }}
+      me={me.ok ? me.value : undefined}
+      onSignedIn={goToPresenter}
+    />,
   );
 }
 

@@ -6,13 +6,21 @@ import { call } from '../class/api.ts';
 import { rememberAside } from '../class/aside-memory.ts';
 import { leadAddress } from '../class/lead-address.ts';
 
-export const previewSecret = (secret: string) =>
-  call<SignInPreview>('POST', '/sign-in/preview', { secret });
+export const previewSecret = (secret: string, personalLink = '') =>
+  call<SignInPreview>('POST', '/sign-in/preview', {
+    secret,
+    personalLink: personalLink || undefined,
+  });
 
-export async function signIn(secret: string, name = ''): Promise<ApiResult<PersonDetail>> {
+export async function signIn(
+  secret: string,
+  name = '',
+  personalLink = '',
+): Promise<ApiResult<PersonDetail>> {
   const response = await call<PersonDetail>('POST', '/sign-in', {
     secret,
     name: name || undefined,
+    personalLink: personalLink || undefined,
   });
   if (!response.ok) return response;
   // This request is refused if the browser dropped the cookie.

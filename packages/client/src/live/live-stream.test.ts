@@ -233,7 +233,7 @@ test('a listener that closes the stream leaves no timer behind', () => {
 test('the token is sent as a header', () => {
   const { network } = start({ url: 'https://test/', token: 'secret' });
   expect(network.socket().args).toEqual([
-    'wss://test/api/v1/events',
+    'wss://test/api/v1/events?images=true',
     { headers: { authorization: 'Bearer secret' } },
   ]);
 });

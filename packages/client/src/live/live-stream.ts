@@ -169,7 +169,8 @@ export class LiveStream {
 
   #connect(): void {
     const { url, token, space } = this.#options;
-    const address = urlOf(url, `/api/v1/events${queryText({ space })}`).replace(/^http/u, 'ws');
+    const query = queryText({ space, images: 'true' });
+    const address = urlOf(url, `/api/v1/events${query}`).replace(/^http/u, 'ws');
     const socket = openSocket(this.#options.WebSocket ?? WebSocket, address, token);
     const onLost = () => {
       if (this.#socket === socket) this.abandon('The connection to the server was lost.');

@@ -4,6 +4,9 @@ import {
   classDetail,
   type ClassExport,
   classExport,
+  type ClassPoll,
+  classPoll,
+  type ClassPollBody,
   type LeadPlace,
   type LeadState,
   leadState,
@@ -15,6 +18,14 @@ export const getClass = (
   options?: RequestOptions,
 ): Promise<ApiResult<ClassDetail>> =>
   client.request('GET', '/api/v1/class', { ...options, schema: classDetail });
+
+/** Follows the class without a WebSocket. With `after`, the answer waits up to five seconds for a change. */
+export const pollClass = (
+  client: Client,
+  body: ClassPollBody = {},
+  options?: RequestOptions,
+): Promise<ApiResult<ClassPoll>> =>
+  client.request('POST', '/api/v1/class/poll', { ...options, schema: classPoll, body });
 
 export const exportClass = (
   client: Client,

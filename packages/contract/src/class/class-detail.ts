@@ -21,6 +21,10 @@ export const classDetail = z.object({
   isReached: z.boolean(),
   /** The most promising address first. */
   addresses: z.array(classAddress),
+  /** Present in WSL 2. With `nat`, no other machine reaches the addresses that the server has found. */
+  wsl: z.enum(['nat', 'shared']).optional(),
+  /** Present if workers run without a jail: `missing` on Linux, `unsupported` on other systems. */
+  noJail: z.enum(['missing', 'unsupported']).optional(),
 });
 export type ClassDetail = z.infer<typeof classDetail>;
 

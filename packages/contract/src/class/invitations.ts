@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { invitedRole } from './people.ts';
 import { accessRoles } from './roles.ts';
+import { signInBody } from './sign-in.ts';
 
 /** The most invited people on one server. */
 export const PEOPLE_MAX = 2_000;
@@ -44,7 +45,7 @@ export const signInOptions = z.object({
 });
 export type SignInOptions = z.infer<typeof signInOptions>;
 
-export const signInPreviewBody = z.strictObject({ secret: z.string() });
+export const signInPreviewBody = signInBody.omit({ name: true });
 
 export const signInPreview = z.object({
   role: z.enum(accessRoles),
@@ -57,5 +58,9 @@ export const signInPreview = z.object({
   name: z.string().optional(),
   /** True if the cookie belongs to somebody in the class: `name` is then that person's. */
   isOwnName: z.boolean().optional(),
+  /** True if the secret gives the cookie's holder neither a higher role nor more time. */
+  isSignedIn: z.boolean().optional(),
+  /** True if the secret is a personal link. */
+  isPersonal: z.boolean().optional(),
 });
 export type SignInPreview = z.infer<typeof signInPreview>;

@@ -19,7 +19,12 @@ export const lessonSummary = z.object({
 });
 export type LessonSummary = z.infer<typeof lessonSummary>;
 export const lessonDetail = lessonSummary.extend(lessonBody.shape);
-export const lessonList = z.array(lessonSummary);
+export const lessonList = z.array(
+  lessonSummary.extend({
+    /** True if the caller has handed in a solution with `isDone`. */
+    isDone: z.boolean().optional(),
+  }),
+);
 
 /** `verdict` and `ways` are what the person's browser reports. The server does not check them. */
 export const solutionBody = z.strictObject({
@@ -30,6 +35,8 @@ export const solutionBody = z.strictObject({
   hints: z.number().int().min(0).optional(),
   /** The person's first try. It is fixed by the first hand-in, and absent while it equals `solution`. */
   firstSolution: z.string().optional(),
+  /** The lesson has its tick, which the person then sees on every device. It stays for later hand-ins. */
+  isDone: z.boolean().optional(),
 });
 export type SolutionBody = z.input<typeof solutionBody>;
 

@@ -5,10 +5,18 @@ import * as z from 'zod';
 import { accessRoles } from './roles.ts';
 
 export const signInBody = z.strictObject({
-  /** A code, the part of an invitation's link behind `#`, or the token of the server. */
+  /** A code, the part of an invitation's or a personal link behind `#`, or the token of the server. */
   secret: z.string(),
   name: z.string().max(100).optional(),
+  /** Together with an invitation: signs in as the person of this link, also after their `until`. */
+  personalLink: z.string().optional(),
 });
+
+export const personalLinkDetail = z.object({
+  /** `<address>/join#<secret>`. The secret works at every address of the server. */
+  link: z.string(),
+});
+export type PersonalLinkDetail = z.infer<typeof personalLinkDetail>;
 
 export const personDetail = z.object({
   person: z.string(),

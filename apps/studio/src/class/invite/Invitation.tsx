@@ -75,7 +75,9 @@ function Full({ onClose }: { readonly onClose: () => void }) {
                   </p>
                 ) : (
                   <p>
-                    Nobody has reached this machine yet. <WhatThen />
+                    Nobody has reached this machine yet.{' '}
+                    {detail?.wsl === 'nat' && 'WSL 2 hides it from the network. '}
+                    <WhatThen detail={detail} />
                   </p>
                 )}
                 <OneMorePlace invitation={invitation} />

@@ -1,11 +1,16 @@
 /** Invite: the code, what it allows, who has come, and the end of the class. */
-import type { ClassAddress, InvitationDetail, InvitedRole } from '@stormglass/contract';
-import { Check, Copy, Hourglass } from 'lucide-react';
+import type {
+  ClassAddress,
+  ClassDetail,
+  InvitationDetail,
+  InvitedRole,
+} from '@stormglass/contract';
+import { Check, Hourglass } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { writeClipboard } from '../../ui/clipboard.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { TouchSelect } from '../../ui/TouchSelect.tsx';
 import { useClass } from '../class-store.ts';
+import { CopyLink } from '../CopyLink.tsx';
 import { Modal } from '../Modal.tsx';
 import { CloseClass, EndInvitation } from './Endings.tsx';
 import {
@@ -19,7 +24,7 @@ import {
   wallInvitation,
 } from './invite-store.ts';
 import { Limits } from './Limits.tsx';
-import { OneMorePlace, OnlyThisMachine, WhatThen } from './Obstacles.tsx';
+import { NoJail, OneMorePlace, OnlyThisMachine, WhatThen } from './Obstacles.tsx';
 import { People } from './People.tsx';
 import { QrCode } from './QrCode.tsx';
 import { roles, useIsOwner } from './roles.ts';
@@ -50,6 +55,7 @@ export function InviteDialog({ onShowBig, onClassClosed, onClose }: InviteDialog
   const role = chosenRole ?? wallInvitation(state)?.role ?? 'follow';
   const invitation = invitationFor(state, role);
   const link = invitation && linkOf(state, invitation);
+  const mayRunCode = role !== 'follow' || state.people.some((person) => person.role === 'edit');
   const choose = (next: InvitedRole) => {
     setChosenRole(next);
     ensureInvitation(next);
@@ -61,10 +67,12 @@ export function InviteDialog({ onShowBig, onClassClosed, onClose }: InviteDialog
         <div className={styles['settings']}>
           <h2>{TITLE}</h2>
           <RoleChoice chosen={role} onChoose={choose} />
+          {detail.noJail !== undefined && mayRunCode && <NoJail reason={detail.noJail} />}
           {invitation && <Limits key={invitation.id} invitation={invitation} />}
           {invitation && <OneMorePlace invitation={invitation} />}
           {detail.isOpenToNetwork ? (
             <Reach
+              detail={detail}
               isReached={detail.isReached || state.people.some(({ status }) => status !== 'away')}
             />
           ) : (
@@ -170,7 +178,13 @@ function Code({ invitation: { code }, link, addresses }: CodeProps) {
   );
 }
 
-function Reach({ isReached }: { readonly isReached: boolean }) {
+function Reach({
+  detail,
+  isReached,
+}: {
+  readonly detail: ClassDetail;
+  readonly isReached: boolean;
+}) {
   const here = useClass(({ people }) => people?.here ?? 0);
   return (
     <div className={styles['reach']}>
@@ -185,30 +199,12 @@ function Reach({ isReached }: { readonly isReached: boolean }) {
           : 'Nobody has reached this machine yet.'}
         <small>
           {isReached && `${here} ${here === 1 ? 'is' : 'are'} here. Nobody shows up? `}
-          Some networks keep devices apart.
+          {detail.wsl === 'nat' && !isReached
+            ? 'WSL 2 hides it from the network.'
+            : 'Some networks keep devices apart.'}
         </small>
       </p>
-      <WhatThen />
+      <WhatThen detail={detail} />
     </div>
-  );
-}
-
-function CopyLink({ link }: { readonly link: string }) {
-  const [status, setStatus] = useState<'ready' | 'copied' | 'refused'>('ready');
-  if (status === 'refused') return <input aria-label="Link to copy" readOnly value={link} />;
-  const copy = () =>
-    writeClipboard(link).then(
-      () => setStatus('copied'),
-      () => setStatus('refused'),
-    );
-  return (
-    <TouchButton onClick={() => void copy()}>
-      {status === 'copied' ? (
-        <Check size={14} role="img" aria-label="Copied" />
-      ) : (
-        <Copy size={14} aria-hidden />
-      )}
-      Copy the link
-    </TouchButton>
   );
 }

@@ -2,6 +2,7 @@
 import type { InvitationDetail, InvitationPatch } from '@stormglass/contract';
 import { useState } from 'react';
 import { TouchSelect } from '../../ui/TouchSelect.tsx';
+import { useClass } from '../class-store.ts';
 import { change } from './invite-store.ts';
 import styles from './InviteDialog.module.css';
 
@@ -24,9 +25,13 @@ export function Limits({ invitation }: { readonly invitation: InvitationDetail }
   const [now] = useState(() => new Date());
   const [typedTitle, setTypedTitle] = useState(title);
   const fullHourMs = new Date(now.getTime() + REMAINING_MIN_MS).setMinutes(0, 0, 0);
+  // A presenter invites for no longer than the own sign-in lasts.
+  const ownEndMs = useClass(({ me }) =>
+    me?.role === 'present' && me.until !== null ? Date.parse(me.until) : Infinity,
+  );
   const endsMs = ascending([
     Date.parse(until),
-    ...HOURS.map((hours) => fullHourMs + hours * HOUR_MS),
+    ...HOURS.map((hours) => Math.min(fullHourMs + hours * HOUR_MS, ownEndMs)),
   ]);
   const patch = (body: InvitationPatch) => void change('PATCH', `/invitations/${id}`, body);
   return (

@@ -1,9 +1,10 @@
-/** The reasons why people cannot come in, each with its remedy. */
-import type { InvitationDetail } from '@stormglass/contract';
+/** The reasons why people cannot or should not come in, each with its remedy. */
+import type { ClassDetail, InvitationDetail } from '@stormglass/contract';
 import { useState } from 'react';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { Modal } from '../Modal.tsx';
 import { change } from './invite-store.ts';
+import styles from './InviteDialog.module.css';
 
 export function OnlyThisMachine() {
   return (
@@ -14,12 +15,60 @@ export function OnlyThisMachine() {
   );
 }
 
-export function WhatThen() {
+export function NoJail({ reason }: { readonly reason: NonNullable<ClassDetail['noJail']> }) {
+  return (
+    <p className={styles['warning']} role="note">
+      <b>Workers run without a jail here.</b> With Edit, people run code as your user, and only V8
+      keeps it from your files and the token. Give Edit only to people you trust, or{' '}
+      {reason === 'missing' ? (
+        <>
+          install <code>bubblewrap</code> and restart. Ubuntu 24.04 also needs an AppArmor profile:
+          see <code>docs/access.md</code>.
+        </>
+      ) : (
+        'run Stormglass on Linux with bubblewrap, for example in a virtual machine.'
+      )}
+    </p>
+  );
+}
+
+function WslSteps({ wsl, addresses }: ClassDetail) {
+  const port = new URL(addresses.at(-1)?.url ?? location.href).port || '80';
+  return (
+    <ol>
+      {wsl === 'nat' && (
+        <li>
+          In Windows, write <code>networkingMode=mirrored</code> below <code>[wsl2]</code> in{' '}
+          <code>%UserProfile%\.wslconfig</code>. Run <code>wsl --shutdown</code>, and start the
+          class again. This needs Windows 11.
+        </li>
+      )}
+      <li>
+        Open the firewall, in PowerShell as administrator:{' '}
+        <code>
+          New-NetFirewallHyperVRule -Name Stormglass -DisplayName Stormglass -Direction Inbound
+          -Protocol TCP -LocalPorts {port}
+        </code>
+      </li>
+      <li>
+        If still nobody shows up, the network keeps devices apart. Use this laptop's own hotspot, or
+        count hands with <kbd>H</kbd> while you present.
+      </li>
+    </ol>
+  );
+}
+
+export function WhatThen({ detail }: { readonly detail: ClassDetail | undefined }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       <TouchButton onClick={() => setOpen(true)}>What then?</TouchButton>
-      {isOpen && (
+      {isOpen && detail?.wsl !== undefined && (
+        <Modal title="Open WSL to phones" onClose={() => setOpen(false)}>
+          <WslSteps {...detail} />
+        </Modal>
+      )}
+      {isOpen && detail?.wsl === undefined && (
         <Modal title="If the network keeps devices apart" onClose={() => setOpen(false)}>
           <ol>
             <li>

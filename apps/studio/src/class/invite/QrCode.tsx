@@ -10,8 +10,8 @@ interface QrCodeProps {
 
 export function QrCode({ text, label = 'QR code of the invitation' }: QrCodeProps) {
   const { size, path } = useMemo(() => {
-    // The lowest error correction gives the largest squares.
-    const code = encode(text, { ecc: 'L', boostEcc: true, border: 3 });
+    // The lowest error correction gives the largest squares. ISO/IEC 18004 asks for a margin of four.
+    const code = encode(text, { ecc: 'L', boostEcc: true, border: 4 });
     const squares = code.data.flatMap((row, y) =>
       row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),
     );

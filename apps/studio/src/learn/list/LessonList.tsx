@@ -9,10 +9,13 @@ import { progressOf } from '../state/progress.ts';
 import { AddLesson, RemoveLesson } from './OwnLessons.tsx';
 import styles from './List.module.css';
 
+const isDoneWith = ({ id, digest, isDone }: ListedLesson): boolean =>
+  isDone === true || progressOf(id, digest).isDone;
+
 export function LessonList() {
   const { list } = useStore(libraryStore);
   const isTeacher = useClass(mayPresent);
-  const doneCount = list.filter(({ id, digest }) => progressOf(id, digest).isDone).length;
+  const doneCount = list.filter(isDoneWith).length;
   return (
     <Frame>
       <main className={styles['page']}>
@@ -38,12 +41,10 @@ export function LessonList() {
   );
 }
 
-function Card({
-  lesson: { id, digest, number, title, minutes, isBuiltIn },
-}: {
-  readonly lesson: ListedLesson;
-}) {
-  const { isDone, step } = progressOf(id, digest);
+function Card({ lesson }: { readonly lesson: ListedLesson }) {
+  const { id, digest, number, title, minutes, isBuiltIn } = lesson;
+  const { step } = progressOf(id, digest);
+  const isDone = isDoneWith(lesson);
   const loaded = useStore(libraryStore).loaded.get(id);
   return (
     <RouteLink

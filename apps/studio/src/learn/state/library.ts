@@ -7,6 +7,8 @@ import { shippedTexts } from '../file/page-parts.ts';
 export interface ListedLesson extends Pick<Lesson, 'id' | 'title' | 'minutes' | 'number'> {
   readonly digest: string;
   readonly isBuiltIn: boolean;
+  /** From the server, which also knows what the person handed in on another device. */
+  readonly isDone?: boolean;
 }
 
 interface Library {

@@ -30,11 +30,21 @@ function keepTry(lesson: Lesson, solution: string, grade: Grade): void {
 
 /** The first try goes along, because only the last hand-in is sent after a time without a network. */
 export function handInLastTry(lesson: Lesson): void {
-  const { tries, hintsShown, firstSolution } = progressOf(lesson.id, digestOfLesson(lesson));
+  const { tries, hintsShown, firstSolution, isDone } = progressOf(
+    lesson.id,
+    digestOfLesson(lesson),
+  );
   const last = tries.at(-1);
   if (last === undefined || 'reason' in last.grade) return;
   const { verdict, ways } = last.grade;
-  handIn(lesson.id, { solution: last.solution, verdict, ways, hints: hintsShown, firstSolution });
+  handIn(lesson.id, {
+    solution: last.solution,
+    verdict,
+    ways,
+    hints: hintsShown,
+    firstSolution,
+    ...(isDone && { isDone }),
+  });
 }
 
 export type TaskWork = ReturnType<typeof useTask>;
