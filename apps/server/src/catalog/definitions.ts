@@ -119,27 +119,16 @@ export class Definitions<T extends Definition> {
     return id === undefined ? undefined : this.newest({ id, name });
   }
 
-  /** The ids of those of the definitions that are deleted and had this name: then, later, or last. */
+  /** The ids of the deleted definitions that had this name: last, before a rename, or in a reference. */
   async deletedWithName(
     name: string,
     references: readonly VersionReference[],
   ): Promise<readonly string[]> {
-    const byId = Map.groupBy(references, ({ id }) => id);
-    for (const existing of this.all()) byId.delete(idOf(existing));
-    const ids: string[] = [];
-    for (const [id, ofId] of byId) {
-      const hadName =
-        ofId.some((one) => one.name === name) ||
-        this.#aliases.get(name) === id ||
-        (await this.#lastArchived(id))?.name === name;
-      if (hadName) ids.push(id);
-    }
-    return ids;
-  }
-
-  async #lastArchived(id: string): Promise<T | undefined> {
-    const [last] = await this.#store.scan({ prefix: this.#versionPrefix(id), limit: 1 });
-    return last && this.#codec.decode(last.bytes);
+    const named = [...references, ...(await this.deleted())].filter((one) => one.name === name);
+    const ids = new Set(named.map(({ id }) => id));
+    const renamed = this.#aliases.get(name);
+    if (renamed !== undefined) ids.add(renamed);
+    return [...ids.difference(new Set(this.all().map(idOf)))];
   }
 
   /** The failure to report if the record under this name is damaged. */
