@@ -5,7 +5,6 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
-import { englishOnly } from './vite.config.ts';
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 
@@ -64,7 +63,7 @@ const inlineWorkers: Plugin = {
 export default defineConfig({
   root: pathOf('.'),
   base: './',
-  plugins: [react(), englishOnly, labExamples, labFrame, inlineWorkers, page],
+  plugins: [react(), labExamples, labFrame, inlineWorkers, page],
   build: {
     target: 'es2024',
     outDir: pathOf('../../dist/lab'),

@@ -1,7 +1,6 @@
 // The studio's build. In development the API comes from the server at port 4600.
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import type { Plugin } from 'vite';
 import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
 import { lightPages } from './light-pages.config.ts';
@@ -9,15 +8,6 @@ import { generateScopedName, precompressed, treeshake } from './size.config.ts';
 
 const server = { target: 'http://127.0.0.1:4600', ws: true };
 const proxy = { '/api': server };
-
-// Drops React Aria's translations, since the studio is English only.
-export const englishOnly: Plugin = {
-  name: 'english-only',
-  load: (id) =>
-    /\/react-aria\/.*\/[a-z]{2}-[A-Z]{2}\.m?js$/u.test(id) && !id.includes('en-US')
-      ? 'export default {};'
-      : null,
-};
 
 /** Small modules that the editor and most other screens share. Their imports join the same chunk. */
 const commonModules = [
@@ -41,7 +31,7 @@ const canvasModules = [
 export default defineConfig({
   // Chunks and workers find each other by relative addresses, so the build works below any path.
   base: './',
-  plugins: [react(), englishOnly, labExamples, labFrame, precompressed, lightPages],
+  plugins: [react(), labExamples, labFrame, precompressed, lightPages],
   css: { modules: { generateScopedName } },
   server: { proxy },
   preview: { proxy },

@@ -3,6 +3,9 @@
  */
 import { coldTest, expect, test } from '../studio-fixture.ts';
 
+// React Aria looks up its own texts in the browser's language.
+test.use({ locale: 'de-DE' });
+
 test('composition: f(g(x))', async ({ studio }) => {
   await studio.open();
   await studio.openExample('composition');

@@ -2,6 +2,7 @@
  * Starts the static build: the Lab alone, without a backend.
  */
 import { StrictMode } from 'react';
+import { I18nProvider } from 'react-aria-components';
 import { createRoot } from 'react-dom/client';
 import { type AroundNavHandler, Router } from 'wouter';
 import './design/tokens.css';
@@ -24,11 +25,14 @@ const root = document.getElementById('root');
 if (root !== null) {
   createRoot(root).render(
     <StrictMode>
-      <Router hrefs={onThisPage} aroundNav={stayOnPage}>
-        <Region>
-          <LabScreen />
-        </Region>
-      </Router>
+      {/* The texts are English, so React Aria's own must not follow the browser's language. */}
+      <I18nProvider locale="en-US">
+        <Router hrefs={onThisPage} aroundNav={stayOnPage}>
+          <Region>
+            <LabScreen />
+          </Region>
+        </Router>
+      </I18nProvider>
     </StrictMode>,
   );
 }

@@ -2,6 +2,7 @@
  * Starts the studio in the page.
  */
 import { StrictMode } from 'react';
+import { I18nProvider } from 'react-aria-components';
 import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
 import './design/tokens.css';
@@ -36,11 +37,14 @@ const root = document.getElementById('root');
 if (root !== null) {
   createRoot(root).render(
     <StrictMode>
-      <BackendContext value={backend}>
-        <Router base={spacePrefix(backend.space)} aroundNav={keepPresenting}>
-          <App />
-        </Router>
-      </BackendContext>
+      {/* The texts are English, so React Aria's own must not follow the browser's language. */}
+      <I18nProvider locale="en-US">
+        <BackendContext value={backend}>
+          <Router base={spacePrefix(backend.space)} aroundNav={keepPresenting}>
+            <App />
+          </Router>
+        </BackendContext>
+      </I18nProvider>
     </StrictMode>,
   );
 }
