@@ -6,7 +6,7 @@ import { leavesOut, type Evidence } from './evidence.ts';
 import type { KeyState, Leftovers } from './history.ts';
 import { NO_ATTEMPT, type Op } from './indexed-history.ts';
 import { canReplace, covers, isDelete } from './replacement.ts';
-import { versionText } from './requirement.ts';
+import { type ShowVersion, versionText } from './requirement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
 interface PlacedState {
@@ -14,7 +14,7 @@ interface PlacedState {
   readonly held: KeyState;
 }
 
-export function checkConvergence(evidence: Evidence): readonly Violation[] {
+export function checkConvergence(evidence: Evidence, show: ShowVersion): readonly Violation[] {
   const byKey = new Map<string, PlacedState[]>();
   for (const { place, held } of evidence.indexed.history.atRest) {
     for (const one of held) {
@@ -24,7 +24,7 @@ export function checkConvergence(evidence: Evidence): readonly Violation[] {
     }
   }
   return [...byKey].flatMap(([key, places]) => [
-    ...disagreements(key, places),
+    ...disagreements(key, places, show),
     ...wrongValues(evidence, key, places),
   ]);
 }
@@ -36,19 +36,24 @@ export function checkLeftovers({ place, counts }: Leftovers): readonly Violation
   return [violation('leftovers', `In the end ${place} still has ${list}`)];
 }
 
-function disagreements(key: string, places: readonly PlacedState[]): readonly Violation[] {
+function disagreements(
+  key: string,
+  places: readonly PlacedState[],
+  show: ShowVersion,
+): readonly Violation[] {
   const found: Violation[] = [];
   for (const facet of [versionFacet, stateFacet, valuesFacet, pickFacet]) {
     const described = places.flatMap(({ place, held }) => {
       const text = facet(held);
-      return text === undefined ? [] : [{ place, text }];
+      const shown = facet === versionFacet && held.version ? show(held.version) : text;
+      return text === undefined ? [] : [{ place, text, shown }];
     });
     const [first] = described;
     const other = described.find(({ text }) => text !== first?.text);
     if (first === undefined || other === undefined) continue;
     const sentence =
-      `In the end ${first.place} has ${key} as ${first.text || 'absent'}, and ` +
-      `${other.place} as ${other.text || 'absent'}`;
+      `In the end ${first.place} has ${key} as ${first.shown || 'absent'}, and ` +
+      `${other.place} as ${other.shown || 'absent'}`;
     found.push(violation('divergence', sentence, [], key));
     break;
   }

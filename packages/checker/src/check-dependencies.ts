@@ -4,12 +4,18 @@
  */
 import type { Evidence } from './evidence.ts';
 import { type Op, isAfterOwnWrite } from './indexed-history.ts';
-import { isCovered, joinVersions, require, versionText, type Requirement } from './requirement.ts';
+import {
+  isCovered,
+  joinVersions,
+  require,
+  type Requirement,
+  type ShowVersion,
+} from './requirement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
 const checkedLevels: ReadonlySet<string> = new Set(['multi-key-causal', 'causal', 'causal-cut']);
 
-export function checkDependencies(evidence: Evidence): readonly Violation[] {
+export function checkDependencies(evidence: Evidence, show: ShowVersion): readonly Violation[] {
   const { indexed, graph, order } = evidence;
   const { operations } = indexed;
   if (!operations.some(({ operation: read }) => read.kind === 'read' && read.version)) return [];
@@ -19,7 +25,7 @@ export function checkDependencies(evidence: Evidence): readonly Violation[] {
     const op = operations[vertex];
     const inherited = inheritedBy(evidence, known, vertex);
     if (op !== undefined && isChecked(evidence, op)) {
-      const problem = problemOf(evidence, op, inherited);
+      const problem = problemOf(evidence, op, inherited, show);
       if (problem !== undefined) found.push(problem);
     }
     known[vertex] = op === undefined ? inherited : afterwards(evidence, op, inherited);
@@ -66,12 +72,13 @@ function problemOf(
   { indexed }: Evidence,
   read: Op,
   inherited: Requirement | undefined,
+  show: ShowVersion,
 ): Violation | undefined {
   const { operation } = read;
   const bound = inherited?.get(read.key);
   if (operation.kind === 'write' || operation.version === undefined || bound === undefined) return;
   if (isCovered(operation.version, bound) || isAfterOwnWrite(indexed, read)) return undefined;
-  const sentence = `${describeOp(read)} as ${versionText(operation.version)}, below ${versionText(bound)}`;
+  const sentence = `${describeOp(read)} as ${show(operation.version)}, below ${show(bound)}`;
   return violation('below-dependency', sentence, [read]);
 }
 

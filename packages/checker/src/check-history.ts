@@ -16,6 +16,7 @@ import { checkStamps } from './check-stamps.ts';
 import { checkWellFormed, cycleViolation } from './check-well-formed.ts';
 import { evidenceOf } from './evidence.ts';
 import type { Level, RecordedHistory } from './history.ts';
+import { type ShowVersion, versionText } from './requirement.ts';
 import type { Violation } from './violation.ts';
 
 export interface CheckOptions {
@@ -26,12 +27,14 @@ export interface CheckOptions {
    * path of attempts that do not commit.
    */
   readonly isCutPinned?: boolean | undefined;
+  /** Writes a version in a sentence, for a system that has a notation of its own. */
+  readonly showVersion?: ShowVersion | undefined;
 }
 
 /** Returns all violations. A history with a cycle is only checked for well-formedness. */
 export function checkHistory(
   history: RecordedHistory,
-  { as, isCutPinned = false }: CheckOptions = {},
+  { as, isCutPinned = false, showVersion = versionText }: CheckOptions = {},
 ): readonly Violation[] {
   const evidence = evidenceOf(history, as);
   const { indexed } = evidence;
@@ -45,16 +48,16 @@ export function checkHistory(
       found.push(...checkRepeatableRead(indexed, attempt));
     }
     if (isCut && (attempt.status === 'committed' || isCutPinned)) {
-      found.push(...checkReadCut(evidence, attempt));
+      found.push(...checkReadCut(evidence, attempt, showVersion));
     }
   }
   found.push(...checkReturnedValues(indexed), ...checkSiblings(evidence));
-  found.push(...checkSessionCausality(evidence), ...checkDependencies(evidence));
+  found.push(...checkSessionCausality(evidence), ...checkDependencies(evidence, showVersion));
   for (const invocation of history.invocations) {
     found.push(...checkAnswers(invocation, history.isComplete), ...checkCommits(invocation));
   }
-  found.push(...checkCounters(indexed), ...checkConvergence(evidence));
-  for (const snapshot of history.caches) found.push(...checkCacheCut(snapshot));
+  found.push(...checkCounters(indexed), ...checkConvergence(evidence, showVersion));
+  for (const snapshot of history.caches) found.push(...checkCacheCut(snapshot, showVersion));
   for (const leftovers of history.leftovers) found.push(...checkLeftovers(leftovers));
   return found;
 }

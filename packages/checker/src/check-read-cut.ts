@@ -11,13 +11,23 @@ import {
   isAfterOwnWrite,
   operationsAt,
 } from './indexed-history.ts';
-import { EMPTY_VERSION, isCovered, joinVersions, require, versionText } from './requirement.ts';
+import {
+  EMPTY_VERSION,
+  isCovered,
+  joinVersions,
+  require,
+  type ShowVersion,
+} from './requirement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
-export function checkReadCut(evidence: Evidence, attempt: IndexedAttempt): readonly Violation[] {
+export function checkReadCut(
+  evidence: Evidence,
+  attempt: IndexedAttempt,
+  show: ShowVersion,
+): readonly Violation[] {
   const reads = foreignReads(evidence, attempt);
   for (const moment of momentsOf(evidence, attempt, reads)) {
-    const found = [...cutOfValues(evidence, moment), ...cutOfVersions(evidence, moment)];
+    const found = [...cutOfValues(evidence, moment), ...cutOfVersions(evidence, moment, show)];
     if (found.length > 0) return found;
   }
   return [];
@@ -109,7 +119,11 @@ function visibleWritesOf({ indexed, replacement }: Evidence, group: readonly Op[
   };
 }
 
-function cutOfVersions({ indexed }: Evidence, reads: readonly Op[]): readonly Violation[] {
+function cutOfVersions(
+  { indexed }: Evidence,
+  reads: readonly Op[],
+  show: ShowVersion,
+): readonly Violation[] {
   const requirement = new Map();
   const versions = new Map<string, typeof EMPTY_VERSION>();
   for (const { key, operation } of reads) {
@@ -122,8 +136,8 @@ function cutOfVersions({ indexed }: Evidence, reads: readonly Op[]): readonly Vi
     const version = versions.get(read.key);
     const bound = requirement.get(read.key);
     if (version === undefined || bound === undefined || isCovered(version, bound)) continue;
-    const sentence = `${describeOp(read)} as ${versionText(version)}, and the rest of what was read depends on `;
-    found.push(violation('read-set-cut', `${sentence}${versionText(bound)}`, [read]));
+    const sentence = `${describeOp(read)} as ${show(version)}, and the rest of what was read depends on `;
+    found.push(violation('read-set-cut', `${sentence}${show(bound)}`, [read]));
   }
   return found;
 }

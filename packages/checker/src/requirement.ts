@@ -47,6 +47,9 @@ export function require(
   }
 }
 
+export type ShowVersion = (version: Version) => string;
+
+/** The ids and counts as the history has them, so that they can be looked up in its file. */
 export function versionText(version: Version): string {
-  return `{${[...version].map(([writer, count]) => `${writer}:${count}`).join(' ')}}`;
+  return `{${[...version].map(([writer, count]) => `${writer}: ${count}`).join(', ')}}`;
 }

@@ -3,6 +3,7 @@
  * simulation can observe.
  */
 import { checkHistory as checkRecorded } from '@stormglass/checker';
+import { versionText } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { checkCacheReads } from './check-cache-reads.ts';
@@ -17,9 +18,10 @@ export const checkHistory = (history: SimHistory, scenario: Scenario): readonly 
 /** The product pins reads at causal-cut, so the stronger `isCutPinned` rules apply. */
 export const findViolations = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
   ...silences(history),
-  ...checkRecorded(recordedHistory(history, scenario), { isCutPinned: true }).map(
-    ({ class: kind, key, sentence }) => ({ kind, key: key && keyOfName(key), sentence }),
-  ),
+  ...checkRecorded(recordedHistory(history, scenario), {
+    isCutPinned: true,
+    showVersion: (version) => versionText(Object.fromEntries(version)),
+  }).map(({ class: kind, key, sentence }) => ({ kind, key: key && keyOfName(key), sentence })),
   ...checkCacheReads(history, scenario),
 ];
 
