@@ -1,12 +1,31 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { searchHasEveryOutcome } from '../testkit/unsteered-outcomes.ts';
+import {
+  anyPrograms,
+  readersOfAWriter,
+  searchHasEveryOutcome,
+} from '../testkit/unsteered-outcomes.ts';
 
 test(
   'an exhaustive search has every outcome of larger programs',
   { timeout: 240_000 },
   async () => {
-    const checking = fc.assert(searchHasEveryOutcome(6, 500, 30), { seed: 2, numRuns: 16 });
+    const checking = fc.assert(searchHasEveryOutcome(anyPrograms(6), 500, 30), {
+      seed: 2,
+      numRuns: 16,
+    });
+    await expect(checking).resolves.toBeUndefined();
+  },
+);
+
+test(
+  'an exhaustive search has the outcomes that need a stale cache',
+  { timeout: 120_000 },
+  async () => {
+    const checking = fc.assert(searchHasEveryOutcome(readersOfAWriter, 500, 50), {
+      seed: 1,
+      numRuns: 8,
+    });
     await expect(checking).resolves.toBeUndefined();
   },
 );

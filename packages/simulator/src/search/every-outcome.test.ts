@@ -2,13 +2,17 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseProgram } from '../testkit/small-programs.ts';
 import {
+  anyPrograms,
   searchedOutcomes,
   searchHasEveryOutcome,
   simulatedOutcome,
 } from '../testkit/unsteered-outcomes.ts';
 
 test('an exhaustive search has every outcome that occurs on the unsteered cluster', async () => {
-  const checking = fc.assert(searchHasEveryOutcome(5, 150, 12), { seed: 1, numRuns: 6 });
+  const checking = fc.assert(searchHasEveryOutcome(anyPrograms(5), 150, 12), {
+    seed: 1,
+    numRuns: 6,
+  });
   await expect(checking).resolves.toBeUndefined();
 });
 

@@ -44,8 +44,10 @@ function drawAccess(operations: readonly SmallAccess['operation'][], keys: reado
 const isRead = (operation: SmallAccess['operation']): boolean =>
   operation === 'get' || operation === 'all';
 
+type Programs = fc.Arbitrary<[SmallProgram, ConsistencyLevel]>;
+
 /** Two or three runs. The first reads a key that the second writes, and no two writes are equal. */
-const drawnPrograms = (accessesMax: number): fc.Arbitrary<[SmallProgram, ConsistencyLevel]> => {
+export const anyPrograms = (accessesMax: number): Programs => {
   const run = fc.record({
     nodes: fc.array(fc.array(accesses, { minLength: 1, maxLength: 3 }), {
       minLength: 1,
@@ -73,6 +75,29 @@ const drawnPrograms = (accessesMax: number): fc.Arbitrary<[SmallProgram, Consist
     });
   return fc.tuple(program, fc.constantFrom(...consistencyLevels));
 };
+
+/**
+ * One run reads twice what another writes. A stale cache makes an outcome of its own only if an earlier read
+ * has seen the writer, which hardly any of {@link anyPrograms} does.
+ */
+export const readersOfAWriter: Programs = fc.tuple(
+  fc
+    .record({
+      reads: fc.array(drawAccess(['get', 'all'], REGISTERS), { minLength: 2, maxLength: 2 }),
+      isOneNode: fc.boolean(),
+      isReversed: fc.boolean(),
+    })
+    .map(({ reads, isOneNode, isReversed }) => {
+      const gets = reads.map((read) => ({ ...read, value: 0 }));
+      const keys = [...new Set((isReversed ? reads.toReversed() : reads).map(({ key }) => key))];
+      const puts = keys.map((key, at) => ({ operation: 'put', key, value: at + 1 }) as const);
+      return [
+        { nodes: isOneNode ? [gets] : gets.map((get) => [get]), isParallel: false },
+        { nodes: [puts], isParallel: false },
+      ];
+    }),
+  fc.constantFrom(...consistencyLevels),
+);
 
 /** The reads of each node's last attempt, and the values in the store at the end. */
 const outcomeText = (seen: readonly unknown[], storedAt: (key: string) => unknown): string =>
@@ -208,8 +233,8 @@ export async function simulatedOutcome(
  * The property that an exhaustive search has every outcome that occurs. A program that takes more than
  * `plays` is replaced by another, since its search claims nothing.
  */
-export const searchHasEveryOutcome = (accessesMax: number, plays: number, seeds: number) =>
-  fc.asyncProperty(drawnPrograms(accessesMax), async ([program, level]) => {
+export const searchHasEveryOutcome = (programs: Programs, plays: number, seeds: number) =>
+  fc.asyncProperty(programs, async ([program, level]) => {
     const { exhaustive, drawn, isComplete } = await searchedOutcomes(program, level, plays);
     fc.pre(isComplete);
     const occurred = new Map([...drawn].map((outcome) => [outcome, 'a random way']));
