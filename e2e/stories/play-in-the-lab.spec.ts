@@ -91,6 +91,18 @@ test('inputs and data can be changed, and another run gets its own inputs', asyn
   await expectAfter(page, 'Enter', 'run2 · The run starts');
   await expectAfter(page, 'End', 'run2 · The client has the answer');
   await expect(panel(page).locator('pre')).toHaveText(['21', '35']);
+
+  await button(page, 'Code and data').click();
+  await page.getByRole('tab', { name: 'Inputs' }).click();
+  await page.getByLabel('Name', { exact: true }).fill('ben');
+  await page.getByRole('tab', { name: 'Graph' }).click();
+  await page.getByLabel('Node', { exact: true }).fill('offer');
+  await expectAccessible(page, 'the graph of an experiment');
+  await button(page, 'Apply').click();
+  await expect(page.getByTestId('step-node-offer')).toBeVisible();
+  await expectAfter(page, 'End', 'The client has the answer');
+  await expect(panel(page).locator('pre')).toHaveText(['21', '35']);
+  await expect(panel(page)).toContainText('ben');
 });
 
 test('each link asks for consent, and a function that waits gets an answer', async ({ page }) => {

@@ -9,6 +9,7 @@ export {
   LAB_STEPS_MAX,
   type LabDag,
   type LabEntry,
+  labEntry,
   type LabFunction,
   type LabRun,
   type LabSetup,

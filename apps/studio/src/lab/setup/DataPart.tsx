@@ -2,20 +2,11 @@
 import { isKey } from '@stormglass/core';
 import { useState } from 'react';
 import { Field } from '../../ui/Field.tsx';
-import { Select } from '../../ui/Select.tsx';
 import { BLANK_ROW, entryOf, type EntryRow, rowOf } from './entry-rows.ts';
-import { EntryRows, kindChoices } from './EntryRows.tsx';
-import { typedValue } from './typed-value.ts';
+import { EntryFields, EntryRows } from './EntryRows.tsx';
 import { type PartProps, usePart } from './use-part.ts';
-import styles from './Setup.module.css';
 
 const LISTED_MAX = 50;
-
-function hintOf({ original }: EntryRow): string | undefined {
-  if (original === undefined) return 'A new key, once it has a value.';
-  const { length = 0 } = original.siblings ?? {};
-  return length > 1 ? `The newest of ${length} siblings. A change replaces them all.` : undefined;
-}
 
 export function DataPart({ experiment: { data }, onChange }: PartProps) {
   const [filter, setFilter] = useState('');
@@ -41,30 +32,16 @@ export function DataPart({ experiment: { data }, onChange }: PartProps) {
         value={filter}
         onChange={setFilter}
       />
-      {keys.slice(0, LISTED_MAX).map((key) => {
-        const row = rows.get(key) ?? { ...BLANK_ROW, key };
-        const change = (fields: Partial<EntryRow>) =>
-          edit({ rows: new Map(rows).set(key, { ...row, ...fields }) });
-        return (
-          <div key={key} className={styles['stored']}>
-            <Field
-              label={key}
-              isMono
-              placeholder="no value"
-              hint={hintOf(row)}
-              error={typedValue(row.text).error}
-              value={row.text}
-              onChange={(text) => change({ text })}
-            />
-            <Select
-              label="Kind"
-              choices={kindChoices}
-              value={row.kind}
-              onChange={(kind) => change({ kind })}
-            />
-          </div>
-        );
-      })}
+      {keys.slice(0, LISTED_MAX).map((key) => (
+        <EntryFields
+          key={key}
+          label={key}
+          placeholder="no value"
+          hint={data.some((one) => one.key === key) ? undefined : 'A new key, once it has a value.'}
+          row={rows.get(key) ?? { ...BLANK_ROW, key }}
+          onChange={(row) => edit({ rows: new Map(rows).set(key, row) })}
+        />
+      ))}
       {keys.length > LISTED_MAX && <p>and {keys.length - LISTED_MAX} more</p>}
     </>
   );

@@ -1,4 +1,4 @@
-/** The form for the runs of an experiment: inputs, placement, level and session. */
+/** The form for the runs of an experiment: inputs, placement, level, session and name. */
 import { type LabRun, MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
 import { typedText } from '../../run/form/invocation-form.ts';
 import { isConsistencyLevel, levels } from '../../text/levels.ts';
@@ -7,6 +7,7 @@ import { Field } from '../../ui/Field.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { inputFormOf, Inputs, type Texts } from './Inputs.tsx';
 import { PlacementFields } from './PlacementFields.tsx';
+import { renameRuns } from './renames.ts';
 import { allRuns, dagOfRun, targetTitle } from './run-dag.ts';
 import { requireValue } from './typed-value.ts';
 import { type PartProps, usePart } from './use-part.ts';
@@ -51,9 +52,10 @@ interface RunsPartProps extends PartProps {
 export function RunsPart({ experiment, signatures, onChange }: RunsPartProps) {
   const formOf = (run: LabRun & { readonly texts?: Texts }) =>
     inputFormOf(dagOfRun(experiment, run), signatures, run.arguments, run.texts);
-  const [{ runs, level, store, answers }, edit] = usePart(
+  const [{ runs, names, level, store, answers }, edit] = usePart(
     () => ({
       runs: allRuns(experiment).map((run) => ({ ...run, texts: formOf(run).texts })),
+      names: new Map<string, string>(),
       level: experiment.level,
       store: experiment.store ?? '',
       answers: new Map(
@@ -71,7 +73,7 @@ export function RunsPart({ experiment, signatures, onChange }: RunsPartProps) {
         arguments: main?.arguments ?? {},
         placement: main?.placement ?? {},
         level: form.level,
-        runs: others,
+        ...renameRuns({ ...experiment, runs: others }, form.names),
         store: form.store === '' ? undefined : form.store,
         answers: Object.fromEntries(given.map(([name, text]) => [name, requireValue(name, text)])),
       };
@@ -126,7 +128,15 @@ export function RunsPart({ experiment, signatures, onChange }: RunsPartProps) {
                   />
                 </>
               ) : (
-                <AddedRunFields run={run} earlier={runs.slice(0, at)} onChange={change} />
+                <>
+                  <AddedRunFields run={run} earlier={runs.slice(0, at)} onChange={change} />
+                  <Field
+                    label="Name"
+                    isMono
+                    value={names.get(run.name) ?? run.name}
+                    onChange={(name) => edit({ names: new Map(names).set(run.name, name) })}
+                  />
+                </>
               )}
             </div>
           </section>

@@ -14,6 +14,7 @@ import { applyChange } from './apply-change.ts';
 import { CachesPart } from './CachesPart.tsx';
 import { ClusterPart } from './ClusterPart.tsx';
 import { DataPart, WritesPart } from './DataPart.tsx';
+import { GraphPart } from './GraphPart.tsx';
 import { RunsPart } from './RunsPart.tsx';
 import { Sources } from './Sources.tsx';
 import { type PartChange, type PartProps, usePart } from './use-part.ts';
@@ -35,7 +36,6 @@ function CodePart({ experiment, onChange }: PartProps) {
   );
 }
 
-/** Reaches what no form shows: graphs, versions, dependencies and siblings. */
 function JsonPart({ experiment, onChange }: PartProps) {
   const [{ text }, edit] = usePart(
     () => ({ text: JSON.stringify(experiment, undefined, 2) }),
@@ -100,6 +100,7 @@ export function SetupDialog({ experiment, signatures, onClose }: SetupDialogProp
           onSelect={select}
           items={[
             { id: 'code', title: 'Code', content: <CodePart {...part} /> },
+            { id: 'graph', title: 'Graph', content: <GraphPart {...part} /> },
             {
               id: 'inputs',
               title: 'Inputs',
