@@ -131,7 +131,7 @@ async function useTheLab(page: Page): Promise<void> {
   await measure(page, 'while the Lab searches');
   await button('Causal cut holds').waitFor();
   for (const level of await page
-    .getByRole('button', { name: /of 210 break it$|restarts in \d+$/u })
+    .getByRole('button', { name: /of 210 break it$|restarts in \d+ ways$/u })
     .all()) {
     await level.click();
     console.log(await page.getByText(/s in this page/u).innerText());

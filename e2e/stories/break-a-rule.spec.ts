@@ -85,7 +85,7 @@ test('a faulty rule is explained, and a long search can be stopped', async ({ pa
   await searchFor(page, '() => 1 +');
   await expect(page.getByRole('alert')).toContainText('The rule cannot be read');
   await searchFor(page, '({ keys }) => keys.n >= 0');
-  await expect(sentence).toContainText('None breaks it.');
+  await expect(sentence).toContainText('None breaks it so far.');
   await button(page, 'Stop').press('Enter');
   await expect(sentence).toHaveText(/^Stopped\. \d+ ways? tried/u);
   await expectAccessible(page, 'a stopped search');

@@ -8,6 +8,7 @@ const titles = {
   unequalRead: 'Two nodes read the same',
   writeSkew: 'No two runs decide on what the other changes',
   readSkew: 'A run sees all of a commit, or none',
+  unequalReread: 'A node reads the same twice',
 };
 
 export type AnomalyName = keyof typeof titles;
@@ -24,4 +25,5 @@ export const offeredRules = [
   ruleAgainst('unequalRead'),
   ruleAgainst('writeSkew'),
   ruleAgainst('readSkew'),
+  ruleAgainst('unequalReread'),
 ] as const;

@@ -63,7 +63,7 @@ export function searchText(result: SearchResult): string {
   const { status, tried, broken, unjudged, smallest, failure } = result;
   if (failure !== undefined) return verdictText(failure.verdict);
   if (status === 'searching')
-    return `${triedText(result)}. ${broken === 0 ? 'None' : broken} ${broken > 1 ? 'break' : 'breaks'} it.`;
+    return `${triedText(result)}. ${broken === 0 ? 'None' : broken} ${broken > 1 ? 'break' : 'breaks'} it so far.`;
   if (smallest !== undefined) return foundText(smallest);
   if (unjudged === tried) return 'The rule could not be judged: no way got far enough.';
   if (status === 'sampled')
@@ -85,7 +85,11 @@ export function levelText(result: SearchResult): string {
   if (unjudged > 0) return `${unjudged} of ${tried} not judged`;
   if (conclusionOf(result) === 'nothing-concurrent') return 'no verdict';
   if (status !== 'complete') return `none of ${tried} tries`;
-  return retried === 0 ? 'holds' : `holds, restarts in ${retried}`;
+  // A misspelt key makes a rule hold without testing anything.
+  const [missingKey] = result.missingKeys;
+  if (missingKey !== undefined) return `holds, but no key ${missingKey} exists`;
+  if (retried === 0) return 'holds';
+  return `holds; a run restarts in ${retried} ${retried === 1 ? 'way' : 'ways'}`;
 }
 
 const KEYS_NAMED_MAX = 12;

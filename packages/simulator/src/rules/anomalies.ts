@@ -98,13 +98,11 @@ const missedCause = (way: PlayedWay) =>
 const followsOwnWrite = (read: Operation): boolean =>
   read.past.values().some((one) => one.run === read.run && one.key === read.key && !reads(one));
 
-const unequalRead = (way: PlayedWay) =>
+const unequalReads = (way: PlayedWay, nodes: 'one' | 'two') =>
   firstRead(way, (read, earlier) => [
     earlier
-      .filter(
-        (one) =>
-          reads(one) && one.run === read.run && one.key === read.key && one.node !== read.node,
-      )
+      .filter((one) => reads(one) && one.run === read.run && one.key === read.key)
+      .filter((one) => (one.node === read.node) === (nodes === 'one'))
       .find(
         (one) =>
           !same(one.siblings, read.siblings) && !followsOwnWrite(one) && !followsOwnWrite(read),
@@ -170,7 +168,8 @@ export const anomalies = {
   lostWrite,
   olderRead,
   missedCause,
-  unequalRead,
+  unequalRead: (way: PlayedWay) => unequalReads(way, 'two'),
+  unequalReread: (way: PlayedWay) => unequalReads(way, 'one'),
   writeSkew: (way: PlayedWay) => skewOf(writeSkewOf(causalHistory(way))),
   readSkew: (way: PlayedWay) => skewOf(readSkewOf(causalHistory(way))),
 };

@@ -5,6 +5,7 @@ import {
   levelText,
   oddsText,
   offeredRules,
+  ruleAgainst,
   searchCaveats,
   scopeLines,
   searchText,
@@ -74,7 +75,7 @@ test('Timeline breaks in 96 of 210 ways, and its smallest way replays to the sam
 
 test('Timeline fixes its setup, so a level that holds counts the same 210 ways', async () => {
   const result = await search(await loadTimeline(), { level: 'repeatable-read' });
-  expect([result.tried, levelText(result)]).toEqual([210, 'holds, restarts in 96']);
+  expect([result.tried, levelText(result)]).toEqual([210, 'holds; a run restarts in 96 ways']);
 });
 
 describe('the offered rules', () => {
@@ -152,7 +153,7 @@ describe('a rule of one’s own', () => {
     const change = { rule: ruleOf('read.a.k === read.b.k'), grain: 'call' } as const;
     const { broken } = await search(readers([]), change);
     expect(levelText(await search(readers([]), { ...change, level: 'repeatable-read' }))).toBe(
-      `holds, restarts in ${broken}`,
+      `holds; a run restarts in ${broken} ${broken === 1 ? 'way' : 'ways'}`,
     );
   });
 });
@@ -290,4 +291,16 @@ test.each([
 test('a key that the store never had is named beside those it had', async () => {
   const result = await search(increments, { rule: ruleOf('keys.k !== 2 || !(keys.acount < 0)') });
   expect(searchCaveats(result)).toEqual(['No way ever had a key acount. The store had k.']);
+  expect(levelText(result)).toBe('holds, but no key acount exists');
+});
+
+test.each([
+  [`[await cloud.get('k'), await cloud.get('k')]`, 'lww', 'broken'],
+  [`[await cloud.get('k'), await cloud.get('k')]`, 'repeatable-read', 'holds'],
+  [`[await cloud.get('k'), await cloud.put('k', 5), await cloud.get('k')]`, 'lww', 'holds'],
+])('one node that reads twice, %s at %s: %s', async (body, level, conclusion) => {
+  const writes = [{ key: 'k', value: 9 }];
+  const twice = experimentOf({ a: `(cloud) => ${body}` }, [], { data, writes });
+  const result = await search(twice, { rule: ruleAgainst('unequalReread'), level });
+  expect(conclusionOf(result)).toBe(conclusion);
 });

@@ -44,11 +44,13 @@ export function cardsOf(
 ): ValueCard[] {
   const covered = writes.filter((write) => coversVersion(version, write.version));
   const writer = covered.length === 0 || siblings.length > 1 ? 'from the start' : 'merged';
+  // The key's version is the join of its siblings' versions, and belongs to none of them.
+  const own = siblings.length > 1 ? {} : version;
   return siblings.map((value) => {
     const text = canonicalJson(value);
     const at = covered.findLastIndex((write) => canonicalJson(write.value) === text);
     return (
-      (at === -1 ? undefined : covered.splice(at, 1)[0]) ?? { writer, step: 0, value, version }
+      (at === -1 ? undefined : covered.splice(at, 1)[0]) ?? { writer, step: 0, value, version: own }
     );
   });
 }

@@ -25,6 +25,7 @@ const ANOMALIES: readonly AnomalyName[] = [
   'missedCause',
   'unequalRead',
   'readSkew',
+  'unequalReread',
 ];
 const SHORT_LOOK_WAYS = 100;
 

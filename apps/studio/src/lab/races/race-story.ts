@@ -118,6 +118,7 @@ const tellers: Readonly<Record<AnomalyName, Teller>> = {
   olderRead: ([first, second], names) =>
     first && second && twoReads(first, second, names, 'the older '),
   unequalRead: ([first, second], names) => first && second && twoReads(first, second, names, ''),
+  unequalReread: ([first, second], names) => first && second && twoReads(first, second, names, ''),
   missedCause: (deeds, { program }) => {
     const [read, effect, cause] = deeds.toReversed();
     if (!read || !effect) return undefined;

@@ -14,6 +14,7 @@ export function anomalyTitle({ anomaly, story }: Pick<Race, 'anomaly' | 'story'>
     olderRead: 'Non-monotonic read',
     missedCause: 'Effect without its cause',
     unequalRead: 'Non-repeatable read',
+    unequalReread: 'Non-repeatable read in one node',
     readSkew: 'Read skew',
   }[anomaly];
 }
@@ -26,6 +27,7 @@ export const remedies: Readonly<Record<AnomalyName, string>> = {
     'Where concurrent writes are kept, read them with cloud.siblings and put one value back. Or use cloud.merge, or a key for each writer.',
   olderRead: 'At any level you can read the key once, and pass its value along an edge.',
   unequalRead: 'At any level you can read the key once, and pass its value along an edge.',
+  unequalReread: 'At any level you can read the key once, and keep its value in a variable.',
   missedCause: 'Values that must be seen together can also share one key.',
   readSkew: 'Values that must be seen together can also share one key.',
 };

@@ -18,6 +18,7 @@ const onAnomaly: Readonly<Record<AnomalyName, LessonId>> = {
   lostWrite: 'the-lost-passenger',
   olderRead: 'one-trip-two-prices',
   unequalRead: 'one-trip-two-prices',
+  unequalReread: 'one-trip-two-prices',
   missedCause: 'an-answer-without-a-question',
   readSkew: 'half-a-payment',
   writeSkew: 'nobody-at-the-light',
