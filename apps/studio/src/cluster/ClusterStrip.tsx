@@ -2,28 +2,16 @@
  * The cluster at a glance, live: workers with executors and cache, storage nodes with their share of
  * the ring.
  */
-import { isCurrent } from '@stormglass/client';
-import { useEffect } from 'react';
-import { useStore } from 'zustand';
-import { useBackend } from '../backend/backend.ts';
-import { useLive } from '../backend/use-live.ts';
 import { bytesText, countText } from '../text/format-amount.ts';
-import { useCluster, watchCluster } from './cluster-store.ts';
+import { useWorkers } from './use-workers.ts';
 import { WorkerCard } from './WorkerCard.tsx';
-import { workerRowsOf } from './worker-rows.ts';
 import styles from './ClusterStrip.module.css';
 
 /** More workers than this may not fit into one row. */
 const ROOMY_WORKERS_MAX = 2;
 
 export function ClusterStrip() {
-  const backend = useBackend();
-  useEffect(() => watchCluster(backend), [backend]);
-  const status = useCluster((state) => state.status);
-  const problem = useCluster((state) => state.problem);
-  const view = useLive((state) => state.view);
-  const isLive = useStore(backend.connection, isCurrent);
-  const workers = workerRowsOf(status, view);
+  const { status, problem, isLive, workers } = useWorkers();
   const spares = status?.spares ?? [];
   const failed = status?.failedStarts;
   // Failed starts have their own entry in the strip.

@@ -1,70 +1,24 @@
 /** The keys of the store: browse, search, add one. */
 import { listKeys } from '@stormglass/client';
-import type { KeyPage } from '@stormglass/contract';
 import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { useBackend } from '../backend/backend.ts';
 import { usePages } from '../backend/queries.ts';
 import { useMayChange } from '../backend/use-rights.ts';
-import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
 import { Button } from '../ui/Button.tsx';
 import { FilterField } from '../page/FilterField.tsx';
-import { LinkedRow } from '../page/LinkedRow.tsx';
+import { KeyTable } from '../page/KeyTable.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
 import { Page } from '../page/Page.tsx';
 import { useAddressQuery } from '../address/use-address-query.ts';
-import { bytesText, countText } from '../text/format-amount.ts';
+import { countText } from '../text/format-amount.ts';
 import { WriteKey } from './WriteKey.tsx';
 import { keyAddress, SEARCHING } from '../address/addresses.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
 const PAGE_LENGTH = 100;
-
-function KeyTable({ keys }: Pick<KeyPage, 'keys'>) {
-  return (
-    <div className={page['card']}>
-      <table className={page['table']} aria-label="Keys">
-        <thead>
-          <tr>
-            <th style={{ width: '28%' }}>Key</th>
-            <th>Value</th>
-            <th style={{ width: 84 }}>Kind</th>
-            <th style={{ width: '22%' }}>Version</th>
-            <th style={{ width: '10%' }} data-number>
-              Size
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {keys.map(({ key, preview, siblings = 1, kind, version, bytes }) => (
-            <LinkedRow key={key} href={keyAddress(key)}>
-              <td title={key}>
-                <Link href={keyAddress(key)}>
-                  <code>{key}</code>
-                </Link>
-              </td>
-              <td title={preview}>
-                {siblings > 1 && (
-                  <span className={page['badge']} data-tone="warning">
-                    {siblings} values
-                  </span>
-                )}{' '}
-                <code>{preview}</code>
-              </td>
-              <td className={page['quiet']}>{kind}</td>
-              <td>
-                <ClockGlyph version={version} />
-              </td>
-              <td data-number>{bytesText(bytes)}</td>
-            </LinkedRow>
-          ))}
-        </tbody>
-      </table>
-    </div>
-  );
-}
 
 export function KeysScreen() {
   const backend = useBackend();
@@ -99,7 +53,13 @@ export function KeysScreen() {
             `${paging.hasMore ? 'The first ' : ''}${countText(keys.length, 'key')}`}
         </p>
       </div>
-      {keys.length > 0 && <KeyTable keys={keys} />}
+      {keys.length > 0 && (
+        <KeyTable
+          label="Keys"
+          rows={keys.map((one) => ({ ...one, href: keyAddress(one.key) }))}
+          hasDetails
+        />
+      )}
       <ListEnd paging={paging} more="More keys" isEmpty={keys.length === 0}>
         {sought === undefined ? (
           <>

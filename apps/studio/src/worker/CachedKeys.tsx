@@ -2,16 +2,13 @@
 import { listCachedKeys } from '@stormglass/client';
 import type { CachedKey } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
-import { Link } from 'wouter';
 import { keyAddress } from '../address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
 import { useBackend } from '../backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../backend/queries.ts';
-import { Version } from '../clock-glyph/Version.tsx';
 import { FilterField } from '../page/FilterField.tsx';
-import { LinkedRow } from '../page/LinkedRow.tsx';
+import { KeyTable } from '../page/KeyTable.tsx';
 import { countText } from '../text/format-amount.ts';
-import { shortValue } from '../text/short-value.ts';
 import { Button } from '../ui/Button.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import page from '../page/Page.module.css';
@@ -19,31 +16,11 @@ import styles from './Worker.module.css';
 
 const PAGE_LENGTH = 100;
 
-function rowOf({ key, preview = '', siblings, version, etag }: CachedKey) {
-  const href = keyAddress(key, etag);
-  return (
-    <LinkedRow key={key} href={href}>
-      <td title={key}>
-        <Link href={href}>
-          <code>{key}</code>
-        </Link>
-      </td>
-      <td title={preview}>
-        {siblings > 1 && (
-          <span className={page['badge']} data-tone="warning">
-            {siblings} siblings
-          </span>
-        )}{' '}
-        {siblings === 0 ? (
-          <span className={page['quiet']}>{etag === undefined ? 'absent' : 'deleted'}</span>
-        ) : (
-          <code>{shortValue(preview)}</code>
-        )}
-      </td>
-      <td>{etag !== undefined && <Version version={version} />}</td>
-    </LinkedRow>
-  );
-}
+const rowOf = (copy: CachedKey) => ({
+  ...copy,
+  href: keyAddress(copy.key, copy.etag),
+  version: copy.etag === undefined ? undefined : copy.version,
+});
 
 interface CachedKeysProps {
   readonly worker: WorkerId;
@@ -91,20 +68,7 @@ export function CachedKeys({ worker, pid }: CachedKeysProps) {
           {problem.detail} {keys.length > 0 && 'Below is its last answer.'}
         </Notice>
       )}
-      {keys.length > 0 && (
-        <div className={page['card']}>
-          <table className={styles['keys']} aria-label="Cached keys">
-            <thead>
-              <tr>
-                <th style={{ width: '36%' }}>Key</th>
-                <th>Value</th>
-                <th style={{ width: '28%' }}>Version</th>
-              </tr>
-            </thead>
-            <tbody>{keys.map(rowOf)}</tbody>
-          </table>
-        </div>
-      )}
+      {keys.length > 0 && <KeyTable label="Cached keys" rows={keys.map(rowOf)} />}
       {value !== undefined && total === 0 && contains === undefined && (
         <p className={page['empty']}>
           A key enters this cache when a function on {worker} reads or writes it. Keys of other

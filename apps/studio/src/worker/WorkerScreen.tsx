@@ -1,15 +1,10 @@
 /** The page of one worker: its state, its executors, and what its cache holds. */
-import { isCurrent } from '@stormglass/client';
 import type { WorkerId } from '@stormglass/core';
-import { useEffect } from 'react';
 import { Link } from 'wouter';
-import { useStore } from 'zustand';
 import { runsAddress, workerAddress } from '../address/addresses.ts';
-import { useBackend } from '../backend/backend.ts';
-import { useLive } from '../backend/use-live.ts';
-import { useCluster, watchCluster } from '../cluster/cluster-store.ts';
 import { executorWords } from '../cluster/executor-words.ts';
-import { type WorkerRow, workerRowsOf } from '../cluster/worker-rows.ts';
+import { useWorkers } from '../cluster/use-workers.ts';
+import type { WorkerRow } from '../cluster/worker-rows.ts';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
 import { bytesText, countText } from '../text/format-amount.ts';
@@ -60,13 +55,7 @@ function Facts({ worker }: { readonly worker: WorkerRow }) {
 }
 
 export function WorkerScreen({ id }: { readonly id: WorkerId }) {
-  const backend = useBackend();
-  useEffect(() => watchCluster(backend), [backend]);
-  const status = useCluster((state) => state.status);
-  const problem = useCluster((state) => state.problem);
-  const view = useLive((state) => state.view);
-  const isLive = useStore(backend.connection, isCurrent);
-  const workers = workerRowsOf(status, view);
+  const { status, problem, isLive, workers } = useWorkers();
   const worker = workers.find((one) => one.id === id);
   const state = worker?.isStuck === true && worker.state === 'running' ? 'stuck' : worker?.state;
   return (

@@ -1,0 +1,80 @@
+/** Keys with their values and versions, as the store or a cache holds them. */
+import type { VersionVector } from '@stormglass/contract';
+import { Link } from 'wouter';
+import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
+import { bytesText } from '../text/format-amount.ts';
+import { LinkedRow } from './LinkedRow.tsx';
+import styles from './Page.module.css';
+
+interface KeyRow {
+  readonly key: string;
+  readonly href: string;
+  readonly preview?: string | undefined;
+  /** 0 if the key has no value. */
+  readonly siblings?: number | undefined;
+  /** `undefined` for a key that a cache knows to be absent. */
+  readonly version: VersionVector | undefined;
+  readonly kind?: string | undefined;
+  readonly bytes?: number | undefined;
+}
+
+interface KeyTableProps {
+  readonly label: string;
+  readonly rows: readonly KeyRow[];
+  /** Adds the columns for kind and size, where there is room. */
+  readonly hasDetails?: boolean;
+}
+
+export function KeyTable({ label, rows, hasDetails = false }: KeyTableProps) {
+  return (
+    <div className={styles['card']}>
+      <table className={`${styles['table'] ?? ''} ${styles['keys'] ?? ''}`} aria-label={label}>
+        <thead>
+          <tr>
+            <th style={{ width: '34%' }}>Key</th>
+            <th>Value</th>
+            <th style={{ width: '26%' }}>Version</th>
+            {hasDetails && (
+              <>
+                <th style={{ width: 84 }}>Kind</th>
+                <th style={{ width: 92 }} data-number>
+                  Size
+                </th>
+              </>
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ key, href, preview = '', siblings = 1, version, kind, bytes = 0 }) => (
+            <LinkedRow key={key} href={href}>
+              <td title={key}>
+                <Link href={href}>
+                  <code>{key}</code>
+                </Link>
+              </td>
+              <td title={preview}>
+                {siblings > 1 && (
+                  <span className={styles['badge']} data-tone="warning">
+                    {siblings} siblings
+                  </span>
+                )}{' '}
+                {siblings === 0 ? (
+                  <span className={styles['quiet']}>{version ? 'deleted' : 'absent'}</span>
+                ) : (
+                  <code data-preview>{preview}</code>
+                )}
+              </td>
+              <td>{version && <ClockGlyph version={version} />}</td>
+              {hasDetails && (
+                <>
+                  <td className={styles['quiet']}>{kind}</td>
+                  <td data-number>{bytesText(bytes)}</td>
+                </>
+              )}
+            </LinkedRow>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
