@@ -68,6 +68,11 @@ test('the editor knows cloud, is wide, and marks mistakes while typing', async (
   await studio.typeSource(`${long}\nexport default (left, cloud) => cloud.gett(lefft)`);
   await expect(editor.locator('.cm-line').first()).toHaveCSS('height', '20px');
   expect(await page.getByTestId('canvas').boundingBox()).toEqual(canvas);
+  const covered = await page
+    .getByRole('separator', { name: 'Width of the inspector' })
+    .boundingBox();
+  await page.mouse.click(covered!.x, canvas!.y + 200);
+  await expect(editor.getByRole('textbox'), 'the separator below takes no click').toBeFocused();
   const marks = editor.locator('.cm-lintRange-error');
   await expect(marks).toHaveText(['gett', 'lefft']);
   await expect(page.getByTestId('code-mistake')).toContainText('Line 2: cloud has no gett.');

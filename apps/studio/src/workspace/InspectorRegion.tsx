@@ -2,7 +2,7 @@
  * The right panel: the selected node or function, or else the runs of this DAG.
  */
 import type { DagName } from '@stormglass/core';
-import { lazy } from 'react';
+import { lazy, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useDocument } from '../document/document-store.ts';
 import { selectionStore } from '../document/selection-store.ts';
@@ -22,12 +22,20 @@ const RunOverview = lazy(async () => {
   return { default: component };
 });
 
-export function InspectorRegion({ dag }: { readonly dag: DagName }) {
+interface InspectorRegionProps {
+  readonly dag: DagName;
+  /** Told whether the inspector lies over its neighbours. */
+  readonly onWide: (isWide: boolean) => void;
+}
+
+export function InspectorRegion({ dag, onWide }: InspectorRegionProps) {
   const selectedNode = useStore(selectionStore, (selection) => selection.selectedNode);
   const openFunction = useStore(selectionStore, (selection) => selection.openFunction);
   const { nodes } = useDocument();
   const isNode = nodes.some(({ id }) => id === selectedNode);
   const wide = useWideForCode(isNode ? selectedNode : openFunction);
+  const isWide = wide['data-wide'] === true;
+  useEffect(() => onWide(isWide), [onWide, isWide]);
   return (
     <section className={styles['inspector']} aria-label="Inspector" data-region {...wide}>
       <Region>

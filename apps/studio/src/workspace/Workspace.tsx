@@ -59,6 +59,8 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
   // Decided once: in a window that shrinks later, the panels give way and the canvas stays.
   const [startsOnPhone] = useState(isPhone);
   const inspector = useSidePanel({ isOpenAtStart: !startsOnPhone, width: width.inspector });
+  // A separator is hit by its position, so it would take the clicks into code that lies over it.
+  const [isCovered, setCovered] = useState(false);
   useCommandKeys({
     'toggle-library': library.toggle,
     'toggle-inspector': inspector.toggle,
@@ -70,6 +72,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
       role="main"
       aria-label={`DAG ${dag}`}
       orientation="horizontal"
+      disabled={isCovered}
       {...remembered}
     >
       <Panel id="library-column" minSize={184} maxSize={400} {...library.panel}>
@@ -91,7 +94,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
       <Separator className={styles['separator'] ?? ''} aria-label="Width of the inspector" />
       <Panel id="inspector-column" minSize={264} maxSize={INSPECTOR_MAX} {...inspector.panel}>
         <div className={styles['side']} hidden={!inspector.isOpen}>
-          <InspectorRegion dag={dag} />
+          <InspectorRegion dag={dag} onWide={setCovered} />
         </div>
       </Panel>
     </Group>
