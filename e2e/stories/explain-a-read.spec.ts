@@ -3,6 +3,7 @@
  */
 import { eventRecord, explainRead } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
+import { expectLegible } from '../legibility.ts';
 import { coldTest as test, expect } from '../studio-fixture.ts';
 
 test('the Why panel tells where a read came from, and why @quick', async ({
@@ -70,11 +71,17 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
       await expect(row).toHaveAttribute('data-key', 'posts:ann');
       await expect(row.getByTestId('version')).toBeInViewport({ ratio: 0.9 });
       await expect(row.getByTestId('version')).toHaveText(/^\{w\d[a-z]?: \d\} @\w{5}$/u);
+      if (size.width > 1_024) {
+        const [vector = ''] = (await row.getByTestId('version').innerText()).split(/\s@/u);
+        const edges = page.getByTestId('wire-version').filter({ hasText: vector });
+        await expect(edges, 'each edge down to the join').toHaveCount(node === 'phone' ? 3 : 2);
+      }
       await expect(caption).toContainText(
         `${node} ${await row.getByTestId('version').textContent()}`,
       );
     }
     await expect(caption).toBeInViewport({ ratio: 1 });
+    await expectLegible(page, 'Timeline');
   }
   await caption.getByRole('button', { name: 'Explain' }).click();
   await expect(page.getByTestId('why').getByTestId('value')).toHaveText([/ann-2-/u, /ann-2-/u]);

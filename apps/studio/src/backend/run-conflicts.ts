@@ -29,6 +29,10 @@ export const conflictKindOf = (
   kinds.get(record.seq) ??
   ('siblings' in record && (record.siblings ?? 0) > 1 ? 'siblings' : undefined);
 
+/** The conflict that the canvas tells of. One that the run caused comes before one that it found. */
+export const leadingConflictOf = (conflicts: readonly Conflict[]): Conflict | undefined =>
+  conflicts.find(({ writes }) => writes.length > 0) ?? conflicts[0];
+
 /** The shown run, once it has ended, if it touched a key. */
 function endedRunOf(state: RunState): string | undefined {
   const hasKeys = state.nodes

@@ -7,7 +7,7 @@ export { NODE_WIDTH };
 export const HEADER_HEIGHT = 40;
 const PORT_HEIGHT = 24;
 const BOTTOM_PADDING = 12;
-const PORT_SIZE = 12;
+export const PORT_SIZE = 12;
 /** Places are multiples of this. */
 export const GRID = 8;
 

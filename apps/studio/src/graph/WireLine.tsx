@@ -1,12 +1,9 @@
 /** An edge in a picture of a graph. */
 import type { VersionVector } from '@stormglass/contract';
-import { versionLines } from '@stormglass/core';
 import { memo } from 'react';
-import { labelLength, VersionLabel } from '../clock-glyph/VersionLabel.tsx';
 import type { Wire } from './fit-graph.ts';
 import { Traveller } from './Traveller.tsx';
-
-const CHARACTER_WIDTH = 6;
+import { WireLabel } from './WireLabel.tsx';
 
 /** The look of one edge, as its screen decides it. */
 export interface WireLook {
@@ -29,8 +26,6 @@ function WireLineView({
   const across = end.x - start.x;
   const pull = across > 0 ? across / 2 : 24;
   const path = `M${start.x} ${start.y}C${start.x + pull} ${start.y} ${end.x - pull} ${end.y} ${end.x} ${end.y}`;
-  const width = labelLength(version ?? {}) * CHARACTER_WIDTH + 7;
-  const height = 8 + 11 * versionLines(version ?? {}).length;
   return (
     <g data-sent={look.isSent} data-change={look.change}>
       {look.title !== undefined && <title>{look.title}</title>}
@@ -41,12 +36,7 @@ function WireLineView({
       ) : (
         <polygon points={`${end.x},${end.y} ${end.x - 9},${end.y - 5} ${end.x - 9},${end.y + 5}`} />
       )}
-      {version !== undefined && across > width + 6 && (
-        <g transform={`translate(${(start.x + end.x) / 2} ${(start.y + end.y) / 2})`}>
-          <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={8} />
-          <VersionLabel version={version} x={0} y={0} />
-        </g>
-      )}
+      {version !== undefined && <WireLabel version={version} start={start} end={end} />}
       {look.isCurrent === true && <Traveller path={path} />}
     </g>
   );

@@ -49,7 +49,9 @@ function LibraryItemView({ summary, onAdd, onOpen }: LibraryItemProps) {
         <GripVertical size={14} aria-hidden className={styles['grip']} />
         <span className={styles['words']}>
           <span className={styles['name']}>
-            <span className={styles['nameText']}>{name}</span>
+            <span className={styles['nameText']} title={name}>
+              {name}
+            </span>
             {usesCloud ? (
               <Database size={12} className={styles['cloud']} aria-label="Uses keys of the store" />
             ) : null}
@@ -59,7 +61,9 @@ function LibraryItemView({ summary, onAdd, onOpen }: LibraryItemProps) {
               </span>
             )}
           </span>
-          <span className={styles['signature']}>({parameters.join(', ')})</span>
+          <span className={styles['signature']} title={`(${parameters.join(', ')})`}>
+            ({parameters.join(', ')})
+          </span>
         </span>
       </div>
       <span className={styles['actions']}>

@@ -43,7 +43,7 @@ export function PastNode({
         <h2 className={editorStyles['inspectorTitle']} title={node}>
           {node}
         </h2>
-        <span className={editorStyles['inspectorKind']}>
+        <span className={editorStyles['inspectorKind']} title={`${name} v${version}, read-only`}>
           <code>{name}</code> v{version}, read-only
         </span>
         <IconButton label="Close" onPress={clearSelection}>

@@ -61,7 +61,7 @@ export function Select<T extends string>({
           {(choice) => (
             <ListBoxItem id={choice.id} textValue={choice.label} className={styles['item'] ?? ''}>
               <Check size={14} aria-hidden className={styles['check']} />
-              <Text slot="label" className={styles['name'] ?? ''}>
+              <Text slot="label" className={styles['name'] ?? ''} title={choice.label}>
                 {choice.label}
               </Text>
               {choice.description === undefined ? null : (

@@ -2,8 +2,10 @@
  * A small social network in keys: `user:…`, `following:…`, `posts:…` (lists of ids), `post:…`,
  * `replies:…`.
  */
-import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
+import type { ExampleDefinition } from '../example-definition.ts';
 
+/** Wider than in the other examples, so that the versions fit on the edges. */
+const COLUMN = 296;
 const ROW = 296;
 
 const people = [

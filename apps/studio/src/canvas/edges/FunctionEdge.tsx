@@ -1,6 +1,6 @@
 /**
- * An edge of the DAG. It shows whether the run has sent a result along it, and a delete button while
- * selected.
+ * An edge of the DAG. It shows whether the run has sent a result along it and with which versions, and a
+ * delete button while selected.
  */
 import { BaseEdge, EdgeLabelRenderer, type EdgeProps, getBezierPath } from '@xyflow/react';
 import { X } from 'lucide-react';
@@ -10,9 +10,13 @@ import { performGesture } from '../../document/document-store.ts';
 import { selectionStore } from '../../document/selection-store.ts';
 import { runOfNode } from '../../document/use-node-run.ts';
 import type { FlowEdge } from '../flow-model.ts';
+import { PORT_SIZE } from '../node-geometry.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { useInteraction } from '../interactions/interaction-store.ts';
+import { deferredModule } from '../../ui/deferred-module.ts';
 import styles from './FunctionEdge.module.css';
+
+const useVersions = deferredModule(() => import('./EdgeVersions.tsx'));
 
 const liesOn = (path: readonly string[], from: string, to: string): boolean => {
   const index = path.indexOf(from);
@@ -35,9 +39,11 @@ function FunctionEdgeView({
     ({ refusal }) => refusal !== undefined && liesOn(refusal.path, source, target),
   );
   const isAlone = useStore(selectionStore, ({ nodes, edges }) => nodes.size + edges.size === 1);
-  const isDelivered = useRun((run) =>
-    runOfNode(run, target)?.triggeredBy.some(({ from }) => from === runOfNode(run, source)?.node),
+  const trigger = useRun((run) =>
+    runOfNode(run, target)?.triggeredBy.find(({ from }) => from === runOfNode(run, source)?.node),
   );
+  const isInRun = useRun((run) => runOfNode(run, target) !== undefined);
+  const versions = useVersions();
   const [path, labelX, labelY] = getBezierPath({
     sourceX,
     sourceY,
@@ -49,8 +55,15 @@ function FunctionEdgeView({
   const state = closesLoop ? 'loop' : selected ? 'selected' : 'plain';
   return (
     <>
-      <g data-delivered={isDelivered}>
+      <g data-delivered={isInRun ? trigger !== undefined : undefined}>
         <BaseEdge path={path} interactionWidth={20} className={styles[state] ?? ''} />
+        {trigger && versions && (
+          <versions.EdgeVersions
+            trigger={trigger}
+            start={{ x: sourceX - PORT_SIZE / 2, y: sourceY }}
+            end={{ x: targetX + PORT_SIZE / 2, y: targetY }}
+          />
+        )}
       </g>
       {selected && isAlone ? (
         <EdgeLabelRenderer>

@@ -16,6 +16,12 @@ import styles from './FunctionNode.module.css';
 /** Ten characters and an ellipsis. Less of a name tells nothing. */
 const NAME_LENGTH_MIN = 11;
 
+/** Lets a name wrap between its words. */
+const withBreaks = (name: string) =>
+  name
+    .split(/(?<=[a-z_])(?=[A-Z])/u)
+    .flatMap((word, at) => (at === 0 ? word : [<wbr key={at} />, word]));
+
 function NodeMarks({ usesCloud, problem }: Pick<FlowNode['data'], 'usesCloud' | 'problem'>) {
   return (
     <>
@@ -56,8 +62,13 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
         {isRenaming ? (
           <NodeName node={id} />
         ) : (
-          <span className={styles['name']} title={id} data-long={id.length >= NAME_LENGTH_MIN - 1}>
-            {id}
+          <span
+            className={styles['name']}
+            title={id}
+            data-long={id.length >= NAME_LENGTH_MIN - 1}
+            data-wraps={id.length > NAME_LENGTH_MIN}
+          >
+            {id.length > NAME_LENGTH_MIN ? withBreaks(id) : id}
           </span>
         )}
         {functionName === id || isRenaming ? null : (

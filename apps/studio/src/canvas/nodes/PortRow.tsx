@@ -42,6 +42,9 @@ function pickOf(interaction: Interaction, node: string, parameter: string): stri
   return index === interaction.active ? `active ${index + 1}` : `other ${index + 1}`;
 }
 
+/** The characters of a name that fit beside the word "optional". The first row also has the result. */
+const roomBesideOptional = (row: number): number => (row === 0 ? 8 : 14);
+
 interface PortRowProps {
   readonly node: string;
   readonly port: PortModel;
@@ -69,10 +72,13 @@ function PortRowView({ node, port, row }: PortRowProps) {
         data-gone={port.isGone}
         data-testid={`port-${node}-${port.name}`}
       />
-      <span className={styles['portName']} title={port.name}>
+      <span
+        className={styles['portName']}
+        title={port.isRequired ? port.name : `${port.name}, optional`}
+      >
         {port.name}
       </span>
-      {port.isRequired ? null : (
+      {port.isRequired || port.name.length > roomBesideOptional(row) ? null : (
         <span className={styles['optional']} title="Has a default">
           optional
         </span>

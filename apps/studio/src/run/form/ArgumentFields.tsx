@@ -101,7 +101,8 @@ export function ArgumentFields({ fields, texts, errors, isEmpty, onChange }: Arg
             setIsOpen(!isOpen);
           }}
         >
-          {isOpen ? 'Fewer' : `All ${fields.length}`}
+          <span className={styles['count']}>{isOpen ? 'Fewer' : `All ${fields.length}`}</span>
+          <span className={styles['noun']}>Inputs</span>
           {isOpen ? <ChevronUp size={14} aria-hidden /> : <ChevronDown size={14} aria-hidden />}
         </Button>
       )}

@@ -1,12 +1,14 @@
 /** The first conflict of the shown run in a sentence. It keeps its size at every zoom of the canvas. */
 import { compareVersions, type Conflict, type Moment, type Timeline } from '@stormglass/contract';
+import { HYBRID_TICKS_PER_MS, LWW_WRITER } from '@stormglass/core';
 import { Fragment } from 'react';
 import { Link } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
-import { useRunConflicts } from '../../backend/run-conflicts.ts';
+import { leadingConflictOf, useRunConflicts } from '../../backend/run-conflicts.ts';
 import { Version } from '../../clock-glyph/Version.tsx';
 import { explainAccess } from '../../document/inspector-tab-store.ts';
 import { namesText } from '../../text/event-sentence.ts';
+import { durationText } from '../../text/format-amount.ts';
 import { Mark } from './Mark.tsx';
 import { keyParts } from './read-outcome.ts';
 import { useStepAddress } from './use-step-address.ts';
@@ -16,8 +18,7 @@ export function ConflictCaption() {
   const backend = useBackend();
   const { timeline, conflicts } = useRunConflicts((state) => state);
   const stepAddress = useStepAddress();
-  // What this run's own writes caused comes before what it only found.
-  const conflict = conflicts.find(({ writes }) => writes.length > 0) ?? conflicts[0];
+  const conflict = leadingConflictOf(conflicts);
   if (timeline === undefined || conflict === undefined) return null;
   const { record, key } = conflict.moment;
   return (
@@ -27,27 +28,29 @@ export function ConflictCaption() {
       data-testid="conflict-caption"
     >
       <Mark kind={conflict.kind} size={15} />
-      <p>
-        <ConflictSentence timeline={timeline} conflict={conflict} />{' '}
-        {record.kind === 'cache.read' ? (
-          <button
-            type="button"
-            className={styles['explain']}
-            onClick={() => explainAccess(backend, record)}
-          >
-            Explain
-          </button>
-        ) : (
-          <Link href={stepAddress({ t: record.seq, key })} className={styles['explain'] ?? ''}>
-            Explain
-          </Link>
-        )}
+      <p ref={(sentence) => sentence?.setAttribute('title', sentence.textContent)}>
+        <ConflictSentence timeline={timeline} conflict={conflict} />
       </p>
+      {record.kind === 'cache.read' ? (
+        <button
+          type="button"
+          className={styles['explain']}
+          onClick={() => explainAccess(backend, record)}
+        >
+          Explain
+        </button>
+      ) : (
+        <Link href={stepAddress({ t: record.seq, key })} className={styles['explain'] ?? ''}>
+          Explain
+        </Link>
+      )}
     </div>
   );
 }
 
 const nodeOf = ({ record }: Moment): string => ('node' in record && record.node) || 'the run';
+
+const timestampOf = ({ version }: Moment): number => version?.[LWW_WRITER] ?? 0;
 
 const KEY_START_LENGTH_MAX = 24;
 
@@ -75,10 +78,14 @@ function ConflictSentence({ timeline, conflict: { kind, moment, writes } }: Conf
   }
   if (kind === 'lost') {
     const { winner = moment } = timeline.losses.get(moment) ?? {};
+    // The tags of timestamps have no order, so the sentence gives it.
+    const leadMs =
+      (timestampOf(winner) - Math.max(...writes.map(timestampOf))) / HYBRID_TICKS_PER_MS;
     return (
       <>
         What <b>{namesText(writes.map(nodeOf))}</b> wrote to {key} is lost: <b>{nodeOf(winner)}</b>{' '}
-        wrote concurrently, and the later timestamp wins.
+        wrote concurrently, and its timestamp <Version version={winner.version ?? {}} /> is{' '}
+        {leadMs > 0 && leadMs < Infinity && `${durationText(leadMs * 1_000)} `}later.
       </>
     );
   }

@@ -78,6 +78,10 @@ test('an access with a conflict is shown however late it comes, and leads', () =
   expect([strip.shown.map(({ seq }) => seq), strip.lead?.seq]).toEqual([[1, 8, 100], 8]);
 });
 
+test('a write in a conflict leads before the siblings that its node read', () => {
+  expect(accessStripOf({ reads: reads(4), writes: writes(1, 100) }, () => true).lead.seq).toBe(100);
+});
+
 test('a key that is cut keeps its start and its end', () => {
   expect(keyParts('weather:seattle:2012')).toEqual({ start: 'weather:seatt', end: 'le:2012' });
   expect(keyParts('plain')).toEqual({ start: '', end: 'plain' });

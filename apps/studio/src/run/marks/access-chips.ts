@@ -28,6 +28,8 @@ export function accessStripOf(
   const { reads, writes } = run;
   const counts = accessCountsOf(run);
   const ranked = new Set<Access>([
+    // The node's own part in a conflict leads, not an earlier conflict that it only read.
+    ...writes.values().filter(hasConflict).take(1),
     ...reads.values().filter(hasConflict).take(CHIPS_MAX),
     ...writes.values().filter(hasConflict).take(CHIPS_MAX),
     ...writes.slice(0, 1),

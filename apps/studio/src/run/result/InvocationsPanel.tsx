@@ -178,7 +178,10 @@ function InvocationLink({ dag, entry, isShown }: InvocationLinkProps) {
           )}
           <code className={styles['id']}>{shortId(invocation)}</code>
         </span>
-        <code className={styles['values']}>
+        <code
+          className={styles['values']}
+          title={record && `${inputText(record)} → ${outputText(record)}`}
+        >
           <span>{record && inputText(record)}</span> → <span>{record && outputText(record)}</span>
         </code>
       </span>

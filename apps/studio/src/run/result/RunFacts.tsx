@@ -50,7 +50,8 @@ export function RunFacts() {
       {record.arguments !== undefined && (
         <details data-testid="run-input">
           <summary>
-            <strong>Input</strong> <code>{inputText(record) || 'none'}</code>
+            <strong>Input</strong>{' '}
+            <code title={inputText(record)}>{inputText(record) || 'none'}</code>
           </summary>
           <pre>{JSON.stringify(record.arguments, undefined, 2)}</pre>
         </details>
