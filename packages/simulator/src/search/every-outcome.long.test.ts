@@ -22,9 +22,9 @@ test(
   'an exhaustive search has the outcomes that need a stale cache',
   { timeout: 120_000 },
   async () => {
-    const checking = fc.assert(searchHasEveryOutcome(readersOfAWriter, 500, 50), {
+    const checking = fc.assert(searchHasEveryOutcome(readersOfAWriter, 500, 50, 25), {
       seed: 1,
-      numRuns: 8,
+      numRuns: 12,
     });
     await expect(checking).resolves.toBeUndefined();
   },

@@ -141,6 +141,7 @@ function scenarioOf(
   level: ConsistencyLevel,
   random: Random,
   seen: Map<string, unknown>,
+  lagMs: number,
 ): Scenario {
   const paceMs = 6 * random.next() ** 2;
   const spreadMs = random.next() < 0.5 ? 2 * paceMs : 40;
@@ -163,8 +164,9 @@ function scenarioOf(
     isParallel: false,
   }));
   const runs = [...program, ...earlier];
+  const startMs = (index: number) => 200 + (index === 0 ? lagMs : 0) + spreadMs * random.next();
   const clients = runs.map((_, index): ClientStep[] => [
-    { do: 'wait', durationMs: index < program.length ? 200 + spreadMs * random.next() : 100 },
+    { do: 'wait', durationMs: index < program.length ? startMs(index) : 100 },
     { do: 'invoke', invocation: runName(index), dag: runName(index), level },
   ]);
   return {
@@ -188,15 +190,19 @@ function scenarioOf(
   };
 }
 
-/** Even seeds leave placement to the scheduler. It keeps a chain on one worker, so odd seeds draw it. */
+/**
+ * Even seeds leave placement to the scheduler. It keeps a chain on one worker, so odd seeds draw it.
+ * @param lagMs delays the first run, so that it more often comes between a commit and its updates
+ */
 export async function simulatedOutcome(
   program: SmallProgram,
   level: ConsistencyLevel,
   seed: number,
+  lagMs = 0,
 ): Promise<string> {
   const random = seededRandom(`${seed}`);
   const seen = new Map<string, unknown>();
-  const scenario = scenarioOf(program, level, random, seen);
+  const scenario = scenarioOf(program, level, random, seen, lagMs);
   const plans = new Map(
     scenario.dags.map(({ name, nodes }) => [
       name,
@@ -233,13 +239,18 @@ export async function simulatedOutcome(
  * The property that an exhaustive search has every outcome that occurs. A program that takes more than
  * `plays` is replaced by another, since its search claims nothing.
  */
-export const searchHasEveryOutcome = (programs: Programs, plays: number, seeds: number) =>
+export const searchHasEveryOutcome = (
+  programs: Programs,
+  plays: number,
+  seeds: number,
+  lagMs = 0,
+) =>
   fc.asyncProperty(programs, async ([program, level]) => {
     const { exhaustive, drawn, isComplete } = await searchedOutcomes(program, level, plays);
     fc.pre(isComplete);
     const occurred = new Map([...drawn].map((outcome) => [outcome, 'a random way']));
     for (let seed = 0; seed < seeds; seed += 1)
-      occurred.set(await simulatedOutcome(program, level, seed), `seed ${seed}`);
+      occurred.set(await simulatedOutcome(program, level, seed, lagMs), `seed ${seed}`);
     for (const [outcome, source] of occurred)
       assert(exhaustive.has(outcome), `The search lacks ${outcome}, which ${source} gave.`);
   });
