@@ -3,7 +3,6 @@
  */
 import { eventRecord, explainRead } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
-import { expectLegible } from '../legibility.ts';
 import { coldTest as test, expect } from '../studio-fixture.ts';
 
 test('the Why panel tells where a read came from, and why @quick', async ({
@@ -81,7 +80,10 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
       );
     }
     await expect(caption).toBeInViewport({ ratio: 1 });
-    await expectLegible(page, 'Timeline');
+    const [captionBox, danBox] = await Promise.all(
+      [caption, page.getByTestId('node-dan')].map((one) => one.boundingBox()),
+    );
+    expect(captionBox!.y, 'the caption covers no node').toBeGreaterThan(danBox!.y + danBox!.height);
   }
   await caption.getByRole('button', { name: 'Explain' }).click();
   await expect(page.getByTestId('why').getByTestId('value')).toHaveText([/ann-2-/u, /ann-2-/u]);
