@@ -62,7 +62,7 @@ test('each filter finds its runs, page by page', async ({ api, unique }) => {
   const put = await run('Zoë', 'put');
   const get = await run('ben', 'get', { consistency: 'causal' });
   const { etag } = await read(api, `keys/${key}`);
-  await api.putFunction(name, source);
+  await api.putFunction(name, `${source} // changed`);
   const wait = await run('cleo', 'wait', { trace: 'off' });
   const failed = await run('dan', 'throw');
   const again = await run('eva', 'put');

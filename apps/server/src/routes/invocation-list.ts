@@ -41,7 +41,10 @@ const moment = (timeOfBareDay: string) =>
     .refine(Number.isFinite, 'expected a time such as 2026-03-01T10:42:00Z')
     .optional();
 
-const durationMs = z.coerce.number().min(0).optional();
+/** An empty text is no limit; as a number it would be 0. */
+const durationMs = z
+  .preprocess((text) => (text === '' ? undefined : text), z.coerce.number().min(0).optional())
+  .optional();
 const part = z.string().optional();
 const keyWithEtag = z
   .string()

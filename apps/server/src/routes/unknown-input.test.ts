@@ -64,6 +64,15 @@ test('the refusal of a misspelt filter names those that exist', async () => {
   });
 });
 
+test('an empty limit of the duration leaves no run out', async () => {
+  await using server = await makeTestApp();
+  await server.send('PUT', '/api/v1/functions/f', { source: 'export default () => 1' });
+  await server.send('POST', '/api/v1/functions/f/invocations', {});
+  const found = async (query: string) =>
+    (await server.send('GET', `/api/v1/invocations?${query}`)).json().invocations.length;
+  expect([await found('maxMs='), await found('maxMs=0')]).toEqual([1, 0]);
+});
+
 test('a source file replaces the source alone, and JSON the whole function', async () => {
   await using server = await makeTestApp();
   const url = '/api/v1/functions/f';

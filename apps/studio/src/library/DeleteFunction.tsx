@@ -41,8 +41,8 @@ export function DeleteFunction({ summary, onClose }: DeleteFunctionProps) {
       onClose={onClose}
     >
       <p>
-        It can no longer be run. Its saved versions stay, for everybody who may read this space: you
-        can restore it from the start page, below the DAGs.
+        The function is deleted from the server. Its saved versions stay readable in this space, and
+        you can restore it from the start page.
       </p>
     </GuardedDialog>
   );
