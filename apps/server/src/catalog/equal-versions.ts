@@ -55,7 +55,7 @@ export async function* foldEqual(
   if (group !== undefined) yield group;
 }
 
-/** What has been compared so far, from the newest version down. */
+/** The progress of comparing each version with the next, from the newest down. */
 interface Comparison {
   oldest: number;
   oldestDigest: string;

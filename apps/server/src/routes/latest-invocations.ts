@@ -24,6 +24,8 @@ export function latestInvocationsRoute({ catalog, history, runs }: ServerContext
     summary: 'The newest invocation of each DAG',
     description: 'Without arguments and results. A DAG that has no kept invocation is left out.',
     query: latestQuery,
+    hasFilters: true,
+    isCompressed: true,
     answers: { 200: { description: 'One entry for each DAG.', schema: latestInvocations } },
     problems: [],
     handle: async (_input, { dag: names }) => {

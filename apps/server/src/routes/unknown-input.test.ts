@@ -6,7 +6,7 @@ import type { Method } from '../http/endpoint.ts';
 import type { OpenApiDocument } from '../http/openapi-document.ts';
 import { makeTestApp } from '../testkit/test-app.ts';
 
-const FILTERED = /^GET .*\/(?:invocations|keys|cache)$/u;
+const FILTERED = /^GET .*\/(?:invocations|latest|keys|cache)$/u;
 const READ = /^GET |\/key-lookups$/u;
 
 test('writes and lists with filters refuse an unknown parameter, in every space, as OpenAPI says', async () => {
