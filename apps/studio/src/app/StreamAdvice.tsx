@@ -1,4 +1,5 @@
 /** Says what to set when the server answers over HTTP but its live stream does not open, as behind a proxy. */
+import type { PersonDetail } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { call, originRefusal } from '../class/api.ts';
 import { Button } from '../ui/Button.tsx';
@@ -13,7 +14,9 @@ const NO_WEBSOCKETS =
 async function findAdvice(): Promise<string | undefined> {
   const refusal = await originRefusal();
   if (refusal !== undefined) return refusal.detail;
-  return (await call('GET', '/me')).ok ? NO_WEBSOCKETS : undefined;
+  const me = await call<PersonDetail>('GET', '/me');
+  // A follower can set nothing, and the class reaches the page over HTTP.
+  return me.ok && me.value.role !== 'follow' ? NO_WEBSOCKETS : undefined;
 }
 
 export function StreamAdvice() {
