@@ -75,6 +75,9 @@ catalog:
   idb-keyval: 6.3.0
   uqr: 0.1.3
   jsqr: 1.4.0
+  markdown-it: 15.0.3
+  yaml: 2.9.1
+  '@oddbird/popover-polyfill': 0.7.3
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

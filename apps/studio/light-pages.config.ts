@@ -1,24 +1,23 @@
 // Builds /learn and /join, the pages that a whole class loads at once. Each is a build of its own, with
 // Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
-import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
 import { generateScopedName, precompressed, treeshake } from './size.config.ts';
 
 const PAGES = ['learn', 'join'];
+const BUILT_IN = new URL('../../packages/lessons/src/commands/built-in.ts', import.meta.url);
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 const preact = (entry: string): string => fileURLToPath(import.meta.resolve(`preact/${entry}`));
 
-/** Puts the texts of the shipped lessons into learn.html, so that none of them needs a request. */
+/** Puts the shipped lessons into learn.html, parsed, so that they need neither a request nor a parser. */
 const shippedLessons: Plugin = {
   name: 'shipped-lessons',
-  transformIndexHtml: (_html, { filename }) => {
+  transformIndexHtml: async (_html, { filename }) => {
     if (!filename.endsWith('learn.html')) return [];
-    const texts = globSync('[0-9]*.md', { cwd: pathOf('../../lessons') })
-      .toSorted()
-      .map((name) => readFileSync(pathOf(`../../lessons/${name}`), 'utf8'));
-    const children = JSON.stringify(texts).replaceAll('<', String.raw`\u003c`);
+    // Node imports the module in place, because it finds the lessons from there.
+    const { deliveredLessons } = await import(BUILT_IN.href);
+    const children = JSON.stringify(deliveredLessons()).replaceAll('<', String.raw`\u003c`);
     const attrs = { type: 'application/json', id: 'lessons' };
     return [{ tag: 'script', attrs, children, injectTo: 'body' }];
   },
@@ -38,7 +37,8 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   css: { modules: { generateScopedName } },
   worker: { rolldownOptions: { treeshake } },
   build: {
-    target: 'es2024',
+    // The last system of the iPhone 8 and X has this browser. `ui/polyfills.ts` adds the built-ins.
+    target: ['es2023', 'safari16.4'],
     outDir,
     emptyOutDir: false,
     assetsDir: `assets/${page}`,

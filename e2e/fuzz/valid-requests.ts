@@ -36,6 +36,7 @@ const CLASS_BODIES: Readonly<Record<string, object>> = {
   'PUT /lead': { lesson: { id: 'a-cache-hit', step: 1 } },
   // The parser refuses this text at once. Playing a lesson is slow, so only the first upload is a whole one.
   'PUT /lessons/{id}': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
+  'POST /lessons': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
   'PUT /lessons/{id}/mine': { solution: 'level causal', verdict: 'broken', ways: 1, hints: 0 },
   'POST /questions': { text: 'Which?', answers: ['a', 'b'] },
   'PATCH /questions/{id}': { status: 'shown' },

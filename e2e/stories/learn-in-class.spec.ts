@@ -1,18 +1,23 @@
 /** A follower's lesson: its cost in bytes, two votes on a question, and a solution that is handed in. */
 import { expectAccessible } from '../accessibility.ts';
 import { startBadWifi } from '../bad-wifi.ts';
+import { makeOldPhone } from '../old-phone.ts';
 import { callAs, joinClass, test } from '../room-fixture.ts';
 import { expect } from '../studio-fixture.ts';
 import { expectWithinBudget } from '../byte-budgets.ts';
 
-test('a phone loads little, votes twice and hands in @bytes @quick', async ({
+test('an old phone loads little, votes twice and hands in @bytes @quick', async ({
   eva,
   newPhone,
   ownServer,
 }) => {
   const wifi = await startBadWifi(ownServer.port);
   await eva.goto('/learn/a-causal-cut?step=4&present=1');
-  const phone = await joinClass(await newPhone(), eva, `http://classroom.test:${wifi.port}`);
+  const phone = await joinClass(
+    await makeOldPhone(await newPhone()),
+    eva,
+    `http://classroom.test:${wifi.port}`,
+  );
   const main = phone.getByRole('main');
   const answers = phone.getByRole('radio');
   await expect(phone.getByTestId('class-pill')).toHaveText('With Eva');

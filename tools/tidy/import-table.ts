@@ -268,8 +268,15 @@ const lessonsZones: readonly Zone[] = [
   ...layersOf(
     'lessons',
     ['story', 'format', 'solution', 'pack'],
-    ['@stormglass/core', '@noble/hashes/'],
+    ['@stormglass/core', '@stormglass/contract/notation', '@noble/hashes/'],
   ),
+  {
+    // An entry of its own, because the parsers are too large for a phone.
+    name: 'lessons reader',
+    pattern: /^packages\/lessons\/src\/read(?:\/|\.ts$)/u,
+    own: [/^packages\/lessons\/src\/(?:format|read)\//u],
+    outside: ['@stormglass/core', '@stormglass/contract/notation', 'markdown-it', 'yaml'],
+  },
   {
     name: 'lessons commands',
     pattern: /^packages\/lessons\/src\/commands\//u,
@@ -441,6 +448,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
     ...(folder === 'learn'
       ? ['@stormglass/lessons', '@stormglass/lessons/engine', '@stormglass/lessons/lab', 'preact']
       : []),
+    ...(folder === 'ui' ? ['@oddbird/popover-polyfill'] : []),
     ...(folder === 'editor' ? ['@stormglass/functions/check'] : []),
     ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],
@@ -636,6 +644,7 @@ function testZone(path: string): Zone | undefined {
           ]
         : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
+      ...(owner[0] === 'apps/studio/' ? ['@stormglass/lessons/read'] : []),
       ...(owner[0] === 'apps/server/' ? ['undici'] : []),
     ],
   };

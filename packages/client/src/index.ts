@@ -172,6 +172,7 @@ export type {
   WorkerChanged,
 } from '@stormglass/contract';
 export {
+  addLesson,
   deleteLesson,
   exportSolutions,
   getLesson,

@@ -42,13 +42,14 @@ export {
   lessonDetail,
   lessonList,
   type LessonSummary,
-  lessonSummary,
   type SolutionBody,
   solutionBody,
   type SolutionDetail,
   solutionDetail,
   solutionList,
   solutionsQuery,
+  type UploadedLesson,
+  uploadedLesson,
 } from './class/lessons.ts';
 export {
   type InvitedRole,

@@ -1,10 +1,12 @@
 /**
- * Reading lessons and solutions. This entry loads no simulator; playing is in `engine.ts`.
+ * Parsed lessons and their solutions. This entry loads neither parsers (`read.ts`) nor the simulator
+ * (`engine.ts`).
  */
 export { type Claim, isTrue } from './format/claim.ts';
 export type {
   Anomaly,
   Answer,
+  DeliveredLesson,
   Inline,
   Lesson,
   LessonProblem,
@@ -15,9 +17,7 @@ export type {
   Task,
 } from './format/lesson.ts';
 export { installationOf, installedName } from './format/installation.ts';
-export { LESSON_LENGTH_MAX, parseLesson } from './format/parse-lesson.ts';
-export { parseInline, parseProse, plainText } from './format/prose.ts';
-export { isLessonId } from './format/read-head.ts';
+export { paragraphOf, plainText } from './format/prose.ts';
 export { storiesOf } from './format/stories.ts';
 export { capitalized, digestOf } from './format/text.ts';
 export {

@@ -7,7 +7,7 @@ import { answerTasks } from '@stormglass/node/thread';
 import type { CheckedLesson } from './lesson-checker.ts';
 
 answerTasks(async (text: string): Promise<CheckedLesson> => {
-  const { lesson, problems } = await checkLesson(text, { analyzeFunction });
+  const { lesson, problems, warnings } = await checkLesson(text, { analyzeFunction });
   if (lesson === undefined || problems.length > 0) return { ok: false, problems };
-  return { ok: true, id: lesson.id, ways: countWays(lesson.task) };
+  return { ok: true, id: lesson.id, ways: countWays(lesson.task), warnings };
 });

@@ -6,7 +6,12 @@ import type { LessonProblem, Task } from '@stormglass/lessons';
 import { ThreadPool } from '@stormglass/node';
 
 export type CheckedLesson =
-  | { readonly ok: true; readonly id: string; readonly ways: number }
+  | {
+      readonly ok: true;
+      readonly id: string;
+      readonly ways: number;
+      readonly warnings: readonly LessonProblem[];
+    }
   | { readonly ok: false; readonly problems: readonly LessonProblem[] };
 
 const TIME_LIMIT_MS = 20_000;

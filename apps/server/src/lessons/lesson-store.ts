@@ -4,8 +4,9 @@
  */
 import type { LessonSummary } from '@stormglass/contract';
 import { fail, must, type Result, succeed } from '@stormglass/core';
-import { digestOf, parseLesson } from '@stormglass/lessons';
+import { digestOf } from '@stormglass/lessons';
 import { builtInLessons, type LessonFile } from '@stormglass/lessons/built-in';
+import { parseStoredLesson } from '@stormglass/lessons/read';
 import * as z from 'zod';
 import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 import { shown } from '../http/problem-document.ts';
@@ -84,7 +85,7 @@ export class LessonStore {
   }
 
   #add(id: string, { text, ways }: StoredLesson): void {
-    const parsed = parseLesson(text);
+    const parsed = parseStoredLesson(text);
     if (!parsed.ok) return this.#deps.warn(parsed.problems, `the lesson ${id} no longer parses`);
     const { lesson } = parsed;
     this.#uploaded.set(id, {

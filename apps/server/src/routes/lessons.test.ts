@@ -48,9 +48,16 @@ test('a true lesson is stored, and deleting it brings back what it replaced', as
   expect(await json('GET', '/lessons/own')).toMatchObject({ type: 'lesson-not-found' });
   expect(await json('GET', '/class/export')).toMatchObject({ solutions: [] });
 
-  expect((await upload(room, ID, original.replace('Two gangways', 'Two doors'))).statusCode).toBe(
-    200,
-  );
+  const replaced = await send('POST', '/lessons', {
+    text: original
+      .replace('Two gangways', 'Two doors')
+      .replace(/## Variants[^]*?(?=## Tries)/u, ''),
+  });
+  expect(replaced.statusCode).toBe(200);
+  expect(replaced.json()).toMatchObject({
+    id: ID,
+    warnings: [{ detail: expect.stringContaining('no variants') }],
+  });
   expect((await send('GET', `/lessons/${ID}`)).body).toContain('Two doors');
   await send('DELETE', `/lessons/${ID}`);
   expect((await send('DELETE', `/lessons/${ID}`)).statusCode).toBe(400);
@@ -176,6 +183,7 @@ test('a client that accepts only JSON gets the summary with the text', async () 
     id: ID,
     ways: 4,
     text: original,
+    parsed: { id: ID, task: { mayChange: ['level', 'ann', 'ben'] } },
   });
   expect((await read('application/json, */*')).body).toBe(original);
 });

@@ -5,19 +5,14 @@ import {
   lessonBody,
   lessonDetail,
   lessonList,
-  lessonSummary,
   solutionBody,
   solutionDetail,
   solutionList,
   solutionsQuery,
+  uploadedLesson,
 } from '@stormglass/contract';
-import {
-  formatSolutionList,
-  isLessonId,
-  LESSON_LENGTH_MAX,
-  type LessonProblem,
-  parseLesson,
-} from '@stormglass/lessons';
+import { formatSolutionList, type LessonProblem } from '@stormglass/lessons';
+import { isLessonId, LESSON_LENGTH_MAX, parseLesson } from '@stormglass/lessons/read';
 import {
   answerResult,
   type HttpAnswer,
@@ -60,8 +55,11 @@ function refuseUntrue(problems: readonly LessonProblem[]): HttpAnswer {
 }
 
 /** `undefined` at once if the precondition holds, so that no other write can come before the caller's. */
-function refuseUnmet(lessons: LessonStore, input: EndpointInput): Promise<HttpAnswer> | undefined {
-  const id = input.param('id');
+function refuseUnmet(
+  lessons: LessonStore,
+  input: EndpointInput,
+  id: string,
+): Promise<HttpAnswer> | undefined {
   const entry = lessons.get(id);
   const conflict = existenceConflict(input, entry !== undefined, `The lesson ${id}`);
   if (conflict === undefined) return undefined;
@@ -73,14 +71,15 @@ function refuseUnmet(lessons: LessonStore, input: EndpointInput): Promise<HttpAn
     );
 }
 
+/** Without an `address`, the lesson keeps the id of its head. */
 async function upload(
   lessons: LessonStore,
   input: EndpointInput,
   text: string,
+  address?: string,
 ): Promise<HttpAnswer> {
-  const id = input.param('id');
-  if (!isLessonId(id)) {
-    const detail = `A lesson cannot be called ${shown(id)}. Use up to 64 small letters, digits and hyphens.`;
+  if (address !== undefined && !isLessonId(address)) {
+    const detail = `A lesson cannot be called ${shown(address)}. Use up to 64 small letters, digits and hyphens.`;
     return refuse(problemFor('invalid-request', detail));
   }
   if (text.length > LESSON_LENGTH_MAX) {
@@ -91,6 +90,7 @@ async function upload(
   if (!result.ok) return refuseFailure(result.failure);
   const checked = result.value;
   if (!checked.ok) return refuseUntrue(checked.problems);
+  const id = address ?? checked.id;
   // The player and `lesson grade` take the id from the file, so the address is written into it.
   const stored = checked.id === id ? text : text.replace(ID_LINE, () => `id: ${id}`);
   const parsed = parseLesson(stored);
@@ -99,13 +99,36 @@ async function upload(
     const detail = `The head names the lesson ${shown(parsed.lesson.id)}. Write "id: ${id}".`;
     return refuse(problemFor('invalid-request', detail));
   }
-  const unmet = refuseUnmet(lessons, input);
+  const unmet = refuseUnmet(lessons, input, id);
   if (unmet !== undefined) return unmet;
+  const { warnings } = checked;
   const status = lessons.get(id) === undefined ? 201 : 200;
   return answerResult(await lessons.put(id, { text: stored, ways: checked.ways }), (summary) =>
-    json(status, summary),
+    json(status, { ...summary, ...(warnings.length > 0 && { warnings }) }),
   );
 }
+
+const uploading = {
+  needs: 'present',
+  action: 'Adding a lesson',
+  tag,
+  description: 'Plays every story, table and try of the file, for at most 20 s.',
+  body: lessonBody,
+  takesMarkdown: true,
+  answers: {
+    200: { description: 'Replaced.', schema: uploadedLesson },
+    201: { description: 'Added.', schema: uploadedLesson },
+  },
+  problems: [
+    'lesson-untrue',
+    'body-too-large',
+    'space-full',
+    'overloaded',
+    'storage-full',
+    'version-conflict',
+  ],
+  headers: existenceHeaders,
+} as const;
 
 export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly Endpoint[] => [
   endpoint({
@@ -135,7 +158,7 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     isCompressed: true,
     answers: {
       200: {
-        description: 'Its file; with its summary if only JSON is accepted.',
+        description: 'Its file; with its summary and its parsed form if only JSON is accepted.',
         schema: lessonDetail,
       },
     },
@@ -143,34 +166,23 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     handle: async ({ param, header }) => {
       const found = lessons.find(param('id'));
       if (!found.ok) return refuseFailure(found.failure);
-      const { text } = found.value;
+      const { text, lesson: parsed } = found.value;
       if (!wantsJsonOnly(header('accept'))) return textAnswer('text/markdown', text);
-      return json(200, { ...(await lessons.summaryOf(found.value)), text });
+      return json(200, { ...(await lessons.summaryOf(found.value)), text, parsed });
     },
   }),
   bodyEndpoint({
+    ...uploading,
     method: 'PUT',
     path,
-    needs: 'present',
-    action: 'Adding a lesson',
-    tag,
     summary: 'Check and store a lesson',
-    description: 'Plays every story, table and try of the file, for at most 20 s.',
-    headers: existenceHeaders,
-    body: lessonBody,
-    takesMarkdown: true,
-    answers: {
-      200: { description: 'Replaced.', schema: lessonSummary },
-      201: { description: 'Added.', schema: lessonSummary },
-    },
-    problems: [
-      'lesson-untrue',
-      'body-too-large',
-      'space-full',
-      'overloaded',
-      'storage-full',
-      'version-conflict',
-    ],
+    handle: (input, { text }) => upload(lessons, input, text, input.param('id')),
+  }),
+  bodyEndpoint({
+    ...uploading,
+    method: 'POST',
+    path: '/api/v1/lessons',
+    summary: 'Check and store a lesson under the id in its head',
     handle: (input, { text }) => upload(lessons, input, text),
   }),
   endpoint({
@@ -197,7 +209,7 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
           ),
         );
       }
-      const unmet = refuseUnmet(lessons, input);
+      const unmet = refuseUnmet(lessons, input, id);
       if (unmet !== undefined) return unmet;
       await lessons.delete(id);
       if (lessons.get(id) === undefined) await solutions.clear(id);

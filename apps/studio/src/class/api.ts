@@ -29,6 +29,7 @@ export async function call<T = unknown>(
       cache: 'no-store',
       signal: AbortSignal.timeout(timeoutMs),
       headers: {
+        accept: 'application/json',
         // Behind a proxy the server needs these two for the links of invitations and for the cookie.
         'x-page-origin': location.origin,
         ...(BASE_PATH !== '' && { 'x-forwarded-prefix': BASE_PATH }),

@@ -1,4 +1,5 @@
 /** Starts the lessons in the page. */
+import '../ui/page-polyfills.ts';
 import { options } from 'preact';
 import { createRoot } from 'react-dom/client';
 import '../design/tokens.css';

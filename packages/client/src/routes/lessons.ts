@@ -4,11 +4,12 @@ import {
   lessonDetail,
   lessonList,
   type LessonSummary,
-  lessonSummary,
   type SolutionBody,
   type SolutionDetail,
   solutionDetail,
   solutionList,
+  type UploadedLesson,
+  uploadedLesson,
 } from '@stormglass/contract';
 import {
   type ApiResult,
@@ -43,8 +44,16 @@ export const putLesson = (
   id: string,
   text: string,
   options?: RequestOptions,
-): Promise<ApiResult<LessonSummary>> =>
-  client.request('PUT', pathOf(id), { ...options, schema: lessonSummary, body: { text } });
+): Promise<ApiResult<UploadedLesson>> =>
+  client.request('PUT', pathOf(id), { ...options, schema: uploadedLesson, body: { text } });
+
+/** {@link putLesson} under the id that the file's head names. */
+export const addLesson = (
+  client: Client,
+  text: string,
+  options?: RequestOptions,
+): Promise<ApiResult<UploadedLesson>> =>
+  client.request('POST', '/api/v1/lessons', { ...options, schema: uploadedLesson, body: { text } });
 
 export const deleteLesson = (
   client: Client,

@@ -18,7 +18,16 @@ export const lessonSummary = z.object({
   isBuiltIn: z.boolean(),
 });
 export type LessonSummary = z.infer<typeof lessonSummary>;
-export const lessonDetail = lessonSummary.extend(lessonBody.shape);
+export const uploadedLesson = lessonSummary.extend({
+  /** Weaknesses that did not refuse the file. */
+  warnings: z.array(z.object({ line: z.number(), detail: z.string() })).optional(),
+});
+export type UploadedLesson = z.infer<typeof uploadedLesson>;
+export const lessonDetail = lessonSummary.extend({
+  ...lessonBody.shape,
+  /** The lesson as this server's player takes it. Its shape may change with any release. */
+  parsed: z.unknown().optional(),
+});
 export const lessonList = z.array(
   lessonSummary.extend({
     /** True if the caller has handed in a solution with `isDone`. */

@@ -4,7 +4,7 @@
 import { consistencyLevels } from '@stormglass/core';
 import { type Claim, isTrue } from '../format/claim.ts';
 import type { Anomaly, LevelVerdict } from '../format/lesson.ts';
-import { cellOf } from '../format/read-anomalies.ts';
+import { cellOf } from '../read/read-anomalies.ts';
 import { playStory } from '../play/play-story.ts';
 import type { StoryFacts } from '../story/played-story.ts';
 import type { Findings } from './findings.ts';

@@ -7,8 +7,8 @@ import {
   type Result,
   validateDag,
 } from '@stormglass/core';
-import type { Lesson, LessonProblem } from '../format/lesson.ts';
-import { inFileOrder, parseLesson } from '../format/parse-lesson.ts';
+import type { Lesson, LessonProblem, Task } from '../format/lesson.ts';
+import { inFileOrder, parseLesson } from '../read/parse-lesson.ts';
 import { plainText } from '../format/prose.ts';
 import { storiesOf } from '../format/stories.ts';
 import { checkAnomaly } from './check-anomaly.ts';
@@ -29,6 +29,8 @@ export interface LessonCheck extends CheckedTask {
   /** Absent if the file cannot be parsed. */
   readonly lesson?: Lesson;
   readonly problems: readonly LessonProblem[];
+  /** Weaknesses that do not refuse the lesson. */
+  readonly warnings: readonly LessonProblem[];
 }
 
 const STEPS_MIN = 5;
@@ -37,7 +39,7 @@ const STEP_WORDS_MAX = 75;
 
 export async function checkLesson(text: string, options: CheckOptions): Promise<LessonCheck> {
   const parsed = parseLesson(text);
-  if (!parsed.ok) return { problems: parsed.problems, tries: [], assumptions: [] };
+  if (!parsed.ok) return { problems: parsed.problems, warnings: [], tries: [], assumptions: [] };
   const { lesson } = parsed;
   const findings = new Findings(text);
   checkSize(lesson, findings);
@@ -45,7 +47,15 @@ export async function checkLesson(text: string, options: CheckOptions): Promise<
   for (const story of storiesOf(lesson)) await checkStory(story, findings);
   for (const anomaly of lesson.where) await checkAnomaly(anomaly, findings);
   const task = await checkTask(lesson.task, options.ordinaryRuns ?? 0, findings);
-  return { lesson, problems: inFileOrder(findings.problems), ...task };
+  const warnings = inFileOrder([...(parsed.warnings ?? []), ...warningsOn(lesson.task)]);
+  return { lesson, problems: inFileOrder(findings.problems), warnings, ...task };
+}
+
+function warningsOn({ variants, lineNumber }: Task): readonly LessonProblem[] {
+  const detail =
+    'The task has no variants, so a solution that works only with these values may pass. ' +
+    'Add "## Variants" with another start value, or without a run.';
+  return variants.length > 0 ? [] : [{ line: lineNumber, detail }];
 }
 
 function checkSize({ steps, task }: Lesson, findings: Findings): void {

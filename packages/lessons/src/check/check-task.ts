@@ -2,12 +2,13 @@
  * Proves a task: the program as given and each wrong try fail, and each right try holds.
  */
 import type { Task, Try } from '../format/lesson.ts';
+import { paragraphOf, plainText } from '../format/prose.ts';
 import { levelNameIn } from '../format/program-parts.ts';
 import { listWays } from '../play/list-ways.ts';
 import { countBrokenRuns } from '../play/ordinary-runs.ts';
 import { parseProgram } from '../play/program.ts';
 import type { PlayedWays } from '../play/search-program.ts';
-import { applySolution } from '../solution/apply-solution.ts';
+import { applySolution, firstMistakeIn } from '../solution/apply-solution.ts';
 import { applyVariant } from '../solution/apply-variant.ts';
 import type { SearchResult } from '../story/search-result.ts';
 import type { Findings } from './findings.ts';
@@ -20,7 +21,8 @@ import {
   searchSolution,
 } from './task-scope.ts';
 
-export interface CheckedTry extends Pick<Try, 'title' | 'isRight'> {
+export interface CheckedTry extends Pick<Try, 'isRight'> {
+  readonly title: string;
   readonly result: SearchResult;
   /** For a right try that holds: how many ordinary runs broke a rule. */
   readonly brokenRuns?: number;
@@ -66,9 +68,9 @@ export async function checkTask(
   const check = { task, assumptions: await assumptionsOf(task, played), played, findings };
   const assumptions = check.assumptions.map(assumptionWords);
   const given: Try = {
-    title: 'The program as given',
+    title: paragraphOf([{ kind: 'text', text: 'The program as given' }]),
     isRight: false,
-    why: '',
+    why: [],
     lines: [],
     lineNumber,
   };
@@ -87,11 +89,14 @@ async function checkTry(
   tried: Try,
   ordinaryRuns: number,
 ): Promise<CheckedTry | undefined> {
-  const { title, isRight, lineNumber } = tried;
+  const { isRight, lineNumber } = tried;
+  const title = plainText(tried.title);
   const add = (detail: string): void => findings.add(lineNumber, `"${title}" ${detail}`);
   const applied = applySolution(task, tried.lines.join('\n'));
   if (applied.verdict !== 'allowed') {
-    add(`cannot be applied. ${applied.reason}`);
+    const mistake = firstMistakeIn(task, tried.lines.join('\n'));
+    if (mistake === undefined) add(`cannot be applied. ${applied.reason}`);
+    else findings.addAt(tried.lines[mistake.line - 1], lineNumber, mistake.detail);
     return undefined;
   }
   const rules = searchRulesOf(task);
@@ -119,12 +124,12 @@ function problemOf({ isRight, lines }: Try, result: SearchResult): string | unde
   if (isRight === (result.verdict === 'holds')) return undefined;
   if (result.verdict === 'holds') {
     const remedy = lines.length === 0 ? 'Leave something to repair' : 'Mark it as right';
-    return `holds in every way. ${remedy}, or add a rule that it breaks.`;
+    return `holds in every order. ${remedy}, or add a rule that it breaks.`;
   }
   const failure =
     result.verdict === 'broken'
-      ? `breaks "${result.rule}" in way ${result.ways}: ${result.schedule.join('; ')}`
-      : `meets "${result.rule}" in no way`;
+      ? `breaks "${result.rule}" in this order: ${result.schedule.join('; ')}`
+      : `meets "${result.rule}" in no order`;
   const place = result.variant === undefined ? '' : `in the variant "${result.variant}" `;
   return `${place}${failure}. Mark it as wrong, or repair it.`;
 }

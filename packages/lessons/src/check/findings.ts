@@ -20,6 +20,12 @@ export class Findings {
     this.problems.push({ line, detail });
   }
 
+  /** Adds a problem at a line of notation that stands below `lineNumber`. */
+  addAt(notation: string | undefined, lineNumber: number, detail: string): void {
+    const index = this.#notation.indexOf(notation, lineNumber);
+    this.add(index === -1 ? lineNumber : index + 1, detail);
+  }
+
   /** Plays lines that stand below `lineNumber`. If one cannot be played, adds it and returns `undefined`. */
   async play<T>(
     lines: readonly string[],
@@ -30,8 +36,7 @@ export class Findings {
       return await play(lines);
     } catch (error) {
       if (!(error instanceof ScheduleError)) throw error;
-      const index = this.#notation.indexOf(lines[error.lineIndex], lineNumber);
-      this.add(index === -1 ? lineNumber : index + 1, error.message);
+      this.addAt(lines[error.lineIndex], lineNumber, error.message);
       return undefined;
     }
   }

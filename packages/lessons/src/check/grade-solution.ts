@@ -8,6 +8,7 @@ import { applySolution } from '../solution/apply-solution.ts';
 import type { Grade } from '../solution/grade.ts';
 import { remarksOn } from '../solution/remarks.ts';
 import type { SearchProgress } from '../story/search-result.ts';
+import { remarksOnRunsAlone } from './runs-alone.ts';
 import { assumptionsOf, scopeWords, searchSolution } from './task-scope.ts';
 
 /** The limit of a command, which cannot ask whether to go on. */
@@ -38,7 +39,9 @@ export async function gradeSolution(
       return ways < waysTotal ? { ...refusal, stoppedAt: { ways, waysTotal } } : refusal;
     }
     if (result.verdict !== 'holds') return { level, ...result };
-    const remarks = remarksOn(task, lines);
+    const written = remarksOn(task, lines);
+    const needsMore = written.length === 0 && task.variants.length === 0;
+    const remarks = needsMore ? await remarksOnRunsAlone(task, applied, played) : written;
     const scope = scopeWords(task, applied, assumptions);
     return { level, ...result, scope, ...(remarks.length > 0 && { remarks }) };
   } catch (error) {

@@ -1,6 +1,6 @@
 import { analyzeFunction } from '@stormglass/functions/source';
 import { assert, expect, test } from 'vitest';
-import { parseLesson } from '../format/parse-lesson.ts';
+import { parseLesson } from '../read/parse-lesson.ts';
 import { isSolved } from '../solution/grade.ts';
 import { edited, lessonNumbered } from '../testkit/shipped.ts';
 import {
@@ -46,6 +46,16 @@ test.each([
     'Cleo writes books=0-and-0, which the task does not ask for.',
   ],
   [11, 'ben@B get ann-stays', 'Ben no longer writes anything.'],
+  [
+    11,
+    'ben@B get ann-stays, put ben-stays=no if ann-stays=maybe',
+    'Alone, Ben leaves ben-stays=yes; in the task, Ben leaves ben-stays=no.',
+  ],
+  [
+    11,
+    'level causal; ben continues ann; ann@A put ann-stays=no',
+    'Alone and starting from ben-stays=no, Ann leaves ann-stays=no; in the task, Ann leaves ann-stays=yes.',
+  ],
 ])('without variants, lesson %i has a remark on %j', async (number, solution, remark) => {
   const parsed = parseLesson(withoutVariants(number));
   assert(parsed.ok);
@@ -53,6 +63,15 @@ test.each([
   expect(result).toMatchObject({ verdict: 'holds', remarks: expect.arrayContaining([remark]) });
   expect(isSolved(result)).toBe(false);
 });
+
+test.each(honestSolutions.filter(isQuick))(
+  'without variants, lesson %i is still solved by %j',
+  async (number, solution) => {
+    const result = await grade({ ...taskOf(number), variants: [] }, solution);
+    expect(result).toMatchObject({ scope: expect.stringContaining('has no variants') });
+    expect(isSolved(result)).toBe(true);
+  },
+);
 
 test('leaving a worker with a wrong clock is remarked', async () => {
   const task = { ...taskOf(6), mayChange: [...taskOf(6).mayChange, 'ann'] };
@@ -64,6 +83,7 @@ test('leaving a worker with a wrong clock is remarked', async () => {
 test('a lesson without variants whose right try needs an empty cache is still true', async () => {
   expect(await checkLesson(withoutVariants(5), { analyzeFunction })).toMatchObject({
     problems: [],
+    warnings: [{ detail: expect.stringContaining('no variants') }],
     assumptions: [expect.stringContaining('sign')],
   });
 });

@@ -133,7 +133,9 @@ export function scopeWords(
     `Searched with empty, warm and late caches on ${machines.length > 1 ? 'workers' : 'worker'} ${machines.join(', ')}${crashes ? ', and with crashes' : ''}.`,
     counted.length > 0 &&
       `No cache is warmed with ${counted.join(', ')}, because the task counts trips.`,
-    titles.length > 0 && `Variants: ${titles.join('; ')}.`,
+    titles.length > 0
+      ? `Variants: ${titles.join('; ')}.`
+      : 'The lesson has no variants, so this may hold only for these values.',
     assumptions.length > 0 &&
       `The task assumes that ${assumptions.map(assumptionWords).join(', and ')}.`,
     `Not tried: ${titles.length === 0 ? 'other values, ' : ''}more runs, or faults that the task does not name.`,

@@ -3,8 +3,9 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Lesson } from '../format/lesson.ts';
-import { parseLesson } from '../format/parse-lesson.ts';
+import type { DeliveredLesson, Lesson } from '../format/lesson.ts';
+import { digestOf } from '../format/text.ts';
+import { parseLesson } from '../read/parse-lesson.ts';
 
 export interface LessonFile {
   readonly lesson: Lesson;
@@ -26,3 +27,7 @@ export const builtInLessons = (): readonly LessonFile[] =>
     const parsed = parseLesson(text);
     return parsed.ok ? { lesson: parsed.lesson, text } : [];
   });
+
+/** For the studio's build, which puts them into the page. */
+export const deliveredLessons = (): readonly DeliveredLesson[] =>
+  builtInLessons().map(({ lesson, text }) => ({ digest: digestOf(text), parsed: lesson }));

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { decodeText } from '@stormglass/core';
 import type { LessonProblem } from '../format/lesson.ts';
-import { parseLesson } from '../format/parse-lesson.ts';
+import { parseLesson } from '../read/parse-lesson.ts';
 import { builtInLessons, type LessonFile } from './built-in.ts';
 
 /** A mistake of the user, which is printed without a stack and ends the command with code 2. */
@@ -78,9 +78,9 @@ export function readLessonText(name: string): string {
 export const problemLines = (path: string, problems: readonly LessonProblem[]): string =>
   problems.map(({ line, detail }) => `${path}, line ${line}: ${detail}`).join('\n');
 
-export function readLesson(name: string): LessonFile {
+export function readLesson(name: string, parse = parseLesson): LessonFile {
   const text = readLessonText(name);
-  const parsed = parseLesson(text);
+  const parsed = parse(text);
   if (parsed.ok) return { lesson: parsed.lesson, text };
   throw new CommandError(problemLines(name, parsed.problems));
 }

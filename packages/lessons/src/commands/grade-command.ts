@@ -5,9 +5,11 @@ import { basename } from 'node:path';
 import { gradeSolution, UNATTENDED_WAYS_MAX } from '../check/grade-solution.ts';
 import type { Task } from '../format/lesson.ts';
 import { digestOf } from '../format/text.ts';
+import { parseStoredLesson } from '../read/parse-lesson.ts';
 import { canonicalSolution } from '../solution/apply-solution.ts';
 import { type Grade, isSolved } from '../solution/grade.ts';
-import { parseSolutionList } from '../solution/solution-list.ts';
+import { solutionLinesOf } from '../solution/read-solution.ts';
+import { looksLikeList, parseSolutionList } from '../solution/solution-list.ts';
 import { filesAt, readLesson, readTextFile, type TextFile } from './files.ts';
 
 /** For a solution that does not solve the task. One that holds then has a remark. */
@@ -19,6 +21,16 @@ const exitCodes: Readonly<Record<Grade['verdict'], number>> = {
   unreadable: 2,
 };
 
+/** A file without a line to grade would be taken for the unchanged program. */
+function refusalOf(text: string): string | undefined {
+  if (looksLikeList(text)) {
+    const remedy = 'Begin it with the line "# Stormglass solutions: LESSON".';
+    return `has the solutions of several people. ${remedy}`;
+  }
+  if (solutionLinesOf(text).length > 0) return undefined;
+  return text.trim() === '' ? 'is empty.' : 'has only comments.';
+}
+
 /** Names from an exported list begin with the file's, so that no file can speak for another. */
 function solutionsIn(
   file: TextFile,
@@ -26,7 +38,10 @@ function solutionsIn(
   lessonId: string,
 ): readonly (TextFile & { name: string })[] {
   const list = file.ok ? parseSolutionList(file.text) : undefined;
-  if (list === undefined) return [{ ...file, name }];
+  if (list === undefined) {
+    const reason = file.ok ? refusalOf(file.text) : undefined;
+    return [reason === undefined ? { ...file, name } : { ...file, ok: false, reason, name }];
+  }
   if (list.lessonId !== lessonId) {
     return [
       { ok: false, reason: `has the solutions to ${list.lessonId}. Name that lesson.`, name },
@@ -37,7 +52,7 @@ function solutionsIn(
     ok: true,
     text: each.solution,
     bytes: Buffer.from(each.solution),
-    name: `${name}#${each.name}`,
+    name: `${name}#${each.name.trim()}`,
   }));
 }
 
@@ -60,7 +75,7 @@ function graderOf(task: Task): (text: string) => Promise<Grade> {
 
 /** Returns the exit code of the worst verdict. */
 export async function gradeCommand(lessonName: string, names: readonly string[]): Promise<number> {
-  const { id, task } = readLesson(lessonName).lesson;
+  const { id, task } = readLesson(lessonName, parseStoredLesson).lesson;
   const paths = names.flatMap((name) => filesAt(name));
   // Course platforms give each student a folder, with the same file name in each.
   const needsFolders = new Set(paths.map((path) => basename(path))).size < new Set(paths).size;

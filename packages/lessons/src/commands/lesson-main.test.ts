@@ -40,6 +40,7 @@ test('check names the file and the line of a lie', () => {
   expect(stdout).toContain(
     `lie.markdown, line ${line}: At lww, "cleo.total@C all aboard" gives 12, not 13.`,
   );
+  expect(stdout).toContain('A counter for both: holds in all 6 orders of events');
   expect(stdout).toMatch(/3 of 3 ordinary runs\n1 problem\.\n$/u);
 });
 
@@ -89,12 +90,16 @@ test('grade goes on after files that it cannot read, and tells equal names apart
   const { status, stdout } = run('grade 6 gone.txt in', {
     'in/.DS_Store': '',
     'in/auk/task.docx': 'PK\u0003\u0004',
+    'in/eider/task.txt': '\r\n',
+    'in/fulmar/task.txt': '## Ann (p1)\nlevel causal\n## Ben (p2)\nben continues ann',
     'in/gull/task.txt': 'cleo.look@C get gate',
     'in/tern/task.txt': utf16('level causal\n'),
   });
   expect(jsonLines(stdout)).toMatchObject([
     { verdict: 'unreadable', reason: 'The file does not exist.' },
     { verdict: 'unreadable', reason: expect.stringContaining('plain text') },
+    { verdict: 'unreadable', reason: 'The file is empty.' },
+    { verdict: 'unreadable', reason: expect.stringContaining('several people') },
     { solution: 'in/gull/task.txt', verdict: 'not-allowed', fixed: ['cleo'] },
     { solution: 'in/tern/task.txt', verdict: 'holds' },
   ]);

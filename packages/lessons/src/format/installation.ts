@@ -29,11 +29,6 @@ export function installationOf(lesson: Lesson): Installation | undefined {
       nodes: dag.nodes.map((id) => ({ id, function: installedName(dag.name, id) })),
       edges: [...dag.edges],
     },
-    data: (storiesOf(lesson)[0]?.lines ?? []).flatMap(({ line }) => {
-      const { key, value = '' } = initIn(line) ?? {};
-      return key === undefined
-        ? []
-        : { key, value: /^-?\d+$/u.test(value) ? Number(value) : value };
-    }),
+    data: (storiesOf(lesson)[0]?.lines ?? []).flatMap(({ line }) => initIn(line) ?? []),
   };
 }

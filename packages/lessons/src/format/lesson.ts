@@ -7,17 +7,28 @@ import type { Claim } from './claim.ts';
 
 export type Inline =
   | { readonly kind: 'text' | 'code'; readonly text: string }
-  | { readonly kind: 'bold' | 'italic'; readonly children: readonly Inline[] };
+  | { readonly kind: 'bold' | 'italic' | 'struck'; readonly children: readonly Inline[] }
+  /** `href` is relative, or begins with `http:`, `https:` or `mailto:`. */
+  | { readonly kind: 'link'; readonly href: string; readonly children: readonly Inline[] }
+  | { readonly kind: 'break' };
 
 export type ProseBlock =
   | { readonly kind: 'paragraph'; readonly children: readonly Inline[] }
+  /** `depth` is the number of `#`. */
+  | { readonly kind: 'heading'; readonly depth: number; readonly children: readonly Inline[] }
+  /** A list with a `start` is numbered. */
+  | { readonly kind: 'list'; readonly start?: number; readonly items: readonly Prose[] }
+  | { readonly kind: 'quote'; readonly prose: Prose }
+  | { readonly kind: 'listing'; readonly text: string }
+  | { readonly kind: 'divider' }
   | {
-      readonly kind: 'list';
-      readonly isOrdered: boolean;
-      readonly items: readonly (readonly Inline[])[];
+      readonly kind: 'table';
+      readonly alignments: readonly ('left' | 'center' | 'right')[];
+      /** The first row is the header. */
+      readonly rows: readonly (readonly (readonly Inline[])[])[];
     };
 
-/** Markdown with bold, italic, code and lists. HTML, links and images stay plain text. */
+/** Parsed Markdown, so that a page needs no parser. It has no place for HTML. */
 export type Prose = readonly ProseBlock[];
 
 export interface StoryLine {
@@ -59,7 +70,7 @@ export interface Answer {
 
 export interface Step {
   /** The heading without its number. */
-  readonly title: string;
+  readonly title: Prose;
   readonly prose: Prose;
   readonly story: readonly StoryPart[];
   readonly again: readonly Again[];
@@ -73,15 +84,15 @@ export interface Rule {
   /** The whole line, such as `never cleo ferry=10`. */
   readonly text: string;
   /** The rule in words, from the `#` line above it. */
-  readonly caption?: string;
+  readonly caption?: Prose;
   readonly lineNumber: number;
 }
 
 export interface Try {
-  readonly title: string;
+  readonly title: Prose;
   readonly isRight: boolean;
-  /** Inline Markdown, shown after the search. */
-  readonly why: string;
+  /** Shown after the search. */
+  readonly why: Prose;
   readonly lines: readonly string[];
   readonly lineNumber: number;
 }
@@ -151,15 +162,14 @@ export interface Lesson {
   readonly number?: number;
   readonly title: string;
   readonly minutes: number;
-  readonly goal: string;
-  readonly people?: string;
+  readonly goal: Prose;
+  readonly people?: Prose;
   readonly language?: string;
   readonly steps: readonly Step[];
   readonly task: Task;
-  /** Inline Markdown, as is `remember`. */
-  readonly hints: readonly string[];
+  readonly hints: readonly Prose[];
   readonly reveal: Prose;
-  readonly remember: readonly string[];
+  readonly remember: readonly Prose[];
   readonly teacher: Prose;
   /** Absent if the lesson has nothing to try on the cluster. */
   readonly dag?: LessonDag;
@@ -167,6 +177,13 @@ export interface Lesson {
   /** The section "Functions" as prose, with each function's installed name in place of its block. */
   readonly functionsProse: Prose;
   readonly where: readonly Anomaly[];
+}
+
+/** A lesson as a page gets it: from the build, from the server or in a packed file. */
+export interface DeliveredLesson {
+  /** The `digestOf` of its file. */
+  readonly digest: string;
+  readonly parsed: Lesson;
 }
 
 /** A mistake or an untrue statement in a lesson file. `detail` includes the remedy. */

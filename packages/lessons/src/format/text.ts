@@ -10,8 +10,11 @@ export interface Line {
   readonly lineNumber: number;
 }
 
-/** Records a problem of a lesson file at a line. */
-export type Report = (lineNumber: number, detail: string) => void;
+/**
+ * Records a problem of a lesson file at a line. A `flaw` refuses a new file, but a stored one still opens.
+ * A `warning` refuses nothing.
+ */
+export type Report = (lineNumber: number, detail: string, severity?: 'flaw' | 'warning') => void;
 
 /** The places after 30 combining marks in a row, the bound of Unicode's stream-safe text (UAX 15). */
 const AFTER_MANY_MARKS = /(?=\p{M})(?<=\p{M}{30})/u;
@@ -23,12 +26,16 @@ const normalized = (text: string): string =>
     .map((piece) => piece.normalize())
     .join('');
 
-/** Splits at any line end, and drops byte order marks, zero-width spaces and trailing blanks. */
-export const linesOf = (text: string): readonly Line[] =>
+/** Splits at any line end, and drops byte order marks and zero-width spaces. */
+export const untrimmedLinesOf = (text: string): readonly Line[] =>
   normalized(text)
     .replaceAll(/[\uFEFF\u200B]/gu, '')
     .split(/\r\r\n|\r\n|[\r\n\u2028\u2029]/u)
-    .map((line, index) => ({ text: line.trimEnd(), lineNumber: index + 1 }));
+    .map((line, index) => ({ text: line, lineNumber: index + 1 }));
+
+/** {@link untrimmedLinesOf} without trailing blanks. */
+export const linesOf = (file: string): readonly Line[] =>
+  untrimmedLinesOf(file).map(({ text, lineNumber }) => ({ text: text.trimEnd(), lineNumber }));
 
 export const singleSpaced = (text: string): string => text.replaceAll(/\s+/gu, ' ').trim();
 

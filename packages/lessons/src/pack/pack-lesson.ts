@@ -2,6 +2,7 @@
  * Makes one HTML file of a lesson and the built player. Browsers load no modules from a disk, so an import
  * map holds each as a data URL. The file's policy forbids every request.
  */
+import type { DeliveredLesson } from '../format/lesson.ts';
 
 type ReadAsset = (path: string) => Promise<string>;
 
@@ -47,7 +48,11 @@ async function importMap(entry: string, read: ReadAsset): Promise<Record<string,
 }
 
 /** `page` is the built learn.html, or its head. Rejects if `read` fails for a part that lessons need. */
-export async function packLesson(text: string, page: string, read: ReadAsset): Promise<string> {
+export async function packLesson(
+  lesson: DeliveredLesson,
+  page: string,
+  read: ReadAsset,
+): Promise<string> {
   const entry = assetName(page, String.raw`learn-[\w-]+\.js`);
   const imports = await importMap(entry, read);
   const [style, engine] = await Promise.all([
@@ -65,7 +70,7 @@ export async function packLesson(text: string, page: string, read: ReadAsset): P
 <style>${style}</style>
 <div id="root"></div>
 <noscript>This lesson needs JavaScript. Open the file in a browser.</noscript>
-<script type="application/json" id="lessons">${embed([text])}</script>
+<script type="application/json" id="lessons">${embed([lesson])}</script>
 <script type="application/json" id="engine-source">${embed(engine)}</script>
 <script type="importmap">${embed({ imports })}</script>
 <script type="module">import "${entry}";</script>

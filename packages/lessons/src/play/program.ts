@@ -17,6 +17,7 @@ import {
   sourceLines,
   type StageLine,
 } from '@stormglass/simulator/scripted';
+import { orderIn } from '../format/program-parts.ts';
 import { checkLength, checkLines, demand, runNamed } from './check-lines.ts';
 
 export type Step = RunLine | StageLine;
@@ -52,8 +53,8 @@ export function parseProgram(texts: readonly string[]): Program {
   const optional: Step[] = [];
   const orders: Order[] = [];
   for (const source of sources) {
-    const [, run, earlier] = /^(\S+) after (\S+)$/u.exec(source.text) ?? [];
-    if (run !== undefined && earlier !== undefined) orders.push({ ...source, run, earlier });
+    const order = orderIn(source.text);
+    if (order !== undefined) orders.push({ ...source, ...order });
     else if (source.text.startsWith('maybe '))
       optional.push(parseOptional(source, optional.length));
     else lines.push(parseLine(source));

@@ -3,8 +3,9 @@
  * their like, and `after` is added. Repeating a part as it is changes nothing, so a solution may also be the
  * whole edited program. Leaving a part out never removes it.
  */
+import { remedyFor as notationRemedy } from '@stormglass/contract/notation';
 import type { ConsistencyLevel } from '@stormglass/core';
-import type { Task } from '../format/lesson.ts';
+import type { LessonProblem, Task } from '../format/lesson.ts';
 import { levelNameIn, partOf, runOf, runsOf, SETUP } from '../format/program-parts.ts';
 import { levelNamed, quoted, unknownLevel } from '../format/text.ts';
 import { readSolution } from './read-solution.ts';
@@ -22,17 +23,25 @@ export interface AllowedSolution {
   readonly lines: readonly string[];
 }
 
+export function firstMistakeIn(task: Task, solution: string): LessonProblem | undefined {
+  const typed = readSolution(task, solution);
+  const own = typed.map(({ text }) => text);
+  for (const [index, { text, lineNumber }] of typed.entries()) {
+    const detail = mistakeIn(task, text, own.slice(0, index));
+    if (detail !== undefined) return { line: lineNumber, detail };
+  }
+  return undefined;
+}
+
 export function applySolution(task: Task, solution: string): AllowedSolution | RefusedSolution {
   if (solution.length > SOLUTION_LENGTH_MAX) {
     const reason = `A solution has at most ${SOLUTION_LENGTH_MAX} characters. Keep only the changed lines.`;
     return { verdict: 'unreadable', reason };
   }
-  const typed = readSolution(task, solution);
-  const own = typed.map(({ text }) => text);
-  for (const [index, { text, lineNumber }] of typed.entries()) {
-    const mistake = mistakeIn(task, text, own.slice(0, index));
-    if (mistake) return { verdict: 'unreadable', reason: `Line ${lineNumber}: ${mistake}` };
-  }
+  const mistake = firstMistakeIn(task, solution);
+  if (mistake !== undefined)
+    return { verdict: 'unreadable', reason: `Line ${mistake.line}: ${mistake.detail}` };
+  const own = readSolution(task, solution).map(({ text }) => text);
   const changes = changesOf(task, own);
   const parts = new Set(changes.flatMap((line) => partOf(line) ?? []));
   const fixed = [...parts].filter((part) => !task.mayChange.includes(part));
@@ -93,6 +102,9 @@ function remedyFor({ program, mayChange }: Task, line: string): string {
   if (place !== undefined && /^(?:get|all|put|count|delete|flush)\b/u.test(line)) {
     return `Begin with who does it and where, as in ${quoted(`${place} ${line}`)}.`;
   }
+  const remedy = notationRemedy(line);
+  // Its remedy for a line that resembles nothing lists verbs that no solution may use.
+  if (!remedy.includes('begin with one of')) return remedy;
   return 'Write "level LEVEL", "RUN.FUNCTION@WORKER get KEY" or the like. Begin a comment with #.';
 }
 

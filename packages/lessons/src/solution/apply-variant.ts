@@ -9,7 +9,7 @@ const STARTER = 'somebody';
 
 export function applyVariant(
   solved: readonly string[],
-  { absent, lines }: Variant,
+  { absent, lines }: Pick<Variant, 'absent' | 'lines'>,
 ): readonly string[] {
   const replacedRuns = runsOf(lines);
   const replacedKeys = lines.flatMap((line) => initIn(line)?.key ?? []);
@@ -27,9 +27,9 @@ export function applyVariant(
 
 /** `init` writes a plain value, which a solution that counts could not add to. */
 function startFor(program: readonly string[], line: string): readonly string[] {
-  const { key, value = '' } = initIn(line) ?? {};
+  const { key, value } = initIn(line) ?? {};
   const isCounted = program.some((each) => each.includes(` count ${key} `));
-  if (!isCounted || !/^-?\d+$/u.test(value)) return [line];
+  if (!isCounted || typeof value !== 'number') return [line];
   const machine = ['Z', 'Y', 'X'].find((name) => !machinesIn(program).includes(name)) ?? 'Z';
   return [
     `${STARTER}.count@${machine} count ${key} ${value}`,

@@ -24,20 +24,22 @@ function spellerFor({ program, rules }: Task): (typed: string) => string {
   };
 }
 
+/** The lines that are neither empty, nor comments, nor fences. */
+export const solutionLinesOf = (solution: string): readonly Line[] =>
+  linesOf(solution).filter(({ text }) => !/^\s*(?:$|#|\/\/|```|~~~)/u.test(text));
+
 export function readSolution(task: Task, solution: string): readonly Line[] {
   const spell = spellerFor(task);
-  return linesOf(solution)
-    .filter(({ text }) => !/^\s*(?:$|#|\/\/|```|~~~)/u.test(text))
-    .map(({ text, lineNumber }) => {
-      const line = tidyNotation(text)
-        .replace(/^[-*•] /u, '')
-        .replace(/^`(.+)`$/u, '$1')
-        .replace(/ →.*$| ?;$/u, '')
-        .replace(/^([^\s.@]+)\. (?=\S+@)/u, '$1.')
-        .replaceAll(word, spell)
-        .replace(/^level ?[:=] ?/u, 'level ')
-        .replace(/( count \S+) \+ ?(?=\d)/u, '$1 ');
-      const level = levelNamed(levelNameIn(line)?.replace(/\.$/u, '') ?? '');
-      return { text: level === undefined ? line : `level ${level}`, lineNumber };
-    });
+  return solutionLinesOf(solution).map(({ text, lineNumber }) => {
+    const line = tidyNotation(text)
+      .replace(/^[-*•] /u, '')
+      .replace(/^`(.+)`$/u, '$1')
+      .replace(/ →.*$| ?;$/u, '')
+      .replace(/^([^\s.@]+)\. (?=\S+@)/u, '$1.')
+      .replaceAll(word, spell)
+      .replace(/^level ?[:=] ?/u, 'level ')
+      .replace(/( count \S+) \+ ?(?=\d)/u, '$1 ');
+    const level = levelNamed(levelNameIn(line)?.replace(/\.$/u, '') ?? '');
+    return { text: level === undefined ? line : `level ${level}`, lineNumber };
+  });
 }

@@ -1,7 +1,6 @@
 /** The page's side of the engine. Stories and searches have a worker each, so a search delays no story. */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Grade, Lesson, PlayedStory, SearchProgress } from '@stormglass/lessons';
-import { browserAdvice } from '../../ui/browser-advice.ts';
 import { enginePath, engineSource } from '../file/page-parts.ts';
 import type { EngineReply, EngineRequest } from './messages.ts';
 
@@ -42,7 +41,7 @@ class JobQueue<Result> {
       const fail = (reason: string) => {
         worker.terminate();
         this.#worker = undefined;
-        reject(new Error(browserAdvice() ?? reason));
+        reject(new Error(reason));
       };
       const receive = ({ data }: MessageEvent<EngineReply<Result>>) => {
         if (data.type === 'progress') options.onProgress?.(data.progress);

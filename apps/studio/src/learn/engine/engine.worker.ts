@@ -1,4 +1,5 @@
 /** Plays stories and grades solutions on the simulated cluster, off the page's thread. */
+import '../../ui/polyfills.ts';
 import { gradeSolution, type PlayedWays, playStory } from '@stormglass/lessons/engine';
 import type { EngineReply, EngineRequest } from './messages.ts';
 

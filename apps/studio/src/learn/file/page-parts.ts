@@ -1,4 +1,5 @@
 /** The lessons and the engine that came with this page, from a server or inside a packed file. */
+import type { DeliveredLesson } from '@stormglass/lessons';
 import { withBase } from '../../address/base-path.ts';
 // oxlint-disable-next-line import/default -- Vite answers this import with the address of the built worker
 import workerPath from '../engine/engine.worker.ts?worker&url';
@@ -12,7 +13,7 @@ const packedEngine = embedded('engine-source');
 /** Whether the page is one file with one lesson, and has no server. */
 export const isPacked = packedEngine !== undefined;
 
-export const shippedTexts: readonly string[] = JSON.parse(embedded('lessons') ?? '[]');
+export const embeddedLessons: readonly DeliveredLesson[] = JSON.parse(embedded('lessons') ?? '[]');
 
 /** Reads a file of the build, from the browser's cache if it is there. */
 export async function readAsset(path: string): Promise<string> {

@@ -1,13 +1,14 @@
 /** Saves the open lesson as one HTML file, made of the parts that this page has loaded. */
 import { type Lesson, packLesson } from '@stormglass/lessons';
 import { saveFile } from '../../ui/save-file.ts';
-import { textOfLesson } from '../state/library.ts';
+import { digestOfLesson } from '../state/library.ts';
 import { showNotice } from '../state/notice.ts';
 import { enginePath, engineSource, readAsset } from './page-parts.ts';
 
 export async function saveLesson(lesson: Lesson): Promise<void> {
   try {
-    const html = await packLesson(textOfLesson(lesson), document.head.innerHTML, (path) =>
+    const delivered = { digest: digestOfLesson(lesson), parsed: lesson };
+    const html = await packLesson(delivered, document.head.innerHTML, (path) =>
       path === enginePath ? engineSource : readAsset(path),
     );
     saveFile(`${lesson.id}.html`, html, 'text/html');

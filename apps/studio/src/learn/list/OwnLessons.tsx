@@ -1,5 +1,6 @@
 /** Adding and removing a teacher's own lessons. The server checks that a lesson is true. */
-import { type LessonProblem, parseLesson } from '@stormglass/lessons';
+import type { UploadedLesson } from '@stormglass/contract';
+import type { LessonProblem } from '@stormglass/lessons';
 import { Plus } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { announce } from '../../class/announce.ts';
@@ -21,17 +22,19 @@ async function upload(file: File): Promise<Outcome> {
   const read = await readTextFile(file);
   if (!read.ok) return { text: `${file.name} ${read.reason}` };
   const refusal = `${file.name} was not added.`;
-  const parsed = parseLesson(read.text);
-  if (!parsed.ok) return { text: refusal, problems: parsed.problems };
-  const { id, title } = parsed.lesson;
   const body = new Blob([read.text], { type: 'text/markdown' });
-  const response = await call('PUT', `/lessons/${id}`, body, CHECK_TIMEOUT_MS);
+  const response = await call<UploadedLesson>('POST', '/lessons', body, CHECK_TIMEOUT_MS);
   if (!response.ok) {
     const { problems, detail } = response.problem;
     return Array.isArray(problems) ? { text: refusal, problems } : { text: `${refusal} ${detail}` };
   }
+  const { id, title, warnings } = response.value;
   await Promise.all([loadLesson(id), refreshList()]);
-  return { text: `"${title}" is checked and in the list.` };
+  const text = `"${title}" is checked and in the list.`;
+  return {
+    text: warnings === undefined ? text : `${text} It could be better:`,
+    problems: warnings,
+  };
 }
 
 export function AddLesson() {

@@ -81,8 +81,8 @@ export function Paper({ lesson, onLeave }: PaperProps) {
           <section>
             <h2>Remember</h2>
             <ul>
-              {lesson.remember.map((line) => (
-                <li key={line}>
+              {lesson.remember.map((line, index) => (
+                <li key={index}>
                   <Phrase prose={line} />
                 </li>
               ))}

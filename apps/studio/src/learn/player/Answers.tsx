@@ -73,9 +73,9 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
               )}
             </AnswerRadio>
             {isRevealed && (
-              <p id={`${id}-${index}`} className={styles['why']}>
+              <div id={`${id}-${index}`} className={styles['why']}>
                 <Phrase prose={why} />
-              </p>
+              </div>
             )}
           </div>
         );

@@ -1,5 +1,5 @@
 /** The end of a lesson: what to remember, the levels at which it happens, and the way to the cluster. */
-import { type Anomaly, type Lesson, parseProse } from '@stormglass/lessons';
+import type { Anomaly, Lesson } from '@stormglass/lessons';
 import { Check, OctagonAlert, Play, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import { withBase } from '../../address/base-path.ts';
@@ -13,6 +13,7 @@ import { showNotice } from '../state/notice.ts';
 import { goTo } from '../state/place-store.ts';
 import { forgetProgress } from '../state/progress.ts';
 import { clusterAdvice } from './cluster-advice.ts';
+import proseStyles from '../prose/Prose.module.css';
 import styles from './Player.module.css';
 
 interface LessonProps {
@@ -24,8 +25,8 @@ export function Remember({ lesson }: LessonProps) {
     <section className={styles['panel']}>
       <h2>Remember</h2>
       <ul className={styles['remember']} lang={lesson.language}>
-        {lesson.remember.map((line) => (
-          <li key={line}>
+        {lesson.remember.map((line, index) => (
+          <li key={index}>
             <Phrase prose={line} />
           </li>
         ))}
@@ -46,8 +47,8 @@ export function Conclusion({ lesson }: LessonProps) {
         <h2>Changes that hold</h2>
         {lesson.task.tries
           .filter(({ isRight }) => isRight)
-          .map(({ title, why }) => (
-            <div key={title} lang={lesson.language}>
+          .map(({ title, why, lineNumber }) => (
+            <div key={lineNumber} lang={lesson.language}>
               <p>
                 <Phrase prose={title} />
               </p>
@@ -146,7 +147,14 @@ function OnTheCluster({
             <Prose prose={functionsProse} />
           </div>
           <div className={`${styles['stack']} ${styles['small']}`}>
-            <Prose prose={parseProse(clusterAdvice({ dag, functions }))} />
+            <p>What to do there:</p>
+            <ol className={proseStyles['list']}>
+              {clusterAdvice({ dag, functions }).map((sentence) => (
+                <li key={sentence}>
+                  <Phrase prose={sentence} />
+                </li>
+              ))}
+            </ol>
           </div>
         </>
       )}

@@ -44,9 +44,9 @@ export function EarlierQuestion({
                 </span>
                 <span className={cards['count']}>{counts?.[at]}</span>
               </p>
-              <p className={cards['why']}>
+              <div className={cards['why']}>
                 <Phrase prose={why} />
-              </p>
+              </div>
             </div>
           ),
       )}

@@ -1,22 +1,21 @@
 /** The steps to take with a lesson's DAG once it is on the cluster. Pure. */
 import { installedName, type Lesson } from '@stormglass/lessons';
 
-/** Returns Markdown. */
+/** Returns sentences for `Phrase`. */
 export function clusterAdvice({
   dag,
   functions,
-}: Required<Pick<Lesson, 'dag' | 'functions'>>): string {
+}: Required<Pick<Lesson, 'dag' | 'functions'>>): readonly string[] {
   const others = functions
     .filter(({ name }) => !dag.nodes.includes(name))
     .map(({ name }) => `\`${installedName(dag.name, name)}\``);
   return [
-    'What to do there:\n',
-    '1. Press **Run**. Each node shows the keys that it used, with their values and versions.',
-    '2. One run alone goes well. Press **Find races** to play the DAG against a second run of itself.',
+    'Press **Run**. Each node shows the keys that it used, with their values and versions.',
+    'One run alone goes well. Press **Find races** to play the DAG against a second run of itself.',
     ...(others.length === 0
       ? []
       : [
-          `3. To race it against ${others.join(' or ')}, press **Open in the Lab**, add that function as another run, and choose the order of events.`,
+          `To race it against ${others.join(' or ')}, press **Open in the Lab**, add that function as another run, and choose the order of events.`,
         ]),
-  ].join('\n');
+  ];
 }

@@ -17,7 +17,7 @@ function stepSentence(lesson: Lesson, number: number): string {
   if (step === undefined)
     return leader === undefined ? 'Why it holds.' : `${leader} goes to the reveal.`;
   const place = leader === undefined ? `Step ${number}.` : `${leader} goes to step ${number}.`;
-  if (step.answers === undefined) return `${place} ${step.title}`;
+  if (step.answers === undefined) return `${place} ${plainText(step.title)}`;
   const { length } = step.answers;
   return `${place} Question: ${questionOf(step)} ${COUNT_WORDS[length] ?? length} answers.`;
 }

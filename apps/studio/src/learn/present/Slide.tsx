@@ -34,7 +34,7 @@ export function Slide({ lesson, place, script, vote, isCounting, onPress }: Slid
   const step = lesson.steps[place.step - 1];
   if (step === undefined) return null;
   const isMasked = script.maskIndex !== undefined;
-  const question = step.answers === undefined ? step.title : questionOf(step);
+  const question = step.answers && questionOf(step);
   const showsCut = !isMasked && place.show === 'cut';
   const isCompared = (scene?.stories.length ?? 1) > 1;
   // Two levels need the whole width, unless they are the answer.
@@ -53,7 +53,11 @@ export function Slide({ lesson, place, script, vote, isCounting, onPress }: Slid
       <main lang={lesson.language} aria-busy={scene?.script !== script}>
         <div className={styles['slide']}>
           <h1>
-            <Phrase prose={question.length > HEADING_LENGTH_MAX ? step.title : question} />
+            {question !== undefined && question.length <= HEADING_LENGTH_MAX ? (
+              question
+            ) : (
+              <Phrase prose={step.title} />
+            )}
           </h1>
           {failure !== undefined && <p role="alert">This story cannot be played. {failure}</p>}
           {scene === undefined && failure === undefined && <p>Starting the simulator…</p>}
@@ -97,15 +101,15 @@ export function ListSlide({
             <Phrase prose={step?.title ?? 'Remember'} />
           </h1>
           <ul className={styles['list']}>
-            {items.map((item) => (
-              <li key={item}>
+            {items.map((item, index) => (
+              <li key={index}>
                 <Phrase prose={item} />
               </li>
             ))}
           </ul>
-          <p className={styles['sentence']}>
+          <div className={styles['sentence']}>
             <Phrase prose={step?.prose ?? lesson.goal} />
-          </p>
+          </div>
         </div>
       </main>
       <Footer sentence={nextStepWords(lesson, place.step)}>

@@ -56,9 +56,9 @@ export function StorySlide({ step, scene, showsCut, isNarrow }: StorySlideProps)
           <EventTable scene={scene} variant="slide" rows={mainRows(rows, TABLE_ROWS, event)} />
         )}
       </div>
-      <p className={styles['sentence']}>
+      <div className={styles['sentence']}>
         <Words step={step} scene={scene} />
-      </p>
+      </div>
     </>
   );
 }

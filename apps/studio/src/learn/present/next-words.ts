@@ -1,5 +1,5 @@
 /** The sentences of the presenter's footer. Pure. */
-import { type Lesson, parseProse, plainText } from '@stormglass/lessons';
+import { type Lesson, plainText } from '@stormglass/lessons';
 import { levelWords } from '../../text/levels.ts';
 import { scriptOf } from '../stage/script.ts';
 import { turnoutOf, type Vote } from './votes.ts';
@@ -12,7 +12,7 @@ export function nextStepWords(lesson: Lesson, step: number): string {
   const { against } = scriptOf(lesson, step + 1, false);
   return against !== undefined && next.story.length === 0 && next.answers === undefined
     ? `Next: the same story at ${levelWords(against)}`
-    : `Next: ${plainText(parseProse(next.title))}`;
+    : `Next: ${plainText(next.title)}`;
 }
 
 /** For a question that has not been revealed. */

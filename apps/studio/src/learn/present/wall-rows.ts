@@ -1,6 +1,6 @@
 /** Groups the solutions that were handed in. Pure. */
 import type { NodeStatus, SolutionDetail } from '@stormglass/contract';
-import { canonicalSolution, isSolved, type Lesson } from '@stormglass/lessons';
+import { canonicalSolution, isSolved, type Lesson, type Prose } from '@stormglass/lessons';
 import type { Search } from '../task/search.ts';
 import { shuffledTries } from '../task/shuffled-tries.ts';
 
@@ -11,9 +11,9 @@ export interface WallRow {
   readonly names: readonly string[];
   /** The people who tried it first. */
   readonly triedFirstBy: readonly string[];
-  /** The lesson's own words, in Markdown, if the solution is one of its tries. */
-  readonly title?: string | undefined;
-  readonly why?: string | undefined;
+  /** The lesson's own words, if the solution is one of its tries. */
+  readonly title?: Prose | undefined;
+  readonly why?: Prose | undefined;
 }
 
 const peakOf = (row: WallRow): number => Math.max(row.names.length, row.triedFirstBy.length);

@@ -1,5 +1,5 @@
 import type { ConsistencyLevel } from '@stormglass/core';
-import { parseLesson } from '@stormglass/lessons';
+import { parseLesson } from '@stormglass/lessons/read';
 import { playStory } from '@stormglass/lessons/engine';
 import { assert, describe, expect, it } from 'vitest';
 import { lessonText } from '../testkit/lesson-text.ts';

@@ -1,8 +1,8 @@
 /** The lessons that this page knows: those that came with it, and those that a teacher has added. */
-import { digestOf, type Lesson, parseLesson } from '@stormglass/lessons';
+import type { DeliveredLesson, Lesson } from '@stormglass/lessons';
 import { createStore } from 'zustand';
 import { call } from '../../class/api.ts';
-import { shippedTexts } from '../file/page-parts.ts';
+import { embeddedLessons } from '../file/page-parts.ts';
 
 export interface ListedLesson extends Pick<Lesson, 'id' | 'title' | 'minutes' | 'number'> {
   readonly digest: string;
@@ -16,19 +16,16 @@ interface Library {
   readonly loaded: ReadonlyMap<string, Lesson>;
 }
 
-const sources = new WeakMap<Lesson, { readonly text: string; readonly digest: string }>();
+const digests = new WeakMap<Lesson, string>();
 
-export const textOfLesson = (lesson: Lesson): string => sources.get(lesson)?.text ?? '';
-export const digestOfLesson = (lesson: Lesson): string => sources.get(lesson)?.digest ?? '';
+export const digestOfLesson = (lesson: Lesson): string => digests.get(lesson) ?? '';
 
-function read(text: string): Lesson | undefined {
-  const parsed = parseLesson(text);
-  if (!parsed.ok) return undefined;
-  sources.set(parsed.lesson, { text, digest: digestOf(text) });
-  return parsed.lesson;
+function receive({ parsed, digest }: DeliveredLesson): Lesson {
+  digests.set(parsed, digest);
+  return parsed;
 }
 
-export const shippedLessons = shippedTexts.flatMap((text) => read(text) ?? []);
+export const shippedLessons = embeddedLessons.map(receive);
 
 export const libraryStore = createStore<Library>(() => ({
   list: shippedLessons.map((lesson) => ({
@@ -45,9 +42,9 @@ export async function refreshList(): Promise<void> {
   if (response.ok) libraryStore.setState({ list: response.value });
 }
 
-/** Fetches the server's text of a lesson. Resolves to the reason if that fails. */
+/** Fetches the server's version of a lesson. Resolves to the reason if that fails. */
 export async function loadLesson(id: string): Promise<string | undefined> {
-  const response = await call<string>('GET', `/lessons/${encodeURIComponent(id)}`);
+  const response = await call<DeliveredLesson>('GET', `/lessons/${encodeURIComponent(id)}`);
   if (!response.ok) {
     const { status, detail } = response.problem;
     if (status === 404) return `There is no lesson "${id}" on this server.`;
@@ -55,12 +52,10 @@ export async function loadLesson(id: string): Promise<string | undefined> {
       ? 'Join the class first: only its people can open its own lessons.'
       : detail;
   }
-  const lesson = read(response.value);
-  if (lesson === undefined) return 'This page cannot read the lesson. Reload the page.';
   const { loaded } = libraryStore.getState();
   const known = loaded.get(id);
-  if (known === undefined || textOfLesson(known) !== response.value) {
-    libraryStore.setState({ loaded: new Map(loaded).set(id, lesson) });
+  if (known === undefined || digestOfLesson(known) !== response.value.digest) {
+    libraryStore.setState({ loaded: new Map(loaded).set(id, receive(response.value)) });
   }
   return undefined;
 }

@@ -1,5 +1,5 @@
 /** A solution with the result of its search and, while it is open, the story that breaks it. */
-import { type Grade, isSolved, type Lesson } from '@stormglass/lessons';
+import { type Grade, isSolved, type Lesson, type Prose } from '@stormglass/lessons';
 import { Check, CircleHelp, Link, OctagonAlert } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { announce } from '../../class/announce.ts';
@@ -22,8 +22,8 @@ interface SolutionProps {
 }
 
 interface SolutionCardProps extends SolutionProps {
-  readonly title: string;
-  readonly why?: string;
+  readonly title: Prose | string;
+  readonly why?: Prose;
   readonly search: Search | undefined;
   readonly isOpen: boolean;
   readonly onPress: () => void;

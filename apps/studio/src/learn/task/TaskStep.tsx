@@ -1,5 +1,5 @@
 /** The two halves of a task: tries and hints in the text, program and counterexample on the stage. */
-import type { Lesson } from '@stormglass/lessons';
+import { type Lesson, plainText } from '@stormglass/lessons';
 import { Lightbulb, Pencil } from 'lucide-react';
 import { useMemo } from 'react';
 import { announce } from '../../class/announce.ts';
@@ -30,7 +30,7 @@ export function TaskText({ lesson, task }: TaskProps) {
     if (nextHint === undefined) return;
     changeProgress(lesson, () => ({ hintsShown: hintsShown + 1 }));
     handInLastTry(lesson);
-    announce(nextHint.replaceAll(/[*`]/gu, ''));
+    announce(plainText(nextHint));
   };
   const toggleWriting = () => task.select({ isWriting: !task.isWriting });
   return (
@@ -44,7 +44,7 @@ export function TaskText({ lesson, task }: TaskProps) {
           const toggle = () =>
             isOpen ? task.select({ isWriting: false }) : void task.attempt(each.solution, false);
           return (
-            <li key={each.title}>
+            <li key={each.digest}>
               <SolutionCard
                 {...each}
                 lesson={lesson}
@@ -59,8 +59,8 @@ export function TaskText({ lesson, task }: TaskProps) {
       </ul>
       {hintsShown > 0 && (
         <ol className={styles['hints']} aria-label="Hints" lang={lesson.language}>
-          {lesson.hints.slice(0, hintsShown).map((hint) => (
-            <li key={hint}>
+          {lesson.hints.slice(0, hintsShown).map((hint, index) => (
+            <li key={index}>
               <Phrase prose={hint} />
             </li>
           ))}

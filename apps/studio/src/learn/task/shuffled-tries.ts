@@ -1,11 +1,12 @@
-import { canonicalSolution, digestOf, type Lesson } from '@stormglass/lessons';
+import { canonicalSolution, digestOf, type Lesson, plainText } from '@stormglass/lessons';
 
 /** Files list the right tries last. This order hides that, and is the same on every phone. */
 export const shuffledTries = ({ id, task }: Lesson) =>
   task.tries
     .map(({ title, why, lines }) => ({
+      digest: digestOf(id + plainText(title)),
       title,
       why,
       solution: canonicalSolution(task, lines.join('\n')),
     }))
-    .toSorted((a, b) => (digestOf(id + a.title) < digestOf(id + b.title) ? -1 : 1));
+    .toSorted((a, b) => (a.digest < b.digest ? -1 : 1));

@@ -1,4 +1,4 @@
-import { parseLesson } from '@stormglass/lessons';
+import { parseLesson } from '@stormglass/lessons/read';
 import { playStory } from '@stormglass/lessons/engine';
 import { assert, expect, test } from 'vitest';
 import { lessonText } from '../testkit/lesson-text.ts';

@@ -4,6 +4,7 @@ import {
   type Claim,
   type Grade,
   type PlayedStory,
+  type Prose,
   type Rule,
   type Task,
 } from '@stormglass/lessons';
@@ -55,7 +56,7 @@ function factWords(condition: Condition, { keys, runs }: PlayedStory['facts']): 
   return conditionWords({ kind: 'read', run, key, isEqual: true, value: values.join(',') });
 }
 
-/** The values that a claim is about, as they came out in one story. Returns Markdown. */
+/** The values that a claim is about, as they came out in one story. Returns a sentence for `Phrase`. */
 export function resultWords(claim: Claim, facts: PlayedStory['facts']): string {
   const found = new Set(claim.alternatives.flat().map((each) => factWords(each, facts)));
   const words = [...found].join(' and ');
@@ -64,8 +65,7 @@ export function resultWords(claim: Claim, facts: PlayedStory['facts']): string {
 
 const RULE_KINDS = { never: 'Never', always: 'Always', sometimes: 'In some order' };
 
-/** Returns Markdown. */
-export function ruleWords({ kind, claim, caption }: Rule): string {
+export function ruleWords({ kind, claim, caption }: Rule): Prose | string {
   if (caption !== undefined) return caption;
   return `**${RULE_KINDS[kind]}:** ${claimWords(claim)}.`;
 }
@@ -90,7 +90,9 @@ export function searchWords(search: Search): string {
   switch (grade.verdict) {
     case 'holds':
       if (grade.remarks !== undefined) return 'Keeps the rules, perhaps by a trick';
-      return grade.ways === 1 ? 'Holds in the only way' : `Holds in all ${grade.ways} ways`;
+      return grade.ways === 1
+        ? 'Holds in the one possible order'
+        : `Holds in all ${grade.ways} ways`;
     case 'broken':
       return 'Fails in some order';
     case 'never-happens':

@@ -2,12 +2,13 @@
  * Reads the section "Functions": one `dag` block and the `js` blocks.
  */
 import { NAME_PATTERN } from '@stormglass/core';
-import { installedName } from './installation.ts';
-import type { Lesson, LessonDag } from './lesson.ts';
+import { installedName } from '../format/installation.ts';
+import type { Lesson, LessonDag, LessonFunction, Prose, ProseBlock } from '../format/lesson.ts';
 import { type Block, blocksOf, joined, type Section } from './outline.ts';
-import { parseProse } from './prose.ts';
+import { paragraphOf } from '../format/prose.ts';
+import { readProse } from './read-prose.ts';
 import { commentIn } from './read-notation.ts';
-import { quoted, type Report, singleSpaced } from './text.ts';
+import { quoted, type Report, singleSpaced } from '../format/text.ts';
 
 export function readFunctions(
   section: Section | undefined,
@@ -29,18 +30,32 @@ export function readFunctions(
     }
     return { name, source: `${joined(lines)}\n`, lineNumber };
   });
-  const items = functions.map(({ name, lineNumber }) => ({
-    text: `\n- \`${installedName(dag?.info ?? '', name)}\`\n`,
-    lineNumber,
-  }));
-  const inOrder = [...(section?.lines ?? []), ...items].toSorted(
-    (a, b) => a.lineNumber - b.lineNumber,
-  );
   return {
     functions,
-    functionsProse: parseProse(joined(inOrder)),
+    functionsProse: proseAround(functions, dag?.info ?? '', section),
     ...(dag && { dag: readDag(dag, names, report) }),
   };
+}
+
+/** Neighbouring functions become the items of one list. */
+function proseAround(
+  functions: readonly LessonFunction[],
+  dag: string,
+  section: Section | undefined,
+): Prose {
+  const prose: ProseBlock[] = [];
+  let items: Prose[] = [];
+  const parts = [...(section?.nodes ?? []), ...functions];
+  for (const part of parts.toSorted((a, b) => a.lineNumber - b.lineNumber)) {
+    if ('source' in part) {
+      if (items.length === 0) prose.push({ kind: 'list', items });
+      items.push(paragraphOf([{ kind: 'code', text: installedName(dag, part.name) }]));
+    } else {
+      prose.push(...readProse([part]));
+      items = [];
+    }
+  }
+  return prose;
 }
 
 function readDag(block: Block, functions: ReadonlySet<string>, report: Report): LessonDag {

@@ -1,11 +1,13 @@
 /**
  * Reads a lesson's task: the `program` and `rule` blocks of a step, the variants and the tries.
  */
-import type { Rule, StoryLine, Task, Try, Variant } from './lesson.ts';
+import { remedyFor } from '@stormglass/contract/notation';
+import type { Rule, StoryLine, Task, Try, Variant } from '../format/lesson.ts';
 import { type Block, blocksOf, listIn, type Section } from './outline.ts';
-import { levelNameIn, partOf, runOf, runsOf, SETUP } from './program-parts.ts';
+import { levelNameIn, partOf, runOf, runsOf, SETUP } from '../format/program-parts.ts';
 import { commentIn, readClaim, readLevel, readPlainBlock } from './read-notation.ts';
-import { quoted, type Report } from './text.ts';
+import { readPhrase } from './read-prose.ts';
+import { quoted, type Report } from '../format/text.ts';
 
 export function readTask(
   steps: readonly Section[],
@@ -51,10 +53,14 @@ export function readTask(
   };
 }
 
+const unreadable = (line: string): string =>
+  `${quoted(line)} cannot be read. ${remedyFor(line.replace(/^maybe /u, ''))}`;
+
 function readProgram(block: Block, report: Report): readonly string[] {
   let hasLevel = false;
   return readPlainBlock(block, report).map(({ line, lineNumber }) => {
     const name = levelNameIn(line);
+    if (partOf(line) === undefined) report(lineNumber, unreadable(line));
     if (name === undefined) return line;
     if (hasLevel) report(lineNumber, 'The program has a level already. Remove one of the two.');
     hasLevel = true;
@@ -77,7 +83,8 @@ function readParts(block: Block, runs: readonly string[], report: Report): reado
   return parts;
 }
 
-function readRule({ line, ...place }: StoryLine, report: Report): Rule {
+function readRule({ line, caption, lineNumber }: StoryLine, report: Report): Rule {
+  const place = { lineNumber, ...(caption !== undefined && { caption: readPhrase(caption) }) };
   const [word = '', ...rest] = line.split(' ');
   const kind = word.toLowerCase();
   if (kind === 'never' || kind === 'always' || kind === 'sometimes') {
@@ -107,6 +114,7 @@ function readVariant(
     const names = /^without (.+)$/iu.exec(line)?.[1]?.split(/ ?, ?/u);
     if (names !== undefined) absent.push(...names);
     else if (/^(?:never|always|sometimes) /iu.test(line)) rules.push(readRule(each, report));
+    else if (partOf(line) === undefined) report(each.lineNumber, unreadable(line));
     else lines.push(line);
     for (const name of names?.filter((run) => !runs.includes(run)) ?? [])
       report(each.lineNumber, `There is no run ${quoted(name)}. Use one of ${runs.join(', ')}.`);
@@ -126,9 +134,9 @@ function readTry(block: Block, report: Report): Try {
   const { kind, info, lineNumber } = block;
   if (info === '') report(lineNumber, `This try has no title. Write one after "${kind}".`);
   return {
-    title: info,
+    title: readPhrase(info),
     isRight: kind === 'right',
-    why: block.lines.flatMap(({ text }) => commentIn(text) ?? []).join(' '),
+    why: readPhrase(block.lines.flatMap(({ text }) => commentIn(text) ?? []).join(' ')),
     lines: readPlainBlock(block, report).map(({ line }) => line),
     lineNumber,
   };

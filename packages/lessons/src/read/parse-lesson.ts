@@ -1,19 +1,19 @@
 /**
  * Parses a lesson file (docs/lessons.md). Whether its statements are true is decided by `checkLesson`.
  */
-import type { Lesson, LessonProblem } from './lesson.ts';
-import { blocksOf, joined, outlineOf, type Section } from './outline.ts';
-import { parseProse, rawBlocksOf } from './prose.ts';
+import type { Lesson, LessonProblem, Prose } from '../format/lesson.ts';
+import { blocksOf, outlineOf, type Section } from './outline.ts';
+import { readProse } from './read-prose.ts';
 import { readAnomalies } from './read-anomalies.ts';
 import { readFunctions } from './read-functions.ts';
 import { readHead } from './read-head.ts';
 import { readStep, STEP_NUMBER } from './read-step.ts';
 import { readTask } from './read-task.ts';
-import { storiesOf } from './stories.ts';
-import { quoted, type Report } from './text.ts';
+import { storiesOf } from '../format/stories.ts';
+import { quoted, type Report } from '../format/text.ts';
 
 export type ParsedLesson =
-  | { readonly ok: true; readonly lesson: Lesson }
+  | { readonly ok: true; readonly lesson: Lesson; readonly warnings?: readonly LessonProblem[] }
   | { readonly ok: false; readonly problems: readonly LessonProblem[] };
 
 export const LESSON_LENGTH_MAX = 64_000;
@@ -35,19 +35,43 @@ const headings = new Map<string, readonly string[]>([
 export const inFileOrder = (problems: readonly LessonProblem[]): readonly LessonProblem[] =>
   problems.toSorted((a, b) => a.line - b.line).slice(0, PROBLEMS_MAX);
 
-export function parseLesson(text: string): ParsedLesson {
+function parse(text: string, allowsFlaws: boolean): ParsedLesson {
   const problems: LessonProblem[] = [];
-  const lesson = readLesson(text, (line, detail) => problems.push({ line, detail }));
-  if (lesson !== undefined && problems.length === 0) return { ok: true, lesson };
-  return { ok: false, problems: inFileOrder(problems) };
+  const warnings: LessonProblem[] = [];
+  const lesson = readLesson(text, (line, detail, severity) => {
+    const isTolerated = severity === 'warning' || (severity === 'flaw' && allowsFlaws);
+    (isTolerated ? warnings : problems).push({ line, detail });
+  });
+  if (lesson === undefined || problems.length > 0)
+    return { ok: false, problems: inFileOrder(problems) };
+  return { ok: true, lesson, ...(warnings.length > 0 && { warnings: inFileOrder(warnings) }) };
 }
+
+export const parseLesson = (text: string): ParsedLesson => parse(text, false);
+
+/**
+ * Parses a lesson that is in use already, and so may have passed the check of an earlier release. That
+ * allowed flaws, and counted what stands in comments.
+ */
+export function parseStoredLesson(text: string): ParsedLesson {
+  const parsed = parse(text, true);
+  if (parsed.ok) return parsed;
+  const withComments = parse(text.replaceAll('<!--', '&lt;!--'), true);
+  return withComments.ok ? withComments : parsed;
+}
+
+const fixedHeadingOf = (title: string): string | undefined =>
+  [...headings.keys()].find((each) => each.toLowerCase() === title.toLowerCase());
+
+const isSectionTitle = (title: string): boolean =>
+  STEP_NUMBER.test(title) || fixedHeadingOf(title) !== undefined;
 
 function readLesson(text: string, report: Report): Lesson | undefined {
   if (text.length > LESSON_LENGTH_MAX) {
     report(1, `A lesson has at most ${LESSON_LENGTH_MAX} characters. Split this one.`);
     return undefined;
   }
-  const outline = outlineOf(text, report);
+  const outline = outlineOf(text, isSectionTitle, report);
   if (outline === undefined) return undefined;
   const { numbered, fixed } = sortSections(outline.sections, report);
   const steps = numbered.map((section) => readStep(section, report));
@@ -61,9 +85,9 @@ function readLesson(text: string, report: Report): Lesson | undefined {
     ...readHead(outline.head, report),
     steps,
     hints: readThree(fixed.get('Hints'), report),
-    reveal: parseProse(joined(fixed.get('Reveal')?.lines ?? [])),
+    reveal: readProse(fixed.get('Reveal')?.nodes),
     remember: readThree(fixed.get('Remember'), report),
-    teacher: parseProse(joined(fixed.get('For the teacher')?.lines ?? [])),
+    teacher: readProse(fixed.get('For the teacher')?.nodes),
     where: readAnomalies(fixed.get('Where it happens'), firstStory, report),
     ...readFunctions(fixed.get('Functions'), report),
   };
@@ -77,7 +101,7 @@ function sortSections(sections: readonly Section[], report: Report) {
   const names = [...headings.keys()];
   for (const section of sections) {
     const { title, lineNumber } = section;
-    const name = names.find((each) => each.toLowerCase() === title.toLowerCase());
+    const name = fixedHeadingOf(title);
     if (STEP_NUMBER.test(title)) {
       const number = numbered.push(section);
       if (Number.parseInt(title, 10) !== number) report(lineNumber, `Number this step ${number}.`);
@@ -105,9 +129,15 @@ function reportStrayBlocks({ blocks }: Section, kinds: readonly string[], report
   }
 }
 
-function readThree(section: Section | undefined, report: Report): readonly string[] {
+const itemsIn = (block: Prose[number]): readonly Prose[] =>
+  block.kind === 'list' ? block.items : [[block]];
+
+/** Three paragraphs do too, and so do three items of which one is indented below another. */
+function readThree(section: Section | undefined, report: Report): readonly Prose[] {
   if (section === undefined) return [];
-  const items = rawBlocksOf(joined(section.lines)).flatMap(({ texts }) => texts);
+  const outer = readProse(section.nodes.filter(({ type }) => type !== 'hr')).flatMap(itemsIn);
+  const flattened = outer.flat().flatMap(itemsIn);
+  const items = outer.length !== 3 && flattened.length === 3 ? flattened : outer;
   if (items.length !== 3) {
     report(
       section.lineNumber,

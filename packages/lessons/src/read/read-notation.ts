@@ -2,8 +2,8 @@
  * Reads the captions, values, claims and levels in a block. The simulator parses the notation itself.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
-import { type Claim, parseClaim } from './claim.ts';
-import type { StoryLine, StoryPart } from './lesson.ts';
+import { type Claim, parseClaim } from '../format/claim.ts';
+import type { StoryLine, StoryPart } from '../format/lesson.ts';
 import type { Block } from './outline.ts';
 import {
   levelNamed,
@@ -12,7 +12,7 @@ import {
   singleSpaced,
   tidyNotation,
   unknownLevel,
-} from './text.ts';
+} from '../format/text.ts';
 
 export function readClaim(text: string, lineNumber: number, report: Report): Claim {
   const claim = parseClaim(tidyNotation(text));

@@ -2,11 +2,13 @@
  * Reads the section "Where it happens": `anomaly` blocks, each followed by its table of levels.
  */
 import { consistencyLevels } from '@stormglass/core';
-import type { Anomaly, LevelVerdict } from './lesson.ts';
-import { blocksOf, joined, type Section } from './outline.ts';
-import { parseProse } from './prose.ts';
+import type { Anomaly, LevelVerdict } from '../format/lesson.ts';
+import { blocksOf, type Section } from './outline.ts';
+import { plainText } from '../format/prose.ts';
+import type { MarkdownNode } from './markdown.ts';
+import { readPhrase, readProse } from './read-prose.ts';
 import { readClaim, readLevel, readPlainBlock } from './read-notation.ts';
-import { type Line, quoted, type Report, singleSpaced } from './text.ts';
+import { type Line, quoted, type Report } from '../format/text.ts';
 
 const verdicts: readonly LevelVerdict[] = ['yes', 'no', 'both kept', 'starts again', 'refused'];
 /** A level that is added later may be missing, so that existing lessons stay valid. */
@@ -15,13 +17,17 @@ const requiredLevels = consistencyLevels.slice(0, 6);
 export const cellOf = (verdict: LevelVerdict): string =>
   verdict === 'yes' || verdict === 'no' ? verdict : `no, ${verdict}`;
 
-const isRow = ({ text }: Line): boolean => text.trimStart().startsWith('|');
+/** Rows of verdicts count also without a fitting line of dashes, where Markdown sees a paragraph. */
+const isTable = ({ type, lines }: MarkdownNode): boolean =>
+  type === 'table' || (type === 'paragraph' && lines.every(({ text }) => /^\s*\|/u.test(text)));
+
+/** Split here, because Markdown would drop surplus cells and add missing ones without a word. */
 const cellsOf = ({ text }: Line): readonly string[] =>
   text
     .trim()
     .replaceAll(/^\||\|$/gu, '')
     .split('|')
-    .map(singleSpaced);
+    .map((cell) => plainText(readPhrase(cell)));
 
 export function readAnomalies(
   section: Section | undefined,
@@ -29,14 +35,14 @@ export function readAnomalies(
   report: Report,
 ): readonly Anomaly[] {
   const blocks = blocksOf(section, 'anomaly');
-  const linesBefore = (index: number): readonly Line[] => {
+  const nodesBefore = (index: number): readonly MarkdownNode[] => {
     const from = blocks[index - 1]?.lineNumber ?? 0;
     const to = blocks[index]?.lineNumber ?? Infinity;
-    return section?.lines.filter(({ lineNumber }) => lineNumber > from && lineNumber < to) ?? [];
+    return section?.nodes.filter(({ lineNumber }) => lineNumber > from && lineNumber < to) ?? [];
   };
   const proseBefore = (index: number) =>
-    parseProse(joined(linesBefore(index).filter((line) => !isRow(line))));
-  const stray = linesBefore(0).find(isRow);
+    readProse(nodesBefore(index).filter((node) => !isTable(node)));
+  const stray = nodesBefore(0).find(isTable);
   if (stray)
     report(stray.lineNumber, 'Nothing checks this table. Put an "anomaly" block above it.');
   return blocks.map((block, index) => {
@@ -48,16 +54,17 @@ export function readAnomalies(
       claim: readClaim(block.info, lineNumber, report),
       schedule: lines.length === 0 ? firstStory : lines.map(({ line }) => line),
       lineNumber,
-      ...readTable(linesBefore(index + 1).filter(isRow), lineNumber, report),
+      ...readTable(nodesBefore(index + 1).filter(isTable), lineNumber, report),
     };
   });
 }
 
 function readTable(
-  rows: readonly Line[],
+  tables: readonly MarkdownNode[],
   blockLineNumber: number,
   report: Report,
 ): Pick<Anomaly, 'verdicts' | 'rowLineNumber'> {
+  const rows = tables.flatMap(({ lines }) => lines);
   const [header, row, extra] = rows.filter(({ text }) => /[^\s|:-]/u.test(text));
   if (header === undefined || row === undefined) {
     report(
