@@ -28,11 +28,18 @@ async function callClassRoutes(client: sdk.Client): Promise<void> {
     sdk.endLead,
     sdk.getClass,
     sdk.pollClass,
-    sdk.getPersonalLink,
-    sdk.revokePersonalLink,
     sdk.exportClass,
   ])
     await route(client);
+  // The owner has no personal link, and the client keeps no cookie.
+  const joined = await fetch(new URL('/api/v1/sign-in', invitation.link), {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ secret: invitation.link }),
+  });
+  const headers = { authorization: '', cookie: joined.headers.get('set-cookie')!.split(';')[0]! };
+  await sdk.getPersonalLink(client, { headers });
+  await sdk.revokePersonalLink(client, { headers });
   await sdk.removePerson(client, person);
   await sdk.endInvitation(client, invitation.id);
   await sdk.closeClass(client);

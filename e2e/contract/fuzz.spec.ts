@@ -18,6 +18,7 @@ test('odd requests get answers that fit their schemas, and stall nobody @long', 
   // Nobody can join a server without a token.
   expect([...report.unreached]).toEqual([
     'GET /api/v1/events',
+    'PUT /api/v1/me/link',
     'PATCH /api/v1/people/{id}',
     'DELETE /api/v1/people/{id}',
   ]);

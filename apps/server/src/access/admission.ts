@@ -34,7 +34,7 @@ type Grant =
   /** A personal link, whose sign-in moves to the browser of the request. */
   | { readonly kind: 'personal'; readonly person: SignIn };
 
-/** What somebody shows to come in. */
+/** The secrets that somebody shows to come in. */
 interface Credentials {
   readonly secret: string;
   readonly personalLink?: string | undefined;

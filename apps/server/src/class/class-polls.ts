@@ -5,7 +5,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { ClassPoll, ClassPollBody, PersonDetail } from '@stormglass/contract';
 import { detailOf, type SignIns } from '../access/sign-ins.ts';
-import { STREAMS_PER_PERSON_MAX } from '../live/stream-limits.ts';
 import { type ClassStates, FRAME_INTERVAL_MS } from './class-stream.ts';
 import { questionFor } from './question.ts';
 import { Throttle } from './throttle.ts';
@@ -13,6 +12,7 @@ import { Throttle } from './throttle.ts';
 /** Well below the time after which a presenter is away, and below the time-outs of proxies. */
 export const POLL_WAIT_MS = 5_000;
 export const POLL_SILENCE_MS = 15_000;
+const PAGES_PER_PERSON_MAX = 16;
 
 interface Page {
   readonly silenceTimer: NodeJS.Timeout;
@@ -90,8 +90,7 @@ export class ClassPolls {
       silenceTimer: setTimeout(() => this.#forget(person, name), POLL_SILENCE_MS).unref(),
     };
     this.#pages.set(person, pages.set(name, page));
-    for (const old of [...pages.keys()].slice(0, -STREAMS_PER_PERSON_MAX))
-      this.#forget(person, old);
+    for (const old of [...pages.keys()].slice(0, -PAGES_PER_PERSON_MAX)) this.#forget(person, old);
     return page;
   }
 
