@@ -1,6 +1,20 @@
-// The options of `stormglass`. Each stands for an environment variable, whose value the server checks.
+// The options of `stormglass` and `npm start`. Each stands for an environment variable, whose value the
+// server checks.
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+
+/** @param {string} dataDir the default */
+export const optionLines = (dataDir) => `\
+  --port NUMBER      default 4600; 0 takes any free port                PORT
+  --host ADDRESS     default 127.0.0.1; others need STORMGLASS_TOKEN    HOST
+  --data-dir FOLDER  on a local disk; default ${dataDir.padEnd(25)} DATA_DIR
+  --workers NUMBER   worker processes; default 2                        WORKERS
+  -v, --version
+  -h, --help
+
+An option overrides the environment variable beside it; docs/install.md lists more.`;
 
 export const USAGE = `Usage: stormglass [class] [options]
        stormglass backup|restore FILE [--data-dir FOLDER]
@@ -10,14 +24,7 @@ Runs Stormglass and serves its studio until Ctrl-C.
 With \`class\` it listens to the network, and prints a link that makes you the owner.
 \`backup\` saves all data in FILE, also while a server runs; \`restore\` brings it back.
 
-  --port NUMBER      default 4600; 0 takes any free port                PORT
-  --host ADDRESS     default 127.0.0.1; others need STORMGLASS_TOKEN    HOST
-  --data-dir FOLDER  on a local disk; default ./stormglass-data         DATA_DIR
-  --workers NUMBER   worker processes; default 2                        WORKERS
-  -v, --version
-  -h, --help
-
-An option overrides the environment variable beside it; docs/install.md lists more.
+${optionLines('./stormglass-data')}
 The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.`;
 
 const variables = { port: 'PORT', host: 'HOST', 'data-dir': 'DATA_DIR', workers: 'WORKERS' };
@@ -28,6 +35,30 @@ const options = {
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'v' },
 };
+
+/** @param {string} path */
+const withHome = (path) => path.replace(/^~(?=\/|$)/u, () => homedir());
+
+/**
+ * The full path of a folder as people write it. The server's setting-texts.ts reads a path in the same way.
+ *
+ * @param {string | undefined} text
+ * @param {string} fallback for an empty text
+ */
+export function folderOf(text = '', fallback) {
+  // Earlier releases took the text literally, so a folder of that name has the data.
+  if (existsSync(text)) return resolve(text);
+  const bare = text.trim().replace(/^(["'])([^"']*)\1$/u, '$2');
+  return resolve(withHome(bare.trim()) || fallback);
+}
+
+/**
+ * The options that stood before `--`. npm keeps those, and passes them on as variables of its own.
+ *
+ * @param {NodeJS.ProcessEnv} env
+ */
+export const optionsTakenByNpm = (env) =>
+  Object.keys(variables).filter((name) => env[`npm_config_${name.replace('-', '_')}`]);
 
 /**
  * @param {string[]} args
@@ -55,7 +86,7 @@ export function readCommandLine(args, inherited) {
     if (typeof value === 'string') env[variable] = value;
   }
   // The server runs in the cache folder, where no data may end up.
-  env['DATA_DIR'] = resolve(env['DATA_DIR'] || 'stormglass-data');
+  env['DATA_DIR'] = folderOf(env['DATA_DIR'], 'stormglass-data');
   return { kind: 'serve', env };
 }
 
@@ -80,5 +111,5 @@ export function readBackupCommandLine([verb, ...args], inherited) {
     return { kind: 'mistake', message: `The ${kind} needs the name of a file` };
   if (more.length > 0)
     return { kind: 'mistake', message: `The ${kind} takes one file, and '${more[0]}' is a second` };
-  return { kind, file: resolve(file), env: command.env };
+  return { kind, file: resolve(withHome(file)), env: command.env };
 }

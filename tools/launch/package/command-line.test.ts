@@ -1,3 +1,5 @@
+import { spawnSync } from 'node:child_process';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readBackupCommandLine, readCommandLine } from './command-line.mjs';
@@ -55,4 +57,20 @@ test.each([
 ])('%j is refused', (args, cause) => {
   const message = expect.stringContaining(cause);
   expect(readBackupCommandLine(args, {})).toEqual({ kind: 'mistake', message });
+});
+
+test.each([
+  [['--data-dir=~/d'], {}],
+  [[], { DATA_DIR: '"~/d"\r' }],
+])('%j with %j names a folder in the home folder', (args, env) => {
+  expect(readCommandLine(args, env)).toMatchObject({ env: { DATA_DIR: join(homedir(), 'd') } });
+});
+
+test.each([
+  [['--prot', '5000'], {}, "Unknown option '--prot'"],
+  [[], { npm_config_data_dir: 'd' }, "npm took '--data-dir'"],
+])('npm start refuses %j with %j before it installs anything', (args, env, cause) => {
+  const start = join(import.meta.dirname, '../start.mjs');
+  const { status, stderr } = spawnSync(process.execPath, [start, ...args], { env });
+  expect([status, String(stderr)]).toEqual([2, expect.stringContaining(cause)]);
 });

@@ -4,7 +4,7 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { hasRole, PEOPLE_MAX, type Problem, type SignInPreview } from '@stormglass/contract';
-import { TOKEN_LENGTH_MIN } from '../config/config.ts';
+import { TOKEN_LENGTH_MIN } from '../config/setting-texts.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { type Invitation, type Invitations, untilOf } from './invitations.ts';
 import { BirdNames, cleanName } from './person-names.ts';

@@ -1,18 +1,31 @@
 /**
  * The configuration: read once from the environment, checked, frozen.
  */
+import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod';
+import {
+  bare,
+  entriesOf,
+  folderOf,
+  hostOf,
+  originOf,
+  TOKEN_LENGTH_MIN,
+  tokenFault,
+} from './setting-texts.ts';
 
-const listText = z
-  .string()
-  .default('')
-  .transform((text) =>
-    text
-      .split(',')
-      .map((part) => part.trim())
-      .filter((part) => part !== ''),
-  );
+/** A list whose entries `read` puts into their usual form, or refuses. */
+const listOf = (read: (entry: string) => string | undefined, expected: string) =>
+  z
+    .string()
+    .default('')
+    .transform((text, context) =>
+      entriesOf(text).flatMap((entry) => {
+        const value = read(entry);
+        if (value === undefined) context.addIssue(`expected ${expected}, not ${entry}`);
+        return value ?? [];
+      }),
+    );
 
 const WORKERS_LIMIT = 64;
 /** How many workers the pool may add for long computations, unless `WORKERS_MAX` is set. */
@@ -24,18 +37,23 @@ const STORAGE_MEMORY_MB_MIN = 16;
 const STORAGE_MEMORY_MB_MAX = 1024 * 1024;
 const ATTEMPT_TIMEOUT_MS_MIN = 100;
 const ATTEMPT_TIMEOUT_MS_MAX = 600_000;
-export const TOKEN_LENGTH_MIN = 16;
-const TOKEN_LENGTH_MAX = 1_024;
 
 const environment = z.object({
   /** Address to listen on. Any but loopback needs `STORMGLASS_TOKEN`. Default 127.0.0.1; for a class 0.0.0.0. */
-  HOST: z.string().min(1).optional(),
+  HOST: z
+    .string()
+    .transform((text) => text.toLowerCase().replace(/^\[(.*)\]$/u, '$1'))
+    .refine(
+      (text) => isIP(text) !== 0 || /^[\w.-]+$/u.test(text),
+      'expected an address or a name, without scheme and port',
+    )
+    .optional(),
   /** Default 4600; 0 takes any free port. */
   PORT: z.coerce.number().int().min(0).max(65_535).default(4_600),
   /** Where everything durable lives. Default `.data` in the project folder. */
   DATA_DIR: z
     .string()
-    .min(1)
+    .transform(folderOf)
     .default(fileURLToPath(new URL('../../../../.data', import.meta.url))),
   /** How many workers there are usually. Default 2. */
   WORKERS: z.coerce.number().int().min(1).max(WORKERS_LIMIT).default(2),
@@ -81,14 +99,17 @@ const environment = z.object({
   /** `off` leaves the previews of stored values out of events. Default `on`. */
   PREVIEWS: z.enum(['on', 'off']).default('on'),
   /** When set, every API request needs `Authorization: Bearer <token>` or the cookie of a sign-in. */
-  STORMGLASS_TOKEN: z.string().min(TOKEN_LENGTH_MIN).max(TOKEN_LENGTH_MAX).optional(),
+  STORMGLASS_TOKEN: z.string().trim().optional(),
   /** Further names that the server may be called by, separated by commas. */
-  ALLOWED_HOSTS: listText,
+  ALLOWED_HOSTS: listOf(hostOf, 'whole names such as studio.example, without wildcards'),
   /**
    * Further origins whose pages may use the API, separated by commas, such as
    * `http://localhost:5173`.
    */
-  ALLOWED_ORIGINS: listText,
+  ALLOWED_ORIGINS: listOf(
+    originOf,
+    'whole origins such as http://localhost:5173, without wildcards',
+  ),
   /** Set by `npm run class`: makes a token if there is none, and prints the owner's link. */
   STORMGLASS_CLASS: z.enum(['yes', 'no']).default('no'),
   /** Set by the `stormglass` command, so that error messages suggest its flags. */
@@ -128,21 +149,28 @@ export const isLoopback = (host: string): boolean =>
   host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/u.test(host);
 
 /** An empty variable counts as unset, as shells and compose files have it. */
-function withoutEmpty(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  return Object.fromEntries(Object.entries(variables).filter(([, value]) => value !== ''));
+function tidied(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  const entries = Object.entries(variables).flatMap(([name, text = '']) => {
+    // A token of blanks must be refused: to take it for none would let everybody in.
+    const value = name === 'STORMGLASS_TOKEN' ? text : bare(text);
+    return value === '' ? [] : [[name, name === 'DATA_DIR' ? text : value] as const];
+  });
+  return Object.fromEntries(entries);
 }
 
 export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
-  const parsed = environment.safeParse(withoutEmpty(variables));
+  const parsed = environment.safeParse(tidied(variables));
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const name = String(issue?.path[0] ?? 'The environment');
-    const came = name === 'STORMGLASS_TOKEN' ? '' : ` (it is ${JSON.stringify(variables[name])})`;
+    const came = ` (it is ${JSON.stringify(variables[name])})`;
     return { ok: false, message: `${name} does not fit: ${issue?.message}${came}.` };
   }
   const values = parsed.data;
   const isClass = values.STORMGLASS_CLASS === 'yes';
   const { HOST: host = isClass ? '0.0.0.0' : '127.0.0.1', STORMGLASS_TOKEN: token } = values;
+  const fault = token === undefined ? undefined : tokenFault(token);
+  if (fault !== undefined) return { ok: false, message: `STORMGLASS_TOKEN ${fault}.` };
   if (!isLoopback(host) && token === undefined && !isClass) {
     const message =
       `HOST=${host} would let others reach this server. ` +

@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CannotStart } from '../config/cannot-start.ts';
-import { TOKEN_LENGTH_MIN } from '../config/config.ts';
+import { tokenFault } from '../config/setting-texts.ts';
 import { sizeOf } from './files.ts';
 
 export const TOKEN_FILE = 'token';
@@ -29,8 +29,7 @@ export function readOrMakeToken(dataDir: string): string {
         'Set DATA_DIR to a folder that this user may write.',
     );
   }
-  if (token.length >= TOKEN_LENGTH_MIN) return token;
-  throw new CannotStart(
-    `The token in ${path} has fewer than ${TOKEN_LENGTH_MIN} characters. Delete the file to get a new one.`,
-  );
+  const fault = tokenFault(token);
+  if (fault === undefined) return token;
+  throw new CannotStart(`The token in ${path} ${fault}. Delete the file to get a new one.`);
 }

@@ -135,18 +135,6 @@ function unauthorizedProblem(headers: IncomingHttpHeaders): Problem {
   return problemFor('unauthorized', detail);
 }
 
-/** Normalizes the origins as browsers do: lower case, without trailing slash or default port. */
-function allowedOriginsOf(app: FastifyInstance, config: SecurityConfig): ReadonlySet<string> {
-  const origins = config.allowedOrigins.map((text) => {
-    if (!text.includes('://') || text.includes('*'))
-      app.log.warn(
-        `ALLOWED_ORIGINS has ${text}. Name each origin in full, such as http://localhost:5173.`,
-      );
-    return /^https?:/iu.test(text) ? (originOf(text) ?? text) : text;
-  });
-  return new Set(origins);
-}
-
 interface Guards {
   /** Checks the host alone. */
   readonly named: Guard;
@@ -195,7 +183,7 @@ function admitAgainAfterBody(app: FastifyInstance, signIns: SignIns): void {
 
 /** Guards every route of the app. Returns the guard for WebSocket upgrades, which bypass the router. */
 export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIns: SignIns): Guard {
-  const origins = allowedOriginsOf(app, config);
+  const origins = new Set(config.allowedOrigins);
   addCors(app, origins);
   const { named, open, full, site } = makeGuards(config, origins, signIns);
   app.decorateRequest('caller');

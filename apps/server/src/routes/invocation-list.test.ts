@@ -26,7 +26,7 @@ describe.each(['on disk', 'in memory'])('runs %s', (where) => {
     const run = async (path: string, args = {}): Promise<string> =>
       (await api('POST', `${path}/invocations`, { arguments: args })).invocation;
     const find = async (query: Record<string, string>) =>
-      (await api('GET', `/invocations?${new URLSearchParams(query)}`)).invocations.map(
+      (await api('GET', `/invocations?${new URLSearchParams(query).toString()}`)).invocations.map(
         ({ invocation }: { invocation: string }) => invocation,
       );
     return { api, putDag, run, find, [Symbol.asyncDispose]: server[Symbol.asyncDispose] };

@@ -64,7 +64,7 @@ class CountingStore extends BlockStore {
   }
 }
 
-/** The run at index `at` has the ordinal `at + 1`. Each call of the result opens a store with empty caches. */
+/** The run at index `at` has the ordinal `at + 1`. The result opens a store with empty caches. */
 export function fillHistory(runs: readonly PlannedRun[], runsPerBlock: number) {
   const database = new CountingDatabase(':memory:', 2 ** 30);
   const blocks: OpenBlock[] = [];

@@ -1,0 +1,34 @@
+// Reads the command line of an npm script in a checkout, with the parser of `stormglass`.
+import { folderOf, optionsTakenByNpm } from './package/command-line.mjs';
+import { projectRoot } from './toolchain.mjs';
+
+/**
+ * Ends the process after a mistake, or after printing the usage.
+ *
+ * @template {{ kind: string, env: NodeJS.ProcessEnv }} Command
+ * @param {(args: string[], env: NodeJS.ProcessEnv) => Command
+ *   | { kind: 'help' | 'version' }
+ *   | { kind: 'mistake', message: string }} read
+ * @param {NodeJS.ProcessEnv} inherited
+ * @param {string} usage
+ * @returns {Command}
+ */
+export function readInCheckout(read, inherited, usage) {
+  const typedIn = process.env['INIT_CWD'] ?? process.cwd();
+  process.chdir(projectRoot);
+  const env = { ...inherited, DATA_DIR: folderOf(inherited['DATA_DIR'], '.data') };
+  // npm runs a script in the checkout. Paths on the command line start where the user typed them.
+  process.chdir(typedIn);
+  const command = read(process.argv.slice(2), env);
+  process.chdir(projectRoot);
+  const [taken] = optionsTakenByNpm(inherited);
+  const ofNpm = taken && `npm took '--${taken}' for itself. Put -- before the options.`;
+  const mistake = ofNpm ?? ('message' in command ? command.message : undefined);
+  if (mistake !== undefined) {
+    console.error(`${mistake}\n\n${usage}`);
+    process.exit(2);
+  }
+  if ('env' in command) return command;
+  console.log(command.kind === 'version' ? process.env['npm_package_version'] : usage);
+  return process.exit(0);
+}
