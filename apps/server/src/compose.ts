@@ -105,8 +105,10 @@ function makeContext({ cluster, analyzeFunction, logger, security, history }: Ap
     store: cluster.ownStore,
     warn: (err: unknown, message: string) => logger.warn({ err }, message),
   };
-  const signIns = new SignIns({ ...durable, token: security.token, nowMs });
+  const requestPurge = cluster.folder?.requestPurge;
+  const signIns = new SignIns({ ...durable, token: security.token, nowMs, requestPurge });
   const classHooks = new ClassHooks();
+  classHooks.add({ onClosed: async () => requestPurge?.() });
   const spaces = new SpaceDirectory(
     { cluster, analyzeFunction, history, metrics, logger, nowMs, onBug },
     signIns,

@@ -99,6 +99,7 @@ export { StorageNode } from './storage/storage-node.ts';
 export {
   DELETED_PREFIX,
   describeStoreKey,
+  isLeftOver,
   isUserStoreKey,
   parseStoreKey,
   storeKeyOf,

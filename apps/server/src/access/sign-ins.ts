@@ -73,11 +73,14 @@ function offeredTokenOf(headers: IncomingHttpHeaders): string | undefined {
 interface SignInDependencies extends DurableDependencies {
   readonly token: string | undefined;
   readonly nowMs: () => number;
+  /** Called before the record of an invited person is deleted. */
+  readonly requestPurge?: (() => Promise<void>) | undefined;
 }
 
 export class SignIns {
   readonly hasToken: boolean;
   readonly #nowMs: () => number;
+  readonly #requestPurge: SignInDependencies['requestPurge'];
   readonly #tokenDigest: Buffer;
   readonly #tokenTag: string;
   /** By the hash of the cookie, oldest first. */
@@ -90,6 +93,7 @@ export class SignIns {
 
   constructor(deps: SignInDependencies) {
     this.#nowMs = deps.nowMs;
+    this.#requestPurge = deps.requestPurge;
     this.#notifiedAtMs = deps.nowMs();
     this.hasToken = deps.token !== undefined;
     this.#tokenDigest = digestOf(deps.token ?? '');
@@ -212,6 +216,7 @@ export class SignIns {
   }
 
   signOut(people: readonly SignIn[]): Promise<void> {
+    if (people.some(({ role }) => role !== 'owner')) void this.#requestPurge?.();
     for (const person of people) this.#forget(person);
     this.#notify();
     return this.#records.whenWritten();

@@ -13,10 +13,11 @@ import { DataLock, FolderInUse } from '../data/data-lock.ts';
 import { orUndefined } from '../data/files.ts';
 import { folderOfStore, HISTORY_FOLDER } from '../data/folder-layout.ts';
 import { openStores, storedNodeCount } from '../data/open-stores.ts';
+import { Purge } from '../data/purge.ts';
 import { finishRestore } from '../data/restore.ts';
 import { INSTANCE_HEADER, readAddress } from '../data/server-address.ts';
 import { Snapshot } from '../data/snapshot.ts';
-import { OWN_STORE } from '../data/store-marks.ts';
+import { OWN_STORE, ownStoreOf } from '../data/store-marks.ts';
 import { TOKEN_FILE } from '../data/token-file.ts';
 import { CommandFailed } from './command-failed.ts';
 
@@ -40,7 +41,9 @@ async function* fromFiles(dataDir: string): AsyncGenerator<Buffer> {
   const settings = { dataDir, storageNodes, acceptsDataLoss: false, checksData: true };
   const opened = await openStores(settings, pino({ level: 'warn' }));
   try {
-    yield* new Snapshot(dataDir, opened).encode({ files: historyFilesOf(dataDir), omissions: [] });
+    const purge = await Purge.load(ownStoreOf(opened));
+    const snapshot = new Snapshot(dataDir, opened, purge.leftovers());
+    yield* snapshot.encode({ files: historyFilesOf(dataDir), omissions: [] });
   } finally {
     await Promise.all(opened.map(({ store }) => store.close()));
   }

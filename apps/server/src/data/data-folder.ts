@@ -4,7 +4,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Failure, must, type StorageId } from '@stormglass/core';
+import { type Failure, must, type SpaceId, type StorageId } from '@stormglass/core';
 import {
   type Clock,
   describeStoreKey,
@@ -19,10 +19,11 @@ import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
 import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
 import { BACKUP_FOLDER, DATA_ENTRIES } from './folder-layout.ts';
 import { DAMAGE_REMEDY, openStores, type FolderSettings } from './open-stores.ts';
+import { Purge } from './purge.ts';
 import { finishRestore } from './restore.ts';
 import { writeAddress } from './server-address.ts';
 import { Snapshot } from './snapshot.ts';
-import { OWN_STORE, renewMarks, type OpenStore } from './store-marks.ts';
+import { OWN_STORE, ownStoreOf, renewMarks, type OpenStore } from './store-marks.ts';
 import { latestTime, readWatermark, savingWatermark } from './time-watermark.ts';
 
 const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE];
@@ -39,6 +40,22 @@ function makeFolderPrivate(folder: string): void {
     makePrivate(folder);
 }
 
+const removeBackupCopies = (dataDir: string): void =>
+  rmSync(join(dataDir, BACKUP_FOLDER), { recursive: true, force: true });
+
+const closeAll = (opened: readonly OpenStore[]): Promise<unknown> =>
+  Promise.all(opened.map(({ store }) => store.close()));
+
+/** Makes up for the purge of a stop that did not get so far. */
+async function openPurged(settings: FolderSettings, logger: Logger): Promise<readonly OpenStore[]> {
+  const opened = await openStores(settings, logger);
+  const purge = await Purge.load(ownStoreOf(opened));
+  if (!purge.isRequested) return opened;
+  await closeAll(opened);
+  await purge.run(opened, logger);
+  return openStores(settings, logger);
+}
+
 export class DataFolder {
   readonly path: string;
   /** Names this opening of the folder. */
@@ -47,6 +64,8 @@ export class DataFolder {
   readonly #identities: readonly (string | undefined)[];
   readonly #lock: DataLock;
   readonly #conditions: Conditions;
+  readonly #logger: Logger;
+  readonly #purge: Purge;
   #scrubTimer: NodeJS.Timeout | undefined;
   #watchTimer: NodeJS.Timeout | undefined;
   /** No timestamp in the stores is later. */
@@ -58,8 +77,11 @@ export class DataFolder {
     opened: readonly OpenStore[],
     lock: DataLock,
     conditions: Conditions,
+    { purge, logger }: { readonly purge: Purge; readonly logger: Logger },
   ) {
     this.path = path;
+    this.#purge = purge;
+    this.#logger = logger;
     this.#opened = opened;
     this.#identities = opened.map(({ file }) => identityOf(file));
     this.#lock = lock;
@@ -82,10 +104,11 @@ export class DataFolder {
         logger.warn(
           `An interrupted restore is finished. The data that it replaced is in ${replaced}.`,
         );
-      rmSync(join(dataDir, BACKUP_FOLDER), { recursive: true, force: true });
-      const opened = await openStores(settings, logger);
+      removeBackupCopies(dataDir);
+      const opened = await openPurged(settings, logger);
       makeFolderPrivate(dataDir);
-      const folder = new DataFolder(dataDir, opened, lock, conditions);
+      const purge = await Purge.load(ownStoreOf(opened));
+      const folder = new DataFolder(dataDir, opened, lock, conditions, { purge, logger });
       const watermarks = opened.map(
         async ({ store, file }) =>
           (await readWatermark(store)) ?? (store.bytes() === 0 ? 0 : statSync(file).mtimeMs),
@@ -135,8 +158,16 @@ export class DataFolder {
 
   /** All stores as they are now. It has to be released. */
   snapshot(): Snapshot {
-    return new Snapshot(this.path, this.#opened);
+    return new Snapshot(this.path, this.#opened, this.#purge.leftovers());
   }
+
+  /**
+   * Has all that is deleted by then purged from the files at the next stop, or at the start after a crash.
+   * Call it before deleting personal data. Never rejects.
+   * @param deletedSpace a space that is durably marked as deleted, whose tombstones go too
+   */
+  readonly requestPurge = (deletedSpace?: SpaceId): Promise<void> =>
+    this.#purge.request(deletedSpace);
 
   /** Starts one incremental scrub of all records, and the periodic refresh of the conditions. */
   watch(): void {
@@ -187,7 +218,12 @@ export class DataFolder {
     clearTimeout(this.#scrubTimer);
     clearInterval(this.#watchTimer);
     await renewMarks(this.#opened).catch(ignoreRefusal);
-    await Promise.all(this.#opened.map(({ store }) => store.close()));
+    await closeAll(this.#opened);
+    // Files that were removed or replaced meanwhile are not this server's.
+    if (this.#purge.isRequested && this.#findMissing() === undefined) {
+      removeBackupCopies(this.path);
+      await this.#purge.run(this.#opened, this.#logger);
+    }
     this.#lock.release();
   }
 

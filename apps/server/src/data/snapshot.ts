@@ -10,7 +10,8 @@ import { join } from 'node:path';
 import { STORAGE_VERSION } from '@stormglass/runtime';
 import { encodeBackup, type Frame } from './backup-file.ts';
 import { sizeOf } from './files.ts';
-import type { OpenStore } from './store-marks.ts';
+import type { KeyTest } from './purge.ts';
+import { OWN_STORE, type OpenStore } from './store-marks.ts';
 import { TOKEN_FILE } from './token-file.ts';
 
 const PIECE_BYTES = 1024 * 1024;
@@ -28,11 +29,13 @@ export class Snapshot {
   readonly #takenAt = new Date().toISOString();
   readonly #stores;
 
-  constructor(dataDir: string, opened: readonly OpenStore[]) {
+  /** @param isLeftOver takes the records of storage nodes that a purge would remove */
+  constructor(dataDir: string, opened: readonly OpenStore[], isLeftOver: KeyTest) {
     this.#dataDir = dataDir;
     this.#stores = opened.map(({ name, store }) => ({
       name,
       snapshot: store.snapshot(),
+      isLeftOut: name === OWN_STORE ? undefined : isLeftOver,
       bytes: store.bytes(),
       records: store.count(''),
     }));
@@ -68,9 +71,10 @@ export class Snapshot {
       },
       body: Buffer.alloc(0),
     };
-    for (const { name, snapshot, bytes, records } of this.#stores) {
+    for (const { name, snapshot, isLeftOut, bytes, records } of this.#stores) {
       const bytesPerRecord = bytes / Math.max(1, await records);
-      for (let batch = snapshot.nextBatch(); batch !== undefined; batch = snapshot.nextBatch()) {
+      const next = () => snapshot.nextBatch(isLeftOut);
+      for (let batch = next(); batch !== undefined; batch = next()) {
         const progress = progressBy(batch.records * bytesPerRecord);
         yield { head: { kind: 'records', store: name, progress }, body: batch.bytes };
       }

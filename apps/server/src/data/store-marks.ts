@@ -3,7 +3,7 @@
  * marks reveal a file that was swapped for one from another folder or an older backup.
  */
 import { randomUUID } from 'node:crypto';
-import { assert } from '@stormglass/core';
+import { assert, must } from '@stormglass/core';
 import { type LmdbStore, storedCodec } from '@stormglass/node';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -18,6 +18,9 @@ export interface OpenStore {
   readonly file: string;
   readonly store: LmdbStore;
 }
+
+export const ownStoreOf = ([own]: readonly OpenStore[]): Store =>
+  must(own, 'the own store comes first').store;
 
 const MARK_KEY = '!mark';
 const MARK_ROOM_BYTES = 32 * 1024;
@@ -66,4 +69,11 @@ export async function renewMarks([own, ...nodes]: readonly OpenStore[]): Promise
   for (const { store } of [own, ...nodes]) store.reserve(MARK_ROOM_BYTES);
   await Promise.all(nodes.map(save));
   await save(own);
+}
+
+/** Updates the mark that came with a store's records into a new file, which may be smaller than the old. */
+export async function markFileSize(store: LmdbStore, file: string): Promise<void> {
+  const mark = await readMark(store);
+  if (typeof mark === 'string') return;
+  await store.save([{ key: MARK_KEY, bytes: codec.encode({ ...mark, fileBytes: sizeOf(file) }) }]);
 }

@@ -153,6 +153,7 @@ export class Space {
   async erase(): Promise<void> {
     const { cluster } = this.#deps;
     const { id } = this.#record;
+    await cluster.folder?.requestPurge(id);
     const cleared = await cluster.client.in(id).clear();
     if (!cleared.ok) throw new StoreRefusal(cleared.failure);
     await removeAll(this.#store());

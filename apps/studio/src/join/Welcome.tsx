@@ -125,7 +125,9 @@ export function Welcome({
           </li>
           <li>
             <Lock size={20} aria-hidden />
-            Everything stays on {preview.by}'s machine, and goes when the class is closed.
+            Everything stays on {preview.by}'s machine. It is deleted when the class is closed, and
+            purged from the files when the server next stops. {preview.by} can export it before
+            that.
           </li>
         </ul>
       )}

@@ -5,12 +5,14 @@
  * A batch is a sequence of stored keys and records, each preceded by its length in four bytes.
  */
 import type { RootDatabase } from 'lmdb';
+import { keyOfStored } from './lmdb-record.ts';
 
 /** Limits of one batch, which takes a few milliseconds to read. */
 const BATCH = { records: 2_000, bytes: 1024 * 1024 };
 const LENGTH_BYTES = 4;
 
 export interface RecordBatch {
+  /** Counts also the records that were left out. */
   readonly records: number;
   readonly bytes: Buffer;
 }
@@ -38,7 +40,7 @@ export class LmdbSnapshot {
   }
 
   /** `undefined` after the last record. Throws once the snapshot is released. */
-  nextBatch(): RecordBatch | undefined {
+  nextBatch(isLeftOut?: (key: string) => boolean): RecordBatch | undefined {
     if (this.#isReleased) throw new Error('The store was closed while it was being copied');
     const range = { start: Buffer.of(0), transaction: this.#transaction };
     this.#entries ??= this.#database.getRange(range)[Symbol.iterator]();
@@ -51,7 +53,8 @@ export class LmdbSnapshot {
         break;
       }
       const { key, value } = next.value;
-      parts.push(lengthOf(key), key, lengthOf(value), value);
+      if (isLeftOut?.(keyOfStored(key)) !== true)
+        parts.push(lengthOf(key), key, lengthOf(value), value);
       records += 1;
       bytes += value.length;
     }

@@ -2,7 +2,7 @@ import { EMPTY_CLOCK, NO_DEPENDENCIES, qualify, registerOf, unqualify } from '@s
 import { expect, test } from 'vitest';
 import type { Codec } from '../../ports/codec.ts';
 import { commitCodecOf } from './record-codecs.ts';
-import { parseStoreKey, storeKeyOf } from './store-key.ts';
+import { deletedKeyOf, isLeftOver, parseStoreKey, storeKeyOf } from './store-key.ts';
 
 const PIECES = ['', qualify('a', '').charAt(0), 'a', 'main', '/', '@'];
 const longer = (names: readonly string[]) =>
@@ -39,4 +39,17 @@ test('[SPACE1] the keys of a commit record from before spaces belong to main', (
       .writes[0]?.[0];
   expect(keyAfter(plain)).toBe(qualify('main', key));
   expect(keyAfter(codec)).toBe(key);
+});
+
+test('of the values and tombstones, only those of a deleted space are left over', () => {
+  for (const name of NAMES) {
+    for (const space of ['main', 'a', 'amain']) {
+      const key = qualify(space, name);
+      const user = storeKeyOf('user', key);
+      const all = [user, deletedKeyOf(user), storeKeyOf('functions', key), storeKeyOf('dags', key)];
+      expect(all.filter((one) => isLeftOver(one, new Set(['', 'a'])))).toEqual(
+        space === 'a' ? all : [],
+      );
+    }
+  }
 });

@@ -10,6 +10,8 @@ import {
   MAIN_SPACE,
   must,
   qualify,
+  type SpaceId,
+  spaceOf,
   unqualify,
 } from '@stormglass/core';
 
@@ -18,6 +20,9 @@ export const RECORD_PREFIX = '!commit/';
 
 /** Prefix of the part records of large commits. */
 export const RECORD_PART_PREFIX = '!commit-part/';
+
+/** Prefix of dependency records. */
+export const DEPENDENCIES_PREFIX = '!depends/';
 
 /** Prefix of idempotency records. */
 export const ANSWER_PREFIX = '!answer/';
@@ -67,6 +72,18 @@ export const isUserStoreKey = (storeKey: string): boolean =>
 /** The store key of a user key's tombstone. Other keyspaces store the tombstone in place of the value. */
 export const deletedKeyOf = (storeKey: string): string | undefined =>
   isUserStoreKey(storeKey) ? `${DELETED_PREFIX}${storeKey}` : undefined;
+
+/**
+ * Whether a record of a stopped cluster can go although no role has removed it: a deleted space leaves
+ * tombstones, which have the names of its keys and functions. Dependency records name keys too, and the next
+ * start forgets them all.
+ */
+export function isLeftOver(storeKey: string, deletedSpaces: ReadonlySet<SpaceId>): boolean {
+  if (storeKey.startsWith(DEPENDENCIES_PREFIX)) return true;
+  const key = storeKey.slice(storeKey.startsWith(DELETED_PREFIX) ? DELETED_PREFIX.length : 0);
+  const isOfValue = /^(?:user@[^/]+|functions|dags)\//u.test(key);
+  return isOfValue && deletedSpaces.has(spaceOf(parseStoreKey(key).key));
+}
 
 const NOUNS = [
   [storeKeyOf('functions', ''), 'the function'],
