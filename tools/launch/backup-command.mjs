@@ -11,5 +11,7 @@ import { NODE_BINARY } from './toolchain.mjs';
 export function runBackupCommand(root, { kind, file, env }) {
   const main = join(root, 'apps/server/src/commands/backup-main.ts');
   const args = ['--disable-warning=ExperimentalWarning', main, kind, file];
-  return exitCode(startProcess(join(root, NODE_BINARY), args, { env, stdio: 'inherit' }));
+  // The command runs from its sources, and compiling them takes longer than a small backup.
+  const cached = { NODE_COMPILE_CACHE: join(root, 'apps/server/.cache/compiled'), ...env };
+  return exitCode(startProcess(join(root, NODE_BINARY), args, { env: cached, stdio: 'inherit' }));
 }
