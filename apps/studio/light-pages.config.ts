@@ -37,7 +37,7 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   css: { modules: { generateScopedName } },
   worker: { rolldownOptions: { treeshake } },
   build: {
-    // The last system of the iPhone 8 and X has this browser. `ui/polyfills.ts` adds the built-ins.
+    // The last system of the iPhone 8 and X has this browser. `ui/polyfills.ts` adds built-ins.
     target: ['es2023', 'safari16.4'],
     outDir,
     emptyOutDir: false,

@@ -448,7 +448,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
     ...(folder === 'learn'
       ? ['@stormglass/lessons', '@stormglass/lessons/engine', '@stormglass/lessons/lab', 'preact']
       : []),
-    ...(folder === 'ui' ? ['@oddbird/popover-polyfill'] : []),
+    ...(folder === 'learn' ? ['@oddbird/popover-polyfill'] : []),
     ...(folder === 'editor' ? ['@stormglass/functions/check'] : []),
     ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],

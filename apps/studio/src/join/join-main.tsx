@@ -1,5 +1,4 @@
 /** Starts the join page. Somebody who has nothing to decide goes straight to the presenter. */
-import '../ui/page-polyfills.ts';
 import type { PersonDetail } from '@stormglass/contract';
 import { createRoot } from 'react-dom/client';
 import '../design/tokens.css';

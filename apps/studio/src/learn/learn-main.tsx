@@ -1,5 +1,5 @@
 /** Starts the lessons in the page. */
-import '../ui/page-polyfills.ts';
+import '../ui/polyfills.ts';
 import { options } from 'preact';
 import { createRoot } from 'react-dom/client';
 import '../design/tokens.css';
@@ -13,6 +13,8 @@ import { routeStore, startRouting } from './state/route.ts';
 
 // Preact would delay effects past the next paint, and a quick second key would reach a stale handler.
 options.requestAnimationFrame = (runEffects) => queueMicrotask(runEffects);
+
+if (!('popover' in HTMLElement.prototype)) void import('@oddbird/popover-polyfill');
 
 applyTheme();
 startRouting();

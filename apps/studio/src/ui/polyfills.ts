@@ -1,6 +1,6 @@
 /**
  * Adds the built-ins that lessons use and Safari 16 lacks; many phones get no newer one. They are written
- * here because a library's would outweigh the join page. Import this module before any other.
+ * here because every phone loads them twice, with the page and with its worker. Import this module first.
  */
 type Items = Iterable<unknown>;
 type Visit<Result = unknown> = (item: unknown, index: number) => Result;

@@ -36,7 +36,7 @@ interface Outline {
 /** Narrower lines are short because their sentences are. */
 const WRAP_WIDTH_MIN = 40;
 
-/** The length of the longest line that a formatter could have wrapped: one without address, comment or code. */
+/** The length of the longest line without an address, a comment or code, which formatters do not wrap. */
 export const widthOf = (lines: readonly Line[]): number =>
   Math.max(
     WRAP_WIDTH_MIN,

@@ -44,7 +44,7 @@ function textIn(node: unknown, name: string, document: Document): string | undef
   return value.type === 'PLAIN' && /^(?:null|~)$/u.test(text) ? '' : text;
 }
 
-/** Whether YAML refuses a field of one line, such as `goal: Say: why`, or cuts it, as in `title: Ferry #2`. */
+/** Whether YAML refuses a field, such as `goal: Say: why`, or cuts it, as in `title: Ferry #2`. */
 function needsQuotes(name: string, value: string): boolean {
   if (/^[\p{L}\d][^:#]*$/u.test(value)) return false;
   const { document } = parseYaml([`value: ${value}`]);

@@ -16,7 +16,7 @@ const marks = new Map<string, 'bold' | 'italic' | 'struck'>([
   ['s_open', 'struck'],
 ]);
 
-const isComment = ({ type, content }: Token): boolean =>
+export const isComment = ({ type, content }: Token): boolean =>
   type === 'html_inline' && content.startsWith('<!--');
 const isBreak = ({ type, content }: Token): boolean =>
   type === 'hardbreak' || (type === 'html_inline' && /^<br\s*\/?>$/iu.test(content));
@@ -107,6 +107,11 @@ export function reportUnshown(nodes: readonly MarkdownNode[], report: Report): v
       const remedy = 'End it with "-->" in the same paragraph, or begin it on a line of its own.';
       report(lineOf('<!--'), `This comment would be shown. ${remedy}`, 'flaw');
     }
+    if (
+      /\[\^\w+\]/u.test(parent.content.replaceAll(/`[^`]*`|<!--[^]*?-->/gu, '')) &&
+      tokens.length > 0
+    )
+      report(lineOf('[^'), 'A lesson shows no footnotes. Put this one into its sentence.', 'flaw');
     const tag = tokens.find(
       (each) => each.type === 'html_inline' && !isComment(each) && !isBreak(each),
     )?.content;

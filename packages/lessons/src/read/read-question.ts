@@ -6,7 +6,7 @@ import { paragraphOf } from '../format/prose.ts';
 import type { Line, Report } from '../format/text.ts';
 import type { MarkdownNode } from './markdown.ts';
 import { type Section, widthOf } from './outline.ts';
-import { isList, readInlines, readProse } from './read-prose.ts';
+import { isComment, isList, readInlines, readProse } from './read-prose.ts';
 import { ANSWER } from './typing-habits.ts';
 
 const isAnswer = ({ lines }: MarkdownNode): boolean => ANSWER.test(lines[0]?.text ?? '');
@@ -22,7 +22,13 @@ function isWrapped([first, second]: readonly Line[], width: number): boolean {
 /** The answer is the item's first line, or its first paragraph if that wraps and a reason follows. */
 function readAnswer(item: MarkdownNode, width: number): Answer {
   const [first, ...others] = item.children;
-  const lines = (first?.children[0]?.token.content ?? '').slice('[x] '.length).split('\n');
+  const { content = '', children } = first?.children[0]?.token ?? {};
+  // A line end inside a comment does not end the answer.
+  const lines = (children ?? [])
+    .filter(isComment)
+    .reduce((text, comment) => text.replace(comment.content, ''), content)
+    .slice('[x] '.length)
+    .split('\n');
   const isWhole = others.length > 0 && isWrapped(firstLinesOf(item), width);
   const count = isWhole ? lines.length : 1;
   const read = (part: readonly string[]): Prose =>

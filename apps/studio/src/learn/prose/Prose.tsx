@@ -106,7 +106,7 @@ const inlinesOf = (sentence: string): readonly Inline[] =>
     return { kind: 'bold', children: [{ kind: 'text', text: text.slice(2, -2) }] };
   });
 
-/** Prose or one of the page's own sentences, inside another element. A single paragraph gets none of its own. */
+/** Prose or one of the page's own sentences. A single paragraph gets no element of its own. */
 export function Phrase({ prose }: { readonly prose: Blocks | string }) {
   if (typeof prose === 'string') return elementsOf(inlinesOf(prose));
   const [first] = prose;
