@@ -104,6 +104,7 @@ test('behind nginx everything works, or the page says what to set', async ({
     await studio.expectResult(25);
     await page.getByRole('button', { name: 'Call it' }).click();
     await expect(page.getByText(/^curl /u)).toContainText(`${base}/api/v1/dags/composition/`);
+    await expect(page.getByRole('dialog')).toContainText('X-Forwarded-Prefix: /below');
     await page.goto(`${base}/lab?run=${run}`);
     await expect(page.getByTestId('replay-report')).toContainText('replayed as recorded');
     await page.goto(`${base}/keys/${encodeURIComponent(KEYS[0]!)}`);
@@ -140,7 +141,8 @@ test('behind nginx everything works, or the page says what to set', async ({
 
     await signIn(`${base}/`);
     await studio.expectConnection('live');
-    await page.getByRole('button', { name: 'Invite' }).click();
+    await page.getByRole('link', { name: 'Lessons' }).click();
+    await page.getByRole('button', { name: 'Invite' }).first().click();
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText(`classroom.test:${tlsPort}/stormglass/join`);
     const code = await dialog.getByText(/^[A-Z]{4}-\d{4}$/u).innerText();

@@ -1,7 +1,16 @@
 // Packs the checkout, installs it in an empty folder, and runs it.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -80,6 +89,27 @@ test('help, the version and a mistake are answered without installing', async ()
   expect((await run(command, ['--help'], cache)).stdout).toContain('--data-dir');
   await expect(run(command, ['--prot'], cache)).rejects.toMatchObject({ code: 2 });
   expect(existsSync(cache.XDG_CACHE_HOME)).toBe(false);
+});
+
+test("npm 12 runs the package from a git URL with the manual's command", async () => {
+  // The command alone, since npm takes long to pack a whole clone.
+  const repository = mkdtempSync(join(tmpdir(), 'stormglass-git-'));
+  onTestFinished(() => rmSync(repository, { recursive: true }));
+  for (const part of ['package.json', 'tools/launch'])
+    cpSync(join(projectRoot, part), join(repository, part), { recursive: true });
+  const author = ['-c', 'user.name=Ann', '-c', 'user.email=ann@example.org'];
+  for (const args of [['init'], ['add', '.'], [...author, 'commit', '-m', 'Start']])
+    await run('git', ['-C', repository, ...args]);
+  const tools = join(home, 'npm-12');
+  await run('npm', ['install', '--prefix', tools, '--no-audit', 'npm@12']);
+  const manual = readFileSync(new URL('../../../docs/install.md', import.meta.url), 'utf8');
+  const flags = /^npx (.*)PACKAGE/mu.exec(manual)![1]!.split(' ').filter(Boolean);
+  const npx = join(tools, 'node_modules/npm/bin/npx-cli.js');
+  const args = [npx, '--yes', '--prefix', tools, ...flags, `git+file://${repository}`, '--version'];
+  const { stdout } = await run(process.execPath, args, {
+    npm_config_cache: join(home, 'npm-cache'),
+  });
+  expect(stdout).toBe(`${manifest.version}\n`);
 });
 
 test('a cache folder that cannot be made is reported in one line', async () => {

@@ -119,6 +119,10 @@ const page = (title: string, html: string): string =>
   `<meta name="viewport" content="width=device-width"><style>${STYLE}</style></head><body>` +
   `<main><h1>${escapeHtml(title)}</h1>${html}</main></body></html>`;
 
+/** A refusal for somebody who has typed an address into a browser. */
+export const refusalPage = (title: string, detail: string): string =>
+  page(title, `<p>${escapeHtml(detail)}</p>`);
+
 /** @param root the path of the server's root, for links */
 export function docsPage(document: OpenApiDocument, root: string): string {
   const operations = Object.entries(document.paths).flatMap(([path, methods]) =>

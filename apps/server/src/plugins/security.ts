@@ -10,6 +10,7 @@ import { roleNeeded } from '../access/role-needed.ts';
 import { readCookie } from '../access/sign-in-cookie.ts';
 import { bearerOf, type SignIns } from '../access/sign-ins.ts';
 import { sendProblem } from '../http/answer.ts';
+import { refusalPage } from '../http/docs-page.ts';
 import type { Endpoint } from '../http/endpoint.ts';
 import { HELP_PATH, problemFor } from '../http/problem-document.ts';
 import { addCors } from './cors.ts';
@@ -201,7 +202,10 @@ export function addSecurity(app: FastifyInstance, config: SecurityConfig, signIn
       done();
       return;
     }
-    sendProblem(reply, problem);
+    if (problem.type === 'forbidden-host' && request.headers.accept?.startsWith('text/html')) {
+      const page = refusalPage(problem.title, problem.detail);
+      reply.code(problem.status).headers(PAGE_HEADERS).type('text/html; charset=utf-8').send(page);
+    } else sendProblem(reply, problem);
   });
   if (signIns.hasToken) admitAgainAfterBody(app, signIns);
   return full;

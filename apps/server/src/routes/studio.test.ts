@@ -70,6 +70,8 @@ test('a page finds its files from any depth, also behind a proxy that changes Ho
     undefined,
   ]);
   expect((await get('/assets/index-abc.js', { host: 'evil.test' })).statusCode).toBe(403);
+  const refused = await get('/', { host: '<b>' });
+  expect(refused.body).toMatch(/^<!doctype html>.*&lt;b&gt;.*ALLOWED_HOSTS/su);
 });
 
 test('hashed files are kept for ever; files that are not there are no page', async () => {

@@ -1,7 +1,12 @@
 /** How a program calls the open DAG: its URL, and a `curl` line of the run form. */
 import type { DagDetail, FunctionSummary } from '@stormglass/contract';
 import { useStore } from 'zustand';
-import { serverUrl, withBase } from '../../address/base-path.ts';
+import {
+  BASE_PATH,
+  IS_BASE_UNKNOWN_TO_SERVER,
+  serverUrl,
+  withBase,
+} from '../../address/base-path.ts';
 import { useBackend } from '../../backend/backend.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { useAuth } from '../../backend/use-rights.ts';
@@ -66,6 +71,12 @@ export function CallDialog({ dag, functions, isSaved, onClose }: CallDialogProps
             {person?.role === 'owner'
               ? 'A server for a class keeps it in the file token of its data folder.'
               : 'Only the owner of the server has it.'}
+          </p>
+        )}
+        {IS_BASE_UNKNOWN_TO_SERVER && (
+          <p>
+            Addresses in answers, such as <code>Location</code>, lack this server’s path. To add it,
+            let the proxy send <code>X-Forwarded-Prefix: {BASE_PATH}</code>.
           </p>
         )}
         <p>
