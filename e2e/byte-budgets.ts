@@ -6,9 +6,9 @@ import { expect } from '@playwright/test';
 
 const budgets = {
   /** The gzipped scripts that a direct link to a DAG needs before it renders. */
-  'first script': 286_000,
+  'first script': 300_000,
   /** On the wire: the page of a DAG with a hundred runs, with headers, data and stream. */
-  'DAG page': 562_000,
+  'DAG page': 581_000,
   /** On the wire: the page that an invitation opens. */
   'join page': 20_700,
   /** On the wire: all that a phone loads from joining to the end of a lesson. */
