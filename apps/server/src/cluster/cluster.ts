@@ -15,9 +15,9 @@ import {
 } from '@stormglass/runtime';
 import type { Conditions } from '../data/conditions.ts';
 import type { DataFolder } from '../data/data-folder.ts';
-import type { ImageSource } from '../live/cluster-image.ts';
-import type { EventLog } from '../live/event-log.ts';
-import type { EventRouter } from '../live/event-router.ts';
+import type { ImageSource } from '../event-log/cluster-image.ts';
+import type { EventLog } from '../event-log/event-log.ts';
+import type { EventRouter } from '../event-log/event-router.ts';
 import type { Eras } from './eras.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
 

@@ -3,7 +3,7 @@ import { type Failure, qualify, type Result, SPACE_LIMITS, valueOf } from '@stor
 import { analyzeFunction } from '@stormglass/functions/source';
 import type { InvocationRequest, SpaceGateway } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { EventLog } from '../live/event-log.ts';
+import { EventLog } from '../event-log/event-log.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 
 const MARK = qualify('a', '').charAt(0);

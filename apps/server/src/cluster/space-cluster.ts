@@ -6,7 +6,7 @@ import type { Store } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { Conditions } from '../data/conditions.ts';
 import { prefixedStore } from '../data/prefixed-store.ts';
-import { createLogWithImages } from '../live/cluster-image.ts';
+import { createLogWithImages } from '../event-log/cluster-image.ts';
 import type { Cluster } from './cluster.ts';
 import { SPACE_BOUNDS } from './space-bounds.ts';
 

@@ -3,7 +3,7 @@
  */
 import { type EventKind, eventKinds, type EventRecord, encodedEntry } from '@stormglass/contract';
 import type { InvocationId, Key } from '@stormglass/core';
-import { recordOf } from '../live/event-log.ts';
+import { recordOf } from '../event-log/event-log.ts';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { keyTerm, type Block } from './block.ts';
 import type { RunRecord } from './run-record.ts';

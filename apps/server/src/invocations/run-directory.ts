@@ -14,7 +14,7 @@ import type { TraceText } from '../history/read-trace.ts';
 import { needsEvents, newestFirst, recordMatcher, type RunFilter } from '../history/run-filter.ts';
 import { listed, type RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
-import type { EventLog } from '../live/event-log.ts';
+import type { EventLog } from '../event-log/event-log.ts';
 import { oneAtATime } from '../http/one-at-a-time.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';

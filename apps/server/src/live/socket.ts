@@ -9,7 +9,7 @@ import { WebSocketServer } from 'ws';
 import type { SignIns } from '../access/sign-ins.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { Guard } from '../plugins/security.ts';
-import type { EventRouter } from './event-router.ts';
+import type { EventRouter } from '../event-log/event-router.ts';
 import { type LiveDependencies, Viewers } from './live-connection.ts';
 import { StreamLimits } from './stream-limits.ts';
 import { STATUS_CODES } from '../http/node-http.ts';

@@ -30,8 +30,8 @@ import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
 import { Conditions } from '../data/conditions.ts';
-import { createLogWithImages } from '../live/cluster-image.ts';
-import { EventRouter } from '../live/event-router.ts';
+import { createLogWithImages } from '../event-log/cluster-image.ts';
+import { EventRouter } from '../event-log/event-router.ts';
 
 const STORAGE = 's1';
 

@@ -3,9 +3,9 @@
  */
 import { encodedEntry, logEntry, type RuntimeEvent } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { ClusterImage } from './cluster-image.ts';
-import { EventLog } from './event-log.ts';
-import { type Filter, RECORDS_IN_FRAME_MAX, Subscription } from './live-connection.ts';
+import { ClusterImage } from '../event-log/cluster-image.ts';
+import { EventLog } from '../event-log/event-log.ts';
+import { type Filter, RECORDS_IN_FRAME_MAX, Subscription } from './subscription.ts';
 
 const line = (invocation: string, text: string): RuntimeEvent => ({
   kind: 'log',
