@@ -95,7 +95,7 @@ export default defineConfig({
     'typescript/unbound-method': 'error',
     'vitest/expect-expect': ['error', { assertFunctionNames: ['expect*', 'fc.assert', 'assert*'] }],
     'vitest/valid-expect': ['error', { maxArgs: 2 }],
-    'import/no-unassigned-import': ['error', { allow: ['**/*.css'] }],
+    'import/no-unassigned-import': ['error', { allow: ['**/*.css', '**/polyfills.ts'] }],
     ...tooStrict,
   },
   overrides: [

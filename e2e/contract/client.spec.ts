@@ -48,8 +48,9 @@ async function callClassRoutes(client: sdk.Client): Promise<void> {
 async function callLessonRoutes(client: sdk.Client): Promise<void> {
   const id = 'a-cache-hit';
   await sdk.listLessons(client);
-  await sdk.addLesson(client, 'No lesson');
-  await sdk.putLesson(client, id, await sdk.unwrap(sdk.getLesson(client, id)));
+  const text = await sdk.unwrap(sdk.getLesson(client, id));
+  await sdk.addLesson(client, text);
+  await sdk.putLesson(client, id, text);
   await sdk.putSolution(client, id, { solution: 'level causal', verdict: 'broken', ways: 1 });
   for (const route of [sdk.listSolutions, sdk.exportSolutions, sdk.deleteLesson])
     await route(client, id);

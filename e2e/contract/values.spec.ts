@@ -40,7 +40,8 @@ test('slashes at the end, and other URL syntax, are part of a key', async ({ api
   );
   for (const path of [...paths, `/${name}`, '/']) {
     expect(
-      (await api.http.send<KeyDetail>('PUT', `/api/v1/keys/${path}?a=/`, { value: path })).body.key,
+      (await api.http.send<KeyDetail>('PUT', `/api/v1/keys/${path}?_a=/`, { value: path })).body
+        .key,
     ).toBe(decodeURIComponent(path));
   }
   for (const path of paths.toReversed()) {

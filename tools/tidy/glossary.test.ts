@@ -5,7 +5,7 @@ import { fileText, isCode, isTest, repositoryFiles } from './repository.ts';
 test('the glossary names identifiers that exist', () => {
   const words = new Set<string>();
   for (const file of repositoryFiles()) {
-    if (!file.path.startsWith('packages/')) continue;
+    if (!/^(?:packages|apps\/server)\//u.test(file.path)) continue;
     if (!isCode(file.path) || isTest(file.path)) continue;
     for (const word of wordsOf(file.path, file.text)) words.add(word);
   }

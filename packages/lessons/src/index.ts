@@ -17,7 +17,7 @@ export type {
   Task,
 } from './format/lesson.ts';
 export { installationOf, installedName } from './format/installation.ts';
-export { paragraphOf, plainText } from './format/prose.ts';
+export { plainText } from './format/prose.ts';
 export { storiesOf } from './format/stories.ts';
 export { capitalized, digestOf } from './format/text.ts';
 export {

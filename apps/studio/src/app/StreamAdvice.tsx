@@ -1,4 +1,4 @@
-/** Says what to set when the server answers over HTTP but its live stream does not open, as behind a proxy. */
+/** Says what to set when HTTP works but the live stream does not open, as behind a proxy. */
 import type { PersonDetail } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { call, originRefusal } from '../class/api.ts';

@@ -8,6 +8,7 @@ afterEach(() => {
 
 test('a failed request does not mean that the server has no class', async () => {
   vi.useFakeTimers();
+  vi.stubGlobal('location', new URL('http://studio.test/'));
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
   const hasClass = serverHasClass();
   await vi.advanceTimersByTimeAsync(3_000);

@@ -28,6 +28,9 @@ export const builtInLessons = (): readonly LessonFile[] =>
     return parsed.ok ? { lesson: parsed.lesson, text } : [];
   });
 
-/** For the studio's build, which puts them into the page. */
+/**
+ * For the studio's build, which puts them into the page.
+ * @public
+ */
 export const deliveredLessons = (): readonly DeliveredLesson[] =>
   builtInLessons().map(({ lesson, text }) => ({ digest: digestOf(text), parsed: lesson }));

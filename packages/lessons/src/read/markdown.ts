@@ -36,7 +36,8 @@ function indentedProse(state: StateBlock, start: number, end: number): boolean {
   const [outer, indent = 0] = [state.blkIndent, state.sCount[start]];
   if (indent - outer < 4) return false;
   state.blkIndent = indent;
-  state.md.block.tokenize(state, start, end);
+  const { md } = state;
+  md.block.tokenize(state, start, end);
   state.blkIndent = outer;
   return true;
 }
