@@ -14,7 +14,7 @@ export const scenarioHomes: ReadonlyMap<string, readonly string[]> = new Map([
   [`${scenarios}/session-causality.sim.test.ts`, ['T17', 'T18', 'T19', 'T20', 'T21', 'T22', 'T23']],
   [`${scenarios}/snapshots.sim.test.ts`, ['T24', 'T25']],
   [`${scenarios}/forgotten-dependencies.sim.test.ts`, ['X1']],
-  ['packages/runtime/src/scheduler/placement-scenario.test.ts', ['X2']],
+  ['packages/runtime/src/scheduler/placement/placement-scenario.test.ts', ['X2']],
   [`${scenarios}/hot-key.sim.test.ts`, ['X3']],
   [`${scenarios}/lost-triggers.sim.test.ts`, ['X4']],
   [`${scenarios}/registry.sim.test.ts`, ['X5']],

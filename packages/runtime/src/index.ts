@@ -91,7 +91,7 @@ export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
 export { partPacker, partUnpacker } from './encoding/packed-writes.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
-export type { PlaceAttempt } from './scheduler/placer.ts';
+export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
 export { HashRing } from './storage/hash-ring.ts';
 export { readStart, startEntry } from './storage/last-start.ts';

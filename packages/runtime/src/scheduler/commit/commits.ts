@@ -1,0 +1,485 @@
+/**
+ * Commits the writes of attempts and flushes to storage, and passes them on to the caches.
+ *
+ * An attempt that has read an uncommitted write commits after that write or not at all. If both write only
+ * the same key, the commits are pipelined: storage applies them in order, often in one batch.
+ */
+import {
+  type AttemptId,
+  attemptIdOf,
+  type CacheId,
+  type Capsule,
+  commitIdOf,
+  type Failure,
+  hasSeen,
+  InFlightMap,
+  isCausal,
+  type Key,
+  must,
+  type Session,
+  writesToCommit,
+} from '@stormglass/core';
+import { ENDED_ATTEMPTS_MAX, REQUEST_RETRY_MS, WRITES_PER_TURN_MAX } from '../../limits.ts';
+import { RecentSet } from '../../messaging/recent-set.ts';
+import type { Requests } from '../../messaging/requests.ts';
+import type { Ownership } from '../../ports/ownership.ts';
+import type { Ports } from '../../ports/ports.ts';
+import { cacheAddress, SCHEDULER, storageAddress } from '../../protocol/address.ts';
+import type { StorageReply } from '../../protocol/from-storage.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { WriteCondition } from '../../protocol/to-storage.ts';
+import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
+import type { Pieces } from '../../turns/pieces.ts';
+import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
+import type { FlushedWrite, Invocation } from '../state/invocation.ts';
+
+type WritesByKey = ReadonlyMap<Key, Capsule>;
+
+/** An attempt that is ready to commit. */
+interface Complete {
+  readonly invocation: Invocation;
+  readonly session: Session;
+}
+
+/** A flush or failure that has to wait until the writes that its attempt has read are durable. */
+interface Dependent {
+  readonly invocation: Invocation;
+  readonly attempt: AttemptId;
+  readonly commitsAfter: readonly AttemptId[];
+  readonly run: () => void;
+}
+
+type Waiting = Complete | Dependent;
+
+interface Pipelining {
+  /** The commit's only key. Other commits of just this key may be pipelined behind it. */
+  readonly key: Key | undefined;
+  /** The attempts behind whose commits this one is pipelined. */
+  readonly follows: readonly AttemptId[];
+}
+
+/** A commit that awaits its reply. */
+interface Sent extends Pipelining {
+  readonly invocation: Invocation;
+  readonly commit: string;
+  readonly request: number;
+}
+
+interface CommitNotice {
+  readonly caches: readonly CacheId[];
+  readonly committed: ReadonlyMap<Key, Capsule>;
+  readonly attempt: number;
+  /** The attempt ends with this commit; false for a flush. */
+  readonly final: boolean;
+}
+
+export interface CommitsOptions {
+  readonly ports: Ports;
+  readonly ring: Ownership;
+  readonly requests: Requests<StorageReply>;
+  readonly pieces: Pieces;
+  readonly writesPerPartMax: number | undefined;
+  /** Whether the attempt runs, or is being committed. */
+  readonly isAlive: (attempt: AttemptId) => boolean;
+  /** Makes the answer for the idempotency record. `then` runs in a later turn if the session is large. */
+  readonly makeAnswer: (
+    invocation: Invocation,
+    session: Session,
+    then: (answer: InvocationAnswer) => void,
+  ) => void;
+  readonly onCommitted: (
+    invocation: Invocation,
+    session: Session,
+    committed: WritesByKey,
+    answer?: InvocationAnswer,
+  ) => void;
+  readonly onFailed: (invocation: Invocation, failure: Failure) => void;
+  /** The request was answered before, by another invocation. */
+  readonly onEarlier: (invocation: Invocation, session: Session, earlier: InvocationAnswer) => void;
+  /** The attempt has read a write that will never be committed. */
+  readonly onLost: (invocation: Invocation) => void;
+}
+
+export class Commits {
+  readonly #options: CommitsOptions;
+  /** Committed attempts whose writes other attempts may have read early. */
+  readonly #committed = new RecentSet(ENDED_ATTEMPTS_MAX);
+  /** Waiters by the attempt whose commit they await. */
+  readonly #waiting = new InFlightMap<AttemptId, Waiting[]>();
+  readonly #sent = new InFlightMap<AttemptId, Sent>();
+
+  constructor(options: CommitsOptions) {
+    this.#options = options;
+  }
+
+  /** Commits a finished attempt, after the attempts whose writes it has read. */
+  take(invocation: Invocation, session: Session): void {
+    const one = { invocation, session };
+    if (session.commitsAfter !== undefined) {
+      invocation.status = 'committing';
+      this.#advance([one]);
+    } else this.#commit(one, { key: onlyKeyOf(one), follows: NO_ATTEMPTS });
+  }
+
+  /**
+   * Calls `run` when the writes that the attempt has read are durable, or `onLost` if one of them is lost.
+   */
+  whenCommitted(
+    invocation: Invocation,
+    { commitsAfter }: Pick<Session, 'commitsAfter'>,
+    run: () => void,
+  ): void {
+    if (commitsAfter === undefined) run();
+    else this.#advance([{ invocation, attempt: attemptOf(invocation), commitsAfter, run }]);
+  }
+
+  /** The current attempt has ended without a commit. Attempts that read its writes are lost too. */
+  onStopped(invocation: Invocation): void {
+    if (this.#waiting.size + this.#sent.size === 0) return;
+    const stopped = attemptOf(invocation);
+    const sent = this.#sent.get(stopped);
+    if (sent !== undefined) this.#options.requests.cancel(sent.request);
+    this.#sent.delete(stopped);
+    const lost = new Set<Invocation>();
+    for (const one of this.#waitingFor(stopped)) {
+      if (!('run' in one) || this.#options.isAlive(one.attempt)) lost.add(one.invocation);
+    }
+    for (const one of this.#sent.values()) {
+      if (one.follows.includes(stopped)) lost.add(one.invocation);
+    }
+    for (const one of lost) this.#options.onLost(one);
+  }
+
+  /** Makes the answer of a failed invocation durable. `then` gets the first answer stored for its request. */
+  recordFailure(
+    invocation: Invocation,
+    answer: InvocationAnswer,
+    then: (first: InvocationAnswer) => void,
+  ): void {
+    this.#send(this.#nextCommit(invocation, new Map(), answer), ({ earlier }) =>
+      then(earlier ?? answer),
+    );
+  }
+
+  /**
+   * Sends committed writes to the attempt's caches; a large commit goes in parts, one per turn. `sent` runs
+   * after the last part, synchronously unless the commit is large.
+   */
+  notifyCaches(invocation: Invocation, notice: CommitNotice, sent: () => void): void {
+    const { ports, pieces, writesPerPartMax } = this.#options;
+    if (!needsParts(notice.committed, writesPerPartMax)) {
+      sendFinish(invocation, notice, ports);
+      sent();
+      return;
+    }
+    function* sendParts(): Generator<undefined, void> {
+      let left = notice.committed.size;
+      for (const committed of partsOfWrites(notice.committed, writesPerPartMax)) {
+        left -= committed.length;
+        const final = notice.final && left === 0;
+        // An earlier part may be lost, so the cache must not treat missing writes as aborted.
+        sendFinish(invocation, { ...notice, committed, final, isUncertain: true }, ports);
+        if (left > 0) yield;
+      }
+    }
+    pieces.run(sendParts(), sent);
+  }
+
+  /**
+   * Tells caches that the attempt has ended without a commit. Its flushes are repeated, in case a notice was
+   * lost: a cache reuses a writer id only if it knows which of that id's writes are durable.
+   */
+  notifyStopped(invocation: Invocation, caches: readonly CacheId[]): void {
+    const { ports } = this.#options;
+    const isUncertain =
+      invocation.flushes?.values().some(({ status }) => status === 'pending') === true ||
+      invocation.flushed === 'many';
+    const committed = isUncertain ? [] : flushedWritesOf(invocation);
+    sendFinish(invocation, { caches, committed, final: true, isUncertain }, ports);
+  }
+
+  /**
+   * `cloud.flush()`: commits the writes that the call has not flushed yet. A retried flush is committed
+   * once and answered again.
+   */
+  flush(invocation: Invocation, message: MessageOf<'scheduler.flush'>): void {
+    const { session } = message;
+    const id = `${message.node}.${message.flush}`;
+    const known = invocation.flushes?.get(id);
+    if (known !== undefined) {
+      if (known.status === 'done') this.#replyToFlush(message, known.failure);
+      return;
+    }
+    if (session.writes.size === 0) {
+      this.#replyToFlush(message, undefined);
+      return;
+    }
+    const flushes = (invocation.flushes ??= new Map());
+    flushes.set(id, { status: 'pending' });
+    const committed = writesToCommit(session);
+    this.#send(this.#nextCommit(invocation, committed), ({ failure }) => {
+      const { attempt } = message;
+      const end = (): void => {
+        if (invocation.attempt === attempt) {
+          flushes.set(id, { status: 'done', failure });
+          if (failure === undefined) this.#noteFlushed(invocation, message, committed);
+        }
+        this.#replyToFlush(message, failure);
+      };
+      const notice = { caches: session.participants, committed, final: false, attempt };
+      if (failure === undefined) this.notifyCaches(invocation, notice, end);
+      else end();
+    });
+  }
+
+  #noteFlushed(
+    invocation: Invocation,
+    { node, flush }: MessageOf<'scheduler.flush'>,
+    committed: WritesByKey,
+  ): void {
+    if (invocation.flushed === 'many') return;
+    invocation.flushed ??= new Map();
+    const ofNode = invocation.flushed.get(node) ?? new Map<Key, FlushedWrite>();
+    invocation.flushed.set(node, ofNode);
+    for (const [key, capsule] of committed) {
+      if (flush > (ofNode.get(key)?.flush ?? 0)) ofNode.set(key, { flush, capsule });
+    }
+    if (needsParts(flushedWritesOf(invocation), this.#options.writesPerPartMax))
+      invocation.flushed = 'many';
+  }
+
+  #replyToFlush(message: MessageOf<'scheduler.flush'>, failure: Failure | undefined): void {
+    this.#options.ports.transport.send(message.from, {
+      type: 'executor.flushed',
+      invocation: message.invocation,
+      attempt: message.attempt,
+      node: message.node,
+      flush: message.flush,
+      failure,
+    });
+  }
+
+  #advance(ready: readonly Waiting[]): void {
+    for (const one of ready) {
+      // The invocation may have restarted meanwhile.
+      if ('run' in one && !this.#options.isAlive(one.attempt)) continue;
+      const missing = dependenciesOf(one).filter((id) => !this.#committed.has(id));
+      const key = onlyKeyOf(one);
+      const awaited = missing.find((id) => key === undefined || this.#sent.get(id)?.key !== key);
+      if (missing.some((id) => !this.#options.isAlive(id))) this.#options.onLost(one.invocation);
+      else if (awaited !== undefined) this.#wait(awaited, one);
+      else if ('run' in one) one.run();
+      else this.#commit(one, { key, follows: missing });
+    }
+  }
+
+  #wait(awaited: AttemptId, one: Waiting): void {
+    const others = this.#waiting.get(awaited);
+    if (others === undefined) this.#waiting.set(awaited, [one]);
+    else others.push(one);
+  }
+
+  #waitingFor(attempt: AttemptId): readonly Waiting[] {
+    const waiting = this.#waiting.get(attempt) ?? [];
+    this.#waiting.delete(attempt);
+    return waiting;
+  }
+
+  #commit(complete: Complete, pipelining: Pipelining): void {
+    const { invocation, session } = complete;
+    const { identity } = invocation.request;
+    if (session.writes.size === 0 && identity === undefined) {
+      this.#options.onCommitted(invocation, session, session.writes);
+      return;
+    }
+    invocation.status = 'committing';
+    const { pieces, writesPerPartMax = WRITES_PER_TURN_MAX } = this.#options;
+    if (session.writes.size <= writesPerPartMax) {
+      this.#commitWrites(complete, writesToCommit(session), pipelining);
+      return;
+    }
+    pieces.run(writesToCommitSteps(session, writesPerPartMax), (writes) =>
+      this.#commitWrites(complete, writes, pipelining),
+    );
+  }
+
+  #commitWrites(complete: Complete, writes: WritesByKey, pipelining: Pipelining): void {
+    const { invocation, session } = complete;
+    if (invocation.request.identity === undefined) this.#sendCommit(complete, writes, pipelining);
+    else {
+      this.#options.makeAnswer(invocation, session, (answer) =>
+        this.#sendCommit(complete, writes, pipelining, answer),
+      );
+    }
+  }
+
+  #sendCommit(
+    { invocation, session }: Complete,
+    writes: WritesByKey,
+    { key, follows }: Pipelining,
+    answer?: InvocationAnswer,
+  ): void {
+    const plain = this.#nextCommit(invocation, writes, answer);
+    const conditions = conditionsOf({ invocation, session });
+    const commit = conditions === undefined ? plain : { ...plain, conditions };
+    // Only a single write at a causal level can be read early by other attempts.
+    const id = isCausal(session.level) && writes.size === 1 ? attemptIdOf(session) : undefined;
+    const sent: Sent = {
+      invocation,
+      commit: commitIdOf(commit),
+      key,
+      follows,
+      request: commit.request,
+    };
+    if (id !== undefined) this.#sent.set(id, sent);
+    this.#send(
+      commit,
+      ({ failure, earlier }) => {
+        if (id !== undefined) this.#sent.delete(id);
+        if (earlier !== undefined) this.#options.onEarlier(invocation, session, earlier);
+        else if (failure !== undefined) this.#options.onFailed(invocation, failure);
+        else {
+          if (id !== undefined) this.#committed.add(id);
+          const next = id === undefined ? NO_WAITERS : this.#waitingFor(id);
+          this.#options.onCommitted(invocation, session, writes, answer);
+          this.#advance(next);
+        }
+      },
+      follows,
+    );
+    // The reply may have arrived synchronously.
+    if (id === undefined || this.#sent.get(id) !== sent) return;
+    // Waiters that write the same key need not wait for the reply.
+    this.#advance(this.#waitingFor(id));
+  }
+
+  /** @param answer becomes durable with the writes, if the request has an idempotency key */
+  #nextCommit(
+    invocation: Invocation,
+    writes: WritesByKey,
+    answer?: InvocationAnswer,
+  ): MessageOf<'storage.commit'> {
+    const { identity, trace } = invocation.request;
+    invocation.commits += 1;
+    return {
+      type: 'storage.commit',
+      request: this.#options.requests.nextNumber(),
+      from: SCHEDULER,
+      invocation: invocation.id,
+      attempt: invocation.attempt,
+      ordinal: invocation.commits,
+      writes: [...writes],
+      idempotentResult: answer && identity && { identity, answer },
+      trace,
+    };
+  }
+
+  /** Retries until storage replies. Each try names those of `follows` that are still unanswered. */
+  #send(
+    commit: MessageOf<'storage.commit'>,
+    then: (result: MessageOf<'storage.write-result'>) => void,
+    follows = NO_ATTEMPTS,
+  ): void {
+    const { ports, requests, ring } = this.#options;
+    // An idempotency record is looked up at the owner of its key, so that node has to coordinate.
+    const key = commit.idempotentResult?.identity.key ?? commit.writes[0]?.[0];
+    const to = storageAddress(ring.ownerOf('user', must(key, 'there is something to commit')));
+    const transmit = (): void =>
+      ports.transport.send(
+        to,
+        follows.length === 0 ? commit : { ...commit, follows: this.#unanswered(follows) },
+      );
+    const onReply = (reply: StorageReply): void => {
+      if (reply.type === 'storage.write-result') then(reply);
+    };
+    requests.start(commit.request, transmit, onReply, { retryMs: REQUEST_RETRY_MS });
+  }
+
+  #unanswered(attempts: readonly AttemptId[]): string[] {
+    return attempts.flatMap((id) => this.#sent.get(id)?.commit ?? []);
+  }
+}
+
+/** {@link writesToCommit} for a large session; yields after each part. */
+function* writesToCommitSteps(
+  session: Session,
+  perTurn: number,
+): Generator<undefined, WritesByKey> {
+  const all = new Map<Key, Capsule>();
+  for (const part of partsOfWrites(session.writes, perTurn)) {
+    const writes = writesToCommit({ ...session, writes: new Map(part) });
+    for (const [key, capsule] of writes) all.set(key, capsule);
+    yield;
+  }
+  return all;
+}
+
+const flushedWritesOf = ({ flushed }: Invocation): [Key, Capsule][] =>
+  flushed === undefined || flushed === 'many'
+    ? []
+    : [...flushed.values()].flatMap((ofNode) =>
+        Array.from(ofNode, ([key, { capsule }]): [Key, Capsule] => [key, capsule]),
+      );
+
+/** After this many attempts a delete is unconditional; otherwise a busy key could never be deleted. */
+const CONDITIONAL_ATTEMPTS_MAX = 5;
+
+/**
+ * A session that reads a merged value and deletes it must have seen every merge that it deletes. Blind
+ * deletes are exempt, since a restart would change nothing, and so are attempts that have flushed.
+ */
+function conditionsOf({ invocation, session }: Complete): Map<Key, WriteCondition> | undefined {
+  if (invocation.attempt > CONDITIONAL_ATTEMPTS_MAX || invocation.flushes !== undefined)
+    return undefined;
+  let conditions: Map<Key, WriteCondition> | undefined;
+  for (const [key, capsule] of session.writes) {
+    if (capsule.kind === 'register' || capsule.epoch === 0 || !hasSeen(session, key)) continue;
+    (conditions ??= new Map()).set(key, { ifAllSeen: true });
+  }
+  return conditions;
+}
+
+const attemptOf = ({ id, attempt }: Invocation): AttemptId =>
+  attemptIdOf({ invocation: id, attempt });
+
+const NO_ATTEMPTS: readonly AttemptId[] = [];
+const NO_WAITERS: readonly Waiting[] = [];
+
+const dependenciesOf = (one: Waiting): readonly AttemptId[] =>
+  ('run' in one ? one.commitsAfter : one.session.commitsAfter) ?? NO_ATTEMPTS;
+
+/** The commit's key, if it writes exactly one key and no idempotency record. */
+const onlyKeyOf = (one: Waiting): Key | undefined => {
+  if ('run' in one || one.invocation.request.identity !== undefined) return undefined;
+  const { writes } = one.session;
+  const [key] = writes.keys();
+  return writes.size === 1 ? key : undefined;
+};
+
+/** Sends durable writes to caches. With `final`, the attempt is over. */
+const sendFinish = (
+  invocation: Invocation,
+  finish: {
+    readonly caches: readonly CacheId[];
+    readonly committed: Iterable<readonly [Key, Capsule]>;
+    readonly final: boolean;
+    /** Defaults to the current attempt. */
+    readonly attempt?: number | undefined;
+    /** The attempt may have committed writes that are not in `committed`. */
+    readonly isUncertain?: boolean | undefined;
+  },
+  ports: Ports,
+): void => {
+  const committed = [...finish.committed].map(([key, capsule]): [Key, Capsule] => [key, capsule]);
+  for (const cache of finish.caches) {
+    ports.transport.send(cacheAddress(cache), {
+      type: 'cache.finish',
+      invocation: invocation.id,
+      attempt: finish.attempt ?? invocation.attempt,
+      final: finish.final,
+      isUncertain: finish.isUncertain ?? false,
+      committed,
+      trace: invocation.request.trace,
+    });
+  }
+};

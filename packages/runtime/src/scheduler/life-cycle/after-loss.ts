@@ -1,0 +1,60 @@
+/**
+ * Decides whether an attempt survives the loss of a worker: its nodes there must have finished and their
+ * results arrived. Versions pinned there are gone, which only matters to a read that needs one
+ * (docs/protocol.md#failures).
+ */
+import {
+  type ConsistencyLevel,
+  levelTraits,
+  type NodeId,
+  type Schedule,
+  type WorkerId,
+} from '@stormglass/core';
+import { executorAddress } from '../../protocol/address.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Invocation } from '../state/invocation.ts';
+
+/**
+ * A pinned version keeps dependencies on newer versions from being dropped. Without the pin, a later read
+ * could miss a conflict with that version.
+ */
+const needsItsPins = (level: ConsistencyLevel): boolean => levelTraits[level].readsFormCut;
+
+export interface Remainder {
+  /** The attempt's nodes that were placed on the lost worker. */
+  readonly lost: ReadonlySet<NodeId>;
+  readonly schedule: Schedule;
+}
+
+/** The attempt's schedule without the worker; `undefined` if the attempt must restart. */
+export const remainderWithout = (
+  { plan, schedule, results, status, level }: Invocation,
+  worker: WorkerId,
+): Remainder | undefined => {
+  if (status !== 'running' || needsItsPins(level)) return undefined;
+  const lost = new Set(schedule.keys().filter((node) => schedule.get(node)?.worker === worker));
+  const isUnfinished = plan.sinks.some((sink) => lost.has(sink) && !results.has(sink));
+  if (isUnfinished) return undefined;
+  return { lost, schedule: new Map([...schedule].filter(([node]) => !lost.has(node))) };
+};
+
+/** Notifies the executors downstream of the lost nodes. One that lacks an input sends `scheduler.restart`. */
+export const sendLost = (
+  { id, attempt, plan }: Invocation,
+  { lost, schedule }: Remainder,
+  { cause, ports }: { readonly cause: string; readonly ports: Ports },
+): void => {
+  const waiting = plan.dag.edges.flatMap(({ from, to }) => {
+    const place = lost.has(from) ? schedule.get(to) : undefined;
+    return place === undefined ? [] : [place.executor];
+  });
+  for (const executor of new Set(waiting)) {
+    ports.transport.send(executorAddress(executor), {
+      type: 'executor.lost',
+      invocation: id,
+      attempt,
+      nodes: [...lost],
+      cause,
+    });
+  }
+};

@@ -1,0 +1,148 @@
+/**
+ * Detects stuck attempts by probing their executors. An attempt is stuck if nothing runs and nothing
+ * progresses (a lost message), or if an executor does not reply (a partition) although its worker is not
+ * running user code or sending a large session. The same timer enforces the invocation's deadline.
+ */
+import type { WorkerId } from '@stormglass/core';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import { executorAddress } from '../../protocol/address.ts';
+import { SUSPICION_MS } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { Fleet } from '../workers/fleet.ts';
+import { executorsOf, isUnderWay, type Invocation } from '../state/invocation.ts';
+
+/** An attempt is stuck when two successive probes see the same idle state. */
+const PROBES_PER_TIMEOUT = 2;
+
+export interface AttemptWatchOptions {
+  readonly ports: Ports;
+  readonly fleet: Fleet;
+  /** Milliseconds without a sign of progress after which an attempt is stuck. */
+  readonly timeoutMs: number;
+  readonly onDeadline: (invocation: Invocation) => void;
+  readonly onStuck: (invocation: Invocation, cause: string) => void;
+}
+
+export class AttemptWatch {
+  readonly #options: AttemptWatchOptions;
+  readonly #suspicions = new Map<WorkerId, Cancel>();
+
+  constructor(options: AttemptWatchOptions) {
+    this.#options = options;
+  }
+
+  begin(invocation: Invocation): void {
+    const { ports, timeoutMs } = this.#options;
+    const leftMs = Math.max(0, (invocation.deadlineUs - ports.clock.nowUs()) / 1_000);
+    const probeMs = timeoutMs / PROBES_PER_TIMEOUT;
+    // A timer for the deadline may fire a little early. Probing then would leave no time for the answer.
+    const isProbe = probeMs < leftMs;
+    invocation.cancelTimer = ports.timers.after(Math.min(leftMs, probeMs), () =>
+      this.#onTimer(invocation, isProbe),
+    );
+  }
+
+  /** @param invocation its current attempt must be the one in the message */
+  onProgress(invocation: Invocation, message: MessageOf<'scheduler.progress'>): void {
+    const executors = executorsOf(invocation.schedule);
+    if (!executors.includes(message.executor)) return;
+    this.#trust(message.executor);
+    const progress = (invocation.progress ??= new Map());
+    // A worker that was blocked answers several probes at once. That is one observation, not two.
+    if (progress.has(message.executor)) return;
+    progress.set(message.executor, message);
+    const answers = executors.flatMap((executor) => progress.get(executor) ?? []);
+    if (answers.length < executors.length) return;
+    const seen = idleProgressOf(answers);
+    const isStuck = seen !== undefined && seen === invocation.previousProgress;
+    invocation.previousProgress = seen;
+    if (!isStuck) return;
+    const cause = 'Nothing of it ran any more, and no result had come: a message was lost.';
+    this.#giveUp(invocation, cause);
+  }
+
+  close(): void {
+    for (const cancel of this.#suspicions.values()) cancel();
+  }
+
+  #onTimer(invocation: Invocation, isProbe: boolean): void {
+    // A commit in progress may take effect, so its result decides the answer even after the deadline.
+    if (invocation.status === 'committing') return;
+    if (this.#options.ports.clock.nowUs() >= invocation.deadlineUs) {
+      this.#options.onDeadline(invocation);
+      return;
+    }
+    this.begin(invocation);
+    if (isProbe && isUnderWay(invocation)) this.#probe(invocation);
+  }
+
+  #probe(invocation: Invocation): void {
+    const { id, attempt, progress } = invocation;
+    const executors = executorsOf(invocation.schedule);
+    const wasProbed = invocation.probedAttempt === attempt;
+    const silent = wasProbed
+      ? executors.filter((executor) => progress?.has(executor) !== true)
+      : [];
+    for (const executor of silent) this.#suspect(executor);
+    const nowUs = this.#options.ports.clock.nowUs();
+    const lost = silent.filter((executor) => !this.#options.fleet.isBusy(executor, nowUs));
+    if (lost.length > 0) {
+      this.#giveUp(invocation, `${lost.join(', ')} did not answer.`);
+      return;
+    }
+    if (!wasProbed || silent.length > 0) invocation.previousProgress = undefined;
+    invocation.probedAttempt = attempt;
+    progress?.clear();
+    for (const executor of executors) {
+      this.#options.ports.transport.send(executorAddress(executor), {
+        type: 'executor.probe',
+        invocation: id,
+        attempt,
+      });
+    }
+  }
+
+  #giveUp(invocation: Invocation, cause: string): void {
+    // The lost message may have been the one with the definitions.
+    for (const executor of executorsOf(invocation.schedule)) {
+      this.#options.fleet.forgetDefinitions(executor);
+    }
+    invocation.progress?.clear();
+    invocation.previousProgress = undefined;
+    this.#options.onStuck(invocation, cause);
+  }
+
+  /** Placement avoids the executor's worker for `SUSPICION_MS`, if another worker is available. */
+  #suspect(executor: string): void {
+    const { fleet, ports } = this.#options;
+    const worker = fleet.executor(executor)?.worker;
+    if (worker === undefined) return;
+    fleet.suspect(worker, true);
+    this.#suspicions.get(worker)?.();
+    this.#suspicions.set(
+      worker,
+      ports.timers.after(SUSPICION_MS, () => this.#trust(executor)),
+    );
+  }
+
+  #trust(executor: string): void {
+    if (this.#suspicions.size === 0) return;
+    const worker = this.#options.fleet.executor(executor)?.worker;
+    if (worker === undefined) return;
+    this.#suspicions.get(worker)?.();
+    this.#suspicions.delete(worker);
+    this.#options.fleet.suspect(worker, false);
+  }
+}
+
+/** The executors' combined progress as comparable text; `undefined` while a call runs. */
+const idleProgressOf = (
+  progress: readonly MessageOf<'scheduler.progress'>[],
+): string | undefined => {
+  if (progress.some(({ isBusy }) => isBusy)) return undefined;
+  return progress
+    .map(({ executor, finished }) => `${executor}:${finished}`)
+    .toSorted()
+    .join(' ');
+};

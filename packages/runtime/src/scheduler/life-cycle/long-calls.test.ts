@@ -1,0 +1,167 @@
+// Who gets the last free worker while long calls run.
+import { startSession } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { LONG_CALL_START_MS, SLICE_MS } from '../../limits.ts';
+import { startScheduler } from '../../testkit/scheduler-stage.ts';
+
+const FLUSHES = 'cloud.flush()';
+
+function poolOfTwo(workersMax = 6) {
+  const { scheduler, stage, started } = startScheduler(2, workersMax);
+  const registry = scheduler.registryOf('main');
+  for (const [name, source] of Object.entries({ work: '', loop: '', flushing: FLUSHES })) {
+    const parameters = [{ name: 'ms', required: true }];
+    const limits = { timeoutMs: 10_000, memoryMb: 32 };
+    const code = { language: 'javascript', source, javascript: source } as const;
+    registry.putFunction({ name, version: 1, parameters, ...code, ...limits });
+  }
+  /** Returns the attempts that have begun since the last look. */
+  function call(invocation: string, name: string, ms = 0) {
+    scheduler.receive({
+      type: 'scheduler.invoke',
+      request: 1,
+      from: 'client',
+      invocation,
+      target: { function: name },
+      arguments: new Map([[name, new Map([['ms', { value: String(ms) }]])]]),
+      trace: false,
+    });
+    return started();
+  }
+  function computes(invocation: string, name: string, worker: string) {
+    const computing = { invocation, attempt: 1, node: name, function: name, forMs: 500 };
+    scheduler.receive({ type: 'scheduler.busy', worker, computing });
+    return started();
+  }
+  function succeed(invocation: string, node: string) {
+    const session = startSession({ invocation, attempt: 1, level: 'lww' });
+    scheduler.receive({ type: 'scheduler.sink', invocation, attempt: 1, node, session });
+    return started();
+  }
+  /** Starts a call that blocks its worker, and returns that worker. */
+  function block(invocation: string, name: string, ms = 0) {
+    const worker = call(invocation, name, ms)[0]!.workers[0]!;
+    computes(invocation, name, worker);
+    return worker;
+  }
+  return { scheduler, stage, call, computes, succeed, block, started };
+}
+
+test('[POOL9] a call with other arguments than a long one is tried, and its like then run at once', () => {
+  const { call, succeed, block } = poolOfTwo();
+  block('long', 'work', 5_000);
+  expect(call('same', 'work', 5_000)).toEqual([]);
+  expect(call('short', 'work', 0)).toMatchObject([{ invocation: 'short', sliceMs: SLICE_MS }]);
+  expect(succeed('short', 'work')).toEqual([]);
+  expect([...call('second', 'work', 1), ...call('third', 'work', 2)]).toHaveLength(2);
+});
+
+test('[POOL9] of many calls that may be long, one a second is tried', () => {
+  const { stage, call, computes, block } = poolOfTwo();
+  const worker = block('long', 'work', 5_000);
+  expect([1, 2, 3].flatMap((n) => call(`call ${n}`, 'work', n))).toHaveLength(1);
+  expect(computes('long', 'work', worker)).toEqual([]);
+  stage.advance(1_000);
+  expect(computes('long', 'work', worker)).toMatchObject([{ invocation: 'call 2' }]);
+});
+
+test('[POOL4] a function that flushes gets the last free worker once it has succeeded', () => {
+  const untried = poolOfTwo();
+  untried.block('long', 'loop');
+  expect(untried.call('first', 'flushing')).toEqual([]);
+  const { call, succeed, block } = poolOfTwo();
+  call('first', 'flushing');
+  succeed('first', 'flushing');
+  block('long', 'loop');
+  expect(call('second', 'flushing')).toMatchObject([{ sliceMs: undefined }]);
+});
+
+test('[POOL9] a long call stays off the worker of a call that may have flushed', () => {
+  const { stage, call, succeed, block } = poolOfTwo();
+  block('first', 'loop');
+  stage.advance(500);
+  succeed('first', 'loop');
+  const [neighbour] = call('neighbour', 'flushing');
+  const [long] = call('second', 'loop');
+  expect(new Set([...neighbour!.workers, ...long!.workers]).size).toBe(2);
+});
+
+test('[POOL4] a worker that is slow to begin a long call gets no short one meanwhile', () => {
+  const { scheduler, stage, call, succeed, block } = poolOfTwo();
+  block('first', 'loop');
+  stage.advance(500);
+  succeed('first', 'loop');
+  const [worker = ''] = call('second', 'loop')[0]!.workers;
+  stage.advance(250);
+  scheduler.receive({ type: 'scheduler.busy', worker });
+  const used = ['a', 'b', 'c'].flatMap((id) => call(id, 'work')[0]!.workers);
+  expect(used).not.toContain(worker);
+});
+
+test('[POOL4] the end of a long call does not free a worker that the next one has taken', () => {
+  const { scheduler, stage, call, succeed, block } = poolOfTwo();
+  block('first', 'loop');
+  stage.advance(500);
+  succeed('first', 'loop');
+  const worker = block('second', 'loop');
+  call('third', 'loop');
+  stage.advance(500);
+  scheduler.receive({ type: 'scheduler.busy', worker });
+  expect(succeed('second', 'loop')).toMatchObject([{ invocation: 'third', workers: [worker] }]);
+  const used = ['a', 'b', 'c'].flatMap((id) => call(id, 'work')[0]!.workers);
+  expect(used).not.toContain(worker);
+});
+
+test('[POOL9] a quick call does not let the long calls that wait all begin at once', () => {
+  const { call, succeed, block } = poolOfTwo();
+  block('long', 'work', 5_000);
+  call('short', 'work', 0);
+  for (const n of [1, 2, 3]) call(`waits ${n}`, 'work', 5_000 + n);
+  expect(succeed('short', 'work')).toMatchObject([{ invocation: 'waits 1' }]);
+  call('short again', 'work', 0);
+  expect(succeed('short again', 'work')).toEqual([]);
+});
+
+test('[POOL4] a call that is expected to be long and only waits gives its worker back', () => {
+  const { stage, call, succeed, block, started } = poolOfTwo();
+  block('first', 'loop');
+  stage.advance(500);
+  succeed('first', 'loop');
+  call('waits', 'loop');
+  expect(call('next', 'loop')).toEqual([]);
+  stage.advance(LONG_CALL_START_MS);
+  expect(started()).toMatchObject([{ invocation: 'next' }]);
+});
+
+test('[POOL4] a loop that yields gives way also to a later call that has no time slice', () => {
+  const { scheduler, stage, call, computes } = poolOfTwo(2);
+  const [unsliced] = call('sleeps first', 'work');
+  const [sliced] = call('yielding', 'loop');
+  stage.advance(2_000);
+  computes('sleeps first', 'work', unsliced!.workers[0]!);
+  stage.take('executor.cancel');
+  const computing = {
+    invocation: 'yielding',
+    attempt: 1,
+    node: 'loop',
+    function: 'loop',
+    forMs: 2_000,
+  };
+  scheduler.receive({ type: 'scheduler.busy', worker: sliced!.workers[0]!, computing });
+  expect(stage.take('executor.cancel')).toMatchObject([{ invocation: 'yielding' }]);
+});
+
+test.each([
+  [2, ['executor.cancel']],
+  [3, []],
+])(
+  '[POOL4] a loop that yields keeps the last worker only if the pool can grow (at most %i)',
+  (max, sent) => {
+    const { stage, call, computes, block } = poolOfTwo(max);
+    block('long', 'work');
+    stage.advance(1_000);
+    const [sliced] = call('yielding', 'loop');
+    computes('yielding', 'loop', sliced!.workers[0]!);
+    expect(stage.take('executor.cancel').map(({ type }) => type)).toEqual(sent);
+  },
+);

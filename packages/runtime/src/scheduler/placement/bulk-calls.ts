@@ -1,0 +1,103 @@
+/**
+ * Tracks the workers that run bulk calls, which access very many keys or bytes. Some of their steps cannot
+ * be split (copying a value into an isolate, admitting a commit to the causal cut), so placement keeps
+ * small calls away from these workers and sends the next bulk call there.
+ */
+import type { WorkerId } from '@stormglass/core';
+import {
+  BULK_AFTERMATH_MS,
+  BULK_BYTES_MIN,
+  BULK_KEYS_MIN,
+  BULK_NEIGHBOUR_MS,
+} from '../../limits.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { hasBulkWork, type Fleet, type WorkerState } from '../workers/fleet.ts';
+import { isUnderWay, workersOf, type Invocation } from '../state/invocation.ts';
+import type { Plan } from '../registry/plan.ts';
+
+interface BulkAttempt {
+  readonly workers: Set<WorkerState>;
+  /** A worker has reported the bulk call; until then it is only expected. */
+  isConfirmed: boolean;
+}
+
+export class BulkCalls {
+  readonly #fleet: Fleet;
+  readonly #clock: Clock;
+  readonly #attempts = new Map<Invocation, BulkAttempt>();
+  /** Plans whose last attempt made a bulk call. */
+  readonly #plans = new WeakSet<Plan>();
+
+  constructor(fleet: Fleet, clock: Clock) {
+    this.#fleet = fleet;
+    this.#clock = clock;
+  }
+
+  isExpected(invocation: Invocation): boolean {
+    return this.#plans.has(invocation.plan) || hasLargeInput(invocation);
+  }
+
+  /** Marks the workers of an attempt that is expected to make a bulk call. */
+  onPlaced(invocation: Invocation): void {
+    this.#mark(invocation, workersOf(invocation.schedule));
+  }
+
+  onReported(invocation: Invocation, worker: WorkerId): void {
+    this.#mark(invocation, [worker]).isConfirmed = true;
+    this.#plans.add(invocation.plan);
+  }
+
+  /** Whether the invocation is small, was placed on the worker just before the bulk report, and can move. */
+  isHeldUp(invocation: Invocation, worker: WorkerId): boolean {
+    const nowUs = this.#clock.nowUs();
+    return (
+      isUnderWay(invocation) &&
+      !this.#attempts.has(invocation) &&
+      !invocation.isUntried &&
+      !invocation.isLong &&
+      invocation.flushes === undefined &&
+      nowUs - invocation.placedUs < BULK_NEIGHBOUR_MS * 1_000 &&
+      workersOf(invocation.schedule).includes(worker) &&
+      this.#fleet.freeWorkers().some((other) => !hasBulkWork(other, nowUs))
+    );
+  }
+
+  onEnded(invocation: Invocation): void {
+    const attempt = this.#attempts.get(invocation);
+    if (attempt === undefined) return;
+    this.#attempts.delete(invocation);
+    if (!attempt.isConfirmed) this.#plans.delete(invocation.plan);
+    for (const worker of attempt.workers) {
+      worker.bulkAttempts -= 1;
+      if (attempt.isConfirmed) worker.bulkUntilUs = this.#clock.nowUs() + BULK_AFTERMATH_MS * 1_000;
+    }
+  }
+
+  #mark(invocation: Invocation, workers: readonly WorkerId[]): BulkAttempt {
+    const attempt = this.#attempts.get(invocation) ?? { workers: new Set(), isConfirmed: false };
+    this.#attempts.set(invocation, attempt);
+    for (const id of workers) {
+      const worker = this.#fleet.worker(id);
+      if (worker === undefined || attempt.workers.has(worker)) continue;
+      attempt.workers.add(worker);
+      worker.bulkAttempts += 1;
+    }
+    return attempt;
+  }
+}
+
+/** Characters that a session token takes for a key with a short name and one writer. */
+const TOKEN_LENGTH_PER_KEY = 30;
+
+function hasLargeInput({ request }: Invocation): boolean {
+  let bytes = 0;
+  for (const parameters of request.arguments.values()) {
+    for (const argument of parameters.values()) {
+      if (!('ref' in argument)) bytes += argument.value.length;
+    }
+  }
+  return (
+    bytes >= BULK_BYTES_MIN ||
+    (request.sessionToken?.length ?? 0) >= BULK_KEYS_MIN * TOKEN_LENGTH_PER_KEY
+  );
+}

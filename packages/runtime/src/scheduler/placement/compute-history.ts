@@ -1,0 +1,161 @@
+/**
+ * Predicts from earlier calls which invocations block a thread for long. A wrong prediction costs a move,
+ * never a result.
+ *
+ * One long call makes all calls of its function suspect, and a quick one clears them. While long calls are
+ * still running, it clears only those with other arguments.
+ */
+import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
+import { LONG_CALL_MS, LONG_FUNCTION_BELIEVED_MS } from '../../limits.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Invocation } from '../state/invocation.ts';
+import type { Plan } from '../registry/plan.ts';
+
+/** How long a prediction lasts if the call had computed for less than `LONG_CALL_MS`. */
+const TENTATIVE_MS = 1_000;
+/** A long call that runs is reported several times within this time. */
+const RUNNING_MS = 1_000;
+/** A trial may block the last free worker for a time slice, so a function gets one only this often. */
+const TRIAL_INTERVAL_MS = 1_000;
+/** Sets of arguments that are remembered for one function, and characters of each argument. */
+const SIGNATURES_MAX = 64;
+const ARGUMENT_LENGTH_MAX = 64;
+
+interface Call {
+  readonly plan: Plan;
+  readonly request: Pick<Invocation['request'], 'arguments'>;
+}
+
+interface Prediction {
+  untilUs: number;
+  lastLongUs: number;
+  /** By signature, whether the last such call was long. Oldest first. */
+  readonly wasLong: Map<string, boolean>;
+  /** A call with another signature has been quick since the last new long one. */
+  dependsOnArguments: boolean;
+  /** The latest trial, unless it has succeeded. */
+  trial: { readonly signature: string; readonly atUs: number } | undefined;
+}
+
+/** Memoised, because each waiting invocation is looked at whenever another one ends. */
+const signatures = new WeakMap<Call['request'], string>();
+
+/** Tells the arguments of two invocations apart, unless they differ only late in a long value. */
+function signatureOf({ request }: Call): string {
+  const known = signatures.get(request);
+  if (known !== undefined) return known;
+  const parts: string[] = [];
+  for (const [node, byParameter] of request.arguments) {
+    for (const [parameter, argument] of byParameter) {
+      const text = 'ref' in argument ? argument.ref : (argument.value ?? '');
+      parts.push(`${node} ${parameter} ${text.length} ${text.slice(0, ARGUMENT_LENGTH_MAX)}`);
+    }
+  }
+  const signature = parts.join();
+  signatures.set(request, signature);
+  return signature;
+}
+
+function remember({ wasLong }: Prediction, signature: string, isLong: boolean): void {
+  wasLong.delete(signature);
+  wasLong.set(signature, isLong);
+  const [oldest = ''] = wasLong.keys();
+  if (wasLong.size > SIGNATURES_MAX) wasLong.delete(oldest);
+}
+
+export class ComputeHistory {
+  readonly #clock: Clock;
+  /** By `name@version`. */
+  readonly #predictions = new Map<string, Prediction>();
+  /** Functions that have succeeded at least once. */
+  readonly #tried = new WeakSet<FunctionDefinition>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Records that the function has blocked its thread for `forMs` in this call. */
+  noteLong(call: Call, definition: FunctionDefinition, forMs: number): void {
+    const prediction = this.#predictionOf(definition) ?? {
+      untilUs: 0,
+      lastLongUs: 0,
+      wasLong: new Map(),
+      dependsOnArguments: false,
+      trial: undefined,
+    };
+    this.#predictions.set(functionVersionId(definition), prediction);
+    const believedMs = forMs >= LONG_CALL_MS ? LONG_FUNCTION_BELIEVED_MS : TENTATIVE_MS;
+    prediction.lastLongUs = this.#clock.nowUs();
+    prediction.untilUs = Math.max(prediction.untilUs, prediction.lastLongUs + believedMs * 1_000);
+    const signature = signatureOf(call);
+    if (prediction.wasLong.get(signature) !== true) prediction.dependsOnArguments = false;
+    remember(prediction, signature, true);
+  }
+
+  /**
+   * Records a success. One that has hardly computed ends the predictions that it contradicts.
+   * @param computedUs the longest that it may have blocked a thread; waiting does not count
+   */
+  noteDone(call: Call, computedUs: number): void {
+    const { definitions } = call.plan;
+    for (const definition of definitions.values()) this.#tried.add(definition);
+    if (this.#predictions.size === 0 || computedUs > (LONG_CALL_MS * 1_000) / 2) return;
+    for (const definition of definitions.values()) {
+      const prediction = this.#predictionOf(definition);
+      if (prediction === undefined) continue;
+      const signature = signatureOf(call);
+      remember(prediction, signature, false);
+      prediction.dependsOnArguments = true;
+      if (prediction.trial?.signature === signature) prediction.trial = undefined;
+      const isRunning = this.#clock.nowUs() - prediction.lastLongUs < RUNNING_MS * 1_000;
+      if (!isRunning || !prediction.wasLong.values().some(Boolean))
+        this.forget(functionVersionId(definition));
+    }
+  }
+
+  forget(versionId: string): void {
+    this.#predictions.delete(versionId);
+  }
+
+  /** Whether one of the plan's functions has not succeeded since the scheduler started. */
+  isUntried({ definitions }: Plan): boolean {
+    for (const definition of definitions.values()) {
+      if (!this.#tried.has(definition)) return true;
+    }
+    return false;
+  }
+
+  /** @param isCautious whether new arguments stay suspect although other ones have been quick */
+  isLong(call: Call, isCautious = false): boolean {
+    if (this.#predictions.size === 0) return false;
+    return this.#predictionsOf(call.plan).some(
+      ({ dependsOnArguments, wasLong }) =>
+        wasLong.get(signatureOf(call)) ?? (isCautious || !dependsOnArguments),
+    );
+  }
+
+  /** Whether a call that is expected to be long may run as a short one, because its arguments are new. */
+  takeTrial(call: Call): boolean {
+    const atUs = this.#clock.nowUs();
+    const signature = signatureOf(call);
+    const predictions = this.#predictionsOf(call.plan);
+    const isRefused = ({ trial, wasLong }: Prediction): boolean =>
+      atUs - (trial?.atUs ?? -Infinity) < TRIAL_INTERVAL_MS * 1_000 ||
+      wasLong.get(signature) === true;
+    if (predictions.some(isRefused)) return false;
+    for (const prediction of predictions) prediction.trial = { signature, atUs };
+    return true;
+  }
+
+  #predictionsOf({ definitions }: Plan): readonly Prediction[] {
+    return [...definitions.values()].flatMap((definition) => this.#predictionOf(definition) ?? []);
+  }
+
+  #predictionOf(definition: FunctionDefinition): Prediction | undefined {
+    const versionId = functionVersionId(definition);
+    const prediction = this.#predictions.get(versionId);
+    if (prediction === undefined || prediction.untilUs > this.#clock.nowUs()) return prediction;
+    this.forget(versionId);
+    return undefined;
+  }
+}

@@ -1,0 +1,131 @@
+// The scheduler with limited spaces, on a clock that the test advances.
+import { must, qualify } from '@stormglass/core';
+import { expect, test, vi } from 'vitest';
+import { startScheduler } from '../../testkit/scheduler-stage.ts';
+
+const FLUSH = 'cloud.flush()';
+
+test('[SPACE5] parallel loops get a slice, then one worker that nobody else is placed on', () => {
+  const { invoke, cutOff } = startScheduler(2);
+  expect(invoke('a')).toMatchObject([{ sliceMs: 75, workers: ['w1', 'w2'] }]);
+  expect(cutOff('a')).toMatchObject([{ sliceMs: undefined, workers: ['w2'] }]);
+  expect(invoke('b')).toMatchObject([{ sliceMs: 67, workers: ['w1'] }]);
+  expect(cutOff('b')).toEqual([]);
+});
+
+test('[SPACE5] a function that may flush waits for an idle worker, and the pool adds one', () => {
+  const { invoke, added, join, started } = startScheduler(2);
+  invoke('a');
+  expect(invoke('b', 'b', FLUSH)).toEqual([]);
+  expect(added).toHaveLength(1);
+  join('w3');
+  expect(started()).toEqual([{ invocation: 'b', sliceMs: undefined, workers: ['w3'] }]);
+});
+
+test('[SPACE5] spaces leave two workers free, and those that have timed out share two', () => {
+  const { stage, invoke, started } = startScheduler(6);
+  const spaces = ['a', 'b', 'c', 'd', 'e'];
+  expect(spaces.flatMap((space) => invoke(space, space, FLUSH))).toHaveLength(4);
+  stage.advance(2_000);
+  expect(started()).toMatchObject([{ invocation: 'e' }]);
+  stage.advance(2_000);
+  expect(spaces.flatMap((space) => invoke(space, `${space}2`, FLUSH))).toHaveLength(2);
+  expect(invoke('new', 'new', FLUSH)).toHaveLength(1);
+});
+
+test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
+  const { stage, invoke, started } = startScheduler(2);
+  invoke('a', 'first');
+  expect(invoke('a', 'second')).toEqual([]);
+  stage.advance(2_000);
+  expect(must(stage.take('invoked')[0], 'an answer').failure?.detail).toContain(
+    '2000 ms, the limit',
+  );
+  expect(started()).toMatchObject([{ invocation: 'second' }]);
+  stage.advance(1_999);
+  expect(stage.take('invoked')).toEqual([]);
+});
+
+test('[SPACE3] a deadline whose timer fires early does not give the attempt another 2 s', () => {
+  const { stage, invoke, started } = startScheduler(2);
+  const { timers } = stage.ports;
+  const { after } = timers;
+  vi.spyOn(timers, 'after').mockImplementation((delayMs, wake) => after(delayMs * 0.99, wake));
+  invoke('a');
+  for (const ms of [1_990, 9.95, 1]) stage.advance(ms);
+  expect(started()).toEqual([]);
+  expect(stage.take('invoked')).toMatchObject([{ attempts: 1, failure: { type: 'timeout' } }]);
+});
+
+test('[SPACE5] a crowd waits in the scheduler until the workers have got to the attempts before', () => {
+  const { scheduler, invoke, started, added } = startScheduler(2);
+  expect(['a', 'b', 'c', 'd', 'e', 'f'].flatMap((space) => invoke(space))).toHaveLength(4);
+  for (const executor of ['w1/e1', 'w2/e1']) {
+    expect(started()).toEqual([]);
+    scheduler.receive({ type: 'scheduler.started', invocation: 'a', attempt: 1, executor });
+  }
+  expect(started()).toMatchObject([{ invocation: 'e' }]);
+  expect(added).toEqual([]);
+});
+
+test('[SPACE5] a flush in a comment needs no worker', () => {
+  const source = `// ${FLUSH}\n/*\n${FLUSH} */ return 'royal flush';`;
+  expect(startScheduler(2).invoke('a', 'a', source)).toMatchObject([{ sliceMs: 75 }]);
+});
+
+/** A pool with two reservations. The spaces a and b have timed out, and a loops again. */
+function startWithRunaways() {
+  const pool = startScheduler(4, 4);
+  for (const space of ['a', 'b']) pool.invoke(space, space, FLUSH);
+  pool.stage.advance(2_000);
+  expect(pool.invoke('a', 'a2', FLUSH)).toHaveLength(1);
+  return pool;
+}
+
+test('[SPACE5] a space that has timed out leaves the last reservation, also after a cancel', () => {
+  const { invoke, cancel } = startWithRunaways();
+  expect(invoke('b', 'short')).toHaveLength(1);
+  cancel('short');
+  expect(invoke('b', 'b2', FLUSH)).toEqual([]);
+  expect(invoke('c', 'c', FLUSH)).toHaveLength(1);
+});
+
+test('[SPACE5] a time-out while waiting does not count against a space', () => {
+  const { stage, invoke, cancel } = startWithRunaways();
+  invoke('c', 'c', FLUSH);
+  expect(invoke('d', 'd', FLUSH, 100)).toEqual([]);
+  stage.advance(100);
+  cancel('c');
+  expect(invoke('d', 'd2', FLUSH)).toHaveLength(1);
+});
+
+test('[SPACE4] a cleared space no longer counts as having timed out', () => {
+  const { scheduler, invoke } = startWithRunaways();
+  scheduler.receive({ type: 'scheduler.cancel-space', request: 1, from: 'client', space: 'b' });
+  expect(invoke('b', 'b2', FLUSH)).toHaveLength(1);
+});
+
+test('[SPACE3] executors evict a replaced version once its run has ended', () => {
+  const { stage, invoke, cancel } = startScheduler(2);
+  invoke('a', 'first');
+  invoke('a', 'second');
+  expect(stage.take('executor.evict')).toEqual([]);
+  cancel('first');
+  const evict = { versionIds: [qualify('a', 'f@1')] };
+  expect(stage.take('executor.evict')).toMatchObject([evict, evict]);
+});
+
+test('[SPACE2] the cause of a cut-off stays in its space', () => {
+  const { scheduler, stage, invoke, cutOff } = startScheduler(6);
+  invoke('a');
+  invoke('b');
+  const computing = { invocation: 'b', attempt: 1, node: 'a', function: '', forMs: 200 };
+  scheduler.receive({ type: 'scheduler.busy', worker: 'w3', computing });
+  cutOff('a');
+  expect(
+    stage.emitted.filter((one) => one.kind === 'invocation.started' && one.attempt === 2),
+  ).toMatchObject([
+    { invocation: 'a', cause: 'secret is long' },
+    { invocation: 'b', cause: 'A function computes for long: it gets a worker of its own.' },
+  ]);
+});

@@ -1,0 +1,85 @@
+/**
+ * Everything the scheduler derives from a DAG and its functions, computed once per registry revision.
+ */
+import {
+  type Dag,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  type FunctionName,
+  type NodeId,
+  planDag,
+  type Result,
+  sinksOf,
+  type SpaceId,
+  succeed,
+  topologicalOrder,
+} from '@stormglass/core';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Registry } from './registry.ts';
+
+export interface Plan {
+  /** `undefined` for `main`. */
+  readonly space: SpaceId | undefined;
+  readonly dag: Dag;
+  /** The target's name in events: the DAG's name, or `function:<name>`. */
+  readonly label: string;
+  readonly definitions: ReadonlyMap<FunctionName, FunctionDefinition>;
+  readonly versions: ReadonlyMap<FunctionName, number>;
+  readonly sinks: readonly NodeId[];
+  /** Nodes whose functions take no `cloud` parameter. */
+  readonly withoutCloud: readonly NodeId[];
+  /** The nodes in topological order. */
+  readonly order: readonly NodeId[];
+  /** The fields of `executor.start` that all invocations share. */
+  readonly start: Pick<
+    MessageOf<'executor.start'>,
+    'dag' | 'nodes' | 'edges' | 'withoutCloud' | 'versions'
+  >;
+}
+
+export type Target = { readonly dag: string } | { readonly function: string };
+
+export const labelOf = (target: Target): string =>
+  'dag' in target ? target.dag : `function:${target.function}`;
+
+/** Fails if the target is not registered, or if its DAG no longer fits its functions. */
+export function makePlan(target: Target, registry: Registry, space?: SpaceId): Result<Plan> {
+  const label = labelOf(target);
+  const dag = 'dag' in target ? registry.dag(target.dag) : dagOfFunction(target.function, registry);
+  if (dag === undefined) return fail(notFound(target));
+  // A function may have been replaced since the DAG was registered.
+  const planned = planDag(dag, (name) => registry.function(name));
+  if (!planned.ok) return planned;
+  const definitions = new Map(
+    Array.from(planned.value.values(), ({ definition }) => [
+      definition.name,
+      space === undefined ? definition : { ...definition, space },
+    ]),
+  );
+  const versions = new Map([...definitions].map(([name, { version }]) => [name, version]));
+  const order = topologicalOrder(dag);
+  const withoutCloud = dag.nodes.flatMap(({ id, function: name }) =>
+    definitions.get(name)?.cloudPosition === undefined ? [id] : [],
+  );
+  const sinks = sinksOf(dag);
+  const { nodes, edges } = dag;
+  const start = { dag: label, nodes: [...nodes], edges: [...edges], withoutCloud, versions };
+  return succeed({ space, dag, label, definitions, versions, sinks, withoutCloud, order, start });
+}
+
+function dagOfFunction(name: FunctionName, registry: Registry): Dag | undefined {
+  const definition = registry.function(name);
+  if (definition === undefined) return undefined;
+  const nodes = [{ id: name, function: name }];
+  return { name: `function:${name}`, version: definition.version, nodes, edges: [] };
+}
+
+const notFound = (target: Target): Failure =>
+  'dag' in target
+    ? { type: 'dag-not-found', detail: `There is no DAG ${target.dag}. Register it first.` }
+    : {
+        type: 'function-not-found',
+        function: target.function,
+        detail: `There is no function ${target.function}. Register it first.`,
+      };

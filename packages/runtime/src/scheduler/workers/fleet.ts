@@ -1,0 +1,313 @@
+/**
+ * The scheduler's view of workers and executors: their reports, which may be stale, and its own count of
+ * placed nodes.
+ */
+import type { ExecutorId, InvocationId, Key, NodeId, WorkerId } from '@stormglass/core';
+import { BUSY_REPORT_TTL_MS } from '../../limits.ts';
+
+export interface UtilisationReport {
+  /** Share of time, 0 to 1. */
+  readonly utilisation: number;
+  /** When the report arrived, in microseconds since the cluster started. */
+  readonly atUs: number;
+}
+
+export interface ExecutorState {
+  readonly id: ExecutorId;
+  readonly worker: WorkerId;
+  /** Nodes placed here whose invocations are not over. */
+  load: number;
+  /** The latest utilisation report. */
+  report: UtilisationReport | undefined;
+  /** `name@version` of the definitions that were sent there. */
+  readonly definitions: Set<string>;
+  /** Names of functions that ran there, so their isolates are warm. */
+  readonly warm: Set<string>;
+}
+
+/** A call that blocks its worker's thread. */
+export interface ComputingCall {
+  readonly invocation: InvocationId;
+  readonly attempt: number;
+  readonly node: NodeId;
+  readonly function: string;
+  /** Microseconds since the cluster started. */
+  readonly sinceUs: number;
+  /** When the call was first seen computing after its attempt had ended. */
+  readonly overSinceUs: number | undefined;
+}
+
+export interface WorkerState {
+  readonly id: WorkerId;
+  /** The pool policy added the worker and may remove it. */
+  readonly isExtra: boolean;
+  isDraining: boolean;
+  /** The worker has recently missed a probe. */
+  isSuspect: boolean;
+  /** When the worker last reported running user code, in microseconds since the cluster started. */
+  busyAtUs: number;
+  computing: ComputingCall | undefined;
+  /** The invocation that is expected to begin a long computation here. Its claim ends when it does. */
+  claimedBy: InvocationId | undefined;
+  /** One attempt of a limited space has the worker to itself, even while it does not compute. */
+  isReserved: boolean;
+  /** When the latest claim or reservation began, in microseconds since the cluster started. */
+  claimedOrReservedUs: number;
+  /** The number of attempts here that have no time slice. */
+  holders: number;
+  /** Attempts with a bulk call here, and until when the last one keeps the cache busy. */
+  bulkAttempts: number;
+  bulkUntilUs: number;
+  readonly executors: readonly ExecutorState[];
+  readonly keys: Set<Key>;
+}
+
+/** The workers and executors available for placement, cached per revision. */
+interface Availability {
+  readonly revision: number;
+  readonly isTaken: boolean;
+  /** The number of unblocked workers, including suspected ones. */
+  readonly untaken: number;
+  readonly workers: readonly WorkerState[];
+  readonly executors: readonly ExecutorState[];
+}
+
+interface Holder {
+  readonly id: InvocationId;
+  readonly isLong: boolean;
+  readonly placedUs: number;
+}
+
+export class Fleet {
+  /** Grows when the availability or warmth of executors changes, which invalidates cached placements. */
+  revision = 0;
+  /** Nodes placed on all executors whose invocations are not over. */
+  load = 0;
+  readonly #workers = new Map<WorkerId, WorkerState>();
+  readonly #executors = new Map<ExecutorId, ExecutorState>();
+  #availability: Availability = {
+    revision: -1,
+    isTaken: false,
+    untaken: 0,
+    workers: [],
+    executors: [],
+  };
+
+  join(worker: WorkerId, executors: readonly ExecutorId[], isExtra = false): void {
+    this.leave(worker);
+    const states = executors.map((id) => ({
+      id,
+      worker,
+      load: 0,
+      report: undefined,
+      definitions: new Set<string>(),
+      warm: new Set<string>(),
+    }));
+    this.#workers.set(worker, {
+      id: worker,
+      isExtra,
+      isDraining: false,
+      isSuspect: false,
+      busyAtUs: -Infinity,
+      computing: undefined,
+      claimedBy: undefined,
+      isReserved: false,
+      claimedOrReservedUs: 0,
+      holders: 0,
+      bulkAttempts: 0,
+      bulkUntilUs: 0,
+      executors: states,
+      keys: new Set(),
+    });
+    for (const state of states) this.#executors.set(state.id, state);
+    this.revision += 1;
+  }
+
+  leave(worker: WorkerId): void {
+    for (const { id, load } of this.#workers.get(worker)?.executors ?? []) {
+      this.#executors.delete(id);
+      this.load -= load;
+    }
+    this.revision += 1;
+    this.#workers.delete(worker);
+  }
+
+  drain(worker: WorkerId): void {
+    const state = this.#workers.get(worker);
+    if (state !== undefined) state.isDraining = true;
+    this.revision += 1;
+  }
+
+  /** Definitions were lost on the way: send all of them again. */
+  forgetDefinitions(executor: ExecutorId): void {
+    this.#executors.get(executor)?.definitions.clear();
+  }
+
+  /** Records that no executor has this version of the function any more. */
+  evict(versionId: string): void {
+    for (const { definitions } of this.#executors.values()) definitions.delete(versionId);
+  }
+
+  /** Records that no executor has a warm isolate for the function any more. */
+  forgetWarm(name: string): void {
+    for (const { warm } of this.#executors.values()) warm.delete(name);
+  }
+
+  suspect(worker: WorkerId, isSuspect: boolean): void {
+    const state = this.#workers.get(worker);
+    if (state !== undefined) state.isSuspect = isSuspect;
+    this.revision += 1;
+  }
+
+  noteBusy(worker: WorkerId, atUs: number): void {
+    const state = this.#workers.get(worker);
+    if (state !== undefined) state.busyAtUs = atUs;
+  }
+
+  /** Records which call blocks the worker's thread, if any. That ends the call's claim. */
+  noteComputing(worker: WorkerState, computing: ComputingCall | undefined): void {
+    if ((worker.computing === undefined) !== (computing === undefined)) this.revision += 1;
+    worker.computing = computing;
+    if (computing !== undefined) this.endClaim(worker.id, computing.invocation);
+  }
+
+  /** Ends the invocation's claim on the worker, if it has one. */
+  endClaim(worker: WorkerId, invocation: InvocationId): void {
+    const state = this.#workers.get(worker);
+    // The thread is reported free before the result arrives, so the next long call may be here already.
+    if (state?.claimedBy !== invocation) return;
+    state.claimedBy = undefined;
+    this.revision += 1;
+  }
+
+  /** The invocation has finished, so none of its calls blocks a worker any more. */
+  noteDone(invocation: InvocationId): void {
+    for (const worker of this.#workers.values()) {
+      if (worker.computing?.invocation === invocation) this.noteComputing(worker, undefined);
+    }
+  }
+
+  /** Counts an attempt without a time slice. A long attempt also claims the worker. */
+  hold(worker: WorkerId, { id, isLong, placedUs }: Holder): void {
+    const state = this.#workers.get(worker);
+    if (state === undefined) return;
+    state.holders += 1;
+    if (!isLong) return;
+    state.claimedBy = id;
+    state.claimedOrReservedUs = placedUs;
+    this.revision += 1;
+  }
+
+  release(worker: WorkerId, invocation: InvocationId): void {
+    const state = this.#workers.get(worker);
+    if (state === undefined) return;
+    // The attempt may have been placed on an earlier incarnation of this worker.
+    state.holders = Math.max(0, state.holders - 1);
+    this.endClaim(worker, invocation);
+  }
+
+  /** Keeps other attempts off the worker until the returned function is called. */
+  reserve(worker: WorkerState, nowUs: number): () => void {
+    worker.isReserved = true;
+    worker.claimedOrReservedUs = nowUs;
+    this.revision += 1;
+    return () => {
+      worker.isReserved = false;
+      this.revision += 1;
+    };
+  }
+
+  get size(): number {
+    return this.#workers.size;
+  }
+
+  workers(): readonly WorkerState[] {
+    return [...this.#workers.values()];
+  }
+
+  /** Whether a call blocks any worker, or is expected to. */
+  get isTaken(): boolean {
+    return this.#currentAvailability().isTaken;
+  }
+
+  /** Workers that new invocations may use. */
+  freeWorkers(): readonly WorkerState[] {
+    return this.#currentAvailability().workers;
+  }
+
+  /** The number of unblocked workers. Unlike `freeWorkers`, it always includes suspected ones. */
+  get untaken(): number {
+    return this.#currentAvailability().untaken;
+  }
+
+  loadOf({ executors }: WorkerState): number {
+    return executors.reduce((sum, { load }) => sum + load, 0);
+  }
+
+  /** Whether the worker of this executor runs user code or transfers much data, so that it may not answer. */
+  isBusy(executor: ExecutorId, nowUs: number): boolean {
+    const worker = this.#executors.get(executor)?.worker;
+    const state = worker === undefined ? undefined : this.#workers.get(worker);
+    return state !== undefined && nowUs - state.busyAtUs < BUSY_REPORT_TTL_MS * 1_000;
+  }
+
+  addLoad(executor: ExecutorState, nodes: number): void {
+    // The nodes may have been placed on an earlier incarnation of this executor.
+    const after = Math.max(0, executor.load + nodes);
+    this.load += after - executor.load;
+    executor.load = after;
+  }
+
+  reported(executor: ExecutorId, report: UtilisationReport): void {
+    const state = this.#executors.get(executor);
+    if (state !== undefined) state.report = report;
+  }
+
+  /** Records that the executor has a warm isolate for the function. */
+  warm(executor: ExecutorState, name: string): void {
+    if (executor.warm.has(name)) return;
+    executor.warm.add(name);
+    this.revision += 1;
+  }
+
+  worker(id: WorkerId): WorkerState | undefined {
+    return this.#workers.get(id);
+  }
+
+  executor(id: ExecutorId): ExecutorState | undefined {
+    return this.#executors.get(id);
+  }
+
+  /** Executors that new invocations may use, in the order their workers joined. */
+  candidates(): readonly ExecutorState[] {
+    return this.#currentAvailability().executors;
+  }
+
+  #currentAvailability(): Availability {
+    if (this.#availability.revision === this.revision) return this.#availability;
+    const open = [...this.#workers.values()].filter(({ isDraining }) => !isDraining);
+    const untaken = open.filter((worker) => !isTaken(worker));
+    const trusted = untaken.filter(({ isSuspect }) => !isSuspect);
+    const free = trusted.length > 0 ? trusted : untaken;
+    this.#availability = {
+      revision: this.revision,
+      isTaken: untaken.length < open.length,
+      untaken: untaken.length,
+      workers: free,
+      executors: free.flatMap(({ executors }) => executors),
+    };
+    return this.#availability;
+  }
+
+  /** Whether nothing placed on the worker is still running. */
+  isIdle(worker: WorkerId): boolean {
+    return this.#workers.get(worker)?.executors.every(({ load }) => load === 0) ?? true;
+  }
+}
+
+const isTaken = ({ computing, claimedBy, isReserved }: WorkerState): boolean =>
+  computing !== undefined || claimedBy !== undefined || isReserved;
+
+/** Whether a bulk call runs on the worker, or has ended there a moment ago. */
+export const hasBulkWork = ({ bulkAttempts, bulkUntilUs }: WorkerState, nowUs: number): boolean =>
+  bulkAttempts > 0 || nowUs < bulkUntilUs;
