@@ -82,10 +82,23 @@ const roleZones: readonly Zone[] = roles.map((role) => ({
     messaging,
     ...(role === 'gateway' || role === 'storage' ? [idempotency] : []),
     ...(role === 'storage' || role === 'cache' ? [encoding] : []),
-    ...(role === 'scheduler' ? [records] : []),
   ],
   outside: ['@stormglass/core', '@stormglass/contract', ...purePackages],
 }));
+
+/** The scheduler's parts, lowest first. Each may import those before it, and what any role may. */
+const schedulerZones: readonly Zone[] = layersOf(
+  'runtime',
+  ['registry', 'state', 'workers', 'placement', 'commit', 'life-cycle'].map(
+    (part) => `scheduler/${part}`,
+  ),
+  ['@stormglass/core', '@stormglass/contract'],
+)
+  .slice(0, -1)
+  .map((zone) => ({
+    ...zone,
+    own: [...zone.own, protocol, ports, limits, turns, messaging, records],
+  }));
 
 const runtimeZones: readonly Zone[] = [
   {
@@ -126,6 +139,7 @@ const runtimeZones: readonly Zone[] = [
     own: [encoding, /^packages\/runtime\/src\/ports\/codec\.ts$/u],
     outside: ['@stormglass/core', 'zod'],
   },
+  ...schedulerZones,
   ...roleZones,
   {
     name: 'runtime cluster',

@@ -31,7 +31,7 @@ import type { WriteCondition } from '../../protocol/to-storage.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
-import type { FlushedWrite, Invocation } from '../state/invocation.ts';
+import type { Invocation } from '../state/invocation.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -115,10 +115,8 @@ export class Commits {
   /** Commits a finished attempt, after the attempts whose writes it has read. */
   take(invocation: Invocation, session: Session): void {
     const one = { invocation, session };
-    if (session.commitsAfter !== undefined) {
-      invocation.status = 'committing';
-      this.#advance([one]);
-    } else this.#commit(one, { key: onlyKeyOf(one), follows: NO_ATTEMPTS });
+    if (session.commitsAfter !== undefined) this.#advance([one]);
+    else this.#commit(one, { key: onlyKeyOf(one), follows: NO_ATTEMPTS });
   }
 
   /**
@@ -190,12 +188,10 @@ export class Commits {
    * lost: a cache reuses a writer id only if it knows which of that id's writes are durable.
    */
   notifyStopped(invocation: Invocation, caches: readonly CacheId[]): void {
-    const { ports } = this.#options;
-    const isUncertain =
-      invocation.flushes?.values().some(({ status }) => status === 'pending') === true ||
-      invocation.flushed === 'many';
-    const committed = isUncertain ? [] : flushedWritesOf(invocation);
-    sendFinish(invocation, { caches, committed, final: true, isUncertain }, ports);
+    const committed = invocation.attempt.commits.durableWrites();
+    const isUncertain = committed === undefined;
+    const finish = { caches, committed: committed ?? [], final: true, isUncertain };
+    sendFinish(invocation, finish, this.#options.ports);
   }
 
   /**
@@ -204,8 +200,8 @@ export class Commits {
    */
   flush(invocation: Invocation, message: MessageOf<'scheduler.flush'>): void {
     const { session } = message;
-    const id = `${message.node}.${message.flush}`;
-    const known = invocation.flushes?.get(id);
+    const { commits } = invocation.attempt;
+    const known = commits.flush(message);
     if (known !== undefined) {
       if (known.status === 'done') this.#replyToFlush(message, known.failure);
       return;
@@ -214,38 +210,20 @@ export class Commits {
       this.#replyToFlush(message, undefined);
       return;
     }
-    const flushes = (invocation.flushes ??= new Map());
-    flushes.set(id, { status: 'pending' });
+    commits.setFlush(message, { status: 'pending' });
     const committed = writesToCommit(session);
     this.#send(this.#nextCommit(invocation, committed), ({ failure }) => {
       const { attempt } = message;
       const end = (): void => {
-        if (invocation.attempt === attempt) {
-          flushes.set(id, { status: 'done', failure });
-          if (failure === undefined) this.#noteFlushed(invocation, message, committed);
-        }
+        commits.setFlush(message, { status: 'done', failure });
+        if (failure === undefined)
+          commits.noteDurable(message, committed, this.#options.writesPerPartMax);
         this.#replyToFlush(message, failure);
       };
       const notice = { caches: session.participants, committed, final: false, attempt };
       if (failure === undefined) this.notifyCaches(invocation, notice, end);
       else end();
     });
-  }
-
-  #noteFlushed(
-    invocation: Invocation,
-    { node, flush }: MessageOf<'scheduler.flush'>,
-    committed: WritesByKey,
-  ): void {
-    if (invocation.flushed === 'many') return;
-    invocation.flushed ??= new Map();
-    const ofNode = invocation.flushed.get(node) ?? new Map<Key, FlushedWrite>();
-    invocation.flushed.set(node, ofNode);
-    for (const [key, capsule] of committed) {
-      if (flush > (ofNode.get(key)?.flush ?? 0)) ofNode.set(key, { flush, capsule });
-    }
-    if (needsParts(flushedWritesOf(invocation), this.#options.writesPerPartMax))
-      invocation.flushed = 'many';
   }
 
   #replyToFlush(message: MessageOf<'scheduler.flush'>, failure: Failure | undefined): void {
@@ -292,7 +270,6 @@ export class Commits {
       this.#options.onCommitted(invocation, session, session.writes);
       return;
     }
-    invocation.status = 'committing';
     const { pieces, writesPerPartMax = WRITES_PER_TURN_MAX } = this.#options;
     if (session.writes.size <= writesPerPartMax) {
       this.#commitWrites(complete, writesToCommit(session), pipelining);
@@ -360,14 +337,13 @@ export class Commits {
     answer?: InvocationAnswer,
   ): MessageOf<'storage.commit'> {
     const { identity, trace } = invocation.request;
-    invocation.commits += 1;
     return {
       type: 'storage.commit',
       request: this.#options.requests.nextNumber(),
       from: SCHEDULER,
       invocation: invocation.id,
-      attempt: invocation.attempt,
-      ordinal: invocation.commits,
+      attempt: invocation.attempt.number,
+      ordinal: invocation.attempt.commits.nextOrdinal(),
       writes: [...writes],
       idempotentResult: answer && identity && { identity, answer },
       trace,
@@ -414,13 +390,6 @@ function* writesToCommitSteps(
   return all;
 }
 
-const flushedWritesOf = ({ flushed }: Invocation): [Key, Capsule][] =>
-  flushed === undefined || flushed === 'many'
-    ? []
-    : [...flushed.values()].flatMap((ofNode) =>
-        Array.from(ofNode, ([key, { capsule }]): [Key, Capsule] => [key, capsule]),
-      );
-
 /** After this many attempts a delete is unconditional; otherwise a busy key could never be deleted. */
 const CONDITIONAL_ATTEMPTS_MAX = 5;
 
@@ -429,8 +398,8 @@ const CONDITIONAL_ATTEMPTS_MAX = 5;
  * deletes are exempt, since a restart would change nothing, and so are attempts that have flushed.
  */
 function conditionsOf({ invocation, session }: Complete): Map<Key, WriteCondition> | undefined {
-  if (invocation.attempt > CONDITIONAL_ATTEMPTS_MAX || invocation.flushes !== undefined)
-    return undefined;
+  const { number, commits } = invocation.attempt;
+  if (number > CONDITIONAL_ATTEMPTS_MAX || commits.hasFlushed) return undefined;
   let conditions: Map<Key, WriteCondition> | undefined;
   for (const [key, capsule] of session.writes) {
     if (capsule.kind === 'register' || capsule.epoch === 0 || !hasSeen(session, key)) continue;
@@ -440,7 +409,7 @@ function conditionsOf({ invocation, session }: Complete): Map<Key, WriteConditio
 }
 
 const attemptOf = ({ id, attempt }: Invocation): AttemptId =>
-  attemptIdOf({ invocation: id, attempt });
+  attemptIdOf({ invocation: id, attempt: attempt.number });
 
 const NO_ATTEMPTS: readonly AttemptId[] = [];
 const NO_WAITERS: readonly Waiting[] = [];
@@ -475,7 +444,7 @@ const sendFinish = (
     ports.transport.send(cacheAddress(cache), {
       type: 'cache.finish',
       invocation: invocation.id,
-      attempt: finish.attempt ?? invocation.attempt,
+      attempt: finish.attempt ?? invocation.attempt.number,
       final: finish.final,
       isUncertain: finish.isUncertain ?? false,
       committed,

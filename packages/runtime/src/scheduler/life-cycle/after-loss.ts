@@ -28,10 +28,11 @@ export interface Remainder {
 
 /** The attempt's schedule without the worker; `undefined` if the attempt must restart. */
 export const remainderWithout = (
-  { plan, schedule, results, status, level }: Invocation,
+  { plan, level, attempt: { state, results } }: Invocation,
   worker: WorkerId,
 ): Remainder | undefined => {
-  if (status !== 'running' || needsItsPins(level)) return undefined;
+  if (state.status !== 'running' || needsItsPins(level)) return undefined;
+  const { schedule } = state.placement;
   const lost = new Set(schedule.keys().filter((node) => schedule.get(node)?.worker === worker));
   const isUnfinished = plan.sinks.some((sink) => lost.has(sink) && !results.has(sink));
   if (isUnfinished) return undefined;
@@ -52,7 +53,7 @@ export const sendLost = (
     ports.transport.send(executorAddress(executor), {
       type: 'executor.lost',
       invocation: id,
-      attempt,
+      attempt: attempt.number,
       nodes: [...lost],
       cause,
     });

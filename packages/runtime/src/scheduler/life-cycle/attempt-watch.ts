@@ -3,14 +3,16 @@
  * progresses (a lost message), or if an executor does not reply (a partition) although its worker is not
  * running user code or sending a large session. The same timer enforces the invocation's deadline.
  */
-import type { WorkerId } from '@stormglass/core';
+import { type ExecutorId, InFlightMap, type InvocationId, type WorkerId } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import { SUSPICION_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Fleet } from '../workers/fleet.ts';
-import { executorsOf, isUnderWay, type Invocation } from '../state/invocation.ts';
+import { type Attempt, isDecided, isUnderWay, scheduleOf } from '../state/attempt.ts';
+import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
+import { executorsOf } from '../state/placement.ts';
 
 /** An attempt is stuck when two successive probes see the same idle state. */
 const PROBES_PER_TIMEOUT = 2;
@@ -24,66 +26,82 @@ export interface AttemptWatchOptions {
   readonly onStuck: (invocation: Invocation, cause: string) => void;
 }
 
+interface Probe {
+  readonly replies: Map<ExecutorId, MessageOf<'scheduler.progress'>>;
+  /** The latest combined progress; `undefined` if a call was running. Unchanged means stuck. */
+  progress: string | undefined;
+}
+
 export class AttemptWatch {
   readonly #options: AttemptWatchOptions;
+  /** Each invocation's only timer, which drives probes and the deadline. */
+  readonly #timers = new InFlightMap<InvocationId, Cancel>();
+  /** The latest probe of each attempt that has lasted long enough to get one. */
+  readonly #probes = new WeakMap<Attempt, Probe>();
   readonly #suspicions = new Map<WorkerId, Cancel>();
 
   constructor(options: AttemptWatchOptions) {
     this.#options = options;
   }
 
+  /** Call again when the deadline has come closer, or the attempt is no longer decided. */
   begin(invocation: Invocation): void {
     const { ports, timeoutMs } = this.#options;
-    const leftMs = Math.max(0, (invocation.deadlineUs - ports.clock.nowUs()) / 1_000);
+    const leftMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1_000);
     const probeMs = timeoutMs / PROBES_PER_TIMEOUT;
     // A timer for the deadline may fire a little early. Probing then would leave no time for the answer.
     const isProbe = probeMs < leftMs;
-    invocation.cancelTimer = ports.timers.after(Math.min(leftMs, probeMs), () =>
-      this.#onTimer(invocation, isProbe),
+    this.#timers.get(invocation.id)?.();
+    this.#timers.set(
+      invocation.id,
+      ports.timers.after(Math.min(leftMs, probeMs), () => this.#onTimer(invocation, isProbe)),
     );
+  }
+
+  end({ id }: Invocation): void {
+    this.#timers.get(id)?.();
+    this.#timers.delete(id);
   }
 
   /** @param invocation its current attempt must be the one in the message */
   onProgress(invocation: Invocation, message: MessageOf<'scheduler.progress'>): void {
-    const executors = executorsOf(invocation.schedule);
+    const executors = executorsOf(scheduleOf(invocation.attempt));
     if (!executors.includes(message.executor)) return;
     this.#trust(message.executor);
-    const progress = (invocation.progress ??= new Map());
+    const probe = this.#probes.get(invocation.attempt);
     // A worker that was blocked answers several probes at once. That is one observation, not two.
-    if (progress.has(message.executor)) return;
-    progress.set(message.executor, message);
-    const answers = executors.flatMap((executor) => progress.get(executor) ?? []);
+    if (probe === undefined || probe.replies.has(message.executor)) return;
+    probe.replies.set(message.executor, message);
+    const answers = executors.flatMap((executor) => probe.replies.get(executor) ?? []);
     if (answers.length < executors.length) return;
     const seen = idleProgressOf(answers);
-    const isStuck = seen !== undefined && seen === invocation.previousProgress;
-    invocation.previousProgress = seen;
+    const isStuck = seen !== undefined && seen === probe.progress;
+    probe.progress = seen;
     if (!isStuck) return;
     const cause = 'Nothing of it ran any more, and no result had come: a message was lost.';
     this.#giveUp(invocation, cause);
   }
 
   close(): void {
+    for (const cancel of this.#timers.values()) cancel();
     for (const cancel of this.#suspicions.values()) cancel();
   }
 
   #onTimer(invocation: Invocation, isProbe: boolean): void {
-    // A commit in progress may take effect, so its result decides the answer even after the deadline.
-    if (invocation.status === 'committing') return;
-    if (this.#options.ports.clock.nowUs() >= invocation.deadlineUs) {
+    if (isDecided(invocation.attempt)) return;
+    if (this.#options.ports.clock.nowUs() >= deadlineUsOf(invocation)) {
       this.#options.onDeadline(invocation);
       return;
     }
     this.begin(invocation);
-    if (isProbe && isUnderWay(invocation)) this.#probe(invocation);
+    if (isProbe && isUnderWay(invocation.attempt)) this.#probe(invocation);
   }
 
   #probe(invocation: Invocation): void {
-    const { id, attempt, progress } = invocation;
-    const executors = executorsOf(invocation.schedule);
-    const wasProbed = invocation.probedAttempt === attempt;
-    const silent = wasProbed
-      ? executors.filter((executor) => progress?.has(executor) !== true)
-      : [];
+    const { id, attempt } = invocation;
+    const executors = executorsOf(scheduleOf(attempt));
+    const before = this.#probes.get(attempt);
+    const silent = executors.filter((executor) => before?.replies.has(executor) === false);
     for (const executor of silent) this.#suspect(executor);
     const nowUs = this.#options.ports.clock.nowUs();
     const lost = silent.filter((executor) => !this.#options.fleet.isBusy(executor, nowUs));
@@ -91,25 +109,22 @@ export class AttemptWatch {
       this.#giveUp(invocation, `${lost.join(', ')} did not answer.`);
       return;
     }
-    if (!wasProbed || silent.length > 0) invocation.previousProgress = undefined;
-    invocation.probedAttempt = attempt;
-    progress?.clear();
+    const progress = silent.length > 0 ? undefined : before?.progress;
+    this.#probes.set(attempt, { replies: new Map(), progress });
     for (const executor of executors) {
       this.#options.ports.transport.send(executorAddress(executor), {
         type: 'executor.probe',
         invocation: id,
-        attempt,
+        attempt: attempt.number,
       });
     }
   }
 
   #giveUp(invocation: Invocation, cause: string): void {
     // The lost message may have been the one with the definitions.
-    for (const executor of executorsOf(invocation.schedule)) {
+    for (const executor of executorsOf(scheduleOf(invocation.attempt))) {
       this.#options.fleet.forgetDefinitions(executor);
     }
-    invocation.progress?.clear();
-    invocation.previousProgress = undefined;
     this.#options.onStuck(invocation, cause);
   }
 

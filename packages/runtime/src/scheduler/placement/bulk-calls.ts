@@ -3,7 +3,7 @@
  * be split (copying a value into an isolate, admitting a commit to the causal cut), so placement keeps
  * small calls away from these workers and sends the next bulk call there.
  */
-import type { WorkerId } from '@stormglass/core';
+import type { Schedule, WorkerId } from '@stormglass/core';
 import {
   BULK_AFTERMATH_MS,
   BULK_BYTES_MIN,
@@ -12,7 +12,9 @@ import {
 } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { hasBulkWork, type Fleet, type WorkerState } from '../workers/fleet.ts';
-import { isUnderWay, workersOf, type Invocation } from '../state/invocation.ts';
+import { placementUnderWay } from '../state/attempt.ts';
+import type { Invocation } from '../state/invocation.ts';
+import { workersOf } from '../state/placement.ts';
 import type { Plan } from '../registry/plan.ts';
 
 interface BulkAttempt {
@@ -38,8 +40,8 @@ export class BulkCalls {
   }
 
   /** Marks the workers of an attempt that is expected to make a bulk call. */
-  onPlaced(invocation: Invocation): void {
-    this.#mark(invocation, workersOf(invocation.schedule));
+  onPlaced(invocation: Invocation, schedule: Schedule): void {
+    this.#mark(invocation, workersOf(schedule));
   }
 
   onReported(invocation: Invocation, worker: WorkerId): void {
@@ -50,14 +52,15 @@ export class BulkCalls {
   /** Whether the invocation is small, was placed on the worker just before the bulk report, and can move. */
   isHeldUp(invocation: Invocation, worker: WorkerId): boolean {
     const nowUs = this.#clock.nowUs();
+    const placement = placementUnderWay(invocation.attempt);
     return (
-      isUnderWay(invocation) &&
+      placement !== undefined &&
       !this.#attempts.has(invocation) &&
-      !invocation.isUntried &&
-      !invocation.isLong &&
-      invocation.flushes === undefined &&
-      nowUs - invocation.placedUs < BULK_NEIGHBOUR_MS * 1_000 &&
-      workersOf(invocation.schedule).includes(worker) &&
+      !placement.isUntried &&
+      !placement.isLong &&
+      !invocation.attempt.commits.hasFlushed &&
+      nowUs - placement.placedUs < BULK_NEIGHBOUR_MS * 1_000 &&
+      workersOf(placement.schedule).includes(worker) &&
       this.#fleet.freeWorkers().some((other) => !hasBulkWork(other, nowUs))
     );
   }

@@ -20,7 +20,7 @@ import {
 import { SLICE_MS, UTILISATION_MAX, UTILISATION_PERIOD_MS } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { type ExecutorState, type Fleet, hasBulkWork, type WorkerState } from '../workers/fleet.ts';
-import { workersOf } from '../state/invocation.ts';
+import { workersOf } from '../state/placement.ts';
 import type { Plan } from '../registry/plan.ts';
 
 interface CachedSchedule {

@@ -6,7 +6,8 @@ import type { ExecutorId, Failure, Key, NodeId, SpaceId } from '@stormglass/core
 import { SLICE_MS } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Fleet, WorkerState } from '../workers/fleet.ts';
-import { executorsOf, type Invocation, workersOf } from '../state/invocation.ts';
+import type { Invocation } from '../state/invocation.ts';
+import { executorsOf, workersOf } from '../state/placement.ts';
 import { placeByLocality, type Placed } from './placer.ts';
 import type { Plan } from '../registry/plan.ts';
 
@@ -106,10 +107,10 @@ export class SpacePlacer {
   }
 
   /** Waiting invocations of a lower rank get a worker first. */
-  rankOf(invocation: Invocation): number {
+  rankOf(invocation: Invocation, isUntried: boolean): number {
     if (invocation.plan.space === undefined) return 0;
     if (this.#isRunaway(invocation)) return 4;
-    if (!invocation.isUntried) return 1;
+    if (!isUntried) return 1;
     return invocation.wasCutOff ? 3 : 2;
   }
 
@@ -121,8 +122,9 @@ export class SpacePlacer {
   }
 
   /** An invocation that is cancelled, or that ends while it waits, shows nothing about the space's code. */
-  onOutcome({ plan: { space }, status }: Invocation, failure: Failure | undefined): void {
-    if (space === undefined || status === 'waiting' || failure?.type === 'cancelled') return;
+  onOutcome({ plan: { space }, attempt }: Invocation, failure: Failure | undefined): void {
+    if (space === undefined || attempt.state.status === 'waiting' || failure?.type === 'cancelled')
+      return;
     if (failure?.type === 'timeout') this.#runaways.add(space);
     else this.#runaways.delete(space);
   }

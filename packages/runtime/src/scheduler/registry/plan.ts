@@ -16,7 +16,7 @@ import {
   topologicalOrder,
 } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
-import type { Registry } from './registry.ts';
+import type { Registries, Registry } from './registry.ts';
 
 export interface Plan {
   /** `undefined` for `main`. */
@@ -40,8 +40,38 @@ export interface Plan {
 
 export type Target = { readonly dag: string } | { readonly function: string };
 
-export const labelOf = (target: Target): string =>
+const labelOf = (target: Target): string =>
   'dag' in target ? target.dag : `function:${target.function}`;
+
+/** The plans of one registry, valid at its `revision`. */
+interface CachedPlans {
+  readonly revision: number;
+  readonly byLabel: Map<string, Result<Plan>>;
+}
+
+export class Plans {
+  readonly #registries: Registries;
+  readonly #plans = new WeakMap<Registry, CachedPlans>();
+
+  constructor(registries: Registries) {
+    this.#registries = registries;
+  }
+
+  of({ space, target }: MessageOf<'scheduler.invoke'>): Result<Plan> {
+    const registry = this.#registries.of(space);
+    let plans = this.#plans.get(registry);
+    if (plans?.revision !== registry.revision) {
+      plans = { revision: registry.revision, byLabel: new Map() };
+      this.#plans.set(registry, plans);
+    }
+    const label = labelOf(target);
+    const cached = plans.byLabel.get(label);
+    if (cached !== undefined) return cached;
+    const plan = makePlan(target, registry, space);
+    if (plan.ok) plans.byLabel.set(label, plan);
+    return plan;
+  }
+}
 
 /** Fails if the target is not registered, or if its DAG no longer fits its functions. */
 export function makePlan(target: Target, registry: Registry, space?: SpaceId): Result<Plan> {

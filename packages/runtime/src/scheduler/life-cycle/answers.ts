@@ -1,0 +1,120 @@
+/**
+ * Builds an invocation's answer, with its session token, and sends it to the gateway.
+ */
+import {
+  encodeSessionToken,
+  type Failure,
+  localFailure,
+  type Session,
+  sessionTokenSteps,
+  SPACE_LIMITS,
+} from '@stormglass/core';
+import { KEYS_PER_TURN_MAX } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
+import type { Pieces } from '../../turns/pieces.ts';
+import { reportingNodes } from '../state/attempt.ts';
+import { deadlineUsOf, type Invocation, requestedDeadlineUs } from '../state/invocation.ts';
+
+export interface AnswersOptions {
+  readonly ports: Ports;
+  readonly pieces: Pieces;
+  readonly clusterStart: number | undefined;
+}
+
+export class Answers {
+  readonly #options: AnswersOptions;
+
+  constructor(options: AnswersOptions) {
+    this.#options = options;
+  }
+
+  /** `then` runs synchronously, or after the turns that the token of a very large session takes. */
+  ofSuccess(
+    invocation: Invocation,
+    session: Session,
+    then: (answer: InvocationAnswer) => void,
+  ): void {
+    const { pieces, clusterStart } = this.#options;
+    const withToken = (token: string): void => then(this.#answerOf(invocation, token, undefined));
+    const { token } = invocation.attempt.results;
+    if (token !== undefined) withToken(token);
+    else if (session.causalContext.size + session.readRequirements.size <= KEYS_PER_TURN_MAX)
+      withToken(encodeSessionToken(session, clusterStart));
+    // Begins later: this turn has already handled the session's writes.
+    else pieces.later(() => pieces.run(sessionTokenSteps(session, clusterStart), withToken));
+  }
+
+  ofFailure(invocation: Invocation, failure: Failure): InvocationAnswer {
+    return this.#answerOf(invocation, '', localFailure(invocation.plan.space, failure));
+  }
+
+  /**
+   * Emits `invocation.finished` and answers the gateway.
+   * @param answer this invocation's, or the earlier answer for the same idempotency key
+   */
+  send({ id, request, attempt, startedUs }: Invocation, answer: InvocationAnswer): void {
+    const { ports } = this.#options;
+    const { failure } = answer;
+    // A stored answer's duration excludes the commit. A request that the client can retry has digests and
+    // must get the same answer each time; all other durations include the commit.
+    const isRepeatable = (request.identity?.digests.size ?? 0) > 0;
+    const durationUs = isRepeatable ? answer.durationUs : ports.clock.nowUs() - startedUs;
+    if (request.trace) {
+      ports.events.emit({
+        kind: 'invocation.finished',
+        space: request.space,
+        invocation: id,
+        status: statusOf(failure),
+        durationUs,
+        attempts: attempt.number,
+        heardFrom: failure === undefined ? undefined : reportingNodes(attempt),
+        error:
+          failure === undefined
+            ? undefined
+            : { type: failure.type, detail: failure.detail, node: failure.node },
+      });
+    }
+    ports.transport.send(request.from, {
+      type: 'invoked',
+      request: request.request,
+      ...answer,
+      durationUs,
+    });
+  }
+
+  #answerOf(
+    { id, level, attempt, startedUs, workers }: Invocation,
+    sessionToken: string,
+    failure: Failure | undefined,
+  ): InvocationAnswer {
+    return {
+      invocation: id,
+      consistency: level,
+      attempts: attempt.number,
+      durationUs: this.#options.ports.clock.nowUs() - startedUs,
+      results: attempt.results.values(),
+      sessionToken,
+      failure,
+      workers,
+    };
+  }
+}
+
+const statusOf = (failure: Failure | undefined): 'succeeded' | 'failed' | 'cancelled' => {
+  if (failure === undefined) return 'succeeded';
+  return failure.type === 'cancelled' ? 'cancelled' : 'failed';
+};
+
+/** Says what the invocation was waiting for at its deadline. */
+export function timeoutDetail(invocation: Invocation): string {
+  const { timeoutMs } = invocation;
+  const { state, results } = invocation.attempt;
+  if (state.status === 'waiting') return `No worker was free for it within ${timeoutMs} ms.`;
+  const awaited =
+    state.status === 'merging' ? 'Merging what its sinks had seen' : results.awaited().join(', ');
+  const late = `${awaited} did not finish within`;
+  return deadlineUsOf(invocation) < requestedDeadlineUs(invocation)
+    ? `${late} ${SPACE_LIMITS.timeoutMs} ms, the limit in this space. Look for a loop that does not end.`
+    : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
+}

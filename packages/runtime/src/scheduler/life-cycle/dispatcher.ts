@@ -1,0 +1,177 @@
+/**
+ * Builds and sends the messages that start and cancel an attempt on its workers.
+ */
+import {
+  decodeSessionToken,
+  emptySession,
+  type ExecutorId,
+  type FunctionDefinition,
+  functionVersionId,
+  must,
+  qualify,
+  type Schedule,
+  type Session,
+  startSession,
+} from '@stormglass/core';
+import { TOKEN_LENGTH_PER_TURN_MAX } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import { cacheAddress, executorAddress, SCHEDULER } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { ArgumentMap } from '../../protocol/to-executor.ts';
+import type { Plan } from '../registry/plan.ts';
+import { scheduleOf } from '../state/attempt.ts';
+import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
+import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
+import type { Fleet } from '../workers/fleet.ts';
+
+export interface DispatcherOptions {
+  readonly ports: Ports;
+  readonly fleet: Fleet;
+  readonly clusterStart: number | undefined;
+}
+
+export class Dispatcher {
+  readonly #options: DispatcherOptions;
+
+  constructor(options: DispatcherOptions) {
+    this.#options = options;
+  }
+
+  /** Emits `invocation.started`. */
+  announce({ id, plan, request, level, attempt }: Invocation, { schedule }: Placement): void {
+    if (!request.trace) return;
+    this.#options.ports.events.emit({
+      kind: 'invocation.started',
+      space: plan.space,
+      invocation: id,
+      attempt: attempt.number,
+      dag: plan.label,
+      dagVersion: plan.dag.version,
+      consistency: level,
+      schedule: Object.fromEntries(schedule),
+      cause: attempt.restart?.cause,
+      heardFrom: attempt.restart?.heardFrom,
+    });
+  }
+
+  /**
+   * After a conflict, pins one version of each conflicting key on one cache. All sources of the attempt
+   * start with the resulting session (docs/protocol.md#sessions).
+   */
+  pin(invocation: Invocation, { schedule }: Placement): void {
+    const [worker] = workersOf(schedule);
+    this.#options.ports.transport.send(cacheAddress(must(worker, 'a DAG has a node')), {
+      type: 'cache.pin',
+      // The reply is matched by its session, not by number.
+      request: 0,
+      from: SCHEDULER,
+      session: this.#constrainedSession(invocation),
+      keys: [...invocation.conflictKeys].toSorted(),
+      trace: invocation.request.trace,
+    });
+  }
+
+  /**
+   * Sends the schedule to every executor that takes part; sources start when it arrives.
+   * @param pinned the session that {@link pin} has resulted in
+   */
+  start(invocation: Invocation, placement: Placement, pinned?: Session): void {
+    const { ports, clusterStart } = this.#options;
+    const { id, attempt, level, plan, request, minimumVersions } = invocation;
+    const { schedule, sliceMs, isUntried } = placement;
+    const { dag, nodes, edges, withoutCloud, versions } = plan.start;
+    const isPlain = pinned === undefined && minimumVersions.size === 0;
+    const session = isPlain
+      ? emptySession(id, attempt.number, level)
+      : (pinned ?? this.#constrainedSession(invocation));
+    const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1_000);
+    const executors = executorsOf(schedule);
+    const messages = executors.map((executor) => {
+      const message: MessageOf<'executor.start'> = {
+        type: 'executor.start',
+        space: plan.space,
+        dag,
+        nodes,
+        edges,
+        withoutCloud,
+        versions,
+        clusterStart,
+        schedule,
+        arguments:
+          executors.length === 1
+            ? request.arguments
+            : argumentsFor(request.arguments, schedule, executor),
+        definitions: this.#unsentDefinitions(plan, schedule, executor),
+        session,
+        sessionToken: isPlain ? request.sessionToken : longTokenOf(invocation),
+        timeoutMs,
+        sliceMs,
+        isUntried: isUntried ? true : undefined,
+        store: request.store,
+        trace: request.trace,
+      };
+      return [executorAddress(executor), message] as const;
+    });
+    for (const [address, message] of messages) ports.transport.send(address, message);
+  }
+
+  cancel({ id, attempt }: Invocation): void {
+    for (const executor of executorsOf(scheduleOf(attempt))) {
+      this.#options.ports.transport.send(executorAddress(executor), {
+        type: 'executor.cancel',
+        invocation: id,
+        attempt: attempt.number,
+      });
+    }
+  }
+
+  /** The session with what earlier attempts require, and with the token unless that is long. */
+  #constrainedSession(invocation: Invocation): Session {
+    const { id, attempt, level, minimumVersions, request } = invocation;
+    const token =
+      request.sessionToken === undefined || longTokenOf(invocation) !== undefined
+        ? undefined
+        : decodeSessionToken(request.sessionToken, this.#options.clusterStart);
+    return startSession({ invocation: id, attempt: attempt.number, level, token, minimumVersions });
+  }
+
+  #unsentDefinitions(plan: Plan, schedule: Schedule, executor: ExecutorId): FunctionDefinition[] {
+    const { fleet } = this.#options;
+    const state = must(fleet.executor(executor), `${executor} was just chosen`);
+    const unsent: FunctionDefinition[] = [];
+    for (const { id, function: name } of plan.dag.nodes) {
+      if (schedule.get(id)?.executor !== executor) continue;
+      const definition = must(plan.definitions.get(name), `${name} is part of the plan`);
+      fleet.warm(state, qualify(plan.space, name));
+      const version = functionVersionId(definition);
+      if (state.definitions.has(version)) continue;
+      state.definitions.add(version);
+      unsent.push(definition);
+    }
+    return unsent;
+  }
+}
+
+/**
+ * The request's token, if it is too long for the scheduler to decode. A restarted attempt then pins without
+ * it, and its sources merge the two sessions like branches. That takes one more attempt if a pinned version
+ * is older than the token requires.
+ */
+const longTokenOf = ({ request: { sessionToken } }: Invocation): string | undefined =>
+  (sessionToken?.length ?? 0) > TOKEN_LENGTH_PER_TURN_MAX ? sessionToken : undefined;
+
+/**
+ * The arguments that an executor needs: those of its own nodes, and of other nodes only the references,
+ * which decide what its triggers carry. Values may be large, and are encoded once for each executor.
+ */
+function argumentsFor(all: ArgumentMap, schedule: Schedule, executor: ExecutorId): ArgumentMap {
+  const needed: ArgumentMap = new Map();
+  for (const [node, parameters] of all) {
+    const own =
+      schedule.get(node)?.executor === executor
+        ? parameters
+        : new Map([...parameters].filter(([, argument]) => 'ref' in argument));
+    if (own.size > 0) needed.set(node, own);
+  }
+  return needed;
+}

@@ -1,0 +1,81 @@
+/**
+ * One try at running an invocation's DAG.
+ *
+ *     waiting ─▶ (pinning) ─▶ running ─▶ (merging) ─▶ committing ─▶ ended
+ *
+ * A restart or a failure ends it from any state.
+ */
+import type { NodeId, Schedule } from '@stormglass/core';
+import type { Plan } from '../registry/plan.ts';
+import { CommitLog } from './commit-log.ts';
+import type { Placement } from './placement.ts';
+import { SinkResults } from './sink-results.ts';
+
+export type AttemptState =
+  /** For its space's turn, or for a worker. */
+  | { readonly status: 'waiting' }
+  /** A cache pins the keys that earlier attempts read in conflicting versions. */
+  | { readonly status: 'pinning'; readonly placement: Placement }
+  | { readonly status: 'running'; readonly placement: Placement }
+  /** All results have arrived, and their large sessions are merged over several turns. */
+  | { readonly status: 'merging'; readonly placement: Placement }
+  | { readonly status: 'committing'; readonly placement: Placement }
+  /** It holds no worker. The invocation's failure may still be on its way to the disk. */
+  | { readonly status: 'ended' };
+
+export interface Attempt {
+  /** Counts from 1. */
+  readonly number: number;
+  /** Why the attempt before this one ended, and the nodes that had reported by then. */
+  readonly restart: { readonly cause: string; readonly heardFrom: string[] } | undefined;
+  readonly state: AttemptState;
+  /** The node that reported this attempt's failure or requested its restart. */
+  readonly stoppedBy: NodeId | undefined;
+  readonly results: SinkResults;
+  readonly commits: CommitLog;
+}
+
+const WAITING: AttemptState = { status: 'waiting' };
+const NOT_PLACED: Schedule = new Map();
+
+const newAttempt = (
+  plan: Plan,
+  number: number,
+  restart: Attempt['restart'],
+  commits: CommitLog,
+): Attempt => ({
+  number,
+  restart,
+  state: WAITING,
+  stoppedBy: undefined,
+  results: new SinkResults(plan.sinks),
+  commits,
+});
+
+export const firstAttempt = (plan: Plan): Attempt =>
+  newAttempt(plan, 1, undefined, new CommitLog());
+
+export const attemptAfter = (before: Attempt, plan: Plan, cause: string): Attempt =>
+  newAttempt(
+    plan,
+    before.number + 1,
+    { cause, heardFrom: reportingNodes(before) },
+    before.commits.forNextAttempt(),
+  );
+
+/** The placement of an attempt that has yet to report all its results. */
+export const placementUnderWay = ({ state }: Attempt): Placement | undefined =>
+  state.status === 'running' || state.status === 'pinning' ? state.placement : undefined;
+
+export const isUnderWay = (attempt: Attempt): boolean => placementUnderWay(attempt) !== undefined;
+
+/** A commit in progress may take effect, so neither a cancel nor the deadline changes the answer. */
+export const isDecided = ({ state }: Attempt): boolean =>
+  state.status === 'committing' || state.status === 'ended';
+
+/** Empty unless the attempt holds workers. */
+export const scheduleOf = ({ state }: Attempt): Schedule =>
+  'placement' in state ? state.placement.schedule : NOT_PLACED;
+
+export const reportingNodes = ({ results, stoppedBy }: Attempt): string[] =>
+  stoppedBy === undefined ? results.finished() : [...results.finished(), stoppedBy];

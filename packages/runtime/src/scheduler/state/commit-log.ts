@@ -1,0 +1,88 @@
+/**
+ * The commits that one attempt has sent, and the outcome of its flushes. Most attempts never flush, so the
+ * collections are allocated lazily.
+ */
+import type { Capsule, Failure, Key, NodeId } from '@stormglass/core';
+import { needsParts } from '../../turns/write-parts.ts';
+
+type Flush =
+  | { readonly status: 'pending' }
+  | { readonly status: 'done'; readonly failure: Failure | undefined };
+
+/** A flush is identified by its node, and by its number there. */
+interface FlushId {
+  readonly node: NodeId;
+  readonly flush: number;
+}
+
+interface FlushedWrite {
+  readonly flush: number;
+  readonly capsule: Capsule;
+}
+
+const keyOf = ({ node, flush }: FlushId): string => `${node}.${flush}`;
+
+export class CommitLog {
+  /** Commits of the invocation so far, flushes included. */
+  #ordinal = 0;
+  #flushes: Map<string, Flush> | undefined;
+  /** By node and key, the last write made durable. `many` once they no longer fit into one message. */
+  #flushed: Map<NodeId, Map<Key, FlushedWrite>> | 'many' | undefined;
+
+  forNextAttempt(): CommitLog {
+    const next = new CommitLog();
+    next.#ordinal = this.#ordinal;
+    return next;
+  }
+
+  nextOrdinal(): number {
+    this.#ordinal += 1;
+    return this.#ordinal;
+  }
+
+  /** Whether a flush has been sent to storage, whatever came of it. */
+  get hasFlushed(): boolean {
+    return this.#flushes !== undefined;
+  }
+
+  /** Whether a flush has taken effect, or still may. */
+  get mayHaveWritten(): boolean {
+    const isRefused = (one: Flush): boolean => one.status === 'done' && one.failure !== undefined;
+    return this.#flushes?.values().every(isRefused) === false;
+  }
+
+  flush(id: FlushId): Flush | undefined {
+    return this.#flushes?.get(keyOf(id));
+  }
+
+  setFlush(id: FlushId, flush: Flush): void {
+    (this.#flushes ??= new Map()).set(keyOf(id), flush);
+  }
+
+  noteDurable(
+    { node, flush }: FlushId,
+    writes: ReadonlyMap<Key, Capsule>,
+    writesPerPartMax: number | undefined,
+  ): void {
+    if (this.#flushed === 'many') return;
+    this.#flushed ??= new Map();
+    const ofNode = this.#flushed.get(node) ?? new Map<Key, FlushedWrite>();
+    this.#flushed.set(node, ofNode);
+    for (const [key, capsule] of writes) {
+      if (flush > (ofNode.get(key)?.flush ?? 0)) ofNode.set(key, { flush, capsule });
+    }
+    if (needsParts(writesOf(this.#flushed), writesPerPartMax)) this.#flushed = 'many';
+  }
+
+  /** The writes that flushes have made durable; `undefined` if a flush is pending or they are too many. */
+  durableWrites(): [Key, Capsule][] | undefined {
+    const isPending = this.#flushes?.values().some(({ status }) => status === 'pending') === true;
+    if (isPending || this.#flushed === 'many') return undefined;
+    return this.#flushed === undefined ? [] : writesOf(this.#flushed);
+  }
+}
+
+const writesOf = (flushed: Map<NodeId, Map<Key, FlushedWrite>>): [Key, Capsule][] =>
+  [...flushed.values()].flatMap((ofNode) =>
+    Array.from(ofNode, ([key, { capsule }]): [Key, Capsule] => [key, capsule]),
+  );

@@ -1,0 +1,136 @@
+/**
+ * Collects the values and sessions that the nodes of one attempt report, and merges the sessions into the
+ * one that is committed.
+ */
+import {
+  emptySession,
+  type Failure,
+  type MergedSessions,
+  type NodeId,
+  type ProtocolStrategies,
+  type Session,
+} from '@stormglass/core';
+import { RESULTS_LENGTH_MAX } from '../../limits.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Pieces } from '../../turns/pieces.ts';
+import { SessionMerger, turnsToMerge, withoutKeys } from './session-merger.ts';
+
+/** How sessions are merged, and where the turns for large ones come from. */
+export interface Merging {
+  readonly mergeSessions: ProtocolStrategies['mergeSessions'];
+  readonly pieces: Pieces;
+}
+
+const NO_NODES: readonly NodeId[] = [];
+
+export class SinkResults {
+  readonly #sinks: readonly NodeId[];
+  /** Sink → JSON text of its result. */
+  readonly #values = new Map<NodeId, string | undefined>();
+  /** Characters in `#values`. */
+  #length = 0;
+  readonly #sinkSessions: Session[] = [];
+  /** Node → full session, for nodes whose triggers omit part of the session. */
+  #fullSessions: Map<NodeId, Session> | undefined;
+  /** The work of merging the sessions so far, in turns. */
+  #mergeTurns = 0;
+  /** Present once that work exceeds a turn. It takes the keys of all further sessions. */
+  #merger: SessionMerger | undefined;
+  #token: string | undefined;
+
+  constructor(sinks: readonly NodeId[]) {
+    this.#sinks = sinks;
+  }
+
+  /** The session token, if the only sink has already encoded it. */
+  get token(): string | undefined {
+    return this.#token;
+  }
+
+  get hasAllSinks(): boolean {
+    return this.#values.size === this.#sinks.length;
+  }
+
+  /** Whether {@link merge} takes several turns. */
+  get isLarge(): boolean {
+    return this.#merger !== undefined;
+  }
+
+  has(sink: NodeId): boolean {
+    return this.#values.has(sink);
+  }
+
+  /** The sinks that have reported, in that order. */
+  finished(): NodeId[] {
+    return [...this.#values.keys()];
+  }
+
+  /** The results so far, in the order of the plan's sinks. */
+  values(): Map<NodeId, string | undefined> {
+    const ordered = new Map<NodeId, string | undefined>();
+    for (const sink of this.#sinks) if (this.has(sink)) ordered.set(sink, this.#values.get(sink));
+    return ordered;
+  }
+
+  /** The unfinished sinks or, once there are none, the nodes whose full session has not arrived. */
+  awaited(): readonly NodeId[] {
+    if (!this.hasAllSinks) return this.#sinks.filter((sink) => !this.has(sink));
+    if (this.#sinkSessions.every(({ reportedBy }) => reportedBy === undefined)) return NO_NODES;
+    const named = new Set(this.#sinkSessions.flatMap(({ reportedBy }) => reportedBy ?? []));
+    return [...named].filter((node) => this.#fullSessions?.has(node) !== true);
+  }
+
+  /** @returns the invocation's failure, if the results have become too large */
+  addSink(message: MessageOf<'scheduler.sink'>, merging: Merging): Failure | undefined {
+    const { node, value, session } = message;
+    this.#values.set(node, value);
+    this.#length += value?.length ?? 0;
+    if (this.#length > RESULTS_LENGTH_MAX) {
+      // Otherwise the values would be saved with the answer.
+      for (const sink of this.#values.keys()) this.#values.set(sink, undefined);
+      return resultsTooLarge(node);
+    }
+    const isAlone = this.#sinks.length === 1 && session.reportedBy === undefined;
+    this.#sinkSessions.push(isAlone ? session : this.#mergeIfLarge(session, merging));
+    this.#token = message.sessionToken;
+    return undefined;
+  }
+
+  addFullSession({ node, session }: MessageOf<'scheduler.session'>, merging: Merging): void {
+    (this.#fullSessions ??= new Map()).set(node, this.#mergeIfLarge(session, merging));
+  }
+
+  /** Call once nothing is awaited. `then` runs synchronously unless the sessions are large. */
+  merge({ mergeSessions }: Merging, then: (merged: MergedSessions) => void): void {
+    const sessions = [...this.#sinkSessions, ...(this.#fullSessions?.values() ?? [])];
+    if (this.#merger === undefined) {
+      then(mergeSessions(sessions));
+      return;
+    }
+    for (const session of sessions) this.#merger.add(session);
+    this.#merger.end(then);
+  }
+
+  /** The callback of {@link merge} is not called any more. */
+  cancelMerge(): void {
+    this.#merger?.cancel();
+  }
+
+  /** Hands the session to the merger once the sessions are large. Returns what is left to merge. */
+  #mergeIfLarge(session: Session, { mergeSessions, pieces }: Merging): Session {
+    this.#mergeTurns += turnsToMerge(session);
+    if (this.#mergeTurns <= 1) return session;
+    const { invocation, attempt, level } = session;
+    const empty = emptySession(invocation, attempt, level);
+    (this.#merger ??= new SessionMerger(empty, mergeSessions, pieces)).add(session);
+    return withoutKeys(session);
+  }
+}
+
+const resultsTooLarge = (node: NodeId): Failure => ({
+  type: 'value-too-large',
+  node,
+  detail:
+    `With the result of ${node}, the results of all sinks take more than ` +
+    `${RESULTS_LENGTH_MAX / 1024 / 1024} MB as JSON. Return less, or split the DAG.`,
+});
