@@ -14,3 +14,4 @@ export { dataFileOf, faultOfLmdbFile } from './stores/lmdb-file.ts';
 export { type LmdbStore, openLmdbStore } from './stores/lmdb-store.ts';
 export { storedCodec } from './stores/stored-codec.ts';
 export { monotonicNs, nodeTimers, systemClock, systemRandom } from './system-ports.ts';
+export { turns } from './turns.ts';

@@ -3,7 +3,7 @@
  */
 import { randomFillSync } from 'node:crypto';
 import type { Clock, Random, Timers } from '@stormglass/runtime';
-import { inLaterTurn } from './later-turns.ts';
+import { inLaterTurn } from './turns.ts';
 
 /** Reads the machine's monotonic clock, in nanoseconds. */
 export const monotonicNs = (): bigint => process.hrtime.bigint();

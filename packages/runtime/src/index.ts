@@ -108,6 +108,7 @@ export {
 export type { StoredCapsule } from './storage/records/stored-capsule.ts';
 export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
 export { runsOf } from './turns/pieces.ts';
+export { Lane, TurnQueue } from './turns/turn-queue.ts';
 export { partsOfWrites } from './turns/write-parts.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';
 export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';

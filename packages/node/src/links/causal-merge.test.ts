@@ -2,7 +2,7 @@ import { logEntry, type LogEntry, type RuntimeEvent } from '@stormglass/contract
 import { CausalKnowledge, CausalMerge, type Causes, SentCauses } from '@stormglass/runtime';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { inLaterTurn } from '../later-turns.ts';
+import { inLaterTurn } from '../turns.ts';
 import { EventOutbox, readEventLines } from './event-outbox.ts';
 
 const named = (id: string): RuntimeEvent => ({

@@ -16,7 +16,7 @@ import {
   SERVER_SOURCE,
   type Source,
 } from '@stormglass/runtime';
-import { inLaterTurn } from '../later-turns.ts';
+import { inLaterTurn } from '../turns.ts';
 import type { Log } from '../log.ts';
 import { BACKLOG_LENGTH_MAX, readEventLines } from './event-outbox.ts';
 import { LinkTransport, workerOfAddress } from './link-transport.ts';

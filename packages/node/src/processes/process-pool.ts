@@ -7,7 +7,7 @@ import { rm } from 'node:fs/promises';
 import type { FailedStarts, SpareStatus } from '@stormglass/contract';
 import { SERVER_SOCKET, type SocketDirectory } from '../links/socket-directory.ts';
 import type { SocketLink } from '../links/socket-link.ts';
-import { inLaterTurn } from '../later-turns.ts';
+import { inLaterTurn } from '../turns.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
 import type { Jail } from './jail.ts';

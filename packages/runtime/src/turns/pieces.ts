@@ -50,6 +50,13 @@ export class Pieces {
     });
   }
 
+  /** Like `later`, for a step that polls. As long work it would keep the thread spinning. */
+  afterPause(step: () => void): void {
+    this.#timers.after(0, () => {
+      if (!this.#isClosed) step();
+    });
+  }
+
   close(): void {
     this.#isClosed = true;
   }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { BYTES_PER_TURN_MAX } from '../limits.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { Pieces } from './pieces.ts';
@@ -14,6 +14,7 @@ function pacing() {
   });
   let sent = '';
   return {
+    stage,
     unread,
     reply: (from: string, names: string, bytes = BYTES_PER_TURN_MAX / 2) => {
       for (const name of names)
@@ -52,4 +53,13 @@ test('[STO19] a recipient that does not read delays only itself, and its retries
   expect(afterTurns(2)).toBe('x||');
   unread.clear();
   expect(afterTurns(2)).toBe('x|||AB|');
+});
+
+test('[STO19] waiting for a recipient that does not read is no long work', () => {
+  const { stage, reply, afterTurns, unread } = pacing();
+  const inLaterTurn = vi.spyOn(stage.ports.timers, 'inLaterTurn');
+  unread.set('cache/w1', 16 * BYTES_PER_TURN_MAX);
+  reply('cache/w1', 'A');
+  expect(afterTurns(3)).toBe('|||');
+  expect(inLaterTurn).not.toHaveBeenCalled();
 });

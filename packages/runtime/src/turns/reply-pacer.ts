@@ -48,7 +48,9 @@ export class ReplyPacer {
   #sendWaiting(): void {
     if (this.#waiting.size > 0 && !this.#isNextTurnSet) {
       this.#isNextTurnSet = true;
-      this.#pieces.later(this.#onNextTurn);
+      if ([...this.#waiting.keys()].every((to) => this.#isBehind(to)))
+        this.#pieces.afterPause(this.#onNextTurn);
+      else this.#pieces.later(this.#onNextTurn);
     }
     // A recipient that is added again is visited again, which makes this a round robin.
     for (const [to, replies] of this.#waiting) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { inLaterTurn } from './later-turns.ts';
+import { inLaterTurn } from './turns.ts';
 
 function compute(ms) {
   for (const end = performance.now() + ms; performance.now() < end;);

@@ -1,0 +1,179 @@
+/**
+ * The one way in which long work yields to the event loop. A *job* is an iterator, usually a generator,
+ * that yields between its steps. No step is ever cut, and no further one begins once the time slice is over.
+ *
+ * An iteration of the loop has at most two slices, however many jobs there are. Jobs that start as their
+ * input arrives share the first. Queued jobs share the second, in a round robin.
+ *
+ * Roles never see this queue, because its slices depend on real time. They use `Timers.inLaterTurn`.
+ */
+
+const SLICE_MS = 3;
+
+type Job<Result = unknown> = Iterator<unknown, Result>;
+
+/** The globals of Node that the queue runs on. */
+export interface EventLoop {
+  readonly performance: { readonly now: () => number };
+  readonly setImmediate: (callback: () => void) => unknown;
+  readonly process: { readonly nextTick: (callback: () => void) => void };
+}
+
+const SETTLED = Promise.resolve();
+
+export class TurnQueue {
+  static readonly #ofLoop = new WeakMap<EventLoop, TurnQueue>();
+  readonly #loop: EventLoop;
+  /** The first job is the one whose turn it is. */
+  readonly #jobs = new Set<Job>();
+  /** `undefined` between two slices. */
+  #sliceEndMs: number | undefined;
+  #isTurnSet = false;
+
+  /** The queue of a thread, given its `globalThis`. All packages get the same one. */
+  static of(loop: EventLoop): TurnQueue {
+    const queue = TurnQueue.#ofLoop.get(loop) ?? new TurnQueue(loop);
+    TurnQueue.#ofLoop.set(loop, queue);
+    return queue;
+  }
+
+  private constructor(loop: EventLoop) {
+    this.#loop = loop;
+  }
+
+  /** Whether long work must yield now. Begins a slice if none has begun. */
+  isSliceOver(): boolean {
+    const endMs = this.#beginSlice();
+    return this.#loop.performance.now() >= endMs;
+  }
+
+  /** Runs the job's first step now, and more while the slice lasts. Queues the rest. */
+  start(job: Job): void {
+    this.#beginSlice();
+    let isDone = false;
+    try {
+      do isDone = job.next().done === true;
+      while (!isDone && !this.isSliceOver());
+    } finally {
+      if (!isDone) this.add(job);
+    }
+  }
+
+  /** Queues the job behind the others. No step runs inside this call. */
+  add(job: Job): void {
+    this.#jobs.add(job);
+    this.#setTurn();
+  }
+
+  /** Starts the job, and resolves with its result. Rejects if a step throws. */
+  finish<Result>(job: Generator<unknown, Result>): Promise<Result> {
+    return new Promise((resolve, reject) => this.start(reporting(job, resolve, reject)));
+  }
+
+  /**
+   * Resolves in the caller's turn. A loop with `await` calls this when the slice is over: a promise that is
+   * resolved from memory lets no other request in.
+   */
+  nextTurn(): Promise<void> {
+    return new Promise((resolve) => this.add({ next: () => ({ done: true, value: resolve() }) }));
+  }
+
+  #beginSlice(): number {
+    // The queue's turn ends the slice, also if there is no job.
+    if (this.#sliceEndMs === undefined) this.#setTurn();
+    return (this.#sliceEndMs ??= this.#loop.performance.now() + SLICE_MS);
+  }
+
+  #setTurn(): void {
+    if (this.#isTurnSet) return;
+    this.#isTurnSet = true;
+    this.#loop.setImmediate(this.#onTurn);
+  }
+
+  readonly #onTurn = (): void => {
+    this.#isTurnSet = false;
+    this.#sliceEndMs = this.#loop.performance.now() + SLICE_MS;
+    this.#step();
+  };
+
+  #step(): void {
+    const [job] = this.#jobs;
+    if (job === undefined) {
+      this.#sliceEndMs = undefined;
+      return;
+    }
+    // Set first, so that the queue goes on if the step throws.
+    this.#afterContinuations(() => this.#goOn(job));
+    if (job.next().done === true) this.#jobs.delete(job);
+  }
+
+  #goOn(last: Job): void {
+    if (!this.isSliceOver()) {
+      this.#step();
+      return;
+    }
+    this.#sliceEndMs = undefined;
+    if (this.#jobs.delete(last)) this.#jobs.add(last);
+    if (this.#jobs.size > 0) this.#setTurn();
+  }
+
+  /**
+   * Calls back when no promise continuation is left, so that those of a step count towards its slice. Node
+   * runs a tick that a microtask has queued only after all other microtasks.
+   */
+  #afterContinuations(callback: () => void): void {
+    void SETTLED.then(() => this.#loop.process.nextTick(callback));
+  }
+}
+
+function* reporting<Result>(
+  job: Generator<unknown, Result>,
+  resolve: (result: Result) => void,
+  reject: (error: unknown) => void,
+): Generator {
+  try {
+    resolve(yield* job);
+  } catch (error) {
+    reject(error);
+  }
+}
+
+/** Actions that run in their order and never inside each other. Together they are one job of the queue. */
+export class Lane {
+  readonly #queue: TurnQueue;
+  /** A queue of two stacks: `shift` takes linear time on a long array. */
+  readonly #added: (() => void)[] = [];
+  #reversed: (() => void)[] = [];
+  #isIdle = true;
+
+  constructor(queue: TurnQueue) {
+    this.#queue = queue;
+  }
+
+  /** Runs the action now if the lane is idle, and otherwise behind the others. */
+  readonly run = (action: () => void): void => {
+    if (this.#wakesFor(action)) this.#queue.start(this.#job);
+  };
+
+  /** Runs the action in a later turn, behind the others. */
+  readonly add = (action: () => void): void => {
+    if (this.#wakesFor(action)) this.#queue.add(this.#job);
+  };
+
+  #wakesFor(action: () => void): boolean {
+    this.#added.push(action);
+    const wasIdle = this.#isIdle;
+    this.#isIdle = false;
+    return wasIdle;
+  }
+
+  /** Not a generator, which would end with the first action that throws. */
+  readonly #job: Job = {
+    next: () => {
+      if (this.#reversed.length === 0) this.#reversed = this.#added.splice(0).toReversed();
+      this.#reversed.pop()?.();
+      this.#isIdle = this.#reversed.length + this.#added.length === 0;
+      return { done: this.#isIdle, value: undefined };
+    },
+  };
+}
