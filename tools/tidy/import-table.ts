@@ -64,6 +64,7 @@ const messaging = /^packages\/runtime\/src\/messaging\//u;
 const protocol = /^packages\/runtime\/src\/protocol\//u;
 const idempotency = /^packages\/runtime\/src\/idempotency\//u;
 const encoding = /^packages\/runtime\/src\/encoding\//u;
+const link = /^packages\/runtime\/src\/link\//u;
 const records = /^packages\/runtime\/src\/storage\/records\//u;
 const anyRole = new RegExp(`^packages/runtime/src/(?:${roles.join('|')})/`, 'u');
 const cluster = /^packages\/runtime\/src\/cluster\//u;
@@ -132,6 +133,12 @@ const runtimeZones: readonly Zone[] = [
     outside: ['@stormglass/core'],
   },
   { name: 'runtime encoding', pattern: encoding, own: [], outside: ['@stormglass/core'] },
+  {
+    name: 'runtime link',
+    pattern: link,
+    own: [protocol, encoding, limits, turns],
+    outside: ['@stormglass/core'],
+  },
   // Neither messages nor the public contract: a change there must not change what is on disk.
   {
     name: 'runtime records',
@@ -162,18 +169,7 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime index',
     pattern: /^packages\/runtime\/src\/index\.ts$/u,
-    own: [
-      protocol,
-      ports,
-      limits,
-      turns,
-      messaging,
-      encoding,
-      idempotency,
-      anyRole,
-      cluster,
-      memory,
-    ],
+    own: [protocol, ports, limits, turns, messaging, link, idempotency, anyRole, cluster, memory],
     outside: [],
   },
 ];

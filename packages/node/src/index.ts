@@ -1,7 +1,7 @@
 /**
  * Adapters for one machine: links between processes, the worker processes, stores on disk.
  */
-export { FrameEncoder } from './links/frame-codec.ts';
+export { FrameEncoder } from './links/framing.ts';
 export { ServerHub } from './links/server-hub.ts';
 export { lineLog } from './log.ts';
 export { startMemoryTrimmer } from './processes/memory-trimmer.ts';

@@ -17,7 +17,6 @@ export {
   BYTES_PER_TURN_MAX,
   INVOCATION_TIMEOUT_MS_DEFAULT,
   INVOCATIONS_MAX,
-  KEYS_PER_TURN_MAX,
   LEASE_SWEEP_MS,
   MEMBERS_PER_TURN_MAX,
   RECEIPT_TIMEOUT_MS,
@@ -25,8 +24,10 @@ export {
   type RegistrationPace,
   RUN_SWEEP_MS,
   UTILISATION_PERIOD_MS,
-  WRITES_PER_TURN_MAX,
 } from './limits.ts';
+export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
+export type { LinkLimits } from './link/link-limits.ts';
+export { FrameParts } from './link/session-parts.ts';
 export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';
 export { memoryStore } from './memory/memory-store.ts';
 export { plainDataCodec } from './memory/plain-data-codec.ts';
@@ -73,15 +74,7 @@ export {
   SCHEDULER,
   storageAddress,
 } from './protocol/address.ts';
-export {
-  type LinkFrame,
-  type LinkFrameOf,
-  type Peer,
-  schemaOfFrame,
-  shortFrame,
-  type WorkerStats,
-} from './protocol/link-frame.ts';
-export { packedMessage, unpackedMessage } from './protocol/packed-message.ts';
+export type { LinkFrame, LinkFrameOf, Peer, WorkerStats } from './protocol/link-frame.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
 export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';
@@ -89,7 +82,6 @@ export type { WriteOperation } from './protocol/to-cache.ts';
 export { type Argument, type ArgumentMap } from './protocol/to-executor.ts';
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
-export { partPacker, partUnpacker } from './encoding/packed-writes.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
 export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
@@ -109,7 +101,6 @@ export type { StoredCapsule } from './storage/records/stored-capsule.ts';
 export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
 export { runsOf } from './turns/pieces.ts';
 export { Lane, TurnQueue } from './turns/turn-queue.ts';
-export { partsOfWrites } from './turns/write-parts.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';
 export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';
 export { STORAGE_VERSION } from './storage/records/storage-version.ts';

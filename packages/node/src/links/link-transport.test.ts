@@ -3,9 +3,9 @@ import { CausalKnowledge } from '@stormglass/runtime';
 import { describeTransportContract } from '@stormglass/runtime/testkit';
 import { afterEach, expect, test, vi } from 'vitest';
 import { connectSockets } from '../testkit/connect-sockets.ts';
-import { FrameEncoder } from './frame-codec.ts';
+import { FrameEncoder } from './framing.ts';
 import { LinkTransport } from './link-transport.ts';
-import { SocketLink } from './socket-link.ts';
+import { Link } from './link.ts';
 
 const disposals: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
@@ -23,7 +23,7 @@ describeTransportContract('over a Unix socket', async () => {
         return true;
       },
     });
-    const link: SocketLink = new SocketLink(socket, {
+    const link: Link = new Link(socket, {
       received: (frame) => {
         if (frame.type === 'message') transport.receive(frame.to, frame.message);
       },
@@ -48,13 +48,13 @@ async function openLink(): Promise<{
   near: Socket;
   closed: string[];
   received: unknown[];
-  link: SocketLink;
+  link: Link;
 }> {
   const { near, far, dispose } = await connectSockets();
   disposals.push(dispose);
   const closed: string[] = [];
   const received: unknown[] = [];
-  const link = new SocketLink(far, {
+  const link = new Link(far, {
     received: (frame) => received.push(frame),
     closed: (reason) => closed.push(reason),
     refused: () => undefined,
@@ -93,7 +93,7 @@ test('frames sent before a graceful end arrive before the link closes', async ()
   const { near, closed, link } = await openLink();
   const received: unknown[] = [];
   const ended = Promise.withResolvers<string>();
-  const reader = new SocketLink(near, {
+  const reader = new Link(near, {
     received: (frame) => received.push(frame),
     closed: ended.resolve,
     refused: () => undefined,
@@ -112,8 +112,8 @@ test('a message too large for a frame is refused alone', async () => {
   const refused: unknown[] = [];
   const received: unknown[] = [];
   const listener = { received: () => undefined, closed: () => undefined };
-  const link = new SocketLink(near, { ...listener, refused: (_, cause) => refused.push(cause) });
-  const reader = new SocketLink(far, {
+  const link = new Link(near, { ...listener, refused: (_, cause) => refused.push(cause) });
+  const reader = new Link(far, {
     ...listener,
     refused: () => undefined,
     received: (frame) => received.push(frame),

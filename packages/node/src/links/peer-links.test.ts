@@ -10,7 +10,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { SILENT_LOG } from '../log.ts';
 import { PeerLinks } from './peer-links.ts';
 import { listenAt, makeSocketDirectory, type SocketDirectory } from './socket-directory.ts';
-import { SocketLink } from './socket-link.ts';
+import { Link } from './link.ts';
 
 interface TestWorker {
   readonly peer: Peer;
@@ -116,7 +116,7 @@ test.each([
   const directory = await newDirectory();
   const { peer, received } = await newWorker(directory, 'w1');
   const closed = Promise.withResolvers<string>();
-  const link = new SocketLink(createConnection(peer.path), {
+  const link = new Link(createConnection(peer.path), {
     received: () => undefined,
     closed: closed.resolve,
     refused: () => undefined,

@@ -13,7 +13,7 @@ import {
   protocolMismatch,
 } from '@stormglass/runtime';
 import type { Log } from '../log.ts';
-import { type LinkListener, SocketLink } from './socket-link.ts';
+import { type LinkListener, Link } from './link.ts';
 
 /** The backlog from which a link is in the middle of a large transfer. */
 const TRANSFER_BYTES_MIN = 64 * 1024;
@@ -32,7 +32,7 @@ export interface PeerLinksOptions {
 
 interface OpenLink {
   readonly incarnation: number;
-  readonly link: SocketLink;
+  readonly link: Link;
 }
 
 export class PeerLinks {
@@ -41,7 +41,7 @@ export class PeerLinks {
   /** The link used for sending, by worker. */
   readonly #links = new Map<WorkerId, OpenLink>();
   /** Every socket, those without a `hello` included. */
-  readonly #sockets = new Set<SocketLink>();
+  readonly #sockets = new Set<Link>();
 
   constructor(options: PeerLinksOptions) {
     this.#options = options;
@@ -63,7 +63,7 @@ export class PeerLinks {
   }
 
   /** Opens the link if needed. Returns `undefined` for a worker that the server has not announced. */
-  linkTo(worker: WorkerId): SocketLink | undefined {
+  linkTo(worker: WorkerId): Link | undefined {
     const open = this.#links.get(worker);
     if (open !== undefined) return open.link;
     const peer = this.#peers.get(worker);
@@ -92,7 +92,7 @@ export class PeerLinks {
     for (const socket of this.#sockets) socket.close('This worker stops');
   }
 
-  #open(peer: Peer): SocketLink {
+  #open(peer: Peer): Link {
     const { worker, incarnation, knowledge } = this.#options;
     const link = this.#follow(createConnection(peer.path), (frame) => this.#receive(link, frame));
     link.carryCauses(knowledge);
@@ -107,7 +107,7 @@ export class PeerLinks {
     return link;
   }
 
-  #greet(link: SocketLink, hello: LinkFrame): void {
+  #greet(link: Link, hello: LinkFrame): void {
     const { token, knowledge } = this.#options;
     if (hello.type !== 'hello') {
       link.close(`Expected hello, not ${hello.type}`);
@@ -125,7 +125,7 @@ export class PeerLinks {
     }
   }
 
-  #receive(link: SocketLink, frame: LinkFrame): void {
+  #receive(link: Link, frame: LinkFrame): void {
     if (frame.type !== 'message') {
       link.close(`A worker must not say ${frame.type} here`);
       return;
@@ -134,20 +134,20 @@ export class PeerLinks {
     this.#options.receive(frame);
   }
 
-  #follow(socket: Socket, received: LinkListener['received']): SocketLink {
+  #follow(socket: Socket, received: LinkListener['received']): Link {
     const { log, refused } = this.#options;
-    const socketLink: SocketLink = new SocketLink(socket, {
+    const followed: Link = new Link(socket, {
       received,
       closed: (reason) => {
-        this.#sockets.delete(socketLink);
+        this.#sockets.delete(followed);
         for (const [worker, { link }] of this.#links) {
-          if (link === socketLink) this.#links.delete(worker);
+          if (link === followed) this.#links.delete(worker);
         }
         log.debug({ reason }, 'a link to another worker ended');
       },
       refused,
     });
-    this.#sockets.add(socketLink);
-    return socketLink;
+    this.#sockets.add(followed);
+    return followed;
   }
 }

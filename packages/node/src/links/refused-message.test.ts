@@ -1,7 +1,7 @@
 import { startSession } from '@stormglass/core';
 import type { LinkFrame, RoleMessage } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';
+import { FRAME_BYTES_MAX, FrameTooLarge } from './framing.ts';
 import { failureOfRefused } from './refused-message.ts';
 
 const ofAttempt = { invocation: 'i1', attempt: 2 };

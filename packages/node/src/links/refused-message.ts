@@ -3,7 +3,7 @@
  * retry, because the retry would produce the same size.
  */
 import type { LinkFrame, RoleMessage } from '@stormglass/runtime';
-import { FRAME_BYTES_MAX, FrameTooLarge } from './frame-codec.ts';
+import { FRAME_BYTES_MAX, FrameTooLarge } from './framing.ts';
 
 const MEGABYTE = 1024 * 1024;
 

@@ -7,7 +7,7 @@ import { monotonicNs, systemClock } from '../system-ports.ts';
 import { BACKLOG_LENGTH_MAX } from './event-outbox.ts';
 import { type Attachment, ServerHub } from './server-hub.ts';
 import { listenAt, makeSocketDirectory } from './socket-directory.ts';
-import { SocketLink } from './socket-link.ts';
+import { Link } from './link.ts';
 
 const joined = (id: string): EncodedEntry => ({
   at: 1,
@@ -49,9 +49,9 @@ async function newHub(): Promise<{
   const frames: LinkFrame[] = [];
   const listener = { closed: () => undefined, refused: () => undefined };
   const server = await listenAt(directory.socketPath('server'), (socket) => {
-    new SocketLink(socket, { ...listener, received: (one) => frames.push(one) });
+    new Link(socket, { ...listener, received: (one) => frames.push(one) });
   });
-  const link = new SocketLink(createConnection(directory.socketPath('server')), {
+  const link = new Link(createConnection(directory.socketPath('server')), {
     ...listener,
     received: () => undefined,
   });

@@ -20,7 +20,7 @@ import { inLaterTurn } from '../turns.ts';
 import type { Log } from '../log.ts';
 import { BACKLOG_LENGTH_MAX, readEventLines } from './event-outbox.ts';
 import { LinkTransport, workerOfAddress } from './link-transport.ts';
-import type { SocketLink } from './socket-link.ts';
+import type { Link } from './link.ts';
 
 /** Events are logged after this delay, so that replies go first. Viewers do not notice it. */
 const LOG_DELAY_MS = 5;
@@ -51,7 +51,7 @@ export interface ServerHubOptions {
 export interface Attachment {
   readonly worker: WorkerId;
   readonly source: Source;
-  readonly link: SocketLink;
+  readonly link: Link;
   /** When the last frame arrived, on the `performance.now` clock. */
   lastFrameAtMs: number;
   /** Characters of the worker's events that have been processed, and that have been acknowledged. */
@@ -126,7 +126,7 @@ export class ServerHub {
   attach(
     worker: WorkerId,
     source: Source,
-    link: SocketLink,
+    link: Link,
     onControl: (frame: LinkFrame) => void,
   ): Attachment {
     const attachment: Attachment = {
@@ -225,7 +225,7 @@ export class ServerHub {
     return link !== undefined;
   }
 
-  #linkTo(address: string): SocketLink | undefined {
+  #linkTo(address: string): Link | undefined {
     const worker = workerOfAddress(address);
     return worker === undefined ? undefined : this.#links.get(worker)?.link;
   }

@@ -4,8 +4,8 @@ import { clockOf, EMPTY_CLOCK, emptySession, registerOf } from '@stormglass/core
 import { type LinkFrame, SCHEDULER } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { connectSockets } from '../testkit/connect-sockets.ts';
-import { FrameDecoder, FrameTooLarge } from './frame-codec.ts';
-import { SocketLink } from './socket-link.ts';
+import { FrameDecoder, FrameTooLarge } from './framing.ts';
+import { Link } from './link.ts';
 
 function sinkOf(keys: number, value: string | ((at: number) => string)): LinkFrame {
   const clock = clockOf([['w1.1', 1]]);
@@ -51,8 +51,8 @@ async function linked() {
   return {
     seen,
     near,
-    sender: new SocketLink(near, listener),
-    receiver: new SocketLink(far, listener),
+    sender: new Link(near, listener),
+    receiver: new Link(far, listener),
   };
 }
 
@@ -97,7 +97,8 @@ test('nothing is sent of a session with too many characters, and the link goes o
   sender.send(sinkOf(65, 'a'.repeat(2 ** 20)));
   sender.send(sinkOf(1, '1'));
   await expect.poll(() => seen.received, PATIENTLY).toEqual([sinkOf(1, '1')]);
-  expect(seen).toMatchObject({ refused: [expect.any(FrameTooLarge)], framesOnWire: 1 });
+  // The reset, and the small message.
+  expect(seen).toMatchObject({ refused: [expect.any(FrameTooLarge)], framesOnWire: 2 });
 }, 60_000);
 
 test('the parts of a session with too many bytes are discarded, and the link goes on', async () => {

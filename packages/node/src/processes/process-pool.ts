@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import type { FailedStarts, SpareStatus } from '@stormglass/contract';
 import { SERVER_SOCKET, type SocketDirectory } from '../links/socket-directory.ts';
-import type { SocketLink } from '../links/socket-link.ts';
+import type { Link } from '../links/link.ts';
 import { inLaterTurn } from '../turns.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
@@ -46,7 +46,7 @@ export interface ProcessPoolOptions {
 /** A process that has sent `ready`. Its new owner takes over the link and sets `onClosed`. */
 export interface ReadyProcess {
   readonly process: WorkerProcess;
-  readonly link: SocketLink;
+  readonly link: Link;
   /** The socket on which the process listens for other workers. */
   readonly listenPath: string;
   readonly isJailed: boolean;
@@ -134,7 +134,7 @@ export class ProcessPool {
   }
 
   /** Marks the process with this token as ready. Returns `undefined` for an unknown or used token. */
-  admit(token: string, link: SocketLink): WorkerConnection | undefined {
+  admit(token: string, link: Link): WorkerConnection | undefined {
     const standby = [...this.#standbys].find((one) => one.token === token);
     if (standby === undefined || standby.ready !== undefined) return undefined;
     standby.cancelTimer();

@@ -5,7 +5,7 @@ import type { WorkerStatus } from '@stormglass/contract';
 import { type CallPlace, type ExecutorId, parseCallAddress, type WorkerId } from '@stormglass/core';
 import type { Peer, WorkerStats } from '@stormglass/runtime';
 import type { Attachment } from '../links/server-hub.ts';
-import type { SocketLink } from '../links/socket-link.ts';
+import type { Link } from '../links/link.ts';
 import type { WorkerProcess } from './worker-process.ts';
 
 /** A thread that one call has blocked for this long is reported as `stuck`. */
@@ -20,7 +20,7 @@ export interface ComputingCall extends CallPlace {
 
 /** The link to the worker's current process. */
 export interface Connection {
-  readonly socket: SocketLink;
+  readonly socket: Link;
   readonly attachment: Attachment;
   readonly peer: Peer;
   readonly sinceMs: number;

@@ -20,7 +20,7 @@ import {
   SERVER_SOCKET,
   type SocketDirectory,
 } from '../links/socket-directory.ts';
-import type { SocketLink } from '../links/socket-link.ts';
+import type { Link } from '../links/link.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
 import { Heartbeat } from './heartbeat.ts';
@@ -369,7 +369,7 @@ export class Supervisor {
     });
   }
 
-  #onControlFrame(worker: SupervisedWorker, socket: SocketLink, frame: LinkFrame): void {
+  #onControlFrame(worker: SupervisedWorker, socket: Link, frame: LinkFrame): void {
     if (frame.type !== 'pong') {
       socket.close(`A worker must not say ${frame.type} here`);
       return;

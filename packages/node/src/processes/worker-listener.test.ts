@@ -2,7 +2,7 @@ import { createConnection } from 'node:net';
 import { type LinkFrame, PROTOCOL_VERSION } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeSocketDirectory } from '../links/socket-directory.ts';
-import { SocketLink } from '../links/socket-link.ts';
+import { Link } from '../links/link.ts';
 import { type Log, SILENT_LOG } from '../log.ts';
 import { WorkerListener } from './worker-listener.ts';
 
@@ -32,7 +32,7 @@ async function openListener(): Promise<OpenListener> {
   });
   const knock: OpenListener['knock'] = (...frames) => {
     const closed = Promise.withResolvers<string>();
-    const link = new SocketLink(createConnection(path), {
+    const link = new Link(createConnection(path), {
       received: () => undefined,
       closed: closed.resolve,
       refused: () => undefined,

@@ -5,7 +5,7 @@
 import type { Server, Socket } from 'node:net';
 import { type LinkFrame, type LinkFrameOf, protocolMismatch } from '@stormglass/runtime';
 import { listenAt } from '../links/socket-directory.ts';
-import { type LinkListener, SocketLink } from '../links/socket-link.ts';
+import { type LinkListener, Link } from '../links/link.ts';
 import type { Log } from '../log.ts';
 
 /** A short invocation finishes within this time; for a longer one the wake-up cost is negligible. */
@@ -22,12 +22,12 @@ export interface WorkerListenerOptions {
   readonly path: string;
   readonly log: Log;
   /** Returns `undefined` if no process with that token is expected. */
-  readonly admit: (ready: LinkFrameOf<'ready'>, link: SocketLink) => WorkerConnection | undefined;
+  readonly admit: (ready: LinkFrameOf<'ready'>, link: Link) => WorkerConnection | undefined;
 }
 
 export class WorkerListener {
   readonly #options: WorkerListenerOptions;
-  readonly #links = new Set<SocketLink>();
+  readonly #links = new Set<Link>();
   #server: Server | undefined;
 
   private constructor(options: WorkerListenerOptions) {
@@ -71,11 +71,11 @@ export class WorkerListener {
       },
       refused: (frame, cause) => log.error({ frame: frame.type, cause: String(cause) }, 'not sent'),
     };
-    const link: SocketLink = new SocketLink(socket, listener, { side: 'server', spin: SPIN_TIMES });
+    const link: Link = new Link(socket, listener, { side: 'server', spin: SPIN_TIMES });
     this.#links.add(link);
   }
 
-  #greet(frame: LinkFrame, link: SocketLink): WorkerConnection | undefined {
+  #greet(frame: LinkFrame, link: Link): WorkerConnection | undefined {
     if (frame.type !== 'ready') {
       link.close(`Expected ready, not ${frame.type}`);
       return undefined;

@@ -22,7 +22,7 @@ import { LinkTransport, workerOfAddress } from '../links/link-transport.ts';
 import { PeerLinks } from '../links/peer-links.ts';
 import { failureOfRefused } from '../links/refused-message.ts';
 import { listenAt } from '../links/socket-directory.ts';
-import { type LinkListener, SocketLink } from '../links/socket-link.ts';
+import { type LinkListener, Link } from '../links/link.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers, systemClock, systemRandom } from '../system-ports.ts';
 import { CallGuard } from './call-guard.ts';
@@ -126,7 +126,7 @@ export class Inbox {
 
 /** The state that exists once the server has sent `welcome`. */
 class WelcomedWorker {
-  readonly #server: SocketLink;
+  readonly #server: Link;
   readonly #outbox: EventOutbox;
   readonly #transport: LinkTransport;
   readonly #peers: PeerLinks;
@@ -142,7 +142,7 @@ class WelcomedWorker {
     deliver: (frame) => this.#onMessage(frame),
   });
 
-  constructor(options: WorkerOptions, server: SocketLink, welcome: LinkFrameOf<'welcome'>) {
+  constructor(options: WorkerOptions, server: Link, welcome: LinkFrameOf<'welcome'>) {
     const { log, createRoles } = options;
     const { worker, incarnation } = welcome;
     const knowledge = new CausalKnowledge(workerSource(worker, incarnation));
@@ -253,7 +253,7 @@ class WelcomedWorker {
   }
 
   /** The link towards an address; `undefined` for one of this worker or of an unknown worker. */
-  #linkTo(to: string): SocketLink | undefined {
+  #linkTo(to: string): Link | undefined {
     const worker = workerOfAddress(to);
     if (worker === undefined) return this.#server;
     return worker === this.#worker ? undefined : this.#peers.linkTo(worker);
@@ -309,7 +309,7 @@ export async function runWorker(options: WorkerOptions): Promise<void> {
     refused: (frame, cause) => welcomed?.refused(frame, cause),
   };
   const connection = createConnection(start.serverPath);
-  const server: SocketLink = new SocketLink(connection, listener, {
+  const server: Link = new Link(connection, listener, {
     side: 'worker',
     spin: SPIN_TIMES,
   });

@@ -27,14 +27,17 @@ export const hasAllDeltas = ({ writes, growths }: PackedWrites): boolean =>
   dependenciesIn(writes).length === growths.length;
 
 /** Writes with fewer dependency entries in total are not packed. */
-const ENTRIES_MIN = 256;
+export const PACKED_ENTRIES_MIN = 256;
 
 /** `undefined` if packing would save too little. */
-export function packWrites(writes: Iterable<readonly [Key, Capsule]>): PackedWrites | undefined {
+export function packWrites(
+  writes: Iterable<readonly [Key, Capsule]>,
+  entriesMin = PACKED_ENTRIES_MIN,
+): PackedWrites | undefined {
   const all = [...writes];
   if (all.length < 2) return undefined;
   const entries = dependenciesIn(all).reduce((sum, { size }) => sum + size, 0);
-  if (entries < ENTRIES_MIN) return undefined;
+  if (entries < entriesMin) return undefined;
   return pack(all, new DependencyDeltaEncoder());
 }
 
@@ -64,9 +67,6 @@ function pack(
   });
   return { writes: bare, growths };
 }
-
-/** Recognises the output of {@link packWrites} without validating it. */
-export const isPacked = (writes: object): writes is PackedWrites => 'growths' in writes;
 
 export function unpack(
   { writes, growths }: PackedWrites,

@@ -1,10 +1,10 @@
 /**
  * The frames that the processes of a cluster exchange over links. Frames from workers are validated
- * against this schema on arrival. The protocol version is checked in `ready` and `hello`.
+ * against these schemas on arrival. The protocol version is checked in `ready` and `hello`.
  */
 import * as z from 'zod';
 import { compiledOnUse } from '@stormglass/contract';
-import { consistencyLevels, emptySession, isEmptySession } from '@stormglass/core';
+import { consistencyLevels, emptySession } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
 import { roleMessage } from './role-message.ts';
 import { packedWrites } from './values/packed-writes.ts';
@@ -113,6 +113,15 @@ const linkMessage = z.object({
   causes,
 });
 
+/** A message whose large values are shortened. Both maps go by the position of a value in the message. */
+const wireMessage = linkMessage.extend({
+  /** The size of the earlier set that a set's elements add to; 0 if it is whole (link/set-deltas.ts). */
+  setBases: z.map(z.number(), z.number()).optional(),
+  /** The numbers of interned dependency sets (link/dependency-interning.ts). A known set is sent empty. */
+  dependencyNumbers: z.map(z.number(), z.number()).optional(),
+});
+export type WireMessage = z.infer<typeof wireMessage>;
+
 /**
  * A compact `scheduler.sink` for the common attempt that has neither read nor written. Its session is
  * empty, so only the level is sent.
@@ -140,26 +149,18 @@ const linkResult = z
     },
     causes: learnt,
   }));
-type LinkResult = z.input<typeof linkResult>;
+export type LinkResult = z.input<typeof linkResult>;
 
-/** The compact form of a frame, if it has one. Parsing restores the original. */
-export function shortFrame(frame: LinkFrame): LinkFrame | LinkResult {
-  if (frame.type !== 'message' || frame.message.type !== 'scheduler.sink') return frame;
-  const { invocation, attempt, node, value, session } = frame.message;
-  if (!isEmptySession(session) || 'sessionToken' in frame.message) return frame;
-  const { level } = session;
-  return { type: 'result', invocation, attempt, level, node, value, causes: frame.causes };
-}
-
-/**
- * Entries of a large session, sent ahead of the next message, whose session they belong to. A part without
- * entries discards the parts before it.
- */
+/** Entries of a large session, sent ahead of the next message, whose session they belong to. */
 const linkSessionPart = z.object({
   type: z.literal('session-part'),
   session: sessionSchema,
   writes: packedWrites.optional(),
 });
+export type SessionPart = z.infer<typeof linkSessionPart>;
+
+/** Follows a frame that could not be sent. The receiver discards its parts, and all that was interned. */
+const linkReset = z.object({ type: z.literal('reset') });
 
 /** Events of a worker, in the order it emitted them. May come after messages that they caused. */
 const linkEvents = z.object({
@@ -185,32 +186,42 @@ const linkPong = z.object({
 /** Asks the worker to cancel its calls and exit. */
 const linkStop = z.object({ type: z.literal('stop') });
 
-export const linkFrame = z.discriminatedUnion('type', [
+/** The frames that travel as they are. */
+const plainFrames = [
   linkReady,
   linkHello,
   linkWelcome,
   linkPeerJoined,
   linkPeerLeft,
-  linkMessage,
-  linkResult,
-  linkSessionPart,
   linkEvents,
   linkEventsAck,
   linkPing,
   linkPong,
   linkStop,
+] as const;
+
+/** A frame on its way, between the two halves of link/link-codec.ts. */
+export const wireFrame = z.discriminatedUnion('type', [
+  ...plainFrames,
+  wireMessage,
+  linkResult,
+  linkSessionPart,
+  linkReset,
 ]);
-export type LinkFrame = z.infer<typeof linkFrame>;
+export type WireFrame = z.infer<typeof wireFrame>;
+
+/** A frame as processes send and receive it. */
+export type LinkFrame = z.infer<(typeof plainFrames)[number] | typeof linkMessage>;
 export type LinkFrameOf<Type extends LinkFrame['type']> = Extract<LinkFrame, { type: Type }>;
 
-const frameOfMessage = new Map<unknown, () => z.ZodType<LinkFrame>>(
+const frameOfMessage = new Map<unknown, () => z.ZodType<WireFrame>>(
   roleMessage.options.map((message) => [
     typeOfSchema(message),
-    compiledOnUse(linkMessage.extend({ message })),
+    compiledOnUse(wireMessage.extend({ message })),
   ]),
 );
-const frameOfType = new Map<unknown, () => z.ZodType<LinkFrame>>(
-  linkFrame.options.map((frame) => [typeOfSchema(frame), compiledOnUse(frame)]),
+const frameOfType = new Map<unknown, () => z.ZodType<WireFrame>>(
+  wireFrame.options.map((frame) => [typeOfSchema(frame), compiledOnUse(frame)]),
 );
 
 function typeOfSchema(schema: z.core.$ZodType): unknown {
@@ -223,11 +234,11 @@ const fieldOf = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 
 /** Compiles each frame type's schema on first use; compiling all at once blocks for about 200 ms. */
-export function schemaOfFrame(received: unknown): z.ZodType<LinkFrame> {
+export function schemaOfFrame(received: unknown): z.ZodType<WireFrame> {
   const type = fieldOf(received, 'type');
   const compiled =
     type === 'message'
       ? frameOfMessage.get(fieldOf(fieldOf(received, 'message'), 'type'))
       : frameOfType.get(type);
-  return compiled?.() ?? linkFrame;
+  return compiled?.() ?? wireFrame;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fingerprintOf } from '../testkit/schema-fingerprint.ts';
-import { linkFrame } from './link-frame.ts';
+import { wireFrame } from './link-frame.ts';
 import { PROTOCOL_VERSION, protocolMismatch } from './protocol-version.ts';
 import { threadReport } from './thread-report.ts';
 
@@ -16,10 +16,11 @@ const fingerprints: Readonly<Record<number, string>> = {
   14: 'efc7f2a9',
   15: '584ce1a2',
   16: '493dac9a',
+  17: '05ae41f1',
 };
 
 test('the schemas between processes are those of this protocol version', () => {
-  const fingerprint = fingerprintOf([linkFrame, threadReport]);
+  const fingerprint = fingerprintOf([wireFrame, threadReport]);
   expect(fingerprint).toBe(fingerprints[PROTOCOL_VERSION]);
   expect(Math.max(...Object.keys(fingerprints).map(Number))).toBe(PROTOCOL_VERSION);
 });

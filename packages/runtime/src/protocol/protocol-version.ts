@@ -10,11 +10,12 @@
  * 14: `executor.start` may have pins beside a token; a failed attempt's `cache.finish` repeats its flushes.
  * 15: `cache.list`.
  * 16: `welcome` may name an era; a definition may have a nonce, and a set its former tag.
+ * 17: the frames `start` and `reset`; set deltas and interned dependencies are fields of their frame.
  */
-export const PROTOCOL_VERSION = 16;
+export const PROTOCOL_VERSION = 17;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
-const PROTOCOL_VERSION_MIN = 14;
+const PROTOCOL_VERSION_MIN = 17;
 
 /** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
 export function protocolMismatch(version: number): string | undefined {

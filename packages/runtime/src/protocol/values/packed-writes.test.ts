@@ -16,7 +16,7 @@ import {
   DependencyDeltaEncoder,
 } from '../../encoding/dependency-deltas.ts';
 import { packWrites } from '../../encoding/packed-writes.ts';
-import { packedMessage } from '../packed-message.ts';
+import { packedMessage } from '../../link/packed-message.ts';
 import { roleMessage, type RoleMessage } from '../role-message.ts';
 import { keyedWrites, writesByKey } from './packed-writes.ts';
 

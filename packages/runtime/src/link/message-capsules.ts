@@ -2,7 +2,7 @@
  * Finds the capsules in role messages, for the encodings that shorten them on a link.
  */
 import type { Capsule, Key } from '@stormglass/core';
-import type { RoleMessage } from '@stormglass/runtime';
+import type { RoleMessage } from '../protocol/role-message.ts';
 
 /** Maps the capsules in messages from storage or the scheduler to a cache. Other messages are unchanged. */
 export function withEachCapsule(

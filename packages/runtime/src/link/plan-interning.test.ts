@@ -1,8 +1,8 @@
 // The compact form of `executor.start` decodes to the original.
 import { emptySession, type Schedule } from '@stormglass/core';
-import type { MessageOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
-import { PlanDecoder, PlanEncoder } from './plan-interning.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import { LinkDecoder, LinkEncoder } from './link-codec.ts';
 
 type Start = MessageOf<'executor.start'>;
 
@@ -26,22 +26,26 @@ const onOneExecutor: Schedule = new Map([
   ['g', place],
 ]);
 
-const start = (invocation: string, differences: Partial<Start> = {}): Start => ({
-  type: 'executor.start',
-  ...plan,
-  schedule: onOneExecutor,
-  arguments: new Map([['f', new Map([['x', { value: '1' }]])]]),
-  definitions: [],
-  session: emptySession(invocation, 1, 'causal'),
-  timeoutMs: 1,
-  store: undefined,
-  trace: true,
-  ...differences,
+const start = (invocation: string, differences: Partial<Start> = {}) => ({
+  type: 'message',
+  to: 'executor/w1/e1',
+  message: {
+    type: 'executor.start',
+    ...plan,
+    schedule: onOneExecutor,
+    arguments: new Map([['f', new Map([['x', { value: '1' }]])]]),
+    definitions: [],
+    session: emptySession(invocation, 1, 'causal'),
+    timeoutMs: 1,
+    store: undefined,
+    trace: true,
+    ...differences,
+  },
 });
 
 test('a plan is sent once, and every start decodes to the original', () => {
-  const encoder = new PlanEncoder();
-  const decoder = new PlanDecoder();
+  const encoder = new LinkEncoder('server');
+  const decoder = new LinkDecoder('worker');
   const other = planCalled('e');
   const sent = [start('1'), start('2'), start('3', other), start('4')];
   const encoded = sent.map((message) => encoder.encode(message));
@@ -66,29 +70,29 @@ test('a session that has seen something, several executors and definitions arriv
     memoryMb: 1,
   };
   const sent = start('1', { session, schedule, definitions: [definition] });
-  expect(new PlanDecoder().decode(new PlanEncoder().encode(sent))).toEqual(sent);
+  expect(new LinkDecoder('worker').decode(new LinkEncoder('server').encode(sent))).toEqual(sent);
 });
 
 test('after a failed send, the plan is sent again', () => {
-  const encoder = new PlanEncoder();
+  const encoder = new LinkEncoder('server');
   encoder.encode(start('1'));
-  encoder.forget(start('1'));
+  encoder.reset();
   expect(encoder.encode(start('2')).plan).toBeDefined();
 });
 
 test('the table of plans is bounded, and an evicted plan is sent again', () => {
-  const encoder = new PlanEncoder();
-  const decoder = new PlanDecoder();
+  const encoder = new LinkEncoder('server');
+  const decoder = new LinkDecoder('worker');
   const numbers = new Set<number>();
   for (let n = 0; n < 5_000; n += 1) {
     const encoded = encoder.encode(start('1', planCalled(`d${n}`)));
     numbers.add(encoded.number);
-    expect(decoder.decode(encoded).dag).toBe(`d${n}`);
+    expect(decoder.decode(encoded).message.dag).toBe(`d${n}`);
   }
   expect(numbers.size).toBeLessThanOrEqual(1_024);
   encoder.encode(start('1'));
   for (let n = 0; n < 1_024; n += 1)
     decoder.decode(encoder.encode(start('1', planCalled(`e${n}`))));
   const again = encoder.encode(start('2'));
-  expect(decoder.decode(again).dag).toBe('d');
+  expect(decoder.decode(again).message.dag).toBe('d');
 });

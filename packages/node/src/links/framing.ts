@@ -1,5 +1,5 @@
 /**
- * Encodes link frames as a four-byte header followed by MessagePack. The header's top bit starts a new
+ * Encodes frames as a four-byte header followed by MessagePack. The header's top bit starts a new
  * dictionary of record structures; the other bits are the length of the body.
  *
  * Objects travel as records, whose field names are sent once per connection. Maps and Sets keep their
@@ -27,7 +27,7 @@ export class FrameTooLarge extends Error {
   }
 }
 
-// `sequential` keeps record structures across frames. msgpackr mutates its options, so each codec gets
+// `sequential` keeps record structures across frames. msgpackr mutates its options, so each packer gets
 // a new object.
 const codecOptions = (): Options => ({
   sequential: true,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FrameDecoder, FrameEncoder, FrameTooLarge } from './frame-codec.ts';
+import { FrameDecoder, FrameEncoder, FrameTooLarge } from './framing.ts';
 
 /**
  * Values as role messages hold them: records of fixed shape, Maps and Sets with any string as key.

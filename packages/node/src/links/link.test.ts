@@ -4,8 +4,9 @@ import { CausalKnowledge, type LinkFrame, SCHEDULER } from '@stormglass/runtime'
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { connectSockets } from '../testkit/connect-sockets.ts';
 import { BusyWait } from './busy-wait.ts';
-import { FRAME_BYTES_MAX, FrameEncoder } from './frame-codec.ts';
-import { SocketLink, type SpinTimes } from './socket-link.ts';
+import { FRAME_BYTES_MAX, FrameEncoder } from './framing.ts';
+import type { SpinTimes } from './link-spinner.ts';
+import { Link } from './link.ts';
 
 const question: LinkFrame = {
   type: 'message',
@@ -38,7 +39,7 @@ const update: LinkFrame = {
 const ping: LinkFrame = { type: 'ping', number: 1 };
 
 interface WatchedLink {
-  readonly link: SocketLink;
+  readonly link: Link;
   readonly isAwake: () => boolean;
   /** The other end sends these frames in one write; fulfilled when all are received. */
   readonly receives: (...frames: readonly LinkFrame[]) => Promise<void>;
@@ -70,7 +71,7 @@ async function watchedLink(spin: SpinTimes): Promise<WatchedLink> {
     closed: () => undefined,
     refused: () => undefined,
   };
-  const link = new SocketLink(near, listener, { spin, busyWait });
+  const link = new Link(near, listener, { spin, busyWait });
   const encoder = new FrameEncoder();
   const receives = async (...frames: readonly LinkFrame[]): Promise<void> => {
     const expected = received + frames.length;
@@ -126,7 +127,7 @@ test.each([
   onTestFinished(dispose);
   const received: LinkFrame[] = [];
   const listener = { received: () => undefined, closed: () => undefined, refused: () => undefined };
-  const receiver = new SocketLink(far, {
+  const receiver = new Link(far, {
     ...listener,
     received: (frame) => {
       received.push(frame);
@@ -145,7 +146,7 @@ test.each([
     },
     causes: new Map([['w1.1', 3]]),
   };
-  new SocketLink(near, listener).send(answer);
+  new Link(near, listener).send(answer);
   await vi.waitFor(() => expect(received).toEqual([answer]));
   expect(receiver.isOpen).toBe(true);
 });
@@ -157,7 +158,7 @@ test('a burst of frames yields to the event loop, and is delivered before the li
   const received: number[] = [];
   let receivedInFirstTurn: number | undefined;
   const closed = Promise.withResolvers<string>();
-  const link = new SocketLink(far, {
+  const link = new Link(far, {
     received: (frame) => {
       if (frame.type !== 'ping') return;
       if (received.length === 0) {
@@ -186,8 +187,8 @@ test('the causes of a refused frame travel with the next one', async () => {
   onTestFinished(dispose);
   const { promise, resolve } = Promise.withResolvers<LinkFrame>();
   const listener = { received: resolve, closed: () => undefined, refused: () => undefined };
-  new SocketLink(far, listener);
-  const sender = new SocketLink(near, listener);
+  new Link(far, listener);
+  const sender = new Link(near, listener);
   const knowledge = new CausalKnowledge('w1');
   sender.carryCauses(knowledge);
   knowledge.countEmitted(3);
@@ -214,7 +215,7 @@ test('frames for a peer that does not read are held unencoded, and then arrive i
     closed: (reason: string) => all.reject(new Error(reason)),
     refused: () => undefined,
   };
-  const sender = new SocketLink(near, listener);
+  const sender = new Link(near, listener);
   const onTransfer = vi.fn<() => void>();
   sender.onTransfer = onTransfer;
   const value = JSON.stringify('x'.repeat(8_000_000));
@@ -224,7 +225,7 @@ test('frames for a peer that does not read are held unencoded, and then arrive i
   sender.send(ping);
   sender.flush();
   expect(near.writableLength).toBeLessThan(2 * value.length);
-  new SocketLink(far, listener);
+  new Link(far, listener);
   await all.promise;
   expect(arrived).toEqual(targets.map((to) => `${to} ${value.length}`));
   expect(onTransfer).toHaveBeenCalled();
@@ -234,10 +235,29 @@ test('held pushes count in the backlog with their size', async () => {
   const { near, dispose } = await connectSockets();
   onTestFinished(dispose);
   const ignore = () => undefined;
-  const link = new SocketLink(near, { received: ignore, closed: ignore, refused: ignore });
+  const link = new Link(near, { received: ignore, closed: ignore, refused: ignore });
   const write = { writer: 'w', timestamp: 1, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
   const capsule = registerOf({ ...write, value: JSON.stringify('x'.repeat(5_000_000)) });
   for (let n = 0; n < 10; n += 1)
     link.sendMessage('cache/w1', { type: 'cache.update', from: 'storage/s1', key: 'k', capsule });
   expect(Math.round(link.backlogBytes / 1_000_000)).toBe(50);
+});
+
+test('a field that the codec does not know reaches the worker', async () => {
+  const { near, far, dispose } = await connectSockets();
+  onTestFinished(dispose);
+  const received: LinkFrame[] = [];
+  const ignore = () => undefined;
+  const listener = { received: (frame) => received.push(frame), closed: ignore, refused: ignore };
+  new Link(far, listener, { side: 'worker' });
+  const server = new Link(near, listener, { side: 'server' });
+  const start = {
+    ...{ type: 'executor.start', dag: 'd', nodes: [{ id: 'f', function: 'f' }], edges: [] },
+    ...{ withoutCloud: [], versions: new Map(), arguments: new Map(), definitions: [] },
+    schedule: new Map([['f', { worker: 'w1', executor: 'w1/e1' }]]),
+    ...{ session: emptySession('i', 1, 'lww'), timeoutMs: 1, trace: false },
+  };
+  const starts = [1, 2].map((addedLater) => ({ ...start, addedLater }));
+  for (const message of starts) server.sendMessage('executor/w1/e1', message);
+  await expect.poll(() => received.map((frame) => frame.message)).toEqual(starts);
 });

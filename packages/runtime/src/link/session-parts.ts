@@ -3,16 +3,26 @@
  * decoding and validation over many event-loop turns.
  */
 import { emptySession, encodedBytes, type Session } from '@stormglass/core';
-import {
-  BYTES_PER_TURN_MAX,
-  KEYS_PER_TURN_MAX,
-  type LinkFrameOf,
-  partPacker,
-  partsOfWrites,
-  partUnpacker,
-  WRITES_PER_TURN_MAX,
-} from '@stormglass/runtime';
-import { FRAME_BYTES_MAX, type FrameEncoder, FrameTooLarge } from './frame-codec.ts';
+import { partPacker, partUnpacker } from '../encoding/packed-writes.ts';
+import { BYTES_PER_TURN_MAX } from '../limits.ts';
+import type { LinkFrame, LinkFrameOf, SessionPart } from '../protocol/link-frame.ts';
+import { partsOfWrites } from '../turns/write-parts.ts';
+import type { LinkLimits } from './link-limits.ts';
+
+type Limits = LinkLimits['parts'];
+
+/** A frame that travels as several wire frames. */
+export class FrameParts {
+  /** Made on demand, so that the work can be spread over turns. */
+  readonly frames: Generator<object, void>;
+  /** A lower bound on their size, by which a frame can be refused before any part is sent. */
+  readonly bytesMin: number;
+
+  constructor(frames: Generator<object, void>, bytesMin: number) {
+    this.frames = frames;
+    this.bytesMin = bytesMin;
+  }
+}
 
 const METADATA_FIELDS = ['reads', 'readRequirements', 'causalContext', 'inheritedContext'] as const;
 
@@ -30,50 +40,27 @@ function writtenBytes({ writes }: Session): number {
   return bytes;
 }
 
-export const isLargeSession = (session: Session): boolean =>
-  metadataEntries(session) > KEYS_PER_TURN_MAX ||
-  session.writes.size > WRITES_PER_TURN_MAX ||
+const isLarge = (session: Session, { keysMax, writesMax }: Limits): boolean =>
+  metadataEntries(session) > keysMax ||
+  session.writes.size > writesMax ||
   (session.writes.size > 1 && writtenBytes(session) > BYTES_PER_TURN_MAX);
 
-/**
- * Encodes a message in steps: the entries of its session part by part, then the message without them. A
- * session never changes, so the steps may be spread over turns. Only they may use the encoder meanwhile.
- *
- * Throws like {@link FrameEncoder.encode}; all parts together have the limit of one frame. If parts have
- * gone out by then, an empty part first tells the receiver to discard them.
- */
-export function* encodeInParts(
-  frame: LinkFrameOf<'message'>,
-  session: Session,
-  encoder: FrameEncoder,
-): Generator<Buffer | undefined, void> {
-  const written = writtenBytes(session);
-  if (written > FRAME_BYTES_MAX) throw new FrameTooLarge(written, FRAME_BYTES_MAX);
-  const empty = emptySession(session.invocation, session.attempt, session.level);
-  const rest = { ...session, ...empty, participants: session.participants };
-  try {
-    let bytes = 0;
-    for (const part of partsOf(session, empty)) {
-      const encoded = encoder.encode(part);
-      bytes += encoded.length;
-      // Beyond the limit parts are only measured, so that the error has the whole size.
-      yield bytes <= FRAME_BYTES_MAX ? encoded : undefined;
-    }
-    const last = encoder.encode({ ...frame, message: { ...frame.message, session: rest } });
-    bytes += last.length;
-    if (bytes > FRAME_BYTES_MAX) throw new FrameTooLarge(bytes, FRAME_BYTES_MAX);
-    yield last;
-  } catch (cause) {
-    encoder.resetDictionary();
-    yield encoder.encode({ type: 'session-part', session: empty });
-    throw cause;
-  }
+/** The entries of the message's session part by part, then the message without them, if it is large. */
+export function inParts(frame: LinkFrameOf<'message'>, limits: Limits): FrameParts | undefined {
+  const { message } = frame;
+  if (!('session' in message) || !isLarge(message.session, limits)) return undefined;
+  return new FrameParts(framesOf(frame, message.session, limits), writtenBytes(message.session));
 }
 
-function* partsOf(session: Session, empty: Session): Generator<object, void> {
+function* framesOf(
+  frame: LinkFrameOf<'message'>,
+  session: Session,
+  { keysMax, writesMax }: Limits,
+): Generator<object, void> {
+  const empty = emptySession(session.invocation, session.attempt, session.level);
   const pack = partPacker();
   const type = 'session-part';
-  for (const writes of partsOfWrites(session.writes)) {
+  for (const writes of partsOfWrites(session.writes, writesMax)) {
     yield { type, session: empty, writes: pack(writes) };
   }
   for (const field of METADATA_FIELDS) {
@@ -82,16 +69,14 @@ function* partsOf(session: Session, empty: Session): Generator<object, void> {
     for (const [key, entry] of session[field]) {
       entries.set(key, entry);
       left -= 1;
-      if (entries.size < KEYS_PER_TURN_MAX && left > 0) continue;
+      if (entries.size < keysMax && left > 0) continue;
       yield { type, session: { ...empty, [field]: entries } };
       entries = new Map();
     }
   }
+  const rest = { ...session, ...empty, participants: session.participants };
+  yield { ...frame, message: { ...frame.message, session: rest } };
 }
-
-/** Whether the part says that no message follows the parts before it. */
-export const discardsParts = ({ session, writes }: LinkFrameOf<'session-part'>): boolean =>
-  writes === undefined && metadataEntries(session) === 0;
 
 type Mutable<Entries> = Entries extends ReadonlyMap<infer K, infer V> ? Map<K, V> : never;
 type SessionMaps = {
@@ -109,7 +94,7 @@ export class SessionAssembly {
     writes: new Map(),
   };
 
-  add(part: LinkFrameOf<'session-part'>): void {
+  add(part: SessionPart): void {
     const { reads, readRequirements, causalContext, inheritedContext } = part.session;
     const writes = part.writes === undefined ? [] : this.#unpack(part.writes);
     for (const [key, read] of reads) this.#maps.reads.set(key, read);
@@ -120,7 +105,11 @@ export class SessionAssembly {
     for (const [key, capsule] of writes) this.#maps.writes.set(key, capsule);
   }
 
-  complete(rest: Session): Session {
-    return { ...rest, ...this.#maps };
+  /** Puts the entries into the frame that follows the parts. Throws if that has no session. */
+  complete(frame: LinkFrame): LinkFrame {
+    if (frame.type !== 'message' || !('session' in frame.message))
+      throw new Error('The parts of a session came without their message');
+    const session = { ...frame.message.session, ...this.#maps };
+    return { ...frame, message: { ...frame.message, session } };
   }
 }

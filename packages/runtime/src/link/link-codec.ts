@@ -1,0 +1,146 @@
+/**
+ * Turns the frames of one direction of a link into their wire form, and back. The wire form is plain data
+ * and may refer to earlier frames, so a decoder must get every frame of its encoder, in order. A new
+ * connection needs a new pair.
+ */
+import {
+  type LinkFrame,
+  type LinkFrameOf,
+  schemaOfFrame,
+  type WireFrame,
+  type WireMessage,
+} from '../protocol/link-frame.ts';
+import { DependencyDecoder, DependencyEncoder } from './dependency-interning.ts';
+import { LINK_LIMITS, type LinkLimits } from './link-limits.ts';
+import { packedMessage } from './packed-message.ts';
+import { PlanDecoder, PlanEncoder, type ShortStart } from './plan-interning.ts';
+import { type FrameParts, inParts, SessionAssembly } from './session-parts.ts';
+import { SetDeltaDecoder, SetDeltaEncoder } from './set-deltas.ts';
+import { shortResult } from './short-result.ts';
+
+/**
+ * The end of a link that a process holds: `server` or `worker` on a link between the two, and `peer` on
+ * a link between workers. The server runs no user code, so its frames are the only ones that are not
+ * validated.
+ */
+export type LinkSide = 'server' | 'worker' | 'peer';
+
+const isHeartbeat = ({ type }: WireFrame | LinkFrame): boolean =>
+  type === 'ping' || type === 'pong';
+
+const encoderTables = (limits: LinkLimits) => ({
+  plans: new PlanEncoder(limits.plansMax),
+  dependencies: new DependencyEncoder(limits.dependencies),
+  sets: new SetDeltaEncoder(limits.sets),
+});
+
+const decoderTables = (limits: LinkLimits) => ({
+  plans: new PlanDecoder(),
+  dependencies: new DependencyDecoder(limits.dependencies),
+  sets: new SetDeltaDecoder(limits.sets),
+});
+
+export class LinkEncoder {
+  readonly #side: LinkSide;
+  readonly #limits: LinkLimits;
+  #tables: ReturnType<typeof encoderTables>;
+
+  /** @param side the sender's */
+  constructor(side: LinkSide, limits = LINK_LIMITS) {
+    this.#side = side;
+    this.#limits = limits;
+    this.#tables = encoderTables(limits);
+  }
+
+  /** One wire frame, or {@link FrameParts}, which must all be sent before the next frame. */
+  encode(frame: LinkFrame): object | FrameParts {
+    if (frame.type === 'message')
+      return this.#side === 'server' ? this.#fromServer(frame) : this.#fromWorker(frame);
+    if (isHeartbeat(frame)) this.#tables.sets.noteHeartbeat();
+    return frame;
+  }
+
+  /**
+   * Call this when an encoded frame, or one of its parts, was not sent. Returns the wire frame to send
+   * next, which brings the decoder back in step.
+   */
+  reset(): WireFrame {
+    this.#tables = encoderTables(this.#limits);
+    return { type: 'reset' };
+  }
+
+  /** Parts are there to spread validation over turns, so the server needs none. */
+  #fromServer(frame: LinkFrameOf<'message'>): object {
+    const { plans, dependencies, sets } = this.#tables;
+    const { message } = frame;
+    return message.type === 'executor.start'
+      ? plans.encode(frame, message)
+      : dependencies.encode(sets.encode(frame));
+  }
+
+  #fromWorker(frame: LinkFrameOf<'message'>): object | FrameParts {
+    const special = shortResult(frame) ?? inParts(frame, this.#limits.parts);
+    if (special !== undefined) return special;
+    // Between workers no heartbeats would let sets be forgotten.
+    const shortened = this.#side === 'peer' ? frame : this.#tables.sets.encode(frame);
+    const message = packedMessage(shortened.message, this.#limits.packedEntriesMin);
+    return message === shortened.message ? shortened : { ...shortened, message };
+  }
+}
+
+export class LinkDecoder {
+  readonly #side: LinkSide;
+  readonly #limits: LinkLimits;
+  #tables: ReturnType<typeof decoderTables>;
+  #assembly: SessionAssembly | undefined;
+
+  /** @param side the receiver's */
+  constructor(side: LinkSide, limits = LINK_LIMITS) {
+    this.#side = side;
+    this.#limits = limits;
+    this.#tables = decoderTables(limits);
+  }
+
+  /** Whether parts have arrived that wait for the rest of their frame. */
+  get hasParts(): boolean {
+    return this.#assembly !== undefined;
+  }
+
+  /**
+   * The frame that a wire frame completes, if any. Throws on a violation of the protocol, and is unusable
+   * from then on.
+   */
+  decode(received: unknown): LinkFrame | undefined {
+    const wire = this.#side === 'worker' ? trusted(received) : validated(received);
+    if (wire.type === 'reset') {
+      this.#tables = decoderTables(this.#limits);
+      this.#assembly = undefined;
+      return undefined;
+    }
+    if (wire.type === 'session-part') {
+      (this.#assembly ??= new SessionAssembly()).add(wire);
+      return undefined;
+    }
+    const frame = this.#restored(wire);
+    const assembly = this.#assembly;
+    this.#assembly = undefined;
+    return assembly === undefined ? frame : assembly.complete(frame);
+  }
+
+  #restored(wire: LinkFrame | WireMessage | ShortStart): LinkFrame {
+    const { plans, dependencies, sets } = this.#tables;
+    if (wire.type === 'start') return plans.decode(wire);
+    if (wire.type === 'message') return sets.decode(dependencies.decode(wire));
+    if (isHeartbeat(wire)) sets.noteHeartbeat();
+    return wire;
+  }
+}
+
+// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a worker trusts its server
+const trusted = (received: unknown) => received as WireFrame | ShortStart;
+
+function validated(received: unknown): WireFrame {
+  const parsed = schemaOfFrame(received).safeParse(received);
+  if (!parsed.success) throw parsed.error;
+  return parsed.data;
+}

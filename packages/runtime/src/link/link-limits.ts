@@ -1,0 +1,42 @@
+/**
+ * The sizes from which a link's encodings apply, and the bounds on their tables. Both ends of a link evict
+ * by the same rules, so they need the same limits: a change needs a new `PROTOCOL_VERSION`.
+ */
+import { PACKED_ENTRIES_MIN } from '../encoding/packed-writes.ts';
+import { KEYS_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../limits.ts';
+
+export interface LinkLimits {
+  /** Size of the table of interned plans. */
+  readonly plansMax: number;
+  /** Writes with fewer dependency entries in total are not packed. */
+  readonly packedEntriesMin: number;
+  readonly dependencies: {
+    /** Dependency sets with fewer keys are not interned. */
+    readonly keysMin: number;
+    /** Limit on the clock entries of all interned sets. The oldest sets are evicted first. */
+    readonly entriesMax: number;
+    /** A set with fewer entries is small: it comes from an ordinary commit and is soon not needed again. */
+    readonly largeEntriesMin: number;
+    /** A small set is evicted after this many newer sets. */
+    readonly smallAgeMax: number;
+  };
+  readonly sets: {
+    /** Sets with fewer elements always travel whole. At least 1. */
+    readonly sizeMin: number;
+    /** Limits on the remembered sets. The oldest are forgotten first. */
+    readonly countMax: number;
+    readonly bytesMax: number;
+    /** A set is forgotten after this many pings or pongs, which are a clock that both ends share. */
+    readonly heartbeatsMax: number;
+  };
+  /** A session with more writes, or more other entries, travels in parts of these sizes. */
+  readonly parts: { readonly writesMax: number; readonly keysMax: number };
+}
+
+export const LINK_LIMITS: LinkLimits = {
+  plansMax: 1_024,
+  packedEntriesMin: PACKED_ENTRIES_MIN,
+  dependencies: { keysMin: 16, entriesMax: 100_000, largeEntriesMin: 1_000, smallAgeMax: 64 },
+  sets: { sizeMin: 500, countMax: 32, bytesMax: 96 * 1024 * 1024, heartbeatsMax: 30 },
+  parts: { writesMax: WRITES_PER_TURN_MAX, keysMax: KEYS_PER_TURN_MAX },
+};

@@ -1,0 +1,36 @@
+/**
+ * The compact form of the commonest message from a worker: the result of an attempt that has neither read
+ * nor written. The schema of the `result` frame restores the message.
+ */
+import { emptySession, isEmptySession, type Session } from '@stormglass/core';
+import { SCHEDULER } from '../protocol/address.ts';
+import type { LinkFrameOf, LinkResult } from '../protocol/link-frame.ts';
+
+const RESULT_FIELDS = new Set(['type', 'invocation', 'attempt', 'node', 'value', 'session']);
+const SESSION_FIELDS = new Set(Object.keys(emptySession('', 0, 'lww')));
+
+/** A compact form has no place for further fields, also not for those that are added later. */
+function hasOnly(fields: ReadonlySet<string>, record: object): boolean {
+  for (const field in record) {
+    if (!fields.has(field) && Reflect.get(record, field) !== undefined) return false;
+  }
+  return true;
+}
+
+/** Whether the session's invocation, attempt and level say everything about it. */
+export const isBlankSession = (session: Session): boolean =>
+  isEmptySession(session) && hasOnly(SESSION_FIELDS, session);
+
+/** `undefined` unless the compact form holds the whole frame. */
+export function shortResult({
+  to,
+  message,
+  causes,
+}: LinkFrameOf<'message'>): LinkResult | undefined {
+  if (message.type !== 'scheduler.sink' || to !== SCHEDULER) return undefined;
+  const { invocation, attempt, node, value, session } = message;
+  const isOwnSession = session.invocation === invocation && session.attempt === attempt;
+  if (!isOwnSession || !isBlankSession(session) || !hasOnly(RESULT_FIELDS, message))
+    return undefined;
+  return { type: 'result', invocation, attempt, level: session.level, node, value, causes };
+}
