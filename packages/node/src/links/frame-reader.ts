@@ -1,18 +1,15 @@
 /**
- * The receiving half of a connection. It delivers frames in time slices, because thousands may arrive at
- * once, and pauses the stream while frames wait for the next slice.
+ * The receiving half of a connection. Thousands of frames may arrive at once, so their delivery is a job of
+ * the thread's queue. The stream is paused while that job waits.
  */
 import type { Readable } from 'node:stream';
+import { turns } from '../turns.ts';
 import { FRAME_BYTES_MAX, FrameDecoder } from './framing.ts';
 
 /** A chunk of this size means that more is on its way. */
 const FULL_CHUNK_BYTES = 32 * 1024;
 /** The stream reads ahead, so the bytes since a first part may include frames after the last one. */
 const PARTS_BYTES_MAX = 2 * FRAME_BYTES_MAX;
-/** Time slice for incoming frames, after which the reader yields to the event loop. */
-const TURN_MS = 5;
-/** A chunk that is handled faster than this does not start a time slice. */
-const NEGLIGIBLE_MS = 0.5;
 
 /** Restores frames from their wire form. */
 export interface Decoder<Frame> {
@@ -49,12 +46,9 @@ export class FrameReader<Frame> {
   readonly #framing = new FrameDecoder();
   /** Bytes that were read since the first part of the frame that is arriving. */
   #partsBytes = 0;
-  /** Wire frames deferred to the next turn. */
-  #unread: unknown[] = [];
-  /** Start of the current time slice, if one has begun. */
-  #turnBeganMs: number | undefined;
-  /** Decoding alone took longer than a slice, so the other sockets are read before the delivery. */
-  #isOverrun = false;
+  /** The wire frames of the current job, and how many of them it has handled. Empty without a job. */
+  #arrived: unknown[] = [];
+  #handled = 0;
   #isStopped = false;
 
   constructor(stream: Readable, options: FrameReaderOptions<Frame>) {
@@ -69,71 +63,73 @@ export class FrameReader<Frame> {
 
   /** Delivers the deferred frames at once. */
   finish(): void {
-    this.#deliverAll(this.#unread.splice(0));
+    while (this.#hasMore) this.#deliverNext();
   }
 
   /** Delivers nothing more. The stream flows on, so that its end is noticed. */
   stop(): void {
     this.#isStopped = true;
-    this.#unread = [];
     this.#stream.off('data', this.#read).resume();
   }
 
+  get #hasMore(): boolean {
+    return !this.#isStopped && this.#handled < this.#arrived.length;
+  }
+
   readonly #read = (chunk: Buffer): void => {
-    const beganMs = performance.now();
-    if (chunk.length >= FULL_CHUNK_BYTES) this.#options.progressed();
+    const isFull = chunk.length >= FULL_CHUNK_BYTES;
+    if (isFull) this.#options.progressed();
     this.#partsBytes += chunk.length;
-    let frames: unknown[];
+    // A short reply does not queue behind others just because they have used up the slice.
+    const isExempt = turns.isSliceOver() && !isFull;
+    const frames = this.#framesOf(chunk);
+    if (frames.length === 0) return;
+    // A stream in memory can bring more frames while one is being delivered.
+    const hasJob = this.#arrived.length > 0;
+    this.#arrived = hasJob ? [...this.#arrived, ...frames] : frames;
+    if (hasJob) return;
+    if (isExempt || !turns.isSliceOver()) turns.start(this.#delivery());
+    else {
+      // Decoding may have taken long, so the other sockets are read before the delivery.
+      this.#stream.pause();
+      setImmediate(() => turns.add(this.#delivery()));
+    }
+  };
+
+  #framesOf(chunk: Buffer): unknown[] {
     try {
-      frames = this.#framing.decode(chunk);
+      return this.#framing.decode(chunk);
     } catch (cause) {
       this.#options.failed(`Not a frame: ${messageOf(cause)}`);
-      return;
+      return [];
     }
-    this.#deliverSlice(frames, beganMs);
-  };
-
-  #deliverSlice(frames: readonly unknown[], beganMs: number): void {
-    const untilMs = (this.#turnBeganMs ?? beganMs) + TURN_MS;
-    // Decoding a large frame may already have used up the slice.
-    const delivered = performance.now() < untilMs ? this.#deliverAll(frames, untilMs) : 0;
-    const nowMs = performance.now();
-    if (this.#turnBeganMs === undefined && nowMs - beganMs > NEGLIGIBLE_MS) {
-      this.#turnBeganMs = beganMs;
-      setImmediate(this.#onNextTurn);
-    }
-    if (this.#isStopped || nowMs < untilMs) return;
-    this.#isOverrun = delivered === 0 && nowMs - beganMs > TURN_MS;
-    this.#unread = frames.slice(delivered);
-    this.#stream.pause();
   }
 
-  readonly #onNextTurn = (): void => {
-    if (this.#isOverrun) {
-      this.#isOverrun = false;
-      setImmediate(this.#onNextTurn);
-      return;
+  *#delivery(): Generator<undefined, void> {
+    try {
+      while (this.#hasMore) {
+        this.#deliverSlice();
+        if (!this.#hasMore) return;
+        this.#stream.pause();
+        yield;
+      }
+    } finally {
+      this.#arrived = [];
+      this.#handled = 0;
+      this.#stream.resume();
     }
-    this.#turnBeganMs = undefined;
-    if (!this.hasUnread) return;
-    this.#stream.resume();
-    this.#deliverSlice(this.#unread.splice(0), performance.now());
-  };
+  }
 
-  /** @returns how many wire frames were handled before the deadline */
-  #deliverAll(frames: readonly unknown[], untilMs = Infinity): number {
-    let delivered = 0;
-    for (const wire of frames) {
-      this.#deliver(wire);
-      delivered += 1;
-      if (this.#isStopped) return delivered;
-      if (delivered < frames.length && performance.now() >= untilMs) break;
-    }
+  /** One step has as many frames as fit into the slice, so that their replies share a write. */
+  #deliverSlice(): void {
+    do this.#deliverNext();
+    while (this.#hasMore && !turns.isSliceOver());
     this.#options.observer?.delivered();
-    return delivered;
   }
 
-  #deliver(wire: unknown): void {
+  #deliverNext(): void {
+    const wire = this.#arrived[this.#handled];
+    this.#handled += 1;
     const { decoder, observer, received, progressed, failed } = this.#options;
     if (!decoder.hasParts) this.#partsBytes = 0;
     let frame: Frame | undefined;

@@ -1,9 +1,11 @@
 /**
  * The sending half of a connection. The frames of one event-loop turn are written together at its end, or
- * earlier by `flush`. While the other end is behind, frames are held, and encoded as it reads.
+ * earlier by `flush`. While the other end is behind, frames are held. They are encoded as it reads, by
+ * a job of the thread's queue.
  */
 import type { Writable } from 'node:stream';
 import { FrameParts } from '@stormglass/runtime';
+import { turns } from '../turns.ts';
 import { FRAME_BYTES_MAX, FrameEncoder, FrameTooLarge } from './framing.ts';
 import { HeldFrames } from './held-frames.ts';
 
@@ -13,8 +15,6 @@ const ENCODED_BYTES_MAX = 4 * 1024 * 1024;
 const HELD_FRAMES_MAX = 1_000_000;
 /** Frames of a turn up to this size are copied together; larger ones are written one by one. */
 const JOINED_WRITE_BYTES_MAX = 64 * 1024;
-/** Time slice for held frames, after which the writer yields to the event loop. */
-const TURN_MS = 5;
 
 /** Gives frames their wire form, which is plain data. */
 export interface Encoder<Frame> {
@@ -59,15 +59,14 @@ export class FrameWriter<Frame> {
   #outgoingBytes = 0;
   #beforeFlush: (() => void)[] = [];
   #isScheduled = false;
+  #isCatchingUp = false;
   #isStopped = false;
 
   /** The stream's high-water mark must be below 4 MB, or it would not say when it has drained. */
   constructor(stream: Writable, options: FrameWriterOptions<Frame>) {
     this.#stream = stream;
     this.#options = options;
-    stream.on('drain', () => {
-      if (this.#isHolding) this.#schedule();
-    });
+    stream.on('drain', () => this.#catchUpLater());
   }
 
   get hasPending(): boolean {
@@ -94,10 +93,7 @@ export class FrameWriter<Frame> {
 
   flush(): void {
     this.#write();
-    while (this.#isHolding && this.#stream.writableLength === 0) {
-      this.#encodeSlice();
-      this.#write();
-    }
+    while (this.#isHolding && this.#stream.writableLength === 0) this.#writeHeld();
   }
 
   /** Writes every frame, however far behind the other end is, and ends the stream. */
@@ -133,19 +129,46 @@ export class FrameWriter<Frame> {
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    if (this.#isHolding || this.#options.observer?.prefersBatches === true)
-      setImmediate(this.#onTurnEnd);
+    if (this.#options.observer?.prefersBatches === true) setImmediate(this.#onTurnEnd);
     else process.nextTick(this.#onTurnEnd);
   }
 
   readonly #onTurnEnd = (): void => {
-    if (this.#canEncodeHeld) this.#encodeSlice();
     this.#write();
     this.#isScheduled = false;
     if (this.#held.size > HELD_FRAMES_MAX) this.#options.overflowed(this.#held.size);
     // A stream in memory can bring an answer, and with it new frames, inside `write`.
-    else if (this.hasPending || this.#beforeFlush.length > 0) this.#schedule();
+    else if (this.#outgoing.length > 0 || this.#beforeFlush.length > 0) this.#schedule();
+    this.#catchUpLater();
   };
+
+  #catchUpLater(): void {
+    if (this.#isCatchingUp || !this.#canEncodeHeld) return;
+    this.#isCatchingUp = true;
+    turns.add(this.#catchUp());
+  }
+
+  *#catchUp(): Generator<undefined, void> {
+    try {
+      while (this.#canEncodeHeld) {
+        this.#writeHeld();
+        yield;
+      }
+    } finally {
+      this.#isCatchingUp = false;
+    }
+  }
+
+  /** Encodes one part, or enough frames to be worth a write, and writes them. */
+  #writeHeld(): void {
+    do this.#encodeNext();
+    while (
+      this.#leaving === undefined &&
+      this.#held.size > 0 &&
+      this.#outgoingBytes < JOINED_WRITE_BYTES_MAX
+    );
+    this.#write();
+  }
 
   #write(): void {
     if (this.#beforeFlush.length > 0) {
@@ -165,12 +188,6 @@ export class FrameWriter<Frame> {
       this.#stream.uncork();
     }
     this.#options.observer?.written();
-  }
-
-  #encodeSlice(): void {
-    const untilMs = performance.now() + TURN_MS;
-    do this.#encodeNext();
-    while (this.#canEncodeHeld && performance.now() < untilMs);
   }
 
   #encodeNext(): void {
