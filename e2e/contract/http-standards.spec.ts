@@ -113,9 +113,14 @@ test('metrics count from the start, by function, and say 0 where there is nothin
       'stormglass_storage_keys{node="s1"} 0',
     ]),
   );
-  expect(
-    Number(lines.find((line) => line.startsWith('process_cpu_seconds_total'))?.split(' ')[1]),
-  ).toBeGreaterThan(0.1);
+  const valueOf = (name: string) =>
+    Number(lines.find((line) => line.startsWith(`${name} `))?.split(' ')[1]);
+  expect(valueOf('process_cpu_seconds_total')).toBeGreaterThan(0.1);
+  if (process.platform === 'linux') {
+    const anonymousBytes = valueOf('process_resident_memory_anon_bytes');
+    expect(anonymousBytes).toBeGreaterThan(10e6);
+    expect(anonymousBytes).toBeLessThan(valueOf('process_resident_memory_bytes'));
+  }
   for (const { id } of (await api.cluster()).workers)
     await api.http.send('DELETE', `/api/v1/cluster/workers/${id}`);
   await expect.poll(scrape).toContain('stormglass_workers{state="running"} 0');

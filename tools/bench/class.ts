@@ -13,7 +13,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { call, Follower, type Headers } from './class-follower.ts';
 import { quantile } from './measure.ts';
-import { cpuNs, residentMb } from './process-usage.ts';
+import { anonymousMb, cpuNs } from './process-usage.ts';
 import { freePort, type ServerProcess, startStormglass } from './server-process.ts';
 
 const STEPS_PER_MINUTE = 6;
@@ -101,7 +101,7 @@ async function play({ server, owner, followers, cut }: Room, minutes: number): P
   const startNs = cpuNs(pid);
   const stepDelaysMs: number[] = [];
   const cutDelaysMs: number[] = [];
-  console.log(`minute   0: server ${residentMb(pid).toFixed(0)} MB`);
+  console.log(`minute   0: server ${anonymousMb(pid).toFixed(0)} MB`);
   for (let minute = 1; minute <= minutes; minute += 1) {
     for (let steps = 0; steps < STEPS_PER_MINUTE; steps += 1) {
       reportPlaces(followers, step);
@@ -114,7 +114,7 @@ async function play({ server, owner, followers, cut }: Room, minutes: number): P
     cutDelaysMs.push(...(await leadOn()));
     const cpuSeconds = ((cpuNs(pid) - startNs) / 1e9).toFixed(1);
     console.log(
-      `minute ${String(minute).padStart(3)}: server ${residentMb(pid).toFixed(0)} MB, ${cpuSeconds} s of CPU`,
+      `minute ${String(minute).padStart(3)}: server ${anonymousMb(pid).toFixed(0)} MB, ${cpuSeconds} s of CPU`,
     );
   }
   printDelays('At the right step', stepDelaysMs);

@@ -9,7 +9,7 @@
 import { randomUUID } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { ApiClient } from './api-client.ts';
-import { cpuNs, descendantsOf, residentMb } from './process-usage.ts';
+import { anonymousMb, cpuNs, descendantsOf } from './process-usage.ts';
 import { startStormglass } from './server-process.ts';
 
 const LEVELS = [
@@ -137,8 +137,8 @@ export async function measureGrowth(args: readonly string[]): Promise<void> {
       row(
         calls,
         spentNs / calls / 1_000,
-        residentMb(pid),
-        Math.max(...workers.map((worker) => residentMb(worker))),
+        anonymousMb(pid),
+        Math.max(...workers.map((worker) => anonymousMb(worker))),
         1 + workers.length,
         Math.max(...sessions.flatMap((own) => Array.from(own.values(), ({ length }) => length))),
         shared.siblings.length,

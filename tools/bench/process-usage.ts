@@ -17,11 +17,11 @@ export function cpuNs(pid: number): number {
   return sum;
 }
 
-/** Resident memory; 0 without `/proc`, or if the process has exited. */
-export function residentMb(pid: number): number {
+/** `RssAnon`, which leaves out the page cache of mapped files; 0 without `/proc`, or after the exit. */
+export function anonymousMb(pid: number): number {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
-    return Number(/VmRSS:\s*(?<kb>\d+)/u.exec(status)?.groups?.['kb'] ?? 0) / 1_024;
+    return Number(/RssAnon:\s*(?<kb>\d+)/u.exec(status)?.groups?.['kb'] ?? 0) / 1_024;
   } catch {
     return 0;
   }

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { ApiClient, type Invoked, RequestError } from './api-client.ts';
-import { descendantsOf, residentMb } from './process-usage.ts';
+import { anonymousMb, descendantsOf } from './process-usage.ts';
 import { startStormglass } from './server-process.ts';
 
 const LOOP = 'export default () => { for (;;); }';
@@ -126,7 +126,7 @@ export async function measureSpaces(args: readonly string[]): Promise<void> {
   const { pid = 0 } = server.child;
   const memoryText = (): string => {
     const pids = [pid, ...descendantsOf(pid)];
-    return `${Math.round(pids.reduce((sum, one) => sum + residentMb(one), 0))} MB in ${pids.length} processes`;
+    return `${Math.round(pids.reduce((sum, one) => sum + anonymousMb(one), 0))} MB in ${pids.length} processes`;
   };
   try {
     console.log(`Empty: ${memoryText()}. Times are median / longest.`);

@@ -4,6 +4,7 @@
 export { FrameEncoder } from './links/framing.ts';
 export { ServerHub } from './links/server-hub.ts';
 export { lineLog } from './log.ts';
+export { anonymousBytes } from './processes/anonymous-memory.ts';
 export { startMemoryTrimmer } from './processes/memory-trimmer.ts';
 export { Supervisor } from './processes/supervisor.ts';
 export { type TaskOutcome, ThreadPool } from './processes/thread-pool.ts';

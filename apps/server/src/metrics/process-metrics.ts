@@ -1,8 +1,9 @@
 /**
  * The usual metrics of a Node process.
  */
+import { anonymousBytes } from '@stormglass/node';
 import type { Registry } from 'prom-client';
-import { counter } from './exposition.ts';
+import { counter, gauge } from './exposition.ts';
 
 let registry: Promise<Registry> | undefined;
 
@@ -21,10 +22,14 @@ async function makeRegistry(): Promise<Registry> {
 export async function processMetrics(): Promise<string> {
   registry ??= makeRegistry();
   const { user, system } = process.cpuUsage();
+  const bytes = anonymousBytes();
   return [
     counter('process_cpu_user_seconds_total', 'CPU time in user mode.', user / 1e6),
     counter('process_cpu_system_seconds_total', 'CPU time in the kernel.', system / 1e6),
     counter('process_cpu_seconds_total', 'CPU time in all.', (user + system) / 1e6),
+    bytes === undefined
+      ? ''
+      : gauge('process_resident_memory_anon_bytes', 'Resident memory without mapped files.', bytes),
     await (await registry).metrics(),
   ].join('');
 }

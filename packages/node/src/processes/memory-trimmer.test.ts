@@ -1,38 +1,27 @@
-import { readFileSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { must } from '@stormglass/core';
+import { load } from 'koffi';
 import { expect, onTestFinished, test } from 'vitest';
 import { SILENT_LOG } from '../log.ts';
-import { openLmdbStore } from '../stores/lmdb-store.ts';
+import { anonymousBytes } from './anonymous-memory.ts';
 import { startMemoryTrimmer } from './memory-trimmer.ts';
 
-const VALUES = 64;
+/** Small enough to come from the C library's heap, instead of being mapped one by one. */
+const BLOCK_BYTES = 64 * 1024;
+const BLOCKS = 2_048;
 
-/** Resident megabytes of the mappings of files below `path`. */
-function mappedMb(path: string): number {
-  const mappings = readFileSync('/proc/self/smaps', 'latin1').split(/\n(?=[\da-f]+-)/u);
-  const kbOf = (mapping: string) => Number(/^Rss:\s*(?<kb>\d+)/mu.exec(mapping)?.groups?.['kb']);
-  return mappings.filter((one) => one.includes(path)).reduce((mb, one) => mb + kbOf(one) / 1024, 0);
-}
+const hasGlibc = 'glibcVersionRuntime' in process.report.getReport().header;
+const usedMb = () => must(anonymousBytes(), 'Linux reports it') / 2 ** 20;
 
-test.runIf(process.platform === 'linux')(
-  '[MEM1] pages that were read leave the resident memory, and read the same again',
-  async () => {
-    const path = await mkdtemp(join(tmpdir(), 'memory-trimmer-test-'));
-    const store = openLmdbStore({ path });
-    const stop = startMemoryTrimmer(SILENT_LOG);
-    onTestFinished(async () => {
-      stop();
-      await store.close();
-      await rm(path, { recursive: true });
-    });
-    const keys = Array.from({ length: VALUES }, (_, n) => `k${n}`);
-    await store.save(keys.map((key, n) => ({ key, bytes: new Uint8Array(2 ** 20).fill(n) })));
-    const lastBytes = () => Promise.all(keys.map(async (key) => (await store.load(key))?.at(-1)));
-    const before = await lastBytes();
-    await expect.poll(() => mappedMb(path), { timeout: 20_000 }).toBeLessThanOrEqual(VALUES * 0.6);
-    expect(await lastBytes()).toEqual(before);
-    expect(before).toEqual(keys.map((_, n) => n));
-  },
-);
+test.runIf(hasGlibc)('[MEM1] memory that was freed goes back to the system', async () => {
+  const libc = load(null);
+  const malloc = libc.func('void *malloc(size_t bytes)');
+  const memset = libc.func('void *memset(void *start, int byte, size_t bytes)');
+  const free = libc.func('void free(void *start)');
+  onTestFinished(startMemoryTrimmer(SILENT_LOG));
+  const beforeMb = usedMb();
+  const blocks = Array.from({ length: BLOCKS }, () => memset(malloc(BLOCK_BYTES), 1, BLOCK_BYTES));
+  // By itself the C library only shrinks its heap from the end, where the last block stays.
+  for (const block of blocks.slice(0, -1)) free(block);
+  expect(usedMb() - beforeMb).toBeGreaterThan(96);
+  await expect.poll(() => usedMb() - beforeMb, { timeout: 20_000 }).toBeLessThan(32);
+});
