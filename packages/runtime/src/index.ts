@@ -3,12 +3,12 @@
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
-export { createServerRoles, type ServerRoles, startServerRoles } from './cluster/server-roles.ts';
+export { createServerRoles, type ServerRoles } from './cluster/server-roles.ts';
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';
-export { Gateway } from './gateway/gateway.ts';
-export type { InvocationRequest, RegistryChange, SpaceGateway } from './gateway/space-gateway.ts';
+export { Gateway, type SpaceUsage } from './gateway/gateway.ts';
+export type { InvocationRequest, SpaceGateway } from './gateway/space-gateway.ts';
 export type { KeyWrite } from './gateway/key-writer.ts';
 export { acceptedIdentity, identifyRequest } from './idempotency/request-identity.ts';
 export {
@@ -82,6 +82,7 @@ export type { WriteOperation } from './protocol/to-cache.ts';
 export { type Argument, type ArgumentMap } from './protocol/to-executor.ts';
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
+export type { RegistryChange } from './protocol/values/registry-change.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
 export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';

@@ -87,12 +87,12 @@ export class Catalog {
   constructor(cluster: Cluster, nowMs: () => number) {
     this.#cluster = cluster;
     this.#nowMs = nowMs;
-    const registry = cluster.scheduler.registryOf(cluster.space);
+    const { registry } = cluster.gateway;
     this.dags = new Definitions(
       'dag',
       {
-        all: () => registry.dags(),
-        find: (name) => registry.dag(name),
+        all: registry.dags,
+        find: registry.dag,
         changeOf: (dag) => ({ type: 'put-dag', dag }),
         parse: (stored) => storedDag.parse(stored),
       },
@@ -101,8 +101,8 @@ export class Catalog {
     this.functions = new Definitions(
       'function',
       {
-        all: () => registry.functions(),
-        find: (name) => registry.function(name),
+        all: registry.functions,
+        find: registry.function,
         changeOf: (definition) => ({ type: 'put-function', definition }),
         parse: (stored) => storedFunction.parse(stored),
       },

@@ -1,5 +1,6 @@
 /**
- * A running cluster as the server sees it: the roles of this process, the workers, and the event log.
+ * A running cluster as the server sees it: the gateway, the workers, and the event log. Storage nodes,
+ * scheduler and caches are reached only by the gateway's messages, so they may be in other processes.
  */
 import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
@@ -25,10 +26,7 @@ export type ValueChanges = EventEmitter<
   Record<`replaced in ${SpaceId}`, [key: Key, before: Capsule]>
 >;
 
-export interface Cluster extends Pick<
-  ServerRoles,
-  'client' | 'usageOf' | 'scheduler' | 'storages' | 'ring'
-> {
+export interface Cluster extends Pick<ServerRoles, 'client' | 'ring'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;
   /** The space to which `gateway`, `ownStore`, `log` and `images` belong. */
@@ -64,8 +62,11 @@ export interface Cluster extends Pick<
   readonly close: () => Promise<void>;
 }
 
-export async function statusOfCluster(cluster: Cluster): Promise<ClusterStatus> {
-  const { supervisor, folder, storages, ring, scheduler } = cluster;
+/** The part of the status that this process knows without asking scheduler and storage nodes. */
+export async function healthOfCluster(
+  cluster: Cluster,
+): Promise<Omit<ClusterStatus, 'storage' | 'schedulers'>> {
+  const { supervisor, folder } = cluster;
   await supervisor.refresh();
   folder?.refreshConditions();
   const conditions = cluster.conditions.all();
@@ -78,14 +79,30 @@ export async function statusOfCluster(cluster: Cluster): Promise<ClusterStatus> 
     ...(failedStarts === undefined ? {} : { failedStarts }),
     ...(conditions.length > 0 && { conditions }),
     ...(damagedRecords > 0 && { damagedRecords }),
-    storage: storages.map(({ id, keys, bytes }) => ({
+  };
+}
+
+/** @param space the space whose keys and bytes the storage nodes report */
+export async function statusOfCluster(
+  cluster: Cluster,
+  space = cluster.space,
+): Promise<ClusterStatus> {
+  const { client, ring } = cluster;
+  const health = await healthOfCluster(cluster);
+  const [shares, { running, waiting, completed }] = await Promise.all([
+    client.usageByNode(space),
+    client.schedulerStatus(),
+  ]);
+  return {
+    ...health,
+    storage: shares.map(({ id, keys, bytes }) => ({
       id,
       ringShare: ring.shareOf(id),
       keys,
       bytes,
       tier: 'disk',
     })),
-    schedulers: [{ id: 'scheduler', ...scheduler.statistics() }],
+    schedulers: [{ id: 'scheduler', running, waiting, completed }],
   };
 }
 

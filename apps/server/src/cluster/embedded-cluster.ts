@@ -24,7 +24,6 @@ import {
   readStart,
   SCHEDULER,
   type ServerRoles,
-  startServerRoles,
   type Store,
 } from '@stormglass/runtime';
 import type { Logger } from 'pino';
@@ -113,7 +112,7 @@ async function startParts(
     onFailedStarts: (failed) =>
       conditions.set('worker-start-failed', failed && describeFailedStarts(failed)),
     nextIncarnation: (worker: WorkerId) => incarnations.next(worker),
-    takeFamily: (worker: WorkerId) => roles.scheduler.takeFamily(worker),
+    takeFamily: (worker: WorkerId) => roles.client.takeFamily(worker),
     report: (message) => hub.transport.send(SCHEDULER, message),
     log,
     executorsPerWorker: config.executors,
@@ -148,7 +147,7 @@ async function startParts(
     },
   });
   for (const role of roles.all) hub.transport.add(role);
-  await startServerRoles(roles, boot);
+  await roles.start();
   return { hub, roles, supervisor };
 }
 
@@ -202,7 +201,8 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   joined.catch(() => undefined);
   const stopTrimming = startMemoryTrimmer(logger);
   return {
-    ...roles,
+    client: roles.client,
+    ring: roles.ring,
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,

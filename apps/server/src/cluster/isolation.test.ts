@@ -63,14 +63,14 @@ test('[SPACE1] 200 spaces and main use the same names and never meet, also after
     await define(space, 'f', `return ['${id}', x, await cloud.get('in'), ++calls].join();`);
     await space.invokeOnce({ ...requestOf('f', { ...refTo('in'), store: 'out' }), identity });
   }
-  const { client, scheduler, usageOf } = await startTestCluster({ restarts: first });
+  const { client } = await startTestCluster({ restarts: first });
   for (const id of ids) {
     expect(await contentsOf(client.in(id))).toEqual({
       in: `"${id}"`,
       out: `"${id},${id},${id},1"`,
     });
-    expect(scheduler.registryOf(id).function('f')?.source).toContain(`'${id}'`);
-    expect(usageOf(id)).toMatchObject({ functions: 1, keys: 2 });
+    expect(client.in(id).registry.function('f')?.source).toContain(`'${id}'`);
+    expect(await client.usageOf(id)).toMatchObject({ functions: 1, keys: 2 });
   }
 }, 60_000);
 
@@ -151,10 +151,11 @@ test('[SPACE3] writes past 1,000 keys are refused whole, also together and after
   await run(before, fill(997), lww);
   const puts = await Promise.all(['a', 'b', 'c', 'd', 'e'].map((key) => before.put(key, '1')));
   expect(puts.filter(({ ok }) => ok)).toHaveLength(3);
+  const usage = await first.client.usageOf('a');
 
-  const { client, usageOf } = await startTestCluster({ restarts: first });
+  const { client } = await startTestCluster({ restarts: first });
   const space = client.in('a');
-  expect(usageOf('a')).toEqual(first.usageOf('a'));
+  expect(await client.usageOf('a')).toEqual(usage);
   expect(failureOf(await space.put('new', '1'))).toMatchObject(full);
   expect(
     (await run(space, `await cloud.put('k0', 2); await cloud.put('new', 1);`)).failure,
@@ -169,11 +170,11 @@ test('[SPACE3] writes past 1,000 keys are refused whole, also together and after
 }, 30_000);
 
 test('[SPACE3] 16 MB count in UTF-8, and a smaller value frees room', async () => {
-  const { client, usageOf } = await startTestCluster();
+  const { client } = await startTestCluster();
   const space = client.in('a');
   const value = JSON.stringify('€'.repeat(3_000_000));
   await space.put('a', value);
-  expect(usageOf('a').bytes).toBe(9_000_003);
+  expect((await client.usageOf('a')).bytes).toBe(9_000_003);
   expect(failureOf(await space.put('b', value))?.limit).toBe('bytes');
   await space.put('a', '1');
   expect((await space.put('b', value)).ok).toBe(true);
@@ -204,13 +205,13 @@ test('[SPACE3] deleted keys are bounded too, and their names stay usable', async
 }, 60_000);
 
 test('[SPACE3] a space has 50 functions, with capped time and memory', async () => {
-  const { client, scheduler } = await startTestCluster();
+  const { client } = await startTestCluster();
   const space = client.in('a');
   for (let index = 0; index < 50; index += 1) await define(space, `f${index}`, '', `id${index}`);
   expect((await define(space, 'more', '')).failure?.limit).toBe('functions');
   expect((await define(space, 'f0', '')).failure).toBeUndefined();
   expect((await define(space, 'renamed', '', 'id1')).failure).toBeUndefined();
-  expect(scheduler.registryOf('a').function('f0')).toMatchObject({
+  expect(client.in('a').registry.function('f0')).toMatchObject({
     timeoutMs: 2_000,
     memoryMb: 32,
   });
@@ -230,16 +231,16 @@ test('[SPACE4] clearing a space ends its runs and leaves nothing, and the others
   expect((await space.invoke(requestOf('wait'))).failure?.limit).toBe('runs');
   expect((await space.clear()).ok).toBe(true);
   for (const { failure } of await Promise.all(runs)) expect(failure?.type).toBe('cancelled');
-  const { usageOf } = await startTestCluster({ restarts: first });
-  expect(usageOf('a')).toEqual({ functions: 0, dags: 0, keys: 0, bytes: 0 });
-  expect(usageOf('ab')).toEqual({ functions: 1, dags: 0, keys: 1, bytes: 3 });
+  const { client } = await startTestCluster({ restarts: first });
+  expect(await client.usageOf('a')).toEqual({ functions: 0, dags: 0, keys: 0, bytes: 0 });
+  expect(await client.usageOf('ab')).toEqual({ functions: 1, dags: 0, keys: 1, bytes: 3 });
 });
 
 test('[SPACE4] a cleared space leaves neither its registry nor its isolates behind', async () => {
-  const { client, scheduler } = await startTestCluster();
+  const { client } = await startTestCluster();
   const space = client.in('a');
   await run(space, `return 'old' + ++calls;`);
   await space.clear();
   expect((await run(space, `return 'new' + ++calls;`)).result).toBe('new1');
-  expect(scheduler.registryOf('a').function('f')?.version).toBe(1);
+  expect(client.in('a').registry.function('f')?.version).toBe(1);
 });

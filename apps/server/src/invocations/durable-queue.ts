@@ -5,13 +5,7 @@
  * takes effect once and can be looked up even if every process dies in between. It waits for capacity
  * instead of being refused. Its record stays until the history has the run, or the service evicts it.
  */
-import {
-  consistencyLevels,
-  type InvocationId,
-  MAIN_SPACE,
-  qualify,
-  type SpaceId,
-} from '@stormglass/core';
+import { consistencyLevels, type InvocationId, MAIN_SPACE } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import {
   acceptedIdentity,
@@ -85,9 +79,8 @@ interface QueueEntry {
 
 export class DurableQueue {
   readonly #store: Store;
-  readonly #scheduler: Cluster['scheduler'];
-  readonly #storages: Cluster['storages'];
-  readonly #space: SpaceId;
+  readonly #client: Cluster['client'];
+  readonly #gateway: Cluster['gateway'];
   readonly #capacity: number;
   readonly #runningMax: number;
   readonly #accepted = new Map<
@@ -101,11 +94,10 @@ export class DurableQueue {
   #retry: NodeJS.Timeout | undefined;
 
   /** @param capacity how many invocations the scheduler takes at a time */
-  constructor({ ownStore, scheduler, storages, space }: Cluster, capacity = INVOCATIONS_MAX) {
+  constructor({ ownStore, client, gateway, space }: Cluster, capacity = INVOCATIONS_MAX) {
     this.#store = ownStore;
-    this.#scheduler = scheduler;
-    this.#storages = storages;
-    this.#space = space;
+    this.#client = client;
+    this.#gateway = gateway;
     this.#capacity = capacity;
     this.#runningMax = space === MAIN_SPACE ? capacity / 2 : 1;
   }
@@ -170,7 +162,7 @@ export class DurableQueue {
   dispatch(): void {
     for (const [id, entry] of this.#waiting) {
       if (this.#running >= this.#runningMax) return;
-      if (this.#scheduler.statistics().running >= this.#capacity) {
+      if (this.#client.unansweredInvocations >= this.#capacity) {
         this.#retry ??= setTimeout(() => this.dispatch(), RETRY_MS).unref();
         this.#retry.refresh();
         return;
@@ -201,8 +193,7 @@ export class DurableQueue {
     const refused = await this.#store.remove([`${PREFIX}${id}`]).catch(failureOfRefusal);
     if (refused !== undefined) return;
     // Only now can no restart run the invocation again, which is all that its default identity prevents.
-    const key = qualify(this.#space, acceptedIdentity(id).key);
-    for (const storage of this.#storages) storage.discardAnswer(key);
+    this.#gateway.discardAnswer(acceptedIdentity(id).key);
   }
 
   #dequeue(id: InvocationId, { characters }: QueueEntry): void {

@@ -4,7 +4,7 @@
 import { readiness } from '@stormglass/contract';
 import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
-import { statusOfCluster } from '../cluster/cluster.ts';
+import { healthOfCluster, statusOfCluster } from '../cluster/cluster.ts';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
@@ -43,7 +43,7 @@ export function healthRoutes(
       },
       problems: ['unavailable'],
       handle: async ({ headers }) => {
-        const { workers, conditions: found, damagedRecords } = await statusOfCluster(cluster);
+        const { workers, conditions: found, damagedRecords } = await healthOfCluster(cluster);
         // This route needs no token, and the details contain keys and paths.
         const conditions =
           signIns.personOf(headers)?.role !== 'owner'

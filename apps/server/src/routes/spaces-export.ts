@@ -20,7 +20,7 @@ async function* keyTexts({ cluster }: ServerContext, space: Space): AsyncGenerat
 async function* exported(context: ServerContext, spaces: readonly Space[]): AsyncGenerator<object> {
   for (const space of spaces) {
     const { record } = space;
-    const registry = context.cluster.scheduler.registryOf(record.id);
+    const { registry } = context.cluster.client.in(record.id);
     yield {
       space: record.name,
       title: record.title,
@@ -32,10 +32,14 @@ async function* exported(context: ServerContext, spaces: readonly Space[]): Asyn
   }
 }
 
-export function exportSpaces(context: ServerContext): Promise<{ spaces: AsyncIterable<object> }> {
-  const used = context.spaces.all().filter(({ record }) => {
-    const { functions, keys } = context.cluster.usageOf(record.id);
-    return record.kind !== 'main' && functions + keys > 0;
+export async function exportSpaces(
+  context: ServerContext,
+): Promise<{ spaces: AsyncIterable<object> }> {
+  const spaces = context.spaces.all().filter(({ record }) => record.kind !== 'main');
+  const usageOf = await context.cluster.client.usageOfAll(spaces.map(({ record }) => record.id));
+  const used = spaces.filter(({ record }) => {
+    const { functions, keys } = usageOf(record.id);
+    return functions + keys > 0;
   });
-  return Promise.resolve({ spaces: exported(context, used) });
+  return { spaces: exported(context, used) };
 }

@@ -12,6 +12,7 @@ import {
   spaceList,
 } from '@stormglass/contract';
 import { isSpaceId } from '@stormglass/core';
+import type { SpaceUsage } from '@stormglass/runtime';
 import { roleNeeded } from '../access/role-needed.ts';
 import { PERSONAL_SPACE_PREFIX, type SignIn } from '../access/sign-ins.ts';
 import { type HttpAnswer, json, NO_CONTENT, refuse } from '../http/answer.ts';
@@ -33,11 +34,12 @@ const MAIN_IS_FIXED = refuse(
 );
 
 function detailOf(
-  { spaces, signIns, cluster }: ServerContext,
+  { spaces, signIns }: ServerContext,
   caller: PersonDetail,
   { record }: Space,
+  usage: SpaceUsage,
 ): SpaceDetail {
-  const { id, name, kind, holder = '' } = record;
+  const { name, kind, holder = '' } = record;
   const titles = {
     main: 'Main',
     class: 'Class',
@@ -48,12 +50,22 @@ function detailOf(
     space: name,
     title: record.title ?? titles[kind] ?? name,
     people: spaces.peopleOf(record),
-    ...cluster.usageOf(id),
+    ...usage,
     kind,
     mayChange: refusalOf(caller, record, 'change') === undefined,
     mayShare:
       kind !== 'main' && kind !== 'class' && refusalOf(caller, record, 'manage') === undefined,
   };
+}
+
+async function detailAnswer(
+  context: ServerContext,
+  caller: PersonDetail,
+  space: Space,
+  status = 200,
+): Promise<HttpAnswer> {
+  const usage = await context.cluster.client.usageOf(space.record.id);
+  return json(status, detailOf(context, caller, space, usage));
 }
 
 const mayBeAdded = ({ signIns }: ServerContext, person: SignIn): boolean =>
@@ -92,15 +104,19 @@ function checkNewSpace(caller: PersonDetail, name: string): HttpAnswer | undefin
   return refuse(problemFor('invalid-name', detail));
 }
 
+/** Decides at once, so that no other request comes between the check and the change. Only a refusal waits. */
 function checkPrecondition(
   context: ServerContext,
   input: EndpointInput,
   space: Space | undefined,
-): HttpAnswer | undefined {
+): HttpAnswer | Promise<HttpAnswer> | undefined {
   const subject = `The space ${input.param('space')}`;
   const conflict = existenceConflict(input, space !== undefined, subject);
-  const current = conflict && space && json(200, detailOf(context, input.caller, space));
-  return conflict && conflictAnswer(input, conflict, current);
+  if (conflict === undefined) return undefined;
+  if (space === undefined) return conflictAnswer(input, conflict, undefined);
+  return detailAnswer(context, input.caller, space).then((current) =>
+    conflictAnswer(input, conflict, current),
+  );
 }
 
 async function putSpace(
@@ -121,7 +137,7 @@ async function putSpace(
       checkPeople(context, body);
     if (refused !== undefined) return refused;
     const holder = caller.role === 'owner' ? undefined : caller.person;
-    return json(201, detailOf(context, caller, await spaces.create(name, { ...change, holder })));
+    return detailAnswer(context, caller, await spaces.create(name, { ...change, holder }), 201);
   }
   const problem = refusalOf(caller, space.record, 'manage');
   const refused =
@@ -132,7 +148,7 @@ async function putSpace(
   if (refused !== undefined) return refused;
   if (space === spaces.main) return MAIN_IS_FIXED;
   await spaces.update(space, change);
-  return json(200, detailOf(context, caller, space));
+  return detailAnswer(context, caller, space);
 }
 
 export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
@@ -145,13 +161,16 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'The spaces that the caller may read',
       answers: { 200: { description: 'All of them.', schema: spaceList } },
       problems: [],
-      handle: ({ caller }) => {
+      handle: async ({ caller }) => {
         const readable = spaces
           .all()
           .filter(({ record }) => refusalOf(caller, record, 'read') === undefined);
+        const usageOf = await context.cluster.client.usageOfAll(
+          readable.map(({ record }) => record.id),
+        );
         return json(
           200,
-          readable.map((space) => detailOf(context, caller, space)),
+          readable.map((space) => detailOf(context, caller, space, usageOf(space.record.id))),
         );
       },
     }),
@@ -163,7 +182,7 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
       problems: ['role-needed', 'space-not-found'],
       handle: ({ caller, param }) => {
         const found = spaces.admit(caller, param('space'), 'read');
-        return found.ok ? json(200, detailOf(context, caller, found.space)) : refuse(found.problem);
+        return found.ok ? detailAnswer(context, caller, found.space) : refuse(found.problem);
       },
     }),
     endpoint({

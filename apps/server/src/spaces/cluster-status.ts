@@ -11,7 +11,7 @@ export async function clusterStatusIn(
   { cluster, invocations }: SpaceServices,
   spaces: SpaceDirectory,
 ): Promise<ClusterStatus> {
-  const status = await statusOfCluster(spaces.main.cluster);
+  const status = await statusOfCluster(spaces.main.cluster, cluster.space);
   const isMain = cluster === spaces.main.cluster;
   // A call can outlast its invocation. Such a call is shown in `main`, which only the owner reads.
   const isShown = (id: InvocationId): boolean =>
@@ -33,11 +33,7 @@ export async function clusterStatusIn(
       detail: `${type}: ask the owner of this server.`,
     }),
   );
-  const { startedAt, spares, schedulers } = status;
-  const storage = status.storage.map((node, index) => ({
-    ...node,
-    ...cluster.storages[index]?.usageOf(cluster.space),
-  }));
+  const { startedAt, spares, storage, schedulers } = status;
   return {
     startedAt,
     workers,

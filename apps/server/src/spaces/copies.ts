@@ -84,7 +84,7 @@ export class Copies {
     const notUndone = await this.#intent.retryUndo();
     if (notUndone !== undefined) return fail(notUndone);
     const plan = await this.#plan(original);
-    const noRoom = this.#checkRoom(plan);
+    const noRoom = await this.#checkRoom(plan);
     if (noRoom !== undefined) return fail(noRoom);
     const { dag } = plan.answer;
     await this.#intent.save({
@@ -144,9 +144,9 @@ export class Copies {
     };
   }
 
-  #checkRoom({ functions, keys }: Plan): Failure | undefined {
+  async #checkRoom({ functions, keys }: Plan): Promise<Failure | undefined> {
     if (this.#cluster.space === MAIN_SPACE) return undefined;
-    const used = this.#cluster.usageOf(this.#cluster.space);
+    const used = await this.#cluster.client.usageOf(this.#cluster.space);
     if (used.functions + functions.length > SPACE_LIMITS.functions) return spaceFull('functions');
     if (used.dags >= SPACE_LIMITS.dags) return spaceFull('dags');
     if (keys.length === 0) return undefined;

@@ -129,13 +129,20 @@ export class SpaceDirectory {
    * until the class closes. It goes at once if it is empty, or if joining and leaving has piled up too many.
    */
   readonly onPersonLeft = async ({ person, name }: PersonDetail): Promise<void> => {
-    const personal = [...this.#byName.values()].filter(({ record }) => record.kind === 'personal');
+    const isJoined = ({ record }: Space): boolean =>
+      record.holder === person || record.people.includes(person);
+    const joined = this.#personal().filter(isJoined);
+    const usageOf = await this.#deps.cluster.client.usageOfAll(
+      joined.map(({ record }) => record.id),
+    );
+    // Only now, because people may have been added or spaces deleted while storage was asked.
+    const personal = this.#personal();
     const abandoned = personal.filter(({ record }) =>
       this.peopleOf(record).every((id) => this.#signIns.find(id)?.role === 'owner'),
     );
-    const unwanted = abandoned.filter(({ record: { id, holder, people } }) => {
-      if (holder !== person && !people.includes(person)) return false;
-      const { functions, keys } = this.#deps.cluster.usageOf(id);
+    const unwanted = abandoned.filter((space) => {
+      if (!joined.includes(space)) return false;
+      const { functions, keys } = usageOf(space.record.id);
       return functions + keys === 0 || abandoned.length > ABANDONED_SPACES_MAX;
     });
     if (unwanted.length > 0) await this.delete(unwanted);
@@ -159,6 +166,10 @@ export class SpaceDirectory {
   async close(): Promise<void> {
     this.#eraser.close();
     await Promise.all(Array.from(this.#byName.values(), (space) => space.close()));
+  }
+
+  #personal(): readonly Space[] {
+    return [...this.#byName.values()].filter(({ record }) => record.kind === 'personal');
   }
 
   #editors(): readonly PersonDetail[] {

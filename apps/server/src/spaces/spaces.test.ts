@@ -184,7 +184,9 @@ test('the queue of a space is bounded, and runs after a restart without a reques
 
   await using room = await makeTestClass(await startTestCluster({ restarts: before.cluster }));
   const { owner, cluster } = room;
-  await expect.poll(() => cluster.scheduler.statistics().completed, { timeout: 20_000 }).toBe(17);
+  await expect
+    .poll(() => cluster.client.schedulerStatus(), { timeout: 20_000 })
+    .toMatchObject({ completed: 17 });
   const location = String(answers[0]?.headers.location).replace('/api/v1', '');
   expect((await owner.send('GET', location)).json()).toMatchObject({
     status: 'succeeded',
@@ -216,7 +218,7 @@ test('a delete ends the runs and leaves nothing for a new space of the same name
 
     expect((await owner.send('DELETE', '/spaces/team')).statusCode).toBe(204);
     expect((await owner.send('GET', '/spaces/team/keys')).json().type).toBe('space-not-found');
-    expect(cluster.scheduler.statistics().running).toBe(0);
+    expect((await cluster.client.schedulerStatus()).running).toBe(0);
     expect(await cluster.ownStore.count('space')).toBe(0);
     expect(await cluster.nodeStore.count('!answer/')).toBe(0);
     expect(await cluster.nodeStore.count('user@')).toBe(0);
@@ -226,12 +228,14 @@ test('a delete ends the runs and leaves nothing for a new space of the same name
 test('a restart finishes a delete, and does not wait for it', async () => {
   await using before = await makeTestClass();
   await before.owner.send('PUT', '/spaces/class/keys/k', { value: 1 });
-  // Without its roles the cluster never answers, so the delete stops after its first step.
-  await before.cluster.close();
+  // The storage node's disk never answers, so the delete stops before it has removed a key.
+  const stuck = vi
+    .spyOn(before.cluster.nodeStore, 'save')
+    .mockReturnValue(new Promise(() => undefined));
   void before.owner.send('DELETE', '/spaces/class').then(() => undefined);
-  await expect
-    .poll(async () => (await before.owner.send('GET', '/spaces/class')).json().keys)
-    .toBe(0);
+  await expect.poll(() => stuck).toHaveBeenCalled();
+  stuck.mockRestore();
+  expect((await before.owner.send('GET', '/spaces/class')).json().keys).toBe(0);
   expect(await before.cluster.nodeStore.count('user@')).toBe(1);
   const cluster = await startTestCluster({ restarts: before.cluster });
   const { save } = cluster.nodeStore;

@@ -19,8 +19,9 @@ import {
   type EventSink,
   memoryStore,
   type Ports,
+  type Role,
+  roleMessage,
   SCHEDULER,
-  startServerRoles,
   type Store,
 } from '@stormglass/runtime';
 import { pino } from 'pino';
@@ -44,14 +45,34 @@ interface TestClusterOptions {
   /** Default 1. With none, invocations wait at the scheduler until a worker is added. */
   readonly workers?: number;
   readonly eventCapacity?: number;
+  /** Storage node, scheduler and gateway get each message a turn later, copied and parsed. */
+  readonly isDistant?: boolean;
   /** Closes this cluster and starts on its stores, like a server after a crash. */
   readonly restarts?: TestCluster;
+}
+
+/** The role as if it were on another machine. Its messages stay in order. */
+function distant(role: Role): Role {
+  let isClosed = false;
+  return {
+    address: role.address,
+    receive: (message) => {
+      const copy = roleMessage.parse(structuredClone(message));
+      setImmediate(() => {
+        if (!isClosed) role.receive(copy);
+      });
+    },
+    close: () => {
+      isClosed = true;
+      role.close();
+    },
+  };
 }
 
 function inProcessSupervisor(
   { transport }: ServerHub,
   ports: Ports,
-  scheduler: Cluster['scheduler'],
+  client: Cluster['client'],
   incarnation: number,
 ): Cluster['supervisor'] {
   const workers = new Map<WorkerId, ReturnType<typeof createWorkerRoles>>();
@@ -84,7 +105,7 @@ function inProcessSupervisor(
       const roles = createWorkerRoles({
         worker,
         incarnation,
-        family: scheduler.takeFamily(worker),
+        family: await client.takeFamily(worker),
         executors: [`${worker}/e1`],
         storages: [STORAGE],
         ports,
@@ -118,6 +139,7 @@ function inProcessSupervisor(
 export async function startTestCluster({
   workers = 1,
   eventCapacity,
+  isDistant = false,
   restarts,
 }: TestClusterOptions = {}): Promise<TestCluster> {
   await restarts?.close();
@@ -143,18 +165,20 @@ export async function startTestCluster({
     },
     onDrained: (worker) => queueMicrotask(() => void supervisor.killWorker(worker)),
   });
-  const supervisor = inProcessSupervisor(hub, ports, roles.scheduler, incarnation);
-  for (const role of roles.all) transport.add(role);
-  await startServerRoles(roles, incarnation);
+  const supervisor = inProcessSupervisor(hub, ports, roles.client, incarnation);
+  const all = isDistant ? roles.all.map(distant) : roles.all;
+  for (const role of all) transport.add(role);
+  await roles.start();
   const joined = await Promise.all(Array.from({ length: workers }, () => supervisor.addWorker()));
   const close = async (): Promise<void> => {
-    for (const role of roles.all) transport.remove(role.address);
+    for (const role of all) transport.remove(role.address);
     for (const { id } of supervisor.workers()) supervisor.killWorker(id);
-    for (const role of roles.all) role.close();
+    for (const role of all) role.close();
   };
   onTestFinished(close);
   return {
-    ...roles,
+    client: roles.client,
+    ring: roles.ring,
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,

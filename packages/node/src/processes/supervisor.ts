@@ -64,7 +64,7 @@ export interface SupervisorOptions {
   /** The wall time at `startedAtNs`. By default each worker reads the system time. */
   readonly startedAtWallMs?: number | undefined;
   /** Allocates the number that is part of the worker's writer ids. Defaults to the incarnation. */
-  readonly takeFamily?: ((worker: WorkerId) => number) | undefined;
+  readonly takeFamily?: ((worker: WorkerId) => Promise<number>) | undefined;
   /** Part of all writer ids of this start. */
   readonly era?: string | undefined;
   /** Allocates a number that the worker has never had, and resolves once that is durable. */
@@ -276,18 +276,20 @@ export class Supervisor {
       waitsIndefinitely: worker.hasJoined,
       isUrgent: !worker.isExtra,
     });
+    // As late as possible, because the family of the lost process may have become free meanwhile.
+    const family = (await this.#options.takeFamily?.(worker.id)) ?? incarnation;
     if (this.#isClosed || worker.isStopping) {
       ready.process.kill();
       return;
     }
     worker.incarnation = incarnation;
-    this.#welcome(worker, ready);
+    this.#welcome(worker, ready, family);
     const exit = await ready.process.exited;
     await ready.closed;
     this.#onExit(worker, exit);
   }
 
-  #welcome(worker: SupervisedWorker, ready: ReadyProcess): void {
+  #welcome(worker: SupervisedWorker, ready: ReadyProcess, family: number): void {
     const { hub, log, storageNodes, startedAtNs } = this.#options;
     const { id, incarnation, executors } = worker;
     const { link: socket, process: started } = ready;
@@ -322,7 +324,7 @@ export class Supervisor {
       executors: [...executors],
       storageNodes: [...storageNodes],
       omitsPreviews: hub.events.omitsPreviews,
-      family: this.#options.takeFamily?.(id) ?? incarnation,
+      family,
       era: this.#options.era,
       startedAtNs: String(startedAtNs),
       startedAtWallMs: this.#options.startedAtWallMs,

@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import type { Role } from '../ports/transport.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
-import { createServerRoles, startServerRoles, type ServerRoles } from './server-roles.ts';
+import { createServerRoles, type ServerRoles } from './server-roles.ts';
 
 /** Every answer takes many turns, as that of a disk does. */
 function slowStore(entries: Map<string, Uint8Array>): Store {
@@ -60,6 +61,7 @@ async function startOn(
   disks: ReadonlyMap<string, Map<string, Uint8Array>>,
   incarnation: number,
   laterMs = 0,
+  onMessage?: (message: RoleMessage) => void,
 ): Promise<ServerRoles> {
   const stage = new RoleStage();
   stage.advance(laterMs);
@@ -68,7 +70,12 @@ async function startOn(
   const roles = createServerRoles({
     ports: {
       ...ports,
-      transport: { send: (to, message) => byAddress.get(to)?.receive(message) },
+      transport: {
+        send: (to, message) => {
+          onMessage?.(message);
+          byAddress.get(to)?.receive(message);
+        },
+      },
     },
     stores: new Map([...disks].map(([id, entries]) => [id, slowStore(entries)])),
     codecOf,
@@ -79,7 +86,7 @@ async function startOn(
     onDrained: () => undefined,
   });
   for (const role of roles.all) byAddress.set(role.address, role);
-  await startServerRoles(roles);
+  await roles.start();
   return roles;
 }
 
@@ -106,7 +113,7 @@ test('stored definitions are loaded once the roles have started', async () => {
   }
   const dag = { name: 'd', nodes: [{ id: 'a', function: 'f' }], edges: [], version: 0 };
   expect((await first.client.register({ type: 'put-dag', dag })).failure).toBeUndefined();
-  const { registry } = (await startOn(disks, 2)).scheduler;
+  const { registry } = (await startOn(disks, 2)).client;
   expect(registry.functions().map(({ name }) => name)).toEqual(
     expect.arrayContaining(['f', 'g', 'h']),
   );
@@ -122,5 +129,27 @@ test('the registry keeps a change that was made with the clock set back', async 
   const behind = (await startOn(disks, 2)).client;
   await behind.register({ type: 'delete-function', name: 'f' });
   await behind.register({ type: 'put-function', definition: definition('g') });
-  expect((await startOn(disks, 3)).scheduler.registry.functions()).toMatchObject([{ name: 'g' }]);
+  expect((await startOn(disks, 3)).client.registry.functions()).toMatchObject([{ name: 'g' }]);
+});
+
+test('[GATE2] the gateway has a change of the registry before the answer to it', async () => {
+  const seen: (number | undefined)[] = [];
+  const { client } = await startOn(new Map([['s1', new Map()]]), 1, 0, ({ type }) => {
+    if (type === 'registered') seen.push(client.in('a').registry.function('f')?.version);
+  });
+  const put = { type: 'put-function', definition: definition('f') } as const;
+  const remove = { type: 'delete-function', name: 'f' } as const;
+  const dag = { name: 'd', nodes: [{ id: 'a', function: 'f' }], edges: [], version: 0 };
+  const changes = [
+    put,
+    put,
+    { type: 'put-dag', dag },
+    remove,
+    { type: 'delete-dag', name: 'd' },
+    remove,
+  ] as const;
+  await Promise.all(changes.map((change) => client.in('a').register(change)));
+  // The first delete is refused, because the DAG uses the function.
+  expect(seen).toEqual([1, 2, 2, 2, 2, undefined]);
+  expect(client.registry.functions()).toEqual([]);
 });

@@ -5,8 +5,10 @@ import {
   type Capsule,
   type InvocationId,
   type Key,
+  must,
   qualify,
   type SpaceId,
+  type StorageId,
   type WorkerId,
   type WriterId,
 } from '@stormglass/core';
@@ -22,6 +24,7 @@ import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import type { Keyspace } from '../protocol/to-storage.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { KeyWriter } from './key-writer.ts';
+import { RegistryCopy } from './registry-copy.ts';
 
 export interface KeyRange {
   readonly prefix: string;
@@ -38,12 +41,23 @@ export interface GatewayOptions {
   readonly writer: WriterId;
 }
 
+/** A space's keys on one storage node. The bytes of `main` are those of the node's whole store. */
+export interface NodeUsage {
+  readonly id: StorageId;
+  readonly keys: number;
+  readonly bytes: number;
+}
+
 type GatewayReply = MessageOf<
   | 'storage.get-result'
   | 'storage.write-result'
   | 'storage.scan-result'
   | 'storage.recall-result'
+  | 'storage.usage-result'
   | 'registered'
+  | 'subscribed'
+  | 'scheduler-status'
+  | 'family-taken'
   | 'invoked'
   | 'peeked'
   | 'listed'
@@ -65,6 +79,8 @@ export class ClusterCalls {
   readonly ring: Ownership;
   readonly #requests: Requests<GatewayReply>;
   readonly keys: KeyWriter;
+  readonly registry = new RegistryCopy();
+  #unanswered = 0;
 
   constructor(options: GatewayOptions) {
     this.#ports = options.ports;
@@ -93,16 +109,34 @@ export class ClusterCalls {
       case 'storage.write-result':
       case 'storage.scan-result':
       case 'storage.recall-result':
+      case 'storage.usage-result':
       case 'registered':
+      case 'subscribed':
+      case 'scheduler-status':
+      case 'family-taken':
       case 'peeked':
       case 'listed':
       case 'space-idle':
-      case 'invoked':
         this.#requests.onReply(message.request, message);
+        break;
+      case 'invoked':
+        if (this.#requests.onReply(message.request, message)) this.#unanswered -= 1;
+        break;
+      case 'registry-changed':
+        this.registry.apply(message.space, message.change);
         break;
       default:
         break;
     }
+  }
+
+  get unansweredInvocations(): number {
+    return this.#unanswered;
+  }
+
+  invoke(message: MessageOf<'scheduler.invoke'>): Promise<MessageOf<'invoked'>> {
+    this.#unanswered += 1;
+    return this.request('invoked', SCHEDULER, message);
   }
 
   cancel(invocation: InvocationId): void {
@@ -174,6 +208,27 @@ export class ClusterCalls {
       ...this.envelope(),
       space,
     });
+  }
+
+  discardAnswer(key: string): void {
+    this.#ports.transport.send(this.#ownerOf(key), { type: 'storage.discard-answer', key });
+  }
+
+  /** Asks each storage node once, and resolves with a lookup of the nodes' shares of one of the spaces. */
+  async usage(spaces: readonly SpaceId[]): Promise<(space: SpaceId) => NodeUsage[]> {
+    const replies = await Promise.all(
+      this.ring.nodes.map(async (id) => {
+        const message = { type: 'storage.usage' as const, ...this.envelope(), spaces: [...spaces] };
+        const { usage } = await this.#requestWithRetry(
+          'storage.usage-result',
+          storageAddress(id),
+          message,
+        );
+        return { id, usage };
+      }),
+    );
+    return (space) =>
+      replies.map(({ id, usage }) => ({ id, ...must(usage.get(space), 'it was asked for') }));
   }
 
   #ownerOf(key: Key): string {

@@ -2,12 +2,20 @@
  * The gateway role: turns an application's calls into messages, and the replies into promises. A write that
  * it reports as successful is durable. Pending requests are lost with the process.
  */
-import { assert, isSpaceId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
+import { assert, isSpaceId, MAIN_SPACE, type SpaceId, type WorkerId } from '@stormglass/core';
 import type { Role } from '../ports/transport.ts';
-import { CLIENT } from '../protocol/address.ts';
-import type { RoleMessage } from '../protocol/role-message.ts';
-import { ClusterCalls, type GatewayOptions } from './cluster-calls.ts';
+import { CLIENT, SCHEDULER } from '../protocol/address.ts';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
+import { ClusterCalls, type GatewayOptions, type NodeUsage } from './cluster-calls.ts';
 import { SpaceGateway } from './space-gateway.ts';
+
+/** How much a space holds. */
+export interface SpaceUsage {
+  readonly functions: number;
+  readonly dags: number;
+  readonly keys: number;
+  readonly bytes: number;
+}
 
 /** The gateway's own calls address `main`. */
 export class Gateway extends SpaceGateway implements Role {
@@ -24,6 +32,54 @@ export class Gateway extends SpaceGateway implements Role {
   in(space: SpaceId): SpaceGateway {
     assert(isSpaceId(space), `Not a space: ${space}`);
     return space === MAIN_SPACE ? this : new SpaceGateway(this.#calls, space);
+  }
+
+  /**
+   * The invocations of all spaces that were sent and are not answered yet. A scheduler has one gateway, so
+   * it has at most this many under way.
+   */
+  get unansweredInvocations(): number {
+    return this.#calls.unansweredInvocations;
+  }
+
+  /** Resolves when `registry` has the definitions, in every space. From then on it gets each change. */
+  async subscribeToRegistry(): Promise<void> {
+    const message = { type: 'scheduler.subscribe', ...this.#calls.envelope() } as const;
+    await this.#calls.request('subscribed', SCHEDULER, message);
+  }
+
+  schedulerStatus(): Promise<MessageOf<'scheduler-status'>> {
+    const message = { type: 'scheduler.status', ...this.#calls.envelope() } as const;
+    return this.#calls.request('scheduler-status', SCHEDULER, message);
+  }
+
+  /** Resolves with the number that the writer ids of a starting worker process contain. */
+  async takeFamily(worker: WorkerId): Promise<number> {
+    const message = { type: 'scheduler.take-family', ...this.#calls.envelope(), worker } as const;
+    return (await this.#calls.request('family-taken', SCHEDULER, message)).family;
+  }
+
+  async usageByNode(space: SpaceId): Promise<readonly NodeUsage[]> {
+    return (await this.#calls.usage([space]))(space);
+  }
+
+  async usageOf(space: SpaceId): Promise<SpaceUsage> {
+    return (await this.usageOfAll([space]))(space);
+  }
+
+  /** Resolves with a lookup for these spaces. It costs one request to each storage node. */
+  async usageOfAll(spaces: readonly SpaceId[]): Promise<(space: SpaceId) => SpaceUsage> {
+    const sharesOf = await this.#calls.usage(spaces);
+    return (space) => {
+      const registry = this.#calls.registry.viewOf(space);
+      const shares = sharesOf(space);
+      return {
+        functions: registry.functions().length,
+        dags: registry.dags().length,
+        keys: shares.reduce((sum, { keys }) => sum + keys, 0),
+        bytes: shares.reduce((sum, { bytes }) => sum + bytes, 0),
+      };
+    };
   }
 
   receive(message: RoleMessage): void {

@@ -27,11 +27,11 @@ import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Argument, ArgumentMap } from '../protocol/to-executor.ts';
 import type { Keyspace } from '../protocol/to-storage.ts';
+import type { RegistryChange } from '../protocol/values/registry-change.ts';
 import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
 import type { CacheQuery, ClusterCalls, KeyRange } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
-
-export type RegistryChange = MessageOf<'scheduler.register'>['change'];
+import type { RegistryView } from './registry-copy.ts';
 
 export interface InvocationRequest {
   readonly invocation: InvocationId;
@@ -51,6 +51,8 @@ const CLEARED_AT_ONCE_MAX = 250;
 
 export class SpaceGateway {
   readonly idempotency: Pick<IdempotencyLocks, 'runOnce' | 'release'>;
+  /** Empty until the gateway has subscribed to the registry. */
+  readonly registry: RegistryView;
   readonly #calls: ClusterCalls;
   /** `undefined` for `main`, as in messages. */
   readonly #space: SpaceId | undefined;
@@ -58,6 +60,7 @@ export class SpaceGateway {
   constructor(calls: ClusterCalls, space: SpaceId) {
     this.#calls = calls;
     this.#space = space === MAIN_SPACE ? undefined : space;
+    this.registry = calls.registry.viewOf(space);
     this.idempotency = {
       runOnce: (identity, invocation, handlers) =>
         calls.idempotency.runOnce(this.#qualifyIdentity(identity), invocation, handlers),
@@ -80,7 +83,7 @@ export class SpaceGateway {
   invoke(invocation: InvocationRequest): Promise<InvocationAnswer> {
     const { identity, store } = invocation;
     const { request, from } = this.#calls.envelope();
-    const invoked = this.#calls.request('invoked', SCHEDULER, {
+    const invoked = this.#calls.invoke({
       type: 'scheduler.invoke',
       request,
       from,
@@ -117,6 +120,11 @@ export class SpaceGateway {
 
   cancel(invocation: InvocationId): void {
     this.#calls.cancel(invocation);
+  }
+
+  /** Lets storage drop the answer under an idempotency key that will never be used again. */
+  discardAnswer(key: string): void {
+    this.#calls.discardAnswer(this.#qualify(key));
   }
 
   /** Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} for a damaged record. */

@@ -69,12 +69,21 @@ const scanResult = z.object({
   complete: z.boolean(),
 });
 
+const usageResult = z.object({
+  type: z.literal('storage.usage-result'),
+  request: z.number(),
+  from: z.string(),
+  /** The durable keys with a value, by space. The bytes of `main` are those of the node's whole store. */
+  usage: z.map(z.string(), z.object({ keys: z.number(), bytes: z.number() })),
+});
+
 export const fromStorage = [
   getResult,
   cacheRegistered,
   writeResult,
   recallResult,
   scanResult,
+  usageResult,
 ] as const;
 
 /** The replies to a get, a write and a scan. */

@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { cachedKey, versionVector } from '@stormglass/contract';
 import { failure } from './values/failure.ts';
+import { registryChange } from './values/registry-change.ts';
 import { invocationAnswer } from './values/request-identity.ts';
 
 const registered = z.object({
@@ -13,6 +14,33 @@ const registered = z.object({
   version: z.number(),
   created: z.boolean(),
   failure: failure.optional(),
+});
+
+/** A change as the scheduler has applied it: with its version, and within the limits of its space. */
+const registryChanged = z.object({
+  type: z.literal('registry-changed'),
+  space: z.string(),
+  change: registryChange,
+});
+
+/** Answers `scheduler.subscribe`: all definitions have been sent. */
+const subscribed = z.object({ type: z.literal('subscribed'), request: z.number() });
+
+/** Answers `scheduler.status` with numbers of invocations. */
+const schedulerStatus = z.object({
+  type: z.literal('scheduler-status'),
+  request: z.number(),
+  running: z.number(),
+  /** How many of `running` wait for a worker. */
+  waiting: z.number(),
+  completed: z.number(),
+});
+
+/** Answers `scheduler.take-family`. */
+const familyTaken = z.object({
+  type: z.literal('family-taken'),
+  request: z.number(),
+  family: z.number(),
 });
 
 const invoked = z.object({
@@ -40,4 +68,14 @@ const listed = z.object({
 /** Answers `scheduler.cancel-space`. */
 const spaceIdle = z.object({ type: z.literal('space-idle'), request: z.number() });
 
-export const toGateway = [registered, invoked, peeked, listed, spaceIdle] as const;
+export const toGateway = [
+  registered,
+  registryChanged,
+  subscribed,
+  schedulerStatus,
+  familyTaken,
+  invoked,
+  peeked,
+  listed,
+  spaceIdle,
+] as const;

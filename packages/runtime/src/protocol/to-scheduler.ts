@@ -3,8 +3,8 @@
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
-import { dag, functionDefinition } from './values/dag.ts';
 import { failure } from './values/failure.ts';
+import { registryChange } from './values/registry-change.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { session } from './values/session.ts';
 import { requestIdentity } from './values/request-identity.ts';
@@ -135,12 +135,35 @@ const schedulerRegister = z.object({
   from: z.string(),
   /** Absent for `main`. */
   space: z.string().optional(),
-  change: z.discriminatedUnion('type', [
-    z.object({ type: z.literal('put-function'), definition: functionDefinition }),
-    z.object({ type: z.literal('delete-function'), name: z.string() }),
-    z.object({ type: z.literal('put-dag'), dag }),
-    z.object({ type: z.literal('delete-dag'), name: z.string() }),
-  ]),
+  change: registryChange,
+});
+
+/**
+ * Subscribes to the registry of all spaces. Once that is loaded, the scheduler sends `registry-changed` for
+ * each definition, then `subscribed`, and then `registry-changed` for each later change.
+ */
+const schedulerSubscribe = z.object({
+  type: z.literal('scheduler.subscribe'),
+  request: z.number(),
+  from: z.string(),
+});
+
+/** Answered with `scheduler-status`. */
+const schedulerStatus = z.object({
+  type: z.literal('scheduler.status'),
+  request: z.number(),
+  from: z.string(),
+});
+
+/**
+ * Assigns a starting worker process its family of writer ids; answered with `family-taken`. Send it once,
+ * after the report that the worker's former process is lost.
+ */
+const schedulerTakeFamily = z.object({
+  type: z.literal('scheduler.take-family'),
+  request: z.number(),
+  from: z.string(),
+  worker: z.string(),
 });
 
 const invokeOptions = {
@@ -208,6 +231,9 @@ export const toScheduler = [
   schedulerBusy,
   workerStatusMessage,
   schedulerRegister,
+  schedulerSubscribe,
+  schedulerStatus,
+  schedulerTakeFamily,
   schedulerInvoke,
   schedulerCancel,
   schedulerCancelSpace,

@@ -175,6 +175,23 @@ const storageClearAnswers = z.object({
   space: z.string(),
 });
 
+/**
+ * Removes the record of an idempotency key that will never be used again. Not answered: if the message is
+ * lost, the record expires like any other.
+ */
+const storageDiscardAnswer = z.object({
+  type: z.literal('storage.discard-answer'),
+  key: z.string(),
+});
+
+/** Requests the recipient's share of these spaces. Answered with `storage.usage-result`. */
+const storageUsage = z.object({
+  type: z.literal('storage.usage'),
+  request: z.number(),
+  from: z.string(),
+  spaces: z.array(z.string()),
+});
+
 /** Drops the registration of a lost cache. */
 const storageForget = z.object({ type: z.literal('storage.forget'), cache: z.string() });
 
@@ -211,6 +228,8 @@ export const toStorage = [
   storageRecall,
   storageScan,
   storageClearAnswers,
+  storageDiscardAnswer,
+  storageUsage,
   storageForget,
   storageStability,
   storageStable,

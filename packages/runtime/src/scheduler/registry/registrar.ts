@@ -1,6 +1,6 @@
 /**
  * Registers, replaces and deletes functions and DAGs. Each change is made durable, then applied to the
- * registry, then answered, in order of arrival.
+ * registry and sent to its subscribers, then answered, in order of arrival.
  */
 import {
   type Dag,
@@ -10,6 +10,7 @@ import {
   type Failure,
   type FunctionDefinition,
   type HybridTimestamp,
+  MAIN_SPACE,
   newestTimestamp,
   nextTimestamp,
   NO_DEPENDENCIES,
@@ -18,12 +19,13 @@ import {
   type Result,
   SPACE_LIMITS,
   spaceFull,
+  type SpaceId,
   spaceOf,
   succeed,
   validateDag,
 } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
-import { SCHEDULER } from '../../protocol/address.ts';
+import { type Address, SCHEDULER } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Keyspace } from '../../protocol/to-storage.ts';
 import {
@@ -36,6 +38,7 @@ import type { RegistryStore } from './registry-store.ts';
 import type { Registries, Registry } from './registry.ts';
 
 type Register = MessageOf<'scheduler.register'>;
+type Subscribe = MessageOf<'scheduler.subscribe'>;
 type Named = Pick<Dag, 'name' | 'id'>;
 
 interface Change {
@@ -46,6 +49,8 @@ interface Change {
   readonly version: number;
   readonly created: boolean;
   readonly apply: () => void;
+  /** The change for the subscribers. */
+  readonly applied: Register['change'];
   /** The function version that the change replaces or deletes. */
   readonly retired?: FunctionDefinition | undefined;
   readonly event: 'function-registered' | 'function-deleted' | 'dag-registered' | 'dag-deleted';
@@ -59,7 +64,8 @@ export class Registrar {
   readonly #onRetired: (definition: FunctionDefinition) => void;
   #lastTimestamp: HybridTimestamp = 0;
   /** Changes wait for each other, so a check never runs against a registry that is about to change. */
-  readonly #queue: Register[] = [];
+  readonly #queue: (Register | Subscribe)[] = [];
+  readonly #subscribers = new Set<Address>();
   #isBusy = false;
 
   constructor(options: {
@@ -102,10 +108,35 @@ export class Registrar {
     this.#next();
   }
 
+  onSubscribe(message: Subscribe): void {
+    this.#queue.push(message);
+    this.#next();
+  }
+
+  #addSubscriber({ from, request }: Subscribe): void {
+    this.#subscribers.add(from);
+    for (const [space, registry] of this.#registries.all()) {
+      for (const definition of registry.functions())
+        this.#publish([from], space, { type: 'put-function', definition });
+      for (const dag of registry.dags()) this.#publish([from], space, { type: 'put-dag', dag });
+    }
+    this.#ports.transport.send(from, { type: 'subscribed', request });
+  }
+
+  #publish(subscribers: Iterable<Address>, space: SpaceId, change: Register['change']): void {
+    for (const to of subscribers)
+      this.#ports.transport.send(to, { type: 'registry-changed', space, change });
+  }
+
   #next(): void {
     if (this.#isBusy) return;
     const message = this.#queue.shift();
     if (message === undefined) return;
+    if (message.type === 'scheduler.subscribe') {
+      this.#addSubscriber(message);
+      this.#next();
+      return;
+    }
     const registry = this.#registries.of(message.space);
     const allowed =
       message.space === undefined
@@ -147,6 +178,7 @@ export class Registrar {
         this.#isBusy = false;
         if (failure === undefined) {
           change.apply();
+          this.#publish(this.#subscribers, message.space ?? MAIN_SPACE, change.applied);
           if (message.space === undefined && change.retired !== undefined)
             this.#onRetired(change.retired);
           this.#ports.events.emit({
@@ -206,6 +238,7 @@ export class Registrar {
       version,
       created: registry.function(input.name) === undefined,
       apply: () => registry.putFunction(definition),
+      applied: { type: 'put-function', definition },
       retired: registry.function(input.name),
       event: 'function-registered',
     };
@@ -235,6 +268,7 @@ export class Registrar {
       version: definition.version,
       created: false,
       apply: () => registry.deleteFunction(name),
+      applied: { type: 'delete-function', name },
       retired: definition,
       event: 'function-deleted',
     };
@@ -257,6 +291,7 @@ export class Registrar {
       version,
       created: registry.dag(input.name) === undefined,
       apply: () => registry.putDag(dag),
+      applied: { type: 'put-dag', dag },
       event: 'dag-registered',
     };
   }
@@ -271,6 +306,7 @@ export class Registrar {
       version: dag.version,
       created: false,
       apply: () => registry.deleteDag(name),
+      applied: { type: 'delete-dag', name },
       event: 'dag-deleted',
     };
   }

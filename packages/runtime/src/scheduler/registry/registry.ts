@@ -21,6 +21,10 @@ export class Registries {
     return registry;
   }
 
+  all(): ReadonlyMap<SpaceId, Registry> {
+    return this.#bySpace;
+  }
+
   /** The space's versions then start anew, so executors must have evicted the old ones. */
   dropIfEmpty(space: SpaceId): void {
     const registry = this.of(space);
