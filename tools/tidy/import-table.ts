@@ -129,7 +129,7 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime idempotency',
     pattern: idempotency,
-    own: [records, protocol, ports, limits],
+    own: [protocol, ports, limits],
     outside: ['@stormglass/core'],
   },
   { name: 'runtime encoding', pattern: encoding, own: [], outside: ['@stormglass/core'] },

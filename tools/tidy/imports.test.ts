@@ -1,13 +1,35 @@
 import { describe, expect, test } from 'vitest';
+import { importCircles } from './import-circles.ts';
 import { importProblems } from './import-table.ts';
 import { moduleImports } from './module-imports.ts';
-import { isCode, repositoryFiles } from './repository.ts';
+import { isCode, isTest, repositoryFiles } from './repository.ts';
+
+const imports = repositoryFiles()
+  .filter(({ path }) => isCode(path))
+  .map(({ path, text }) => [path, moduleImports(path, text)] as const);
 
 test('every import follows the import table', () => {
-  const problems = repositoryFiles()
-    .filter((file) => isCode(file.path))
-    .flatMap((file) => importProblems(file.path, moduleImports(file.path, file.text)));
-  expect(problems).toEqual([]);
+  expect(imports.flatMap(([path, specifiers]) => importProblems(path, specifiers))).toEqual([]);
+});
+
+test('no files or folders import each other in a circle', () => {
+  expect(importCircles(new Map(imports.filter(([path]) => !isTest(path))))).toEqual([]);
+});
+
+test.each([
+  [
+    'of files',
+    { 'a.ts': ['./b.ts'], 'b.ts': ['./c.ts'], 'c.ts': ['./b.ts'] },
+    [['b.ts imports c.ts', 'c.ts imports b.ts']],
+  ],
+  [
+    'of folders, though no file is in one',
+    { 'x/a.ts': ['../y/b.ts'], 'y/c.ts': ['../x/d.ts?worker'] },
+    [['x/a.ts imports y/b.ts', 'y/c.ts imports x/d.ts']],
+  ],
+  ['not where two ways meet', { 'a.ts': ['./x/b.ts', './c.ts'], 'x/b.ts': ['../c.ts'] }, []],
+])('circles are found: %s', (_title, files, circles) => {
+  expect(importCircles(new Map(Object.entries(files)))).toEqual(circles);
 });
 
 describe('the table refuses', () => {

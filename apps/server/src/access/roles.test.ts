@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { type AccessRole, accessRoles, hasRole, up, type Up } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import type { Method } from '../http/endpoint.ts';
+import type { Method } from '../http/endpoint-description.ts';
 import type { OpenApiDocument } from '../http/openapi-document.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 

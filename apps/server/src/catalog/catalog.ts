@@ -21,7 +21,6 @@ import { ignoreRefusal, storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
 import {
-  type Definition,
   Definitions,
   etagOfDefinition,
   idOf,
@@ -33,6 +32,7 @@ import {
 } from './definitions.ts';
 import { type DagDraft, type FunctionDraft, withLimitsOf } from './drafts.ts';
 import {
+  type Definition,
   type DefinitionKind,
   type InvocationTarget,
   makeProgram,

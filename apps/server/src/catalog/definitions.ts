@@ -3,14 +3,7 @@
  * name; earlier versions and former names are in the server's own store. Callers must serialize changes.
  */
 import { randomBytes } from 'node:crypto';
-import {
-  type Dag,
-  fail,
-  type Failure,
-  type FunctionDefinition,
-  type Result,
-  succeed,
-} from '@stormglass/core';
+import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import {
   ignoreRefusal,
@@ -24,9 +17,7 @@ import { boundsOf } from '../cluster/space-bounds.ts';
 import { describeDamage } from '../data/open-stores.ts';
 import { TimeSlice } from '../http/time-slice.ts';
 import { ChangeCounter } from './equal-versions.ts';
-import type { DefinitionKind, VersionReference } from './program.ts';
-
-export type Definition = Dag | FunctionDefinition;
+import type { Definition, DefinitionKind, VersionReference } from './program.ts';
 
 /** Definitions saved by earlier releases have no id; their name serves as the id. */
 export const idOf = ({ id, name }: Definition): string => id ?? name;

@@ -4,7 +4,7 @@
  */
 import { hash } from 'node:crypto';
 import { TimeSlice } from '../http/time-slice.ts';
-import type { Definition } from './definitions.ts';
+import type { Definition } from './program.ts';
 
 /** The versions of a definition below a number, newest first. */
 type VersionsBelow<T> = (newest: T, below: number) => AsyncIterable<T>;

@@ -1,7 +1,9 @@
 /**
  * A program names the exact versions that a run used: of its DAG or function, and of the DAG's functions.
  */
-import { type Dag, type FunctionName } from '@stormglass/core';
+import type { Dag, FunctionDefinition, FunctionName } from '@stormglass/core';
+
+export type Definition = Dag | FunctionDefinition;
 export type DefinitionKind = 'dag' | 'function';
 
 export interface VersionReference {

@@ -2,24 +2,16 @@
  * An API operation: its schemas and its handler. The same schemas validate requests and generate the
  * OpenAPI document, so the two cannot drift.
  */
-import {
-  type AccessRole,
-  compiledOnUse,
-  type PersonDetail,
-  type Problem,
-} from '@stormglass/contract';
-import type { ProblemType } from '@stormglass/core';
+import { compiledOnUse, type PersonDetail, type Problem } from '@stormglass/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
 import { refuse, sendAnswer, type HttpAnswer } from './answer.ts';
 import type { BodyCodec } from './body-codec.ts';
+import type { EndpointDescription } from './endpoint-description.ts';
 import { parseQuery, type QuerySchema } from './parse-query.ts';
 import { conditionalRead } from './preconditions.ts';
 import { schemaProblem } from './problem-document.ts';
-import type { BodyToRead, ValuePath } from './read-body.ts';
 import { unknownInputCheck } from './unknown-input.ts';
-
-export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 
 export interface EndpointInput {
   /** Who asks. The caller has at least the role that the endpoint needs. */
@@ -37,45 +29,6 @@ export interface EndpointInput {
   readonly headers: FastifyRequest['headers'];
   /** Calls back when the client disconnects. Returns a function that removes the listener. */
   readonly onClose: (listener: () => void) => () => void;
-}
-
-export interface EndpointDescription {
-  readonly method: Method;
-  /** As OpenAPI writes it: `/api/v1/functions/{name}`. */
-  readonly path: string;
-  /** False where another endpoint's route takes its requests and passes them on. */
-  readonly isRouted?: boolean | undefined;
-  /** The lowest role that may call it; by default `owner`. With `nothing` the caller is not identified. */
-  readonly needs?: AccessRole | 'nothing' | undefined;
-  /** For the OpenAPI document, where every space refuses `needs`: the lowest role that one admits. */
-  readonly spacesNeed?: AccessRole | undefined;
-  /** True for an operation that changes nothing although its method is not GET. */
-  readonly isReadOnly?: boolean | undefined;
-  /** Names the operation when a role is refused, such as `Leading the class`. */
-  readonly action?: string | undefined;
-  readonly tag: string;
-  readonly summary: string;
-  readonly description?: string | undefined;
-  /** A write that does not list `If-Match` and `If-None-Match` here refuses them. */
-  readonly headers?: readonly { readonly name: string; readonly description: string }[] | undefined;
-  /** A write refuses other query parameters than these, and so does a list with `hasFilters`. */
-  readonly query?: QuerySchema | undefined;
-  readonly hasFilters?: boolean | undefined;
-  /** Long answers are sent with gzip. Not for the hot path, or for answers with an `ETag`. */
-  readonly isCompressed?: boolean | undefined;
-  readonly body?: z.ZodType | undefined;
-  /** The location of user values in the body. The handler receives them as JSON text. */
-  readonly valuePath?: ValuePath | undefined;
-  /** A source file may stand for the body `{"source", "language"}`. */
-  readonly takesSource?: boolean | undefined;
-  /** A Markdown file may stand for the body `{"text"}`. */
-  readonly takesMarkdown?: boolean | undefined;
-  readonly ignoredFields?: BodyToRead['ignoredFields'];
-  /** For a WebSocket: the schemas of the client's frames and of the server's. */
-  readonly frames?: { readonly up: z.ZodType; readonly down: z.ZodType } | undefined;
-  /** Description and body schema by HTTP status. */
-  readonly answers: Readonly<Record<number, { description: string; schema?: z.ZodType }>>;
-  readonly problems: readonly ProblemType[];
 }
 
 export interface Endpoint extends EndpointDescription {

@@ -4,7 +4,7 @@
 import { problem, problemTypes } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import * as z from 'zod';
-import type { EndpointDescription } from './endpoint.ts';
+import type { EndpointDescription } from './endpoint-description.ts';
 import { refusesUnknownParameters } from './unknown-input.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;

@@ -4,7 +4,7 @@
  */
 import type { Problem } from '@stormglass/contract';
 import type { FastifyRequest } from 'fastify';
-import type { EndpointDescription } from './endpoint.ts';
+import type { EndpointDescription } from './endpoint-description.ts';
 import { FIELDS_NAMED_MAX, pointer, problemFor, shown } from './problem-document.ts';
 
 const PRECONDITIONS = ['If-Match', 'If-None-Match'];

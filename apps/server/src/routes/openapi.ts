@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import type { FastifyInstance } from 'fastify';
 import { docsPage, helpPage } from '../http/docs-page.ts';
-import type { EndpointDescription } from '../http/endpoint.ts';
+import type { EndpointDescription } from '../http/endpoint-description.ts';
 import { type OpenApiDocument, openApiDocument } from '../http/openapi-document.ts';
 import { sendProblem } from '../http/answer.ts';
 import { HELP_PATH } from '../http/problem-document.ts';

@@ -2,7 +2,7 @@
  * No operation acts on a request of which it would ignore a part that matters.
  */
 import { expect, test } from 'vitest';
-import type { Method } from '../http/endpoint.ts';
+import type { Method } from '../http/endpoint-description.ts';
 import type { OpenApiDocument } from '../http/openapi-document.ts';
 import { makeTestApp } from '../testkit/test-app.ts';
 

@@ -5,7 +5,8 @@ import { deletedList, versionList, type VersionList } from '@stormglass/contract
 import { compareTexts } from '@stormglass/core';
 import * as z from 'zod';
 import { notFound, NOUNS } from '../catalog/catalog.ts';
-import { type Definition, type Definitions, idOf, referenceTo } from '../catalog/definitions.ts';
+import { type Definitions, idOf, referenceTo } from '../catalog/definitions.ts';
+import type { Definition } from '../catalog/program.ts';
 import { foldEqual } from '../catalog/equal-versions.ts';
 import { type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';

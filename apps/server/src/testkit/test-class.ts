@@ -11,7 +11,7 @@ import {
 } from '@stormglass/contract';
 import type { LightMyRequestResponse } from 'fastify';
 import { WebSocket } from 'ws';
-import type { Method } from '../http/endpoint.ts';
+import type { Method } from '../http/endpoint-description.ts';
 import { makeTestApp } from './test-app.ts';
 import type { TestCluster } from './test-cluster.ts';
 

@@ -1,7 +1,7 @@
 /**
  * Undo and redo with a note that names the change, since it may be out of view.
  */
-import { showNote } from '../canvas/interactions/interaction-store.ts';
+import { showNote } from '../canvas/interaction-store.ts';
 import {
   documentStore,
   redoGesture,

@@ -3,17 +3,10 @@
  * so that two parts of one page can show different clusters.
  */
 import type { Client, ConnectionStore } from '@stormglass/client';
-import type { Down, PersonDetail, Problem, SpaceDetail, Up } from '@stormglass/contract';
+import type { PersonDetail, Problem, SpaceDetail } from '@stormglass/contract';
 import { createContext, use } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
-import type { LiveState } from './live-store.ts';
-
-export interface LiveSource {
-  /** Drops the message while disconnected. */
-  readonly send: (message: Up) => void;
-  /** Delivers validated messages in order. Returns a function that unsubscribes. */
-  readonly subscribe: (listener: (message: Down) => void) => () => void;
-}
+import type { LiveSource, LiveState } from './live-store.ts';
 
 /** The cluster's wall clock. The browser's own may differ from it by any amount. */
 export interface ClusterClock {

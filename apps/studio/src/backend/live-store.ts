@@ -9,9 +9,16 @@ import {
   type EventRecord,
   foldClusterView,
   type RecordOf,
+  type Up,
 } from '@stormglass/contract';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { LiveSource } from './backend.ts';
+
+export interface LiveSource {
+  /** Drops the message while disconnected. */
+  readonly send: (message: Up) => void;
+  /** Delivers validated messages in order. Returns a function that unsubscribes. */
+  readonly subscribe: (listener: (message: Down) => void) => () => void;
+}
 
 /** The records of one invocation that came over the stream, in order. */
 export interface StreamedInvocation {

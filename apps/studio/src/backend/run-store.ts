@@ -16,8 +16,8 @@ import {
 import type { DagName, InvocationId, NodeId } from '@stormglass/core';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type LiveSource, perBackend, useBackend } from './backend.ts';
-import type { LiveState } from './live-store.ts';
+import { perBackend, useBackend } from './backend.ts';
+import type { LiveSource, LiveState } from './live-store.ts';
 import { pageTimers, throttle, type Timers } from './throttle.ts';
 
 export interface RunState {

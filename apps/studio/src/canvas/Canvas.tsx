@@ -28,7 +28,7 @@ import { FunctionEdge } from './edges/FunctionEdge.tsx';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { CanvasNote } from './interactions/CanvasNote.tsx';
 import { QuickAdd } from './interactions/QuickAdd.tsx';
-import { useInteraction } from './interactions/interaction-store.ts';
+import { useInteraction } from './interaction-store.ts';
 import { useConnecting } from './interactions/use-connecting.ts';
 import { useLibraryDrop } from './interactions/use-library-drop.ts';
 import { usePaneClick } from './interactions/use-pane-click.ts';

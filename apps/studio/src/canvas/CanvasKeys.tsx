@@ -24,7 +24,7 @@ import {
   interactionStore,
   showNote,
   stopInteraction,
-} from './interactions/interaction-store.ts';
+} from './interaction-store.ts';
 import { targetsOf } from './interactions/link-targets.ts';
 import { duplicateSelected, useClipboard } from './interactions/use-clipboard.ts';
 import { usePickingKeys } from './interactions/use-picking-keys.ts';

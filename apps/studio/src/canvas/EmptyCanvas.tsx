@@ -3,7 +3,7 @@
  */
 import { Plus } from 'lucide-react';
 import { Button } from '../ui/Button.tsx';
-import { interact, useInteraction } from './interactions/interaction-store.ts';
+import { interact, useInteraction } from './interaction-store.ts';
 import { usePlaceInView } from './viewport.ts';
 import styles from './EmptyCanvas.module.css';
 

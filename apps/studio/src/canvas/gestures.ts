@@ -8,7 +8,7 @@ import { edgeKey, type EdgeKey } from '../document/document.ts';
 import { clearSelection, selectNode } from '../document/selection-store.ts';
 import { unusedNodeId } from '../document/unused-node-id.ts';
 import { functionStoreOf } from '../document/function-store.ts';
-import { announce, type LinkEnd, showNote } from './interactions/interaction-store.ts';
+import { announce, type LinkEnd, showNote } from './interaction-store.ts';
 import { freeShift, onGrid } from './placement.ts';
 
 function edgeTo(

@@ -9,7 +9,7 @@ import { motionMs } from '../design/motion.ts';
 import { getDocument } from '../document/document-store.ts';
 import { useFunctions } from '../document/function-store.ts';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
-import { clearRefusal } from './interactions/interaction-store.ts';
+import { clearRefusal } from './interaction-store.ts';
 import { heightWithRun, NODE_WIDTH } from './node-geometry.ts';
 import { clearPlace, nextPlace } from './placement.ts';
 

@@ -1,6 +1,6 @@
 /** A file dropped into the code. CodeMirror alone would silently replace what is not UTF-8. */
 import { EditorView } from '@codemirror/view';
-import { showNote } from '../canvas/interactions/interaction-store.ts';
+import { showNote } from '../canvas/interaction-store.ts';
 import { readTextFile } from '../ui/read-text-file.ts';
 
 async function insertFiles(editor: EditorView, files: readonly File[]): Promise<void> {

@@ -14,7 +14,7 @@ import { CompareScreen } from './compare/CompareScreen.tsx';
 import { Consent } from './Consent.tsx';
 import { type LabMode, labStore, type OpenLab } from './lab-store.ts';
 import { LabBar } from './LabBar.tsx';
-import { FromServer } from './open/FromServer.tsx';
+import { FromServer } from './FromServer.tsx';
 import { PlayScreen } from './play/PlayScreen.tsx';
 import { RacesScreen } from './races/RacesScreen.tsx';
 import { SearchScreen } from './search/SearchScreen.tsx';

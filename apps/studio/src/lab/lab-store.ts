@@ -5,7 +5,7 @@
 import { type Experiment, scheduleLines } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
-import type { ReplayReport } from './open/replay-run.ts';
+import type { ReplayReport } from './replay-report.ts';
 
 export type LabMode = NonNullable<Experiment['view']['mode']>;
 

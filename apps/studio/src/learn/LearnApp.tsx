@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { mayPresent, useClass } from '../class/class-store.ts';
 import { useFollowing } from '../class/use-following.ts';
 import { TouchButton } from '../ui/TouchButton.tsx';
-import { engineSource } from './file/page-parts.ts';
+import { engineSource } from './engine/engine-source.ts';
 import { Frame, RouteLink } from './Frame.tsx';
 import { LessonList } from './list/LessonList.tsx';
 import { Player } from './player/Player.tsx';

@@ -7,7 +7,7 @@ import '../design/base.css';
 import { setAside } from '../class/class-actions.ts';
 import { endClassLink, startClassLink } from '../class/class-link.ts';
 import { applyTheme } from '../design/theme.ts';
-import { isPacked } from './file/page-parts.ts';
+import { isPacked } from './page-parts.ts';
 import { LearnApp } from './LearnApp.tsx';
 import { routeStore, startRouting } from './state/route.ts';
 

@@ -4,7 +4,7 @@
 import { useStore } from 'zustand';
 import { MoveHorizontal, Pencil, Trash2, X } from 'lucide-react';
 import { removeSelected } from '../canvas/gestures.ts';
-import { interact } from '../canvas/interactions/interaction-store.ts';
+import { interact } from '../canvas/interaction-store.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { useDocument } from '../document/document-store.ts';
 import { clearSelection, selectionStore } from '../document/selection-store.ts';

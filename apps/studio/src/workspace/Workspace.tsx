@@ -7,7 +7,7 @@ import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panel
 import { useBackend } from '../backend/backend.ts';
 import { Canvas } from '../canvas/Canvas.tsx';
 import { addFunctionNode } from '../canvas/gestures.ts';
-import { showNote } from '../canvas/interactions/interaction-store.ts';
+import { showNote } from '../canvas/interaction-store.ts';
 import { usePlaceInView, useReveal } from '../canvas/viewport.ts';
 import { selectFunction } from '../document/selection-store.ts';
 import { CanvasHead } from './CanvasHead.tsx';

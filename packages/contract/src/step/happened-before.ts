@@ -2,7 +2,6 @@
  * Happened-before: A happened before B if a path of causes leads from A to B.
  */
 import type { Moment } from './steps.ts';
-import type { Timeline } from './timeline.ts';
 
 /** The moment and all moments that happened before it. */
 export function causalPastOf(moment: Moment): ReadonlySet<Moment> {
@@ -12,7 +11,10 @@ export function causalPastOf(moment: Moment): ReadonlySet<Moment> {
 }
 
 /** The moment and all moments that it happened before. */
-export function causalFutureOf({ moments }: Timeline, moment: Moment): ReadonlySet<Moment> {
+export function causalFutureOf(
+  { moments }: { readonly moments: readonly Moment[] },
+  moment: Moment,
+): ReadonlySet<Moment> {
   const future = new Set([moment]);
   for (const later of moments.slice(moment.index + 1)) {
     if (later.causes.some((cause) => future.has(cause))) future.add(later);

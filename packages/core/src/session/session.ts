@@ -8,6 +8,14 @@ import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 
+/** The content of a session token: the versions that a session passes on to the next. */
+export interface SessionToken {
+  /** The versions that the next session's reads must cover at the causal levels. */
+  readonly causalContext: Dependencies;
+  /** The versions that the session itself has read or written. */
+  readonly seen: Dependencies;
+}
+
 /** The version of a key that a read returned. The empty clock means absent, which is a version too (T7). */
 export interface SessionRead {
   readonly version: VectorClock;

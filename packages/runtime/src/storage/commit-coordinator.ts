@@ -9,7 +9,7 @@
  */
 import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
 import { IdempotencyQueue } from '../idempotency/idempotency-queue.ts';
-import type { IdempotencyStore } from '../idempotency/idempotency-store.ts';
+import type { IdempotencyStore } from './idempotency-store.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
 import { Requests } from '../messaging/requests.ts';

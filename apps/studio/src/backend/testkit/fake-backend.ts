@@ -4,8 +4,8 @@
 import type { Client, Connection } from '@stormglass/client';
 import type { Down } from '@stormglass/contract';
 import { createStore } from 'zustand/vanilla';
-import type { AuthState, Backend, ClusterClock, LiveSource } from '../backend.ts';
-import { createLiveStore } from '../live-store.ts';
+import type { AuthState, Backend, ClusterClock } from '../backend.ts';
+import { createLiveStore, type LiveSource } from '../live-store.ts';
 
 const CONNECTED: Connection = { status: 'live', failures: 0 };
 

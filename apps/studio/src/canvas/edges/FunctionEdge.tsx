@@ -12,7 +12,7 @@ import { runOfNode } from '../../document/use-node-run.ts';
 import type { FlowEdge } from '../flow-model.ts';
 import { PORT_SIZE } from '../node-geometry.ts';
 import { useRun } from '../../backend/run-store.ts';
-import { useInteraction } from '../interactions/interaction-store.ts';
+import { useInteraction } from '../interaction-store.ts';
 import { deferredModule } from '../../ui/deferred-module.ts';
 import styles from './FunctionEdge.module.css';
 

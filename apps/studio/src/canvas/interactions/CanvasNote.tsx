@@ -1,7 +1,7 @@
 /**
  * A short-lived note at the foot of the canvas that names the last action.
  */
-import { useInteraction } from './interaction-store.ts';
+import { useInteraction } from '../interaction-store.ts';
 import styles from './CanvasNote.module.css';
 
 export function CanvasNote() {

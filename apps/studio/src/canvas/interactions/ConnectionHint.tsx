@@ -12,7 +12,7 @@ import {
   interactionStore,
   showRefusal,
   useInteraction,
-} from './interaction-store.ts';
+} from '../interaction-store.ts';
 import { documentForLink } from './moved-link.ts';
 import styles from './ConnectionHint.module.css';
 

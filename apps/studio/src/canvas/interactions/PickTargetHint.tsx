@@ -2,7 +2,7 @@
  * The hint while connecting by keyboard: source, current target, and the keys to use.
  */
 import { Panel } from '@xyflow/react';
-import { useInteraction } from './interaction-store.ts';
+import { useInteraction } from '../interaction-store.ts';
 import styles from './PickTargetHint.module.css';
 
 export function PickTargetHint() {

@@ -9,7 +9,7 @@ import { matchFunctions } from '../../library/match-functions.ts';
 import { useFunctions } from '../../document/function-store.ts';
 import { addFunctionNode } from '../gestures.ts';
 import { useReveal } from '../viewport.ts';
-import { type Interaction, stopInteraction, useInteraction } from './interaction-store.ts';
+import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
 import styles from './QuickAdd.module.css';
 
 const MATCHES_MAX = 7;

@@ -5,7 +5,7 @@ import type { FunctionSummary } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import type { DagDocument } from '../../document/document.ts';
 import { refusalOf } from '../connection-rule.ts';
-import type { LinkEnd, LinkTarget } from './interaction-store.ts';
+import type { LinkEnd, LinkTarget } from '../interaction-store.ts';
 
 type Functions = ReadonlyMap<string, FunctionSummary>;
 

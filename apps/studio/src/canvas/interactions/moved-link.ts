@@ -5,7 +5,7 @@ import { remove } from '../../document/commands/remove.ts';
 import { getDocument, performGesture } from '../../document/document-store.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../document/document.ts';
 import { connectPorts } from '../gestures.ts';
-import { announce, interactionStore } from './interaction-store.ts';
+import { announce, interactionStore } from '../interaction-store.ts';
 
 /** The document that a dragged link is validated against: without the edge that is being moved. */
 export function documentForLink(): DagDocument {

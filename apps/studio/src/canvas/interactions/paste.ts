@@ -12,7 +12,7 @@ import { addFunctionNode } from '../gestures.ts';
 import { nextPlace } from '../placement.ts';
 import { readPasted } from '../read-pasted.ts';
 import { placeNodes } from '../layout/tidy.ts';
-import { showNote } from './interaction-store.ts';
+import { showNote } from '../interaction-store.ts';
 import { insertPart, nodesText } from './use-clipboard.ts';
 
 export interface PasteRefusal {

@@ -2,7 +2,7 @@
  * Hit testing for the end of a dragged link: a port, a node, or the empty pane.
  */
 import type { DagEdge, NodeId } from '@stormglass/core';
-import type { LinkEnd } from './interaction-store.ts';
+import type { LinkEnd } from '../interaction-store.ts';
 
 export type PointerLike = MouseEvent | TouchEvent;
 

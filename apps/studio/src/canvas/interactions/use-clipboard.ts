@@ -10,7 +10,7 @@ import { functionStoreOf } from '../../document/function-store.ts';
 import { clearSelection, selectionStore, selectMany } from '../../document/selection-store.ts';
 import { countText } from '../../text/format-amount.ts';
 import { copiedText, partOf, pasteOf } from '../clipboard.ts';
-import { showNote } from './interaction-store.ts';
+import { showNote } from '../interaction-store.ts';
 
 /**
  * Whether a clipboard event is meant for nodes: the canvas or body has the focus, and no text is selected.

@@ -15,7 +15,7 @@ import {
   type LinkEnd,
   showRefusal,
   stopInteraction,
-} from './interaction-store.ts';
+} from '../interaction-store.ts';
 import { edgeToNode } from './link-targets.ts';
 import {
   edgeBetween,

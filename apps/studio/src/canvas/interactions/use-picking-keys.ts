@@ -9,7 +9,7 @@ import {
   type Interaction,
   interactionStore,
   stopInteraction,
-} from './interaction-store.ts';
+} from '../interaction-store.ts';
 
 type Picking = Extract<Interaction, { kind: 'picking-target' }>;
 

@@ -10,7 +10,7 @@ import type { DagDocument } from '../../document/document.ts';
 import { getDocument } from '../../document/document-store.ts';
 import { functionStoreOf, loadFunctions } from '../../document/function-store.ts';
 import { moveTo } from '../gestures.ts';
-import { showNote } from '../interactions/interaction-store.ts';
+import { showNote } from '../interaction-store.ts';
 import { useFit } from '../viewport.ts';
 import { layoutRequestOf, requestLayout } from './request-layout.ts';
 

@@ -7,7 +7,7 @@ import { Database, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import { NodeRunBody } from '../../run/marks/NodeRunBody.tsx';
 import { type FlowNode, RESULT_PORT } from '../flow-model.ts';
-import { interact, useInteraction } from '../interactions/interaction-store.ts';
+import { interact, useInteraction } from '../interaction-store.ts';
 import { portMiddle } from '../node-geometry.ts';
 import { NodeName } from './NodeName.tsx';
 import { PortRow } from './PortRow.tsx';

@@ -6,7 +6,7 @@ import { useEffect, useRef, useState } from 'react';
 import { getDocument, performGesture } from '../../document/document-store.ts';
 import { selectNode } from '../../document/selection-store.ts';
 import { unusedNodeId } from '../../document/unused-node-id.ts';
-import { stopInteraction } from '../interactions/interaction-store.ts';
+import { stopInteraction } from '../interaction-store.ts';
 import styles from './FunctionNode.module.css';
 
 function errorOf(node: NodeId, name: string): string | undefined {

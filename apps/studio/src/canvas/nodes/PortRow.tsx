@@ -7,7 +7,7 @@ import { type Backend, useBackend } from '../../backend/backend.ts';
 import { functionStoreOf } from '../../document/function-store.ts';
 import { refusalOf } from '../connection-rule.ts';
 import type { PortModel } from '../flow-model.ts';
-import { type Interaction, useInteraction } from '../interactions/interaction-store.ts';
+import { type Interaction, useInteraction } from '../interaction-store.ts';
 import { portMiddle } from '../node-geometry.ts';
 import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
 import { edgeKey } from '../../document/document.ts';

@@ -5,7 +5,7 @@ import { countText } from '../../text/format-amount.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { changeExperiment, changeView, dismissReport, labStore } from '../lab-store.ts';
-import type { ReplayReport } from './replay-run.ts';
+import type { ReplayReport } from '../replay-report.ts';
 import styles from '../../step/Step.module.css';
 
 function sentenceOf(report: ReplayReport): string {

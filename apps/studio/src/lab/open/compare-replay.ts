@@ -6,25 +6,8 @@ import {
   type VersionVector,
 } from '@stormglass/contract';
 import { isCallEvent, type PlayResult } from '@stormglass/contract/lab';
+import type { Comparison, Divergence } from '../replay-report.ts';
 import { isSameVersion } from './key-past.ts';
-
-export interface Divergence {
-  /** Counted from 1. */
-  readonly step: number;
-  readonly reason: string;
-  readonly key?: string | undefined;
-  /** The recorded event that the replay lacks, if that is the difference. */
-  readonly missing?: EventRecord;
-}
-
-export interface Comparison {
-  readonly reads: number;
-  /** The recorded reads that got the same version in the replay. */
-  readonly sameReads: number;
-  readonly divergence: Divergence | undefined;
-  /** `seq` of a recorded event → the step that repeats it. */
-  readonly steps: ReadonlyMap<number, number>;
-}
 
 /** Key → the versions whose values are not known. */
 type Unknown = ReadonlyMap<string, readonly VersionVector[]>;

@@ -10,7 +10,7 @@ import {
   typedTexts,
 } from '../../run/form/invocation-form.ts';
 import { takeLastExperiment } from '../lab-store.ts';
-import { secondRun } from '../setup/run-dag.ts';
+import { secondRun } from '../run-dag.ts';
 import { lastInputs, loadTarget, withTarget } from './load-target.ts';
 import { programOf } from './program.ts';
 import { checkedExperiment } from './sources.ts';

@@ -2,7 +2,7 @@
 import { type Client, getKeyHistory } from '@stormglass/client';
 import type { KeyHistory, KeyVersion } from '@stormglass/contract';
 import type { LabEntry } from '@stormglass/contract/lab';
-import { type RunTarget, targetTitle } from '../setup/run-dag.ts';
+import { type RunTarget, targetTitle } from '../run-dag.ts';
 import { entryOfState, fetchStates } from './sources.ts';
 
 /** Each key costs a request. */

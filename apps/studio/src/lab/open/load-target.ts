@@ -10,7 +10,7 @@ import { functionStoreOf } from '../../document/function-store.ts';
 import { fetchDag } from '../../document/open-document.ts';
 import { hasChanges, readStored } from '../../document/stored-document.ts';
 import { currentDocument } from '../../document/undo-history.ts';
-import type { RunTarget } from '../setup/run-dag.ts';
+import type { RunTarget } from '../run-dag.ts';
 import { programOf } from './program.ts';
 import { answerOf, checkedExperiment } from './sources.ts';
 

@@ -12,7 +12,8 @@ import {
 } from '@stormglass/contract';
 import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
 import { wallMsOf } from '@stormglass/core';
-import { compareReplay, type Comparison } from './compare-replay.ts';
+import type { Comparison, ReplayReport } from '../replay-report.ts';
+import { compareReplay } from './compare-replay.ts';
 import { cuesOf, type Timing } from './cues.ts';
 import { keyPastsOf } from './key-past.ts';
 import { inputsOfRun } from './load-target.ts';
@@ -22,11 +23,6 @@ import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sour
 import { loadWholeValues } from './whole-values.ts';
 import { withServerData } from './with-server-data.ts';
 import { writeStampsOf } from './write-stamps.ts';
-
-export type ReplayReport =
-  | ({ readonly kind: 'replayed'; readonly omittedAttempts: number } & Omit<Comparison, 'steps'>)
-  /** The trace is incomplete, so the experiment has the run's program and inputs with today's data. */
-  | { readonly kind: 'unrecorded'; readonly reason: string };
 
 interface Replay {
   readonly experiment: Experiment;

@@ -6,7 +6,7 @@ import { simulator } from '../../backend/simulator/simulator.ts';
 import { Section, Texts } from '../../step/panel/Section.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { Witnesses } from '../search/Witnesses.tsx';
-import { dagOfRun } from '../setup/run-dag.ts';
+import { dagOfRun } from '../run-dag.ts';
 import { linesOf } from './play-actions.ts';
 import type { Played } from './use-played.ts';
 

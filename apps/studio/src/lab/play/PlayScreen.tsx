@@ -6,7 +6,7 @@ import { changeView } from '../lab-store.ts';
 import { LabHeadline } from '../LabHeadline.tsx';
 import { SetupButton } from '../setup/SetupButton.tsx';
 import { goToStart, takeBack } from './play-actions.ts';
-import { forgetPlays, shownLines } from './play-cache.ts';
+import { forgetPlays, shownLines } from '../play-cache.ts';
 import { Player } from './Player.tsx';
 import { usePlayed } from './use-played.ts';
 import stepStyles from '../../step/Step.module.css';

@@ -9,7 +9,7 @@ import {
   scheduleLines,
 } from '@stormglass/contract/lab';
 import { changeView, labStore, openWay } from '../lab-store.ts';
-import { playLines, shownLines } from './play-cache.ts';
+import { playLines, shownLines } from '../play-cache.ts';
 import { trayEntries } from './tray-entries.ts';
 
 /** Bounds how long a held key goes on after its release. */

@@ -3,7 +3,7 @@ import { type Experiment, type PlayResult, scheduleLines } from '@stormglass/con
 import { type Result, succeed } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { labStore } from '../lab-store.ts';
-import { playLines, shownLines } from './play-cache.ts';
+import { playLines, shownLines } from '../play-cache.ts';
 
 export interface Played {
   readonly experiment: Experiment;

@@ -1,7 +1,7 @@
 /** Plays the likely next steps while the user decides, so that a choice only has to be drawn. */
 import { useEffect, useRef } from 'react';
 import { isCurrent, linesOf } from './play-actions.ts';
-import { playLines } from './play-cache.ts';
+import { playLines } from '../play-cache.ts';
 import type { Played } from './use-played.ts';
 
 /** Lets the line glide to its step first. */

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { tidyLayout } from '../../canvas/layout/tidy-layout.ts';
 import { FULL_NODE } from '../../step/graph/node-sizes.ts';
 import type { Graph } from '../../step/graph/load-graph.ts';
-import { dagOfRun } from '../setup/run-dag.ts';
+import { dagOfRun } from '../run-dag.ts';
 
 /** The layout runs in the page, because a page opened from disk cannot load a worker's script. */
 export function useRunGraph({ dag, dags, runs }: Experiment, run: string): Graph {

@@ -3,7 +3,7 @@ import type { Experiment } from '@stormglass/contract/lab';
 import { useEffect, useState } from 'react';
 import { namesText } from '../../text/event-sentence.ts';
 import { Notice } from '../../ui/Notice.tsx';
-import { playLines } from '../play/play-cache.ts';
+import { playLines } from '../play-cache.ts';
 import { isRead } from '../schedule-grid/cells.ts';
 
 const STEPS_MAX = 500;

@@ -10,7 +10,7 @@ import {
 import { canonicalJson } from '@stormglass/core';
 import type { Sentence } from '../../text/event-sentence.ts';
 import { isRead, valueText, verbs } from '../schedule-grid/cells.ts';
-import { allRuns, dagOfRun, targetName } from '../setup/run-dag.ts';
+import { allRuns, dagOfRun, targetName } from '../run-dag.ts';
 import { withTellingParts } from './telling-parts.ts';
 
 const EVENTS_MAX = 12;

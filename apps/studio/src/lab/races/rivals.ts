@@ -16,7 +16,7 @@ import {
 import { inputsOfRun, loadTarget, withTarget } from '../open/load-target.ts';
 import { answerOf, messageOf, type Sources } from '../open/sources.ts';
 import { touchedKeys, withServerData } from '../open/with-server-data.ts';
-import { secondRun, targetName, unusedRunName } from '../setup/run-dag.ts';
+import { secondRun, targetName, unusedRunName } from '../run-dag.ts';
 
 const WRITERS_MAX = 8;
 const ITSELF = 'a second run of itself';

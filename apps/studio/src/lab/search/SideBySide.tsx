@@ -3,7 +3,7 @@ import type { Experiment } from '@stormglass/contract/lab';
 import { namesText } from '../../text/event-sentence.ts';
 import { countText } from '../../text/format-amount.ts';
 import { AddRunButton } from '../setup/AnotherRun.tsx';
-import { allRuns, targetName } from '../setup/run-dag.ts';
+import { allRuns, targetName } from '../run-dag.ts';
 import { SetupButton } from '../setup/SetupButton.tsx';
 import styles from './Search.module.css';
 

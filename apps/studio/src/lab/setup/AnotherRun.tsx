@@ -11,7 +11,7 @@ import { useSpace } from '../open/use-space.ts';
 import { applyChange } from './apply-change.ts';
 import { inputFormOf, Inputs, type Texts } from './Inputs.tsx';
 import { ANY_WORKER, workerChoices } from './PlacementFields.tsx';
-import { dagOfRun, unusedRunName } from './run-dag.ts';
+import { dagOfRun, unusedRunName } from '../run-dag.ts';
 import { type PreparedRun, prepareRun, type RunOffer, runOffers } from './run-offers.ts';
 import styles from './Setup.module.css';
 

@@ -8,7 +8,7 @@ import { Select } from '../../ui/Select.tsx';
 import { inputFormOf, Inputs, type Texts } from './Inputs.tsx';
 import { PlacementFields } from './PlacementFields.tsx';
 import { renameRuns } from './renames.ts';
-import { allRuns, dagOfRun, targetTitle } from './run-dag.ts';
+import { allRuns, dagOfRun, targetTitle } from '../run-dag.ts';
 import { requireValue } from './typed-value.ts';
 import { type PartProps, usePart } from './use-part.ts';
 import styles from './Setup.module.css';

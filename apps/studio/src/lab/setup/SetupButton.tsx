@@ -2,7 +2,7 @@
 import { type ComponentProps, useState } from 'react';
 import { Button } from '../../ui/Button.tsx';
 import { labStore } from '../lab-store.ts';
-import { playLines } from '../play/play-cache.ts';
+import { playLines } from '../play-cache.ts';
 import { SetupDialog } from './SetupDialog.tsx';
 
 export function SetupButton() {

@@ -7,7 +7,7 @@ import { fetchHistories, type Writer, writersOf } from '../open/key-writers.ts';
 import { inputsOfRun, lastInputs, loadTarget, withTarget } from '../open/load-target.ts';
 import { answerOf, playOrThrow, sourcesOf } from '../open/sources.ts';
 import { touchedKeys } from '../open/with-server-data.ts';
-import { allRuns, type RunTarget, targetName, targetTitle } from './run-dag.ts';
+import { allRuns, type RunTarget, targetName, targetTitle } from '../run-dag.ts';
 
 export interface RunOffer {
   readonly id: string;

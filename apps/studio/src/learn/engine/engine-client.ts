@@ -1,7 +1,7 @@
 /** The page's side of the engine. Stories and searches have a worker each, so a search delays no story. */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Grade, Lesson, PlayedStory, SearchProgress } from '@stormglass/lessons';
-import { enginePath, engineSource } from '../file/page-parts.ts';
+import { enginePath, engineSource } from './engine-source.ts';
 import type { EngineReply, EngineRequest } from './messages.ts';
 
 const STORIES_KEPT = 200;

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { serverUrl } from '../../address/base-path.ts';
 import { call } from '../../class/api.ts';
 import { mayPresent, useClass } from '../../class/class-store.ts';
-import { isPacked } from '../file/page-parts.ts';
+import { isPacked } from '../page-parts.ts';
 
 const isOnlyHere = ['', 'localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 

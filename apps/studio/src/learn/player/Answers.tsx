@@ -6,7 +6,7 @@ import { AnswerGroup, AnswerRadio, letterOf } from '../../class/AnswerGroup.tsx'
 import { useNextTab } from '../../class/use-next-tab.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import type { QuestionView } from './question-view.ts';
-import styles from './Cards.module.css';
+import styles from '../Cards.module.css';
 
 interface AnswersProps {
   readonly label: string;

@@ -14,7 +14,7 @@ import { goTo } from '../state/place-store.ts';
 import { forgetProgress } from '../state/progress.ts';
 import { clusterAdvice } from './cluster-advice.ts';
 import proseStyles from '../prose/Prose.module.css';
-import styles from './Player.module.css';
+import styles from '../Player.module.css';
 
 interface LessonProps {
   readonly lesson: Lesson;

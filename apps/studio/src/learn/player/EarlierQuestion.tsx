@@ -5,8 +5,8 @@ import { letterOf } from '../../class/AnswerGroup.tsx';
 import { Phrase } from '../prose/Prose.tsx';
 import { questionOf } from '../prose/question-of.ts';
 import { useQuestion } from './use-question.ts';
-import cards from './Cards.module.css';
-import styles from './Player.module.css';
+import cards from '../Cards.module.css';
+import styles from '../Player.module.css';
 
 export function EarlierQuestion({
   lesson,

@@ -7,7 +7,7 @@ import { goAside, reportStep } from '../../class/class-actions.ts';
 import { isWithPresenter, useClass } from '../../class/class-store.ts';
 import { useCommandKeys } from '../../ui/commands.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
-import { isPacked } from '../file/page-parts.ts';
+import { isPacked } from '../page-parts.ts';
 import { Frame, LessonTools, useMayPresent } from '../Frame.tsx';
 import { Phrase, Prose } from '../prose/Prose.tsx';
 import { questionOf } from '../prose/question-of.ts';
@@ -21,10 +21,10 @@ import { useTask } from '../task/use-task.ts';
 import { Answers } from './Answers.tsx';
 import { Conclusion, Remember } from './Conclusion.tsx';
 import { EarlierQuestion } from './EarlierQuestion.tsx';
-import { useIsNarrow } from './use-is-narrow.ts';
+import { useIsNarrow } from '../use-is-narrow.ts';
 import { useNarration } from './use-narration.ts';
 import { useQuestion } from './use-question.ts';
-import styles from './Player.module.css';
+import styles from '../Player.module.css';
 
 const TRIES_BEFORE_SHOW_ME = 3;
 

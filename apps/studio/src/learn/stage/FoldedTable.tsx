@@ -1,7 +1,7 @@
 /** The table of events. A phone folds minor events away, so that answers and differences stay in sight. */
 import { useState } from 'react';
 import { TouchButton } from '../../ui/TouchButton.tsx';
-import { useIsNarrow } from '../player/use-is-narrow.ts';
+import { useIsNarrow } from '../use-is-narrow.ts';
 import { EventTable } from './EventTable.tsx';
 import { CAUSE_WEIGHT, weightOf } from './main-rows.ts';
 import type { Scene } from './use-scene.ts';

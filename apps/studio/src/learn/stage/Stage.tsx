@@ -3,7 +3,7 @@ import type { ConsistencyLevel } from '@stormglass/core';
 import { fitsTheLab, type Lesson, plainText, type Step } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { goAside } from '../../class/class-actions.ts';
-import { isPacked } from '../file/page-parts.ts';
+import { isPacked } from '../page-parts.ts';
 import { showNotice } from '../state/notice.ts';
 import { scriptOf } from './script.ts';
 import { ScriptStage } from './ScriptStage.tsx';

@@ -2,7 +2,7 @@
 import type { DeliveredLesson, Lesson } from '@stormglass/lessons';
 import { createStore } from 'zustand';
 import { call } from '../../class/api.ts';
-import { embeddedLessons } from '../file/page-parts.ts';
+import { embeddedLessons } from '../page-parts.ts';
 
 export interface ListedLesson extends Pick<Lesson, 'id' | 'title' | 'minutes' | 'number'> {
   readonly digest: string;

@@ -3,7 +3,7 @@ import type { LeadPlace } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
 import { withBase, withoutBase } from '../../address/base-path.ts';
 import { isConsistencyLevel } from '../../text/levels.ts';
-import { isPacked } from '../file/page-parts.ts';
+import { isPacked } from '../page-parts.ts';
 import { shippedLessons } from './library.ts';
 import { goTo, type Place, placeStore } from './place-store.ts';
 

@@ -6,7 +6,7 @@ import { useCommandKeys } from '../../ui/commands.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { Phrase } from '../prose/Prose.tsx';
 import { changeProgress, useProgress } from '../state/progress.ts';
-import layout from '../player/Player.module.css';
+import layout from '../Player.module.css';
 import styles from './Task.module.css';
 
 const NOTATION = [

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { announce } from '../../class/announce.ts';
 import { writeClipboard } from '../../ui/clipboard.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
-import { useIsNarrow } from '../player/use-is-narrow.ts';
+import { useIsNarrow } from '../use-is-narrow.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import { StoryStage, StoryTable } from '../stage/Story.tsx';
 import { addressOf } from '../state/route.ts';
@@ -13,7 +13,7 @@ import { Remarks } from './Remarks.tsx';
 import { RuleResult } from './RuleResult.tsx';
 import { nextLimitOf, type Search } from './search.ts';
 import { failedRuleOf, ruleWords, searchPhrase, searchWords } from './task-words.ts';
-import cards from '../player/Cards.module.css';
+import cards from '../Cards.module.css';
 import styles from './Task.module.css';
 
 interface SolutionProps {

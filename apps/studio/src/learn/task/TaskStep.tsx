@@ -4,7 +4,7 @@ import { Lightbulb, Pencil } from 'lucide-react';
 import { useMemo } from 'react';
 import { announce } from '../../class/announce.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
-import { useIsNarrow } from '../player/use-is-narrow.ts';
+import { useIsNarrow } from '../use-is-narrow.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import { StoryStage } from '../stage/Story.tsx';
 import { changeProgress, useProgress } from '../state/progress.ts';
@@ -13,8 +13,8 @@ import { shuffledTries } from './shuffled-tries.ts';
 import { SolutionCard } from './SolutionCard.tsx';
 import { ruleWords } from './task-words.ts';
 import { handInLastTry, type TaskWork } from './use-task.ts';
-import cards from '../player/Cards.module.css';
-import layout from '../player/Player.module.css';
+import cards from '../Cards.module.css';
+import layout from '../Player.module.css';
 import styles from './Task.module.css';
 
 interface TaskProps {

@@ -1,15 +1,15 @@
 /** Asks for the inputs without which a DAG cannot open. They go into its form in Edit. */
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { dagAddress } from '../../address/addresses.ts';
-import { changeForm } from '../../document/run-form-store.ts';
-import { argumentsOf } from '../../run/form/invocation-form.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Notice } from '../../ui/Notice.tsx';
-import { Inputs } from '../setup/Inputs.tsx';
-import type { MissingInputs } from './dag-experiment.ts';
-import styles from '../../ui/Message.module.css';
-import setupStyles from '../setup/Setup.module.css';
+import { dagAddress } from '../address/addresses.ts';
+import { changeForm } from '../document/run-form-store.ts';
+import { argumentsOf } from '../run/form/invocation-form.ts';
+import { Button } from '../ui/Button.tsx';
+import { Notice } from '../ui/Notice.tsx';
+import { Inputs } from './setup/Inputs.tsx';
+import type { MissingInputs } from './open/dag-experiment.ts';
+import styles from '../ui/Message.module.css';
+import setupStyles from './setup/Setup.module.css';
 
 interface AskForInputsProps {
   readonly dag: string;

@@ -1,9 +1,10 @@
 /** Saves the open lesson as one HTML file, made of the parts that this page has loaded. */
 import { type Lesson, packLesson } from '@stormglass/lessons';
-import { saveFile } from '../../ui/save-file.ts';
-import { digestOfLesson } from '../state/library.ts';
-import { showNotice } from '../state/notice.ts';
-import { enginePath, engineSource, readAsset } from './page-parts.ts';
+import { saveFile } from '../ui/save-file.ts';
+import { enginePath, engineSource } from './engine/engine-source.ts';
+import { digestOfLesson } from './state/library.ts';
+import { showNotice } from './state/notice.ts';
+import { readAsset } from './page-parts.ts';
 
 export async function saveLesson(lesson: Lesson): Promise<void> {
   try {

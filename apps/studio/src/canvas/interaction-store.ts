@@ -3,8 +3,8 @@
  */
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
-import type { EdgeKey } from '../../document/document.ts';
-import type { Refusal } from '../connection-rule.ts';
+import type { EdgeKey } from '../document/document.ts';
+import type { Refusal } from './connection-rule.ts';
 
 /** Where a link that is being drawn begins. */
 export type LinkEnd =

@@ -6,7 +6,7 @@ import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import type { Store } from '../ports/store.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
-import { idempotencyRecord } from '../storage/records/idempotency-record.ts';
+import { idempotencyRecord } from './records/idempotency-record.ts';
 import { RoleStage } from '../testkit/role-stage.ts';
 import { IdempotencyStore } from './idempotency-store.ts';
 

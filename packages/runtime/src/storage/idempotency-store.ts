@@ -9,7 +9,7 @@ import type { Codec } from '../ports/codec.ts';
 import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '../ports/store.ts';
 import type { Timers } from '../ports/timers.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
-import type { IdempotencyRecord } from '../storage/records/idempotency-record.ts';
+import type { IdempotencyRecord } from './records/idempotency-record.ts';
 import { AnswerIndex, type IndexEntry } from './answer-index.ts';
 
 /** An encoded record that is not durable yet. */

@@ -2,7 +2,7 @@
 import { type Experiment, type PlayResult, scheduleLines } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
 import { shallow } from 'zustand/shallow';
-import { simulator } from '../../backend/simulator/simulator.ts';
+import { simulator } from '../backend/simulator/simulator.ts';
 
 const PLAYS_MAX = 24;
 

@@ -2,18 +2,18 @@
 import { getInvocation } from '@stormglass/client';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
-import { dagAddress, listedRunAddress, runsAddress } from '../../address/addresses.ts';
-import { type AddressQuery, useAddressQuery } from '../../address/use-address-query.ts';
-import { type Backend, useBackend } from '../../backend/backend.ts';
-import { simulator } from '../../backend/simulator/simulator.ts';
-import { Button } from '../../ui/Button.tsx';
-import { openExperiment, type OpenLab } from '../lab-store.ts';
+import { dagAddress, listedRunAddress, runsAddress } from '../address/addresses.ts';
+import { type AddressQuery, useAddressQuery } from '../address/use-address-query.ts';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { simulator } from '../backend/simulator/simulator.ts';
+import { Button } from '../ui/Button.tsx';
+import { openExperiment, type OpenLab } from './lab-store.ts';
 import { AskForInputs } from './AskForInputs.tsx';
-import { dagExperiment, MissingInputs } from './dag-experiment.ts';
-import { replayRun } from './replay-run.ts';
-import { answerOf, messageOf, sourcesOf } from './sources.ts';
-import { withServerData } from './with-server-data.ts';
-import styles from '../../ui/Message.module.css';
+import { dagExperiment, MissingInputs } from './open/dag-experiment.ts';
+import { replayRun } from './open/replay-run.ts';
+import { answerOf, messageOf, sourcesOf } from './open/sources.ts';
+import { withServerData } from './open/with-server-data.ts';
+import styles from '../ui/Message.module.css';
 
 async function load(
   backend: Backend,
