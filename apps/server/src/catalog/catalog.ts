@@ -10,6 +10,7 @@ import {
   type Failure,
   type FunctionDefinition,
   NAME_PATTERN,
+  oneAtATime,
   type Precondition,
   type Result,
   succeed,
@@ -82,7 +83,7 @@ export class Catalog {
   readonly #programs = new WeakMap<Definition, Program>();
   /** A rename that failed half way. It is finished before the next change. */
   #unfinished: Rename | undefined;
-  #lastChange: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = oneAtATime();
 
   constructor(cluster: Cluster, nowMs: () => number) {
     this.#cluster = cluster;
@@ -336,13 +337,11 @@ export class Catalog {
   }
 
   #change<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.#lastChange.then(async () => {
+    return this.#inTurn(async () => {
       // If the rename finished later, it would remove a definition saved under the old name meanwhile.
       if (this.#unfinished !== undefined) await this.#finish(this.#unfinished);
       return change();
     });
-    this.#lastChange = done.catch(() => undefined);
-    return done;
   }
 }
 

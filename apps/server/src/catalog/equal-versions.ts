@@ -3,6 +3,7 @@
  * archived versions, so it also holds for what earlier releases saved.
  */
 import { hash } from 'node:crypto';
+import { type InTurn, oneAtATime } from '@stormglass/core';
 import { TimeSlice } from '../http/time-slice.ts';
 import type { Definition } from './program.ts';
 
@@ -63,8 +64,7 @@ interface Comparison {
   isComplete: boolean;
   /** The versions that their successor differs from. */
   readonly replaced: number[];
-  /** Ends when the last reader has. */
-  reading: Promise<unknown>;
+  readonly inTurn: InTurn;
 }
 
 /** Counts changes. It reads the archive only as far back as it is asked, and once for each newest version. */
@@ -84,12 +84,10 @@ export class ChangeCounter<T extends Definition> {
       oldestDigest: digestOf(newest),
       isComplete: false,
       replaced: [],
-      reading: Promise.resolve(),
+      inTurn: oneAtATime(),
     };
     this.#comparisons.set(newest, comparison);
-    const read = comparison.reading.then(() => this.#readDownTo(version, newest, comparison));
-    comparison.reading = read.catch(() => undefined);
-    await read;
+    await comparison.inTurn(() => this.#readDownTo(version, newest, comparison));
     const forgotten = Math.max(0, comparison.oldest - version);
     return forgotten + comparison.replaced.filter((one) => one >= version).length;
   }

@@ -5,7 +5,7 @@
  * A failed write is logged, and repeated on a timer and at shutdown: a full disk must neither lock out the
  * operator nor stop a class. Callers that would rather refuse a change reserve room first.
  */
-import type { Failure } from '@stormglass/core';
+import { type Failure, oneAtATime } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import type { Codec, Store } from '@stormglass/runtime';
 import type * as z from 'zod';
@@ -27,6 +27,7 @@ export class DurableMap<T> {
   readonly #moves = new Map<string, string>();
   #retryTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
+  readonly #inTurn = oneAtATime();
   #lastWrite = Promise.resolve();
   #isWritePlanned = false;
   #isFailing = false;
@@ -100,7 +101,7 @@ export class DurableMap<T> {
 
   #planWrite(key?: string): Promise<void> {
     if (key !== undefined) this.#dirty.add(key);
-    if (!this.#isWritePlanned) this.#lastWrite = this.#lastWrite.then(() => this.#write());
+    if (!this.#isWritePlanned) this.#lastWrite = this.#inTurn(() => this.#write());
     this.#isWritePlanned = true;
     return this.#lastWrite;
   }

@@ -2,7 +2,7 @@
  * The examples that come with the server.
  */
 import type { Example, ExampleInstalled } from '@stormglass/contract';
-import type { Result } from '@stormglass/core';
+import { oneAtATime, type Result } from '@stormglass/core';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { composition } from './composition/composition.ts';
 import type { ExampleDefinition } from './example-definition.ts';
@@ -27,7 +27,7 @@ export function makeExampleCatalog(
   analyze: FunctionAnalyzer,
 ): ExampleCatalog {
   // Installs are serialized, so that concurrent requests for one example create one copy.
-  let last: Promise<unknown> = Promise.resolve();
+  const inTurn = oneAtATime();
   return {
     list: definitions.map(({ id, title, summary, dag, arguments: args, consistency, body }) => ({
       id,
@@ -41,11 +41,7 @@ export function makeExampleCatalog(
     install: (id, restoresKeys) => {
       const definition = definitions.find((candidate) => candidate.id === id);
       if (definition === undefined) return Promise.resolve(undefined);
-      const installed = last.then(() =>
-        installExample(destination, analyze, definition, restoresKeys),
-      );
-      last = installed.catch(() => undefined);
-      return installed;
+      return inTurn(() => installExample(destination, analyze, definition, restoresKeys));
     },
   };
 }

@@ -2,7 +2,7 @@
  * The operations that the server calls on the history's thread.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { InvocationId, Key } from '@stormglass/core';
+import { type InvocationId, type Key, oneAtATime } from '@stormglass/core';
 import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
@@ -30,16 +30,10 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
   const database = new Database(path, bytesMax);
   const store = new BlockStore(database, cachedLengthMax);
   const runsAhead: string[] = [];
-  let lastSearch: Promise<unknown> = Promise.resolve();
+  const inTurn = oneAtATime();
   /** Runs one search per event-loop turn, so that appends and short queries can interleave. */
-  const search = <T>(work: (loaded: Readers) => T): Promise<T> => {
-    const done = lastSearch
-      .then(() => nextTurn())
-      .then(readers)
-      .then(work);
-    lastSearch = done.catch(() => undefined);
-    return done;
-  };
+  const search = <T>(work: (loaded: Readers) => T): Promise<T> =>
+    inTurn(() => nextTurn().then(readers).then(work));
   const searchTrace = <T>(
     run: Pick<RunRecord, 'id' | 'firstBlock'>,
     withKeys: boolean,

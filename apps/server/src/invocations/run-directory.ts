@@ -2,7 +2,7 @@
  * Finds, lists, pins and traces runs, whether they are still in the invocation service or in the history.
  */
 import type { RunMarks, RunTotal } from '@stormglass/contract';
-import type { InvocationId } from '@stormglass/core';
+import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import type { DefinitionKind, Program } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -15,7 +15,6 @@ import { needsEvents, newestFirst, recordMatcher, type RunFilter } from '../hist
 import { listed, type RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { EventLog } from '../event-log/event-log.ts';
-import { oneAtATime } from '../http/one-at-a-time.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
 
@@ -34,6 +33,7 @@ export interface RunDirectoryDependencies {
 }
 
 export class RunDirectory {
+  readonly #inTurn = oneAtATime();
   readonly #deps: RunDirectoryDependencies;
   /** Invocations pinned while running. The history pins them when they end. */
   readonly #pinnedEarly = new Set<InvocationId>();
@@ -142,22 +142,20 @@ export class RunDirectory {
   /** Returns false if the space has too many pins. */
   async pinIfRoom(id: InvocationId): Promise<boolean> {
     const { pinsMax } = this.#deps;
-    if (pinsMax !== undefined) return this.#countAndPin({ id, pinsMax });
+    if (pinsMax !== undefined) return this.#inTurn(() => this.#countAndPin(id, pinsMax));
     await this.pin(id, true);
     return true;
   }
 
-  readonly #countAndPin = oneAtATime(
-    async ({ id, pinsMax }: { id: InvocationId; pinsMax: number }) => {
-      // A run that has just ended may not be pinned in the history yet.
-      const pinned = new Set(this.#pinnedEarly);
-      const { runs } = await this.list({ targets: [], pinned: true }, pinsMax);
-      for (const run of runs) pinned.add(run.id);
-      if (pinned.add(id).size > pinsMax) return false;
-      await this.pin(id, true);
-      return true;
-    },
-  );
+  async #countAndPin(id: InvocationId, pinsMax: number): Promise<boolean> {
+    // A run that has just ended may not be pinned in the history yet.
+    const pinned = new Set(this.#pinnedEarly);
+    const { runs } = await this.list({ targets: [], pinned: true }, pinsMax);
+    for (const run of runs) pinned.add(run.id);
+    if (pinned.add(id).size > pinsMax) return false;
+    await this.pin(id, true);
+    return true;
+  }
 
   async pin(id: InvocationId, pinned: boolean): Promise<void> {
     const { invocations, history, store } = this.#deps;

@@ -12,6 +12,7 @@ import {
   type Key,
   MAIN_SPACE,
   type MergeOperand,
+  oneAtATime,
   type Result,
   SPACE_LIMITS,
   spaceFull,
@@ -24,7 +25,6 @@ import { etagOfDefinition } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type Additions, CopyIntent, digestOf } from './copy-intent.ts';
-import { oneAtATime } from '../http/one-at-a-time.ts';
 
 export interface CopiedKey {
   readonly key: Key;
@@ -68,6 +68,7 @@ export class Copies {
   readonly #cluster: Cluster;
   readonly #catalog: Catalog;
   readonly #intent: CopyIntent;
+  readonly #inTurn = oneAtATime();
 
   constructor(cluster: Cluster, catalog: Catalog) {
     this.#cluster = cluster;
@@ -80,7 +81,11 @@ export class Copies {
     return (await this.#plan(original)).answer;
   }
 
-  readonly take = oneAtATime(async (original: Original): Promise<Result<CopyMade>> => {
+  take(original: Original): Promise<Result<CopyMade>> {
+    return this.#inTurn(() => this.#take(original));
+  }
+
+  async #take(original: Original): Promise<Result<CopyMade>> {
     const notUndone = await this.#intent.retryUndo();
     if (notUndone !== undefined) return fail(notUndone);
     const plan = await this.#plan(original);
@@ -96,7 +101,7 @@ export class Copies {
     const failure = await this.#add(plan, added).catch(failureOfRefusal);
     await (failure === undefined ? this.#intent.remove() : this.#intent.undo(added));
     return failure === undefined ? succeed(plan.answer) : fail(failure);
-  });
+  }
 
   /** Call before the space takes requests. */
   undoInterrupted(): Promise<void> {

@@ -2,9 +2,8 @@
  * Removes the data of deleted spaces, a few at a time, because `main` shares the registrar and the disk with
  * them. A removal that fails is logged and retried.
  */
-import { must } from '@stormglass/core';
+import { must, oneAtATime } from '@stormglass/core';
 import type { Logger } from 'pino';
-import { oneAtATime } from '../http/one-at-a-time.ts';
 import type { Space } from './space.ts';
 
 const ERASED_AT_ONCE_MAX = 3;
@@ -13,11 +12,7 @@ const RETRY_MS_MAX = 60_000;
 
 export class SpaceEraser {
   readonly #logger: Logger;
-  readonly #queues = Array.from({ length: ERASED_AT_ONCE_MAX }, () =>
-    oneAtATime(async (space: Space) => {
-      if (!this.#isClosed) await space.erase();
-    }),
-  );
+  readonly #queues = Array.from({ length: ERASED_AT_ONCE_MAX }, oneAtATime);
   #lastQueue = 0;
   #isClosed = false;
 
@@ -30,7 +25,8 @@ export class SpaceEraser {
     try {
       await space.stop();
       this.#lastQueue = (this.#lastQueue + 1) % ERASED_AT_ONCE_MAX;
-      await must(this.#queues[this.#lastQueue], 'the index is in range')(space);
+      const inTurn = must(this.#queues[this.#lastQueue], 'the index is in range');
+      await inTurn(() => (this.#isClosed ? undefined : space.erase()));
     } catch (error) {
       if (this.#isClosed) return;
       this.#logger.warn(

@@ -4,7 +4,7 @@
  */
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { type Failure, SPACE_LIMITS, succeed } from '@stormglass/core';
+import { type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -14,7 +14,6 @@ import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
 import { CopyIntent } from './copy-intent.ts';
-import { oneAtATime } from '../http/one-at-a-time.ts';
 import { RECORD_PREFIX, recordCodec, type SpaceRecord } from './space-record.ts';
 import {
   type ManagedServices,
@@ -34,16 +33,18 @@ export const spaceNotFound = (name: string): Failure => ({
 });
 
 /** A space takes one of the analyzer's threads at most, and its functions get its time and memory. */
-const limitedAnalyzer = (analyze: FunctionAnalyzer): FunctionAnalyzer =>
-  oneAtATime(async (source) => {
-    const analyzed = await analyze(source);
+function limitedAnalyzer(analyze: FunctionAnalyzer): FunctionAnalyzer {
+  const inTurn = oneAtATime();
+  return async (source) => {
+    const analyzed = await inTurn(() => analyze(source));
     if (!analyzed.ok) return analyzed;
     return succeed({
       ...analyzed.value,
       timeoutMs: Math.min(analyzed.value.timeoutMs, SPACE_LIMITS.timeoutMs),
       memoryMb: Math.min(analyzed.value.memoryMb, SPACE_LIMITS.memoryMb),
     });
-  });
+  };
+}
 
 async function removeAll(store: Store): Promise<void> {
   const damaged: string[] = [];
@@ -58,6 +59,7 @@ async function removeAll(store: Store): Promise<void> {
 
 export class Space {
   readonly #deps: SpaceDependencies;
+  readonly #inTurn = oneAtATime();
   #record: SpaceRecord;
   #isStored: boolean;
   #cluster: Cluster | undefined;
@@ -103,7 +105,11 @@ export class Space {
     this.#managed?.services.invocations.whenSettled(invocation);
 
   /** Changes the record, and resolves when that is durable. */
-  readonly update = oneAtATime(async (change: Partial<SpaceRecord>): Promise<void> => {
+  update(change: Partial<SpaceRecord>): Promise<void> {
+    return this.#inTurn(() => this.#update(change));
+  }
+
+  async #update(change: Partial<SpaceRecord>): Promise<void> {
     this.#refuseIfDeleted();
     const record = { ...this.#record, ...change };
     await this.#deps.cluster.ownStore.save([
@@ -111,7 +117,7 @@ export class Space {
     ]);
     this.#record = record;
     this.#isStored = true;
-  });
+  }
 
   /** Runs `work` once the services have started. The space's data is not removed while it runs. */
   async use<T>(work: (services: SpaceServices) => T | Promise<T>): Promise<T> {

@@ -5,6 +5,7 @@ import type {
   QuestionStatus,
   SolutionBody,
 } from '@stormglass/contract';
+import { oneAtATime } from '@stormglass/core';
 import { call, type Method } from './api.ts';
 import { rememberAside } from './aside-memory.ts';
 import { sendReliably } from './class-link.ts';
@@ -34,11 +35,11 @@ export const reportStep = (step: number | undefined): void => setState({ step })
 /** The followers stay at the last place, and are free to go on alone. */
 export const stopLeading = (): void => setState({ isLeading: false });
 
-let lastChange: Promise<unknown> = Promise.resolve();
+const inTurn = oneAtATime();
 
 /** Changes go out one by one, so that keys pressed in quick succession keep their order. */
 function changeQuestion(method: Method, path: () => string, body: unknown) {
-  const change = lastChange.then(async () => {
+  return inTurn(async () => {
     const before = getState().question;
     const response = await call<QuestionState>(method, path(), body);
     if (!response.ok) setState({ refusal: response.problem.detail });
@@ -48,8 +49,6 @@ function changeQuestion(method: Method, path: () => string, body: unknown) {
       await call('PATCH', `/questions/${before.id}`, { status: 'closed' });
     return response;
   });
-  lastChange = change;
-  return change;
 }
 
 export const openQuestion = (body: QuestionBody) =>

@@ -1,8 +1,4 @@
 /** Serialises saving, renaming and catching up, so that none mistakes another's write for a remote change. */
-let last: Promise<unknown> = Promise.resolve();
+import { oneAtATime } from '@stormglass/core';
 
-export function serialize<T>(task: () => Promise<T>): Promise<T> {
-  const done = last.then(task);
-  last = done.catch(() => undefined);
-  return done;
-}
+export const serialize = oneAtATime();

@@ -6,6 +6,7 @@ import type {
   InvitedRole,
   PersonSummary,
 } from '@stormglass/contract';
+import { oneAtATime } from '@stormglass/core';
 import { useEffect } from 'react';
 import { createStore, useStore } from 'zustand';
 import { browserStorage } from '../../storage/safe-storage.ts';
@@ -92,18 +93,18 @@ export async function inviteFirstPeople(): Promise<void> {
   if (store.getState().people.length === 0) ensureInvitation();
 }
 
-let inviting = Promise.resolve();
+const inTurn = oneAtATime();
 
 /** Makes an invitation unless there is one: for `role`, or without a role any one for the wall. */
 export function ensureInvitation(role?: InvitedRole): void {
-  inviting = inviting.then(async () => {
+  inTurn(async () => {
     store.setState({ refusal: undefined });
     await refresh();
     const state = store.getState();
     const existing = role === undefined ? wallInvitation(state) : invitationFor(state, role);
     if (existing === undefined && state.detail?.isOpenToNetwork === true)
       await change('POST', '/invitations', { role: role ?? 'follow', title: state.detail.title });
-  });
+  }).catch(reportError);
 }
 
 /** The state, kept fresh while the component is mounted. */

@@ -3,7 +3,7 @@
  * so that quick key presses all count.
  */
 import { scheduleLines } from '@stormglass/contract/lab';
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, oneAtATime } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 import { countText } from '../../text/format-amount.ts';
 import { changeExperiment, changeView, copyWay, labStore } from '../lab-store.ts';
@@ -32,7 +32,7 @@ const linesOf = ({ experiment }: Comparison): string[] => scheduleLines(experime
 
 export class CompareSession {
   readonly store = createStore<CompareState>(() => ({ selected: 0 }));
-  #queue = Promise.resolve();
+  readonly #inTurn = oneAtATime();
   #newest = new AbortController();
   #isOpen = false;
   /** The first edit branches off, so that Play keeps its way. Later edits change that branch. */
@@ -136,11 +136,9 @@ export class CompareSession {
   }
 
   #enqueue(task: () => Promise<void>): void {
-    this.#queue = this.#queue
-      .then(task)
-      .catch((error: unknown) =>
-        this.store.setState({ note: error instanceof Error ? error.message : String(error) }),
-      );
+    this.#inTurn(task).catch((error: unknown) =>
+      this.store.setState({ note: error instanceof Error ? error.message : String(error) }),
+    );
   }
 
   #show(

@@ -8,6 +8,7 @@ import {
   type PlayResult,
   scheduleLines,
 } from '@stormglass/contract/lab';
+import { oneAtATime } from '@stormglass/core';
 import { changeView, labStore, openWay } from '../lab-store.ts';
 import { playLines, shownLines } from '../play-cache.ts';
 import { trayEntries } from './tray-entries.ts';
@@ -17,20 +18,18 @@ const WAITING_MAX = 16;
 /** The most steps that one jump adds, since a function may never end. */
 const FURTHER_STEPS_MAX = 500;
 
-let queue = Promise.resolve();
+const inTurn = oneAtATime();
 let waiting = 0;
 
 function enqueue(action: (experiment: Experiment) => Promise<void> | void): void {
   if (waiting >= WAITING_MAX) return;
   const id = labStore.getState().open?.id;
   waiting += 1;
-  queue = queue
-    .then(() => {
-      waiting -= 1;
-      const { open } = labStore.getState();
-      return open !== undefined && open.id === id ? action(open.experiment) : undefined;
-    })
-    .catch(reportError);
+  inTurn(() => {
+    waiting -= 1;
+    const { open } = labStore.getState();
+    return open !== undefined && open.id === id ? action(open.experiment) : undefined;
+  }).catch(reportError);
 }
 
 export const isCurrent = (experiment: Experiment): boolean =>

@@ -1,4 +1,5 @@
 /** The presenter's keys and their effect on place, vote and screen. */
+import { oneAtATime } from '@stormglass/core';
 import type { Lesson } from '@stormglass/lessons';
 import { createStore } from 'zustand';
 import { levels } from '../../text/levels.ts';
@@ -42,7 +43,7 @@ export class Presentation {
   #moveOnWall: ((offset: number) => void) | undefined;
   readonly #lesson: Lesson;
   readonly #leave: () => void;
-  #lastPress = Promise.resolve();
+  readonly #inTurn = oneAtATime();
 
   constructor(lesson: Lesson, leave: () => void) {
     this.#lesson = lesson;
@@ -54,7 +55,7 @@ export class Presentation {
    * @param isHeld the key repeats because it is held down
    */
   press(key: string, isHeld = false): void {
-    this.#lastPress = this.#lastPress.then(() => this.#handle(key, isHeld));
+    this.#inTurn(() => this.#handle(key, isHeld)).catch(reportError);
   }
 
   onWallMove(move: (offset: number) => void): void {
