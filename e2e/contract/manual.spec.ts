@@ -3,6 +3,7 @@
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
+import { cloudMembers, latticeMembers } from '@stormglass/core';
 import { expect, test } from '../contract-fixture.ts';
 import { sectionOf, sectionsOf } from '../manual-page.ts';
 
@@ -37,7 +38,7 @@ test('the commands of the tutorial print what the page shows', async ({ ownServe
   }
 });
 
-test('every member of cloud has a section with an example that uses it', async ({
+test('every member of cloud has a row in the table, and a section with the row’s example', async ({
   api,
   unique,
 }) => {
@@ -50,11 +51,26 @@ test('every member of cloud has a section with an example that uses it', async (
     ]`,
   );
   const members = (await api.invokeFunction(name)).result as string[];
-  const documented = sectionsOf('cloud').flatMap(({ heading, blocks }) => {
-    const member = /^`(?<member>cloud\.[\w.]+)`$/u.exec(heading)?.groups?.['member'];
-    return member !== undefined && blocks.some(({ code }) => code.includes(member)) ? member : [];
-  });
-  expect(new Set(documented)).toEqual(new Set(members));
+  const rows = new Map([
+    ...Object.entries(cloudMembers).map(
+      ([member, row]) => [`cloud.${member}`, row.example] as const,
+    ),
+    ...Object.entries(latticeMembers).map(
+      ([member, row]) => [`cloud.lattice.${member}`, row.example] as const,
+    ),
+  ]);
+  expect(new Set(rows.keys())).toEqual(new Set(members));
+  const documented = new Map(
+    sectionsOf('cloud').flatMap(({ heading, blocks }) => {
+      const member = /^`(?<member>cloud\.[\w.]+)`$/u.exec(heading)?.groups?.['member'];
+      return member === undefined ? [] : [[member, blocks[0]?.code] as const];
+    }),
+  );
+  expect(new Set(documented.keys()), 'the sections of docs/cloud.md').toEqual(new Set(members));
+  for (const [member, example] of rows) {
+    expect(example).toContain(member);
+    expect(documented.get(member), `the example of ${member}`).toContain(example);
+  }
 });
 
 test('the examples of cloud return what the page shows', async ({ api, unique }) => {

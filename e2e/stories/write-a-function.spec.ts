@@ -98,5 +98,6 @@ test('the completion of put shows its rule', async ({ page, studio, unique }) =>
   await studio.completionsOf('cloud.put');
   const explanation = page.locator('.cm-completionInfo');
   await expect(explanation).toContainText('kept beside it');
+  await expect(explanation).toContainText("await cloud.put('user:ann'");
   await expect(explanation).toBeInViewport({ ratio: 0.99 });
 });

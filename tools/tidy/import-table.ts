@@ -318,7 +318,8 @@ const bridge = /^packages\/functions\/src\/javascript\/bridge\//u;
 
 /** Only the last row may use Node, so that a page can run functions with the others. */
 const functionsZones: readonly Zone[] = [
-  { name: 'functions bridge', pattern: bridge, own: [], outside: [] },
+  // For types only: an isolate loads nothing but the bridge's own files.
+  { name: 'functions bridge', pattern: bridge, own: [], outside: ['@stormglass/core'] },
   {
     name: 'functions calls',
     pattern: /^packages\/functions\/src\/javascript\/calls\//u,

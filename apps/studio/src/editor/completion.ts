@@ -3,20 +3,20 @@
  */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { localCompletionSource, scopeCompletionSource } from '@codemirror/lang-javascript';
-import { type ApiMember, CLOUD_DOC, cloudMembers, latticeMembers } from './cloud-api.ts';
-import { drawExplanation, explanationOf } from './explanation.ts';
+import { type CloudMember, cloudMembers, isMethod, latticeMembers } from '@stormglass/core';
+import { CLOUD_DOC, drawExplanation, explanationOf } from './explanation.ts';
 import { parametersOf } from './signature.ts';
 
 /** The list shows the arguments, the panel beside it the whole type. */
-const optionOf = (member: ApiMember): Completion => ({
-  label: member.name,
-  type: member.kind,
-  detail: member.kind === 'method' ? (/^\([^)]*\)/u.exec(member.type)?.[0] ?? '') : member.type,
-  info: () => drawExplanation(explanationOf(member)),
+const optionOf = ([name, member]: [string, CloudMember]): Completion => ({
+  label: name,
+  type: isMethod(member) ? 'method' : 'property',
+  detail: /^\([^)]*\)/u.exec(member.type)?.[0] ?? member.type,
+  info: () => drawExplanation(explanationOf(name, member)),
 });
 
-const cloudOptions = cloudMembers.map(optionOf);
-const latticeOptions = latticeMembers.map(optionOf);
+const cloudOptions = Object.entries(cloudMembers).map(optionOf);
+const latticeOptions = Object.entries(latticeMembers).map(optionOf);
 
 const WORD = /^\w*$/u;
 

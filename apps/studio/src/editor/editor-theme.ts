@@ -88,6 +88,14 @@ const frame = EditorView.theme({
     fontSize: '12px',
     lineHeight: '16px',
   },
+  '.cm-explanation code': {
+    display: 'block',
+    marginTop: '8px',
+    fontFamily: 'var(--font-mono)',
+    fontSize: '12px',
+    lineHeight: '18px',
+    color: 'var(--ink-secondary)',
+  },
   '.cm-diagnostic': {
     padding: '6px 10px',
     borderLeft: '3px solid var(--danger-ink)',

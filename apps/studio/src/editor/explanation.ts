@@ -1,19 +1,26 @@
 /**
- * A type and a sentence about it, as the editor draws them on hover and beside the completion list.
+ * A type, a sentence about it and an example, as the editor draws them on hover and beside completions.
  */
-import type { ApiMember } from './cloud-api.ts';
+import type { CloudMember } from '@stormglass/core';
+
+export const CLOUD_TYPE = 'cloud: Cloud';
+export const CLOUD_DOC = 'The state of the cluster: keys, lattices and messages. Not a port.';
 
 export interface Explanation {
   readonly code: string;
   readonly doc: string;
+  readonly example?: string;
 }
 
-export function explanationOf({ name, type, doc }: ApiMember): Explanation {
+export function explanationOf(
+  name: string,
+  { type, description, example }: CloudMember,
+): Explanation {
   const lines = type.split('\n').map((line) => `${name}${line}`);
-  return { code: lines.join('\n'), doc };
+  return { code: lines.join('\n'), doc: description, example };
 }
 
-export function drawExplanation({ code, doc }: Explanation): HTMLElement {
+export function drawExplanation({ code, doc, example }: Explanation): HTMLElement {
   const box = document.createElement('div');
   box.className = 'cm-explanation';
   const type = document.createElement('pre');
@@ -21,5 +28,10 @@ export function drawExplanation({ code, doc }: Explanation): HTMLElement {
   const sentence = document.createElement('p');
   sentence.textContent = doc;
   box.append(type, sentence);
+  if (example !== undefined) {
+    const usage = document.createElement('code');
+    usage.textContent = example;
+    box.append(usage);
+  }
   return box;
 }

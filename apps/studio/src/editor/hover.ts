@@ -2,8 +2,14 @@
  * Types on hover: for `cloud` and its members, and for the parameters of the function.
  */
 import { type EditorView, hoverTooltip } from '@codemirror/view';
-import { CLOUD_DOC, CLOUD_TYPE, cloudMembers, latticeMembers } from './cloud-api.ts';
-import { drawExplanation, type Explanation, explanationOf } from './explanation.ts';
+import { type CloudMember, cloudMembers, latticeMembers } from '@stormglass/core';
+import {
+  CLOUD_DOC,
+  CLOUD_TYPE,
+  drawExplanation,
+  type Explanation,
+  explanationOf,
+} from './explanation.ts';
 import { parametersOf } from './signature.ts';
 
 function memberExplanation(path: string, word: string): Explanation | undefined {
@@ -11,9 +17,9 @@ function memberExplanation(path: string, word: string): Explanation | undefined 
     ? latticeMembers
     : /\bcloud\s*\.\s*$/u.test(path)
       ? cloudMembers
-      : [];
-  const member = members.find(({ name }) => name === word);
-  return member === undefined ? undefined : explanationOf(member);
+      : {};
+  const member = Object.entries<CloudMember>(members).find(([name]) => name === word);
+  return member === undefined ? undefined : explanationOf(...member);
 }
 
 function parameterExplanation(view: EditorView, word: string): Explanation | undefined {

@@ -15,7 +15,7 @@ export {
   type LabSetup,
   MAIN_RUN,
 } from './experiment.ts';
-export { isMessageMove, type MessageMove, type Move, type NodeMove } from './move.ts';
+export { isMessageMove, type MessageMove, type Move, type NodeMove, verbOf } from './move.ts';
 export { formatMove, parseMove, scheduleLines } from './notation.ts';
 export {
   type LabAccess,

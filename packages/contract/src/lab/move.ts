@@ -2,8 +2,8 @@
  * A move is one line of a Lab schedule. The notation is that of the simulator's scripted schedules, except
  * that the functions are real, so a line names an access and the code supplies the value:
  *
- *     main.dan@w2 get k,l      the node dan of the run main makes its next access; also `all` (siblings),
- *                              `argument` ($ref), `put`, `merge`, `delete`, `flush`, `sleep`, `send`, `recv`
+ *     main.dan@w2 get k,l      the node dan of the run main makes its next access; also `argument` ($ref),
+ *                              and each `step` of core's `cloudMembers`, such as `put` or `all` (siblings)
  *     main.dan@w2 return       … ends, which for the last node commits the run; `fail` if it throws
  *     main.dan@w2 call         … goes on until it ends, sleeps or waits, and its triggers arrive
  *     push k to w2             the oldest update of k reaches the cache of w2
@@ -20,23 +20,23 @@
  *
  * Keys with white space, quotes, `,` or `=` are written as JSON strings. `#` begins a comment line.
  */
+import { cloudRequests } from '@stormglass/core';
 import * as z from 'zod';
 
-export const nodeOperations = [
-  'get',
-  'all',
-  'argument',
-  'put',
-  'merge',
-  'delete',
-  'flush',
-  'sleep',
-  'send',
-  'recv',
-  'return',
-  'fail',
-  'call',
+/** The steps of a node: the requests of `cloud`, and those that the executor makes. */
+const nodeSteps = [
+  ...cloudRequests,
+  { step: 'argument', verb: 'reads' },
+  { step: 'return', verb: 'returns' },
+  { step: 'fail', verb: 'fails' },
+  { step: 'call', verb: 'runs' },
 ] as const;
+
+export const nodeOperations = nodeSteps.map(({ step }) => step);
+
+/** The operation in a sentence, between the node and the keys: `merges into`. */
+export const verbOf = (operation: NodeMove['operation']): string =>
+  nodeSteps.find(({ step }) => step === operation)?.verb ?? operation;
 
 const keys = z.array(z.string());
 

@@ -309,9 +309,11 @@ export class CloudApi {
       case 'send':
         this.#options.messenger.send(call, request, reply);
         break;
-      case 'receive':
+      case 'recv':
         call.mailbox.receive(request.timeoutMs, reply);
         break;
+      default:
+        request satisfies never;
     }
   }
 

@@ -40,7 +40,7 @@ class MailStage extends ExecutorStage {
   }
 
   recv(timeoutMs = 0): void {
-    this.#request({ type: 'receive', timeoutMs });
+    this.#request({ type: 'recv', timeoutMs });
   }
 
   finish(): void {

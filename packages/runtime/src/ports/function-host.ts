@@ -3,6 +3,7 @@
  * encoded values cross the boundary.
  */
 import type {
+  CloudRequestType,
   EncodedValue,
   Failure,
   FunctionDefinition,
@@ -10,26 +11,32 @@ import type {
   MergeOperand,
 } from '@stormglass/core';
 
+/** The union of one request for each method, from the methods' arguments. */
+type RequestsWith<Arguments extends Record<CloudRequestType, unknown>> = {
+  [Type in CloudRequestType]: { readonly type: Type } & Arguments[Type];
+}[CloudRequestType];
+
 /** A request that user code makes through `cloud`. */
-export type CloudRequest =
+export type CloudRequest = RequestsWith<{
   /** `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. */
-  | { readonly type: 'get'; readonly keys: readonly Key[]; readonly isWithPrevious?: true }
-  | { readonly type: 'siblings'; readonly key: Key; readonly isWithPrevious?: true }
-  | { readonly type: 'put'; readonly key: Key; readonly value: EncodedValue }
-  | { readonly type: 'delete'; readonly key: Key }
-  | { readonly type: 'merge'; readonly key: Key; readonly operand: MergeOperand }
-  | { readonly type: 'flush' }
+  get: { readonly keys: readonly Key[]; readonly isWithPrevious?: true };
+  siblings: { readonly key: Key; readonly isWithPrevious?: true };
+  put: { readonly key: Key; readonly value: EncodedValue };
+  delete: { readonly key: Key };
+  merge: { readonly key: Key; readonly operand: MergeOperand };
+  flush: unknown;
   /** Answered as `done` after this time, never at once. */
-  | { readonly type: 'sleep'; readonly delayMs: number }
-  | { readonly type: 'send'; readonly to: string; readonly message: EncodedValue }
-  | { readonly type: 'receive'; readonly timeoutMs: number | undefined };
+  sleep: { readonly delayMs: number };
+  send: { readonly to: string; readonly message: EncodedValue };
+  recv: { readonly timeoutMs: number | undefined };
+}>;
 
 export type CloudReply =
   /** For `get`, one value per key, `undefined` if absent. For `siblings`, every concurrent value. */
   | { readonly status: 'values'; readonly values: readonly (EncodedValue | undefined)[] }
   | { readonly status: 'done' }
   | { readonly status: 'message'; readonly from: string; readonly message: EncodedValue }
-  /** `receive` timed out. */
+  /** `recv` timed out. */
   | { readonly status: 'none' }
   /** Thrown inside the function as an error whose `code` is the failure's type. */
   | { readonly status: 'refused'; readonly failure: Failure };

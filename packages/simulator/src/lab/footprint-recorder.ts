@@ -18,7 +18,7 @@ import {
 import type { MessageOf } from '@stormglass/runtime';
 import { type Envelope, updatesIn } from '../world/sim-network.ts';
 import { Footprint } from './footprint.ts';
-import { type GatedCall, isRead } from './gated-call.ts';
+import { type GatedCall, isMail, isRead } from './gated-call.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
 
@@ -96,8 +96,7 @@ export class FootprintRecorder {
     const { run, worker, next } = call;
     if (next === undefined) return;
     this.#footprint.add(`run ${run.name}`, 'read');
-    if (next.operation === 'send' || next.operation === 'recv')
-      this.#footprint.add('mail', 'write');
+    if (isMail(next.operation)) this.#footprint.add('mail', 'write');
     for (const key of next.keys) {
       // An earlier fetch by a concurrent call does not count, since the two may change places.
       const isCached =

@@ -3,7 +3,13 @@
  * queue up here until a step lets them through.
  */
 import type { NodeMove } from '@stormglass/contract/lab';
-import type { Key, NodeId, WorkerId } from '@stormglass/core';
+import {
+  cloudMembers,
+  cloudRequests,
+  type Key,
+  type NodeId,
+  type WorkerId,
+} from '@stormglass/core';
 import type {
   CallListener,
   CloudReply,
@@ -18,20 +24,10 @@ import type { Run } from './run.ts';
 
 type Operation = NodeMove['operation'];
 
-const operations = {
-  get: 'get',
-  siblings: 'all',
-  put: 'put',
-  delete: 'delete',
-  merge: 'merge',
-  flush: 'flush',
-  sleep: 'sleep',
-  send: 'send',
-  receive: 'recv',
-} as const satisfies Record<CloudRequest['type'], Operation>;
-
 export const isRead = (operation: Operation): boolean =>
   operation === 'get' || operation === 'all' || operation === 'argument';
+export const isMail = (operation: Operation): boolean =>
+  cloudRequests.some((one) => one.isMail && one.step === operation);
 export const isEnd = (operation: Operation): boolean =>
   operation === 'return' || operation === 'fail';
 
@@ -160,7 +156,7 @@ export class GatedCall {
   }
 
   #onRequest(request: CloudRequest, send: () => void): void {
-    const operation = operations[request.type];
+    const operation = cloudMembers[request.type].request.step;
     const keys = 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
     const action = (): void => {
       if (operation === 'get' || operation === 'all') this.reading = operation;

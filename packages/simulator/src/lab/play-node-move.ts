@@ -2,31 +2,15 @@
  * Plays a line that names a node. At another level or in another order the function may ask for something
  * else, so the line is aligned with the lines after it: a step that a later line names is left to that line.
  */
-import { formatMove, type Move, type NodeMove } from '@stormglass/contract/lab';
+import { formatMove, type Move, type NodeMove, verbOf } from '@stormglass/contract/lab';
 import type { NodeId } from '@stormglass/core';
-import { type GatedCall, isEnd, isRead } from './gated-call.ts';
+import { type GatedCall, isEnd, isMail, isRead } from './gated-call.ts';
 import { type MoveOutcome, skipped } from './move-outcome.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
 
-const verbs: Readonly<Record<NodeMove['operation'], string>> = {
-  get: 'reads',
-  all: 'reads',
-  argument: 'reads',
-  put: 'writes',
-  merge: 'merges into',
-  delete: 'deletes',
-  flush: 'flushes',
-  sleep: 'sleeps',
-  send: 'sends a message',
-  recv: 'asks for a message',
-  return: 'returns',
-  fail: 'fails',
-  call: 'runs',
-};
-
 const describe = ({ node, operation, keys }: NodeMove): string =>
-  `${node} ${verbs[operation]} ${keys.join(', ')}`.trimEnd();
+  `${node} ${verbOf(operation)} ${isMail(operation) ? 'a message' : keys.join(', ')}`.trimEnd();
 
 /** Events do not say how a key was read, so all reads match each other. A line may leave out its keys. */
 function matches(line: NodeMove, actual: NodeMove): boolean {

@@ -2,7 +2,7 @@
  * A cluster with its runs, stopped at the gates. Between two steps nothing on it moves.
  */
 import { MAIN_RUN } from '@stormglass/contract/lab';
-import { must, type NodeId, parseCallAddress, type WorkerId } from '@stormglass/core';
+import { cloudMembers, must, type NodeId, parseCallAddress, type WorkerId } from '@stormglass/core';
 import type { FunctionHost } from '@stormglass/runtime';
 import { seededRandom } from '../world/seeded-random.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
@@ -110,7 +110,7 @@ export class Stage {
     this.watcher?.onAdvance(call);
     await call.advance();
     const isServed = (): boolean =>
-      call.unanswered.values().every(({ type }) => type === 'send' || type === 'receive');
+      call.unanswered.values().every(({ type }) => cloudMembers[type].request.isMail);
     if (!isServed()) await this.time.pass(BRIEF_WAIT_MS, isServed);
   }
 

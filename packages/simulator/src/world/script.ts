@@ -95,7 +95,7 @@ export function* send(to: string, message: unknown): ScriptRun<void> {
 
 /** The message, or `undefined` when none came in this time. */
 export function* receive(timeoutMs: number): ScriptRun {
-  const reply = yield { type: 'receive', timeoutMs };
+  const reply = yield { type: 'recv', timeoutMs };
   return reply.status === 'message' ? decode(reply.message) : undefined;
 }
 

@@ -1,11 +1,11 @@
 /** The figure, values and sentence of both panes at a step. Pure. */
 import { explainRead, isStaleRead } from '@stormglass/contract';
-import type { LabAccess } from '@stormglass/contract/lab';
+import { type LabAccess, verbOf } from '@stormglass/contract/lab';
 import { wallMsOf } from '@stormglass/core';
 import { namesText } from '../../text/event-sentence.ts';
 import { countText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
-import { cellOfMove, isRead, leadAccess, nodeName, verbs } from '../schedule-grid/cells.ts';
+import { cellOfMove, isRead, leadAccess, nodeName } from '../schedule-grid/cells.ts';
 import type { Comparison, Side } from './comparison.ts';
 import {
   type Both,
@@ -44,7 +44,7 @@ function conflictSentence([winner, ...others]: readonly ValueCard[]): string | u
 
 function accessSentence({ play }: Side, facts: StepFacts, access: LabAccess): string {
   const read = readRecordOf(facts, access);
-  if (read === undefined) return `${nodeName(access)} ${verbs[access.operation]} ${access.key}.`;
+  if (read === undefined) return `${nodeName(access)} ${verbOf(access.operation)} ${access.key}.`;
   const isStale = play.records
     .slice(0, read.seq)
     .some(

@@ -1,8 +1,9 @@
 /** The cells and the headline of the schedule that both levels share. Pure. */
+import { verbOf } from '@stormglass/contract/lab';
 import type { Sentence } from '../../text/event-sentence.ts';
 import { countText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
-import { type Cell, cellsOf, nodeName, verbs } from '../schedule-grid/cells.ts';
+import { type Cell, cellsOf, nodeName } from '../schedule-grid/cells.ts';
 import type { Comparison } from './comparison.ts';
 import { type Difference, mainDifference } from './differences.ts';
 
@@ -27,7 +28,7 @@ function subjectOf({ kind, key = '', accesses }: Difference, label: string): Sen
   const access = accesses?.[1] ?? accesses?.[0];
   return access === undefined
     ? [label]
-    : [`${nodeName(access)} ${verbs[access.operation]} `, { key }];
+    : [`${nodeName(access)} ${verbOf(access.operation)} `, { key }];
 }
 
 export function headlineOf(

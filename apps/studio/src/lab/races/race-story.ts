@@ -6,10 +6,11 @@ import {
   type LabRun,
   type PlayResult,
   type Witness,
+  verbOf,
 } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
 import type { Sentence } from '../../text/event-sentence.ts';
-import { isRead, valueText, verbs } from '../schedule-grid/cells.ts';
+import { isRead, valueText } from '../schedule-grid/cells.ts';
 import { allRuns, dagOfRun, targetName } from '../run-dag.ts';
 import { withTellingParts } from './telling-parts.ts';
 
@@ -57,7 +58,7 @@ const stateOf = ({ key, value }: Pick<Deed, 'key' | 'value'>): Sentence =>
 /** `reads k = 1`, or for two subjects `read k = 1`. */
 function deedOf(deed: Deed, isPlural = false): Sentence {
   const { operation, key, value } = deed;
-  const verb = verbs[operation].replace(/s\b/u, isPlural ? '' : 's');
+  const verb = verbOf(operation).replace(/s\b/u, isPlural ? '' : 's');
   if (operation === 'merge')
     return say`${verb.replace(' into', '')} ${code(valueText(value))} into ${code(key)}`;
   return say`${verb} ${operation === 'delete' ? code(key) : stateOf(deed)}`;

@@ -6,6 +6,7 @@ import {
   type Move,
   type NodeMove,
   type PlayResult,
+  verbOf,
 } from '@stormglass/contract/lab';
 import type { MarkKind } from '../../run/marks/mark-shapes.ts';
 import { markOfRead } from '../../run/marks/read-outcome.ts';
@@ -34,24 +35,9 @@ export interface Cell {
   readonly absence?: string | undefined;
 }
 
-export const verbs: Readonly<Record<NodeMove['operation'], string>> = {
-  get: 'reads',
-  all: 'reads',
-  argument: 'reads',
-  put: 'writes',
-  merge: 'merges into',
-  delete: 'deletes',
-  flush: 'flushes',
-  sleep: 'sleeps',
-  send: 'sends',
-  recv: 'receives',
-  return: 'returns',
-  fail: 'fails',
-  call: 'runs',
-};
 const fates = { hold: 'Held back', release: 'Let go', drop: 'Dropped' };
 
-export const isRead = ({ operation }: LabAccess): boolean => verbs[operation] === 'reads';
+export const isRead = ({ operation }: LabAccess): boolean => verbOf(operation) === 'reads';
 
 export const nodeName = ({ run, node }: Pick<NodeMove, 'run' | 'node'>): string =>
   run === MAIN_RUN || run === node ? node : `${run}.${node}`;
@@ -72,7 +58,7 @@ const keysText = (keys: readonly string[]): string =>
 export function cellOfMove(move: Move, worker?: string): Cell {
   switch (move.kind) {
     case 'node': {
-      const [name, verb, keys] = [nodeName(move), verbs[move.operation], keysText(move.keys)];
+      const [name, verb, keys] = [nodeName(move), verbOf(move.operation), keysText(move.keys)];
       return {
         lane: worker ?? move.worker,
         name,
@@ -156,9 +142,8 @@ export const leadAccess = (accesses: readonly LabAccess[], followed: string | un
 /** The writes of a whole call, or else its reads. The followed key must not change a step's name. */
 function deedsOf(accesses: readonly LabAccess[]): [verb: string, keys: string[]][] {
   const writes = accesses.filter((access) => !isRead(access));
-  const named = Map.groupBy(
-    writes.length > 0 ? writes : accesses,
-    ({ operation }) => verbs[operation],
+  const named = Map.groupBy(writes.length > 0 ? writes : accesses, ({ operation }) =>
+    verbOf(operation),
   );
   return [...named].map(([verb, own]) => [verb, [...new Set(own.map(({ key }) => key))]]);
 }

@@ -2,6 +2,7 @@
  * The `cloud` object of one call. Invalid arguments throw synchronously; a request that
  * the platform refuses rejects its promise.
  */
+import type { cloudMembers } from '@stormglass/core';
 import { encode } from './encode.ts';
 import {
   type Message,
@@ -120,7 +121,7 @@ function receive(slot: number, options: unknown): Promise<Message | undefined> {
   }
   const values = list<number>();
   if (timeoutMs !== undefined && isFinite(timeoutMs)) values[0] = timeoutMs;
-  return sendRequest(slot, 'receive', values, readMessage);
+  return sendRequest(slot, 'recv', values, readMessage);
 }
 
 function send(slot: number, to: unknown, message: unknown): Promise<void> {
@@ -161,7 +162,7 @@ function sleep(slot: number, delayMs: unknown): Promise<void> {
 }
 
 /** Creates `cloud` for one call, which the host identifies by `slot`. */
-export function makeCloud(slot: number, id: string): object {
+export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMembers, unknown> {
   return {
     id,
     lattice,

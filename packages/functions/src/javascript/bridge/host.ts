@@ -2,6 +2,7 @@
  * The bridge's calls to the host: requests with their pending replies, log lines, and outcomes. Only
  * primitives and copied arrays of primitives cross in either direction.
  */
+import type { CloudRequestType } from '@stormglass/core';
 import { decode } from './decode.ts';
 import { format, shorten, TEXT_LENGTH_MAX } from './inspect.ts';
 import { apply, asArray, ErrorConstructor, list, PromiseConstructor } from './primordials.ts';
@@ -20,10 +21,16 @@ export type DirectReply =
   | undefined
   | readonly [string, ...(string | undefined)[]];
 
+/**
+ * A method of `cloud`, as the bridge names it to the host. `-too` marks a read that belongs to the one
+ * before it, and `-many` an operand that crosses as one JSON array.
+ */
+export type Operation = CloudRequestType | 'get-too' | 'siblings-too' | 'merge-many';
+
 export interface HostCalls {
   readonly request: (
     slot: number,
-    operation: string,
+    operation: Operation,
     ...texts: readonly (number | string | undefined)[]
   ) => DirectReply;
   /** Returns whether the call may log further lines. */
@@ -46,7 +53,7 @@ function call<Name extends keyof HostCalls>(name: Name): HostCalls[Name] {
 /** Replaces any exception from the host, whose details user code must not see. */
 function callHost(
   slot: number,
-  operation: string,
+  operation: Operation,
   texts: readonly (number | string | undefined)[],
 ): DirectReply {
   const values = list<unknown>();
@@ -101,7 +108,7 @@ function one(text: string): Texts {
 /** Sends a request. A refusal rejects with an error whose stack shows where the request was made. */
 export function sendRequest<Value>(
   slot: number,
-  operation: string,
+  operation: Operation,
   texts: readonly (number | string | undefined)[],
   read: Read<Value>,
 ): Promise<Value> {

@@ -1,6 +1,7 @@
 /**
  * `cloud.lattice`: constructors of the operands of `cloud.merge`.
  */
+import type { latticeMembers } from '@stormglass/core';
 import { encode } from './encode.ts';
 import { makeOperand } from './operand.ts';
 import {
@@ -72,7 +73,7 @@ const map = freeze((fields: unknown): object => {
 });
 
 /** Deeply frozen, because all calls of the instance share it. */
-export const lattice = freeze({
+export const lattice: Record<keyof typeof latticeMembers, unknown> = freeze({
   counter: freeze((add: unknown) => makeOperand('counter', addend(add))),
   set,
   map,

@@ -3,7 +3,7 @@
  */
 import { assert, type MergeOperand, must } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
-import type { DirectReply } from '../bridge/host.ts';
+import type { DirectReply, Operation } from '../bridge/host.ts';
 
 function asText(value: unknown): string {
   assert(typeof value === 'string', 'the bridge sends a text here');
@@ -37,7 +37,7 @@ function parseOperand(kind: unknown, content: readonly unknown[]): MergeOperand 
   }
 }
 
-export function parseRequest(type: unknown, values: readonly unknown[]): CloudRequest {
+export function parseRequest(type: Operation, values: readonly unknown[]): CloudRequest {
   switch (type) {
     case 'get':
       return { type, keys: values.map(asText) };
@@ -67,11 +67,10 @@ export function parseRequest(type: unknown, values: readonly unknown[]): CloudRe
       return { type, delayMs: asNumber(values[0]) };
     case 'send':
       return { type, to: asText(values[0]), message: asText(values[1]) };
-    default: {
-      assert(type === 'receive', 'the bridge knows no other operation');
-      const timeoutMs = values[0] === undefined ? undefined : asNumber(values[0]);
-      return { type: 'receive', timeoutMs };
-    }
+    case 'recv':
+      return { type, timeoutMs: values[0] === undefined ? undefined : asNumber(values[0]) };
+    default:
+      throw new Error(`The bridge knows no operation ${String(type satisfies never)}.`);
   }
 }
 

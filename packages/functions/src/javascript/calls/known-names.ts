@@ -1,6 +1,7 @@
 /**
  * The names that a function can use without declaring them. A test compares them with a real isolate.
  */
+import { cloudMembers, latticeMembers } from '@stormglass/core';
 import { webGlobals } from './web-globals.ts';
 
 const LANGUAGE_GLOBALS = `
@@ -17,19 +18,6 @@ export const globalNames: readonly string[] = [
 ];
 
 export const memberNames = {
-  cloud: [
-    'get',
-    'siblings',
-    'put',
-    'merge',
-    'delete',
-    'flush',
-    'lattice',
-    'id',
-    'send',
-    'recv',
-    'sleep',
-    'log',
-  ],
-  'cloud.lattice': ['counter', 'set', 'map', 'max'],
-} as const;
+  cloud: Object.keys(cloudMembers),
+  'cloud.lattice': Object.keys(latticeMembers),
+};

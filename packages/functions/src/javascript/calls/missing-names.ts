@@ -1,6 +1,12 @@
 /**
  * Advice for users whose function uses a global that exists only on other platforms.
  */
+import { cloudMembers, isMethod } from '@stormglass/core';
+
+const methods = Object.entries(cloudMembers).flatMap(([name, member]) =>
+  isMethod(member) ? [name] : [],
+);
+
 const FILES = "There are no files here. Keep it in a key: cloud.get('template').";
 const PAGE = 'This runs on a server, where there is no page. Return what the page should show.';
 const STORAGE = 'Use cloud.put and cloud.get: they last, too.';
@@ -9,7 +15,7 @@ const NETWORK =
   'Functions cannot ask other servers yet. Pass what they need as an argument, or put it into a key.';
 const HTTP = 'A function takes its arguments and returns its result as plain values.';
 const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
-const CLOUD = 'cloud has get, siblings, put, merge, delete, flush, sleep, send, recv and log.';
+const CLOUD = `cloud has ${methods.slice(0, -1).join(', ')} and ${methods.at(-1)}.`;
 const LIMITS = 'It is switched off for functions: it would reach past their limits.';
 const CRYPTO = 'crypto has randomUUID, getRandomValues and subtle.digest.';
 const GLOBAL = 'Use globalThis.';

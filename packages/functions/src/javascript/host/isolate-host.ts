@@ -29,7 +29,7 @@ import type {
   FunctionHost,
   Outcome,
 } from '@stormglass/runtime';
-import type { DirectReply } from '../bridge/host.ts';
+import type { DirectReply, Operation } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
 import {
@@ -148,7 +148,7 @@ class ActiveCall {
    * deferred reply goes to `later` unless the call has ended.
    */
   request(
-    operation: unknown,
+    operation: Operation,
     values: readonly unknown[],
     ticket: number,
     later: (reply: CloudReply) => void,
@@ -609,7 +609,7 @@ class IsolateHost implements FunctionHost {
     }
   }
 
-  #request(slot: number, operation: string, values: readonly unknown[]): DirectReply {
+  #request(slot: number, operation: Operation, values: readonly unknown[]): DirectReply {
     const active = this.#calls.get(slot);
     if (active === undefined) return ['refused', 'cancelled', 'This call has ended.'];
     this.#lastTicket += 1;

@@ -11,6 +11,7 @@ import {
   dropTicket,
   enterSlot,
   type HostCalls,
+  type Operation,
 } from '../bridge/host.ts';
 import { refusalType } from '../bridge/refusal.ts';
 import { thrownText } from '../bridge/thrown.ts';
@@ -98,7 +99,7 @@ export class PageCall {
     this.#listener.finished(this.outcome);
   }
 
-  request(operation: string, values: readonly unknown[]): DirectReply {
+  request(operation: Operation, values: readonly unknown[]): DirectReply {
     lastTicket += 1;
     const ticket = lastTicket;
     let answer: CloudReply | undefined;

@@ -349,7 +349,7 @@ function describeRequests({ define, openStage }: Suite): void {
       answer: (request, reply) => {
         if (request.type === 'get') reply({ status: 'values', values: ['1', '2'] });
         else if (request.type === 'siblings') reply({ status: 'values', values: ['1', '2'] });
-        else if (request.type !== 'receive') reply({ status: 'done' });
+        else if (request.type !== 'recv') reply({ status: 'done' });
         else if (request.timeoutMs === undefined)
           reply({ status: 'message', from: 'x', message: '[1]' });
         else reply({ status: 'none' });
@@ -383,8 +383,8 @@ function describeRequests({ define, openStage }: Suite): void {
       { type: 'merge', key: 'x', operand: { kind: 'max', max: 1.5 } },
       { type: 'flush' },
       { type: 'send', to: 'other', message: '{"hi":1}' },
-      { type: 'receive', timeoutMs: undefined },
-      { type: 'receive', timeoutMs: 50 },
+      { type: 'recv', timeoutMs: undefined },
+      { type: 'recv', timeoutMs: 50 },
     ]);
   });
 

@@ -1,0 +1,138 @@
+/**
+ * The members of `cloud`, the API of functions, with one row for each. The bridge, the executor, the Lab
+ * and the editor derive their names and types from the rows, and a test holds docs/cloud.md to them.
+ * CONTRIBUTING.md has the recipe for a new method.
+ */
+
+export interface CloudMember {
+  /** As TypeScript prints it after the name: a method's overloads, one a line, or `: ` and a type. */
+  readonly type: string;
+  readonly description: string;
+  /** Code from the member's example in docs/cloud.md, which a test runs. */
+  readonly example: string;
+  /** Absent if the member needs no answer from the executor. */
+  readonly request?: RequestTraits;
+}
+
+interface RequestTraits {
+  /** Whether others can see it before the commit, so that an attempt that restarts does it twice. */
+  readonly hasEffect: boolean;
+  /** Whether another call takes part, so that the answer may have to wait for that call's steps. */
+  readonly isMail: boolean;
+  /** The request's word in a schedule of the Lab. Lab files and links contain it, so it never changes. */
+  readonly step: string;
+  /** The step in a sentence, between the node and the keys. */
+  readonly verb: string;
+}
+
+export const cloudMembers = {
+  get: {
+    type: '(key: string): Promise<Value | undefined>\n(keys: string[]): Promise<(Value | undefined)[]>',
+    description:
+      'The value at this session’s consistency level, or undefined when absent. A list of keys is read in one round trip.',
+    example: "await cloud.get(['price:tea', 'price:milk'])",
+    request: { hasEffect: false, isMail: false, step: 'get', verb: 'reads' },
+  },
+  siblings: {
+    type: '(key: string): Promise<Value[]>',
+    description: 'Every concurrent value of a key; one element when there is no conflict.',
+    example: "await cloud.siblings('cart:ann')",
+    request: { hasEffect: false, isMail: false, step: 'all', verb: 'reads' },
+  },
+  put: {
+    type: '(key: string, value: Value): Promise<void>',
+    description:
+      'Writes. Visible to this session at once, to others when the invocation commits. At the causal levels it replaces what this session has read of the key, else what its cache holds; what others wrote at the same time is kept beside it.',
+    example: "await cloud.put('user:ann', { city: 'Oslo' })",
+    request: { hasEffect: false, isMail: false, step: 'put', verb: 'writes' },
+  },
+  merge: {
+    type: '(key: string, lattice: Lattice): Promise<void>',
+    description:
+      'Joins a lattice value into a key without reading it first. Make one with cloud.lattice.',
+    example: "await cloud.merge('following:ann', cloud.lattice.set(['ben']))",
+    request: { hasEffect: false, isMail: false, step: 'merge', verb: 'merges into' },
+  },
+  delete: {
+    type: '(key: string): Promise<void>',
+    description: 'Writes a tombstone, ordered like any other write.',
+    example: "await cloud.delete('draft:ann')",
+    request: { hasEffect: false, isMail: false, step: 'delete', verb: 'deletes' },
+  },
+  flush: {
+    type: '(): Promise<void>',
+    description: 'Commits what this session has written so far.',
+    example: 'await cloud.flush()',
+    request: { hasEffect: true, isMail: false, step: 'flush', verb: 'flushes' },
+  },
+  lattice: {
+    type: ': { counter, set, map, max }',
+    description: 'Makers of values that join by themselves.',
+    example: "await cloud.merge('likes', cloud.lattice.counter(1))",
+  },
+  id: {
+    type: ': string',
+    description: 'This invocation’s address, unique for each call of a function.',
+    example: "await cloud.send(cloud.id, 'a note to myself')",
+  },
+  send: {
+    type: '(id: string, message: Value): Promise<void>',
+    description: 'Sends a message to another running function.',
+    example: 'await cloud.send(address, 21)',
+    request: { hasEffect: true, isMail: true, step: 'send', verb: 'sends' },
+  },
+  recv: {
+    type: '(options?: { timeoutMs: number }): Promise<{ from: string, message: Value } | undefined>',
+    description: 'The next message to this function, or undefined at the timeout.',
+    example: 'const { from, message } = await cloud.recv()',
+    request: { hasEffect: false, isMail: true, step: 'recv', verb: 'receives' },
+  },
+  sleep: {
+    type: '(ms: number): Promise<void>',
+    description: 'Waits, within the time that the function may take.',
+    example: 'await cloud.sleep(100)',
+    request: { hasEffect: false, isMail: false, step: 'sleep', verb: 'sleeps' },
+  },
+  log: {
+    type: '(...values: unknown[]): void',
+    description: 'Appears in the trace and in the list of events. So does console.log.',
+    example: "cloud.log('order', { items: 2 })",
+  },
+} as const satisfies Record<string, CloudMember>;
+
+/** The members of `cloud.lattice`. */
+export const latticeMembers = {
+  counter: {
+    type: '(amount: number): Lattice',
+    description: 'Adds to a counter; concurrent additions all count.',
+    example: "await cloud.merge('stock:tea', cloud.lattice.counter(-3))",
+  },
+  set: {
+    type: '(items: Value[]): Lattice',
+    description: 'Adds items to a set; concurrent additions are united.',
+    example: "await cloud.merge('tags', cloud.lattice.set(['wind', 'rain']))",
+  },
+  map: {
+    type: '(fields: Record<string, Value>): Lattice',
+    description: 'Sets fields of a map; different fields never conflict.',
+    example: "await cloud.merge('seats', cloud.lattice.map({ a1: 'ann', a2: 'ben' }))",
+  },
+  max: {
+    type: '(value: number): Lattice',
+    description: 'Keeps the largest value ever joined.',
+    example: "await cloud.merge('high-score', cloud.lattice.max(120))",
+  },
+} as const satisfies Record<string, CloudMember>;
+
+type Members = typeof cloudMembers;
+
+/** The names of the methods whose `request` has these traits. By default, of all that make a request. */
+export type CloudRequestType<Traits = RequestTraits> = {
+  [Name in keyof Members]: Members[Name] extends { readonly request: Traits } ? Name : never;
+}[keyof Members];
+
+export const cloudRequests = Object.values(cloudMembers).flatMap((member) =>
+  'request' in member ? [member.request] : [],
+);
+
+export const isMethod = ({ type }: CloudMember): boolean => type.startsWith('(');
