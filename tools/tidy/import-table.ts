@@ -482,7 +482,7 @@ const studioZones: readonly Zone[] = [
     ],
   },
   {
-    ...studioZone('backend/simulator', ['address']),
+    ...studioZone('backend/simulator', ['address', 'backend']),
     pattern: /^apps\/studio\/src\/backend\/simulator\/[^/]+$/u,
     outside: ['@stormglass/core', '@stormglass/contract/lab', 'zod'],
   },

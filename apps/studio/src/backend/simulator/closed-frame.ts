@@ -2,14 +2,15 @@
  * Starts workers inside the closed frame, which has an opaque origin and neither network nor storage.
  * The studio listens only to ports that it made itself, never to messages of the window.
  */
+import type { Failure } from '@stormglass/core';
 import { withBase } from '../../address/base-path.ts';
+import type { QueuedWorker } from '../worker-queue.ts';
 
-export interface ClosedWorker {
-  readonly port: MessagePort;
-  /** Resolves if the frame does not load or cannot start the worker. */
-  readonly failed: Promise<void>;
-  readonly terminate: () => void;
-}
+const NOT_STARTED: Failure = {
+  type: 'unavailable',
+  detail:
+    'The Lab could not load its simulator, lab-frame.html. Check the connection and try again.',
+};
 
 /** How long a loaded frame may take to confirm a worker. An error page in its place never does. */
 const CONFIRM_MS_MAX = 10_000;
@@ -28,15 +29,15 @@ function loadFrame(): Promise<HTMLIFrameElement> {
   });
 }
 
-export function startClosedWorker(): ClosedWorker {
+export function startClosedWorker(): QueuedWorker<MessagePort> {
   const data = new MessageChannel();
   const control = new MessageChannel();
-  const failed = Promise.withResolvers<void>();
+  const failed = Promise.withResolvers<Failure>();
   const connect = (frame: HTMLIFrameElement): void => {
     const timer = setTimeout(() => {
       if (frame.isConnected) loading = undefined;
       frame.remove();
-      failed.resolve();
+      failed.resolve(NOT_STARTED);
     }, CONFIRM_MS_MAX);
     control.port1.addEventListener('message', () => clearTimeout(timer));
     control.port1.start();

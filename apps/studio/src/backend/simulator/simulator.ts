@@ -14,8 +14,9 @@ import {
   type Verdict,
 } from '@stormglass/contract/lab';
 import type { Result } from '@stormglass/core';
+import { WorkerQueue } from '../worker-queue.ts';
+import { askWorker, type RequestControls } from './ask-worker.ts';
 import { startClosedWorker } from './closed-frame.ts';
-import { type RequestControls, WorkerQueue } from './worker-queue.ts';
 
 const plays = new WorkerQueue(startClosedWorker);
 const searches = new WorkerQueue(startClosedWorker);
@@ -29,12 +30,12 @@ export const simulator = {
 
   /** Plays are answered in the order of their requests. */
   play(experiment: Experiment, options: PlayOptions = {}): Promise<Result<PlayResult>> {
-    return plays.request({ type: 'play', experiment, options }, playResult);
+    return askWorker(plays, { type: 'play', experiment, options }, playResult);
   },
 
   /** The verdict of the experiment's rule on its schedule. A slow rule does not delay plays. */
   judge(experiment: Experiment): Promise<Result<Verdict>> {
-    return searches.request({ type: 'judge', experiment }, verdict);
+    return askWorker(searches, { type: 'judge', experiment }, verdict);
   },
 
   /** Searches take turns. Progress comes at the first find, and otherwise four times a second. */
@@ -43,7 +44,7 @@ export const simulator = {
     options: SearchOptions = {},
     controls: RequestControls<SearchResult> = {},
   ): Promise<Result<SearchResult>> {
-    return searches.request({ type: 'search', experiment, options }, searchResult, controls);
+    return askWorker(searches, { type: 'search', experiment, options }, searchResult, controls);
   },
 
   /** Ends the workers, and with them all user code. A later request starts them again. */

@@ -1,6 +1,7 @@
 /** The page's side of the engine. Stories and searches have a worker each, so a search delays no story. */
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, type Failure, succeed } from '@stormglass/core';
 import type { Grade, Lesson, PlayedStory, SearchProgress } from '@stormglass/lessons';
+import { type QueuedWorker, WorkerQueue } from '../../backend/worker-queue.ts';
 import { enginePath, engineSource } from './engine-source.ts';
 import type { EngineReply, EngineRequest } from './messages.ts';
 
@@ -15,59 +16,57 @@ interface JobOptions {
 }
 
 /** A worker from a blob can be started again without the network. */
-const workerUrl = engineSource.then((source) =>
-  URL.createObjectURL(new Blob([source], { type: 'text/javascript' })),
-);
+const workerUrl = import.meta.env.DEV
+  ? Promise.resolve(enginePath)
+  : engineSource.then((source) =>
+      URL.createObjectURL(new Blob([source], { type: 'text/javascript' })),
+    );
 
-const startWorker = async (): Promise<Worker> =>
-  import.meta.env.DEV ? new Worker(enginePath, { type: 'module' }) : new Worker(await workerUrl);
-
-/** Runs one job at a time. A worker that fails is ended, and the next job gets a new one. */
-class JobQueue<Result> {
-  #worker: Worker | undefined;
-  #last: Promise<unknown> = Promise.resolve();
-
-  add(request: EngineRequest, options: JobOptions = {}): Promise<Result> {
-    const result = this.#last.then(() => this.#run(request, options));
-    this.#last = result.catch(() => undefined);
-    return result;
-  }
-
-  async #run(request: EngineRequest, options: JobOptions): Promise<Result> {
-    options.signal?.throwIfAborted();
-    const worker = (this.#worker ??= await startWorker());
-    const listeners = new AbortController();
-    return new Promise<Result>((resolve, reject) => {
-      const fail = (reason: string) => {
-        worker.terminate();
-        this.#worker = undefined;
-        reject(new Error(reason));
-      };
-      const receive = ({ data }: MessageEvent<EngineReply<Result>>) => {
-        if (data.type === 'progress') options.onProgress?.(data.progress);
-        else if (data.type === 'result') resolve(data.result);
-        else fail(data.reason);
-      };
-      const { signal } = listeners;
-      worker.addEventListener('message', receive, { signal });
-      worker.addEventListener('error', ({ message }) => fail(`The simulator failed: ${message}`), {
-        signal,
-      });
-      worker.postMessage(request);
-    }).finally(() => listeners.abort());
-  }
+function startWorker(url: string): QueuedWorker<Worker> {
+  const worker = new Worker(url, { type: import.meta.env.DEV ? 'module' : 'classic' });
+  const failed = new Promise<Failure>((resolve) => {
+    worker.addEventListener('error', ({ message }) =>
+      resolve({ type: 'internal', detail: `The simulator failed: ${message}` }),
+    );
+  });
+  return { port: worker, failed, terminate: () => worker.terminate() };
 }
 
-const plays = new JobQueue<PlayedStory>();
-const searches = new JobQueue<Grade>();
+const queues = workerUrl.then((url) => ({
+  plays: new WorkerQueue(() => startWorker(url)),
+  searches: new WorkerQueue(() => startWorker(url)),
+}));
+
+async function ask<Value>(
+  name: 'plays' | 'searches',
+  request: EngineRequest,
+  { onProgress, signal }: JobOptions = {},
+): Promise<Value> {
+  const queue = (await queues)[name];
+  const result = await queue.add<Value>(
+    ({ port, finish, ended }) => {
+      const receive = ({ data }: MessageEvent<EngineReply<Value>>) => {
+        if (data.type === 'progress') onProgress?.(data.progress);
+        else if (data.type === 'result') finish(succeed(data.result));
+        else queue.terminate({ type: 'internal', detail: data.reason });
+      };
+      port.addEventListener('message', receive, { signal: ended });
+      port.postMessage(request);
+    },
+    { signal },
+  );
+  if (!result.ok) throw new Error(result.failure.detail);
+  return result.value;
+}
+
 const stories = new Map<string, Promise<PlayedStory>>();
 
 export function play(lines: readonly string[], level: ConsistencyLevel): Promise<PlayedStory> {
   const key = [level, ...lines].join('\n');
-  const story = stories.get(key) ?? plays.add({ type: 'play', lines, level });
+  const story = stories.get(key) ?? ask<PlayedStory>('plays', { type: 'play', lines, level });
   // A worker's first play costs a phone half a second of compiling, which no search should wait for.
   if (stories.size === 0)
-    story.then(() => searches.add({ type: 'play', lines, level })).catch(() => undefined);
+    story.then(() => ask('searches', { type: 'play', lines, level })).catch(() => undefined);
   if (stories.size >= STORIES_KEPT) stories.clear();
   stories.set(key, story);
   story.catch(() => stories.delete(key));
@@ -75,4 +74,4 @@ export function play(lines: readonly string[], level: ConsistencyLevel): Promise
 }
 
 export const grade = ({ task }: Lesson, solution: string, options?: JobOptions): Promise<Grade> =>
-  searches.add({ type: 'grade', task, solution, waysMax: options?.waysMax }, options);
+  ask('searches', { type: 'grade', task, solution, waysMax: options?.waysMax }, options);

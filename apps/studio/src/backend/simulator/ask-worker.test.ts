@@ -1,7 +1,8 @@
 import { experiment } from '@stormglass/contract/lab';
 import { afterEach, expect, test, vi } from 'vitest';
 import * as z from 'zod';
-import { type RequestControls, WorkerQueue } from './worker-queue.ts';
+import { WorkerQueue } from '../worker-queue.ts';
+import { askWorker, type RequestControls } from './ask-worker.ts';
 
 afterEach(() => void vi.useRealTimers());
 
@@ -24,7 +25,7 @@ function queueAnswering(...answers: readonly (readonly unknown[])[]) {
   const ask = (controls: RequestControls<number> = {}, source = 'export default () => 1') => {
     const dag = { name: 'd', nodes: [], edges: [] };
     const input = experiment.parse({ stormglass: 1, dag, functions: [{ name: 'f', source }] });
-    return queue.request({ type: 'play', experiment: input, options: {} }, z.number(), controls);
+    return askWorker(queue, { type: 'play', experiment: input, options: {} }, z.number(), controls);
   };
   return { ask, workers };
 }
