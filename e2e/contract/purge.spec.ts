@@ -104,7 +104,7 @@ test('a removed person, a deleted space and a closed class leave nothing in the 
     expect(wordsIn([gunzipSync(backup.subarray(backup.indexOf('\n') + 1))])).toEqual(['owner']);
     await server.stop();
     expect(whoseIn(server)).toEqual(['owner']);
-    expect(server.output).not.toMatch(WORDS);
+    expect(wordsIn([Buffer.from(server.output)])).toEqual(['owner']);
   } finally {
     await server.dispose();
   }

@@ -34,7 +34,7 @@ const CLASS_BODIES: Readonly<Record<string, object>> = {
   'PATCH /invitations/{id}': { title: 'Systems', peopleMax: 20 },
   'PATCH /people/{id}': { role: 'edit', name: 'Tern' },
   'PUT /lead': { lesson: { id: 'a-cache-hit', step: 1 } },
-  // The parser refuses this text at once. Playing a lesson is slow, so only the first upload is a whole one.
+  // The parser refuses this text at once. Playing a lesson is slow, so each route gets a whole one only once.
   'PUT /lessons/{id}': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
   'POST /lessons': { text: '---\nid: a-cache-hit\n---\n## 1. A step' },
   'PUT /lessons/{id}/mine': { solution: 'level causal', verdict: 'broken', ways: 1, hints: 0 },
@@ -54,7 +54,8 @@ export class ValidRequests {
   readonly #api: ApiDriver;
   #count = 0;
   #session = '';
-  #hasSentLesson = false;
+  /** The paths that have had a whole lesson. */
+  readonly #uploaded = new Set<string>();
 
   constructor(api: ApiDriver) {
     this.#api = api;
@@ -87,8 +88,8 @@ export class ValidRequests {
     this.#count += 1;
     const params = await this.#paramsOf(operation, isFailing);
     if (operation.requestBody === undefined) return { params };
-    if (operation.path.endsWith('/lessons/{id}') && !this.#hasSentLesson) {
-      this.#hasSentLesson = true;
+    if (/\/lessons(?:\/\{id\})?$/u.test(operation.path) && !this.#uploaded.has(operation.path)) {
+      this.#uploaded.add(operation.path);
       return { params, body: { text: readFileSync(LESSON_FILE, 'utf8') } };
     }
     const body =
