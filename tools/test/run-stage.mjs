@@ -29,7 +29,8 @@ function runTool([tool = '', ...args], env, cwd = projectRoot) {
 async function runCheck([tool = '', ...args]) {
   const child = startProcess(join(projectRoot, 'node_modules/.bin', tool), args, {
     cwd: projectRoot,
-    env: toolchainEnvironment(),
+    // The type checker is a Go program, and takes a quarter less time if it collects garbage less often.
+    env: { GOGC: '400', GOMEMLIMIT: '2GiB', ...toolchainEnvironment() },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';
