@@ -81,6 +81,9 @@ test('a backup of a running server comes back, and what it lacks is told apart',
   expect((await api.key('k')).value).toBe('kept');
   expect(await findRuns(api, {})).toEqual([kept.invocation]);
   expect(await update(api, 'refused', lost.session)).toMatchObject(LOST);
+  await expect(
+    api.startFunction('update', { key: 'k', value: 'refused' }, { session: lost.session }),
+  ).rejects.toThrow('older than this session');
   await update(api, 'went on', kept.session);
   expect((await api.key('k')).siblings).toMatchObject([{ value: 'went on' }]);
 });

@@ -11,7 +11,7 @@ import {
   timingSafeEqual,
   type KeyObject,
 } from 'node:crypto';
-import { LOST_TOKEN, startOfToken } from '@stormglass/core';
+import { type Failure, LOST_TOKEN, startOfToken, unreadableToken } from '@stormglass/core';
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
 import { ERA_NAME_LENGTH, type Eras } from './eras.ts';
 
@@ -73,6 +73,12 @@ export class SessionTokenSigner {
     const era = tokenAt === 0 ? undefined : text.slice(ERA_MARK.length, tokenAt);
     const token = text.slice(tokenAt);
     return this.#eras.includes(startOfToken(token), era) ? token : LOST_TOKEN;
+  }
+
+  /** The refusal of a token that is not ours or that a restore has undone; `undefined` for any other. */
+  refusalOf(signed: string): Failure | undefined {
+    const token = this.verify(signed);
+    return token === UNREADABLE || token === LOST_TOKEN ? unreadableToken(token) : undefined;
   }
 
   #signatureOf(text: string): string {

@@ -62,6 +62,16 @@ test('an invocation that committed just before the crash does not run again', as
   expect(server.invoke).not.toHaveBeenCalled();
 });
 
+test('an invocation is accepted only with a session token that it can continue', async () => {
+  await using server = await makeTestApp();
+  await server.send('PUT', '/api/v1/functions/add', { source });
+  const { session } = (await server.send('POST', path, BODY)).json();
+  const send = (token: string) =>
+    server.send('POST', path, { ...BODY, session: token }, { ...LATER, 'idempotency-key': 'k' });
+  expect((await send(`${session}A`)).json()).toMatchObject({ type: 'invalid-session' });
+  expect((await send(session)).statusCode).toBe(202);
+});
+
 test('an invocation that cannot be stored is not accepted', async () => {
   const cluster = await startTestCluster();
   const full = async () => {

@@ -260,7 +260,12 @@ export class InvocationService {
       this.#pending.size + this.#accepting > SPACE_LIMITS.waitingRuns
     )
       return fail(spaceFull('runs'));
-    return isAsync && this.#queue.isFull ? fail(QUEUE_FULL) : bound;
+    if (!isAsync) return bound;
+    // The scheduler would refuse the token only after the 202, which its caller may never look behind.
+    const { sessionToken } = bound.value;
+    const refusal = sessionToken && this.#deps.cluster.signer.refusalOf(sessionToken);
+    if (refusal) return fail(refusal);
+    return this.#queue.isFull ? fail(QUEUE_FULL) : bound;
   }
 
   async #accept(
