@@ -60,8 +60,9 @@ async function* fromServer({ dataDir, token }: Config, holder: string): AsyncGen
   const address = readAddress(dataDir);
   if (address === undefined) {
     throw new CommandFailed(
-      `${holder} uses ${dataDir} and takes no requests for backups: it is starting, or it is another ` +
-        'backup, a restore or an earlier release. Try again in a moment, or stop it.',
+      `${holder} uses ${dataDir} and takes no requests for backups: it is starting, or found the disk ` +
+        'full when it did, or it is another backup, a restore or an earlier release. Try again in a ' +
+        'moment, or stop it.',
     );
   }
   const { url, instance } = address;

@@ -21,12 +21,12 @@ import { BACKUP_FOLDER, DATA_ENTRIES } from './folder-layout.ts';
 import { DAMAGE_REMEDY, openStores, type FolderSettings } from './open-stores.ts';
 import { Purge } from './purge.ts';
 import { finishRestore } from './restore.ts';
-import { writeAddress } from './server-address.ts';
+import { ADDRESS_FILE, writeAddress } from './server-address.ts';
 import { Snapshot } from './snapshot.ts';
 import { OWN_STORE, ownStoreOf, renewMarks, type OpenStore } from './store-marks.ts';
 import { latestTime, readWatermark, savingWatermark } from './time-watermark.ts';
 
-const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE];
+const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE, ADDRESS_FILE];
 const WATCH_INTERVAL_MS = 500;
 /** The scrub pauses this long after its first step, to leave the CPU to start-up. */
 const SCRUB_DELAY_MS = 2_000;

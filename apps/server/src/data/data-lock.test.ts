@@ -3,11 +3,12 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { DataLock } from './data-lock.ts';
+import { readAddress, writeAddress } from './server-address.ts';
 
 async function makeFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'data-lock-'));
@@ -35,6 +36,21 @@ test('a folder is locked exactly while its holder lives, whatever the pid file s
   await once(holder, 'exit');
   new DataLock(folder).release();
   await expect(readFile(join(folder, 'server.pid'))).rejects.toThrow('ENOENT');
+});
+
+test('the address ends with the lock, and its file keeps the room for the next one', async () => {
+  const folder = await makeFolder();
+  const sizes = new Set();
+  for (const url of ['http://localhost:46000', 'http://[::1]:80']) {
+    const lock = new DataLock(folder);
+    writeAddress(folder, { url, instance: 'a' });
+    expect(readAddress(folder)).toEqual({ url, instance: 'a' });
+    sizes.add((await stat(join(folder, 'server.json'))).size);
+    lock.release();
+    expect(readAddress(folder)).toBeUndefined();
+    sizes.add((await stat(join(folder, 'server.json'))).size);
+  }
+  expect(sizes.size).toBe(1);
 });
 
 test('neither the pid of a running process nor the contents of the lock file hold the lock', async () => {

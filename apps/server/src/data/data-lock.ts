@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { CannotStart } from '../config/cannot-start.ts';
 import { identityOf, orUndefined } from './files.ts';
-import { ADDRESS_FILE } from './server-address.ts';
+import { clearAddress } from './server-address.ts';
 
 export const LOCK_FILE = 'server.lock';
 /** Holds the server's process id for operators, scripts and earlier releases. It locks nothing. */
@@ -62,7 +62,7 @@ export class FolderInUse extends CannotStart {
 export class DataLock {
   readonly path: string;
   readonly #pidPath: string;
-  readonly #addressPath: string;
+  readonly #folder: string;
   #held: DatabaseSync;
   #identity: string | undefined;
 
@@ -70,7 +70,7 @@ export class DataLock {
   constructor(folder: string) {
     this.path = join(folder, LOCK_FILE);
     this.#pidPath = join(folder, PID_FILE);
-    this.#addressPath = join(folder, ADDRESS_FILE);
+    this.#folder = folder;
     const [holder, start] = orUndefined(() => readFileSync(this.#pidPath, 'utf8').split(' ')) ?? [];
     const pid = Number(holder);
     const held = isEarlierReleaseRunning(pid, start) ? undefined : lock(this.path, START_WAIT_MS);
@@ -79,7 +79,7 @@ export class DataLock {
     this.#identity = identityOf(this.path);
     orUndefined(() => writeFileSync(this.#pidPath, String(process.pid)));
     // The address of a server that was killed.
-    orUndefined(() => rmSync(this.#addressPath));
+    clearAddress(folder);
   }
 
   /** Takes the lock again if its file was removed. Returns whether the lock is held. */
@@ -94,8 +94,10 @@ export class DataLock {
   }
 
   release(): void {
-    if (this.#isInPlace)
-      for (const path of [this.#pidPath, this.#addressPath]) orUndefined(() => rmSync(path));
+    if (this.#isInPlace) {
+      orUndefined(() => rmSync(this.#pidPath));
+      clearAddress(this.#folder);
+    }
     this.#held.close();
   }
 

@@ -1,7 +1,7 @@
 /**
  * The file in which a running server tells `stormglass backup` where it listens.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { orUndefined } from './files.ts';
@@ -13,9 +13,24 @@ export const INSTANCE_HEADER = 'stormglass-instance';
 const serverAddress = z.object({ url: z.url(), instance: z.string() });
 export type ServerAddress = z.infer<typeof serverAddress>;
 
-/** A full disk must not keep the server from starting, so a failure is ignored. */
+/** Longer than any address, whose host has at most 253 characters. */
+const FILE_LENGTH = 511;
+
+/**
+ * Writes in place, so that the file keeps its block: a server that starts on a full disk can be backed up.
+ * A failure is ignored, since it must not keep the server from starting.
+ */
+function overwrite(dataDir: string, content: object, flag: 'r+' | 'w'): void {
+  const text = `${JSON.stringify(content).padEnd(FILE_LENGTH)}\n`;
+  orUndefined(() => writeFileSync(join(dataDir, ADDRESS_FILE), text, { flag }));
+}
+
 export function writeAddress(dataDir: string, address: ServerAddress): void {
-  orUndefined(() => writeFileSync(join(dataDir, ADDRESS_FILE), `${JSON.stringify(address)}\n`));
+  overwrite(dataDir, address, existsSync(join(dataDir, ADDRESS_FILE)) ? 'r+' : 'w');
+}
+
+export function clearAddress(dataDir: string): void {
+  overwrite(dataDir, {}, 'r+');
 }
 
 export const readAddress = (dataDir: string): ServerAddress | undefined =>
