@@ -50,6 +50,15 @@ test('HEAD answers as GET does, without the body', async () => {
   expect(statuses).toEqual([200, 200, 200, 200, 302, 200]);
 });
 
+test('a link checker finds shared pages, and a program with a wrong route gets the problem', async () => {
+  await using server = await makeTestApp({ studioFolder });
+  const statusOf = async (url: string) =>
+    (await server.app.inject({ method: 'HEAD', url, headers: { accept: '*/*' } })).statusCode;
+  for (const url of ['/lab', '/d/weather/r/i1', '/s/class/f/add'])
+    expect(await statusOf(url)).toBe(200);
+  for (const url of ['/dags', '/keys/a', '/s/class/keys']) expect(await statusOf(url)).toBe(404);
+});
+
 test('a page finds its files from any depth, also behind a proxy that changes Host', async () => {
   await using server = await makeTestApp({ studioFolder });
   const get = (path: string, headers = {}) =>

@@ -17,6 +17,8 @@ const PART_OF_PAGE = /(?<!\.worker-[\w-]+)\.(?:js|css)(?:\.br|\.gz)?$/u;
 const LAB_FRAME = /[/\\]lab-frame\.html(?:\.br|\.gz)?$/u;
 /** The pages that a whole class loads have small builds of their own. */
 const LIGHT_PAGE = /^\/(?<page>learn|join)(?:[/?]|$)/u;
+/** The links that people pass on: the Lab, a DAG, a function. None looks like a route of the API. */
+const SHARED_PAGE = /^(?:\/s\/[^/]+)?\/(?:lab(?:\?|$)|[df]\/)/u;
 
 function headersFor(path: string): Readonly<Record<string, string>> {
   if (LAB_FRAME.test(path)) return LAB_FRAME_HEADERS;
@@ -25,10 +27,11 @@ function headersFor(path: string): Readonly<Record<string, string>> {
 
 const isRead = ({ method }: FastifyRequest): boolean => method === 'GET' || method === 'HEAD';
 
+/** Link checkers accept any type, as programs do that have mistyped a route and need the problem. */
 const wantsPage = (request: FastifyRequest): boolean =>
   isRead(request) &&
   !request.url.startsWith('/api/') &&
-  request.headers.accept?.includes('text/html') === true;
+  (request.headers.accept?.includes('text/html') === true || SHARED_PAGE.test(request.url));
 
 export async function addStudio(app: FastifyInstance, folder: string): Promise<void> {
   const pages = new StudioPages(folder);
