@@ -71,7 +71,7 @@ export class Admission {
     const { signIns, invitations, personalLinks, ownerSecret } = this.#deps;
     // A right guess must wait too, or the limit would not slow guessing. Links are too long to guess.
     const retryAfterSeconds = this.#wrongTries.waitSeconds(performance.now());
-    if (!signIns.hasToken || (retryAfterSeconds === 0 && signIns.isToken(typed)))
+    if (!signIns.hasToken || (retryAfterSeconds === 0 && signIns.isToken(typed.trim())))
       return { kind: 'token' };
     const secret = readSecret(typed);
     if (ownerSecret !== undefined && isSameSecret(secret, ownerSecret))

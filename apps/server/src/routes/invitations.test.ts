@@ -114,6 +114,12 @@ test('a sign-in ends with its invitation, and a new code brings the same person 
   expect(await tern.json('GET', '/me')).toMatchObject({ status: 401 });
 });
 
+test('the token is taken with the line end of the file that it came from', async () => {
+  await using room = await makeTestClass();
+  const preview = await room.stranger.json('POST', '/sign-in/preview', { secret: `${TOKEN}\r\n` });
+  expect(preview).toMatchObject({ role: 'owner' });
+});
+
 test('too many wrong tries stop codes for the rest of a minute, but neither links nor cookies', async () => {
   await using room = await makeTestClass();
   const { link: secret } = await room.invite('follow');

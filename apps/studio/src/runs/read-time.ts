@@ -86,6 +86,9 @@ function calendarPeriod(text: string, now: Date): Period | undefined {
     (one) => text === `this ${one}`,
   );
   if (unit !== undefined) return { start: startOf(now, unit), unit };
+  const named = MONTHS.indexOf(text.replace(/^sept/u, 'sep').replace(/\.$/u, ''));
+  if (named >= 0)
+    return { start: new Date(now.getFullYear(), named), unit: 'month', every: 'year' };
   const [, year, month] =
     /^(20\d\d)(?:[-/](0?[1-9]|1[0-2]))?$/u.exec(text.replace(/^(\d\d?)[./](\d{4})$/u, '$2-$1')) ??
     [];

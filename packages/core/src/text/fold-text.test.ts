@@ -10,6 +10,8 @@ test.each([
   ['STRASSE', 'Straße'],
   ['straße', 'STRAẞE'],
   ['file 7', 'ﬁle\u00A0７'],
+  ['city: “Oslo”', 'city: "Oslo"'],
+  ["Ann's", 'Ann’s'],
   [' cart:7\t', 'CART:7'],
 ])('%j is found in %j', (typed, text) => {
   expect(containing(typed)(text)).toBe(true);

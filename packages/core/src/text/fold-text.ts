@@ -5,6 +5,7 @@ const BEYOND_ASCII = /\P{ASCII}/u;
 /**
  * Normalises a text (NFKC) and folds its case, so that a part of a text is still a part of it afterwards.
  * `ß` becomes `ss`, the final `ς` becomes `σ`, and the Turkish `İ` and `ı` become `i`.
+ * Curly quotes become straight ones, because phones and word processors put them in unasked.
  */
 export function foldText(text: string): string {
   if (!BEYOND_ASCII.test(text)) return text.toLowerCase();
@@ -15,6 +16,8 @@ export function foldText(text: string): string {
     .toLowerCase()
     .replaceAll('ς', 'σ')
     .replaceAll(/i\u0307+/gu, 'i')
+    .replaceAll(/[“”„]/gu, '"')
+    .replaceAll(/[‘’‚]/gu, "'")
     .normalize('NFC');
 }
 
