@@ -1,7 +1,7 @@
 import { compareVersions } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { clockDifferencesOf, clockWords } from './clock-entries.ts';
+import { clockDifferencesOf, clockWords, tagLegend } from './clock-entries.ts';
 
 const at = (hours: number, minutes: number, seconds: number, ms: number, logical = 0) =>
   new Date(2026, 10, 23, hours, minutes, seconds, ms).getTime() * 4_096 + logical;
@@ -15,6 +15,14 @@ test('on request a version names incarnation, slot, time of day and logical time
     'last writer wins: timestamp 09:05:07.012, logical time 3',
   ]);
   expect(clockWords({})).toBe('absent, no version');
+});
+
+test('a tag is explained by the time of its write, and a vector needs no legend', () => {
+  const lww = at(9, 5, 7, 12, 3);
+  expect(tagLegend({ lww, 'w1.1': 1_000_003 })).toBe(
+    `${versionText({ lww })} is a short name for the write made at 09:05:07.012.`,
+  );
+  expect(tagLegend({ 'w1.1': 1_000_003 })).toBeUndefined();
 });
 
 test('what a restart of the cluster has compacted says so', () => {

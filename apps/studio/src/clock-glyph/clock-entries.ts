@@ -8,6 +8,7 @@ import {
   FORMER_PUTS,
   HYBRID_TICKS_PER_MS,
   isTimestamp,
+  LWW_WRITER,
   type Ordering,
   type VersionEntry,
   versionEntriesOf,
@@ -42,6 +43,14 @@ export function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'cou
     ...(parts.incarnation === 1 ? [] : [`incarnation ${parts.incarnation}`]),
     ...(slot === 1 ? [] : [`writer slot ${slot}`]),
   ].join(', ');
+}
+
+/** Says what the tag of a last-writer-wins version stands for; `undefined` for a version without one. */
+export function tagLegend(version: VersionVector): string | undefined {
+  const timestamp = countIn(version, LWW_WRITER);
+  if (timestamp === 0) return undefined;
+  const tag = writeCountText(LWW_WRITER, timestamp);
+  return `${tag} is a short name for the write made at ${wallTimeText(timestamp)}.`;
 }
 
 const WRITERS_SAID_MAX = 12;

@@ -2,6 +2,7 @@
 import { use } from 'react';
 import { Link } from 'wouter';
 import { BackendContext } from '../../backend/backend.ts';
+import { tagLegend } from '../../clock-glyph/clock-entries.ts';
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
 import { Version } from '../../clock-glyph/Version.tsx';
 import { linesOf, type ShownValue } from './shown-values.ts';
@@ -50,6 +51,7 @@ export function ValueCards({ values }: { readonly values: readonly ShownValue[] 
 }
 
 export function Values({ values }: { readonly values: readonly ShownValue[] }) {
+  const legend = values.length === 1 ? tagLegend(values[0]?.version ?? {}) : undefined;
   return (
     <>
       <div className={styles['values']}>
@@ -60,6 +62,7 @@ export function Values({ values }: { readonly values: readonly ShownValue[] }) {
           </span>
         )}
       </div>
+      {legend !== undefined && <p className={styles['legend']}>{legend}</p>}
       {values.length === 2 && (
         <ClockRows
           rows={values.map(({ writer, version }) => [writer, version])}
