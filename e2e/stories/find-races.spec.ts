@@ -98,3 +98,39 @@ test('a DAG that never ran asks for its inputs, and meets the writer of its key'
       placement: {},
     });
 });
+
+test('the inputs of earlier runs show a write skew, and a race on a key written long ago', async ({
+  page,
+  api,
+}) => {
+  for (const doctor of ['ann', 'ben']) await api.putKey(`on-call:${doctor}`, true);
+  await api.putFunction(
+    'signOff',
+    `export default async (me, cloud) => {
+      const other = await cloud.get('on-call:' + (me === 'ann' ? 'ben' : 'ann'));
+      if (other && (await cloud.get('on-call:' + me))) await cloud.put('on-call:' + me, false);
+    }`,
+  );
+  await api.putDag('rota', { nodes: [{ id: 'signOff', function: 'signOff' }], edges: [] });
+  for (const me of ['ann', 'ben']) await api.invokeDag('rota', { signOff: { me } });
+  await page.goto('/lab?dag=rota&find=races');
+  const skew = page.getByRole('article', { name: 'Write skew against itself with other inputs' });
+  await expect(skew).toContainText('on-call:ann = false');
+  await expect(skew).toContainText('on-call:ben = false');
+
+  await api.putFunction(
+    'setFare',
+    `export default (line, fare, cloud) => cloud.put('fare:' + line, fare)`,
+  );
+  for (const line of ['bus', 'tram']) await api.invokeFunction('setFare', { line, fare: 3 });
+  await api.putFunction(
+    'quoteFares',
+    `export default async (cloud) =>
+      [await cloud.get('fare:tram'), await cloud.get('fare:bus'), await cloud.get('fare:bus')]`,
+  );
+  await api.putDag('fares', { nodes: [{ id: 'quote', function: 'quoteFares' }], edges: [] });
+  await page.goto('/lab?dag=fares&find=races');
+  await expect(
+    page.getByRole('article', { name: 'Non-repeatable read in one node against setFare' }),
+  ).toContainText('fare:bus = 3');
+});

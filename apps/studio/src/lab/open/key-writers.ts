@@ -26,8 +26,8 @@ function writerOf({ dag, function: alone }: KeyVersion): RunTarget | undefined {
 
 export interface Writer {
   readonly target: RunTarget;
-  /** Its newest run that wrote one of the keys. */
-  readonly invocation: string;
+  /** For each key its newest run that wrote it, the latest first. */
+  readonly invocations: readonly string[];
   readonly keys: readonly string[];
 }
 
@@ -42,11 +42,14 @@ export function writersOf(histories: readonly KeyHistory[]): Writer[] {
     )
     .toSorted((a, b) => b.at.localeCompare(a.at));
   return [...Map.groupBy(writes, ({ target }) => targetTitle(target)).values()].flatMap((own) =>
-    own.slice(0, 1).map(({ target, invocation }) => ({
-      target,
-      invocation,
-      keys: [...new Set(own.map(({ key }) => key))],
-    })),
+    own.slice(0, 1).map(({ target }) => {
+      const newest = own.filter((one) => one === own.find(({ key }) => key === one.key));
+      return {
+        target,
+        invocations: [...new Set(newest.map(({ invocation }) => invocation))],
+        keys: newest.map(({ key }) => key),
+      };
+    }),
   );
 }
 

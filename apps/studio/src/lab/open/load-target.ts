@@ -1,5 +1,5 @@
 /** The DAGs and functions of the space as this browser has them, drafts included, and their last inputs. */
-import { getFunction, getInvocation, previewFunction } from '@stormglass/client';
+import { getFunction, getInvocation, listInvocations, previewFunction } from '@stormglass/client';
 import type { DagBody, FunctionDetail, InvocationStatus } from '@stormglass/contract';
 import { type Experiment, experiment as experimentSchema } from '@stormglass/contract/lab';
 import type { Backend } from '../../backend/backend.ts';
@@ -86,4 +86,14 @@ export async function lastInputs(
     return listed === undefined ? {} : inputsOfRun(listed);
   const whole = await getInvocation(backend, listed.invocation);
   return whole.ok ? inputsOfRun(whole.value) : {};
+}
+
+const RECENT_RUNS = 20;
+
+/** The arguments of the DAG's latest runs, the newest first, without those that are too long for a list. */
+export async function recentInputs(backend: Backend, dag: string) {
+  const { invocations } = await answerOf(listInvocations(backend, { dag, limit: RECENT_RUNS }));
+  return invocations
+    .filter(({ argumentsPreview }) => argumentsPreview === undefined)
+    .map((run) => inputsOfRun(run));
 }

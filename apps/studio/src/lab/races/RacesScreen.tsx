@@ -19,8 +19,8 @@ import { useRaces } from './use-races.ts';
 import styles from './Races.module.css';
 
 function Rival({ trial, report }: { readonly trial: Trial; readonly report: RaceReport }) {
-  const { pairing, result, problem } = trial;
-  const race = report.races.find((one) => one.pairing === pairing);
+  const { pairing, result, find, problem } = trial;
+  const isRetold = find !== undefined && report.races.every((one) => one.pairing !== pairing);
   const isEmpty = result !== undefined && conclusionOf(result) === 'nothing-concurrent';
   const hasVariants = report.trials.some(
     (one) => one !== trial && one.pairing.rival === pairing.rival,
@@ -28,10 +28,11 @@ function Rival({ trial, report }: { readonly trial: Trial; readonly report: Race
   const remark = pairing.remark ?? (hasVariants ? 'with the data as it is now' : undefined);
   return (
     <li>
-      <ConclusionMark result={race?.levels[pairing.experiment.level] ?? result} />
+      <ConclusionMark result={find ?? result} />
       <div>
         <b>Against {pairing.rival}</b>
         {remark !== undefined && <small>{remark}</small>}
+        {isRetold && <small>The same race again.</small>}
         {result && <small>{triedText(result)}</small>}
         {problem !== undefined && <Notice tone="danger">{problem}</Notice>}
         {(result && !isEmpty ? searchCaveats(result) : []).map((text) => (

@@ -15,7 +15,7 @@ import { type ConsistencyLevel, consistencyLevels, must } from '@stormglass/core
 import { createStore } from 'zustand/vanilla';
 import { messageOf } from '../open/sources.ts';
 import { type RaceStory, raceStory } from './race-story.ts';
-import type { Pairing, Rivals } from './rivals.ts';
+import { ITSELF, OTHER_INPUTS, type Pairing, type Rivals } from './rivals.ts';
 
 /** Where one way has several, the first tells it best. */
 const ANOMALIES: readonly AnomalyName[] = [
@@ -41,6 +41,8 @@ export interface Trial {
   readonly pairing: Pairing;
   /** The latest search for the anomalies that are not found yet. */
   readonly result?: SearchResult | undefined;
+  /** The search that made the first find, also if another race tells it. */
+  readonly find?: SearchResult | undefined;
   readonly problem?: string | undefined;
 }
 
@@ -70,12 +72,20 @@ const ruleAgainstAll = (anomalies: readonly AnomalyName[]) => ({
   source: `export default (way) => ${[...anomalies.map((name) => `!way.${name}`), 'true'].join(' && ')}`,
 });
 
-/** A write skew on one key also loses a write where the last writer wins. That is one race, not two. */
-const retells = (race: Race, other: Race): boolean =>
-  race.anomaly === 'lostWrite' &&
-  other.anomaly === 'writeSkew' &&
-  race.pairing.rival === other.pairing.rival &&
-  race.story.keys.every((key) => other.story.keys.includes(key));
+/**
+ * A write skew on one key also loses a write where the last writer wins, and a DAG that races with its copy
+ * mostly does so with other inputs too. Each is one race, not two.
+ */
+function retells(race: Race, other: Race): boolean {
+  const isVariant = race.pairing.rival === OTHER_INPUTS && other.pairing.rival === ITSELF;
+  const isImplied =
+    race.anomaly === other.anomaly
+      ? isVariant
+      : race.anomaly === 'lostWrite' &&
+        other.anomaly === 'writeSkew' &&
+        (isVariant || race.pairing.rival === other.pairing.rival);
+  return isImplied && race.story.keys.every((key) => other.story.keys.includes(key));
+}
 
 export class RaceFinder {
   readonly store = createStore<RaceReport>(() => ({
@@ -125,12 +135,11 @@ export class RaceFinder {
   async #meet({ pairings, omissions }: Rivals): Promise<void> {
     this.#change((report) => ({ omissions: [...report.omissions, ...omissions] }));
     for (const pairing of pairings) {
-      const { races, trials } = this.store.getState();
-      const isKnown =
-        races.some((race) => race.pairing.rival === pairing.rival) ||
-        trials.some(
-          (trial) => trial.pairing.rival === pairing.rival && trial.problem !== undefined,
-        );
+      const { trials } = this.store.getState();
+      const isKnown = trials.some(
+        (trial) =>
+          trial.pairing.rival === pairing.rival && (trial.find ?? trial.problem) !== undefined,
+      );
       if (isKnown) continue;
       this.#change(() => ({ trials: [...trials, { pairing }] }));
       await this.#search(pairing, SHORT_LOOK_WAYS);
@@ -141,7 +150,9 @@ export class RaceFinder {
     const show = (outcome: Omit<Trial, 'pairing'>) =>
       this.#change(({ trials }) => ({
         trials: trials.map((trial) =>
-          trial.pairing === pairing ? { pairing, ...outcome } : trial,
+          trial.pairing === pairing
+            ? { pairing, ...outcome, find: trial.find ?? outcome.find }
+            : trial,
         ),
       }));
     try {
@@ -156,6 +167,7 @@ export class RaceFinder {
         });
         if (result.smallest === undefined) return show({ result });
         await this.#tell(pairing, result, result.smallest);
+        show({ find: result });
       }
     } catch (error) {
       show({ problem: messageOf(error) });

@@ -205,7 +205,7 @@ function endingOf({ keys: stored }: PlayResult, keys: readonly string[]): Senten
   return say`In the end the store has ${states.flatMap((state, at) => (at === 0 ? state : [' and ', ...state]))}.`;
 }
 
-const inputsText = (inputs: Experiment['arguments']): string =>
+export const inputsText = (inputs: Experiment['arguments']): string =>
   [
     ...new Set(
       Object.values(inputs).flatMap((values) =>

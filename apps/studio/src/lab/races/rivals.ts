@@ -1,7 +1,7 @@
 /** The experiments that Find races searches: the DAG against one rival each. */
 import { getInvocation } from '@stormglass/client';
 import type { KeyHistory } from '@stormglass/contract';
-import type { Experiment, LabEntry } from '@stormglass/contract/lab';
+import type { Experiment, LabEntry, LabRun } from '@stormglass/contract/lab';
 import { canonicalJson, type ConsistencyLevel } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
 import { namesText } from '../../text/event-sentence.ts';
@@ -13,18 +13,21 @@ import {
   type Writer,
   writersOf,
 } from '../open/key-writers.ts';
-import { inputsOfRun, loadTarget, withTarget } from '../open/load-target.ts';
+import { inputsOfRun, loadTarget, recentInputs, withTarget } from '../open/load-target.ts';
 import { answerOf, messageOf, type Sources } from '../open/sources.ts';
 import { touchedKeys, withServerData } from '../open/with-server-data.ts';
 import { secondRun, targetName, unusedRunName } from '../run-dag.ts';
+import { inputsText } from './race-story.ts';
 
 const WRITERS_MAX = 8;
-const ITSELF = 'a second run of itself';
+const INPUTS_MAX = 3;
+export const ITSELF = 'a second run of itself';
+export const OTHER_INPUTS = 'itself with other inputs';
 
 export interface Pairing {
-  /** Follows "against". Pairings of one rival differ in their data. */
+  /** Follows "against". Pairings of one rival differ in their inputs or data. */
   readonly rival: string;
-  /** How its data or level differs from what a reader would assume. */
+  /** How its inputs, data or level differs from what a reader would assume. */
   readonly remark?: string | undefined;
   readonly experiment: Experiment;
 }
@@ -57,13 +60,25 @@ export function ownPairings(experiment: Experiment): Pairing[] {
   ].map((one) => ({ rival: rivalOf(one), experiment: one }));
 }
 
+const joined = (...remarks: readonly (string | undefined)[]): string | undefined =>
+  remarks.filter((one) => one !== undefined).join(', ') || undefined;
+
+const inputsRemark = (run: Pick<LabRun, 'arguments'>): string =>
+  `with ${inputsText(run.arguments)}`;
+
+const shapeOf = (inputs: LabRun['arguments']): string =>
+  Object.entries(inputs)
+    .flatMap(([node, values]) => Object.keys(values).map((name) => `${node}.${name}`))
+    .toSorted()
+    .join();
+
 const contentOf = (entry: LabEntry | undefined): string =>
   canonicalJson([entry?.siblings?.[0]?.value ?? entry?.value]);
 
 /** `undefined` if the writer's last run left the data as it was, or if caches refer to today's versions. */
 async function rewound(
   sources: Sources,
-  { rival, experiment }: Pairing,
+  { rival, remark, experiment }: Pairing,
   histories: readonly KeyHistory[],
   writer: Writer,
 ): Promise<Pairing | undefined> {
@@ -77,7 +92,10 @@ async function rewound(
   const settled = [...histories, ...earlier].map(({ key }) => key);
   return {
     rival,
-    remark: `with ${namesText(keys)} as before the last change by ${targetName(writer.target)}`,
+    remark: joined(
+      remark,
+      `with ${namesText(keys)} as before the last change by ${targetName(writer.target)}`,
+    ),
     experiment: await withServerData(sources, { ...experiment, data: earlier }, { settled }),
   };
 }
@@ -85,28 +103,52 @@ async function rewound(
 const levelRemark = (own: ConsistencyLevel, last: ConsistencyLevel): string | undefined =>
   own === last ? undefined : `at ${levelWords(own)}, though it last ran at ${levelWords(last)}`;
 
-async function writerPairings(
-  backend: Backend,
-  sources: Sources,
-  experiment: Experiment,
-  known: readonly string[],
-  writer: Writer,
-): Promise<Pairing[]> {
-  const [loaded, last] = await Promise.all([
-    loadTarget(backend, writer.target),
-    answerOf(getInvocation(backend, writer.invocation)),
-  ]);
-  const run = { name: unusedRunName({ runs: [] }), ...writer.target, arguments: inputsOfRun(last) };
-  const start = { ...withTarget(alone(experiment), loaded), runs: [run] };
-  const paired = await withServerData(sources, start, { settled: known });
-  const remark = levelRemark(experiment.level, last.consistency);
-  const today = { rival: targetName(writer.target), remark, experiment: paired };
-  const histories = await fetchHistories(backend, writer.keys);
-  const earlier = await rewound(sources, today, histories, writer);
-  return earlier === undefined ? [today] : [earlier, today];
+/** The first few runs whose inputs differ from each other. */
+const withDistinctInputs = <Run extends Pick<LabRun, 'arguments'>>(runs: readonly Run[]): Run[] =>
+  [...Map.groupBy(runs, (run) => canonicalJson(run.arguments)).values()]
+    .flatMap((same) => same.slice(0, 1))
+    .slice(0, INPUTS_MAX);
+
+/** The DAG against its recent runs: two doctors who each sign off meet only with different inputs. */
+async function againstOtherInputs(backend: Backend, experiment: Experiment): Promise<Pairing[]> {
+  const second = secondRun(experiment);
+  const recent = await recentInputs(backend, experiment.dag.name);
+  // A run of an earlier version may have other nodes or parameters.
+  const fitting = recent.filter((inputs) => shapeOf(inputs) === shapeOf(second.arguments));
+  return withDistinctInputs([second, ...fitting.map((one) => ({ ...second, arguments: one }))])
+    .slice(1)
+    .map((run) => ({
+      rival: OTHER_INPUTS,
+      remark: inputsRemark(run),
+      experiment: { ...alone(experiment), runs: [run] },
+    }));
 }
 
-/** Pairs the DAG with each writer of its keys, and with itself on the data that it last changed. */
+/** The DAG against the writer's last write of each key. */
+async function againstWriter(
+  backend: Backend,
+  experiment: Experiment,
+  { target, invocations }: Writer,
+): Promise<Pairing[]> {
+  const [loaded, ...lasts] = await Promise.all([
+    loadTarget(backend, target),
+    ...invocations.map((invocation) => answerOf(getInvocation(backend, invocation))),
+  ]);
+  const start = withTarget(alone(experiment), loaded);
+  const runs = withDistinctInputs(
+    lasts.map((last) => ({ arguments: inputsOfRun(last), level: last.consistency })),
+  );
+  return runs.map(({ level, ...inputs }) => ({
+    rival: targetName(target),
+    remark: joined(
+      runs.length > 1 ? inputsRemark(inputs) : undefined,
+      levelRemark(experiment.level, level),
+    ),
+    experiment: { ...start, runs: [{ name: unusedRunName({ runs: [] }), ...target, ...inputs }] },
+  }));
+}
+
+/** Pairs the DAG with each writer of its keys, and with itself on earlier data and with other inputs. */
 export async function* rivalsInHistory(
   backend: Backend,
   sources: Sources,
@@ -129,11 +171,25 @@ export async function* rivalsInHistory(
   const doubled = { ...alone(experiment), runs: [secondRun(experiment)] };
   for (const writer of writers.slice(0, WRITERS_MAX)) {
     try {
-      const pairings =
-        writer.target.dag === experiment.dag.name
-          ? [await rewound(sources, { rival: ITSELF, experiment: doubled }, histories, writer)]
-          : await writerPairings(backend, sources, experiment, known, writer);
-      yield { pairings: pairings.filter((one) => one !== undefined), omissions: [] };
+      const isOwn = writer.target.dag === experiment.dag.name;
+      if (isOwn) {
+        const earlier = await rewound(
+          sources,
+          { rival: ITSELF, experiment: doubled },
+          histories,
+          writer,
+        );
+        if (earlier !== undefined) yield { pairings: [earlier], omissions: [] };
+      }
+      const pairings = isOwn
+        ? await againstOtherInputs(backend, experiment)
+        : await againstWriter(backend, experiment, writer);
+      for (const pairing of pairings) {
+        const fetched = await withServerData(sources, pairing.experiment, { settled: known });
+        const today = { ...pairing, experiment: fetched };
+        const earlier = await rewound(sources, today, histories, writer);
+        yield { pairings: earlier === undefined ? [today] : [earlier, today], omissions: [] };
+      }
     } catch (error) {
       const omission = `${targetName(writer.target)} could not be tried: ${messageOf(error)}`;
       yield { pairings: [], omissions: [omission] };

@@ -21,7 +21,7 @@ export interface RunOffer {
 function offerOf({
   target,
   keys = [],
-  invocation,
+  invocations: [invocation] = [],
 }: Partial<Writer> & Pick<Writer, 'target'>): RunOffer {
   const description = keys.length === 0 ? undefined : `writes ${namesText(keys)}`;
   return { id: targetTitle(target), label: targetTitle(target), description, target, invocation };
