@@ -96,6 +96,10 @@ again. **both kept**: nothing is lost, the values stand side by side. **UNAV**: 
 
 The levels do not form a single order from weak to strong. Repeatable read constrains each key by
 itself. The causal levels order writes, but do not promise the newest value. No level prevents write skew.
+
+A row judges one schedule, and another order or placement may show the same anomaly. S4a, S5, S6 and S13
+read on one worker, which multi-key-causal needs. And if a commit falls between the two reads of S6b,
+only causal-cut prevents the fractured read. Find races, in the Lab, tries the orders of your DAG.
 `;
 
 const BETWEEN = `

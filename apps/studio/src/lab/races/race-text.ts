@@ -3,13 +3,14 @@ import { type AnomalyName, conclusionOf, type Conclusion } from '@stormglass/con
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { countText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
+import { isLostUpdate } from '../search/related-lesson.ts';
 import type { Race, RaceReport } from './race-finder.ts';
 
 const all = new Intl.ListFormat('en-GB');
 
-export function anomalyTitle({ anomaly, story }: Pick<Race, 'anomaly' | 'story'>): string {
+export function anomalyTitle({ anomaly, way }: Pick<Race, 'anomaly' | 'way'>): string {
   return {
-    writeSkew: story.keys.length === 1 ? 'Lost update' : 'Write skew',
+    writeSkew: isLostUpdate(way.verdict) ? 'Lost update' : 'Write skew',
     lostWrite: 'Lost write',
     olderRead: 'Non-monotonic read',
     missedCause: 'Effect without its cause',

@@ -61,7 +61,7 @@ export function ownPairings(experiment: Experiment): Pairing[] {
 }
 
 const joined = (...remarks: readonly (string | undefined)[]): string | undefined =>
-  remarks.filter((one) => one !== undefined).join(', ') || undefined;
+  remarks.filter((one) => one !== undefined).join(', and ') || undefined;
 
 const inputsRemark = (run: Pick<LabRun, 'arguments'>): string =>
   `with ${inputsText(run.arguments)}`;

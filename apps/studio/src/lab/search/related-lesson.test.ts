@@ -36,3 +36,12 @@ test.for([
   const at = (level) => conclusions.split(' ')[consistencyLevels.indexOf(level)];
   expect(lessonOnRemedy(at)).toBe(lesson);
 });
+
+test('two merges after a read are a write skew, since no update is lost', () => {
+  const witnesses = ['get', 'merge', 'get', 'merge'].map((operation) => ({
+    anomaly: 'writeSkew',
+    key: 'guests',
+    access: { operation },
+  }));
+  expect(lessonOnAnomaly({ witnesses })).toBe('nobody-at-the-light');
+});

@@ -33,12 +33,22 @@ const onLevel: Readonly<Partial<Record<ConsistencyLevel, LessonId>>> = {
   'causal-cut': 'a-causal-cut',
 };
 
+/**
+ * Whether a write skew is a lost update: both runs replace the one key that both have read. Two merges
+ * lose nothing, though each run has decided without the other's.
+ */
+export function isLostUpdate({ witnesses }: Pick<Verdict, 'witnesses'>): boolean {
+  const own = witnesses.filter(({ anomaly }) => anomaly === 'writeSkew');
+  return (
+    new Set(own.map(({ key }) => key)).size === 1 &&
+    own.every(({ access }) => access?.operation !== 'merge')
+  );
+}
+
 /** For a find of an offered rule. */
 export function lessonOnAnomaly({ witnesses }: Pick<Verdict, 'witnesses'>): LessonId | undefined {
   const name = witnesses.find(({ anomaly }) => anomaly !== undefined)?.anomaly;
-  const keys = new Set(witnesses.filter(({ anomaly }) => anomaly === name).map(({ key }) => key));
-  // Two runs that each change the one key that both have read make a lost update.
-  if (name === 'writeSkew' && keys.size === 1) return onAnomaly.lostWrite;
+  if (name === 'writeSkew' && isLostUpdate({ witnesses })) return onAnomaly.lostWrite;
   return Object.entries(onAnomaly).find(([anomaly]) => anomaly === name)?.[1];
 }
 
